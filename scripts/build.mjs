@@ -52,10 +52,10 @@ for (const bundle of bundlesOf(parts)) {
     console.error(`${bundle.entry} does not build:\n${error.message}`);
   }
 }
+// Outside the record, so that a changed page makes no bundle stale.
+await writeManual();
 await esbuild.stop();
 for (const { file, write } of dataFiles) await record.once(file, write);
-// Outside the record, so that a changed page makes no bundle stale.
-writeManual();
 if (flags.sizes) reportSizes();
 if (isBroken) process.exit(flags.partly ? 0 : 1);
 if (isWanted('extension') && isWanted('command')) {

@@ -34,7 +34,7 @@ let isBuilding = false;
 sampleWorkspace();
 // It would not fit the new bundles.
 rmSync(pageKit, { force: true });
-writeManual();
+await writeManual();
 await generate();
 watchFolders(
   FOLDERS.map((name) => path.join(root, name)),

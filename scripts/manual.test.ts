@@ -2,11 +2,12 @@
 import { expect, test } from 'vitest';
 import { REFERRED_PAGES } from '../lab-cluster/base/text/manual-reference.ts';
 import type { Manual } from '../lab-cluster/features/manual/manual-types.ts';
+import * as sections from '../lab-cluster/features/manual/sections.ts';
 import { pageHtml } from '../webview/manual/page-html.ts';
 import { compileManual } from './lib/manual.mjs';
 import { listFiles, readSource } from './tidy/sources.ts';
 
-const manual = compileManual() as Manual;
+const manual = compileManual(sections) as Manual;
 const front = { id: '', title: '', markdown: manual.introduction };
 const drawn = [front, ...manual.pages].map((page) => ({ id: page.id, html: pageHtml(page, { ...manual, href: () => '' }) }));
 const all = (html: string, pattern: RegExp): readonly string[] => [...html.matchAll(pattern)].map(([, found = '']) => found);
@@ -37,9 +38,9 @@ test('is in both packages', () => {
 test('turns a link to a file that the packages lack into its path, and leaves code alone', () => {
   const files: Readonly<Record<string, string>> = {
     'docs/README.md': '# M\r\n\r\n## Use\r\n\r\n| run | [a](use/try.md) |\r\n\r\n## Internals\r\n\r\n[b](internals/past.md)',
-    'docs/use/try.md': '# `A`\n\n<!-- note -->[why](../internals/past.md#c), [top](#top), [all](../README.md), `[x](y.md)`',
+    'docs/use/try.md': '# `A`\n\n<!-- note -->\n[why](../internals/past.md#c), [top](#top), [all](../README.md), `[x](y.md)`',
   };
-  expect(compileManual((file: string) => Buffer.from(files[file] ?? ''))).toMatchObject({
+  expect(compileManual(sections, (file: string) => Buffer.from(files[file] ?? ''))).toMatchObject({
     parts: [{ topics: [] }, { title: 'Use', topics: [{ title: 'run', entries: [{ place: 'use/try', label: 'a' }] }] }],
     pages: [
       {

@@ -1,18 +1,20 @@
 // Makes the manual of the packages from docs/: the contents, the pages without those on internals, and their pictures.
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { transform } from 'esbuild';
 import { writeGenerated } from './generated-file.mjs';
 import { dist, root } from './paths.mjs';
 
 const PAGE = /^docs\/((?:learn|teach|use|reference)\/[\w-]+)\.md$/;
 const CONTENTS = 'docs/README.md';
-const CODE_OR_LINK = /^ *(`{3,})[^]*?^ *\1$|(`+)(?:(?!\2).)+\2|<!--[^]*?-->|(!?)\[((?:`[^`]*`|[^[\]])*)\]\(([^()\s]*)\)/gm;
+const COMMENT_LINE = /^<!--.*-->$/gm;
 
 const readInRepository = (file) => readFileSync(path.join(root, file));
 
 /** Leaves unchanged files untouched. */
-export function writeManual() {
-  const manual = compileManual();
+export async function writeManual() {
+  const { code } = await transform(readInRepository('lab-cluster/features/manual/sections.ts'), { loader: 'ts' });
+  const manual = compileManual(await import(`data:text/javascript,${encodeURIComponent(code)}`));
   const folder = path.join(dist, 'manual/pictures');
   const pictures = new Map(Object.keys(manual.pictures).map((name) => [path.join(folder, `${name}.txt`), name]));
   for (const name of existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : []) {
@@ -24,28 +26,32 @@ export function writeManual() {
   writeGenerated(path.join(dist, 'manual/manual.json'), JSON.stringify(manual));
 }
 
-/** Returns the `Manual` of lab-cluster/features/manual/manual-types.ts. `read` gets a path in the repository, and returns its bytes. */
-export function compileManual(read = readInRepository) {
+/**
+ * Returns the `Manual` of lab-cluster/features/manual/manual-types.ts. It takes the functions of `sections.ts`, because Node 20 cannot
+ * import TypeScript. `read` gets a path in the repository, and returns its bytes.
+ */
+export function compileManual({ linksIn, replaceLinks }, read = readInRepository) {
   const pictures = {};
-  const textOf = (file) => read(file).toString().replaceAll('\r\n', '\n');
+  const textOf = (file) => read(file).toString().replaceAll('\r\n', '\n').replace(COMMENT_LINE, '');
   const notePicture = (name) => (pictures[name] = sizeOf(name, read(`media/${name}`)));
+  const pageOf = (text, file) => splitTitle(replaceLinks(text, (link) => placedLink(link, file, notePicture)));
   const [top, ...chapters] = textOf(CONTENTS).split(/^## /m);
-  const named = chapters.map(partOf).filter(({ topics }) => topics.length > 0);
-  const parts = [partOf(`\n${top}`), ...named];
+  const named = chapters.map((chapter) => partOf(chapter, linksIn)).filter(({ topics }) => topics.length > 0);
+  const parts = [partOf(`\n${top}`, linksIn), ...named];
   const places = parts.flatMap(({ topics }) => topics.flatMap(({ entries }) => entries.map(({ place }) => place)));
   const pages = [...new Set(places.map((place) => place.replace(/#.*/, '')))].map((id) => {
     const file = `docs/${id}.md`;
-    return { id, ...splitTitle(withPlaces(textOf(file), file, notePicture)) };
+    return { id, ...pageOf(textOf(file), file) };
   });
-  return { introduction: splitTitle(withPlaces(top, CONTENTS, notePicture)).markdown, parts, pages, pictures };
+  return { introduction: pageOf(top, CONTENTS).markdown, parts, pages, pictures };
 }
 
 /** Each line is a topic. Its title is bold, or the first cell of a row. Neighbours without a title are one topic. */
-function partOf(chapter) {
+function partOf(chapter, linksIn) {
   const [title, ...lines] = chapter.split('\n');
   const topics = [];
   for (const line of lines) {
-    const entries = [...line.matchAll(CODE_OR_LINK)].flatMap(({ 4: label, 5: target }) => {
+    const entries = linksIn(line).flatMap(({ text: label, target }) => {
       const place = target && placeOf(target, CONTENTS);
       return place ? [{ place, label }] : [];
     });
@@ -62,20 +68,17 @@ function splitTitle(text) {
 }
 
 /** A link to a file that the packages lack becomes text, and names that file. */
-function withPlaces(text, file, notePicture) {
-  return text.replace(CODE_OR_LINK, (all, _fence, _code, mark, label, target) => {
-    if (all.startsWith('<!--')) return '';
-    if (target === undefined || /^https?:/.test(target)) return all;
-    const named = pathOf(target, file);
-    if (mark === '!') {
-      notePicture(path.posix.relative('media', named));
-      return `![${label}](${path.posix.relative('media', named)})`;
-    }
-    const place = placeOf(target, file);
-    if (place !== undefined) return `[${label}](${place})`;
-    const isPath = label.replaceAll('`', '').replace(/\/$/, '') === named;
-    return isPath ? `${label} (in kubelab’s source)` : `${label} (\`${named}\` in kubelab’s source)`;
-  });
+function placedLink({ text: label, target, isPicture }, file, notePicture) {
+  if (!isPicture && /^https?:/.test(target)) return `[${label}](${target})`;
+  const named = pathOf(target, file);
+  if (isPicture) {
+    notePicture(path.posix.relative('media', named));
+    return `![${label}](${path.posix.relative('media', named)})`;
+  }
+  const place = placeOf(target, file);
+  if (place !== undefined) return `[${label}](${place})`;
+  const isPath = label.replaceAll('`', '').replace(/\/$/, '') === named;
+  return isPath ? `${label} (in kubelab’s source)` : `${label} (\`${named}\` in kubelab’s source)`;
 }
 
 function pathOf(target, file) {

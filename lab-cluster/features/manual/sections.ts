@@ -1,4 +1,5 @@
 // Splits a page of the manual at its headings, and reads its Markdown as plain text.
+// The build loads this file alone, so it may import only types.
 import type { ManualPage } from './manual-types.ts';
 
 export interface Section {
