@@ -37,3 +37,14 @@ test('reads no authorities while the usual ones are enough, and sends http.proxy
   expect(await downloadWith({ ca: internet.ca, textOf }, { proxyAuthorization: 'Bearer t' })({ url })).toMatchObject({ body: 'file' });
   expect([internet.tunnels.at(-1)?.headers['proxy-authorization'], textOf.mock.calls]).toEqual(['Bearer t', []]);
 });
+
+test.each([
+  ['gets http.proxyAuthorization', '', {}, 'Bearer t'],
+  ['gets the login in its address instead', 'a:b@', {}, `Basic ${btoa('a:b')}`],
+  ['gets no login with http.proxySupport off', '', { isProxySupportOff: true }, undefined],
+])('the proxy of HTTPS_PROXY %s', async (_, login, settings, header) => {
+  const environment = { HTTPS_PROXY: internet.proxy.replace('//', `//${login}`) };
+  const download = downloadWith({ ca: internet.ca, environment }, { proxy: undefined, proxyAuthorization: 'Bearer t', ...settings });
+  expect(await download({ url })).toMatchObject({ body: 'file' });
+  expect(internet.tunnels.at(-1)?.headers['proxy-authorization']).toBe(header);
+});

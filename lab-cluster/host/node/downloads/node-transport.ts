@@ -67,7 +67,7 @@ export function createNodeTransport(settings: NetworkSettings | undefined, surro
   };
 }
 
-/** The value of the header Proxy-Authorization, or an empty text. */
+/** The value of the header Proxy-Authorization, or an empty text. As in VS Code, the setting applies wherever the proxy is named. */
 function loginFor({ username, password }: URL, settings: NetworkSettings | undefined): string {
   if (username !== '') return `Basic ${Buffer.from(unescape(`${username}:${password}`)).toString('base64')}`;
   return settings?.isProxySupportOff === true ? '' : (settings?.proxyAuthorization?.trim() ?? '');
