@@ -1,6 +1,6 @@
 // Keeps the cluster of an editor window in a folder: decides when it is saved, and continues a saved one. It uses no files itself.
 import { applyLasting, type Cluster, type ClusterOptions } from '../index.ts';
-import { delaysResume } from '../cluster/faults/lasting-faults.ts';
+import { applyEarly, delaysResume } from '../cluster/faults/lasting-faults.ts';
 import { Bookmarks } from './bookmarks.ts';
 import type { SavedPast } from './saved-past.ts';
 import { keptLooks, type NotedState, optionsToContinue, type UserNotes, withNotes } from './saved-notes.ts';
@@ -100,9 +100,7 @@ export class Keeper implements LabFeature, Saver {
     const lab = this.#lab;
     const past = this.#past;
     past?.follow(cluster, options, lab.feature(Bookmarks));
-    const early = this.#savedFaults.filter(({ isLate }) => isLate !== true);
-    const left = applyLasting(cluster, early);
-    this.#faults = this.#savedFaults.filter((fault) => fault.isLate === true || left.includes(fault));
+    this.#faults = applyEarly(cluster, this.#savedFaults);
     this.#savedFaults = [];
     cluster.diagrams.looks.keep(this.#savedLooks);
     this.#savedLooks = [];

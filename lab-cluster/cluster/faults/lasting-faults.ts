@@ -2,7 +2,7 @@
 // must stay as they are. `saved-faults.ts` serves links, session files and bookmarks.
 import { journalOf } from '../../components/etcd/server-log.ts';
 import type { FaultInput } from './board.ts';
-import { planOrder } from './order.ts';
+import { orderOf, planOrder } from './order.ts';
 import { programOf } from './targets.ts';
 import { LOAD_BALANCER } from '../../components/network/api-load-balancer.ts';
 import type { Cluster } from '../cluster-types.ts';
@@ -21,7 +21,8 @@ export function lastingFaults(cluster: Cluster): readonly LastingFault[] {
   const needed = isOutage ? kernel.processes().filter(({ name }) => API_PROGRAMS.includes(programOf(name))) : [];
   const timing = (processes: readonly string[] = [], machines: readonly string[] = []): Pick<LastingFault, 'isLate'> =>
     needed.some(({ name, machine }) => processes.includes(name) || machines.includes(machine.name)) ? { isLate: true } : {};
-  const ordered = faults.active.flatMap(({ kind, target, values, plan }): readonly LastingFault[] => {
+  const ordered = faults.active.flatMap((fault): readonly LastingFault[] => {
+    const { kind, plan } = fault;
     // The saved state has the restored content already.
     if (kind.target === 'backup') return [];
     // A fault of the whole etcd would choose other members now.
@@ -31,9 +32,7 @@ export function lastingFaults(cluster: Cluster): readonly LastingFault[] {
         order: { fault: 'stop-member', target: member },
         ...timing([member]),
       }));
-    const given = Object.entries(values).filter(([, value]) => value !== '');
-    const order = { fault: kind.name, target, parameters: Object.fromEntries(given) };
-    return [{ type: 'fault', order, ...timing(plan.processes, plan.machines) }];
+    return [{ type: 'fault', order: orderOf(fault), ...timing(plan.processes, plan.machines) }];
   });
   return [...ordered, ...stoppedProcesses(cluster).map((name) => ({ type: 'kill', process: name, ...timing([name]) }) as const)];
 }
@@ -45,6 +44,13 @@ export function stoppedProcesses({ parts: { kernel } }: Cluster): readonly strin
     .filter(({ machine, up, isSupervised }) => !up && !isSupervised && kernel.isOn(machine))
     .filter(({ name, machine }) => programOf(name) !== 'etcd' || journalOf(machine)?.failure === undefined)
     .map(({ name }) => name);
+}
+
+/** Call this before a reloaded cluster runs. Returns the faults that must wait for the end of its start. */
+export function applyEarly(cluster: Cluster, faults: readonly LastingFault[]): readonly LastingFault[] {
+  const early = faults.filter(({ isLate }) => isLate !== true);
+  const impossible = applyLasting(cluster, early);
+  return faults.filter((fault) => fault.isLate === true || impossible.includes(fault));
 }
 
 /** Returns the faults that are impossible now, for example because their process runs in a container that has not started. */

@@ -24,6 +24,11 @@ export interface Planned {
 
 const MAX_LISTED = 12;
 
+/** The order that gives this fault again. */
+export function orderOf({ kind, target, values }: Planned): FaultOrder {
+  return { fault: kind.name, target, parameters: Object.fromEntries(Object.entries(values).filter(([, value]) => value !== '')) };
+}
+
 /** Returns a sentence if the order has an error, or if the fault is impossible now. */
 export function planOrder(world: World, order: FaultOrder, active: readonly (Planned & { readonly id: number })[]): Planned | string {
   const kind = faultKinds.find(({ name }) => name === order.fault);

@@ -4,7 +4,7 @@ import type { Cluster } from '../cluster-types.ts';
 import { createBootCheck } from '../observe/boot-check.ts';
 import type { FaultRecord } from './board.ts';
 import { API_PROGRAMS, stoppedProcesses } from './lasting-faults.ts';
-import { type FaultOrder, type Planned, planOrder } from './order.ts';
+import { type FaultOrder, orderOf, type Planned, planOrder } from './order.ts';
 import { processNamed, programOf } from './targets.ts';
 
 export interface SavedFault extends FaultOrder {
@@ -25,9 +25,9 @@ export function savedFaults(cluster: Cluster, timeUs?: Micros): readonly SavedFa
   return [...active.map(savedFault), ...stopped.map((target) => ({ fault: 'kill', target, title: `${target} is stopped` }))];
 }
 
-export function savedFault({ kind, target, values, plan: { title, memory } }: Planned): SavedFault {
-  const parameters = Object.fromEntries(Object.entries(values).filter(([, value]) => value !== ''));
-  return { fault: kind.name, target, parameters, ...(memory && { memory }), title };
+export function savedFault(planned: Planned): SavedFault {
+  const { title, memory } = planned.plan;
+  return { ...orderOf(planned), ...(memory && { memory }), title };
 }
 
 /**

@@ -1,7 +1,7 @@
 // Makes the clusters of a replayed lesson in the same way as the lab does for a learner: at a task, after a reload, and after a restore.
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
-import { applyLasting, delaysResume, lastingFaults } from '../../cluster/faults/lasting-faults.ts';
+import { applyEarly, applyLasting, delaysResume, lastingFaults } from '../../cluster/faults/lasting-faults.ts';
 import { bootLimitUs, createBootCheck } from '../../cluster/observe/boot-check.ts';
 import { withExactRelease } from '../../cluster/saved/saved-release.ts';
 import type { SavedState } from '../../cluster/saved/saved-state.ts';
@@ -39,11 +39,7 @@ export function reloaded(before: LessonCluster, own: Run['options']): LessonClus
   const [faults, saved] = [lastingFaults(left), before.progress.save()];
   const options = resumeOptions({ ...before.options, eventsBefore: 0 }, left.save(undefined, 'all'), left, own);
   const cluster = createCluster(options);
-  const impossible = applyLasting(
-    cluster,
-    faults.filter(({ isLate }) => isLate !== true),
-  );
-  const late = faults.filter((fault) => fault.isLate === true || impossible.includes(fault));
+  const late = applyEarly(cluster, faults);
   const isBooted = createBootCheck(cluster);
   runAtMost(cluster, RESTART_LIMIT_US, () => isBooted() && !delaysResume(cluster, late));
   cluster.parts.packets.requests.discountReload();
