@@ -111,12 +111,13 @@ export class ClassPage implements vscode.Disposable {
     const entry = catalog.find(EXAMPLE.lesson) ?? catalog.all[0];
     const loaded = entry && (await catalog.load(entry.folder));
     if (entry === undefined || loaded === undefined || !('lesson' in loaded)) throw new Error('This course has no lesson for an example.');
-    this.#shown = { isExample: true };
+    this.#shown = { isExample: true, expectedRows: EXAMPLE.learners };
     this.#post();
     for (let learner = 0; learner < EXAMPLE.learners && book === this.#book; learner++) {
       const work = await this.#workers[0]?.call('exampleWork', { folder: loaded.folder, learner }).catch((error: unknown) => {
-        if (book === this.#book) throw error;
-        return undefined;
+        if (book !== this.#book) return undefined;
+        this.#clear();
+        throw error;
       });
       if (work === undefined) return;
       const name = `Example ${learner + 1}`;

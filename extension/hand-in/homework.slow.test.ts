@@ -73,6 +73,17 @@ test('the teacher sees a solution that was opened before a reset', () =>
     expect([attempt?.seed, (await handsIn(user, attempt?.id ?? '')).grade?.notes]).toEqual([2, ['Opened the solution.']]);
   }));
 
+test('the example class says how many rows will come, until the table is cleared', () =>
+  withUser(options, async (user) => {
+    await opens(user, '#/teach');
+    await sends(user, { type: 'teach', action: 'example' });
+    const received = () => user.window.panels.find('kubelab.home')?.received as readonly Partial<HomeState>[];
+    const shown = () => expect.poll(() => received().findLast(({ teach }) => teach)?.teach);
+    await shown().toMatchObject({ expectedRows: 8 });
+    await sends(user, { type: 'teach', action: 'clear' });
+    await shown().toEqual({ rows: [] });
+  }));
+
 test('the teacher sees the solutions that a jump has shown, but not those of tasks that were done before', () =>
   withUser(options, async (user) => {
     await opens(user, '#/lesson/paint');

@@ -2,6 +2,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { SmallCluster } from '../../lab-cluster/features/small-cluster/small-cluster.ts';
+import { gradeWith } from '../../lab-cluster/testing/hand-in/samples.ts';
 import { needs } from '../../lab-cluster/testing/skip.ts';
 import { findChromium, launchChromium } from '../../scripts/lib/chromium.mjs';
 import { axeFindings } from '../dev/audit.mjs';
@@ -42,6 +43,17 @@ describe('in a browser', installed, () => {
     expect(await page.getAttribute(BLUE, 'href')).toBe('https://example.com/lab/#/lesson/what-a-cluster-is');
     await page.click(BLUE);
     await opened(sent).toEqual({ type: 'open', route: '#/lesson/what-a-cluster-is' });
+  });
+
+  test.each([
+    ['only its progress while it grades', undefined, {}, /^Grading… 1 of 2 done\.$/, 0],
+    ['the same while learners of the example are to come', gradeWith('++'), { expectedRows: 8 }, /^Grading… 2 of 8 done\.$/, 0],
+    ['its conclusions at the end', gradeWith('++'), {}, /^2 hand-ins, replayed/, 1],
+  ])('the class page shows %s', async (_, last, more, status, conclusions) => {
+    const rows = [gradeWith('+x'), last].map((grade, id) => ({ id, file: `${id}`, name: `Ada ${id}`, step: 'lesson/services', grade }));
+    await openHome(page, { course, memory: newLearner, route: '#/teach', teach: { rows, ...more } });
+    await expect.poll(() => texts('.page-head [role=status]')).toEqual([expect.stringMatching(status)]);
+    expect(await page.locator('.most-missed').count()).toBe(conclusions);
   });
 
   test('Enter deletes a pod; with reduced motion, the cluster pauses when it has replaced it', async () => {

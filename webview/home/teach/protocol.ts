@@ -26,6 +26,8 @@ export interface HandInState {
 export interface ClassState {
   readonly rows: readonly ClassRow[];
   readonly isExample?: true;
+  /** The number of rows at the end, while the learners of the example arrive one by one. */
+  readonly expectedRows?: number;
   /** The homework link that was copied last. */
   readonly link?: string;
 }

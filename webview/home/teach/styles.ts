@@ -12,6 +12,7 @@ addStyles(`
 .teach .switch{width:fit-content;max-width:100%;margin-bottom:16px;flex-wrap:nowrap;overflow-x:auto;scrollbar-width:thin}
 .teach .switch>*{flex:none;outline-offset:-2px}
 .teach .switch+.class-columns{--switch:50px}
+.teach progress{width:160px;margin-right:10px;accent-color:var(--acct)}
 .teach .copied{margin-bottom:16px;padding:10px 14px;border-radius:10px;background:var(--tint);overflow-wrap:anywhere}
 .teach .copied code{user-select:all}
 .teach .drop{position:relative;border:1.5px dashed var(--quiet);border-radius:14px;padding:18px;display:grid;place-content:center;justify-items:center;

@@ -39,24 +39,30 @@ function classPage(context: HomeContext, tables: readonly ClassTable[]): Templat
     choices = { ...choices, ...change };
     redraw();
   };
-  const waiting = state.teach?.rows.filter(({ grade, problem }) => grade === undefined && problem === undefined).length ?? 0;
+  const { rows = [], expectedRows = rows.length } = state.teach ?? {};
+  const waiting = expectedRows - rows.filter(({ grade, problem }) => grade !== undefined || problem !== undefined).length;
   const tab = (each: ClassTable): TemplateResult =>
     html`<button aria-pressed=${each === table} @click=${() => choose({ step: each.step, cause: undefined })}>${each.title} (${each.graded})</button>`;
-  const only = table.mostMissed?.causes.find(({ text }) => text === choices.cause)?.rows;
+  const only = waiting > 0 ? undefined : table.mostMissed?.causes.find(({ text }) => text === choices.cause)?.rows;
   return html`<div class="row page-head">
       <div class="grow"><h1>${state.teach?.isExample ? 'Example' : 'Homework'}${step === '' ? '' : `: ${table.title}`}</h1>
-        <p class="muted smaller" role="status" aria-busy=${waiting > 0}>${summaryOf(table)}${waiting > 0 ? ` ${waiting} left to grade…` : ''}</p></div>
+        <p class="muted smaller" role="status" aria-busy=${waiting > 0}>${waiting > 0 ? gradingProgress(expectedRows - waiting, expectedRows) : summaryOf(table)}</p></div>
       ${choices.hidesNames ? html`<button class="button second" @click=${() => choose({ hidesNames: false })}>Show names</button>` : nothing}
       <button class="button second" ?disabled=${step === ''} @click=${() => send({ type: 'teach', action: 'copyLink', step, address: addressOf(context) })}>Copy homework link</button>
       <button class="button" ?disabled=${waiting > 0} @click=${() => send({ type: 'teach', action: 'saveCsv', step })}>${icon('save')}Save CSV</button>
     </div>${copiedLink(context)}
     ${tables.length > 1 ? html`<div class="switch" role="group" aria-label="Homework">${tables.map(tab)}</div>` : nothing}
     <div class="class-columns">${marksTable(context, table, { only, hidesNames: choices.hidesNames === true })}
-      <div class="class-side">${mostMissed(context, table, choices, choose)}${nextDrill(context, table)}
+      <div class="class-side">${waiting > 0 ? nothing : [mostMissed(context, table, choices, choose), nextDrill(context, table)]}
         <div class="drop"><span>Drop more hand-ins, ${fileChooser(context)}</span>
           <small>${privacyNote(context)} <button class="link" @click=${() => send({ type: 'teach', action: 'clear' })}>Clear the table</button></small></div>
       </div>
     </div>`;
+}
+
+/** It takes the place of the summary and of the most missed goal, which would look final. */
+function gradingProgress(done: number, all: number): TemplateResult {
+  return html`<progress aria-label="Graded files" value=${done} max=${all}></progress><b>Grading…</b> ${done} of ${all} done.`;
 }
 
 /** The single file has no address that works on another computer. Learners append the fragment to their own. */
