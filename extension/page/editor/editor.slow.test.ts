@@ -27,10 +27,11 @@ test('underlines, fixes, explains, completes and applies by keyboard', needsPage
   await expectAccessible(tab);
   await keyboard.press('F8');
   await tab.pane.locator('.editor-problem').getByText('has no replcas. Write replicas.').waitFor();
+  expect(await tab.pane.locator('.editor-problem button code').allInnerTexts()).toContain('replicas');
   await keyboard.press('ControlOrMeta+i');
   await tab.pane.locator('.cm-tooltip-hover').getByText('unknown field "spec.replcas"').waitFor();
   await keyboard.press('ControlOrMeta+.');
-  await answer(tab, 'replicas');
+  await answer(tab, '“replicas”');
   await underlined.waitFor({ state: 'detached' });
   expect(await tab.editorText()).toContain('spec:\n  replicas: 3\n');
 

@@ -11,6 +11,7 @@ import { setLayer } from './decoration-layers.ts';
 import { type EditorContext, elementWith, offsetIn, offsetsIn, positionIn } from './editor-context.ts';
 
 const SEVERITIES = ['error', 'warning', 'info', 'hint'] as const;
+const CODE = /`([^`]+)`/g;
 
 export class Problems {
   readonly element = Object.assign(elementWith('editor-problem'), { role: 'status' });
@@ -62,9 +63,10 @@ export class Problems {
   async offerFixes(): Promise<void> {
     const fixes = this.#shown === undefined ? [] : await this.#fixesFor(this.#shown);
     if (fixes.length === 0) throw new Error('There is no quick fix here.');
-    const titles = fixes.map(({ title }) => title);
+    const titles = fixes.map(({ title }) => title.replaceAll(CODE, '“$1”'));
     const chosen = await this.#context.host.showQuickPick(titles, { title: 'Quick fix' });
-    if (chosen !== undefined && this.#shown !== undefined) await this.#apply(this.#shown, chosen);
+    const fix = fixes.find((_, at) => titles[at] === chosen);
+    if (fix !== undefined && this.#shown !== undefined) await this.#apply(this.#shown, fix.title);
   }
 
   #startOf({ range }: api.Diagnostic): number {
@@ -85,7 +87,7 @@ export class Problems {
     const fixes = this.#isUnfolded ? await this.#fixesFor(problem) : [];
     if (this.#shown !== problem) return;
     const [index, count] = [this.#all.indexOf(problem), this.#all.length];
-    const link = (label: string, act: () => unknown) =>
+    const link = (label: string | HTMLElement, act: () => unknown) =>
       html`<button class="link" @click=${() => attempt(this.#context.host, act)}>${label}</button>`;
     const fold = (): void => {
       this.#isUnfolded = false;
@@ -94,7 +96,7 @@ export class Problems {
     };
     const buttons = this.#isUnfolded
       ? [
-          ...fixes.map(({ title }) => link(title, () => this.#apply(problem, title))),
+          ...fixes.map(({ title }) => link(messageElement(title), () => this.#apply(problem, title))),
           typeof problem.code === 'object' ? link('Explain', () => this.#follow(problem.code as { readonly target: api.Uri })) : '',
           count > 1 ? link('Next problem', () => this.#goTo(index + 1)) : '',
           link('Hide', fold),
@@ -134,7 +136,7 @@ export class Problems {
 function messageElement(message: string): HTMLElement {
   const element = Object.assign(document.createElement('span'), { className: 'problem-message' });
   render(
-    message.split(/`([^`]+)`/).map((part, at) => (at % 2 === 0 ? part : html`<code>${part}</code>`)),
+    message.split(CODE).map((part, at) => (at % 2 === 0 ? part : html`<code>${part}</code>`)),
     element,
   );
   return element;
