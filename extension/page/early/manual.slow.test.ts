@@ -37,6 +37,15 @@ test('loads on first use, finds a page for a question, and follows Back and Forw
   expect(tab.errors).toEqual([]);
 });
 
+test('the header marks the page of Home at once, also after the manual', needsPage, async () => {
+  const tab = await openPage('#/teach', { serviceWorkers: 'block' });
+  const marked = tab.page.getByRole('navigation', { name: 'Main' }).locator('[aria-current]');
+  for (const name of ['Paths', 'Manual', 'Teach', 'Paths']) {
+    await goTo(tab, name);
+    await expect.poll(() => marked.allInnerTexts()).toEqual([name]);
+  }
+});
+
 test('works from the single file, on a phone', needsPage, async () => {
   const address = `${(await site()).singleFileUrl}#/manual/use/troubleshooting`;
   const tab = await openPage(address, { viewport: { width: 360, height: 740 }, colorScheme: 'dark' });
