@@ -16,6 +16,7 @@ import {
   homePageType,
   hasManifestsKey,
   lessonPageType,
+  manualPageType,
   terminalProfile,
   views,
   welcomeMarker,
@@ -108,6 +109,7 @@ export function contribution(): Contribution {
       `onWebviewPanel:${lessonPageType}`,
       `onWebviewPanel:${examPageType}`,
       `onWebviewPanel:${homePageType}`,
+      `onWebviewPanel:${manualPageType}`,
       `workspaceContains:${welcomeMarker}`,
       // The Explorer's menu must know which closed files are manifests.
       'workspaceContains:**/*.{yaml,yml}',

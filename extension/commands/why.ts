@@ -1,4 +1,5 @@
 // Says in one sentence why an object is in its state, and what the user can do.
+import { referencesIn, withPageLabels } from '../../lab-cluster/base/text/manual-reference.ts';
 import { furtherAssumptions } from '../../lab-cluster/base/text/further-assumptions.ts';
 import { vscode } from '../vscode.ts';
 import type { Why } from '../../lab-cluster/index.ts';
@@ -26,18 +27,21 @@ export const why = defineCommand({
 });
 
 const explainButton = 'Explain in the Cluster View';
+const manualButton = 'Open the Manual';
 const copyButton = 'Copy Command';
 
 async function show(app: App, ref: ObjectRef, { isProblem, text, steps, next, faults = [], assumed }: Why): Promise<void> {
   const command = commandIn(next);
+  const [reference] = referencesIn(next);
   const cause = isProblem && !app.clusterView.hidesCauses ? await app.sources.loaded?.causeOf(ref) : undefined;
   const openButton = cause && `Open ${cause.name}, line ${cause.range.start.line + 1}`;
-  const buttons = [...(openButton === undefined ? [] : [openButton]), explainButton, ...(command === undefined ? [] : [copyButton])];
+  const buttons = [openButton, explainButton, command && copyButton, reference && manualButton].filter((button) => button !== undefined);
   const others = furtherAssumptions(text, assumed).map((each) => `≈ Assumed: ${each}`);
-  const message = [text, ...(isProblem ? faults : steps), ...others, next].filter((part) => part !== '').join(' ');
+  const message = [text, ...(isProblem ? faults : steps), ...others, withPageLabels(next)].filter((part) => part !== '').join(' ');
   const picked = await (isProblem ? showWarning : showInformation)(message, ...buttons);
   if (cause !== undefined && picked === openButton) await showLine(cause.uri, cause.range.start.line + 1, await app.columns.forFiles());
   if (picked === explainButton) await app.clusterView.select(refText(ref));
+  if (picked === manualButton) app.manual.show(reference?.page);
   if (picked === copyButton && command !== undefined) await vscode.env.clipboard.writeText(command);
 }
 

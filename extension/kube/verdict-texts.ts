@@ -1,4 +1,5 @@
 // The sentences about problems and assumptions in tooltips, messages and the list of problems. Pure.
+import { withPageLabels } from '../../lab-cluster/base/text/manual-reference.ts';
 import type { AssumptionRow, ProblemRow } from '../../lab-cluster/index.ts';
 
 /** `Service web has no endpoints: no pod has the label app=shoop; app=shop exists.` */
@@ -8,5 +9,5 @@ export function problemText({ title, state, because }: ProblemRow): string {
 
 /** What is assumed, and then how the user can replace it by a fact. */
 export function assumedLines({ texts, next }: AssumptionRow): readonly string[] {
-  return [...texts.map((text) => `≈ Assumed: ${text}`), ...(next === '' ? [] : [next])];
+  return [...texts.map((text) => `≈ Assumed: ${text}`), ...(next === '' ? [] : [withPageLabels(next)])];
 }

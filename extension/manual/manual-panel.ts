@@ -1,7 +1,7 @@
 // The editor tab with the manual. It reads the pages when the tab opens, and each picture with its page.
 import { host } from '#host';
 import { MANUAL_FILE, type Manual, pictureFile } from '../../lab-cluster/features/manual/manual-types.ts';
-import type { FromManual, ToManual } from '../../webview/manual/protocol.ts';
+import type { FromManual, SavedManual, ToManual } from '../../webview/manual/protocol.ts';
 import { shippedPath } from '../host/places.ts';
 import { textOf } from '../lab/errors.ts';
 import { PagePanel } from '../lessons/page-panel.ts';
@@ -12,6 +12,7 @@ import { vscode } from '../vscode.ts';
 export class ManualPanel implements vscode.Disposable {
   readonly #extension: vscode.ExtensionContext;
   readonly #panel: PagePanel<ToManual, FromManual>;
+  readonly #serializer: vscode.Disposable;
   #manual: Manual | undefined;
   #place = '';
 
@@ -22,6 +23,12 @@ export class ManualPanel implements vscode.Disposable {
     this.#panel.onMessage(
       (message) => void this.#receive(message).catch((error: unknown) => showError(`The manual did not load. ${textOf(error)}`)),
     );
+    this.#serializer = vscode.window.registerWebviewPanelSerializer(manualPageType, {
+      deserializeWebviewPanel: (panel, state: Partial<SavedManual> | undefined) => {
+        if (!this.#panel.isOpen && typeof state?.place === 'string') this.#place = state.place;
+        return Promise.resolve(this.#panel.use(panel));
+      },
+    });
   }
 
   /** Without a place, the user continues on the last page. */
@@ -32,6 +39,7 @@ export class ManualPanel implements vscode.Disposable {
   }
 
   dispose(): void {
+    this.#serializer.dispose();
     this.#panel.dispose();
   }
 

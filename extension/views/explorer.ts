@@ -1,4 +1,5 @@
 // The explorer in the side bar: converts the rows of `TreeModel` for VS Code, and refreshes them a few times a second at most.
+import { withPageLabels } from '../../lab-cluster/base/text/manual-reference.ts';
 import { vscode } from '../vscode.ts';
 import type { Why } from '../../lab-cluster/index.ts';
 import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -235,7 +236,7 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
     const answer = row?.ref === undefined ? undefined : await this.#why(row.ref).catch(() => undefined);
     item.tooltip = [
       row === undefined ? '' : tooltipOf(row, item),
-      ...(answer !== undefined && hasAdvice(answer) ? [answer.text, ...(answer.faults ?? []), answer.next] : []),
+      ...(answer !== undefined && hasAdvice(answer) ? [answer.text, ...(answer.faults ?? []), withPageLabels(answer.next)] : []),
     ]
       .filter((line) => line !== '')
       .join('\n');

@@ -78,7 +78,7 @@ export class ManualApp {
     if (reading === undefined) return;
     for (const dialog of this.#root.querySelectorAll('dialog')) dialog.close();
     this.#draw(reading);
-    this.#send({ type: 'title', title: reading.page?.title ?? '' });
+    this.#send({ type: 'title', title: reading.page?.title ?? '', place: trail.current?.place ?? '' });
     for (const { dataset } of this.#root.querySelectorAll<HTMLElement>('img[data-picture]:not([src])'))
       this.#send({ type: 'picture', name: dataset['picture'] ?? '' });
     this.#root.querySelector('.side [aria-current]')?.scrollIntoView({ block: 'nearest' });

@@ -12,5 +12,11 @@ export type FromManual =
   | { readonly type: 'ready' }
   /** The user followed a link, and the manual already shows its place. */
   | { readonly type: 'open'; readonly place: string }
-  | { readonly type: 'title'; readonly title: string }
+  /** Follows each change of the place. */
+  | { readonly type: 'title'; readonly title: string; readonly place: string }
   | { readonly type: 'picture'; readonly name: string };
+
+/** What VS Code keeps of the tab for a reload. */
+export interface SavedManual {
+  readonly place: string;
+}

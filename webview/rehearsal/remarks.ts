@@ -1,4 +1,5 @@
 // Draws what a rehearsal says about one object. The texts quote the user's files, so they are never read as Markdown.
+import { withPageLabels } from '../../lab-cluster/base/text/manual-reference.ts';
 import { html, nothing, type TemplateResult } from 'lit';
 import { icon } from '../theme/icons.ts';
 import type { FromRehearsalPage, ReportPage, ShownRemark, ShownRepair } from './protocol.ts';
@@ -16,7 +17,7 @@ export function findingCard(finding: ShownRemark, { state, findings }: ReportPag
     <h2 id=${heading}>${title}</h2>
     <p>${text}</p>
     ${facts(finding, send)}
-    ${repair === undefined ? (advice ? html`<p class="repair"><b>Not proven:</b> ${advice}.</p>` : nothing) : repairPart(repair)}
+    ${repair === undefined ? (advice ? html`<p class="repair"><b>Not proven:</b> ${withPageLabels(advice)}.</p>` : nothing) : repairPart(repair)}
     <div class="actions">
       ${isOffered ? html`<button class="second" aria-describedby=${heading} @click=${() => send({ type: 'repair', id })}>Apply repair</button>` : nothing}
       ${isApplied ? html`<b>${icon('check')}Applied</b>` : nothing}
@@ -34,7 +35,7 @@ function wordsOf({ id, what, because }: ShownRemark, all: readonly ShownRemark[]
 
 export function remarkRow(remark: ShownRemark, send: Send): TemplateResult {
   const { what, because, advice } = remark;
-  return html`<b>${what}</b>, because ${because}. ${advice ? `${advice}.` : nothing}${facts(remark, send)}`;
+  return html`<b>${what}</b>, because ${because}. ${advice ? `${withPageLabels(advice)}.` : nothing}${facts(remark, send)}`;
 }
 
 function facts({ id, place, scenarios, cause }: ShownRemark, send: Send): TemplateResult {

@@ -1,4 +1,5 @@
 // The live cluster: a client that waits, else its problems one by one, else what the newest request led to.
+import { withPageLabels } from '../../lab-cluster/base/text/manual-reference.ts';
 import { applicationColumns } from '../application/application-columns.ts';
 import { objectActions } from '../explanation/about-object.ts';
 import { etcdColumns } from '../explanation/about-etcd.ts';
@@ -93,7 +94,7 @@ function answerOf(subject: ProblemNumber, view: ViewData, explanation?: Explanat
 function withAdvice(answer: Answer, explanation: Explanation | undefined): Answer {
   const next = explanation?.why?.next ?? '';
   if (next === '' || answer.factTitles !== undefined) return answer;
-  return { ...answer, factTitles: ['To do', 'Observed'], saw: factText(next, []), decided: answer.saw };
+  return { ...answer, factTitles: ['To do', 'Observed'], saw: factText(withPageLabels(next), []), decided: answer.saw };
 }
 
 function outcomeOrWaiting(view: ViewData): Answer {

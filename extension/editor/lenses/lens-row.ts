@@ -1,4 +1,5 @@
 // Lays out one row of CodeLenses: Apply, the state, the action that fits it best, and a menu with all actions. Pure.
+import { withPageLabels } from '../../../lab-cluster/base/text/manual-reference.ts';
 import type * as vscode from 'vscode';
 import type { Why } from '../../../lab-cluster/index.ts';
 import type { ObjectRef } from '../../../lab-cluster/clients/kubectl/resources.ts';
@@ -75,5 +76,8 @@ export function rehearseAction(uri: vscode.Uri): Action {
 }
 
 export function whyAction(ref: ObjectRef, { text, next }: Why): Action {
-  return { ...createAction('question', 'Why?', 'why', `${text} ${next}`, ref), hint: 'Show the cause of the problem, and how to fix it' };
+  return {
+    ...createAction('question', 'Why?', 'why', `${text} ${withPageLabels(next)}`, ref),
+    hint: 'Show the cause of the problem, and how to fix it',
+  };
 }

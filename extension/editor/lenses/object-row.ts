@@ -1,4 +1,5 @@
 // Decides what the CodeLenses of one manifest say and offer, from the state of its object in the cluster. Pure.
+import { withPageLabels } from '../../../lab-cluster/base/text/manual-reference.ts';
 import type * as vscode from 'vscode';
 import type { AssumptionRow, KubeObject, ProblemRow, Why } from '../../../lab-cluster/index.ts';
 import { counted } from '../../../lab-cluster/base/text/phrases.ts';
@@ -121,7 +122,8 @@ function storedState(stored: Stored, { hidesCauses }: RowContext): State {
   const why = { command: 'kubelab.why', arguments: [ref] };
   if (problem !== undefined && health !== 'bad')
     return { ...why, mark: 'bad', text: problem.state, tooltip: `${problemText(problem)}\n${problem.repair}` };
-  if (answer !== undefined && health !== 'bad') return { ...why, mark: 'bad', text, tooltip: `${answer.text}\n${answer.next}` };
+  if (answer !== undefined && health !== 'bad')
+    return { ...why, mark: 'bad', text, tooltip: `${answer.text}\n${withPageLabels(answer.next)}` };
   if (assumption !== undefined && (health === 'ok' || health === 'plain'))
     return { ...why, mark: 'assumed', text: `${text}, assumed`, short: text, tooltip: assumedLines(assumption).join('\n') };
   return {

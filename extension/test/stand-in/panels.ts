@@ -102,7 +102,7 @@ interface PanelParts {
 export class Panels {
   readonly created = new EventEmitter<Panel>();
   readonly #all: Panel[] = [];
-  readonly #serializers = new Map<string, { deserializeWebviewPanel(panel: Panel): unknown }>();
+  readonly #serializers = new Map<string, { deserializeWebviewPanel(panel: Panel, state: unknown): unknown }>();
   readonly #screen: Screen;
   readonly #tabs: Tabs;
 
@@ -116,8 +116,8 @@ export class Panels {
   }
 
   /** As VS Code does with a panel of the earlier window. */
-  async restore(viewType: string): Promise<void> {
-    await this.#serializers.get(viewType)?.deserializeWebviewPanel(this.window.createWebviewPanel(viewType, 'Restored', 1, {}));
+  async restore(viewType: string, state?: unknown): Promise<void> {
+    await this.#serializers.get(viewType)?.deserializeWebviewPanel(this.window.createWebviewPanel(viewType, 'Restored', 1, {}), state);
   }
 
   readonly window = {

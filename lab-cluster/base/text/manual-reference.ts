@@ -40,6 +40,11 @@ export function splitAtReferences<Piece>(text: string, replace: (reference: Refe
   return [text.slice(0, found[0]?.start), ...found.flatMap((each, at) => [replace(each), text.slice(each.end, found[at + 1]?.start)])];
 }
 
+/** For a tooltip or another text that cannot have a link. No package has the paths. */
+export function withPageLabels(text: string): string {
+  return splitAtReferences(text, ({ label }) => label).join('');
+}
+
 function isPage(name: string): name is Page {
   return Object.hasOwn(REFERRED_PAGES, name);
 }
