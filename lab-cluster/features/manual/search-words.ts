@@ -6,13 +6,13 @@ const FILLERS = new Set(
   doing don each else for from get gets getting go had has have how i if in instead into is isn it its just let like ll m may me might must my
   need no not of on one onto or our out please possible re s shall should so some somehow something still t than that the their them then
   there these they thing this those to too up us ve via want was way we were what when where whether which while who will with without won
-  would you your now happen happens really actually able currently exactly tell see say says`.split(/\s+/),
+  would you your now happen happens really actually able currently exactly tell see say says goes going went`.split(/\s+/),
 );
 
 /** Many questions have these words, whatever they are about. */
 const WEAK_STEMS = new Set(
   `add between change choose create difference exist find give kubelab know look make mean more new open put run send set show start stuck
-  support take use work write`
+  simulate support take use work write`
     .split(/\s+/)
     .map(stemmer),
 );
@@ -47,6 +47,7 @@ simulated supported implemented
 validate lint check
 error mistake problem
 downtime outage
+lose drop
 own custom
 version release
 colour color theme

@@ -37,6 +37,15 @@ test.each([
   ['heading', 'use/faults'],
 ])('"%s" finds %s first', (query, place) => expect(search(query)[0]?.place).toBe(place));
 
+test('a synonym has the full weight if the manual lacks the word itself', () => {
+  const pages = [
+    { id: 'use/pods', title: 'One', markdown: 'Pods.' },
+    { id: 'use/jobs', title: 'Two', markdown: 'Pods.' },
+    { id: 'teach/homework', title: 'Three', markdown: 'Learners.' },
+  ];
+  expect(createSearch({ ...manual, pages })('students pods')[0]?.place).toBe('teach/homework');
+});
+
 test('the text of a link finds its target', () => {
   expect(search('scheme').map(({ place }) => place)).toContain('teach/homework#grading');
 });

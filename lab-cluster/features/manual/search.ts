@@ -128,12 +128,14 @@ function wishesOf(query: string, index: MiniSearch<Entry>): readonly Wish[] {
   return [...new Set([...compounds.filter(isKnown), ...telling.map(stemmer)])].map((stem, at, all) => {
     const weight = isWeak(stem) ? WEAK_WEIGHT : 1;
     const synonyms = synonymsOf(stem);
+    // If the manual never uses the reader's word, its synonyms are all that can match.
+    const synonymWeight = isKnown(stem) ? weight * SYNONYM_WEIGHT : weight;
     // An unknown word has a typo, or is not finished yet.
     const guesses =
       isKnown(stem) || synonyms.length > 0 ? [] : index.search(stem, { prefix: at === all.length - 1, fuzzy: stem.length > 4 && 0.2 });
     return new Map([
       ...guesses.flatMap(({ terms }) => terms.map((term) => [term, GUESS_WEIGHT] as const)),
-      ...synonyms.map((term) => [term, weight * SYNONYM_WEIGHT] as const),
+      ...synonyms.map((term) => [term, synonymWeight] as const),
       [stem, weight],
     ]);
   });
