@@ -244,7 +244,7 @@ export function parseArguments(args: readonly string[]): Arguments {
   const topic = command === 'help' ? (rest[0] ?? '') : command;
   const usageTopic = isTopic(topic) ? topic : undefined;
   // A subcommand has at most three words. A question may also begin with the name of a command, such as "why".
-  const isQuery = usageTopic === undefined ? !/^(?:-|$|help$|version$)/.test(topic) : rest.length > 3;
+  const isQuery = usageTopic === undefined ? !/^(?:|-h|(?:--)?(?:help|version))$/.test(topic) : rest.length > 3;
   if (command === 'help' && isQuery) return { command: 'manual', query: rest.join(' ') };
   if (command === '' || command === 'help' || args.includes('--help') || args.includes('-h'))
     return { command: 'help', usage: usageTopic === undefined ? OVERVIEW : USAGE[usageTopic] };

@@ -27,7 +27,9 @@ test.each([
   ['help --help', 'help'],
   ['help why', 'help'],
   ['help etcd snapshot restore', 'help'],
+  ['help -h', 'help'],
   ['help use/try', 'manual'],
+  ['help --schemas', 'manual'],
   ['help why is my pod pending', 'manual'],
 ])('"kubelab %s" shows the %s', (line, command) => expect(parseArguments(line.split(' ')).command).toBe(command));
 
