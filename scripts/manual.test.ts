@@ -30,6 +30,12 @@ test('has each page that a message or a command names, and a row for a warning',
   expect(named.filter((place) => !places.has(place))).toEqual([]);
 });
 
+test('a guide whose example needs a sample file says where to get it', () => {
+  const guides = manual.pages.filter(({ markdown }) => /kubectl .* walkthroughs\/samples\//.test(markdown));
+  expect(guides.length).toBeGreaterThan(0);
+  expect(guides.filter(({ markdown }) => !markdown.includes('(learn/tour#sample-files)')).map(({ id }) => id)).toEqual([]);
+});
+
 test('is in both packages', () => {
   expect(readSource('.vscodeignore').text).toContain('!dist/manual/**');
   expect(readSource('.npmignore').text).toContain('!/dist/manual/manual.json');
