@@ -62,6 +62,8 @@ export interface Mistake {
   /** The cause with its near miss, as a clause without an end: `no pod has the label app=shoop; app=shop exists`. */
   readonly because: string;
   readonly repair: Repair;
+  /** The same manifest works on a cluster with another controller or driver. */
+  readonly isOfCluster?: true;
   /** The object at the other end: the workload that a selector probably meant, or the Service that a call does not reach. */
   readonly other?: KubeObject | undefined;
   readonly note?: Note | undefined;
@@ -98,6 +100,8 @@ export type FieldEdit =
 /** Something that the simulation does not know or ignores, so that a real cluster may give another result. */
 export interface Assumption {
   readonly about: 'image' | 'operator' | 'setting';
+  /** It only says that a stand-in has taken the place of something. */
+  readonly isOfStandIn?: true;
   readonly object: KubeObject;
   readonly path: Path;
   /** A sentence without an end: `kubelab does not know the image shop:1, and assumes that it starts and listens on port 8080`. */

@@ -62,7 +62,9 @@ export function optionNotesOf(kernel: Kernel, pod: Pod, name: string): readonly 
 /** What the start conditions of its image say about the newest run of a container. */
 export function startProblemOf(kernel: Kernel, pod: Pod, name: string): StartProblem | undefined {
   const { containerID, lastState } = statusesOf(pod).find((status) => status.name === name) ?? {};
-  return locate(kernel, pod, containerID ?? lastState?.terminated?.containerID)?.record.start?.problem;
+  const { problem, met } = locate(kernel, pod, containerID ?? lastState?.terminated?.containerID)?.record.start ?? {};
+  const isAboutData = met !== undefined && (met.when.dataHas.length > 0 || met.when.data === 'locked');
+  return problem && { ...problem, path: met?.found['path'] ?? (isAboutData ? met.found['data'] : undefined) };
 }
 
 /** Undefined if no container of the pod runs, or it has the network of its node. */

@@ -2,11 +2,12 @@
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Application } from '../../clients/application/application.ts';
 import { grouped } from '../../clients/application/surroundings.ts';
+import { type Cause, chainOf, isCausedBy, isSameMistake } from '../view/why/cause.ts';
 import type { Why } from '../view/why/why.ts';
 
 interface Answered {
   readonly object: KubeObject;
-  readonly why: Pick<Why, 'text' | 'hasRisk'>;
+  readonly why: Pick<Why, 'cause' | 'hasRisk'>;
 }
 
 export interface RootCause<T> {
@@ -28,12 +29,12 @@ export function rootCauses<T extends Answered>(troubled: readonly T[], applicati
     if (!leaders.has(follower) && rootOf(leader) !== follower) leaders.set(follower, leader);
   };
   for (const from of troubled) {
-    const hasOwnMistake = application.mistakesOf(from.object).some(({ because }) => from.why.text.includes(because));
+    const hasOwnMistake = application.mistakesOf(from.object).some((mistake) => isCausedBy(from.why.cause, mistake));
     for (const { role, targets } of application.linksOf(from.object))
       for (const to of targets.flatMap(({ metadata }) => byUid.get(metadata.uid) ?? [])) {
         const isUnusedClaim = to.object.kind === 'PersistentVolumeClaim' && application.mistakesOf(to.object).length === 0;
-        if (from.why.text.includes(causeIn(to.why))) follow(from, to);
-        else if (to.why.text.includes(causeIn(from.why)) || isUnusedClaim) follow(to, from);
+        if (repeats(from, to, application)) follow(from, to);
+        else if (repeats(to, from, application) || isUnusedClaim) follow(to, from);
         else if (!hasOwnMistake && role !== 'needs' && role !== 'calls') follow(from, to);
       }
   }
@@ -43,7 +44,22 @@ export function rootCauses<T extends Answered>(troubled: readonly T[], applicati
     .map((root) => ({ root, affected: (groups.get(root.object.metadata.uid) ?? []).filter((each) => each !== root) }));
 }
 
-/** The cause in an answer, without the states of the object and of its pod. */
-function causeIn({ text }: Pick<Why, 'text'>): string {
-  return text.replace(/^[^:]*: (?:(?:its )?pod \S+ [^:]*: )?/, '').replace(/\.$/, '');
+/** Whether the follower has the cause of the leader, and is not itself the place of that cause. */
+function repeats(follower: Answered, { why: { cause } }: Answered, application: Application): boolean {
+  if (cause === undefined) return false;
+  // A denied request shows in the pod and in its ServiceAccount.
+  if (cause.name === 'access-denied' && cause.object.kind === 'ServiceAccount' && follower.why.cause?.name === cause.name) return true;
+  const place = placeOf(cause, application);
+  const isSame = (other: Cause): boolean =>
+    cause.mistake === undefined
+      ? other.name === cause.name && other.container === cause.container && placeOf(other, application) === place
+      : isSameMistake(other.mistake, cause.mistake);
+  return place !== follower.object.metadata.uid && chainOf(follower.why.cause).some(isSame);
+}
+
+/** A UID. The pods of a workload count as that workload. */
+function placeOf({ mistake, object }: Cause, { around }: Application): string {
+  const place = mistake?.object ?? object;
+  const [pod] = place.kind === 'Pod' ? around.named(place) : [];
+  return pod === undefined ? place.uid : around.topOwner(pod).metadata.uid;
 }

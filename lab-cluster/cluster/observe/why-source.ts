@@ -189,7 +189,13 @@ function lostPacket(spans: Iterable<SpanRecord>, isWanted: (ends: PacketEnds) =>
     // A query can fail before kube-proxy has seen a new endpoint. Answered queries leave no span that would replace it.
     const lagUs = ends.isLookUp && decided.includes('has no endpoints') ? PROXY_LAG_US : 0;
     if (ends.outcome === 'answered' || routesChangedSince(store, ends, Math.max(0, span.startUs - lagUs))) return undefined;
-    return { sender: ends.sender, isUnexplained: ends.outcome === 'dropped' || ends.isLookUp, verdict: decided.replace(/\.$/, '') };
+    return {
+      sender: ends.sender,
+      isUnexplained: ends.outcome === 'dropped' || ends.isLookUp,
+      isRefused: ends.outcome === 'refused',
+      isDroppedByPolicy: ends.isDroppedByPolicy === true,
+      verdict: decided.replace(/\.$/, ''),
+    };
   }
   return undefined;
 }

@@ -173,7 +173,7 @@ function endByRule(at: Machine, { verdict, tried, packet }: TableVerdict, notes:
   if (last?.chain.startsWith('KUBE-POD') === true) {
     const { protocol, source, destination, destinationPort } = packet;
     const what = `${protocol.toUpperCase()} from ${source} to ${destination}:${destinationPort}`;
-    return notes.end('dropped', `${at.name} dropped ${what}: ${comment}.`);
+    return notes.end('dropped', `${at.name} dropped ${what}: ${comment}.`, { isDroppedByPolicy: true });
   }
   if (verdict === 'reject') notes.end('refused', `${at.name} refuses the connection: ${comment}.`);
   else notes.end('dropped', `${at.name} drops the packet without a reply: ${comment}.`);

@@ -18,6 +18,7 @@ const OUTSIDE: ReadonlySet<string> = new Set(['client', 'load balancer', 'router
 /** The detail of the span for a whole request. "Why?" finds the requests of a Service or pod by it. */
 export interface PacketEnds {
   readonly outcome: PacketWalk['outcome'];
+  readonly isDroppedByPolicy?: true;
   /** `namespace/name`, if a user has named the Service. */
   readonly service: string;
   /** `namespace/name` of a pod, or another place. */
@@ -76,11 +77,12 @@ export function* sendQuietly(sim: Sim, walk: PacketWalk): Task<PacketWalk> {
   return walk;
 }
 
-function endsOf({ sent, outcome, hops }: PacketWalk): PacketEnds {
+function endsOf({ sent, outcome, hops, isDroppedByPolicy }: PacketWalk): PacketEnds {
   const way = hops.filter(({ direction, place }) => direction === 'out' && place !== 'coredns');
   const addresses = new Set(way.map(({ destination }) => destination.split(':')[0] ?? ''));
   return {
     outcome,
+    ...(isDroppedByPolicy && { isDroppedByPolicy }),
     service: sent?.service ?? '',
     sender: way[0]?.place ?? sent?.fromPod ?? '',
     isLookUp: way[0]?.destination.endsWith(`:${DNS_PORT}`) === true,

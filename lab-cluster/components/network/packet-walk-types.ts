@@ -38,6 +38,7 @@ export interface PacketWalk {
   readonly span: SpanId;
   readonly title: string;
   readonly outcome: 'answered' | 'refused' | 'dropped' | 'unroutable';
+  readonly isDroppedByPolicy?: true;
   /** One sentence about the outcome. */
   readonly verdict: string;
   readonly hops: readonly PacketHop[];

@@ -192,7 +192,7 @@ class Walk {
     const ends = { source, destination: `${CLUSTER_DNS}:${DNS_PORT}` };
     if (server === undefined) {
       notes.say('coredns', 'DNS lookup', `no DNS server answers the query for ${to}`, ends);
-      notes.end('dropped', `${sender} cannot resolve ${to}. ${walk.verdict}`);
+      notes.end('dropped', `${sender} cannot resolve ${to}. ${walk.verdict}`, walk);
       return undefined;
     }
     const answer = server.resolve(to);

@@ -1,38 +1,55 @@
 // Decides whether a failure for which the model knows no mistake may come from the simulation.
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { STANDS_IN_FOR } from '../../api/shared/object/stand-in.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import type { Application } from '../../clients/application/application.ts';
+import { baseName, startLineOf } from '../../clients/application/hazards/reading/command-lines.ts';
 import { imageOf } from '../../clients/application/hazards/reading/image-facts.ts';
-import { workloadOf } from '../../clients/application/workload.ts';
+import { type PlacedContainer, workloadOf } from '../../clients/application/workload.ts';
+import { chainOf } from '../../cluster/view/why/cause.ts';
 import type { Why } from '../../cluster/view/why/why.ts';
 
-/** A real cluster has other nodes, drivers, controllers and metrics. */
-const OF_THIS_CLUSTER =
-  /provisioner|controller|metrics|load balancer|node affinity|no node has|matching device|Insufficient|free ports|seccomp|apparmor|sysctl|endpointslices|-stand-in|protocol (?:TCP|TLS|UDP) is not simulated/i;
-const OF_PROGRAM = /exit code|still running|probe|backoff limit|deadline|hook/;
-/** The simulated interpreters lack most libraries. A Job that has deleted its pods shows no cause. */
-const UNPROVEN = /the program fails at line|backoff limit/;
-/** A script that uses the internet, or reads objects that only the real cluster has. */
-const REACHES_OUT = /:\/\/[\w-]+(?:\.[\w-]+)*\.(?!svc\b|local\b|cluster\b)[a-z]{2,}|\b(?:kubectl|helm|git|pip3?|npm|webhook-name)\b/;
-/** An address or a command in a message is not used. */
-const MESSAGES = /\becho [^;&|>$`\n]{0,200}(?=[;&\n]|$)/g;
+/** These use the internet, or read objects that only the real cluster has. */
+const OUTSIDE_TOOLS: ReadonlySet<string> = new Set(['kubectl', 'helm', 'git', 'pip', 'pip3', 'npm']);
+/** These run a program that one of their arguments names. */
+const LAUNCHERS: ReadonlySet<string> = new Set(['timeout', 'env', 'xargs', 'time', 'sudo', 'python', 'python3']);
+const URL_HOST = /(?<=:\/\/)(?:[\w-]+\.)+[a-z][\w-]+/g;
 
-export function mayBeLimit(object: KubeObject, { because, assumed }: Why, live: Application): boolean {
-  // Many names contain a word such as controller or webhook.
-  const reason = because.replace(/\b(?:container|pod) \S+/g, '').replace(/[\w.-]+/g, (word) => (word === object.metadata.name ? '' : word));
-  if (!OF_PROGRAM.test(reason)) return !because.includes('cannot be pulled') && OF_THIS_CLUSTER.test(reason);
-  if (UNPROVEN.test(because)) return true;
-  if (because.includes('the cause is that')) return false;
+export function mayBeLimit(object: KubeObject, { cause, hasGap }: Why, live: Application): boolean {
+  if (cause === undefined) return false;
+  // The simulated interpreters lack most libraries, so they can reject a correct file.
+  if (chainOf(cause).some(({ name }) => name === 'file-rejected')) return true;
+  if (live.around.named(cause.object).some(runsStandIn)) return true;
+  if (cause.origin !== 'program') return cause.origin !== 'manifest';
   const containers = objectsBehind(object, live).flatMap((each) => workloadOf(each)?.containers ?? []);
   return (
-    assumed.some((text) => !text.includes('assumes that the cluster has')) ||
-    containers.some(({ container }) => {
-      const { command = [], args = [] } = container;
-      return (
-        imageOf(container, live.around).definition === undefined || REACHES_OUT.test([...command, ...args].join(' ').replace(MESSAGES, ''))
-      );
-    })
+    hasGap === true ||
+    containers.some((placed) => imageOf(placed.container, live.around).definition === undefined || reachesOut(placed, live))
   );
+}
+
+/** Whether this workload or pod serves a Service that the files lack. */
+export function runsStandIn(object: KubeObject): boolean {
+  return workloadOf(object)?.labels[STANDS_IN_FOR] !== undefined;
+}
+
+function reachesOut(placed: PlacedContainer, live: Application): boolean {
+  const line = startLineOf(placed);
+  if (line === undefined) return false;
+  // A script that is too long to read may do anything.
+  if (line.statements === undefined) return true;
+  return line.statements.some(({ words, values, inputs, outputs }) => {
+    const program = baseName(words[0] ?? '');
+    if ((program === 'echo' || program === 'printf') && outputs.length === 0) return false;
+    const programs = LAUNCHERS.has(program) ? words : [program];
+    const hosts = [...words, ...values, ...inputs].flatMap((text) => text.match(URL_HOST) ?? []);
+    return programs.some((each) => OUTSIDE_TOOLS.has(each)) || hosts.some((host) => isOutside(host, live));
+  });
+}
+
+function isOutside(host: string, { around }: Application): boolean {
+  const name = host.slice(host.lastIndexOf('.') + 1);
+  return !['svc', 'cluster', 'local'].includes(name) && around.named({ kind: 'Namespace', name }).length === 0;
 }
 
 /** The object, and all that a request to it can pass or depends on. */

@@ -24,7 +24,7 @@ interface ImageField {
 }
 
 /** The images of containers and of volumes. */
-export function imageFieldsOf(object: KubeObject): readonly ImageField[] {
+function imageFieldsOf(object: KubeObject): readonly ImageField[] {
   const workload = workloadOf(object);
   if (workload === undefined) return [];
   return [

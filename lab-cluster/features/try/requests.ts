@@ -8,9 +8,10 @@ import { workloadOf } from '../../clients/application/workload.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { sendOne } from '../../cluster/traffic/outside-sender.ts';
 import { planTraffic, type TrafficPlan } from '../../cluster/traffic/traffic-plan.ts';
+import { chainOf } from '../../cluster/view/why/cause.ts';
 import type { LoggedRequest } from '../../components/network/request-log.ts';
 import { steadyUrlText } from '../../unix/http/steady-request.ts';
-import { isScaledToZero, objectsBehind } from './limits.ts';
+import { isScaledToZero, objectsBehind, runsStandIn } from './limits.ts';
 import type { Answer } from './run-causes.ts';
 import { linesOfField, nameKey, objectNameOf, type Trial } from './trial.ts';
 import type { RequestResult, TryCause } from './try-types.ts';
@@ -58,11 +59,7 @@ export function sendRequests(
 }
 
 function isOwnWorkload(object: KubeObject): boolean {
-  return (
-    workloadOf(object) !== undefined &&
-    !object.metadata.name.endsWith('-stand-in') &&
-    (object as { spec?: { replicas?: number } }).spec?.replicas !== 0
-  );
+  return workloadOf(object) !== undefined && !runsStandIn(object) && (object as { spec?: { replicas?: number } }).spec?.replicas !== 0;
 }
 
 /** No simulated proxy serves a custom route, such as an IngressRoute, so its Services get the requests. */
@@ -112,7 +109,7 @@ function failureCause(
   const why = trial.cluster.why(key);
   const reason = why?.because || last?.verdict.replace(/\.$/, '') || '';
   const isUncertain =
-    /polic/i.test(reason) ||
+    chainOf(why?.cause).some(({ name, mistake }) => name === 'policy-drops-request' || mistake?.name === 'policy-blocks-call') ||
     behind.some((each) => each.metadata.annotations?.[INVENTED] !== undefined) ||
     trial.cluster.parts.application
       .at()

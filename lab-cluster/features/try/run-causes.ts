@@ -1,16 +1,16 @@
 // Turns the answers of "why?" into causes with their lines, and tells the user's mistakes from the limits of the simulation.
 import type { KubeObject } from '../../api/shared/object/object.ts';
-import type { Path } from '../../api/shared/schema/field-path.ts';
 import { isIgnored } from '../../clients/application/mistake-names.ts';
 import type { Mistake } from '../../clients/application/model-types.ts';
-import { workloadOf } from '../../clients/application/workload.ts';
 import { isAccepted } from '../../clients/project/accepted.ts';
 import { mayHaveMore } from '../../clients/project/needs/survey.ts';
 import { releaseNameOf } from '../../clients/sources/source-of.ts';
 import { rootCauses } from '../../cluster/observe/root-causes.ts';
+import { chainOf, isCausedBy } from '../../cluster/view/why/cause.ts';
+import { faultyFieldOf } from '../../cluster/view/why/faulty-field.ts';
+import { adviceForFiles, textWithoutPod } from '../../cluster/view/why/short-answer.ts';
 import type { Why } from '../../cluster/view/why/why.ts';
 import { isScaledToZero, mayBeLimit } from './limits.ts';
-import { imageFieldsOf } from './local-needs.ts';
 import { isDown } from './settle.ts';
 import { linesOfField, liveObjects, nameKey, objectNameOf, type Trial, type Written } from './trial.ts';
 import type { TryCause } from './try-types.ts';
@@ -51,8 +51,7 @@ export function runCauses(trial: Trial, answers: readonly Answer[], earlier: rea
       causes.push({ ...causeOf(trial, root, mistake), objects });
   }
   const broken = new Set(causes.flatMap(({ type, objects }) => (type === 'mistake' ? objects.map(nameKey) : [])));
-  const isShown = (mistake: Mistake): boolean =>
-    shown.some((other) => isSame(other, mistake)) || causes.some(({ text }) => text.includes(mistake.because));
+  const isShown = (mistake: Mistake): boolean => shown.some((other) => isSame(other, mistake) || other.because === mistake.because);
   const predicted = trial.model.around.objects
     .flatMap((object) => trial.model.mistakesOf(object))
     .filter((mistake) => !isShown(mistake) && !isSwitchedOff(trial, mistake))
@@ -73,19 +72,18 @@ function withPredictions(causes: readonly TryCause[], predicted: readonly TryCau
 }
 
 /** A client has called while its server was starting, or has called an outside host. Only a policy makes such a loss last. */
-function isPastLoss({ text }: Why): boolean {
-  return / last request/.test(text) && !text.includes('NetworkPolicy');
+function isPastLoss({ cause }: Why): boolean {
+  return chainOf(cause).some(({ name }) => name === 'request-lost' || name === 'request-refused');
 }
 
-function shownMistake({ cluster, model }: Trial, { object, why }: Answer): Mistake | undefined {
+function shownMistake({ cluster, model }: Trial, { object, why: { cause } }: Answer): Mistake | undefined {
   const live = cluster.parts.application.at();
   const near = [object, ...live.linksOf(object).flatMap(({ targets }) => targets), ...live.around.ofKind('NetworkPolicy')];
+  const shown = near.flatMap((each) => live.mistakesOf(each)).find((mistake) => isCausedBy(cause, mistake));
+  if (shown !== undefined || cause?.name !== 'start-condition') return shown;
+  // Only the model of the files predicts what a program finds on a new disk.
   const written = model.around.named(objectNameOf(object)).flatMap((each) => model.mistakesOf(each));
-  const mistakes = near.flatMap((each) => live.mistakesOf(each));
-  return (
-    mistakes.find(({ because }) => why.text.includes(because)) ??
-    [...live.mistakesOf(object), ...written].find(({ repair }) => why.next === repair.text)
-  );
+  return written.find(({ name, path }) => name === 'image-start-fails' && path.join() === faultyFieldOf(object, cause)?.join());
 }
 
 function isSame(left: Mistake, right: Mistake): boolean {
@@ -123,7 +121,7 @@ function causeOf(trial: Trial, answer: Answer, mistake: Mistake | undefined): Om
   const { object, why } = answer;
   const type = typeOf(trial, answer, mistake);
   const title = `${object.kind} ${object.metadata.name}`;
-  if (why.text.includes('no more than 63') && hasLongGuessedName(trial, object))
+  if (why.cause?.name === 'name-too-long' && hasLongGuessedName(trial, object))
     return {
       type: 'limit',
       name: 'outside-simulation',
@@ -139,20 +137,14 @@ function causeOf(trial: Trial, answer: Answer, mistake: Mistake | undefined): Om
       advice: 'Raise replicas, unless that is intended',
       places: linesOfField(trial, object, []),
     };
-  const isSilent = !why.isProblem && /is only assumed to work|has no known problem/.test(why.text);
-  const text = isSilent
-    ? `${title} had not finished when the simulation ended.`
-    : why.text.replace(/^(\S+ \S+) [^:]*: (?:its )?pod \S+ (?=[^:]*: )/, '$1 ');
+  const text = why.cause === undefined ? `${title} had not finished when the simulation ended.` : textWithoutPod(why);
   const places = mistake === undefined ? [] : linesOfField(trial, mistake.object, mistake.path);
   return {
     type,
     name: type === 'limit' ? 'outside-simulation' : (mistake?.name ?? 'broken'),
     text,
-    advice:
-      type === 'limit' || /^kubectl|: kubectl (?:logs|describe|get)|^Correct the template|^Trace a packet/.test(why.next)
-        ? ''
-        : why.next.replace(/, then create the Job again.*/, ''),
-    places: places.length > 0 ? places : linesOfField(trial, object, fieldNamedIn(object, why.text)),
+    advice: type === 'limit' ? '' : adviceForFiles(why),
+    places: places.length > 0 ? places : linesOfField(trial, object, faultyFieldOf(object, why.cause) ?? []),
   };
 }
 
@@ -175,17 +167,6 @@ function typeOf(trial: Trial, { object, why }: Answer, mistake: Mistake | undefi
   const isWhole = trial.request.project.applications.every(({ leftOut }) => !mayHaveMore(leftOut));
   const hasNeighbours = trial.model.around.selected(namespace, {}).length > 0;
   return ACCESSORIES.test(object.kind) || !isWhole || !hasNeighbours ? 'warning' : 'mistake';
-}
-
-/** The field of a workload that an answer is about. */
-function fieldNamedIn(object: KubeObject, text: string): Path {
-  const words = text.split(/[\s,;]+/).map((word) => word.replace(/[.:]$/, ''));
-  const containers = workloadOf(object)?.containers ?? [];
-  const pulled = text.includes('pull') ? imageFieldsOf(object).find(({ image = '' }) => words.includes(image)) : undefined;
-  if (pulled !== undefined) return pulled.path;
-  const named = containers.find(({ container }) => container.name === words[words.indexOf('container') + 1]);
-  const probe = /(liveness|readiness|startup) probe/.exec(text)?.[1];
-  return named === undefined ? [] : [...named.path, ...(probe === undefined ? [] : [`${probe}Probe`])];
 }
 
 /** The run has the last word: what was to fail and has not is only a warning. */

@@ -47,7 +47,7 @@ export async function skipUnjudgedCommands(trial: Trial, api: KubeApi, manifests
 
 /** An unknown image is assumed to work in any case. The main container of a known one stays as it is. */
 function skipFor({ object, why }: Answer, { model }: Trial): { readonly what: string; readonly edits: readonly FieldEdit[] } | undefined {
-  const [, name] = /container ([\w-]+)(?= ended| is still running|:)/.exec(why.text) ?? [];
+  const name = why.cause?.origin === 'cluster' || why.cause?.name === 'not-ready' ? undefined : why.cause?.container;
   const placed = workloadOf(object)?.containers.find(({ container }) => container.name === name);
   if (placed === undefined || !isDown(object)) return undefined;
   const { container, path, role } = placed;

@@ -7,6 +7,8 @@ export const STAND_IN = 'kubelab.example/stand-in';
 export const INVENTED = 'kubelab.example/invented';
 /** On a node: the names of the labels and devices that it has as stand-ins, with commas between them. */
 export const NODE_STAND_INS = 'kubelab.example/stand-in-keys';
+/** The label of the pods behind a Service that is a stand-in. */
+export const STANDS_IN_FOR = 'kubelab.example/stands-in-for';
 /** An NFS server that has every folder. */
 export const STAND_IN_HOST = 'stand-in.kubelab.example';
 /** The owner of images that run only a placeholder. */

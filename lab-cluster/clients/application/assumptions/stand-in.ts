@@ -15,7 +15,7 @@ export function standInAssumptions(object: KubeObject, linksOf: LinksOf, around:
   const { namespace: name } = object.metadata;
   const spaces = name === undefined || basis.length === 0 ? [] : around.named({ kind: 'Namespace', name });
   const texts = [...basis, ...spaces].flatMap((each) => [...standInTexts(each), ...nodeTexts(each, around)]);
-  return [...new Set(texts)].map((text) => ({ about: 'setting', object, path: ['kind'], text, next: '' }));
+  return [...new Set(texts)].map((text) => ({ about: 'setting', isOfStandIn: true, object, path: ['kind'], text, next: '' }));
 }
 
 /** The object, and all that it needs, routes to or calls, nearest first. Empty if there are no stand-ins at all. */

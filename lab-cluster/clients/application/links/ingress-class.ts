@@ -61,12 +61,12 @@ function withoutClass(need: Need, ingress: Ingress, around: Surroundings): Link 
     const repair = { text: 'Install an ingress controller, for example ingress-nginx' };
     return around.scope === 'files' || isInstalled
       ? unknown
-      : brokenLink(need, { ...fault, because: 'no ingress controller is installed', repair });
+      : brokenLink(need, { ...fault, isOfCluster: true, because: 'no ingress controller is installed', repair });
   }
   if (!isOfIngressNginx(ingress, around)) return unknown;
   const text = `Set spec.ingressClassName to ${listed(names)}`;
   const because = 'no ingress controller has picked it up, because it names no class';
-  return brokenLink(need, { ...fault, because, repair: names.length === 1 ? replacement(need, first, text) : { text } });
+  return brokenLink(need, { ...fault, isOfCluster: true, because, repair: names.length === 1 ? replacement(need, first, text) : { text } });
 }
 
 interface Controllers {

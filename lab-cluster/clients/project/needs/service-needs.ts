@@ -1,5 +1,5 @@
 // Finds the Services that the application routes to or calls, and that a left-out chart, an operator or another repository makes.
-import { STAND_IN_IMAGES } from '../../../api/shared/object/stand-in.ts';
+import { STAND_IN_IMAGES, STANDS_IN_FOR } from '../../../api/shared/object/stand-in.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { allAddressesOf } from '../../application/links/address-link.ts';
 import type { Link } from '../../application/model-types.ts';
@@ -59,7 +59,7 @@ function serverFor({ namespace, name }: Absent, wanted: readonly string[]): read
     env: Object.entries(env).map(([variable, value]) => ({ name: variable, value })),
     ports: ports.map(({ port }) => ({ containerPort: port })),
   };
-  const labels = { 'kubelab.example/stands-in-for': name };
+  const labels = { [STANDS_IN_FOR]: name };
   const template = { metadata: { labels }, spec: { containers: [container], enableServiceLinks: false } };
   const spec = { selector: { matchLabels: labels }, template };
   return [

@@ -13,7 +13,7 @@ import { podsBehind } from './owned-pods.ts';
 import type { WhySource } from './question.ts';
 import { quoted } from './words.ts';
 
-export type Assumed = Pick<Assumption, 'about' | 'text' | 'next'>;
+export type Assumed = Pick<Assumption, 'about' | 'text' | 'next' | 'isOfStandIn'>;
 
 export function assumptionsOf(object: KubeObject, source: WhySource): readonly Assumed[] {
   const application = source.application();

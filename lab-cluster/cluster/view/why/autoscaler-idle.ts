@@ -6,6 +6,7 @@ import { defineQuestion, type Finding } from './question.ts';
 
 export const autoscalerIdle = defineQuestion<HorizontalPodAutoscaler>({
   kinds: ['HorizontalPodAutoscaler'],
+  cause: 'autoscaler-idle',
   answer(autoscaler, source) {
     const { spec, status } = autoscaler;
     const failed = status.conditions?.find(

@@ -5,6 +5,7 @@ import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { isDefaultClass, type StorageClass } from '../../../api/storage/storage-class/kind.ts';
 import { storageClassOf } from '../../../api/storage/storage-class-name.ts';
+import { provisioningCause } from './kubernetes-messages.ts';
 import { newestEvent } from './object-events.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
 import { listed } from '../../../base/text/phrases.ts';
@@ -14,6 +15,7 @@ const STATE = 'is pending';
 
 export const claimPending = defineQuestion<PersistentVolumeClaim>({
   kinds: ['PersistentVolumeClaim'],
+  cause: 'claim-unbound',
   answer(claim, source) {
     const { status, spec } = claim;
     if (status.phase === 'Bound') return undefined;
@@ -68,7 +70,12 @@ function unprovisioned(
   const { name, namespace } = claim.metadata;
   const failure = newestEvent(source, claim, ['ProvisioningFailed'])?.message;
   if (failure !== undefined)
-    return { state: STATE, because: rootMessage(failure), next: `Check the StorageClass: kubectl describe storageclass ${metadata.name}` };
+    return {
+      state: STATE,
+      cause: provisioningCause(failure),
+      because: rootMessage(failure),
+      next: `Check the StorageClass: kubectl describe storageclass ${metadata.name}`,
+    };
   const isUsed = source.list<Pod>('pods', namespace).some((pod) => pod.spec.volumes?.some((volume) => claimNameOf(pod, volume) === name));
   if (volumeBindingMode === 'WaitForFirstConsumer') {
     // With a pod, the claim waits for the scheduler, and the pod says why.
@@ -90,6 +97,7 @@ function waitsForProvisioner(provisioner: string, className: string): Finding {
   const because = `the provisioner ${provisioner} has not created its volume yet`;
   return {
     state: STATE,
+    cause: 'no-provisioner',
     because,
     awaitsController: true,
     next: `Check that this provisioner is running. Without one, create a PersistentVolume of class ${className}`,

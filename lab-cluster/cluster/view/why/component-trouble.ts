@@ -4,6 +4,7 @@ import { type ComponentTrouble, defineQuestion } from './question.ts';
 
 export const componentTrouble = defineQuestion<Pod>({
   kinds: ['Pod'],
+  cause: 'component-down',
   answer({ metadata, spec }, source) {
     if (metadata.namespace !== 'kube-system' || metadata.labels?.['tier'] !== 'control-plane') return undefined;
     const trouble = source

@@ -5,6 +5,7 @@ import { namespaceOption } from '../titles.ts';
 import { defineQuestion } from './question.ts';
 
 export const conditionUnmet = defineQuestion({
+  cause: 'condition-unmet',
   answer(object) {
     if (!isExtension(object)) return undefined;
     const { text, health, problem, isLimit } = customState(object);

@@ -3,6 +3,7 @@ import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { hasRuleForAll, matchingRule, RESTARTING_ALL, restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
 import { allContainers } from '../../../api/core/pod/spec/used-features.ts';
 import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
+import { probeFieldIn, runtimeCause } from './kubernetes-messages.ts';
 import { isAboutContainer, newestEvent } from './object-events.ts';
 import type { Finding, WhySource } from './question.ts';
 import { inNamespace, lowerFirst, quoted, rootMessage } from './words.ts';
@@ -17,7 +18,7 @@ const MEANINGS: Readonly<Record<number, string>> = {
   143: 'it was stopped with SIGTERM',
 };
 
-type End = Pick<Finding, 'because' | 'steps' | 'next' | 'symptom' | 'hasCause'>;
+type End = Omit<Finding, 'state'>;
 
 export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, end: ContainerStateTerminated, source: WhySource): End {
   const container = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((each) => each.name === name);
@@ -29,7 +30,12 @@ export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, 
   if (end.reason === 'StartError') {
     const error = startErrorOf(end.message ?? '');
     const next = 'Correct the container in spec.containers, then create the pod again';
-    return { because: `container ${name}: ${error}`, next, symptom: { kind: 'crash', container: name, lines: [error] } };
+    return {
+      cause: runtimeCause(end.message ?? ''),
+      because: `container ${name}: ${error}`,
+      next,
+      symptom: { kind: 'crash', container: name, lines: [error] },
+    };
   }
   const lines = lastLines(pod, name, end, source);
   const words = end.exitCode === 0 ? (lines.at(-1) ?? '') : tellingLine(lines);
@@ -40,6 +46,7 @@ export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, 
   if (end.exitCode === 0 && !isByRule) {
     const whose = container?.restartPolicy === undefined ? "the pod's" : 'its';
     return {
+      cause: 'container-completes',
       because: `container ${name} exited normally, but ${whose} restartPolicy is ${restartPolicyOf(pod.spec, container)}${said}`,
       steps: ['A container of such a pod must keep running, as a server does'],
       next: 'Start a long-running program, or use a Job for one-off work',
@@ -48,6 +55,7 @@ export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, 
     };
   }
   return {
+    cause: 'container-crashes',
     because: `container ${name} ended with exit code ${end.exitCode}${meaning === undefined ? '' : `, which means that ${meaning}`}${said}`,
     ...(isByRule && { steps: ['This exit code matches one of its restartPolicyRules, so the kubelet starts it again'] }),
     next: `Read its logs: ${logs}`,
@@ -60,6 +68,7 @@ function restartOfAll({ metadata, spec }: Pod): End {
     .filter(hasRuleForAll)
     .map(({ name }) => name);
   return {
+    cause: 'container-crashes',
     because: `container ${names.join(' or ')} ended with an exit code that matches its rule RestartAllContainers`,
     steps: [
       'The kubelet removes all containers and starts them again, beginning with the init containers. The pod keeps its address and volumes',
@@ -96,6 +105,7 @@ function outOfMemory(name: string, container: Container | undefined, { spec }: P
   const own = container?.resources?.limits?.['memory'];
   const limit = own ?? spec.resources?.limits?.['memory'];
   return {
+    cause: 'out-of-memory',
     because: `container ${name} was OOMKilled${limit === undefined ? '' : `: it needed more memory than its limit of ${limit}`}`,
     next: `Raise resources.limits.memory of the ${limit === own ? 'container' : 'pod'}, or make the program use less`,
     symptom: { kind: 'memory', container: name },
@@ -110,6 +120,8 @@ function failedProbeEnd(pod: Pod, name: string, source: WhySource): End {
     (event) => isAboutContainer(name)(event) && !event.message?.startsWith('Readiness'),
   );
   return {
+    cause: 'probe-fails',
+    field: failure?.message === undefined ? ['livenessProbe'] : probeFieldIn(failure.message),
     because: `the kubelet restarts container ${name}, because its ${lowerFirst(failure?.message?.trim() ?? 'liveness probe failed')}`,
     steps: ['After failureThreshold failures in a row, the kubelet stops the container and starts it again'],
     next: `Check the path, port and delays of the probe: kubectl describe pod ${pod.metadata.name}${inNamespace(pod.metadata)}`,

@@ -7,19 +7,22 @@ import { popularNameNear } from '../../../clients/application/hazards/commands/u
 import { pullCause } from '../../../clients/application/unpulled-image.ts';
 import { containerFailure, awaitsRestart } from '../pod-health.ts';
 import { containerEnd, startErrorOf } from './container-end.ts';
+import { runtimeCause } from './kubernetes-messages.ts';
 import { newestEvent } from './object-events.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
 import { rootMessage } from './words.ts';
 
 export const containerFailing = defineQuestion<Pod>({
   kinds: ['Pod'],
+  cause: 'container-not-started',
   answer(pod, source) {
     if (pod.metadata.deletionTimestamp !== undefined) return undefined;
     const { initContainerStatuses = [], containerStatuses = [] } = pod.status;
     const failing =
       [...initContainerStatuses, ...containerStatuses].find((each) => containerFailure(each) !== undefined) ??
       containerStatuses.find((each) => pod.status.phase === 'Running' && awaitsRestart(pod, each));
-    return failing === undefined ? endedForGood(pod) : failureOf(pod, failing, source);
+    if (failing === undefined) return endedForGood(pod);
+    return imageVolumeFinding(pod, failing, source) ?? { container: failing.name, ...failureOf(pod, failing, source) };
   },
 });
 
@@ -29,6 +32,8 @@ function endedForGood({ spec, status }: Pod): Finding | undefined {
   if (ended === undefined || spec.restartPolicy !== 'Always' || status.phase !== 'Running') return undefined;
   return {
     state: 'is not ready',
+    cause: 'container-completes',
+    container: ended.name,
     because: `container ${ended.name} has ended, and its own restartPolicy does not restart it`,
     steps: ['A pod is ready only while all its containers run'],
     next: `For one-off work, move ${ended.name} to initContainers`,
@@ -47,8 +52,6 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
     return { state, ...containerEnd(pod, status, end, source) };
   }
   const error = startErrorOf(waiting?.message ?? waiting?.reason ?? '');
-  const ofVolume = imageVolumeFinding(pod, status, source);
-  if (ofVolume !== undefined) return ofVolume;
   const ofOwnImage = /^(?:ErrImage|ImagePull)/.test(waiting?.reason ?? '') ? ownImageFinding(pod, status, source) : undefined;
   if (ofOwnImage !== undefined) return ofOwnImage;
   switch (waiting?.reason) {
@@ -58,6 +61,7 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
     case 'ErrImageNeverPull':
       return {
         state: 'cannot start',
+        cause: 'image-not-pulled',
         because: `container ${status.name} has imagePullPolicy Never, and ${pod.spec.nodeName} does not have its image`,
         steps: [`The kubelet reports: ${waiting.message}`, 'An image built on your computer is not on the nodes'],
         next: 'Push the image to a registry and set imagePullPolicy to IfNotPresent, or load the image onto every node',
@@ -67,6 +71,7 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
     default:
       return {
         state: 'cannot start',
+        cause: waiting?.reason === 'PostStartHookError' ? 'hook-fails' : runtimeCause(waiting?.message ?? ''),
         because: `container ${status.name}: ${error}`,
         symptom: { kind: 'crash', container: status.name, lines: [error] },
         next: 'Correct the container in spec.containers, then create the pod again',
@@ -79,7 +84,8 @@ function imageVolumeFinding(pod: Pod, { name, state }: ContainerStatus, source: 
   const container = allContainers(pod.spec).find((each) => each.name === name);
   const found = { state: 'cannot start', steps: [`The kubelet reports: ${message}`], hasCause: true } as const;
   for (const { name: volume, subPath } of container?.volumeMounts ?? []) {
-    const image = pod.spec.volumes?.find((each) => each.name === volume)?.image?.reference;
+    const index = (pod.spec.volumes ?? []).findIndex((each) => each.name === volume);
+    const image = pod.spec.volumes?.[index]?.image?.reference;
     if (image === undefined) continue;
     const subject = `the image ${image} of volume ${volume}`;
     if (message.includes(`image subpath "${subPath}"`)) {
@@ -97,7 +103,7 @@ function imageVolumeFinding(pod: Pod, { name, state }: ContainerStatus, source: 
       because: `cannot be pulled: ${rootMessage(message.replace(/^Back-off.*?ErrImagePull: /, ''))}`,
       next: reason === 'ErrImageNeverPull' ? 'Set pullPolicy of the volume to IfNotPresent' : pullAdvice(image, source),
     };
-    return { ...found, because: `${subject} ${because}`, next };
+    return { ...found, cause: 'image-not-pulled', field: ['volumes', index, 'image', 'reference'], because: `${subject} ${because}`, next };
   }
   return undefined;
 }
@@ -126,6 +132,8 @@ function ownImageFinding(pod: Pod, { name, state }: ContainerStatus, source: Why
   const steps = [`The kubelet reports: ${rootMessage(message.replace(/^Back-off.*?ErrImagePull: /, ''))}`];
   return {
     state: 'cannot start',
+    cause: 'image-not-pulled',
+    field: ['image'],
     because: `the image ${image} of container ${name} ${cause.because}`,
     steps,
     hasCause: true,
@@ -140,6 +148,8 @@ function unpulled(pod: Pod, { name }: ContainerStatus, message: string, source: 
   const failed = newestEvent(source, pod, ['Failed'], (event) => event.message?.includes('Failed to pull') === true)?.message;
   return {
     state: 'cannot start',
+    cause: 'image-not-pulled',
+    field: ['image'],
     because: `the image ${image} of container ${name} cannot be pulled: ${rootMessage(failed ?? message)}`,
     steps: ['The kubelet tries again, and waits longer each time, up to 5 minutes', ...localImageSteps(container)],
     symptom: { kind: 'pull', container: name },

@@ -1,19 +1,17 @@
 // Says why a controller could not create a pod or Job: the API server refused it, for example because of a quota.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { creationCause } from './kubernetes-messages.ts';
 import { newestEvent } from './object-events.ts';
 import type { Finding, WhySource } from './question.ts';
 import { inNamespace } from './words.ts';
 
 /** `message` is the controller's own report, if the status of its object has one. */
-export function creationFailure(
-  owner: KubeObject,
-  source: WhySource,
-  message?: string,
-): Pick<Finding, 'because' | 'steps' | 'next' | 'symptom' | 'hasCause'> | undefined {
+export function creationFailure(owner: KubeObject, source: WhySource, message?: string): Omit<Finding, 'state'> | undefined {
   const reported = message ?? newestEvent(source, owner, ['FailedCreate'])?.message;
   if (reported === undefined) return undefined;
   const refusal = reported.replace(/^Error creating(?: job)?: /, '').replace(/^[\w.]+ "[^"]*" is forbidden: /, '');
   return {
+    cause: creationCause(refusal),
     because: `the API server refuses its ${owner.kind === 'CronJob' ? 'Jobs' : 'pods'}: ${refusal}`,
     next: adviceFor(refusal, owner),
     symptom: { kind: 'refused' },

@@ -8,6 +8,7 @@ import { inNamespace } from './words.ts';
 
 export const cronJobIdle = defineQuestion<CronJob>({
   kinds: ['CronJob'],
+  cause: 'paused',
   answer(cronJob, source, ask) {
     const { metadata, spec, status } = cronJob;
     const state = 'starts no Job';
@@ -26,7 +27,7 @@ export const cronJobIdle = defineQuestion<CronJob>({
     }
     const [newest, earlier] = jobs.toSorted((left, right) => (left.metadata.creationTimestamp < right.metadata.creationTimestamp ? 1 : -1));
     // A Job whose pod is just starting has no result yet.
-    const last = newest !== undefined && ask(newest)?.because.includes(' is starting: ') === true ? earlier : newest;
+    const last = newest !== undefined && ask(newest)?.cause === 'starting' ? earlier : newest;
     const found = last && ask(last);
     if (found !== undefined)
       return { ...found, state: 'did not succeed last time', because: `Job ${last?.metadata.name} ${found.state}: ${found.because}` };

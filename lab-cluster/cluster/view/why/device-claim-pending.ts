@@ -7,6 +7,7 @@ import { defineQuestion } from './question.ts';
 
 export const deviceClaimPending = defineQuestion<ResourceClaim>({
   kinds: ['ResourceClaim'],
+  cause: 'device-claim-invalid',
   answer(claim, source) {
     if (claim.status.allocation !== undefined) return undefined;
     const { namespace, name } = claim.metadata;

@@ -10,7 +10,7 @@ import { editDistance, nearestName } from '../../../api/shared/names/nearest-nam
 import { counted, listed } from '../../../base/text/phrases.ts';
 import type { Finding, WhySource } from './question.ts';
 
-export type DeviceCause = Pick<Finding, 'because' | 'steps' | 'next'>;
+export type DeviceCause = Pick<Finding, 'cause' | 'because' | 'steps' | 'next'>;
 
 const SHOW_DEVICES = 'kubectl get resourceslices -o yaml';
 const INSTALL = 'Install the driver of these devices. The sample devices/gpu-driver.yaml has one for simulated GPUs';
@@ -69,6 +69,7 @@ export function deviceShortage(claims: readonly ResourceClaim[], source: WhySour
       matchAttribute ? `the same ${matchAttribute}` : `different values of ${distinctAttribute}`,
     );
   return {
+    cause: 'no-device',
     because: `no node has enough free devices ${constraints.length > 0 ? `with ${listed(constraints)}` : 'for all requests together'}`,
     next: `Ask for less. See what each node has: ${SHOW_DEVICES}`,
   };
@@ -91,8 +92,12 @@ function shortageOf(
     groups.some((group) => group.filter(isUsable).length >= Math.max(count, allocationMode === 'All' ? group.length : 0));
   if (!isEnough(() => true)) {
     const most = Math.max(...groups.map(({ length }) => length));
-    if (most === 0) return { because: `no node can reach the ${total}`, next: `See where they are: ${SHOW_DEVICES}` };
-    return { because: `${subject} needs ${count} devices on one node, and no node has more than ${most}`, next: 'Ask for fewer devices' };
+    if (most === 0) return { cause: 'no-device', because: `no node can reach the ${total}`, next: `See where they are: ${SHOW_DEVICES}` };
+    return {
+      cause: 'no-device',
+      because: `${subject} needs ${count} devices on one node, and no node has more than ${most}`,
+      next: 'Ask for fewer devices',
+    };
   }
   const pool = matching.find((offer) => offer.pool.problem)?.pool;
   if (!isEnough((offer) => !offer.pool.problem)) {
@@ -118,6 +123,7 @@ function shortageOf(
     ...(taints.length > 0 ? [`${some(taints, 'has', 'have')} the taint ${listed([...new Set(taints)])}`] : []),
   ];
   return {
+    cause: 'no-device',
     because: `the cluster has ${total}${subject === 'it' ? '' : ` for ${subject}`}, but ${facts.join(', and ')}`,
     next:
       taints.length > 0
@@ -158,6 +164,7 @@ function matchingOffers(
   return large.length > 0
     ? large
     : {
+        cause: 'no-device',
         because: `no matching device can give ${listed(amounts)}`,
         steps: left.slice(0, 1).map(describeOffer),
         next: 'Lower or correct capacity.requests',

@@ -9,6 +9,7 @@ import { inNamespace } from './words.ts';
 
 export const forbidden = defineQuestion({
   kinds: ['Pod', 'ServiceAccount'],
+  cause: 'access-denied',
   answer(object, source) {
     const found = refusalOf(object, source);
     return found && { ...found, symptom: { kind: 'forbidden' }, hasCause: true };
@@ -22,8 +23,12 @@ export function refusalOf(object: KubeObject, source: WhySource): Finding | unde
   const refused = source.refusal(`system:serviceaccount:${namespace}:${account}`, object.kind === 'Pod' ? name : undefined);
   if (refused === undefined) return undefined;
   const finding = refusalFinding(refused, { namespace, account }, source);
+  // Simulated proxies watch EndpointSlices in every version, while older real ones need only Endpoints.
+  const cause = refused.resource === 'endpointslices' ? 'not-simulated' : 'access-denied';
   const near = nearGrant(refused, { namespace, account }, source);
-  return near === undefined ? finding : { state: finding.state, because: `${finding.because} (403); ${near.because}`, next: near.next };
+  return near === undefined
+    ? { ...finding, cause }
+    : { state: finding.state, cause, because: `${finding.because} (403); ${near.because}`, next: near.next };
 }
 
 function refusalFinding(

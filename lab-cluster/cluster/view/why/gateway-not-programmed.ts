@@ -17,6 +17,7 @@ const ADVICE: Readonly<Record<string, string>> = {
 
 export const gatewayNotProgrammed = defineQuestion<Gateway | GatewayClass>({
   kinds: ['Gateway', 'GatewayClass'],
+  cause: 'gateway-invalid',
   answer(object, source, ask) {
     // Istio has another kind with the name Gateway.
     if (!isOfGatewayApi(object)) return undefined;
@@ -45,7 +46,12 @@ export function isCurrent({ metadata }: KubeObject, conditions: readonly Conditi
 
 export function unseen(controllerName: string): Finding {
   const because = `the controller ${controllerName} has not seen its newest version`;
-  return { state: 'is not in effect', because, next: 'Check that the controller pod is running, and read its log' };
+  return {
+    state: 'is not in effect',
+    cause: 'controller-pending',
+    because,
+    next: 'Check that the controller pod is running, and read its log',
+  };
 }
 
 /** The message of a condition as a clause. */
@@ -61,13 +67,14 @@ function classFinding({ spec, status }: GatewayClass): Finding | undefined {
   const because = `no controller named ${spec.controllerName} has accepted it`;
   return {
     state,
+    cause: 'no-controller',
     because,
     awaitsController: true,
     next: 'Install that controller, or create a class with the controllerName of an installed one',
   };
 }
 
-function listenerFinding({ status }: Gateway): Finding | undefined {
+function listenerFinding({ spec, status }: Gateway): Finding | undefined {
   const { listeners = [] } = status ?? {};
   const faults = listeners.flatMap(({ name, conditions }) => {
     const fault = conditions.find(({ type, status: value }) => (type === 'Accepted' || type === 'ResolvedRefs') && value === 'False');
@@ -75,9 +82,13 @@ function listenerFinding({ status }: Gateway): Finding | undefined {
   });
   const [first] = faults;
   if (first === undefined) return undefined;
+  const isUnsimulated =
+    first.fault.reason === 'UnsupportedProtocol' &&
+    spec.listeners.some(({ name, protocol }) => name === first.name && ['TCP', 'TLS', 'UDP'].includes(protocol));
   const state = faults.length === listeners.length ? STATE : 'only partly works';
   return {
     state,
+    cause: isUnsimulated ? 'not-simulated' : 'gateway-invalid',
     because: `its listener ${first.name} is invalid: ${clauseOf(first.fault)}`,
     next: ADVICE[first.fault.reason ?? ''] ?? '',
   };

@@ -8,6 +8,7 @@ const STATE = 'routes no requests';
 
 export const ingressWithoutBackend = defineQuestion<Ingress>({
   kinds: ['Ingress'],
+  cause: 'no-controller',
   answer(ingress, source, ask) {
     const services = servicesBehind(ingress, source.application().around);
     for (const service of services) {

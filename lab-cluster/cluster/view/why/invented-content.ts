@@ -4,9 +4,9 @@ import { INVENTED } from '../../../api/shared/object/stand-in.ts';
 import { type Application, createApplication } from '../../../clients/application/application.ts';
 import { basisOf } from '../../../clients/application/assumptions/stand-in.ts';
 import type { Surroundings } from '../../../clients/application/surroundings.ts';
+import { isAccessDenial } from './kubernetes-messages.ts';
 import type { Finding, WhySource } from './question.ts';
 
-export const ONLY_STAND_IN = 'kubelab has only a stand-in for';
 /** No content of a stand-in leads to these. */
 const OTHER_SYMPTOMS = /^(?:pull|config|memory|mount|pending|refused)$/;
 const OF_RIGHTS = /^(?:ServiceAccount|Role|ClusterRole)$/;
@@ -17,7 +17,11 @@ export function withInventedContent(finding: Finding, object: KubeObject, source
   if (finding.isAssumed || finding.isHarmless || OTHER_SYMPTOMS.test(symptom?.kind ?? '')) return finding;
   const application = source.application();
   const basis = basisOf(object, application.linksOf, application.around);
-  const isAboutRights = symptom?.kind === 'forbidden' || /forbidden/i.test(because);
+  const isAboutRights =
+    symptom?.kind === 'forbidden' ||
+    finding.cause === 'access-denied' ||
+    finding.mistake?.name === 'request-forbidden' ||
+    (symptom?.lines ?? []).some(isAccessDenial);
   const invented = basis.find((each) => inventedName(each) !== undefined && OF_RIGHTS.test(each.kind) === isAboutRights);
   if (invented === undefined) return finding;
   const shownIn = (model: Application): readonly string[] =>
@@ -30,8 +34,8 @@ export function withInventedContent(finding: Finding, object: KubeObject, source
   // A stand-in has each key that its source gives it.
   if (shown.some((name) => /^missing-(?!service$|service-port$)/.test(name))) return finding;
   if (shownIn(application.around.index(withoutInventedSettings)).length > 0) return finding;
-  const doubt = `${ONLY_STAND_IN} ${inventedName(invented)}, which may be the cause`;
-  return { ...finding, because: `${because}; ${doubt}`, next: '', isAssumed: true };
+  const doubt = `kubelab has only a stand-in for ${inventedName(invented)}, which may be the cause`;
+  return { ...finding, cause: 'invented-content', because: `${because}; ${doubt}`, next: '', isAssumed: true };
 }
 
 function inventedName({ metadata }: KubeObject): string | undefined {

@@ -3,6 +3,7 @@ import { trueCondition } from '../../../api/batch/job/finished.ts';
 import type { Job } from '../../../api/batch/job/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { absentController } from './absent-component.ts';
+import type { ObservedName } from './cause-names.ts';
 import { creationFailure } from './creation-failure.ts';
 import { ownMistakes } from './mistakes.ts';
 import { ownedBy, unreadyPods } from './owned-pods.ts';
@@ -10,15 +11,23 @@ import { type Ask, defineQuestion, type Finding, type WhySource } from './questi
 import { counted } from '../../../base/text/phrases.ts';
 import { inNamespace } from './words.ts';
 
+/** For a Job that has no failed pod left. */
+const CAUSES: Readonly<Record<string, ObservedName>> = { BackoffLimitExceeded: 'evidence-deleted', DeadlineExceeded: 'deadline-exceeded' };
+
 export const jobFailed = defineQuestion<Job>({
   kinds: ['Job'],
+  cause: 'pod-failed',
   answer(job, source, ask) {
     const failed = trueCondition(job, 'Failed') ?? trueCondition(job, 'FailureTarget');
-    if (failed !== undefined) return failure(job, failed.message ?? failed.reason ?? '', source, ask);
+    if (failed !== undefined)
+      return {
+        cause: CAUSES[failed.reason ?? ''] ?? 'container-crashes',
+        ...failure(job, failed.message ?? failed.reason ?? '', source, ask),
+      };
     if (trueCondition(job, 'Complete') !== undefined) return undefined;
     if (job.spec.suspend === true) {
       const next = `kubectl patch job ${job.metadata.name}${inNamespace(job.metadata)} -p '{"spec":{"suspend":false}}'`;
-      return { state: 'does not run', because: 'it is suspended', next };
+      return { state: 'does not run', cause: 'paused', because: 'it is suspended', next };
     }
     return unfinished(job, source, ask);
   },
@@ -51,11 +60,13 @@ function unfinished(job: Job, source: WhySource, ask: Ask): Finding | undefined 
   const found = waiting && ask(waiting);
   const hasEnded = waiting?.status.containerStatuses?.some((each) => each.state?.terminated?.exitCode === 0) === true;
   const endless = hasEnded ? ownMistakes(job, source).find(({ name }) => name === 'container-never-ends') : undefined;
-  if (found !== undefined && endless !== undefined) return { state, because: endless.because, next: endless.repair.text };
+  if (found !== undefined && endless !== undefined)
+    return { state, cause: 'mistake', mistake: endless, because: endless.because, next: endless.repair.text };
   if (found !== undefined) return { ...found, state, because: `pod ${waiting?.metadata.name} ${found.state}: ${found.because}` };
   if ((job.status.active ?? 0) > 0) return undefined;
   const manager = absentController(source, 'job-controller');
-  if (manager !== undefined) return { state, because: `${manager.because}, so nothing creates its pods`, next: manager.repair };
+  if (manager !== undefined)
+    return { state, cause: 'component-down', because: `${manager.because}, so nothing creates its pods`, next: manager.repair };
   const last = lastFailure(job, source, ask);
   if (last !== undefined) return { ...last, state, steps: ['The Job waits longer after each failure, then starts another pod'] };
   const refused = creationFailure(job, source);

@@ -80,7 +80,8 @@ function absentClaim(pod: Pod, source: WhySource): DeviceCause | undefined {
       return { because: `its ${kind} ${name} is being deleted`, next: 'Create it again when it is gone' };
     if (own !== undefined) continue;
     const refusal = newestEvent(source, pod, ['FailedResourceClaimCreation'])?.message?.split('create ResourceClaim : ')[1];
-    if (refusal === undefined) return { because: 'the controller manager has not created its ResourceClaim yet' };
+    if (refusal === undefined)
+      return { cause: 'controller-pending', because: 'the controller manager has not created its ResourceClaim yet' };
     return {
       because: `the API server rejects its ResourceClaim: ${refusal.replace(/^.* is forbidden: /, '')}`,
       next: `See the claims and quotas: kubectl get resourceclaims,quota${inNamespace(pod.metadata)}`,

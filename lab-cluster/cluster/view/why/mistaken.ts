@@ -10,11 +10,13 @@ import { defineQuestion, type Finding, type WhySource } from './question.ts';
 
 /** The status of a Service or an Ingress says little, so its mistakes come before it. */
 export const brokenLink = defineQuestion({
+  cause: 'mistake',
   answer: (object, source) => (reportsItself(object) ? undefined : firstFailure(object, source)),
 });
 
 /** For workloads and the Gateway API, what was observed comes first. */
 export const predictedFailure = defineQuestion({
+  cause: 'mistake',
   answer: (object, source) => (reportsItself(object) ? firstFailure(object, source) : undefined),
 });
 
@@ -31,11 +33,12 @@ function firstFailure(object: KubeObject, source: WhySource): Finding | undefine
   if (setter !== undefined)
     return {
       state: mistake.state,
+      mistake,
       because: `${mistake.because}; kubelab does not run the operator that may set it: ${placeholderText(setter)}`,
       isAssumed: true,
     };
   const steps = object.kind === 'PersistentVolumeClaim' ? ['Most of a claim cannot be changed, so delete it and apply it again'] : [];
-  return { state: mistake.state, because: becauseOf(mistake, object), steps, next: mistake.repair.text };
+  return { state: mistake.state, mistake, because: becauseOf(mistake, object), steps, next: mistake.repair.text };
 }
 
 /** Some operators label pods themselves, with a key in their own domain. */

@@ -10,7 +10,7 @@ import type { Mistake } from '../../../clients/application/model-types.ts';
 import { grouped } from '../../../clients/application/surroundings.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
 import { podsBehind } from './owned-pods.ts';
-import type { WhySource } from './question.ts';
+import type { Finding, WhySource } from './question.ts';
 
 /** Probes and memory limits end a container only after a while, so it must have run this long to contradict them. */
 const PROVEN_MS = 300_000;
@@ -28,6 +28,18 @@ export function ownMistakes(object: KubeObject, source: WhySource): readonly Mis
     return mistake === (same.find(({ outcome }) => outcome === 'fails') ?? same[0]);
   });
   return distinct.filter((mistake) => !isContradicted(mistake, object, source));
+}
+
+/**
+ * The mistake as the user has written it: in the workload, and not in its pod. A question that has observed a problem without the
+ * model confirms the mistake that has the very same repair.
+ */
+export function writtenMistake({ mistake, next }: Finding, object: KubeObject, source: WhySource): Mistake | undefined {
+  if (mistake === undefined && !next) return undefined;
+  const application = source.application();
+  const written = application.mistakesOf(application.around.topOwner(object));
+  if (mistake === undefined) return [...written, ...application.mistakesOf(object)].find(({ repair }) => repair.text === next);
+  return written.includes(mistake) ? mistake : (written.find(({ because }) => because === mistake.because) ?? mistake);
 }
 
 /** The mistakes in the ConfigMaps, Secrets, claims and bindings of a workload, and in the policies that govern it or a Service's pods. */

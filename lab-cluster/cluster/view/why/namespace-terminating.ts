@@ -15,6 +15,7 @@ const TELLING = [
 
 export const namespaceTerminating = defineQuestion<Namespace>({
   kinds: ['Namespace'],
+  cause: 'terminating',
   answer({ metadata, status }, source) {
     if (metadata.deletionTimestamp === undefined) return undefined;
     const state = 'stays Terminating';

@@ -9,6 +9,7 @@ const PRESSURES: ReadonlySet<string> = new Set(['MemoryPressure', 'DiskPressure'
 
 export const nodeNotReady = defineQuestion<KubeNode>({
   kinds: ['Node'],
+  cause: 'node-unavailable',
   answer(node, source) {
     const { metadata, spec, status } = node;
     const { name } = metadata;

@@ -5,11 +5,13 @@ import type { Service } from '../../../api/core/service/types.ts';
 import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
 import type { NetworkPolicy } from '../../../api/networking/network-policy/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { ObservedName } from './cause-names.ts';
 import { defineQuestion, type Finding, type LostPacket, type WhySource } from './question.ts';
 import { listed } from '../../../base/text/phrases.ts';
 
 export const packetLost = defineQuestion<Service | Pod>({
   kinds: ['Service', 'Pod'],
+  cause: 'request-lost',
   answer(object, source) {
     if (object.kind === 'Pod') return droppedRequest(object as Pod, source);
     const lost = source.lostRequestTo(object as Service);
@@ -39,10 +41,12 @@ function droppedRequest(pod: Pod, source: WhySource): Finding | undefined {
   return missed?.isUnexplained === true ? findingOf('did not receive the last request', missed, source) : undefined;
 }
 
-function findingOf(state: string, { sender, verdict }: LostPacket, source: WhySource): Finding {
+function findingOf(state: string, lost: LostPacket, source: WhySource): Finding {
+  const { sender, verdict } = lost;
   const from = sender === 'client' ? 'a client outside the cluster' : sender.includes('/') ? `pod ${sender}` : sender;
   return {
     state,
+    cause: lossCause(lost),
     because: verdict,
     steps: sender === '' ? [] : [`The request came from ${from}`],
     next: 'Trace a packet hop by hop, in the cluster view or with "kubelab packet"',
@@ -50,8 +54,13 @@ function findingOf(state: string, { sender, verdict }: LostPacket, source: WhySo
   };
 }
 
+function lossCause({ isDroppedByPolicy, isRefused }: LostPacket): ObservedName {
+  if (isDroppedByPolicy === true) return 'policy-drops-request';
+  return isRefused === true ? 'request-refused' : 'request-lost';
+}
+
 /** The verdict names the policies that dropped the packet. A mistake in their rules for that direction is the probable cause. */
-function policyCause(verdict: string, source: WhySource): Partial<Pick<Finding, 'because' | 'next'>> {
+function policyCause(verdict: string, source: WhySource): Partial<Pick<Finding, 'because' | 'mistake' | 'next'>> {
   const [, names = '', direction] = /NetworkPolic(?:y|ies) (.+?) allows traffic (to|from) /.exec(verdict) ?? [];
   const application = source.application();
   const policies = [...names.matchAll(/([\w-]+)\/([\w.-]+)/g)].flatMap(([, namespace, name = '']) =>
@@ -65,7 +74,7 @@ function policyCause(verdict: string, source: WhySource): Partial<Pick<Finding, 
         : path.includes(direction === 'to' ? 'ingress' : 'egress'),
     );
   if (mistake === undefined) return missingPort(verdict, policies, direction === 'to' ? 'ingress' : 'egress');
-  return { because: `${verdict}; the probable cause is that ${mistake.because}`, next: mistake.repair.text };
+  return { mistake, because: `${verdict}; the probable cause is that ${mistake.because}`, next: mistake.repair.text };
 }
 
 /** Only if every rule lists single port numbers, and none is that of the packet. */
@@ -94,6 +103,12 @@ export function lostBehindProxy({ metadata }: KubeObject, source: WhySource): Fi
     .flatMap(({ endpoints }) => (endpoints ?? []).flatMap(({ addresses: [address = ''] }) => source.lostRequestAt(address) ?? []));
   const next = 'Check the targetPort of the Service, and that NetworkPolicies let the proxy reach the pods';
   return (
-    lost && { state: 'has a pod that did not answer the last request', because: lost.verdict, next, ...policyCause(lost.verdict, source) }
+    lost && {
+      state: 'has a pod that did not answer the last request',
+      cause: lossCause(lost),
+      because: lost.verdict,
+      next,
+      ...policyCause(lost.verdict, source),
+    }
   );
 }

@@ -1,5 +1,6 @@
 // Why has a pod failed for good? It was evicted or too slow, or its containers ended with an error and may not restart.
 import type { Pod } from '../../../api/core/pod/types.ts';
+import type { ObservedName } from './cause-names.ts';
 import { containerEnd } from './container-end.ts';
 import { defineQuestion } from './question.ts';
 import { rootMessage } from './words.ts';
@@ -10,8 +11,17 @@ const ADVICE: Readonly<Record<string, string>> = {
   DeadlineExceeded: 'Raise spec.activeDeadlineSeconds, or make the work shorter',
 };
 
+const CAUSES: Readonly<Record<string, ObservedName>> = {
+  AppArmor: 'node-lacks-feature',
+  DeadlineExceeded: 'deadline-exceeded',
+  NodeAffinity: 'no-node',
+  NodePorts: 'no-node',
+  SysctlForbidden: 'node-lacks-feature',
+};
+
 export const podFailed = defineQuestion<Pod>({
   kinds: ['Pod'],
+  cause: 'pod-failed',
   answer(pod, source) {
     const { status, metadata } = pod;
     if (status.phase !== 'Failed' || metadata.deletionTimestamp !== undefined) return undefined;
@@ -20,7 +30,12 @@ export const podFailed = defineQuestion<Pod>({
       const advice = ADVICE[status.reason];
       const isReplaced = status.reason === 'Evicted' && metadata.ownerReferences?.some(({ controller }) => controller === true) === true;
       const next = isReplaced ? `${advice}. Its workload has created another one` : advice;
-      return { state, because: `${status.reason}: ${rootMessage(status.message ?? '')}`, ...(next !== undefined && { next }) };
+      return {
+        state,
+        cause: CAUSES[status.reason] ?? 'pod-failed',
+        because: `${status.reason}: ${rootMessage(status.message ?? '')}`,
+        ...(next !== undefined && { next }),
+      };
     }
     const statuses = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
     const failed = statuses.find((each) => (each.state?.terminated?.exitCode ?? 0) !== 0);

@@ -3,6 +3,7 @@ import type { Container, Probe } from '../../../api/core/pod/spec/container.ts';
 import { isPodReady, podCondition } from '../../../api/core/pod/readiness.ts';
 import type { ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
 import { absentKubelet } from './absent-kubelet.ts';
+import { probeFieldIn } from './kubernetes-messages.ts';
 import { isAboutContainer, newestEvent } from './object-events.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
 import { listed } from '../../../base/text/phrases.ts';
@@ -12,6 +13,7 @@ const STATE = 'is not ready';
 
 export const podNotReady = defineQuestion<Pod>({
   kinds: ['Pod'],
+  cause: 'not-ready',
   answer(pod, source) {
     const { spec, status } = pod;
     if (status.phase !== 'Running' || isPodReady(pod)) return undefined;
@@ -21,13 +23,14 @@ export const podNotReady = defineQuestion<Pod>({
       const containers = isOff ? 'have ended' : 'may still run, but nothing checks them';
       return {
         state: STATE,
+        cause: 'node-unavailable',
         because: absent.because,
         steps: [`Its containers ${containers}, and Services send it no traffic`],
         next: `${absent.repair}. Otherwise the pod is deleted after 5 minutes, and its workload creates another one elsewhere`,
       };
     }
     const unready = (status.containerStatuses ?? []).find(({ ready }) => !ready);
-    return unready === undefined ? openGate(pod) : probeFinding(pod, unready, source);
+    return unready === undefined ? openGate(pod) : { container: unready.name, ...probeFinding(pod, unready, source) };
   },
 });
 
@@ -37,6 +40,7 @@ function openGate(pod: Pod): Finding {
     return { state: STATE, because: podCondition(pod, 'Ready')?.message ?? 'the kubelet has not reported it as ready yet' };
   return {
     state: STATE,
+    cause: 'condition-unmet',
     because: `its readiness ${open.length === 1 ? 'gate' : 'gates'} ${listed(open.map(({ conditionType }) => conditionType))} ${open.length === 1 ? 'is' : 'are'} not True`,
     steps: ['All its containers are ready. A controller outside the kubelet must set this condition in the status of the pod'],
     next: 'Start that controller, or remove spec.readinessGates',
@@ -44,7 +48,8 @@ function openGate(pod: Pod): Finding {
 }
 
 function probeFinding(pod: Pod, { name, started, state }: ContainerStatus, source: WhySource): Finding {
-  if (state?.terminated !== undefined) return { state: STATE, because: `container ${name} has ended, and is not restarted` };
+  if (state?.terminated !== undefined)
+    return { state: STATE, cause: 'container-completes', because: `container ${name} has ended, and is not restarted` };
   const container = pod.spec.containers.find((each) => each.name === name);
   const probe = started === false ? container?.startupProbe : container?.readinessProbe;
   const word = started === false ? 'startup' : 'readiness';
@@ -55,6 +60,8 @@ function probeFinding(pod: Pod, { name, started, state }: ContainerStatus, sourc
   const delay = failure === undefined && initialDelaySeconds > 0 ? [`The first probe comes ${initialDelaySeconds} s after the start`] : [];
   return {
     state: STATE,
+    cause: failure === undefined ? 'not-ready' : 'probe-fails',
+    field: failure === undefined ? [`${word}Probe`] : probeFieldIn(failure),
     because:
       failure === undefined
         ? `the first ${word} probe of container ${name} has not succeeded yet`

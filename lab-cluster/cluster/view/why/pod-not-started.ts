@@ -3,6 +3,7 @@ import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { absentKubelet } from './absent-kubelet.ts';
 import { heldDisk } from './held-disk.ts';
+import { runtimeCause } from './kubernetes-messages.ts';
 import { unpreparedDevice } from './missing-device.ts';
 import { newestEvent } from './object-events.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
@@ -12,11 +13,18 @@ const STATE = 'does not start';
 
 export const podNotStarted = defineQuestion<Pod>({
   kinds: ['Pod'],
+  cause: 'volume-not-mounted',
   answer(pod, source) {
     const { metadata, spec, status } = pod;
     if (!spec.nodeName || isPodTerminal(pod) || status.phase !== 'Pending') return undefined;
     const absent = absentKubelet(source, spec.nodeName);
-    if (absent !== undefined) return { state: STATE, because: `${absent.because}, so nothing starts its containers`, next: absent.repair };
+    if (absent !== undefined)
+      return {
+        state: STATE,
+        cause: 'node-unavailable',
+        because: `${absent.because}, so nothing starts its containers`,
+        next: absent.repair,
+      };
     // A sidecar that has started holds nothing up.
     const isSidecar = (name: string): boolean => spec.initContainers?.find((each) => each.name === name)?.restartPolicy === 'Always';
     const init = status.initContainerStatuses?.find(
@@ -25,6 +33,7 @@ export const podNotStarted = defineQuestion<Pod>({
     if (init !== undefined) {
       return {
         state: STATE,
+        cause: 'init-container-waits',
         because: `its init container ${init.name} is still running`,
         symptom: { kind: 'waiting', container: init.name, lines: source.lastWords(pod, init.name) },
         steps: [
@@ -35,8 +44,14 @@ export const podNotStarted = defineQuestion<Pod>({
       };
     }
     const device = unpreparedDevice(pod, source);
-    if (device !== undefined) return { ...device, state: STATE, hasCause: true };
-    return unmounted(pod, source) ?? { state: 'is starting', because: 'the kubelet is preparing its volumes, network and images' };
+    if (device !== undefined) return { cause: 'device-claim-invalid', ...device, state: STATE, hasCause: true };
+    return (
+      unmounted(pod, source) ?? {
+        state: 'is starting',
+        cause: 'starting',
+        because: 'the kubelet is preparing its volumes, network and images',
+      }
+    );
   },
 });
 
@@ -65,13 +80,26 @@ function unmounted(pod: Pod, source: WhySource): Finding | undefined {
     if (event.message.includes('OOM-killed')) {
       const steps = [`The kubelet reports: ${event.message}`];
       const symptom = { kind: 'memory', lines: [event.message] } as const;
-      return { state: STATE, because: rootMessage(event.message), steps, next: 'Raise resources.limits.memory', symptom };
+      return {
+        state: STATE,
+        cause: 'out-of-memory',
+        because: rootMessage(event.message),
+        steps,
+        next: 'Raise resources.limits.memory',
+        symptom,
+      };
     }
     const next =
       runtimeClassName === undefined
         ? `Look at its node: kubectl describe node ${nodeName}`
         : `Add the handler of RuntimeClass ${runtimeClassName} to the container runtime of ${nodeName}, or remove spec.runtimeClassName`;
-    return { state: STATE, because: rootMessage(event.message), steps: [`The kubelet reports: ${event.message}`], next };
+    return {
+      state: STATE,
+      cause: runtimeCause(event.message),
+      because: rootMessage(event.message),
+      steps: [`The kubelet reports: ${event.message}`],
+      next,
+    };
   }
   const steps = [`The kubelet reports: ${event.message}`];
   const held = heldDisk(pod, source);

@@ -10,6 +10,7 @@ const RECOVERED_MS = 600_000;
 
 export const podRestarted = defineQuestion<Pod>({
   kinds: ['Pod'],
+  cause: 'container-crashes',
   answer(pod, source) {
     const status = pod.status.containerStatuses?.find(({ lastState }) => lastState?.terminated !== undefined);
     const end = status?.lastState?.terminated;

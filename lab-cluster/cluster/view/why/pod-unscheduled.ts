@@ -4,6 +4,7 @@ import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
 import { isPodTerminal, podCondition } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { absentComponent } from './absent-component.ts';
+import { schedulingCause } from './kubernetes-messages.ts';
 import { missingDevice } from './missing-device.ts';
 import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
 import { unfitNodes } from './unfit-nodes.ts';
@@ -15,6 +16,7 @@ const DEFAULT_SCHEDULER = 'default-scheduler';
 
 export const podUnscheduled = defineQuestion<Pod>({
   kinds: ['Pod'],
+  cause: 'unschedulable',
   answer(pod, source, ask) {
     const { spec, status, metadata } = pod;
     if (spec.nodeName || isPodTerminal(pod)) return undefined;
@@ -32,7 +34,7 @@ export const podUnscheduled = defineQuestion<Pod>({
     if (idle !== undefined) return idle;
     const scheduled = podCondition(pod, 'PodScheduled');
     const device = missingDevice(pod, source);
-    if (device !== undefined) return { ...device, state: STATE, hasCause: true };
+    if (device !== undefined) return { cause: 'device-claim-invalid', ...device, state: STATE, hasCause: true };
     if (scheduled?.status !== 'False' || (status.nominatedNodeName && !hasWeakerPods(pod, source))) {
       // The scheduler sets no condition while it waits for a volume. A provisioner that only takes time is not a cause.
       const claim = claimFinding(pod, source, ask);
@@ -70,10 +72,12 @@ function withoutScheduler({ spec, status }: Pod, source: WhySource): Finding | u
   const error = source.startError('kube-scheduler');
   if (error !== undefined) {
     const next = 'Correct the ConfigMap kube-scheduler in the namespace kube-system: the scheduler tries again every 10 s';
-    return { state: STATE, because: `the scheduler cannot start: ${error}`, next };
+    return { state: STATE, cause: 'component-down', because: `the scheduler cannot start: ${error}`, next };
   }
   const absent = schedulerName === DEFAULT_SCHEDULER ? absentComponent(source, 'kube-scheduler') : undefined;
-  return absent && { state: STATE, because: `${absent.because}, so nothing chooses its node`, next: absent.repair };
+  return (
+    absent && { state: STATE, cause: 'component-down', because: `${absent.because}, so nothing chooses its node`, next: absent.repair }
+  );
 }
 
 /** A claim that is not bound keeps the pod from every node. */
@@ -95,5 +99,13 @@ function unfit(pod: Pod, source: WhySource, message: string): Finding {
   const because = message
     .replace(/ (?:(?:no new claims to deallocate|still not schedulable|\w+ of ResourceClaim completed), )?preemption: .*$/s, '')
     .replace(/\.$/, '');
-  return { state: STATE, because, steps, next, symptom: { kind: 'pending' }, hasCause: true };
+  return {
+    state: STATE,
+    cause: schedulingCause(message),
+    because,
+    steps,
+    next,
+    symptom: { kind: 'pending', lines: [because] },
+    hasCause: true,
+  };
 }

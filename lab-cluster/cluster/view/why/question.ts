@@ -4,11 +4,31 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
+import type { Path } from '../../../api/shared/schema/field-path.ts';
 import type { Application } from '../../../clients/application/application.ts';
+import type { Mistake } from '../../../clients/application/model-types.ts';
 import type { StartProblem } from '../../../components/node/images/conditions/condition-types.ts';
 import type { SchedulerTable } from '../../../components/scheduler/table-types.ts';
+import type { ObservedName } from './cause-names.ts';
 
-export interface Finding {
+/** These become the `Cause` of the answer. An object that passes on the finding of another one keeps them. */
+export interface Facts {
+  /** Default: that of the question. */
+  readonly cause?: ObservedName;
+  /** Default: the object in question. */
+  readonly subject?: KubeObject;
+  /** Default: that of the symptom. */
+  readonly container?: string;
+  readonly field?: Path;
+  readonly mistake?: Mistake | undefined;
+  readonly behind?: Facts | undefined;
+  /** What was observed. `causes/` then looks for its cause. */
+  readonly symptom?: Symptom;
+  /** The state comes from a limit of the simulation, so a real cluster may not have it. */
+  readonly isAssumed?: true;
+}
+
+export interface Finding extends Facts {
   /** The state, to follow the object's name: `is pending`. */
   readonly state: string;
   /** The cause, as a clause without an end: `no pod has the label app=shoop; app=shop exists`. */
@@ -17,16 +37,12 @@ export interface Finding {
   readonly steps?: readonly string[];
   /** What the user can do next: a sentence, or a command. */
   readonly next?: string;
-  /** What was observed. `causes/` then looks for its cause. */
-  readonly symptom?: Symptom;
   /** `because` names a cause already, so only a sure mistake adds to it. */
   readonly hasCause?: true;
   /** The search for the cause is done. Owners pass the finding on. */
   readonly isExamined?: true;
   /** No controller has acted yet. If the simulation does not have that controller, the verdict is `assumed`. */
   readonly awaitsController?: true;
-  /** The state comes from a limit of the simulation, so a real cluster may not have it. */
-  readonly isAssumed?: true;
   /** The pods are ready, so no status shows the problem. Only their sockets, logs or data do. */
   readonly isQuiet?: true;
   /** The program has found the problem in its settings or files. */
@@ -132,6 +148,8 @@ export interface LostPacket {
   readonly sender: string;
   /** Whether the sender gets no error that names the cause: the packet was dropped, or it was a DNS query. */
   readonly isUnexplained: boolean;
+  readonly isRefused?: boolean;
+  readonly isDroppedByPolicy?: boolean;
   /** Where and why its path ended. */
   readonly verdict: string;
 }
@@ -147,6 +165,8 @@ export interface RefusedRequest {
 export interface Question<T extends KubeObject = KubeObject> {
   /** The kinds that the question is about. Without it, every kind. */
   readonly kinds?: readonly string[];
+  /** For the findings that name no other. */
+  readonly cause: ObservedName;
   /** Undefined if the object does not have this problem. `ask` answers the same questions about another object. */
   answer(object: T, source: WhySource, ask: Ask): Finding | undefined;
 }

@@ -9,7 +9,7 @@ import { databaseNotes } from './database-remarks.ts';
 import { lastErrorAnswer } from './ingress-answers.ts';
 import { becauseOf, nearbyMistakes, ownMistakes } from './mistakes.ts';
 import { podsBehind } from './owned-pods.ts';
-import type { Ask, Finding, WhySource } from './question.ts';
+import type { Ask, Facts, Finding, WhySource } from './question.ts';
 
 export interface Remark {
   /** `may-fail` leaves the verdict open. */
@@ -17,6 +17,7 @@ export interface Remark {
   readonly state: string;
   readonly because: string;
   readonly next: string;
+  readonly facts?: Facts;
 }
 
 const MAX_REMARKS = 5;
@@ -25,7 +26,7 @@ export function remarksOf(object: KubeObject, finding: Finding | undefined, sour
   const isNew = ({ because }: Pick<Mistake, 'because'>): boolean => finding?.because.includes(because) !== true;
   const remark = (mistake: Mistake, outcome: Outcome): Remark => {
     const state = outcome === 'fails' ? mistake.state : outcome === 'can-hang' ? 'can hang' : 'may fail';
-    return { outcome, state, because: becauseOf(mistake, object), next: mistake.repair.text };
+    return { outcome, state, because: becauseOf(mistake, object), next: mistake.repair.text, facts: { cause: 'mistake', mistake } };
   };
   // Whether the mistake of another object hits this one depends on what its program does.
   const nearby = nearbyMistakes(object, source).filter(isNew);
@@ -52,7 +53,7 @@ function failingCalls(object: KubeObject, source: WhySource, ask: Ask): readonly
     const found = ask(service);
     if (found === undefined || found.isAssumed === true) return [];
     const state = `calls Service ${service.metadata.name}, which ${found.state}`;
-    return [{ outcome: 'note', state, because: found.because, next: found.next ?? '' }];
+    return [{ outcome: 'note', state, because: found.because, next: found.next ?? '', facts: { cause: 'call-fails', behind: found } }];
   });
 }
 

@@ -25,6 +25,7 @@ const ADVICE: Readonly<Record<string, string>> = {
 
 export const routeNotServed = defineQuestion<HttpRoute>({
   kinds: ['HTTPRoute'],
+  cause: 'route-rejected',
   answer(route, source, ask) {
     if (!isOfGatewayApi(route)) return undefined;
     const { parentRefs = [] } = route.spec;

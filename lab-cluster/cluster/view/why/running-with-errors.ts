@@ -15,6 +15,7 @@ const REPEATED_RESTARTS = 2;
 
 export const podReportsError = defineQuestion<Pod>({
   kinds: ['Pod'],
+  cause: 'call-fails',
   answer(pod, source, ask) {
     for (const { name, recentLines } of source.containers(pod)) {
       const container = pod.spec.containers.find((each) => each.name === name);
@@ -25,6 +26,8 @@ export const podReportsError = defineQuestion<Pod>({
         const because = `container ${name} prints ${quoted(line)}; the cause is that ${cause.because}`;
         return {
           state: 'runs with errors',
+          container: name,
+          behind: cause.behind,
           because,
           next: cause.next ?? '',
           symptom: { kind: 'waiting' },
@@ -39,6 +42,7 @@ export const podReportsError = defineQuestion<Pod>({
 
 export const readyPodsFail = defineQuestion({
   kinds: ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController', 'Job'],
+  cause: 'call-fails',
   answer(workload, source, ask) {
     for (const pod of podsBehind(workload, source).filter(isPodReady).slice(0, MAX_PODS)) {
       const found = ask(pod);

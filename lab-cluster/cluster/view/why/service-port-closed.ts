@@ -11,6 +11,7 @@ const MAX_PODS = 20;
 
 export const servicePortClosed = defineQuestion<Service>({
   kinds: ['Service'],
+  cause: 'port-closed',
   answer(service, source) {
     // The clients of a headless Service choose the port themselves.
     if (service.spec.clusterIP === 'None') return undefined;

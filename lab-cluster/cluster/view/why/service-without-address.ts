@@ -8,6 +8,7 @@ import { inNamespace } from './words.ts';
 
 export const serviceWithoutAddress = defineQuestion<Service>({
   kinds: ['Service'],
+  cause: 'no-load-balancer',
   answer(service, source) {
     const { spec, status, metadata } = service;
     if (spec.type !== 'LoadBalancer' || (status.loadBalancer.ingress ?? []).length > 0) return undefined;

@@ -10,6 +10,7 @@ const STATE = 'has no endpoints';
 
 export const serviceWithoutEndpoints = defineQuestion<Service>({
   kinds: ['Service'],
+  cause: 'no-pods',
   answer(service, source, ask) {
     const { selector = {}, type } = service.spec;
     // A Service without a selector gets its endpoints from the user.

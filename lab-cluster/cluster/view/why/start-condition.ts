@@ -1,9 +1,11 @@
 // Why does the program of a known image not work? A start condition of its image file holds, or it ignores a changed variable.
+import { allContainers } from '../../../api/core/pod/spec/used-features.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
 import type { StartProblem } from '../../../components/node/images/conditions/condition-types.ts';
+import { mountFieldOf } from './causes/failure.ts';
 import { ownedBy } from './owned-pods.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
 
@@ -14,11 +16,12 @@ const STATES: Readonly<Record<StartProblem['effect'], string>> = {
   refuse: 'serves no other pod',
 };
 
-export const startCondition = defineQuestion<Pod>({ kinds: ['Pod'], answer: findingOf });
+export const startCondition = defineQuestion<Pod>({ kinds: ['Pod'], cause: 'start-condition', answer: findingOf });
 
 /** Such a server is ready, so its workload seems complete. */
 export const startConditionOfPods = defineQuestion({
   kinds: ['Deployment', 'StatefulSet'],
+  cause: 'start-condition',
   answer(object, source) {
     if (!keepsData(object, source)) return undefined;
     const owners = object.kind === 'Deployment' ? ownedBy(source, 'replicasets', object) : [object];
@@ -29,6 +32,7 @@ export const startConditionOfPods = defineQuestion({
 
 export const startConditionOfService = defineQuestion<Service>({
   kinds: ['Service'],
+  cause: 'start-condition',
   answer({ metadata, spec: { selector = {} } }, source) {
     if (Object.keys(selector).length === 0) return undefined;
     const selected = source.application().around.selected(metadata.namespace, { matchLabels: selector });
@@ -53,13 +57,17 @@ function findingOf(pod: Pod, source: WhySource): Finding | undefined {
   for (const { name, state, restartCount } of [...initContainerStatuses, ...containerStatuses]) {
     const problem = source.startProblem?.(pod, name);
     if (problem === undefined) continue;
-    const { effect, cause, repair } = problem;
+    const { effect, cause, repair, path } = problem;
+    const container = allContainers(pod.spec).find((each) => each.name === name);
     // Other containers of the pod reach a server on 127.0.0.1.
     if ((effect === 'loopback' || effect === 'refuse') && containerStatuses.length > 1) continue;
     const isRestarting = effect === 'exit' && restartCount > 0;
     const words = effect === 'exit' && state?.running === undefined ? source.lastWords(pod, name).slice(-3) : [];
     return {
       state: isRestarting ? 'keeps restarting' : STATES[effect],
+      subject: pod,
+      container: name,
+      field: path === undefined || container === undefined ? [] : mountFieldOf([path], container),
       because: `in container ${name}, ${cause}`,
       steps: words.length === 0 ? [] : [`Its last output was “${words.join(' ')}”`],
       next: repair,

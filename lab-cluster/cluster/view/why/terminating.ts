@@ -12,6 +12,7 @@ import { inNamespace } from './words.ts';
 const STATE = 'is being deleted';
 
 export const terminating = defineQuestion({
+  cause: 'terminating',
   answer(object, source) {
     const { deletionTimestamp, finalizers = [] } = object.metadata;
     if (deletionTimestamp === undefined) return undefined;

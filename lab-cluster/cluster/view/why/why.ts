@@ -7,7 +7,10 @@ import { withDistinctKind } from '../namesake.ts';
 import { objectTexts } from '../object-texts.ts';
 import { faultsOf } from './active-faults.ts';
 import { assumptionsOf } from './assumptions.ts';
+import { causeOfFinding } from './cause-of-finding.ts';
+import { type Cause, type MistakeIdentity, mistakeIdentityOf } from './cause.ts';
 import { withCause } from './causes/find-cause.ts';
+import { writtenMistake } from './mistakes.ts';
 import type { Finding, WhySource } from './question.ts';
 import { questions } from './registry.ts';
 import { type Remark, remarksOf } from './remarks.ts';
@@ -17,6 +20,12 @@ import { withInventedContent } from './invented-content.ts';
 export interface Why {
   /** `broken` exactly if `isProblem`. `assumed`: the result rests on something that the simulation does not know. */
   readonly verdict: Verdict;
+  /** What `text` says, for code: the problem, or else the first risk. Absent without either, and in answers about etcd or a request. */
+  readonly cause?: Cause;
+  /** The further mistakes that the answer mentions. */
+  readonly remarked?: readonly MistakeIdentity[];
+  /** True if an assumption is about more than a stand-in, such as an unknown program or an ignored setting. */
+  readonly hasGap?: true;
   /** What the simulation assumes, as sentences. A broken object can have assumptions too. */
   readonly assumed: readonly string[];
   /** False if the object has no problem. Then `text` describes its state. */
@@ -69,7 +78,14 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
     ),
   ].map(sentence);
   const verdict = assumed.length > 0 ? 'assumed' : 'works';
-  const unbroken = { verdict, assumed, isProblem: false, because: '' } as const;
+  const facts = finding ?? (remarks[0] && { ...remarks[0].facts });
+  const remarked = remarks.flatMap((remark) => remark.facts?.mistake ?? []).map(mistakeIdentityOf);
+  const typed = {
+    ...(facts && { cause: causeOfFinding(facts, stored) }),
+    ...(remarked.length > 0 && { remarked }),
+    ...(assumptions.some(({ isOfStandIn }) => isOfStandIn !== true) && { hasGap: true as const }),
+  };
+  const unbroken = { verdict, assumed, ...typed, isProblem: false, because: '' } as const;
   if (finding === undefined) {
     const [risk, ...others] = remarks;
     const [first] = assumptions;
@@ -90,7 +106,7 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
   const repair = faults.at(-1)?.repair;
   const advice = repair === undefined || next.includes(repair) ? next : repair;
   const more = { ...(named.length > 0 && { faults: named }), ...(finding.isQuiet === true && { quietState: state }) };
-  return { verdict: 'broken', assumed, isProblem: true, text, because, steps, next: advice, ...more };
+  return { verdict: 'broken', assumed, isProblem: true, text, because, steps, next: advice, ...more, ...typed };
 }
 
 function remarkText({ state, because, next }: Remark): string {
@@ -113,12 +129,13 @@ class Inquiry {
     this.#known.set(object, undefined);
     const ask = (other: KubeObject): Finding | undefined => this.findingOf(other, depth + 1);
     let weak: Finding | undefined;
-    for (const { kinds, answer } of questions) {
+    for (const { kinds, cause, answer } of questions) {
       if (kinds !== undefined && !kinds.includes(object.kind)) continue;
       const found = answer(object, this.#source, ask);
       if (found === undefined) continue;
-      const examined = withCause(this.#withoutBlame(found, object), object, this.#source, ask);
-      const finding = withInventedContent(examined, object, this.#source);
+      const examined = withCause({ cause, subject: object, ...this.#withoutBlame(found, object) }, object, this.#source, ask);
+      const mistake = writtenMistake(examined, object, this.#source);
+      const finding = withInventedContent({ ...examined, mistake }, object, this.#source);
       if (finding.isHarmless === true || finding.isAssumed === true) {
         weak = finding.isAssumed === true ? finding : (weak ?? finding);
         // After a harmless finding, a later question may find a real problem.
@@ -140,6 +157,8 @@ class Inquiry {
       .application()
       .assumptionsOf(object)
       .find(({ about }) => about === 'operator');
-    return assumption === undefined ? finding : { state: finding.state, because: assumption.text, next: assumption.next, isAssumed: true };
+    return assumption === undefined
+      ? finding
+      : { state: finding.state, cause: 'not-simulated', because: assumption.text, next: assumption.next, isAssumed: true };
   }
 }

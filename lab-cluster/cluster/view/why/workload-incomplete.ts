@@ -24,6 +24,7 @@ const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
 
 export const workloadIncomplete = defineQuestion<Workload>({
   kinds: ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController'],
+  cause: 'controller-pending',
   answer(workload, source, ask) {
     const { wanted, ready, total, updated, toUpdate } = workloadCounts(workload);
     const isObserved = workload.status.observedGeneration === workload.metadata.generation;
@@ -32,7 +33,12 @@ export const workloadIncomplete = defineQuestion<Workload>({
     const state = stateOf(workload);
     const manager = !isObserved || total !== wanted ? absentController(source, ...(CONTROLLERS[workload.kind] ?? [])) : undefined;
     if (manager !== undefined)
-      return { state, because: `${manager.because}, so nothing creates or deletes its pods`, next: manager.repair };
+      return {
+        state,
+        cause: 'component-down',
+        because: `${manager.because}, so nothing creates or deletes its pods`,
+        next: manager.repair,
+      };
     const refused = total < wanted ? refusedPods(workload, source) : undefined;
     if (refused !== undefined) return { state, ...refused };
     const surge = updated < toUpdate ? refusedSurge(workload, source) : undefined;
@@ -48,10 +54,16 @@ function withoutNodes({ spec }: DaemonSet, source: WhySource): Finding {
   const state = 'has no pods';
   if (missing.length > 0) {
     const because = `no node has the label ${listed(missing.map(([key, value]) => `${key}=${value}`))}`;
-    return { state, because, next: 'Correct nodeSelector in its template, or label a node: kubectl label node NAME KEY=VALUE' };
+    return {
+      state,
+      cause: 'no-node',
+      because,
+      next: 'Correct nodeSelector in its template, or label a node: kubectl label node NAME KEY=VALUE',
+    };
   }
   return {
     state,
+    cause: 'no-node',
     because: 'no node matches its nodeSelector and node affinity and has only taints that it tolerates',
     next: 'Compare its template with the labels and taints of the nodes: kubectl describe nodes',
   };
@@ -83,6 +95,7 @@ function refusedSurge(workload: Workload, source: WhySource): ReturnType<typeof 
   const refused = workload.kind === 'Deployment' ? refusedPods(workload, source) : undefined;
   if (refused?.because.includes('exceeded quota') !== true) return refused;
   return {
+    cause: 'pods-refused',
     because: `${refused.because}; a rolling update needs room for one more pod before it deletes an old one`,
     next: 'Raise the quota, or set maxSurge: 0 and maxUnavailable: 1 in spec.strategy.rollingUpdate',
   };
@@ -121,6 +134,7 @@ function pausedRollout(workload: Workload): Finding | undefined {
   const { name } = workload.metadata;
   return {
     state: stateOf(workload),
+    cause: 'paused',
     because: 'its rollout is paused',
     steps: ['A paused Deployment still scales, but keeps the old template'],
     next: `kubectl rollout resume deployment ${name}${inNamespace(workload.metadata)}`,

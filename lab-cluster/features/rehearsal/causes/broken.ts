@@ -1,7 +1,6 @@
 // Explains all other symptoms by the answer of `why`, and by the mistake that this answer names.
-import type { Container } from '../../../api/core/pod/spec/container.ts';
-import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
+import { faultyFieldOf } from '../../../cluster/view/why/faulty-field.ts';
 import { defineCause } from './cause.ts';
 import { shownMistake, fromMistake } from './evidence.ts';
 
@@ -18,22 +17,14 @@ export const broken = defineCause({
       const why = run.cluster.why(run.keyOf(object));
       // In the middle of a scenario, `why` would blame any pod that is starting.
       if (why?.isProblem !== true || (symptom.type === 'loss' && symptom.fate !== 'no-pods' && run.disturbance !== 'none')) continue;
-      const probe = /(liveness|readiness|startup) probe/i.exec(why.text)?.[1]?.toLowerCase();
       const statuses = run
         .podsOf({ object })
         .flatMap(({ status }) => [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]);
       const failing = statuses.find(({ ready, restartCount }) => !ready || restartCount > 0);
       const placed = workloadOf(object)?.containers.find(({ container }) => container.name === failing?.name);
-      const field = placed && [...placed.path, ...(probe ? [`${probe}Probe`] : namedMount(placed.container, why.because))];
+      const field = faultyFieldOf(object, why.cause) ?? placed?.path;
       return { object, field, because: why.because || why.text, advice: why.next };
     }
     return undefined;
   },
 });
-
-/** Empty if the reason names the folder of no mount. */
-function namedMount({ volumeMounts = [] }: Container, because: string): Path {
-  const words = because.split(/[\s,;]+/);
-  const index = volumeMounts.findIndex(({ mountPath }) => words.includes(mountPath.replace(/(?<=.)\/$/, '')));
-  return index < 0 ? [] : ['volumeMounts', index, 'mountPath'];
-}

@@ -6,6 +6,7 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { Mistake } from '../../../clients/application/model-types.ts';
 import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
+import { isCausedBy, isSameMistake, mistakeIdentityOf } from '../../../cluster/view/why/cause.ts';
 import type { Run } from '../run/run.ts';
 import { lastingStatuses } from '../run/workloads.ts';
 import type { Explanation } from './cause.ts';
@@ -52,10 +53,10 @@ export function mistakesOf({ application }: Run, object: KubeObject): readonly M
 /** The mistake that `why` has found in the state of the cluster. */
 export function shownMistake(run: Run, object: KubeObject): Mistake | undefined {
   const why = run.cluster.why(run.keyOf(object));
-  const words = [why?.text, why?.next, ...(why?.steps ?? [])].join(' ');
+  const isRemarked = (mistake: Mistake): boolean => (why?.remarked ?? []).some((each) => isSameMistake(each, mistakeIdentityOf(mistake)));
   const mistakes = mistakesOf(run, object).filter((mistake) => fitsState(run, object, mistake));
   return (
-    mistakes.find(({ because, repair }) => words.includes(because) || words.includes(repair.text)) ??
+    mistakes.find((mistake) => isCausedBy(why?.cause, mistake) || isRemarked(mistake)) ??
     mistakes.find(({ outcome }) => outcome === 'fails')
   );
 }

@@ -1,11 +1,15 @@
 // Pods do not start for a reason that lies in the simulated cluster: its nodes, its storage or its programs.
+import { type Cause, chainOf } from '../../../cluster/view/why/cause.ts';
+import { needsSpecialNode } from '../../../cluster/view/why/kubernetes-messages.ts';
 import { isUnschedulable, lastingStatuses } from '../run/workloads.ts';
 import { defineCause } from './cause.ts';
 import { shownMistake } from './evidence.ts';
-import { ONLY_STAND_IN } from '../../../cluster/view/why/invented-content.ts';
 
 /** A real cluster may have shared storage and other controllers. */
-const LIMITS = /access mode \w+ is not supported|provisioner|no (?:\w+ )?controller/;
+function isUnserved({ name, origin, mistake }: Cause): boolean {
+  if (origin !== 'cluster') return false;
+  return mistake !== undefined || name === 'access-mode-unsupported' || name === 'no-provisioner' || name === 'no-controller';
+}
 
 export const outsideSimulation = defineCause({
   name: 'outside-simulation',
@@ -13,19 +17,17 @@ export const outsideSimulation = defineCause({
   explain(symptom, run) {
     if (symptom.type !== 'stuck' || (run.disturbance !== 'none' && run.setup.previous === undefined)) return undefined;
     const why = run.cluster.why(run.keyOf(symptom.object));
-    if (why !== undefined && LIMITS.test(why.because)) return { because: `the simulated cluster does not serve it: ${why.because}` };
-    if (why?.text.includes(ONLY_STAND_IN) === true) return { because: `it does not run here. ${why.text}` };
+    const causes = chainOf(why?.cause);
+    if (why?.isProblem === true && causes.some(isUnserved)) return { because: `the simulated cluster does not serve it: ${why.because}` };
+    if (why !== undefined && causes.some(({ name }) => name === 'invented-content'))
+      return { because: `it does not run here. ${why.text}` };
     // The condition has the newest reason. A repeated event can keep an earlier one.
     const waiting = run
       .podsOf(symptom)
       .filter(isUnschedulable)
       .flatMap(({ status }) => status?.conditions ?? [])
       .map(({ message = '' }) => message);
-    const lack = waiting.find((text) =>
-      /Insufficient (?!cpu|memory)|cannot allocate all claims|0\/(\d+) .* \1 node\(s\) didn't match (?:Pod|PersistentVolume)'s node affinity/.test(
-        text,
-      ),
-    );
+    const lack = waiting.find(needsSpecialNode);
     if (lack !== undefined) return { because: `no simulated node fits its pods: ${lack.replace(/\. .*/, '')}` };
     // A container that has run and ended is a case for `keeps-restarting`.
     if (

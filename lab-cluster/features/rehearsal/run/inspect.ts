@@ -6,6 +6,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { kindKeyOf } from '../../../clients/application/surroundings.ts';
+import { type Cause, chainOf } from '../../../cluster/view/why/cause.ts';
 import type { Run } from './run.ts';
 import { reachedPorts } from './service-ports.ts';
 import { wantedPods } from './workloads.ts';
@@ -43,15 +44,16 @@ export function leaveOutFollowers(run: Run): void {
 function isBroken(run: Run, object: KubeObject): boolean {
   if (object.kind === 'PodDisruptionBudget' || followsFromFailure(run, object)) return false;
   const why = run.cluster.why(run.keyOf(object));
-  if (why?.isProblem !== true || isPastRefusal(run, why.text)) return false;
-  const mistakes = run.workloads.flatMap((workload) => run.application.mistakesOf(workload.object));
-  return !mistakes.some(({ name, because }) => name === 'data-outside-volume' && why.text.includes(because));
+  return (
+    why?.isProblem === true &&
+    !chainOf(why.cause).some((cause) => cause.mistake?.name === 'data-outside-volume' || isPastRefusal(run, cause))
+  );
 }
 
 /** A client has called while the application was starting, and not since. All ports of that Service are open now. */
-function isPastRefusal(run: Run, why: string): boolean {
-  const [, name] = /Service (\S+) did not answer the last request: (?:Nothing in pod|\S+ refuses the connection)/.exec(why) ?? [];
-  const services = run.store.listAt<Service>('services').filter(({ metadata }) => metadata.name === name);
+function isPastRefusal(run: Run, { name, object }: Cause): boolean {
+  if (name !== 'request-refused') return false;
+  const services = run.store.listAt<Service>('services').filter(({ metadata }) => metadata.uid === object.uid);
   const isOpen = (service: Service): boolean =>
     reachedPorts(run, service).filter(({ target }) => target !== undefined).length === service.spec.ports?.length;
   return services.length > 0 && services.every(isOpen);

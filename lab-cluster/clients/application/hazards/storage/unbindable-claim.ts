@@ -30,7 +30,11 @@ export const unbindableClaim = defineRule<Mistake>({
   },
 });
 
-function obstacleOf(claim: PersistentVolumeClaim, at: Path, around: Surroundings): Pick<Hazard, 'path' | 'because' | 'repair'> | undefined {
+function obstacleOf(
+  claim: PersistentVolumeClaim,
+  at: Path,
+  around: Surroundings,
+): Pick<Hazard, 'isOfCluster' | 'path' | 'because' | 'repair'> | undefined {
   const { volumeName, storageClassName, accessModes = [], selector, volumeMode } = claim.spec;
   const [volume] = volumesFor(claim, around);
   const path = [...at, 'storageClassName'];
@@ -67,6 +71,7 @@ function obstacleOf(claim: PersistentVolumeClaim, at: Path, around: Surroundings
   const mode = { path: [...at, 'accessModes', index] };
   return {
     ...mode,
+    isOfCluster: true,
     because: `the provisioner ${provisioner} of class ${storageClassOf(claim)} makes volumes for one node, and rejects ReadWriteMany`,
     repair: replacement(mode, 'ReadWriteOnce', 'Write ReadWriteOnce, or choose a class with shared storage'),
   };

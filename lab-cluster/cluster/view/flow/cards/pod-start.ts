@@ -45,7 +45,8 @@ export const podStart = defineCard({
     // The kubelet stops a container whose probe fails, so no crash comes before that restart.
     const isKilled = topic === 'restart' && tree.get(tree.get(span.cause)?.cause ?? 0)?.verb === 'stop';
     const why = isKilled ? tree.source.why(span.object, resultUs(acts[0])) : undefined;
-    const [probe] = /(?:liveness|startup) probe/.exec(why?.text ?? '') ?? [];
+    const [field] = why?.cause?.field ?? [];
+    const probe = field === 'livenessProbe' ? 'liveness probe' : field === 'startupProbe' ? 'startup probe' : undefined;
     const isFailed = probe !== undefined;
     const labels = tree.get(first.cause)?.verb === 'added' ? [`pod bound to ${span.host}`, 'new pod'] : [];
     return {

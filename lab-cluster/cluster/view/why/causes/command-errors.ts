@@ -1,11 +1,11 @@
 // Reads the errors about a command line: the program is missing or cannot be executed, or it rejects an option.
 import { DESCRIBE_IMAGE } from '../../../../clients/application/assumptions/known-image.ts';
-import { type Cause, contentOf, type Failure, hasKnownFiles, mountedAt, pathsIn } from './failure.ts';
+import { type Reading, contentOf, type Failure, hasKnownFiles, mountedAt, pathsIn } from './failure.ts';
 
 /** The forms of the container runtime, and of shells. */
 const NOT_FOUND = [/exec:? "([^"]+)": (?:executable file not found|stat .*no such file)/, /([^\s:]+): (?:command )?not found$/];
 
-export function missingProgram(line: string, failure: Failure): Cause | undefined {
+export function missingProgram(line: string, failure: Failure): Reading | undefined {
   const program = NOT_FOUND.map((form) => form.exec(line)?.[1]).find((name) => name !== undefined);
   if (program === undefined || mountedAt(program, failure) !== undefined) return undefined;
   if (program.startsWith('-'))
@@ -25,7 +25,7 @@ export function missingProgram(line: string, failure: Failure): Cause | undefine
   return { because, next: 'Use a program that the image has, or another image' };
 }
 
-export function unexecutable(line: string, failure: Failure): Cause | undefined {
+export function unexecutable(line: string, failure: Failure): Reading | undefined {
   const path = pathsIn(line).at(-1) ?? '';
   const volume = mountedAt(path, failure)?.volume;
   if (/exec format error/i.test(line)) {
@@ -51,7 +51,7 @@ export function unexecutable(line: string, failure: Failure): Cause | undefined 
 const UNKNOWN_OPTION =
   /(?:unknown|unrecogni[sz]ed|invalid|illegal|bad) (?:shorthand )?(?:flag|option|variable|argument)s?:? ['"\u2018]?-*([\w.-]+)|flag provided but not defined: -+([\w.-]+)/i;
 
-export function unknownOption(line: string, { container }: Failure): Cause | undefined {
+export function unknownOption(line: string, { container }: Failure): Reading | undefined {
   const found = UNKNOWN_OPTION.exec(line);
   const name = found?.[1] ?? found?.[2];
   for (const field of ['args', 'command'] as const) {

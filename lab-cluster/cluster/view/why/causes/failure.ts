@@ -2,6 +2,7 @@
 import type { Container, VolumeMount } from '../../../../api/core/pod/spec/container.ts';
 import type { Volume } from '../../../../api/core/pod/spec/volume.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
+import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import type { Ask, Finding, WhySource } from '../question.ts';
 
 export interface Failure {
@@ -11,10 +12,10 @@ export interface Failure {
   readonly ask: Ask;
 }
 
-export type Cause = Pick<Finding, 'because' | 'next' | 'isAssumed'>;
+export type Reading = Pick<Finding, 'cause' | 'field' | 'behind' | 'because' | 'next' | 'isAssumed'>;
 
 /** Undefined if the line is no message of its family, or the manifest does not explain it. */
-export type Reader = (line: string, failure: Failure) => Cause | undefined;
+export type Reader = (line: string, failure: Failure) => Reading | undefined;
 
 export interface Mounted {
   readonly mount: VolumeMount;
@@ -28,10 +29,20 @@ export function pathsIn(line: string): readonly string[] {
 
 /** The innermost volume that holds a path. */
 export function mountedAt(path: string, { pod, container }: Failure): Mounted | undefined {
-  const holders = (container.volumeMounts ?? []).filter(({ mountPath }) => `${path}/`.startsWith(`${mountPath.replace(/\/$/, '')}/`));
-  const [mount] = holders.toSorted((left, right) => right.mountPath.length - left.mountPath.length);
+  const mount = innermostMount(path, container);
   const volume = pod.spec.volumes?.find(({ name }) => name === mount?.name);
   return mount && volume && { mount, volume };
+}
+
+/** The field of the mount that holds one of the paths. Empty if they are all in the image. */
+export function mountFieldOf(paths: readonly string[], container: Container): Path {
+  const [mount] = paths.flatMap((path) => innermostMount(path, container) ?? []);
+  return mount === undefined ? [] : ['volumeMounts', (container.volumeMounts ?? []).indexOf(mount), 'mountPath'];
+}
+
+function innermostMount(path: string, { volumeMounts = [] }: Container): VolumeMount | undefined {
+  const holders = volumeMounts.filter(({ mountPath }) => `${path}/`.startsWith(`${mountPath.replace(/\/$/, '')}/`));
+  return holders.toSorted((left, right) => right.mountPath.length - left.mountPath.length)[0];
 }
 
 /** Whether the simulation knows all programs and files of the container's image. */

@@ -1,9 +1,9 @@
 // Reads the errors of file systems: permission denied, read-only file system, no such file, and errors in a configuration file.
 import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../../base/text/phrases.ts';
-import { type Cause, contentOf, type Failure, type Mounted, mountedAt, pathsIn } from './failure.ts';
+import { type Reading, contentOf, type Failure, type Mounted, mountedAt, pathsIn } from './failure.ts';
 
-export function deniedWrite(line: string, failure: Failure): Cause | undefined {
+export function deniedWrite(line: string, failure: Failure): Reading | undefined {
   const [path] = pathsIn(line);
   if (path === undefined || !/permission denied|not writable|EACCES|operation not permitted/i.test(line)) return undefined;
   const { pod, container } = failure;
@@ -41,7 +41,7 @@ function userOf({ pod, container, source }: Failure): string | undefined {
   return uid === undefined || uid === 0 ? undefined : `user ${uid} of the image`;
 }
 
-export function readOnlyWrite(line: string, failure: Failure): Cause | undefined {
+export function readOnlyWrite(line: string, failure: Failure): Reading | undefined {
   if (!/read-only file system|EROFS/i.test(line)) return undefined;
   const [path = ''] = pathsIn(line);
   const mounted = mountedAt(path, failure);
@@ -63,7 +63,7 @@ export function readOnlyWrite(line: string, failure: Failure): Cause | undefined
   return { because: `readOnlyRootFilesystem is true, and no volume is mounted at ${folder}`, next: `Mount an emptyDir at ${folder}` };
 }
 
-export function missingFile(line: string, failure: Failure): Cause | undefined {
+export function missingFile(line: string, failure: Failure): Reading | undefined {
   const isFolder = /is ?a ?directory|EISDIR/i.test(line);
   if (!isFolder && !/no such file|ENOENT|can(?:'t|not) open/i.test(line)) return undefined;
   for (const path of pathsIn(line)) {
@@ -74,7 +74,7 @@ export function missingFile(line: string, failure: Failure): Cause | undefined {
   return undefined;
 }
 
-function folderInsteadOfFile(path: string, { mount, volume }: Mounted, failure: Failure): Cause | undefined {
+function folderInsteadOfFile(path: string, { mount, volume }: Mounted, failure: Failure): Reading | undefined {
   if (mount.mountPath !== path) return undefined;
   const files = filesOf({ mount, volume }, failure);
   if (!mount.subPath) return { because: `volume ${volume.name} is mounted at ${path} as a folder`, next: 'Name the file in subPath' };
@@ -83,7 +83,7 @@ function folderInsteadOfFile(path: string, { mount, volume }: Mounted, failure: 
   return { because, next: 'Correct subPath' };
 }
 
-function hiddenFile(path: string, mounted: Mounted, failure: Failure): Cause | undefined {
+function hiddenFile(path: string, mounted: Mounted, failure: Failure): Reading | undefined {
   const { mount, volume } = mounted;
   const name = path.slice(mount.mountPath.replace(/\/$/, '').length + 1);
   const files = filesOf(mounted, failure);
@@ -112,7 +112,7 @@ function filesOf({ volume }: Mounted, { pod, source }: Failure): readonly string
 }
 
 /** Programs name the file and the line of an error: `in /etc/nginx/conf.d/default.conf:1`. */
-export function faultyFile(line: string, failure: Failure): Cause | undefined {
+export function faultyFile(line: string, failure: Failure): Reading | undefined {
   for (const path of pathsIn(line)) {
     const mounted = mountedAt(path, failure);
     const content = mounted && contentOf(mounted.volume);
@@ -124,6 +124,7 @@ export function faultyFile(line: string, failure: Failure): Cause | undefined {
     const isIncluded = /not allowed here/.test(line) && path.includes('/conf.d/');
     if (!isIncluded) return { because: `the program fails at ${place}`, next: `Correct ${place}, then restart the pod` };
     return {
+      cause: 'config-invalid',
       because: `nginx includes the files of conf.d inside its http block, where ${place} is not allowed`,
       next: 'Keep only server blocks in this file, or mount it as /etc/nginx/nginx.conf with subPath',
     };

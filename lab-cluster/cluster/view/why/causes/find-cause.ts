@@ -5,7 +5,7 @@ import type { Mistake } from '../../../../clients/application/model-types.ts';
 import { workloadOf } from '../../../../clients/application/workload.ts';
 import { becauseOf, containerOf, nearbyMistakes, ownMistakes } from '../mistakes.ts';
 import type { Ask, Finding, Symptom, WhySource } from '../question.ts';
-import type { Cause } from './failure.ts';
+import type { Reading } from './failure.ts';
 import { causeInErrors } from './read-errors.ts';
 
 const OF_PROGRAM =
@@ -45,7 +45,7 @@ export function withCause(finding: Finding, object: KubeObject, source: WhySourc
   const read = sure === undefined && object.kind === 'Pod' ? causeInErrors(object as Pod, symptom, source, ask) : undefined;
   const certain = read === undefined || read.isAssumed === true ? fitting.find(isCertain) : undefined;
   const mistake = sure ?? certain ?? (read === undefined && finding.hasCause !== true ? fitting.find(mayExplain) : undefined);
-  const cause: Cause | undefined = mistake === undefined ? read : { because: becauseOf(mistake, object), next: mistake.repair.text };
+  const cause: Reading | undefined = mistake === undefined ? read : { because: becauseOf(mistake, object), next: mistake.repair.text };
   if (cause === undefined) return { ...finding, isExamined: true };
   const isGuess = mistake !== undefined && sure === undefined && certain === undefined;
   // The message about a missing object adds nothing to the mistake.
@@ -53,6 +53,10 @@ export function withCause(finding: Finding, object: KubeObject, source: WhySourc
   const link = cause.isAssumed === true ? '' : `the ${isGuess ? 'probable ' : ''}cause is that `;
   return {
     ...finding,
+    ...(cause.cause && { cause: cause.cause }),
+    field: finding.field ?? cause.field ?? [],
+    mistake,
+    behind: cause.behind,
     because: isRepeated && !isGuess ? cause.because : `${finding.because}; ${link}${cause.because}`,
     next: cause.next ?? finding.next ?? '',
     isExamined: true,

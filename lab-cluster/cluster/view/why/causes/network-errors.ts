@@ -3,8 +3,9 @@ import type { Service } from '../../../../api/core/service/types.ts';
 import { nearestName } from '../../../../api/shared/names/nearest-name.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { podsBehind } from '../owned-pods.ts';
+import type { Finding } from '../question.ts';
 import { asClause } from '../words.ts';
-import type { Cause, Failure } from './failure.ts';
+import type { Reading, Failure } from './failure.ts';
 
 /** The forms of nginx, BusyBox, curl, Go, Node, Java, Python and the clients of databases. */
 const UNKNOWN_HOST = [
@@ -14,7 +15,7 @@ const UNKNOWN_HOST = [
   /([\w.-]+?)(?::\d+)?"?:? (?:port \d+: )?(?:Name or service not known|Name does not resolve|Temporary failure in name resolution)/,
 ];
 
-export function unknownHost(line: string, failure: Failure): Cause | undefined {
+export function unknownHost(line: string, failure: Failure): Reading | undefined {
   const host = UNKNOWN_HOST.map((form) => form.exec(line)?.[1]).find((name) => name !== undefined);
   if (host === undefined) return undefined;
   const { pod, source } = failure;
@@ -48,7 +49,7 @@ export function unknownHost(line: string, failure: Failure): Cause | undefined {
 }
 
 /** The Service exists, so the pod does not reach the cluster's DNS, or the name stands for pods. */
-function unresolved(service: Service, parts: readonly string[], { pod, source, ask }: Failure): Cause | undefined {
+function unresolved(service: Service, parts: readonly string[], { pod, source, ask }: Failure): Reading | undefined {
   const { hostNetwork, dnsPolicy = 'ClusterFirst' } = pod.spec;
   if (hostNetwork === true && dnsPolicy === 'ClusterFirst')
     return { because: 'a pod with hostNetwork uses the DNS server of its node', next: 'Set dnsPolicy: ClusterFirstWithHostNet' };
@@ -64,12 +65,11 @@ function unresolved(service: Service, parts: readonly string[], { pod, source, a
       : { because: `only a headless Service gives names to pods, and ${name} has a cluster IP`, next: 'Set clusterIP: None' };
   const found = ask(service);
   const because = `the headless Service ${name} gives names only to ready pods`;
-  if (found !== undefined && !podsBehind(service, source).includes(pod))
-    return { ...found, because: `${because}, and it ${found.state}: ${found.because}` };
+  if (found !== undefined && !podsBehind(service, source).includes(pod)) return failedCall(found, `${because}, and it`);
   return { because, next: 'If its pods must find each other before they are ready, set publishNotReadyAddresses: true in the Service' };
 }
 
-function shortLookUp({ metadata: { name, namespace } }: Service): Cause {
+function shortLookUp({ metadata: { name, namespace } }: Service): Reading {
   return {
     because: `Service ${name} exists, but nslookup in BusyBox after 1.28 fails if one of the search domains does not know the name`,
     next: `Look up the full name, ${name}.${namespace}.svc.cluster.local`,
@@ -79,7 +79,7 @@ function shortLookUp({ metadata: { name, namespace } }: Service): Cause {
 const NO_CONNECTION =
   /connection refused|ECONNREFUSED|(?:can't|cannot|could not|couldn't|failed to|unable to) connect|timed out|no response/i;
 
-export function noConnection(line: string, { pod, source, ask }: Failure): Cause | undefined {
+export function noConnection(line: string, { pod, source, ask }: Failure): Reading | undefined {
   if (!NO_CONNECTION.test(line)) return undefined;
   const words = new Set(line.split(/[^\w.-]+/).map((word) => word.replace(/\.svc(?:\.cluster\.local)?\.?$/, '')));
   const isNamed = ({ metadata: { name, namespace }, spec }: Service): boolean =>
@@ -95,10 +95,15 @@ export function noConnection(line: string, { pod, source, ask }: Failure): Cause
   if (port > 0 && ports.length > 0 && !ports.includes(port) && service.spec.clusterIP !== 'None')
     return { because: `Service ${name} has no port ${port}; it has ${listed(ports.map(String))}`, next: 'Use the port of the Service' };
   const found = ask(service);
-  return found && { ...found, because: `Service ${name} ${found.state}: ${found.because}` };
+  return found && failedCall(found, `Service ${name}`);
 }
 
-export function takenPort(line: string, { pod, container }: Failure): Cause | undefined {
+function failedCall(behind: Finding, service: string): Reading {
+  const { state, because, next, isAssumed } = behind;
+  return { behind, because: `${service} ${state}: ${because}`, ...(next !== undefined && { next }), ...(isAssumed && { isAssumed }) };
+}
+
+export function takenPort(line: string, { pod, container }: Failure): Reading | undefined {
   const port = /:(\d{2,5})\b(?![.:]\d)/.exec(line.replace(/\d\d:\d\d:\d\d/g, ''))?.[1];
   if (/bind|listen/i.test(line) && /permission denied/i.test(line) && Number(port) < 1024)
     return { because: `only root may listen on port ${port} here`, next: 'Use a port above 1023, or add the capability NET_BIND_SERVICE' };

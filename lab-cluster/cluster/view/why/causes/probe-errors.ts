@@ -1,9 +1,9 @@
 // Reads the message of a failed probe, and compares the probe with what the container does.
 import type { Container, Probe } from '../../../../api/core/pod/spec/container.ts';
 import { listed } from '../../../../base/text/phrases.ts';
-import type { Cause, Failure } from './failure.ts';
+import type { Reading, Failure } from './failure.ts';
 
-export function failedProbe(line: string, { pod, container, source }: Failure): Cause | undefined {
+export function failedProbe(line: string, { pod, container, source }: Failure): Reading | undefined {
   const word = /^(readiness|liveness|startup) probe/i.exec(line)?.[1]?.toLowerCase() as 'readiness' | 'liveness' | 'startup' | undefined;
   const probe = word && container[`${word}Probe`];
   if (word === undefined || probe === undefined) return undefined;
@@ -40,7 +40,7 @@ export function failedProbe(line: string, { pod, container, source }: Failure): 
   };
 }
 
-function statusCause(status: number, { httpGet }: Probe, field: string): Cause | undefined {
+function statusCause(status: number, { httpGet }: Probe, field: string): Reading | undefined {
   const path = httpGet?.path ?? '/';
   if (status === 404) return { because: `the server has no page ${path}`, next: `Set the path of ${field} to a page that exists` };
   if (status === 401 || status === 403)

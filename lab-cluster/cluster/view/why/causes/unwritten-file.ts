@@ -1,8 +1,8 @@
 // A placeholder writes no files. A container that misses a file in a volume shared with one may work with the real image.
 import { DESCRIBE_IMAGE, definitionOf } from '../../../../clients/application/assumptions/known-image.ts';
-import { type Cause, type Failure, mountedAt, pathsIn } from './failure.ts';
+import { type Reading, type Failure, mountedAt, pathsIn } from './failure.ts';
 
-export function unwrittenFile(line: string, failure: Failure): Cause | undefined {
+export function unwrittenFile(line: string, failure: Failure): Reading | undefined {
   const { pod, container, source } = failure;
   const volumes = new Set(volumesWithMissingFile(line, failure));
   for (const other of [...(pod.spec.initContainers ?? []), ...pod.spec.containers]) {

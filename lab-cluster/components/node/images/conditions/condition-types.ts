@@ -141,6 +141,8 @@ export interface StartProblem {
   readonly effect: 'exit' | 'loopback' | 'refuse' | 'ignored';
   readonly cause: string;
   readonly repair: string;
+  /** The file or folder at fault. */
+  readonly path?: string | undefined;
 }
 
 /** What the start script of an image has found. */

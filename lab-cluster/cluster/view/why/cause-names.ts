@@ -1,0 +1,71 @@
+// Names what "why?" can observe, and says where each cause usually lies.
+
+/**
+ * `manifest`: it fails on any cluster. `program`: a container fails, and nothing in the manifests explains it.
+ * `cluster`: other nodes, drivers or controllers may serve it. `gap`: the simulation cannot tell.
+ */
+export type CauseOrigin = 'manifest' | 'program' | 'cluster' | 'gap';
+
+export type ObservedName = keyof typeof usualOrigins;
+
+export const usualOrigins = {
+  'access-denied': 'manifest',
+  'call-fails': 'manifest',
+  'claim-unbound': 'manifest',
+  'condition-unmet': 'manifest',
+  'config-invalid': 'manifest',
+  'container-completes': 'manifest',
+  'container-not-started': 'manifest',
+  'device-claim-invalid': 'manifest',
+  'file-missing': 'manifest',
+  'gateway-invalid': 'manifest',
+  'image-not-pulled': 'manifest',
+  mistake: 'manifest',
+  'name-too-long': 'manifest',
+  'no-pods': 'manifest',
+  note: 'manifest',
+  'option-unknown': 'manifest',
+  'out-of-memory': 'manifest',
+  paused: 'manifest',
+  'pod-failed': 'manifest',
+  'pods-refused': 'manifest',
+  'policy-drops-request': 'manifest',
+  'port-closed': 'manifest',
+  'port-taken': 'manifest',
+  'probe-mismatch': 'manifest',
+  'program-missing': 'manifest',
+  'program-not-executable': 'manifest',
+  'request-lost': 'manifest',
+  'request-refused': 'manifest',
+  'route-rejected': 'manifest',
+  'start-condition': 'manifest',
+  terminating: 'manifest',
+  unschedulable: 'manifest',
+  'volume-not-mounted': 'manifest',
+  'write-denied': 'manifest',
+
+  'container-crashes': 'program',
+  'deadline-exceeded': 'program',
+  'file-rejected': 'program',
+  'hook-fails': 'program',
+  'init-container-waits': 'program',
+  'not-ready': 'program',
+  'probe-fails': 'program',
+  starting: 'program',
+
+  'access-mode-unsupported': 'cluster',
+  'autoscaler-idle': 'cluster',
+  'component-down': 'cluster',
+  'controller-pending': 'cluster',
+  'no-controller': 'cluster',
+  'no-device': 'cluster',
+  'no-load-balancer': 'cluster',
+  'no-node': 'cluster',
+  'no-provisioner': 'cluster',
+  'node-lacks-feature': 'cluster',
+  'node-unavailable': 'cluster',
+
+  'evidence-deleted': 'gap',
+  'invented-content': 'gap',
+  'not-simulated': 'gap',
+} as const satisfies Readonly<Record<string, CauseOrigin>>;

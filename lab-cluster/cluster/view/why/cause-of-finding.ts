@@ -1,0 +1,24 @@
+// Turns the facts that the questions have collected into the cause of an answer.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { type Cause, mistakeIdentityOf, objectIdentityOf } from './cause.ts';
+import { type CauseOrigin, usualOrigins } from './cause-names.ts';
+import type { Facts } from './question.ts';
+
+export function causeOfFinding(facts: Facts, asked: KubeObject): Cause {
+  const { cause: name = 'note', subject = asked, symptom, container = symptom?.container, field = [], mistake, behind } = facts;
+  return {
+    name,
+    origin: provenOrigin(facts) ?? usualOrigins[name],
+    object: objectIdentityOf(subject),
+    container,
+    field,
+    evidence: symptom?.lines ?? [],
+    mistake: mistake && mistakeIdentityOf(mistake),
+    behind: behind && causeOfFinding(behind, asked),
+  };
+}
+
+function provenOrigin({ isAssumed, mistake }: Facts): CauseOrigin | undefined {
+  if (isAssumed === true) return 'gap';
+  return mistake && (mistake.isOfCluster === true ? 'cluster' : 'manifest');
+}
