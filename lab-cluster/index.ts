@@ -44,6 +44,7 @@ export { type Frame, framesOfNewestStep, framesOfWrite } from './features/debug/
 export { finishFrames, lastWrite, revisionOfValue } from './features/debug/search.ts';
 export { type Write, writesSince } from './features/debug/write.ts';
 export { applyLasting, type LastingFault, lastingFaults } from './cluster/faults/lasting-faults.ts';
+export { probeWaits } from './cluster/observe/probe-watch.ts';
 export { rootCauses } from './cluster/observe/root-causes.ts';
 export { loadTry } from './features/try/load-try.ts';
 export type { TryReport } from './features/try/try-types.ts';

@@ -1,6 +1,16 @@
 // `kubelab run`: creates a cluster, applies manifests, runs until the condition is met or the cluster is idle, and prints the
 // steps.
-import { bootToIdle, type Cluster, createCluster, ImageCatalogue, outsidePorts, releaseTitle, runSteps, spanLines } from '../index.ts';
+import {
+  bootToIdle,
+  type Cluster,
+  createCluster,
+  ImageCatalogue,
+  outsidePorts,
+  probeWaits,
+  releaseTitle,
+  runSteps,
+  spanLines,
+} from '../index.ts';
 import type { Output, Tone } from '../host/node/terminal-output.ts';
 import type { RunArguments } from './arguments.ts';
 import { syntaxLines } from './check-file.ts';
@@ -58,6 +68,13 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   const { ok: applied, objects, roots, missesParts } = await new Applier(cluster, args, options).applyAll(inputs);
   const reached = progress.during('running', (stepped) => runToEnd(cluster, until, stepped));
   const end = outcome(cluster, until, reached);
+  if (reached && until === undefined)
+    progress.during('watching the probes', (stepped) => {
+      for (const seconds of probeWaits(cluster, objects)) {
+        cluster.runUntil(cluster.nowUs + seconds * 1_000_000);
+        stepped();
+      }
+    });
   const { fail } = args;
   const failure = reached && fail !== undefined ? progress.during(`without ${fail}`, (stepped) => failNode(cluster, fail, stepped)) : [];
   const spans = cluster.eachSpan(startUs, cluster.nowUs, false);

@@ -183,7 +183,9 @@ function movedPort(
 ): number | undefined {
   const variables = new Map([...settings.variables].filter(([name]) => configuredBy.includes(name)));
   const words = server !== undefined && options.length > 0 ? settings.words : [];
-  return ports?.length === 1 && settings.files.size === 0 ? toldPortOf({ ...settings, variables, words }) : undefined;
+  // A running pod also has the files of its ServiceAccount, which configure no server.
+  const hasOwnFiles = [...settings.files.keys()].some((path) => !isWithin(path, '/var/run/secrets/kubernetes.io'));
+  return ports?.length === 1 && !hasOwnFiles ? toldPortOf({ ...settings, variables, words }) : undefined;
 }
 
 /** The start script of the image of MongoDB adds --bind_ip_all, and `command` replaces that script. */

@@ -36,7 +36,9 @@ export function answersOf(trial: Trial): readonly Answer[] {
 /** `earlier`: the errors of the files. An object that only misses a rejected one is added to that cause. */
 export function runCauses(trial: Trial, answers: readonly Answer[], earlier: readonly TryCause[]): readonly TryCause[] {
   const live = trial.cluster.parts.application.at();
-  const troubled = answers.filter(({ object, why }) => (why.isProblem && !isPastLoss(why)) || isDown(object));
+  const troubled = answers.filter(
+    ({ object, why }) => (why.isProblem && !isPastLoss(why) && !isOnlyUnscaled(object, why)) || isDown(object),
+  );
   const causes = [...earlier];
   const shown: Mistake[] = [];
   for (const { root, affected } of rootCauses(troubled, live)) {
@@ -74,6 +76,11 @@ function withPredictions(causes: readonly TryCause[], predicted: readonly TryCau
 /** A client has called while its server was starting, or has called an outside host. Only a policy makes such a loss last. */
 function isPastLoss({ cause }: Why): boolean {
   return chainOf(cause).some(({ name }) => name === 'request-lost' || name === 'request-refused');
+}
+
+/** The workload runs, and its autoscaler reports the problem itself. */
+function isOnlyUnscaled({ kind }: KubeObject, { cause }: Why): boolean {
+  return cause?.object.kind === 'HorizontalPodAutoscaler' && kind !== cause.object.kind;
 }
 
 function shownMistake({ cluster, model }: Trial, { object, why: { cause } }: Answer): Mistake | undefined {

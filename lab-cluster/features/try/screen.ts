@@ -205,8 +205,11 @@ function conclusion({ outcome, workloads, requests, causes, leftOut, until }: Tr
   ].join(', ');
   if (outcome === 'failed') return piece(`✗ Failed: ${facts}.`, 'bad');
   if (outcome === 'not-judged') return piece(`? No mistake found, but not everything could be judged: ${facts}.`, 'risky');
-  const isPlain = causes.length + leftOut.length === 0 && [...workloads, ...requests].every(({ result }) => result === 'works');
-  return isPlain
+  const isProven = [...workloads, ...requests].every(({ result }) => result === 'works');
+  return isProven && causes.length + leftOut.length === 0
     ? piece(`✓ It runs: ${facts}.`, 'good')
-    : piece(`≈ It runs${causes.length + leftOut.length === 0 ? ', if the assumptions hold' : ' here'}: ${facts}.`, 'actor');
+    : piece(
+        `≈ It runs${causes.length + leftOut.length === 0 ? '' : ' here'}${isProven ? '' : ', if the assumptions hold'}: ${facts}.`,
+        'actor',
+      );
 }

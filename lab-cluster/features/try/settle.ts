@@ -5,6 +5,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { imageOf } from '../../clients/application/hazards/reading/image-facts.ts';
 import { workloadOf } from '../../clients/application/workload.ts';
 import { textsAt } from '../../clients/project/needs/survey.ts';
+import { probeWaits } from '../../cluster/observe/probe-watch.ts';
 import { workloadCounts } from '../../cluster/view/workload-counts.ts';
 import { liveObjects, type Trial } from './trial.ts';
 
@@ -45,7 +46,7 @@ export class Settler {
   }
 
   async untilSettled(): Promise<void> {
-    const patience = PATIENCE_SECONDS + this.#longest('start');
+    const patience = PATIENCE_SECONDS + this.#longest(['startupProbe', 'readinessProbe']);
     const states = new Set<string>();
     for (let passed = 0, quiet = 0; passed < MAX_SECONDS && quiet < patience; passed += STEP_SECONDS) {
       await this.wait(STEP_SECONDS);
@@ -58,10 +59,11 @@ export class Settler {
     }
   }
 
-  /** Gives liveness probes the time to fail, and then waits for the goal. */
+  /** Gives programs the time to start and probes the time to fail, and then waits for the goal. */
   async watch(): Promise<void> {
     const { cluster, request } = this.#trial;
-    await this.wait(Math.min(MAX_WATCH_SECONDS, this.#longest('liveness')));
+    await this.wait(Math.min(MAX_WATCH_SECONDS, this.#longest([])));
+    for (const seconds of probeWaits(cluster, [...this.#trial.applied.values()])) await this.wait(seconds);
     const endUs = this.#startUs + (request.until?.limitUs ?? MAX_SECONDS * 1_000_000);
     while (request.until !== undefined && !this.hasMetGoal && cluster.nowUs <= endUs) await this.wait(STEP_SECONDS);
   }
@@ -88,18 +90,13 @@ export class Settler {
     return liveObjects(this.#trial).flatMap(([, object]) => (workloadOf(object) === undefined ? [] : [workloadState(object)]));
   }
 
-  /** In seconds: until a container can be ready, or until its liveness probe can end it. A placeholder passes every probe. */
-  #longest(wait: 'start' | 'liveness'): number {
+  /** In seconds: until each program has started, and these probes have run once. */
+  #longest(probes: readonly ('startupProbe' | 'readinessProbe')[]): number {
     const { around } = this.#trial.model;
     const containers = around.objects.flatMap((object) => workloadOf(object)?.containers ?? []);
     return containers.reduce((most, { container }) => {
       const { traits } = imageOf(container, around);
-      const isPlaceholder = traits?.isUnlisted === true && traits.project === undefined;
-      const probes = wait === 'start' ? [container.startupProbe, container.readinessProbe] : isPlaceholder ? [] : [container.livenessProbe];
-      const seconds = probes.map(
-        ({ initialDelaySeconds = 0, periodSeconds = 0, failureThreshold = 0 } = {}) =>
-          initialDelaySeconds + periodSeconds * (wait === 'start' ? 1 : failureThreshold),
-      );
+      const seconds = probes.map((probe) => (container[probe]?.initialDelaySeconds ?? 0) + (container[probe]?.periodSeconds ?? 0));
       return Math.max(
         most,
         seconds.reduce((sum, each) => sum + each, (traits?.startMs ?? 0) / 1000),

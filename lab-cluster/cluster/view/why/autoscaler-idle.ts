@@ -2,6 +2,7 @@
 import type { HorizontalPodAutoscaler } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import type { Deployment } from '../../../api/apps/deployment/types.ts';
 import { findKind } from '../../../api/registry.ts';
+import { isWriteConflict } from './kubernetes-messages.ts';
 import { defineQuestion, type Finding } from './question.ts';
 
 export const autoscalerIdle = defineQuestion<HorizontalPodAutoscaler>({
@@ -9,8 +10,10 @@ export const autoscalerIdle = defineQuestion<HorizontalPodAutoscaler>({
   cause: 'autoscaler-idle',
   answer(autoscaler, source) {
     const { spec, status } = autoscaler;
+    // After a conflict, the next pass writes again.
     const failed = status.conditions?.find(
-      ({ type, status: value }) => (type === 'AbleToScale' || type === 'ScalingActive') && value === 'False',
+      ({ type, status: value, message = '' }) =>
+        (type === 'AbleToScale' || type === 'ScalingActive') && value === 'False' && !isWriteConflict(message),
     );
     const state = 'does not scale';
     const { kind, name } = spec.scaleTargetRef;

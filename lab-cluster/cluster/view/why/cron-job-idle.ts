@@ -23,7 +23,8 @@ export const cronJobIdle = defineQuestion<CronJob>({
       const found = blocking && ask(blocking);
       const why = found === undefined ? '' : `, which ${found.state}: ${found.because}`;
       const because = `concurrencyPolicy is Forbid, and it is waiting for its Job ${active.name}${why}`;
-      return { ...found, state, because, next: found?.next ?? 'Wait for the Job, or set concurrencyPolicy to Allow or Replace' };
+      const next = found?.next ?? 'Wait for the Job, or set concurrencyPolicy to Allow or Replace';
+      return { ...found, state, because, next, ...((found === undefined || found.cause === 'starting') && { isHarmless: true }) };
     }
     const [newest, earlier] = jobs.toSorted((left, right) => (left.metadata.creationTimestamp < right.metadata.creationTimestamp ? 1 : -1));
     // A Job whose pod is just starting has no result yet.

@@ -37,6 +37,10 @@ export function probeFieldIn(message: string): Path {
   return probe === undefined ? [] : [`${probe.toLowerCase()}Probe`];
 }
 
+export function isWriteConflict(message: string): boolean {
+  return message.includes('the object has been modified; please apply your changes');
+}
+
 /** Whether a program has printed the API server's answer 403. */
 export function isAccessDenial(line: string): boolean {
   return / is forbidden: User \\?"/.test(line);

@@ -28,6 +28,7 @@ import { serviceWithoutEndpoints } from './service-without-endpoints.ts';
 import { startCondition, startConditionOfPods, startConditionOfService } from './start-condition.ts';
 import { terminating } from './terminating.ts';
 import { workloadIncomplete } from './workload-incomplete.ts';
+import { workloadUnscaled } from './workload-unscaled.ts';
 
 export const questions: readonly Question[] = [
   componentTrouble,
@@ -55,6 +56,7 @@ export const questions: readonly Question[] = [
   gatewayNotProgrammed,
   routeNotServed,
   predictedFailure,
+  workloadUnscaled,
   packetLost,
   podReportsError,
   ingressWithoutBackend,

@@ -1,7 +1,6 @@
 // Why does a workload not have its pods? They fail, the API server refuses them, the rollout is paused, or its controller is gone.
 import { statefulSetMaxUnavailable } from '../../../api/apps/deployment/rollout-bounds.ts';
 import type { DaemonSet } from '../../../api/apps/daemon-set/types.ts';
-import type { HorizontalPodAutoscaler } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
 import type { Workload } from '../loop-row.ts';
@@ -29,7 +28,7 @@ export const workloadIncomplete = defineQuestion<Workload>({
     const { wanted, ready, total, updated, toUpdate } = workloadCounts(workload);
     const isObserved = workload.status.observedGeneration === workload.metadata.generation;
     if (workload.kind === 'DaemonSet' && isObserved && wanted === 0) return withoutNodes(workload, source);
-    if (isObserved && ready === wanted && total === wanted && updated >= toUpdate) return unscaled(workload, source, ask);
+    if (isObserved && ready === wanted && total === wanted && updated >= toUpdate) return undefined;
     const state = stateOf(workload);
     const manager = !isObserved || total !== wanted ? absentController(source, ...(CONTROLLERS[workload.kind] ?? [])) : undefined;
     if (manager !== undefined)
@@ -145,12 +144,4 @@ function waitingText(workload: Workload): string {
   const { updated, total, toUpdate, wanted } = workloadCounts(workload);
   if (total > wanted) return `${counted(total - wanted, 'old pod')} must terminate first`;
   return updated < Math.min(total, toUpdate) ? 'its controller is replacing the pods gradually' : 'its controller is creating the pods';
-}
-
-/** A workload with all its pods may still not follow its load. */
-function unscaled({ kind, metadata }: Workload, source: WhySource, ask: Ask): Finding | undefined {
-  const autoscalers = source.list<HorizontalPodAutoscaler>('horizontalpodautoscalers', metadata.namespace);
-  const own = autoscalers.find(({ spec }) => spec.scaleTargetRef.kind === kind && spec.scaleTargetRef.name === metadata.name);
-  const found = own && ask(own);
-  return found && { ...found, state: 'is not scaled', because: `its autoscaler ${own?.metadata.name} ${found.state}: ${found.because}` };
 }

@@ -1,0 +1,58 @@
+// Says how long a cluster must still run before a verdict: probes are background work, so a cluster is idle before they fail.
+import type { KubeEvent } from '../../api/core/event/types.ts';
+import type { Container } from '../../api/core/pod/spec/container.ts';
+import type { Pod } from '../../api/core/pod/types.ts';
+import { type KubeObject, keyOf } from '../../api/shared/object/object.ts';
+import { imageOf } from '../../clients/application/hazards/reading/image-facts.ts';
+import type { Surroundings } from '../../clients/application/surroundings.ts';
+import { workloadOf } from '../../clients/application/workload.ts';
+import type { Cluster } from '../cluster-types.ts';
+import { probeFieldIn } from '../view/why/kubernetes-messages.ts';
+
+const MAX_WINDOW_SECONDS = 240;
+/** Enough for two grace periods and restarts. */
+const MAX_FOLLOW_SECONDS = 240;
+/** The kubelet needs a moment to write the result. */
+const REPORT_SECONDS = 1;
+const STEP_SECONDS = 10;
+
+/** Yields the seconds for which the caller runs the cluster. `objects` are stored ones, with their defaults. */
+export function* probeWaits(cluster: Cluster, objects: readonly KubeObject[]): Generator<number> {
+  const containers = objects.flatMap((object) => workloadOf(object)?.containers ?? []).map(({ container }) => container);
+  const probed = containers.filter(({ livenessProbe, readinessProbe }) => livenessProbe ?? readinessProbe);
+  if (probed.length === 0) return;
+  const { around } = cluster.parts.application.at();
+  const seconds = Math.max(...probed.map((container) => windowSeconds(container, around)));
+  if (seconds === 0) return;
+  yield Math.min(MAX_WINDOW_SECONDS, seconds);
+  for (let passed = 0; passed < MAX_FOLLOW_SECONDS && hasUnjudgedFailure(cluster, objects); passed += STEP_SECONDS) yield STEP_SECONDS;
+}
+
+function windowSeconds(container: Container, around: Surroundings): number {
+  const { traits } = imageOf(container, around);
+  const { command, args, livenessProbe, readinessProbe } = container;
+  const hasOwnCommand = command !== undefined || args !== undefined;
+  // A placeholder passes every probe, and the server of an image stays ready.
+  if (traits?.isUnlisted === true && traits.project === undefined && command === undefined) return 0;
+  const probes = [livenessProbe, hasOwnCommand ? readinessProbe : undefined].filter((probe) => probe !== undefined);
+  const seconds = probes.map(
+    ({ initialDelaySeconds = 0, periodSeconds = 0, failureThreshold = 0 }) => initialDelaySeconds + periodSeconds * failureThreshold,
+  );
+  return Math.max(0, ...seconds) + (probes.length === 0 ? 0 : REPORT_SECONDS);
+}
+
+/** A liveness probe has failed, and its workload still counts as working. */
+function hasUnjudgedFailure(cluster: Cluster, objects: readonly KubeObject[]): boolean {
+  const { store, application } = cluster.parts;
+  const failures = store
+    .listAt<KubeEvent>('events')
+    .filter(({ reason, message = '' }) => reason === 'Unhealthy' && probeFieldIn(message)[0] === 'livenessProbe');
+  const uids = new Set(failures.map(({ involvedObject }) => involvedObject.uid));
+  const pods = store.listAt<Pod>('pods').filter(({ metadata }) => uids.has(metadata.uid));
+  const owners = new Set(pods.map((pod) => application.at().around.topOwner(pod).metadata.uid));
+  return objects
+    .filter(({ metadata }) => owners.has(metadata.uid))
+    .some(
+      (object) => cluster.why(`${store.catalog.kindOf(object.apiVersion, object.kind)?.collection}/${keyOf(object)}`)?.isProblem === false,
+    );
+}
