@@ -122,6 +122,7 @@ conditions:
       {iso} 0 [ERROR] Aborting
     cause: "MySQL sets up a database only in an empty folder, and {data} contains {file}"
     repair: Give the volume mount a subPath, or add --ignore-db-dir=lost+found to args
+    harm: hides-data
   - when: { from: "5.7", data: new, dataHas: ["*", "!.*", "!lost+found"] }
     after: 1s
     log: |-
@@ -129,6 +130,7 @@ conditions:
       {iso} 0 [ERROR] Aborting
     cause: "MySQL sets up a database only in an empty folder, and {data} contains {file}"
     repair: Give the volume mount a subPath
+    harm: hides-data
   - when: { data: locked }
     retryFor: 100s
     log: |-

@@ -61,6 +61,7 @@ conditions:
     log: 'initdb: error: could not change permissions of directory "{data}": Operation not permitted'
     cause: "PostgreSQL runs as user {uid} and must own {data}, but that folder belongs to another user"
     repair: "Set PGDATA to {data}/pgdata. The pod also needs securityContext.fsGroup, or for a hostPath volume an init container with chown"
+    harm: hides-data
   - when: { cannotWrite: "{data}" }
     log: "mkdir: cannot create directory '{path}': {reason}"
     cause: "PostgreSQL must write to {path}, but {obstacle}"
@@ -111,10 +112,12 @@ conditions:
       Create a subdirectory under the mount point.
     cause: "PostgreSQL sets up a database only in an empty folder, and {data} is the root of a disk, which contains lost+found"
     repair: "Set PGDATA to {data}/pgdata, or give the volume mount a subPath"
+    harm: hides-data
   - when: { entrypoint: used, data: new, dataHas: ["*"] }
     log: 'initdb: error: directory "{data}" exists but is not empty'
     cause: "PostgreSQL sets up a database only in an empty folder, and {data} contains {file}"
     repair: "Set PGDATA to {data}/pgdata, or give the volume mount a subPath"
+    harm: hides-data
   - when: { data: older }
     log: |-
       {postgres} [1] FATAL:  database files are incompatible with server

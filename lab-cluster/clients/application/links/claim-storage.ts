@@ -9,6 +9,7 @@ import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import { BETA_CLASS, storageClassOf } from '../../../api/storage/storage-class-name.ts';
 import { isDefaultClass, type StorageClass } from '../../../api/storage/storage-class/kind.ts';
 import { listed } from '../../../base/text/phrases.ts';
+import { withHarm } from '../../../base/text/repair-harm.ts';
 import { creatorOfClass } from '../assumptions/installed-classes.ts';
 import { volumesByClass } from '../hazards/storage/claim-facts.ts';
 import { isUnreadable } from '../look-up.ts';
@@ -44,7 +45,7 @@ function classNeed(from: KubeObject, { metadata, spec }: ClaimTemplate, at: Path
 function classLink(need: Need, effect: Pick<Mistake, 'state' | 'stopsPod'>, around: Surroundings): Link {
   const { name } = need.wants;
   const because = (hint: string): string => `there is no StorageClass ${name}${hint}`;
-  const advice = 'Correct spec.storageClassName. A claim cannot be changed, so delete it and apply it again';
+  const advice = withHarm('deletes-data', 'Correct spec.storageClassName. A claim cannot be changed, so delete it and apply it again');
   const link = namedLink(need, { name: 'missing-class', outcome: 'fails', ...effect, because, advice }, around);
   if (link.state !== 'whole' && creatorOfClass(name, around) !== undefined)
     return unknownLink(need, `an operator creates the class ${name}`);

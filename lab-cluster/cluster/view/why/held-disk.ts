@@ -4,6 +4,7 @@ import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { controllerOf } from '../../../api/shared/object/object.ts';
+import { withHarm } from '../../../base/text/repair-harm.ts';
 import type { Finding, WhySource } from './question.ts';
 
 export function heldDisk(pod: Pod, source: WhySource): Pick<Finding, 'because' | 'next'> | undefined {
@@ -24,7 +25,7 @@ export function heldDisk(pod: Pod, source: WhySource): Pick<Finding, 'because' |
     if (isUpdate)
       return {
         because: `${because}; a rolling update keeps that pod until this one is ready`,
-        next: 'Set strategy.type: Recreate in the Deployment. The volume is correct',
+        next: withHarm('downtime', 'Set strategy.type: Recreate in the Deployment. The volume is correct'),
       };
     return { because, next: 'Give each pod its own claim, as a StatefulSet does, or use a volume with ReadWriteMany' };
   }

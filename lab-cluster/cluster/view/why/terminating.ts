@@ -4,6 +4,7 @@ import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { withHarm } from '../../../base/text/repair-harm.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
 import { absentKubelet } from './absent-kubelet.ts';
 import { listed } from '../../../base/text/phrases.ts';
@@ -91,6 +92,11 @@ function usedClaim({ metadata }: PersistentVolumeClaim, source: WhySource): Find
           ? `pod ${names} still uses it`
           : `the pods ${names} still use it`,
     steps: ['Its finalizer kubernetes.io/pvc-protection keeps it while a pod uses it'],
-    ...(users.length > 0 && { next: `Delete the pod, or the workload that creates it: ${names}` }),
+    ...(users.length > 0 && {
+      next: withHarm(
+        'deletes-data',
+        `The claim is deleted as soon as no pod uses it. To keep its volume, set persistentVolumeReclaimPolicy: Retain on the PersistentVolume. Then stop ${names}`,
+      ),
+    }),
   };
 }

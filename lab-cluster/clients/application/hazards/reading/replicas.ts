@@ -4,6 +4,7 @@ import { rolloutBounds } from '../../../../api/apps/deployment/rollout-bounds.ts
 import type { HorizontalPodAutoscaler } from '../../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import { controllerOf, type KubeObject } from '../../../../api/shared/object/object.ts';
 import { valueAt } from '../../../../api/shared/schema/field-path.ts';
+import { withHarm } from '../../../../base/text/repair-harm.ts';
 import { grouped, type Surroundings } from '../../surroundings.ts';
 import type { Hazard } from './pod-rule.ts';
 
@@ -42,7 +43,7 @@ export const STOP_FIRST: Hazard['repair'] = {
 
 /** The repair for a Deployment whose old and new pod cannot run together. */
 export const RECREATE: Hazard['repair'] = {
-  text: 'Set strategy.type: Recreate',
+  text: withHarm('downtime', 'Set strategy.type: Recreate'),
   edits: [
     { op: 'remove', path: ['spec', 'strategy', 'rollingUpdate'] },
     { op: 'set', path: ['spec', 'strategy', 'type'], value: 'Recreate' },
