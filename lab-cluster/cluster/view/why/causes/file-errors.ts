@@ -1,6 +1,7 @@
 // Reads the errors of file systems: permission denied, read-only file system, no such file, and errors in a configuration file.
 import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../../base/text/phrases.ts';
+import { definitionOf } from '../../../../clients/application/assumptions/known-image.ts';
 import { type Reading, contentOf, type Failure, type Mounted, mountedAt, pathsIn } from './failure.ts';
 
 export function deniedWrite(line: string, failure: Failure): Reading | undefined {
@@ -122,7 +123,12 @@ export function faultyFile(line: string, failure: Failure): Reading | undefined 
     const key = (mounted.volume.configMap ?? mounted.volume.secret)?.items?.find((item) => item.path === file)?.key ?? file;
     const place = `line ${number[1]} of the key ${key} in ${content.kind} ${content.name}`;
     const isIncluded = /not allowed here/.test(line) && path.includes('/conf.d/');
-    if (!isIncluded) return { because: `the program fails at ${place}`, next: `Correct ${place}, then restart the pod` };
+    if (!isIncluded)
+      return {
+        ...(isNginxRefusal(line, failure) && { cause: 'config-invalid' }),
+        because: `the program fails at ${place}`,
+        next: `Correct ${place}, then restart the pod`,
+      };
     return {
       cause: 'config-invalid',
       because: `nginx includes the files of conf.d inside its http block, where ${place} is not allowed`,
@@ -130,6 +136,11 @@ export function faultyFile(line: string, failure: Failure): Reading | undefined 
     };
   }
   return undefined;
+}
+
+/** Unlike the interpreters, the simulated nginx only warns of what it cannot check. */
+function isNginxRefusal(line: string, { container, source }: Failure): boolean {
+  return line.includes('[emerg]') && definitionOf(container, source.application().around)?.server?.[0] === 'nginx';
 }
 
 function folderOf(path: string): string {
