@@ -423,6 +423,12 @@ test('a reloaded page shows the same step of the same request, though there is a
   expect([shown(view), view.state.textView, view.asked('flow')]).toEqual(['step 2', true, ['flow {"root":1}']]);
 });
 
+test('a reloaded page returns to the live cluster if its request is from before a restart', async () => {
+  const saved = { goal: { at: 'past', timeUs: origin - 1 }, flowStep: 2, root: 1 };
+  const view = await connect(smallScene, { saved, answers: { episodes: () => [] } });
+  expect([view.state.goal.at, view.state.flow]).toEqual(['live', undefined]);
+});
+
 test('the first change is saved at once, and later ones after 0.3 s', async () => {
   const view = await open();
   await pass(300);

@@ -73,7 +73,7 @@ export class Conductor implements UserActions {
     const { part, root } = loadSaved(this.#host.load());
     this.#store.dispatch({ do: 'restore', part });
     if (root !== undefined) {
-      this.#poller.restore(root);
+      this.#poller.restore(root, this.returnToLive);
     }
     this.#host.send({ type: 'ready' });
   }

@@ -28,6 +28,7 @@ export class Poller {
   #lastTimeline = 0;
   /** The request that the user followed before the page was reloaded, or 0. */
   #restored: SpanId = 0;
+  #onReplayLost: (() => void) | undefined;
   /** The timeline so far. Only newer revisions are requested. */
   #revisions: LabMethods['timeline']['result']['revisions'] = [];
   /** The timeline so far is valid while the cluster reports this text. */
@@ -43,7 +44,9 @@ export class Poller {
     this.#host = host;
   }
 
-  restore(root: SpanId): void {
+  /** Calls `onLost` if the cluster has restarted meanwhile, and no longer has this request. */
+  restore(root: SpanId, onLost: () => void): void {
+    this.#onReplayLost = onLost;
     this.#restored = root;
   }
 
@@ -158,7 +161,12 @@ export class Poller {
     this.#idleFlow = request;
     if (root === undefined || isKnown) return;
     const flow = await this.#host.call('flow', { root, ...(showsEveryMessage && { everyMessage: true }) });
-    if (epoch === this.#epoch && differ(flow, this.#store.state.flow)) this.#store.dispatch({ do: 'flow', flow });
+    if (epoch !== this.#epoch) return;
+    const { goal } = this.#store.state;
+    // A restarted cluster numbers its spans from the start, but its clock goes on.
+    if (known === undefined && root === this.#restored && goal.at === 'past' && flow.steps.every(({ atUs }) => atUs > goal.timeUs))
+      return this.#onReplayLost?.();
+    if (differ(flow, this.#store.state.flow)) this.#store.dispatch({ do: 'flow', flow });
   }
 
   async #pollKeys(): Promise<void> {
