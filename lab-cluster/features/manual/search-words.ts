@@ -80,6 +80,10 @@ export function wordsOf(text: string): string[] {
   return text.match(WORD) ?? [];
 }
 
+export function flagsOf(text: string): string[] {
+  return text.match(/--[a-z][a-z\d-]*/g) ?? [];
+}
+
 export function isFiller(word: string): boolean {
   return FILLERS.has(word.toLowerCase());
 }

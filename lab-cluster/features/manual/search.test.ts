@@ -56,3 +56,25 @@ test('an excerpt is the row or the part of a paragraph with the words, without M
   expect(search('firewalls')[0]?.excerpt).toEqual(['timed out · a ', 'firewall', '']);
   expect(search('works')[0]?.excerpt).toEqual(['…Filler text. A NetworkPolicy ', 'works', ' since 1.35. See the marking scheme.']);
 });
+
+/** The rival is first in the manual, so it would win a tie. */
+function winner(query: string, rival: string, answer: string): string | undefined {
+  const pages = Object.entries({ rival, answer }).map(([id, markdown]) => ({ id, title: 'Page', markdown }));
+  return createSearch({ ...manual, pages })(query)[0]?.place;
+}
+
+test('a passage wins if it has the query word for word, with its fillers', () => {
+  expect(winner('job has no pods', 'A Job has its pods.', 'A Job has no pods.')).toBe('answer');
+});
+
+test('the first cell of a row counts more than the others', () => {
+  expect(winner('disk is full', '| slow start | full disk |', '| full disk | slow start |')).toBe('answer');
+});
+
+test.each([
+  ['--dry-run', 'A dry run.'],
+  ['--port', 'A port, or `--port-file`.'],
+  ['--all', 'All allowed.'],
+])('the flag %s wins over its words', (flag, rival) => {
+  expect(winner(`what is ${flag}?`, rival, `Some commands of this long list also take \`${flag}\`.`)).toBe('answer');
+});

@@ -2,7 +2,7 @@
 import MiniSearch from 'minisearch';
 import { stemmer } from 'stemmer';
 import type { Manual, ManualPage } from './manual-types.ts';
-import { isFiller, isWeak, synonymsOf, termsOf, WORD, wordsOf } from './search-words.ts';
+import { flagsOf, isFiller, isWeak, synonymsOf, termsOf, WORD, wordsOf } from './search-words.ts';
 import { linksIn, plainText, type Section, sectionsOf } from './sections.ts';
 
 export interface Hit {
@@ -19,6 +19,8 @@ interface Passage {
   readonly page: ManualPage;
   readonly section: Section;
   readonly place: string;
+  /** The first cell of a row, or else the heading. */
+  readonly subject: string;
   readonly text: string;
 }
 
@@ -37,12 +39,12 @@ const EXCERPT_LENGTH = 190;
 const SYNONYM_WEIGHT = 0.5;
 const GUESS_WEIGHT = 0.6;
 const WEAK_WEIGHT = 0.45;
-/** The shares of a passage's score. `phrases`: words that are neighbours in the query and in the passage. */
-const SHARES = { passage: 0.3, section: 0.3, page: 0.4, phrases: 0.1 };
+/** The shares of a passage's score. */
+const SHARES = { passage: 0.35, section: 0.35, page: 0.3, phrases: 0.1, quote: 0.3, subject: 0.3, flags: 1 };
 /** A guide answers most questions better than a table does. */
 const REFERENCE_WEIGHT = 0.85;
 const REFERENCE_PAGE = /^reference\/|\/curricula$/;
-/** Only the best passages are read again for phrases. */
+/** Only the best passages are read again for their wording. */
 const MAX_CANDIDATES = 150;
 
 export function createSearch(manual: Manual): (query: string) => readonly Hit[] {
@@ -65,15 +67,23 @@ export function createSearch(manual: Manual): (query: string) => readonly Hit[] 
     const inPassages = wishes.map((wish) => matchesOf(passageIndex, wish));
     const ofPage = totals(inPages, (id) => manual.pages[id]);
     const ofSection = totals(inPassages, (id) => passages[id]?.section);
-    const candidates = [...totals(inPassages, (id) => passages[id])].map(([passage, own]) => {
+    const ofPassage = totals(inPassages, (id) => passages[id]);
+    const flags = flagsOf(query);
+    // The index lacks a flag that is a filler, such as --all.
+    const matching = passages.filter((passage) => ofPassage.has(passage) || flagsIn(passage, flags) > 0);
+    const candidates = matching.map((passage) => {
+      const own = ofPassage.get(passage) ?? 0;
       const { page, section } = passage;
       const score = SHARES.passage * own + SHARES.section * (ofSection.get(section) ?? 0) + SHARES.page * (ofPage.get(page) ?? 0);
-      return { passage, score: REFERENCE_PAGE.test(page.id) ? score * REFERENCE_WEIGHT : score };
+      return { passage, score: score * (REFERENCE_PAGE.test(page.id) ? REFERENCE_WEIGHT : 1) + SHARES.flags * flagsIn(passage, flags) };
     });
+    const stems = stemsOf(query).slice(0, MAX_QUERY_WORDS);
+    const wording = (passage: Passage): number =>
+      SHARES.phrases * phrasesIn(passage, wishes) + SHARES.quote * quoteIn(passage, stems) + SHARES.subject * subjectFit(passage, wishes);
     const ranked = bestFirst(
       bestFirst(candidates)
         .slice(0, MAX_CANDIDATES)
-        .map(({ passage, score }) => ({ passage, score: score + SHARES.phrases * phrasesIn(passage, wishes) })),
+        .map(({ passage, score }) => ({ passage, score: score + wording(passage) })),
     );
     const terms = new Set(wishes.flatMap((wish) => [...wish.keys()]));
     return varied(ranked.map(({ passage }) => passage)).map(({ page, section, place, text }) => ({
@@ -172,7 +182,30 @@ function totals<Group>(ofWishes: readonly (readonly Match[])[], groupOf: (id: nu
   return new Map([...sums].map(([group, sum]) => [group, sum / top]));
 }
 
-/** From 0 to 1. */
+/** The share of the query's flags that the passage has, letter for letter. */
+function flagsIn({ text }: Passage, flags: readonly string[]): number {
+  return flags.filter((flag) => flagsOf(text).includes(flag)).length / Math.max(1, flags.length);
+}
+
+/** Fillers count here: "has no endpoints" differs from "has endpoints". */
+function stemsOf(text: string): readonly string[] {
+  return wordsOf(text).map(stemmer);
+}
+
+/** 1 if the passage has a query of several words word for word, or else 0. */
+function quoteIn({ section, text }: Passage, stems: readonly string[]): number {
+  if (stems.length < 2) return 0;
+  return Number(` ${stemsOf(`${section.heading} ${text}`).join(' ')} `.includes(` ${stems.join(' ')} `));
+}
+
+/** From 0 to 1: the subject has all words of the query, and few others. */
+function subjectFit({ subject }: Passage, wishes: readonly Wish[]): number {
+  const words = wordsOf(subject).filter((word) => !isFiller(word));
+  const found = wishes.filter((wish) => words.flatMap(termsOf).some((term) => wish.has(term))).length;
+  return found === 0 ? 0 : (found / wishes.length) ** 2 * Math.sqrt(found / Math.max(found, words.length));
+}
+
+/** From 0 to 1: words that are neighbours in the query and in the passage. */
 function phrasesIn({ section, text }: Passage, wishes: readonly Wish[]): number {
   const stems = wordsOf(`${section.heading} ${text}`).flatMap((word) => termsOf(word).slice(0, 1));
   const pairs = wishes
@@ -196,11 +229,15 @@ const BLOCK =
 function passagesOf(page: ManualPage): readonly Passage[] {
   return sectionsOf(page).flatMap((section) => {
     const place = section.anchor === '' ? page.id : `${page.id}#${section.anchor}`;
-    const texts = [...section.markdown.matchAll(BLOCK)]
-      .map(([, , code, row, prose = '']) => code ?? plainText(row?.replaceAll(' | ', ' · ') ?? prose))
-      .map((text) => text.replace(/\s+/g, ' ').trim())
-      .filter((text) => text !== '');
-    return (texts.length === 0 ? [''] : texts).map((text) => ({ page, section, place, text }));
+    const empty = { page, section, place, subject: section.heading || page.title, text: '' };
+    const passages = [...section.markdown.matchAll(BLOCK)]
+      .map(([, , code, row, prose = '']) => {
+        const cells = row?.split(' | ').map(plainText);
+        const text = code ?? cells?.join(' · ') ?? plainText(prose);
+        return { ...empty, subject: cells?.[0] ?? empty.subject, text: text.replace(/\s+/g, ' ').trim() };
+      })
+      .filter(({ text }) => text !== '');
+    return passages.length === 0 ? [empty] : passages;
   });
 }
 
