@@ -27,6 +27,8 @@ export async function shell(args: ShellArguments, output: Output, streams: Shell
     const screen = args.script === undefined ? streams.screen() : undefined;
     if (screen === undefined) return await runScript(readScript(args.script ?? '-'), start, streams, output);
     screen.draw(`The cluster runs Kubernetes ${chosenRelease(args).minor}.\r\n`);
+    // The session's own text stays as it is: it may be a file in an editor.
+    screen.draw('If a message names a page in docs/, run "kubelab help PAGE" in another terminal.\r\n');
     return await runSession(start, screen, nodePlatform);
   } catch (error) {
     output.err(`error: ${expectedMessage(error)}`);
