@@ -136,13 +136,15 @@ u 1+ once: resolver
 u 12: hash zone
 u 12 once: keepalive`;
 
-/** The remaining directives of the official image, and those of popular modules. */
+/** The remaining directives of the official image. */
 const UNCHECKED = `fastcgi uwsgi scgi grpc memcached tunnel quic http2 http3 ssi userid mp4 dav secure_link ssl_ocsp proxy_store
 referer_hash ancient_browser modern_browser debug_connection debug_points ssl_engine ssl_ech_file client_body_early_read
 create_full_put_path min_delete_depth proxy_socket_rcvbuf proxy_socket_sndbuf flv random_index slice sticky least_time
 early_hints ssl_password_file ssl_certificate_cache proxy_ssl_certificate_cache proxy_ssl_password_file
-worker_aio_requests ssl_conf_command proxy_ssl_conf_command gzip_window gzip_hash mail js perl geoip geoip2 xslt
-image_filter otel acme brotli zstd more lua echo modsecurity opentracing vhost_traffic_status`.split(/\s/);
+worker_aio_requests ssl_conf_command proxy_ssl_conf_command gzip_window gzip_hash mail`.split(/\s/);
+/** Popular modules that the official image has only after `load_module`. */
+const LOADABLE = `js perl geoip geoip2 xslt image_filter otel acme brotli zstd more lua echo modsecurity opentracing
+vhost_traffic_status`.split(/\s/);
 
 let forms: readonly Form[] | undefined;
 
@@ -158,5 +160,9 @@ export function allForms(): readonly Form[] {
 }
 
 export function isOfUncheckedModule(name: string): boolean {
-  return name.includes('_by_lua') || UNCHECKED.some((start) => `${name}_`.startsWith(`${start}_`));
+  return UNCHECKED.some((start) => `${name}_`.startsWith(`${start}_`));
+}
+
+export function isOfLoadableModule(name: string): boolean {
+  return name.includes('_by_lua') || LOADABLE.some((start) => `${name}_`.startsWith(`${start}_`));
 }

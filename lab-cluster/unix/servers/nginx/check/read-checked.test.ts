@@ -19,8 +19,9 @@ test.each([
   [http('http2 on;'), '1.25.1', 'works'],
   [http('ssl off;'), '1.24.0', 'assumed'],
   [http('http3 on; dav_methods PUT;'), '1.29.4', 'assumed'],
-  [http('brotli on; add_header a $brotli_ratio;'), '1.29.4', 'assumed'],
-  [http('init_by_lua_block { a = { "}" } -- it\'s }\n }'), '1.29.4', 'assumed'],
+  [http('brotli on;'), '1.29.4', 'broken'],
+  [`load_module a.so; ${http('brotli on; add_header a $brotli_ratio;')}`, '1.29.4', 'assumed'],
+  [http('init_by_lua_block { a = { "}" } -- it\'s }\n }'), '', 'assumed'],
   [http('shop_mode on;'), '1.29.4', 'broken'],
   [http('shop_mode on;'), '', 'assumed'],
   [`load_module a.so; ${http('shop { any thing; }')}`, '1.29.4', 'assumed'],
@@ -31,9 +32,10 @@ test.each([
   expect(verdict(text, release)).toBe(expected);
 });
 
-test('a mistake is assumed to be repaired by a start script that does not run here', () => {
+test('a mistake is assumed to be repaired only by a start script that names the configuration', () => {
   const text = http('client_max_body_size SIZE;');
-  expect([verdict(text, ''), verdict(text, '', { '/docker-entrypoint.d/40-size.sh': '' })]).toEqual(['broken', 'assumed']);
+  const scripts = ['echo a > /usr/share/nginx/html/env.js', 'sed -i s/SIZE/1m/ /etc/nginx/nginx.conf'];
+  expect(scripts.map((script) => verdict(text, '', { '/docker-entrypoint.d/40-own.sh': script }))).toEqual(['broken', 'assumed']);
 });
 
 test('daemon must not be in both the file and the command', () => {

@@ -5,7 +5,7 @@ import { ConfigurationError, type Directive, type Inspector, readConfiguration, 
 import { checkDirectives, isCovered } from '../directives.ts';
 import { isBefore } from '../tls-versions.ts';
 import { checkArguments } from './arguments.ts';
-import { allForms, type Context, type Form, isOfUncheckedModule } from './directive-table.ts';
+import { allForms, type Context, type Form, isOfLoadableModule, isOfUncheckedModule } from './directive-table.ts';
 import { checkInBlock, checkServers } from './relations.ts';
 import { checkVariables } from './variable-names.ts';
 
@@ -44,11 +44,19 @@ export function readChecked(process: Process, path: Bytes): Checked {
   try {
     return readStrictly(process, path);
   } catch (error) {
-    const scripts = files.list(SCRIPTS);
-    if (!(error instanceof ConfigurationError) || !scripts.ok || scripts.value.length === 0) throw error;
+    if (!(error instanceof ConfigurationError) || !mayScriptRepair(process)) throw error;
     const warning = `the scripts in ${SCRIPTS}, and assumes that they repair this: ${error.message}`;
     return { directives: readConfiguration(files, path), warnings: [warning] };
   }
+}
+
+/** A script can edit the configuration, and one that ends in .envsh can set the variables of a template. */
+function mayScriptRepair({ files }: Process): boolean {
+  const names = files.list(SCRIPTS);
+  return (names.ok ? names.value : []).some((name) => {
+    const script = files.readFile(`${SCRIPTS}/${name}`);
+    return name.endsWith('.envsh') || (script.ok && /\/etc\/nginx|\.conf\b/.test(script.value));
+  });
 }
 
 function readStrictly(process: Process, path: Bytes): Checked {
@@ -119,7 +127,9 @@ function mayExist({ process, seen }: Reading, name: Bytes): boolean {
   // Only the official image names its release, and we know only its modules.
   const isOfficial = process.environment.has('NGINX_VERSION');
   if (name === 'ssl') return !isOfficial || isBefore(process, 25, 1);
-  const mayHaveModule = seen.some((each) => each.name === 'load_module') || (!isOfficial && name.includes('_'));
+  const loadsModule = seen.some((each) => each.name === 'load_module') || process.argv.some((word) => word.includes('load_module'));
+  if (isOfLoadableModule(name)) return loadsModule || !isOfficial;
+  const mayHaveModule = loadsModule || (!isOfficial && name.includes('_'));
   return mayHaveModule && !allForms().some((form) => distance(form.name, name) <= (name.length > 8 ? 2 : 1));
 }
 
