@@ -164,8 +164,8 @@ export class Poller {
     if (epoch !== this.#epoch) return;
     const { goal } = this.#store.state;
     // A restarted cluster numbers its spans from the start, but its clock goes on.
-    if (known === undefined && root === this.#restored && goal.at === 'past' && flow.steps.every(({ atUs }) => atUs > goal.timeUs))
-      return this.#onReplayLost?.();
+    const isRestored = known === undefined && root === this.#restored && root === this.#followed();
+    if (isRestored && goal.at === 'past' && flow.steps.every(({ atUs }) => atUs > goal.timeUs)) return this.#onReplayLost?.();
     if (differ(flow, this.#store.state.flow)) this.#store.dispatch({ do: 'flow', flow });
   }
 
