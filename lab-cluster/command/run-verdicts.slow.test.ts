@@ -55,3 +55,13 @@ test('try judges a workload by its pods, whatever is wrong with its autoscaler',
   expect(workloads.map(({ result }) => result)).toEqual(['assumed', 'broken']);
   expect(causes).toContainEqual(expect.objectContaining({ type: 'mistake', name: 'autoscaler-needs-request' }));
 });
+
+test('run does not blame a CronJob whose Job has just begun while it waits for a probe', async () => {
+  const container = (name: string, command: string): string => `[{ name: ${name}, image: busybox, command: [${command}] }]`;
+  const pod = `{ restartPolicy: Never, initContainers: ${container('first', 'sleep, "40"')}, containers: ${container('main', '"true"')} }`;
+  const verdicts = await verdictsOf([
+    workload('web', { container: 'livenessProbe: { httpGet: { port: 80 }, initialDelaySeconds: 30 }' }),
+    manifest('CronJob', 'report', `spec: { schedule: "* * * * *", jobTemplate: { spec: { template: { spec: ${pod} } } } }`),
+  ]);
+  expect(verdicts).not.toContain('did not succeed');
+});

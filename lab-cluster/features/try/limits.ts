@@ -40,6 +40,8 @@ function reachesOut(placed: PlacedContainer, live: Application): boolean {
   if (line.statements === undefined) return true;
   return line.statements.some(({ words, values, inputs, outputs }) => {
     const program = baseName(words[0] ?? '');
+    // A variable can name any program.
+    if (program.startsWith('$')) return true;
     if ((program === 'echo' || program === 'printf') && outputs.length === 0) return false;
     const programs = LAUNCHERS.has(program) ? words : [program];
     const hosts = [...words, ...values, ...inputs].flatMap((text) => text.match(URL_HOST) ?? []);

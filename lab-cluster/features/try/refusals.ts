@@ -47,7 +47,7 @@ function foreignObject(written: Written, object: KubeObject): readonly TryCause[
   });
 }
 
-/** For an object that `kubectl create` has stored. Plain files do not say which command installs them, so they get a warning. */
+/** For an object that `kubectl create` has stored. It is a warning, because the files do not say which command or Helm installs them. */
 export function toolRefusal(
   written: Written,
   { source, path, manifests }: ReleasePart,
@@ -59,11 +59,11 @@ export function toolRefusal(
   const { kind, metadata } = object.written;
   const asWritten = manifests.find((each) => identityOf(each, release) === identityOf(object.written, release));
   const place = metadata.name ? release.placeOf(objectNameOf(object.written), field) : release.placeOfUnnamed(path, asWritten);
-  const [type, command, advice] = isChart(source)
-    ? (['mistake', 'helm install', 'Correct it: Helm 4 uses server-side apply, which is stricter than Helm 3'] as const)
-    : (['warning', 'kubectl apply', `Use kubectl ${metadata.name ? 'apply --server-side' : 'create'} for it`] as const);
+  const [command, advice] = isChart(source)
+    ? (['helm install', 'Correct it: Helm 4 uses server-side apply, which is stricter than Helm 3'] as const)
+    : (['kubectl apply', `Use kubectl ${metadata.name ? 'apply --server-side' : 'create'} for it`] as const);
   return rejection(written, field, {
-    type,
+    type: 'warning',
     text: `${kind} ${metadata.name || metadata.generateName} makes ${command} fail: ${metadata.name ? message : 'it has generateName instead of a name.'}`,
     advice,
     places: place === undefined ? [] : [{ file: request.showPath(place.path), line: place.line }],

@@ -30,6 +30,14 @@ export const cronJobIdle = defineQuestion<CronJob>({
     // A Job whose pod is just starting has no result yet.
     const last = newest !== undefined && ask(newest)?.cause === 'starting' ? earlier : newest;
     const found = last && ask(last);
+    // An init container may only be slow. If it hangs, that of the earlier Job does too.
+    if (found?.cause === 'init-container-waits' && found.mistake === undefined && (earlier === undefined || ask(earlier) === undefined))
+      return {
+        ...found,
+        state: 'has no result yet',
+        because: `Job ${newest?.metadata.name} ${found.state}: ${found.because}`,
+        isHarmless: true,
+      };
     if (found !== undefined)
       return { ...found, state: 'did not succeed last time', because: `Job ${last?.metadata.name} ${found.state}: ${found.because}` };
     const refused = newest === undefined ? creationFailure(cronJob, source) : undefined;
