@@ -8,10 +8,10 @@ const RULES: readonly (readonly [RegExp, string])[] = [
   [/kubectl cordon ([\w-]+)/g, `kubectl patch node $1 -p '{"spec":{"unschedulable":true}}'`],
   [/kubectl rollout resume (\w+) ([\w-]+)/g, `kubectl patch $1 $2 -p '{"spec":{"paused":false}}'`],
   [
-    /^(kubectl create (?:deployment|job|namespace|configmap|secret|rolebinding|ingress) [^|\\\n]*?)( -- [^|\n]*)?$/gm,
+    /^(kubectl create (?:deployment|job|namespace|configmap|secret|rolebinding|ingress) [^|>\\\n]*?)( -- [^|\n]*)?$/gm,
     '$1 --dry-run=client -o json$2 | kubectl create --filename=-',
   ],
-  [/^(kubectl (?:set|expose) [^|\\\n]*)$/gm, '$1 --dry-run=client -o yaml | kubectl apply --filename=-'],
+  [/^(kubectl (?:set|expose) [^|>\\\n]*)$/gm, '$1 --dry-run=client -o yaml | kubectl apply --filename=-'],
   [/^(kubectl patch [^|\n]*) -p ('[^'\n]*')$/gm, 'echo $2 > /tmp/patch.json\n$1 --patch-file /tmp/patch.json'],
   [/^sed -i (.*) ([\w.-]+\.(?:yaml|sh))$/gm, 'sed $1 < $2 > /tmp/edited && cp /tmp/edited $2'],
   [/^ssh ([\w-]+) (?:sudo )?systemctl (?:re)?start kubelet/gm, 'ssh $1 "systemctl stop kubelet; systemctl start kubelet"'],
