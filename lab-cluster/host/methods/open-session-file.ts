@@ -18,6 +18,7 @@ import { faultsOfInputs, mayHaveFaults } from '../../cluster/time/snapshots/faul
 import { type Missing, missingList, missingText } from '../../cluster/time/snapshots/missing.ts';
 import { type Snapshot, takeSnapshot } from '../../cluster/time/snapshots/snapshot.ts';
 import { type StartedSnapshot, startSnapshot } from '../../cluster/time/snapshots/start-snapshot.ts';
+import { Keeper } from '../keeper.ts';
 import { addSessionBookmarks } from '../session-bookmarks.ts';
 
 export interface OpenedSession {
@@ -68,6 +69,10 @@ export const openSessionFile = defineMethod({
     const options = { ...hostOptionsOf(lab.options), ...asRecorded(optionsOf(session)), hasSharedKeys: true };
     let opened: Opened | undefined;
     await lab.feature(TimeTravel).travel(async () => {
+      // The room for the session's bookmarks is known only when the user's own are on disk.
+      const { past } = lab.feature(Keeper);
+      past?.save();
+      await past?.saved;
       opened = await open(lab, session, options);
       lab.feature(LessonFeed).set(undefined);
       lab.feature(ComputerCaller).limitTo([]);
