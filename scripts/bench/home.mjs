@@ -35,7 +35,7 @@ export async function measureHome({ quick, olderSite }) {
     ...(site === own && { home: await timeAt(site.url, drive.homePodMs), file: await timeAt(site.singleFileUrl, drive.homePodMs) }),
   });
   try {
-    const bytes = await bytesOf(own);
+    const bytes = [await bytesOf(own), older && (await bytesOf(older))];
     const rounds = [];
     while (rounds.length < (quick ? 1 : 5)) rounds.push([await roundOf(own), older && (await roundOf(older))]);
     return rowsOf(bytes, rounds);
@@ -61,9 +61,9 @@ function rowsOf(bytes, rounds) {
   };
   return [
     {
-      ...row('bytes until it is usable', (count) => `${Math.round(count / 1000)} KB`, bytes),
+      ...row('bytes until it is usable', (count) => `${Math.round(count / 1000)} KB`, ...bytes),
       aim: '≤ 400 KB',
-      met: bytes <= MAX_HOME_BYTES,
+      met: bytes[0] <= MAX_HOME_BYTES,
     },
     row('from opening until it is usable', seconds, ...medians('usable', 'usable')),
     pod('from opening to a running pod on Home (--site: in the playground)', 'home', 0.5),

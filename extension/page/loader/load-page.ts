@@ -1,5 +1,5 @@
 // Reads the files of the product from their packs, and runs the page's two programs, or says why it cannot.
-import { PACK_INDEX_ID, type PackIndex } from '../../../lab-cluster/base/text/page-packs.ts';
+import { PACK_INDEX_ID, readPackIndex } from '../../../lab-cluster/base/text/page-packs.ts';
 import { isEmbedded, waitForStart } from '../embed/embedded.ts';
 import { type ShippedFiles, scriptUrl, shippedText } from '../files/shipped-files.ts';
 
@@ -42,7 +42,7 @@ export async function gunzip({ body }: Response): Promise<Uint8Array> {
 }
 
 function createReader(unpack: Unpack): ShippedFiles {
-  const index = JSON.parse(document.getElementById(PACK_INDEX_ID)?.textContent ?? '[]') as PackIndex;
+  const index = readPackIndex(document.getElementById(PACK_INDEX_ID)?.textContent ?? '[]');
   const places = new Map<string, { readonly pack: string; readonly start: number; readonly end: number }>();
   const packSizes = new Map<string, number>();
   for (const { name, files } of index) {

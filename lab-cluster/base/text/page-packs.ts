@@ -17,6 +17,27 @@ export type PackIndex = readonly {
   readonly files: readonly (readonly [path: string, size: number])[];
 }[];
 
+/** `shared`: how many characters the path takes from the one before it. */
+type ShortFile = readonly [shared: number, rest: string, size: number];
+
+/** Home waits for this text, and most of its paths begin alike. */
+export function packIndexText(index: PackIndex): string {
+  let last = '';
+  const shorten = ([path, size]: readonly [string, number]): ShortFile => {
+    let shared = 0;
+    while (shared < path.length && path[shared] === last[shared]) shared++;
+    last = path;
+    return [shared, path.slice(shared), size];
+  };
+  return JSON.stringify(index.map((pack) => ({ ...pack, files: pack.files.map(shorten) })));
+}
+
+export function readPackIndex(text: string): PackIndex {
+  let last = '';
+  const packs = JSON.parse(text) as readonly (Omit<PackIndex[number], 'files'> & { readonly files: readonly ShortFile[] })[];
+  return packs.map((pack) => ({ ...pack, files: pack.files.map(([shared, rest, size]) => [(last = last.slice(0, shared) + rest), size]) }));
+}
+
 /** Six bytes become seven digits. That adds a sixth to the size, where base64 would add a third. */
 const [GROUP_BYTES, GROUP_DIGITS, RADIX] = [6, 7, 116];
 /** The ASCII codes of the digits. HTML's parser, or a program that converts line ends, could change the others. */

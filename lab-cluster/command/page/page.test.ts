@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
-import type { PackIndex } from '../../base/text/page-packs.ts';
+import { readPackIndex } from '../../base/text/page-packs.ts';
 import { courseIndexOf, type CourseLists, stepsIn } from '../../features/paths/course-index.ts';
 import { parseArguments } from '../arguments.ts';
 import { buildPage } from './page.ts';
@@ -47,7 +47,7 @@ function folderWith(files: Readonly<Record<string, string>>) {
       lines,
     };
   };
-  const index = () => JSON.parse(/id="kubelab-packs">([^<]*)/.exec(String(read('index.html')))?.[1] ?? '') as PackIndex;
+  const index = () => readPackIndex(/id="kubelab-packs">([^<]*)/.exec(String(read('index.html')))?.[1] ?? '');
   const shipped = (): Record<string, string> =>
     Object.fromEntries(
       index().flatMap((pack) => {

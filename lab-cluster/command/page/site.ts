@@ -3,7 +3,15 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
-import { INLINE_PACKS, type OfflinePacks, PACK_INDEX_ID, type PackIndex, packTextOf, SERVICE_WORKER } from '../../base/text/page-packs.ts';
+import {
+  INLINE_PACKS,
+  type OfflinePacks,
+  PACK_INDEX_ID,
+  type PackIndex,
+  packIndexText,
+  packTextOf,
+  SERVICE_WORKER,
+} from '../../base/text/page-packs.ts';
 import { refuseLinks } from '../refuse-links.ts';
 import { makeFolder } from '../../host/node/disk/make-folder.ts';
 import { replaceFile } from '../../host/node/disk/replace-file.ts';
@@ -175,7 +183,7 @@ function pageHtml(
 <body>
 <noscript><p>This page needs JavaScript, because the cluster runs in your browser.</p></noscript>
 ${outline}
-${dataElement(PACK_INDEX_ID, JSON.stringify(index).replaceAll('<', '\\u003c'))}
+${dataElement(PACK_INDEX_ID, packIndexText(index).replaceAll('<', '\\u003c'))}
 ${inline === undefined ? '' : dataElement(INLINE_PACKS.home, inline.home)}
 <script>${inline === undefined ? loaders.served : loaders.singleFile}</script>
 ${inline === undefined ? '' : dataElement(INLINE_PACKS.rest, inline.rest) + dataElement(INLINE_PACKS.manual, inline.manual)}
