@@ -1,5 +1,6 @@
 // The interface between the simulation and its processes: clock, random numbers, network and trace. It has nothing of Kubernetes.
 
+import type { Decision } from './decision.ts';
 import type { Calendar } from './calendar.ts';
 import type { Machine } from './machine.ts';
 
@@ -144,13 +145,19 @@ export interface SpanStart {
   readonly verb: string;
 }
 
-/** What a component reports about its step. Each text is a short sentence; fields that do not apply are left out. */
-export interface SpanEnd {
+/** What a component reports about its step. Fields that do not apply are left out. */
+export interface SpanEnd extends Partial<Decision> {
   /** What the component did and why. The view prints it after the component's name: `created 3 pods, because 3 were missing`. */
   readonly did?: string;
   readonly saw?: string;
   readonly decided?: string;
   readonly wrote?: string;
+  /** The UID of the span's object. Two objects can have one name, one after the other. */
+  readonly uid?: string | undefined;
+  /** The revisions of the inputs that decided. They link the step to the actions that wrote them. */
+  readonly reads?: readonly number[] | undefined;
+  /** The error for which the component will try again. */
+  readonly retryReason?: string;
   /** HTTP status, exit code or 0. */
   readonly code?: number;
   /** The etcd revision that this step created or read. */

@@ -128,13 +128,14 @@ export class SpanRing {
   }
 }
 
-function saysMore({ did, saw, decided, wrote, detail }: SpanEnd): boolean {
+function saysMore({ did, saw, decided, wrote, detail, rule, uid, reads, retryReason }: SpanEnd): boolean {
+  if ((rule ?? uid ?? reads ?? retryReason) !== undefined) return true;
   return did !== undefined || saw !== undefined || decided !== undefined || wrote !== undefined || detail !== undefined;
 }
 
 /** Returns the last end of the activity if only its revision differs, which has its own column. Otherwise `end` itself. */
 function sharedEnd(activity: Activity, end: SpanEnd): SpanEnd {
-  if (end.detail !== undefined) return end;
+  if ((end.detail ?? end.reads ?? end.retryReason) !== undefined) return end;
   const last = activity.lastEnd;
   if (last !== undefined && isAlike(last, end)) return last;
   activity.lastEnd = end;
@@ -142,6 +143,15 @@ function sharedEnd(activity: Activity, end: SpanEnd): SpanEnd {
 }
 
 function isAlike(one: SpanEnd, other: SpanEnd): boolean {
+  if (one.rule !== other.rule || one.uid !== other.uid || !hasSameFields(one.facts, other.facts)) return false;
   const hasSameTexts = one.wrote === other.wrote && one.saw === other.saw && one.decided === other.decided && one.did === other.did;
   return hasSameTexts && one.code === other.code && typeof one.revision === typeof other.revision;
+}
+
+function hasSameFields(one: unknown, other: unknown): boolean {
+  if (one === other) return true;
+  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return false;
+  for (const key in one) if (one[key as never] !== other[key as never]) return false;
+  for (const key in other) if (!(key in one)) return false;
+  return true;
 }

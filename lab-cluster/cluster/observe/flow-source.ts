@@ -13,6 +13,7 @@ export function flowSource(cluster: Cluster): FlowSource {
     catalog: store.catalog,
     nowUs: cluster.nowUs,
     span: (id) => storedRow(kernel.trace, id),
+    endOf: (id) => kernel.trace.get(id)?.end ?? {},
     detail: (id) => kernel.trace.get(id)?.end.detail,
     spansFrom: (fromUs, ring) => cluster.eachSpan(fromUs, cluster.nowUs, ring === 'background'),
     objectOfKey: (key) => objects.get(key) ?? objects.set(key, objectOfKey(key)?.object).get(key),

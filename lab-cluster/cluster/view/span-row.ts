@@ -2,6 +2,7 @@
 import type { WebhookDetail } from '../../api/admissionregistration/webhook-detail.ts';
 import type { SpanId } from '../../base/sim/sim.ts';
 import type { SpanRecord } from '../../base/sim/span-ring.ts';
+import { spanTexts } from '../../base/sim/span-texts.ts';
 import type { SpanRow } from './picture-types.ts';
 
 export interface TraceReader {
@@ -17,6 +18,7 @@ export function storedRow(trace: TraceReader, id: SpanId): SpanRow | undefined {
 
 /** It names each field: with a spread, V8 gives every row a shape of its own, which costs much time and memory. */
 export function spanRow({ id, cause, kind, component, host, verb, object, startUs, endUs, end }: SpanRecord): SpanRow {
+  const { did, saw, decided, wrote } = spanTexts(end);
   return {
     id,
     cause,
@@ -30,10 +32,10 @@ export function spanRow({ id, cause, kind, component, host, verb, object, startU
     revision: end.revision ?? 0,
     code: end.code ?? 0,
     background: id % 2 === 1,
-    did: end.did ?? '',
-    saw: end.saw ?? '',
-    decided: end.decided ?? '',
-    wrote: end.wrote ?? '',
+    did,
+    saw,
+    decided,
+    wrote,
     ...(kind === 'webhook' && end.detail !== undefined && { webhook: end.detail as WebhookDetail }),
   };
 }

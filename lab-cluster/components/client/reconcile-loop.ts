@@ -1,17 +1,11 @@
 // The loop of every controller: take a key from the queue, reconcile it, and record the result in the trace.
 // Models the worker functions of pkg/controller (processNextWorkItem).
 import type { Status } from '../../api/shared/errors/status.ts';
-import type { Context, Sim, Task } from '../../base/sim/sim.ts';
+import type { Context, Sim, SpanEnd, Task } from '../../base/sim/sim.ts';
 import type { WorkQueue } from './work-queue.ts';
 
-/** What a controller reports about one pass, as short sentences. */
-export interface PassReport {
-  /** What the controller did and why. The view prints it after the controller's name. Absent when it did nothing. */
-  readonly did?: string;
-  readonly saw?: string;
-  readonly decided?: string;
-  readonly wrote?: string;
-}
+/** What a controller decided in one pass. */
+export type PassReport = SpanEnd;
 
 /** The result of a pass: the desired state is reached, the key must be checked again later, or the pass failed and is retried. */
 export type Outcome =
@@ -50,7 +44,7 @@ function* work(sim: Sim, { queue, nameOf, reconcile }: ReconcileLoop): Task<void
     const { key, ctx } = yield* queue.take();
     const span = sim.trace.start('reconcile', ctx, { object: nameOf(key), verb: 'reconcile' });
     const outcome = yield* reconcile(span, key);
-    sim.trace.end(span, reportOf(outcome));
+    sim.trace.end(span, outcome.kind === 'retry' ? { ...outcome.report, retryReason: outcome.why } : outcome.report);
     if (outcome.kind === 'retry') {
       queue.addRateLimited(key, span);
     } else {
@@ -59,10 +53,4 @@ function* work(sim: Sim, { queue, nameOf, reconcile }: ReconcileLoop): Task<void
     }
     queue.done(key);
   }
-}
-
-function reportOf(outcome: Outcome): PassReport {
-  if (outcome.kind !== 'retry') return outcome.report;
-  const { decided } = outcome.report;
-  return { ...outcome.report, decided: `${decided === undefined ? '' : `${decided}; `}try again, because ${outcome.why}` };
 }

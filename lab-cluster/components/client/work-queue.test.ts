@@ -1,5 +1,6 @@
 // Tests the delays of the work queue, and the loop that takes keys from it.
 import { expect, test } from 'vitest';
+import { spanTexts } from '../../base/sim/span-texts.ts';
 import { createKernel } from '../../base/sim/kernel.ts';
 import type { Context, Sim } from '../../base/sim/sim.ts';
 import { sleep } from '../../base/sim/task.ts';
@@ -119,7 +120,7 @@ test('the trace has the report of each pass, and says why a failed one is repeat
   queue.add('a', ctx);
   run(1);
   const passes = [...kernel.trace.between(0, kernel.nowUs, false)].filter(({ kind }) => kind === 'reconcile');
-  expect(passes.map(({ object, end }) => `${object}: ${end.decided}`)).toEqual([
+  expect(passes.map(({ object, end }) => `${object}: ${spanTexts(end).decided}`)).toEqual([
     'things/a: write; try again, because it changed',
     'things/a: try again, because Conflict',
     'things/a: try again, because code 409',

@@ -1,4 +1,5 @@
 // Writes down what happens in a story: the steps of the test, and the writes, events and decisions of the components.
+import { spanTexts } from '../../base/sim/span-texts.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { dateOf } from '../../base/sim/calendar.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
@@ -117,7 +118,8 @@ export class StoryLog {
     return spans
       .filter(({ kind, component }) => DECISIONS.has(kind) && this.#subjects.components.test(component))
       .sort((one, other) => one.endUs - other.endUs)
-      .flatMap(({ object, endUs, end: { saw, decided, did, wrote } }) => {
+      .flatMap(({ object, endUs, end }) => {
+        const { saw, decided, did, wrote } = spanTexts(end);
         const sentences = [saw, decided, did && `did: ${did}`, wrote && `wrote: ${wrote}`];
         const news = sentences.filter((text) => text && !printed.has(`${object} ${text}`));
         for (const text of news) printed.add(`${object} ${text}`);

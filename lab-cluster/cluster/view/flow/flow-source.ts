@@ -1,12 +1,14 @@
 // What a request flow is derived from: the trace, and the stored objects with their history.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import type { Micros } from '../../../base/sim/sim.ts';
+import type { Micros, SpanEnd, SpanId } from '../../../base/sim/sim.ts';
 import type { ExplainSource } from '../explain.ts';
 import type { SpanRow } from '../picture-types.ts';
 import type { Why } from '../why/why.ts';
 
 export interface FlowSource extends Pick<ExplainSource, 'catalog' | 'span' | 'detail' | 'versions' | 'schedulerTable'> {
   readonly nowUs: Micros;
+  /** What the span decided. Empty if it has not ended. */
+  endOf(span: SpanId): SpanEnd;
   /** Oldest first. */
   spansFrom(fromUs: Micros, ring: 'foreground' | 'background'): Iterable<SpanRow>;
   /** `pods/default/web` for its key in etcd. */

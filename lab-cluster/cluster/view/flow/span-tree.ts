@@ -1,5 +1,6 @@
 // The spans of one action, linked by their causes, and the writes that they made.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { type DecisionOutcome, type DecisionType, outcomeOf, type Words, wordsOf } from '../../../base/sim/decision.ts';
 import type { Micros, SpanId, SpanKind } from '../../../base/sim/sim.ts';
 import type { SpanRow } from '../picture-types.ts';
 import type { FlowSource } from './flow-source.ts';
@@ -42,6 +43,19 @@ export class SpanTree {
 
   get(id: SpanId): SpanRow | undefined {
     return this.#byId.get(id);
+  }
+
+  /** Undefined if the span has no decision of this type. */
+  facts<Facts>({ id }: SpanRow, type: DecisionType<Facts>): Facts | undefined {
+    return type.factsOf(this.source.endOf(id));
+  }
+
+  outcome({ id }: SpanRow): DecisionOutcome | undefined {
+    return outcomeOf(this.source.endOf(id));
+  }
+
+  words({ id }: SpanRow): Words {
+    return wordsOf(this.source.endOf(id));
   }
 
   children({ id }: SpanRow, kind: SpanKind): readonly SpanRow[] {
