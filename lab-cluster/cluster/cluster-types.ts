@@ -13,7 +13,7 @@ import type { RuntimeName } from '../components/node/runtime/products/registry.t
 import type { ContainerProcesses } from '../components/node/runtime/container-processes.ts';
 import type { Context, Micros, NetFault, Sim, SpanId } from '../base/sim/sim.ts';
 import type { Timing } from '../base/sim/timing.ts';
-import type { ClusterPicture, Episode, Explanation, SpanRow, Verdicts } from './view/picture-types.ts';
+import type { ActionRow, ClusterPicture, Episode, Explanation, SpanRow, Verdicts } from './view/picture-types.ts';
 import type { PacketOrder, PacketWalk } from '../components/network/packet-walk-types.ts';
 import type { FaultBoard, FaultInput } from './faults/board.ts';
 import type { ChosenParts } from './wiring/chosen-parts.ts';
@@ -299,6 +299,8 @@ export interface Cluster {
   forgetEpisodes(): void;
   /** Newest first. */
   episodes(limit: number): readonly { readonly root: SpanId; readonly title: string; readonly startUs: Micros }[];
+  /** The episodes, the user's reads and packets, and what the cluster did by itself. Newest first, and at most `limit` of each kind. */
+  actions(limit: number): readonly ActionRow[];
   episode(root: SpanId, limit: number): Episode;
   /** The file or command whose first write is `root`, if it made several. */
   sentFile(root: SpanId): SentFile | undefined;

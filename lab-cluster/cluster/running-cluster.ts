@@ -22,6 +22,7 @@ import { Switches } from './faults/switches.ts';
 import { InputLog } from './inputs/input-log.ts';
 import type { Machines } from './wiring/machines.ts';
 import type { ChosenParts } from './wiring/chosen-parts.ts';
+import { listActions } from './observe/observe-actions.ts';
 import { bootSteps } from './observe/observe-boot.ts';
 import { answerRead, frozenRead, isReadOfTheStore } from './observe/observe-read.ts';
 import { verdictsAt } from './observe/observe-verdicts.ts';
@@ -42,7 +43,7 @@ import type { Kernel } from '../base/sim/kernel.ts';
 import type { Context, Micros, NetFault, SpanId, Stream } from '../base/sim/sim.ts';
 import { collectEpisode, episodeAround, episodeTitle } from './view/episode.ts';
 import { collectFileEpisode, fileTitle, type SentFile } from './view/file-episode.ts';
-import type { ClusterPicture, Episode, Explanation, SpanRow, Verdicts } from './view/picture-types.ts';
+import type { ActionRow, ClusterPicture, Episode, Explanation, SpanRow, Verdicts } from './view/picture-types.ts';
 import type { PacketWalk } from '../components/network/packet-walk-types.ts';
 import { spanRow, storedRow } from './view/span-row.ts';
 import { type Why, whyOf } from './view/why/why.ts';
@@ -352,7 +353,11 @@ export class RunningCluster implements Cluster {
   }
 
   forgetEpisodes(): void {
-    this.#roots = new EpisodeList();
+    this.#roots = new EpisodeList(this.nowUs);
+  }
+
+  actions(limit: number): readonly ActionRow[] {
+    return listActions(this.parts, this.#roots, limit);
   }
 
   episodes(limit: number): readonly { readonly root: SpanId; readonly title: string; readonly startUs: Micros }[] {
@@ -406,6 +411,7 @@ export class RunningCluster implements Cluster {
       if (request.method !== 'GET') this.#roots.push(ctx.span, file);
       const answered = (response: ApiResponse, fault: NetFault | undefined): void => {
         this.#waiting.delete(input);
+        if (request.method === 'GET') this.#roots.reads.note(ctx.span, request, response.code, this.nowUs);
         answer({ type: 'api', response, ...(fault === undefined ? {} : { fault }), span: ctx.span });
       };
       if (input.bare === true) this.#kubectl.sendBare(ctx, request, answered);
@@ -421,6 +427,7 @@ export class RunningCluster implements Cluster {
       const opened = this.#kubectl.open(ctx, request, {
         opened: (response, fault) => {
           this.#waiting.delete(input);
+          this.#roots.reads.note(ctx.span, request, response.code, this.nowUs);
           answer({ type: 'api', response, ...(fault === undefined ? {} : { fault }), span: ctx.span });
         },
         frame: (frame) => answer({ type: 'frame', frame }),

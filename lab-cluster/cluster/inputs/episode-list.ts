@@ -1,8 +1,9 @@
 // Remembers the inputs that begin an episode. The writes from one file share an episode, whose root is the first of them.
 import type { FileMark } from '../../api/shared/requests/file-mark.ts';
-import type { SpanId } from '../../base/sim/sim.ts';
+import type { Micros, SpanId } from '../../base/sim/sim.ts';
 import type { SentFile } from '../view/file-episode.ts';
 import { NewestEntries } from '../newest-entries.ts';
+import { ReadList } from './read-list.ts';
 
 /** No view shows more episodes, and the trace has dropped most of the older ones. */
 const MAX_EPISODES = 5_000;
@@ -14,8 +15,15 @@ export interface ListedEpisode {
 }
 
 export class EpisodeList {
+  readonly reads = new ReadList();
+  /** What happened earlier is not listed. */
+  readonly sinceUs: Micros;
   readonly #entries = new NewestEntries<ListedEpisode>(MAX_EPISODES);
   #newestFile: { readonly entry: ListedEpisode; readonly id: number; readonly roots: SpanId[] } | undefined;
+
+  constructor(sinceUs: Micros = 0) {
+    this.sinceUs = sinceUs;
+  }
 
   push(root: SpanId, file?: FileMark): void {
     if (file !== undefined && file.id === this.#newestFile?.id) {

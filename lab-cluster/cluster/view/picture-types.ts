@@ -317,6 +317,15 @@ export interface Reason {
   readonly isCause?: true;
 }
 
+/** Something that has a flow. */
+export interface ActionRow {
+  readonly root: SpanId;
+  /** `refused` is a read too. `cluster`: the cluster did it by itself. */
+  readonly kind: 'change' | 'read' | 'refused' | 'packet' | 'cluster';
+  readonly title: string;
+  readonly startUs: Micros;
+}
+
 /** All steps that one input or one file caused. The user follows one episode at a time. */
 export interface Episode {
   readonly root: SpanId;

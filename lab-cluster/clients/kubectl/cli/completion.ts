@@ -32,7 +32,7 @@ const FLAG_VALUES: Readonly<Record<string, Completes>> = {
 export function* offersFor(process: Process, link: ClusterLink, { found, line, flag, typed }: UnfinishedWord<Command>): Task<Offers> {
   const { args, flags } = line;
   // The terminal must not hang if the server does not answer.
-  const ctx = new Context(process, link, { ...parseFlags(globalFlags, []).flags, ...flags, v: 0, 'request-timeout': '5s' }, found.path);
+  const ctx = new Context(process, link, { ...parseFlags(globalFlags, []).flags, ...flags, v: 0, 'request-timeout': '5s' }, 'kubectl');
   if (flag === 'container') return yield* containerNames(ctx, args[0] ?? '');
   if (flag !== undefined) return yield* candidates(ctx, FLAG_VALUES[flag], [], typed);
   const offers = yield* candidates(ctx, found.command.completes, args, typed);

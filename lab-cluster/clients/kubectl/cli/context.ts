@@ -3,6 +3,7 @@ import { BASE_RELEASE, type Release } from '../../../api/shared/releases/release
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type FileMark, withFileMark } from '../../../api/shared/requests/file-mark.ts';
+import { withReadingCommand } from '../../../api/shared/requests/reading-command.ts';
 import { userAgentOf } from '../../../api/shared/requests/release.ts';
 import type { ApiRequest, ApiResponse, StreamFrame } from '../../../api/shared/requests/request.ts';
 import type { ServerMessage } from '../../../api/shared/requests/session.ts';
@@ -225,7 +226,7 @@ export class Context {
     yield* this.complain(requestLog(log, whole));
     const answer = new Promised<RequestResult>();
     const timer = timeoutMs > 0 ? this.process.system.after(timeoutMs, () => answer.settle('timeout')) : undefined;
-    start(whole, (result) => answer.settle(result));
+    start(withReadingCommand(whole, this.commandPath, this.process.pid), (result) => answer.settle(result));
     const result = yield* answer.wait();
     timer?.cancel();
     if (log.level >= 6) yield* this.complain(responseLog({ ...log, dateMs: this.dateMs }, whole, result, this.dateMs - log.dateMs));

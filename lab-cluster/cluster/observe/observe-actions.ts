@@ -1,0 +1,37 @@
+// Lists all that has a flow, for the timeline and for `kubelab flow`.
+import type { SpanId } from '../../base/sim/sim.ts';
+import type { ClusterParts } from '../cluster-types.ts';
+import type { EpisodeList } from '../inputs/episode-list.ts';
+import { episodeTitle } from '../view/episode.ts';
+import { fileTitle, type SentFile } from '../view/file-episode.ts';
+import type { ActionRow } from '../view/picture-types.ts';
+import { storedRow } from '../view/span-row.ts';
+
+/** Newest first. `limit` applies to each kind, so that reads do not push out changes. */
+export function listActions({ kernel: { trace }, store, packets }: ClusterParts, list: EpisodeList, limit: number): readonly ActionRow[] {
+  const rows = new Map<SpanId, ActionRow>();
+  const counts = { change: 0, read: 0, refused: 0, packet: 0, cluster: 0 };
+  const add = (kind: ActionRow['kind'], root: SpanId, { file, title }: { file?: SentFile | undefined; title?: string } = {}): void => {
+    const span = counts[kind] < limit && !rows.has(root) ? storedRow(trace, root) : undefined;
+    if (span === undefined || span.startUs < list.sinceUs) return;
+    counts[kind]++;
+    rows.set(root, {
+      root,
+      kind,
+      title: title ?? (file ? fileTitle(span, file) : episodeTitle(span, store.catalog)),
+      startUs: span.startUs,
+    });
+  };
+  for (const { span, title } of packets.walks.newestFirst()) {
+    const cause = trace.get(trace.get(span)?.cause ?? 0);
+    add('packet', cause?.kind === 'input' ? cause.id : span, { title: title.replace(/^\w/, (first) => first.toLowerCase()) });
+  }
+  for (const { root, file } of list.newestFirst()) add('change', root, { file });
+  for (const { root, isRefused } of list.reads.newestFirst()) add(isRefused ? 'refused' : 'read', root);
+  return [...rows.values()].sort((one, other) => other.startUs - one.startUs || other.root - one.root);
+}
+
+/** What the cluster does by itself never takes the place of the user's action. */
+export function latestAction(actions: readonly ActionRow[]): ActionRow | undefined {
+  return actions.find(({ kind }) => kind !== 'cluster');
+}
