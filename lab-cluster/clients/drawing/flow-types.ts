@@ -96,6 +96,8 @@ export interface FlowStep {
   /** The address that the load balancer gets in this step. Earlier steps draw it as pending. */
   readonly address?: string;
   readonly gates?: readonly Gate[];
+  /** An opening step that decided nothing, and so is the same in most flows. */
+  readonly isRoutine?: true;
   /** What etcd shows. `titles` are wordings, the longest first. */
   readonly stored?: { readonly revision: number; readonly titles: readonly string[] };
   /** The scheduler's result. A node that a filter rejected has no score, and neither has the only candidate. */
