@@ -14,6 +14,10 @@ export interface Words {
   readonly wrote?: string | undefined;
   /** A sentence on the general rule, for learners. */
   readonly note?: string | undefined;
+  /** A sentence on what the simulation assumes or simplifies. */
+  readonly caveat?: string | undefined;
+  /** The label of its request in a diagram: `mark NotReady`. */
+  readonly arrow?: string | undefined;
 }
 
 export interface Rule<Facts> {
@@ -21,6 +25,8 @@ export interface Rule<Facts> {
   readonly name: string;
   outcome(facts: Facts): DecisionOutcome;
   words(facts: Facts): Words;
+  /** `minor`: a long flow leaves it out. `report`: only the last one on the user's object is a step. `stage`: it is never folded. */
+  weight?(facts: Facts): 'minor' | 'report' | 'stage' | undefined;
 }
 
 export interface Decision<Facts = unknown> {

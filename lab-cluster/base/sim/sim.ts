@@ -17,6 +17,8 @@ export type SpanId = number;
 export interface Context {
   readonly span: SpanId;
   readonly background: boolean;
+  /** Further causes of the span that starts with this context. They only explain, and are outside the hash. */
+  readonly causes?: readonly SpanId[];
 }
 
 /** What a task yields to wait. The kernel passes it `resume`; the first call of `resume` continues the task. */
@@ -156,6 +158,8 @@ export interface SpanEnd extends Partial<Decision> {
   readonly uid?: string | undefined;
   /** The revisions of the inputs that decided. They link the step to the actions that wrote them. */
   readonly reads?: readonly number[] | undefined;
+  /** Further causes that are not revisions, such as a fault or a command that wrote a file. */
+  readonly causes?: readonly SpanId[] | undefined;
   /** The error for which the component will try again. */
   readonly retryReason?: string;
   /** HTTP status, exit code or 0. */

@@ -43,7 +43,7 @@ export class SpanRing {
     return Math.max(0, this.next - this.#capacity);
   }
 
-  append(nowUs: Micros, activity: Activity, kind: number, cause: SpanId, object: string): number {
+  append(nowUs: Micros, activity: Activity, kind: number, cause: SpanId, object: string, causes?: readonly SpanId[]): number {
     if (this.next === this.#capacity && this.#capacity < this.#limit) this.#grow();
     const number = this.next++;
     const i = number % this.#capacity;
@@ -53,7 +53,7 @@ export class SpanRing {
     this.#kind[i] = kind;
     this.#activity[i] = activity;
     this.#object[i] = object;
-    this.#details[i] = undefined;
+    this.#details[i] = causes && { causes };
     return number;
   }
 
@@ -65,7 +65,9 @@ export class SpanRing {
     this.#end[i] = nowUs;
     this.#code[i] = fields.code ?? 0;
     this.#revision[i] = fields.revision ?? 0;
-    if (saysMore(fields)) this.#details[i] = sharedEnd(this.#activity[i] as Activity, fields);
+    const causes = this.#details[i]?.causes;
+    if (causes !== undefined) this.#details[i] = Object.assign({}, fields, { causes: fields.causes?.concat(causes) ?? causes });
+    else if (saysMore(fields)) this.#details[i] = sharedEnd(this.#activity[i] as Activity, fields);
     return true;
   }
 
@@ -128,14 +130,14 @@ export class SpanRing {
   }
 }
 
-function saysMore({ did, saw, decided, wrote, detail, rule, uid, reads, retryReason }: SpanEnd): boolean {
-  if ((rule ?? uid ?? reads ?? retryReason) !== undefined) return true;
+function saysMore({ did, saw, decided, wrote, detail, rule, uid, reads, causes, retryReason }: SpanEnd): boolean {
+  if ((rule ?? uid ?? reads ?? causes ?? retryReason) !== undefined) return true;
   return did !== undefined || saw !== undefined || decided !== undefined || wrote !== undefined || detail !== undefined;
 }
 
 /** Returns the last end of the activity if only its revision differs, which has its own column. Otherwise `end` itself. */
 function sharedEnd(activity: Activity, end: SpanEnd): SpanEnd {
-  if ((end.detail ?? end.reads ?? end.retryReason) !== undefined) return end;
+  if ((end.detail ?? end.reads ?? end.causes ?? end.retryReason) !== undefined) return end;
   const last = activity.lastEnd;
   if (last !== undefined && isAlike(last, end)) return last;
   activity.lastEnd = end;

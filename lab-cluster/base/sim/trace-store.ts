@@ -65,7 +65,7 @@ export class TraceStore {
     const { object = '' } = fields;
     const hash = hashText(object);
     const activity = lane.activity(fields.verb);
-    const number = ring.append(nowUs, activity, KINDS.indexOf(kind), cause.span, this.#sharedName(object, hash));
+    const number = ring.append(nowUs, activity, KINDS.indexOf(kind), cause.span, this.#sharedName(object, hash), cause.causes);
     const span = number * 2 + (background ? 1 : 0) + 2;
     if (this.hashesAllSpans) {
       this.#mix(nowUs);

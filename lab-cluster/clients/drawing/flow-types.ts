@@ -103,6 +103,8 @@ export interface FlowStep {
   /** The scheduler's result. A node that a filter rejected has no score, and neither has the only candidate. */
   readonly scores?: readonly { readonly node: string; readonly score?: number; readonly isChosen?: true }[];
   readonly isFailed?: true;
+  /** The last step, which says how the action ended. No component acts in it. */
+  readonly isVerdict?: true;
 }
 
 export interface Flow {

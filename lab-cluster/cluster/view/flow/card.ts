@@ -38,6 +38,8 @@ export interface Card {
   readonly role?: 'loop' | 'follower' | 'aside' | 'failure';
   /** Undefined leaves an ended span to the next card. An empty list says that the span is no step. */
   find(span: SpanRow, tree: SpanTree): readonly Act[] | undefined;
+  /** Effects without a span of their own, such as one that learners expect in vain. Each act borrows the span that it follows. */
+  expected?(tree: SpanTree): readonly Act[];
   /** Fields that it leaves out come from the acts. */
   describe(acts: Acts, tree: SpanTree): Pick<StepDraft, 'sentence' | 'evidence' | 'messages'> & Partial<StepDraft>;
 }

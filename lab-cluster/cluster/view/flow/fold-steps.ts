@@ -86,6 +86,8 @@ function findActs(tree: SpanTree, told: ReadonlySet<SpanId>): readonly Found[] {
       break;
     }
   }
+  for (const card of cards)
+    for (const act of card.expected?.(tree) ?? []) all.push({ card, act, parent: nearest.get(act.span.id), loops: [], isRepeated: false });
   return all;
 }
 

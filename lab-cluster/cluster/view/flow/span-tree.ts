@@ -26,6 +26,9 @@ export class SpanTree {
   readonly #byId = new Map<SpanId, SpanRow>();
   readonly #children = new Map<SpanId, SpanRow[]>();
   readonly #work = new Map<string, SpanRow[]>();
+  readonly #inputs: SpanRow[] = [];
+  /** Only these names can stand for two objects. */
+  readonly #removed = new Set<string | undefined>();
 
   constructor(source: FlowSource) {
     this.source = source;
@@ -38,6 +41,8 @@ export class SpanTree {
     const guess = this.guesses.get(span.cause);
     if (guess !== undefined) this.guesses.set(span.id, guess);
     addTo(this.#children, span.cause, span);
+    if (span.kind === 'input') this.#inputs.push(span);
+    if (span.kind === 'commit' && span.verb === 'delete') this.#removed.add(this.source.objectOfKey(span.object));
     if (isWork(span)) addTo(this.#work, span.object, span);
   }
 
@@ -62,9 +67,26 @@ export class SpanTree {
     return this.#children.get(id)?.filter((child) => child.kind === kind) ?? [];
   }
 
-  /** What components did about an object, oldest first. */
-  workOn(object: string): readonly SpanRow[] {
-    return this.#work.get(object) ?? [];
+  /** What components did about an object, oldest first. With `near`, it leaves out namesakes of the object that this span is about. */
+  workOn(object: string, near?: SpanRow): readonly SpanRow[] {
+    const work = this.#work.get(object) ?? [];
+    const uid = near && this.#removed.has(object) ? this.uidOf(near, object) : undefined;
+    return uid === undefined ? work : work.filter((span) => this.uidOf(span) === uid);
+  }
+
+  /** The UID that a span or its nearest cause has recorded for an object. Default: that of the stored object. */
+  uidOf(span: SpanRow, object = span.object.split('/', 3).join('/')): string | undefined {
+    for (let each: SpanRow | undefined = span; each && (each.kind === 'runtime' || each.object === object); each = this.get(each.cause)) {
+      const versions = each.kind === 'watch' ? this.source.versions(object, each.revision) : undefined;
+      const uid = this.source.endOf(each.id).uid ?? ((versions?.after ?? versions?.before) as KubeObject | undefined)?.metadata.uid;
+      if (uid !== undefined) return uid;
+    }
+    return this.source.objectAt(object, span.startUs)?.metadata.uid;
+  }
+
+  /** What the action's own requests have stored. */
+  userWrites(): readonly Write[] {
+    return this.#inputs.flatMap((input) => this.writes(input));
   }
 
   /** The writes of a request, or of all requests that a span sent. The server's span can stand for its request. */

@@ -34,11 +34,18 @@ export function countCell(title: string, count: number, noun: string): EvidenceC
 }
 
 /** Shortens the hashes in generated names: `web-…-x2kqp`, `pvc-f928…`. */
-function shortNames(text: string): string {
+export function shortNames(text: string): string {
   return text
     .replace(/-[bcdf4-9]{8,10}(-[a-z0-9]{5})\b/g, '-…$1')
     .replace(/\b([0-9a-f]{4})(?:[0-9a-f]{4}-[0-9a-f-]{27}|[0-9a-f]{28,})\b/g, '$1…')
     .replace(/(?<![\w-])default\//g, '');
+}
+
+/** A text without the given names, generated names and measurements. Acts fold only if their descriptions have the same shape. */
+export function shapeOf(text: string, names: readonly string[]): string {
+  return text
+    .replace(/\b[\d.]+ ?(?:ms|s|[KMG]i?B?)\b/g, '#')
+    .replace(/\w(?:[\w.…-]*\w)?/g, (word) => (names.includes(word) || /[.-].*\d/.test(word) ? '#' : word));
 }
 
 /** Cuts a long text, at the end of a word if possible. */
