@@ -53,6 +53,10 @@ export interface Mistake {
   /** The object with the faulty field, and that field. The last steps of the path may be missing in the object. */
   readonly object: KubeObject;
   readonly path: Path;
+  /** Identifies a cause that several fields or objects can share, such as an absent Secret. Default: the cause is this field. */
+  readonly about?: Evidence | undefined;
+  /** Tells it from other mistakes with the same name in the same field. */
+  readonly evidence?: Evidence | undefined;
   /** The effect, to follow the object's name: `has no endpoints`. */
   readonly state: string;
   /**
@@ -69,6 +73,9 @@ export interface Mistake {
   readonly other?: KubeObject | undefined;
   readonly note?: Note | undefined;
 }
+
+/** Names and numbers, never our own words. */
+type Evidence = readonly (string | number | undefined)[];
 
 /** For the note in the Application picture. The default is the title of the mistake's name, and the values of its only edit. */
 export interface Note {

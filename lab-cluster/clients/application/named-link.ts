@@ -47,6 +47,7 @@ export function namedLink(need: Need, absence: Absence | 'optional', around: Sur
     outcome: isGuess ? 'may-fail' : outcome,
     state,
     stopsPod,
+    about: [kind, need.wants.namespace, name],
     because: because(hintOf(found)),
     repair,
     note: absenceNote({ ...need.wants, kind }, found),
@@ -89,7 +90,12 @@ export function unknownLink(need: Need, why: string, targets: readonly KubeObjec
 }
 
 export function brokenLink(need: Need, fault: Fault, targets: readonly KubeObject[] = []): Link {
-  return { ...need, targets, state: 'broken', mistake: { object: need.from, path: need.path, ...fault } };
+  return {
+    ...need,
+    targets,
+    state: 'broken',
+    mistake: { object: need.from, path: need.path, evidence: [need.wants.name, need.part], ...fault },
+  };
 }
 
 /** A workload that wants no pods has no mistake. */

@@ -2,7 +2,7 @@
 import { cloneValue } from '../../api/shared/object/equal-and-clone.ts';
 import { type Application, createApplication } from '../../clients/application/application.ts';
 import type { Mistake } from '../../clients/application/model-types.ts';
-import { applyEdit } from '../../clients/manifests/warnings/field-edits.ts';
+import { applyEdit } from '../../clients/application/apply-edit.ts';
 
 /** The mistake and the warnings must be those of `model`. A repair without edits cannot be tried. */
 export function consequencesOf({ object, repair }: Mistake, warnings: readonly Mistake[], model: Application): readonly Mistake[] {

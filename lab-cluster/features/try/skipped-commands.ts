@@ -5,7 +5,7 @@ import type { FieldEdit } from '../../clients/application/model-types.ts';
 import { workloadOf } from '../../clients/application/workload.ts';
 import type { KubeApi } from '../../clients/kubectl/kube-api.ts';
 import { objectPath, type Resource, resourceByKind } from '../../clients/kubectl/resources.ts';
-import { applyEdit } from '../../clients/manifests/warnings/field-edits.ts';
+import { applyEdit } from '../../clients/application/apply-edit.ts';
 import { objectsBehind } from '../../cluster/view/why/uncertainty.ts';
 import { sentence } from '../../cluster/view/why/words.ts';
 import { installStage } from './install.ts';

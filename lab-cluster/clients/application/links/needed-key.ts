@@ -37,7 +37,8 @@ export function withKey(
       ? safe(`Add the key to the ${wants.kind}${path === undefined ? '' : ', or correct it here'}`)
       : replacement({ path }, near, safe(`Correct the key to ${near}`));
   const note = { title: `${named} lacks this key.`, ...rows(['Wants', key], ['Has', nearestOrAll(key, keys)]) };
-  return brokenLink(ends, { name: 'missing-key', ...effect, path: path ?? link.path, because, repair, note }, targets);
+  const about = [wants.kind, wants.namespace, wants.name, key];
+  return brokenLink(ends, { name: 'missing-key', about, ...effect, path: path ?? link.path, because, repair, note }, targets);
 }
 
 /** Whether a ConfigMap or Secret has the key, or a custom resource may make a Secret with it. */

@@ -40,7 +40,11 @@ export function withServicePort(
       : 'Use the Service port, not the container port';
   const repair = value === undefined ? safe(text) : replacement(effect, value, safe(text));
   const note = rows(['Wants', port], ['Service has', ports.map((each) => (isName && each.name) || each.port)]);
-  return brokenLink(link, { name: 'missing-service-port', ...effect, because, repair, note }, services);
+  return brokenLink(
+    link,
+    { name: 'missing-service-port', about: [link.wants.namespace, name, port], ...effect, because, repair, note },
+    services,
+  );
 }
 
 export function portsOf(services: readonly Service[]): readonly ServicePort[] {

@@ -24,7 +24,15 @@ export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Mistake
   const unseen = near?.isTypo === true ? undefined : unseenPods(from, selector, around);
   if (unseen !== undefined) return unknownLink(need, unseen);
   const broken = (because: string, repair: Repair, more?: Pick<Mistake, 'other' | 'note'>): Link =>
-    brokenLink(need, { name: 'selector-matches-nothing', ...effect, because, repair, ...selectorNote(need, selector), ...more });
+    brokenLink(need, {
+      name: 'selector-matches-nothing',
+      about: [namespace, need.wants.name],
+      ...effect,
+      because,
+      repair,
+      ...selectorNote(need, selector),
+      ...more,
+    });
   const isCertain = around.scope === 'cluster' && effect.outcome === 'fails';
   const [elsewhere] = selectionOf(undefined, { matchLabels: selector }, around).owners;
   if (elsewhere !== undefined && [from, elsewhere].some((end) => hasMistypedNamespace(end, around)))

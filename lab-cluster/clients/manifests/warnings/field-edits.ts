@@ -7,6 +7,7 @@ import { keyText, parseYaml, readDocument, type YamlDocument } from '../../kubec
 import { type FieldPath, placeOf, type Range, rangeOf } from '../field-ranges.ts';
 import type { TextChange } from '../manifest-types.ts';
 import { blockText, columnOf, endOfContent, endOfLine, flowText, scalarText, setField } from '../yaml-edits.ts';
+import { applyEdit } from '../../application/apply-edit.ts';
 
 interface Source {
   readonly text: string;
@@ -131,27 +132,6 @@ function quotedLike({ text, isJson }: Source, range: Range, value: string): stri
   // In a flow collection, brackets and commas end a plain text.
   const isPlain = !/[[\]{},]/.test(value) && stringify(value, { version: '1.1', lineWidth: 0 }) === `${value}\n`;
   return isPlain ? value : scalarText(value);
-}
-
-/** Changes `root`. False if the edit does not fit it. */
-export function applyEdit(root: unknown, edit: FieldEdit): boolean {
-  let owner = root;
-  for (const [index, step] of edit.path.entries()) {
-    if (typeof owner !== 'object' || owner === null || step === '__proto__') return false;
-    const fields = owner as Record<string | number, unknown>;
-    const next = edit.path[index + 1];
-    if (next !== undefined) {
-      if (!Object.hasOwn(fields, step) || fields[step] === null) fields[step] = typeof next === 'number' ? [] : {};
-      owner = fields[step];
-    } else if (edit.op === 'set') fields[step] = cloneValue(edit.value);
-    else if (Array.isArray(owner)) owner.splice(Number(step), 1);
-    else {
-      if (edit.op === 'rename' && Object.hasOwn(fields, edit.key)) return false;
-      if (edit.op === 'rename') fields[edit.key] = fields[step];
-      delete fields[step];
-    }
-  }
-  return true;
 }
 
 /** The smallest change that splits no line end and no character. */

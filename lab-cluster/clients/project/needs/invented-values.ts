@@ -3,7 +3,7 @@ import { STAND_IN_HOST } from '../../../api/shared/object/stand-in.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { createRequest, issueCertificate } from '../../../base/x509/issue.ts';
 import { createPrivateKey } from '../../../base/x509/private-key.ts';
-import { applyEdit } from '../../manifests/warnings/field-edits.ts';
+import { applyEdit } from '../../application/apply-edit.ts';
 
 /** Keys take a while to compute, and `check` needs none. So these texts hold their places. */
 const CERTIFICATE = '(a certificate)';

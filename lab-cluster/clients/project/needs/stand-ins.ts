@@ -4,7 +4,7 @@ import { INVENTED, STAND_IN } from '../../../api/shared/object/stand-in.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { isSops, sopsStandIn } from '../../application/sops.ts';
 import { grouped } from '../../application/surroundings.ts';
-import { applyEdit } from '../../manifests/warnings/field-edits.ts';
+import { applyEdit } from '../../application/apply-edit.ts';
 import { isNamed } from '../release.ts';
 import { withCertificates } from './invented-values.ts';
 import { assumptionText, needTitle } from './need-text.ts';

@@ -2,7 +2,7 @@
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { Outcome } from '../../../clients/kubectl/apply.ts';
-import { applyEdit } from '../../../clients/manifests/warnings/field-edits.ts';
+import { applyEdit } from '../../../clients/application/apply-edit.ts';
 import { type ChartPart, Installer, isChart, refusalOf } from '../../../clients/project/installer.ts';
 import type { FilePlace } from '../rehearsal-types.ts';
 import { isNamed, isNamespace, type Release } from '../../../clients/project/release.ts';
