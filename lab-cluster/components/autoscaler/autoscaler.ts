@@ -22,6 +22,7 @@ import { removeNode } from './remove-node.ts';
 import { type Unneeded, unneededNodes } from './scale-down.ts';
 import { type GroupLimits, planScaleUp } from './scale-up.ts';
 import { statusText, type Transitions } from './status-text.ts';
+import { machineKept, machineRemoved, machinesOrdered } from './decisions.ts';
 
 const NAME = 'cluster-autoscaler';
 const STATUS = 'cluster-autoscaler-status';
@@ -35,6 +36,8 @@ const NEW_POD_US = 2 * SECOND_US;
 const UNNEEDED_US = 600 * SECOND_US;
 /** --max-empty-bulk-delete */
 const MAX_AT_ONCE = 10;
+/** The trace links an order to so many of its pods. */
+const MAX_READS = 10;
 
 export function startAutoscaler(sim: Sim, limits: GroupLimits): void {
   const transport = createNetTransport(sim);
@@ -142,7 +145,8 @@ class Autoscaler {
     const message = `pod triggered scale-up: [{${GROUP} ${before}->${size} (max: ${limits.maximum})}]`;
     for (const pod of plan.triggers) this.#recorder.event(span, pod, 'Normal', 'TriggeredScaleUp', message);
     this.#sim.trace.end(span, {
-      did: `ordered ${plan.machines} more machine${plan.machines === 1 ? '' : 's'}, because pods fit on no node`,
+      ...machinesOrdered({ machines: plan.machines, pods: plan.triggers.length, before, maximum: limits.maximum }),
+      reads: plan.triggers.slice(0, MAX_READS).map(({ metadata }) => Number(metadata.resourceVersion)),
     });
     this.#grownUs = nowUs;
     return plan.machines;
@@ -186,9 +190,7 @@ class Autoscaler {
     const note = (reason: string, text: string): void => this.#note(span, reason, text);
     const isEmpty = yield* removeNode(tools, span, unneeded, note);
     if (isEmpty) yield* this.#ask(span, { do: 'remove-machine', name: GROUP, machine: name });
-    this.#sim.trace.end(span, {
-      did: isEmpty ? `removed ${name}, because the cluster does not need it` : `kept ${name}: a pod did not leave`,
-    });
+    this.#sim.trace.end(span, isEmpty ? machineRemoved({ node: name, minutes: UNNEEDED_US / SECOND_US / 60 }) : machineKept(name));
     this.#removing.delete(name);
     this.#unneeded.delete(name);
   }

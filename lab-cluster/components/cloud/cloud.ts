@@ -7,6 +7,8 @@ import { cloudAddress, loadBalancersSlot } from './cloud-api.ts';
 import type { CloudAnswer, CloudRequest, DiskRequest, FleetRequest, LoadBalancer } from './cloud-api.ts';
 import { changeDisk } from './disks.ts';
 import { changeFleet, type Fleet, resumeOrders } from './fleet.ts';
+import type { Decision } from '../../base/sim/decision.ts';
+import { balancerAbsent, balancerServed, cloudRefused } from './decisions.ts';
 
 /** The provider's public addresses. The range is reserved for documentation, so no real host has these addresses. */
 const publicRange = '198.51.100.0/24';
@@ -41,7 +43,7 @@ function* serve(sim: Sim, { balancers, fleet }: Property, exchange: Exchange): T
   const answer = yield* answerTo(sim, balancers, request);
   sim.trace.end(
     span,
-    answer.ok ? { code: 200, decided: resultText(request, answer.loadBalancer) } : { code: 409, decided: answer.message },
+    answer.ok ? { code: 200, ...resultOf(request, answer.loadBalancer) } : { code: 409, ...cloudRefused(answer.message) },
   );
   exchange.reply(answer, span);
 }
@@ -49,7 +51,7 @@ function* serve(sim: Sim, { balancers, fleet }: Property, exchange: Exchange): T
 function* serveDisk(sim: Sim, fleet: Fleet, request: DiskRequest, exchange: Exchange): Task<void> {
   const span = sim.trace.start('serve', exchange.ctx, { object: `disks/${request.name}`, verb: request.do });
   const answer = yield* changeDisk(sim, fleet, request);
-  sim.trace.end(span, answer.ok ? { code: 200 } : { code: 409, decided: answer.message });
+  sim.trace.end(span, answer.ok ? { code: 200 } : { code: 409, ...cloudRefused(answer.message) });
   exchange.reply(answer, span);
 }
 
@@ -105,7 +107,7 @@ function freeAddress(balancers: ReadonlyMap<string, LoadBalancer>, asked: string
   return undefined;
 }
 
-function resultText(request: CloudRequest, balancer: LoadBalancer | undefined): string {
-  if (balancer === undefined) return request.do === 'delete' ? `${request.name} is deleted` : `there is no ${request.name}`;
-  return `${balancer.name} has the address ${balancer.ip} and sends to ${balancer.nodes.length} nodes`;
+function resultOf(request: CloudRequest, balancer: LoadBalancer | undefined): Decision {
+  if (balancer === undefined) return balancerAbsent({ name: request.name, isDeleted: request.do === 'delete' });
+  return balancerServed({ name: balancer.name, ip: balancer.ip, nodes: balancer.nodes.length });
 }

@@ -3,6 +3,7 @@ import { type Machine, slot } from '../../base/sim/machine.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import { sleep } from '../../base/sim/task.ts';
 import type { CloudAnswer, FleetRequest } from './cloud-api.ts';
+import { machineStarted } from './decisions.ts';
 
 /** What the provider can do with machines. */
 export interface Fleet {
@@ -84,7 +85,7 @@ function* startMachine(sim: Sim, fleet: Fleet, name: string, ctx: Context): Task
   const place = starting.indexOf(name);
   if (place < 0) return;
   starting.splice(place, 1);
-  sim.trace.end(span, { did: `started the machine ${name}` });
+  sim.trace.end(span, machineStarted(name));
   // An event of its own, because a task must not start processes.
   sim.clock.after(0, false, () => fleet.add(name, span));
 }

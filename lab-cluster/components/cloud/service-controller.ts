@@ -12,6 +12,17 @@ import type { Informer } from '../client/informer-types.ts';
 import { done, retry, type Outcome } from '../client/reconcile-loop.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import type { BalancerLimits, CloudAnswer, CloudRequest, LoadBalancer, LoadBalancerPort } from './cloud-api.ts';
+import { attempted } from '../client/pass-decisions.ts';
+import { objectGone } from '../client/routine-decisions.ts';
+import {
+  balancerCurrent,
+  balancerDeleted,
+  balancerEnsured,
+  balancerMissing,
+  balancerRetargeted,
+  balancerUnneeded,
+  cloudCallFailed,
+} from './decisions.ts';
 
 const cleanupFinalizer = 'service.kubernetes.io/load-balancer-cleanup';
 const excludeLabel = 'node.kubernetes.io/exclude-from-external-load-balancers';
@@ -36,12 +47,12 @@ export function* reconcileService(tools: ServiceTools, ctx: Context, key: string
   const service = tools.services.get(key);
   if (service === undefined) {
     tools.ensured.delete(key);
-    return done({ saw: `service ${key} is gone`, decided: 'nothing to do' });
+    return done(objectGone({ kind: 'service', key }));
   }
   const needsBalancer = wantsLoadBalancer(service) && service.metadata.deletionTimestamp === undefined;
   if (needsBalancer) return yield* ensure(tools, ctx, key, service);
   if ((service.metadata.finalizers ?? []).includes(cleanupFinalizer)) return yield* cleanUp(tools, ctx, key, service);
-  return done({ saw: `service ${key} is of type ${service.spec.type ?? 'ClusterIP'}`, decided: 'it needs no load balancer' });
+  return done(balancerUnneeded({ key, type: service.spec.type ?? 'ClusterIP' }));
 }
 
 /**
@@ -89,14 +100,14 @@ function* ensure(tools: ServiceTools, ctx: Context, key: string, service: Servic
   const nodes = backendNodes(tools.nodes);
   const limits = limitsOf(service);
   const known = tools.ensured.get(key);
-  const saw = `service ${key} of type LoadBalancer, ${nodesText(nodes)}`;
+  const seen = { key, nodes: nodes.length };
   if (known !== undefined && deepEqual(known.ports, ports) && hasLimits(known, limits) && hasAddress(service, known.ip)) {
-    if (deepEqual(known.nodes, nodes)) return done({ saw, decided: 'its load balancer is up to date' });
-    return yield* changeNodes(tools, ctx, key, service, { name, nodes, saw });
+    if (deepEqual(known.nodes, nodes)) return done(balancerCurrent(seen));
+    return yield* changeNodes(tools, ctx, key, service, { name, nodes });
   }
   recorder.event(ctx, service, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
   const withFinalizer = yield* addFinalizer(tools, ctx, service);
-  if (!withFinalizer.ok) return retry(withFinalizer.status, { saw });
+  if (!withFinalizer.ok) return retry(withFinalizer.status);
   if (nodes.length === 0)
     recorder.event(ctx, service, 'Warning', 'UnAvailableLoadBalancer', 'There are no available nodes for LoadBalancer');
   const { loadBalancerIP } = service.spec;
@@ -117,38 +128,44 @@ function* ensure(tools: ServiceTools, ctx: Context, key: string, service: Servic
       'SyncLoadBalancerFailed',
       `Error syncing load balancer: failed to ensure load balancer: ${message}`,
     );
-    return retry(message, { saw, decided: 'ask the cloud for a load balancer' });
+    return retry(message, balancerMissing(seen));
   }
   const { loadBalancer } = answer;
-  const report = { saw, decided: `ask the cloud for load balancer ${name}; its address is ${loadBalancer.ip}` };
-  if (!hasAddress(withFinalizer.value, loadBalancer.ip)) {
+  const isNew = !hasAddress(withFinalizer.value, loadBalancer.ip);
+  const report = balancerEnsured({
+    ...seen,
+    service: service.metadata.name,
+    name,
+    ip: loadBalancer.ip,
+    nodePort: ports[0]?.nodePort ?? 0,
+    isNew,
+  });
+  if (isNew) {
     const { namespace } = service.metadata;
     const change = { status: { loadBalancer: { ingress: [{ ip: loadBalancer.ip, ipMode: 'VIP' }] } } };
     const patched = yield* tools.client.patch(ctx, services, namespace, service.metadata.name, change, 'strategic', 'status');
-    if (!patched.ok) return retry(patched.status, report);
+    if (!patched.ok) return retry(patched.status, attempted(report));
   }
   tools.ensured.set(key, loadBalancer);
   recorder.event(ctx, service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
-  const did = `got the address ${loadBalancer.ip} for Service ${service.metadata.name}`;
-  return done({ did, ...report, wrote: `status of service ${key}: ingress ${loadBalancer.ip}` });
+  return done(report);
 }
 
 interface NodeChange {
   readonly name: string;
   readonly nodes: readonly string[];
-  readonly saw: string;
 }
 
-function* changeNodes(tools: ServiceTools, ctx: Context, key: string, service: Service, { name, nodes, saw }: NodeChange): Task<Outcome> {
+function* changeNodes(tools: ServiceTools, ctx: Context, key: string, service: Service, { name, nodes }: NodeChange): Task<Outcome> {
   const answer = yield* ask(tools, ctx, { do: 'update', name, nodes });
-  const report = { saw, decided: 'update the nodes of the load balancer' };
+  const report = balancerRetargeted({ key, name, nodes: nodes.length });
   if (!answer.ok || answer.loadBalancer === undefined) {
     tools.ensured.delete(key);
-    return retry(answer.ok ? 'the provider returned no load balancer' : answer.message, report);
+    return retry(answer.ok ? 'the provider returned no load balancer' : answer.message, attempted(report));
   }
   tools.ensured.set(key, answer.loadBalancer);
   tools.recorder.event(ctx, service, 'Normal', 'UpdatedLoadBalancer', 'Updated load balancer with new hosts');
-  return done({ ...report, wrote: `${nodesText(nodes)} for load balancer ${name}` });
+  return done(report);
 }
 
 /** The finalizer keeps the Service until its load balancer is deleted. Otherwise no object would record that it still exists. */
@@ -161,7 +178,11 @@ function* addFinalizer(tools: ServiceTools, ctx: Context, service: Service): Tas
 function* cleanUp(tools: ServiceTools, ctx: Context, key: string, service: Service): Task<Outcome> {
   const { recorder } = tools;
   const name = balancerName(service);
-  const report = { saw: `service ${key} no longer needs its load balancer`, decided: `ask the cloud to delete ${name}` };
+  const report = balancerDeleted({
+    service: service.metadata.name,
+    type: service.metadata.deletionTimestamp === undefined ? service.spec.type : undefined,
+    finalizer: cleanupFinalizer,
+  });
   recorder.event(ctx, service, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
   const answer = yield* ask(tools, ctx, { do: 'delete', name });
   if (!answer.ok) {
@@ -172,7 +193,7 @@ function* cleanUp(tools: ServiceTools, ctx: Context, key: string, service: Servi
       'SyncLoadBalancerFailed',
       `Error syncing load balancer: failed to delete load balancer: ${answer.message}`,
     );
-    return retry(answer.message, report);
+    return retry(answer.message, attempted(report));
   }
   tools.ensured.delete(key);
   if (service.metadata.deletionTimestamp === undefined && (service.status.loadBalancer.ingress ?? []).length > 0) {
@@ -186,13 +207,13 @@ function* cleanUp(tools: ServiceTools, ctx: Context, key: string, service: Servi
       'strategic',
       'status',
     );
-    if (!cleared.ok && cleared.status.reason !== 'NotFound') return retry(cleared.status, report);
+    if (!cleared.ok && cleared.status.reason !== 'NotFound') return retry(cleared.status, attempted(report));
   }
   const remaining = (service.metadata.finalizers ?? []).filter((finalizer) => finalizer !== cleanupFinalizer);
   const released = yield* patchFinalizers(tools, ctx, service, remaining);
-  if (!released.ok && released.status.reason !== 'NotFound') return retry(released.status, report);
+  if (!released.ok && released.status.reason !== 'NotFound') return retry(released.status, attempted(report));
   recorder.event(ctx, service, 'Normal', 'DeletedLoadBalancer', 'Deleted load balancer');
-  return done({ ...report, wrote: `removed finalizer ${cleanupFinalizer}` });
+  return done(report);
 }
 
 function* patchFinalizers({ client }: ServiceTools, ctx: Context, service: Service, finalizers: readonly string[]): Task<Result<Service>> {
@@ -207,7 +228,7 @@ function* ask({ sim, cloud }: ServiceTools, ctx: Context, request: CloudRequest)
   const span = sim.trace.start('request', ctx, { object: `load-balancers/${request.name}`, verb: request.do });
   const called = yield* sim.net.call<CloudAnswer>(cloud, request, span, cloudTimeoutMs);
   const answer: CloudAnswer = called.ok ? called.value : { ok: false, message: `the cloud does not answer: connection ${called.fault}` };
-  sim.trace.end(span, answer.ok ? { code: 200 } : { code: called.ok ? 409 : 0, saw: answer.message });
+  sim.trace.end(span, answer.ok ? { code: 200 } : { code: called.ok ? 409 : 0, ...cloudCallFailed(answer.message) });
   return answer;
 }
 
@@ -236,8 +257,4 @@ function portsOf(service: Service): readonly LoadBalancerPort[] {
  */
 function balancerName(service: Service): string {
   return `a${service.metadata.uid.replaceAll('-', '')}`.slice(0, 32);
-}
-
-function nodesText({ length }: readonly string[]): string {
-  return `${length} node${length === 1 ? '' : 's'}`;
 }

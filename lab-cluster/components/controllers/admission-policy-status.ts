@@ -2,8 +2,11 @@
 // Models pkg/controller/validatingadmissionpolicystatus.
 import { validatingAdmissionPolicies } from '../../api/admissionregistration/validating-admission-policy/kind.ts';
 import { expressionWarnings } from '../../api/admissionregistration/validating-admission-policy/type-check.ts';
-import { done, retry } from '../client/reconcile-loop.ts';
+import { done } from '../client/reconcile-loop.ts';
 import { defineController, watch } from './define-controller.ts';
+import { afterWrite } from '../client/after-write.ts';
+import { objectGone, upToDate } from '../client/routine-decisions.ts';
+import { policyChecked } from './decisions.ts';
 
 const MANAGER = 'validatingadmissionpolicy-status';
 
@@ -17,10 +20,9 @@ export const admissionPolicyStatusController = defineController({
   watches: [watch(validatingAdmissionPolicies)],
   *reconcile(tools, ctx, name) {
     const policy = tools.informer(validatingAdmissionPolicies).get(name);
-    if (policy === undefined) return done({ saw: `${name} is gone`, decided: 'nothing to do' });
+    if (policy === undefined) return done(objectGone({ kind: 'policy', key: name }));
     const { generation = 0 } = policy.metadata;
-    if (generation <= (policy.status?.observedGeneration ?? 0))
-      return done({ saw: `this generation of ${name} was checked before`, decided: 'nothing to do' });
+    if (generation <= (policy.status?.observedGeneration ?? 0)) return done(upToDate({ kind: 'policy', key: name }));
     const { catalog } = tools.custom;
     const warnings = expressionWarnings(policy.spec, {
       release: catalog.release,
@@ -34,8 +36,8 @@ export const admissionPolicyStatusController = defineController({
       metadata: { name },
       status: { observedGeneration: generation, typeChecking },
     };
-    const report = { saw: `${name} is new or has changed`, decided: `write ${warnings.length} warnings about its expressions` };
+    const report = policyChecked({ name, warnings: warnings.length });
     const written = yield* tools.client.apply(ctx, validatingAdmissionPolicies, body, { fieldManager: MANAGER, subresource: 'status' });
-    return written.ok ? done({ ...report, wrote: `validatingadmissionpolicies/${name}` }) : retry(written.status, report);
+    return afterWrite(written, report);
   },
 });

@@ -4,8 +4,11 @@ import { type ClusterRole, clusterRoles } from '../../api/rbac/cluster-role/kind
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { PolicyRule } from '../../api/rbac/rules-and-subjects.ts';
 import { matchesSelector } from '../../api/shared/selectors/selector.ts';
-import { done, retry } from '../client/reconcile-loop.ts';
+import { done } from '../client/reconcile-loop.ts';
 import { defineController, type Tools, watchFor } from './define-controller.ts';
+import { afterWrite } from '../client/after-write.ts';
+import { nothingToDo, upToDate } from '../client/routine-decisions.ts';
+import { rulesAggregated } from './decisions.ts';
 
 export const clusterRoleAggregationController = defineController({
   name: 'clusterrole-aggregation-controller',
@@ -17,16 +20,13 @@ export const clusterRoleAggregationController = defineController({
   watches: [watchFor(clusterRoles, (_, tools: Tools) => aggregatedRoles(tools))],
   *reconcile(tools, ctx, name) {
     const role = tools.informer(clusterRoles).get(name);
-    if (role?.aggregationRule === undefined) return done({ saw: `${name} has no aggregation rule`, decided: 'nothing to do' });
+    if (role?.aggregationRule === undefined) return done(nothingToDo);
     const rules = combinedRules(tools, role);
-    if (deepEqual(rules, role.rules ?? [])) return done({ saw: `${name} has the rules of all matching roles`, decided: 'nothing to do' });
+    if (deepEqual(rules, role.rules ?? [])) return done(upToDate({ kind: 'ClusterRole', key: name }));
     const body = { apiVersion: role.apiVersion, kind: role.kind, metadata: { name }, rules };
     const written = yield* tools.client.apply(ctx, clusterRoles, body, { fieldManager: 'clusterrole-aggregation-controller' });
-    const report = {
-      saw: `the roles for ${name} have ${rules.length} rules, it has ${(role.rules ?? []).length}`,
-      decided: 'update its rules',
-    };
-    return written.ok ? done({ ...report, wrote: `clusterroles/${name}` }) : retry(written.status, report);
+    const report = rulesAggregated({ name, had: role.rules?.length ?? 0, has: rules.length });
+    return afterWrite(written, report);
   },
 });
 

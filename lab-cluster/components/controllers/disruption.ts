@@ -19,10 +19,13 @@ import { controllerIn, controllerOf, keyOf, type KubeObject, type OwnerReference
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import { goSelector } from '../../api/shared/go/printed-selector.ts';
 import { matchesSelector } from '../../api/shared/selectors/selector.ts';
-import { done, requeueAfter, retry, type Outcome, type PassReport } from '../client/reconcile-loop.ts';
+import { done, requeueAfter, retry, type Outcome } from '../client/reconcile-loop.ts';
 import type { Context, Now, Task } from '../../base/sim/sim.ts';
 import { defineController, watch, watchFor, type Tools } from './define-controller.ts';
-import { counted } from '../../base/text/phrases.ts';
+import type { Decision } from '../../base/sim/decision.ts';
+import { attempted } from '../client/pass-decisions.ts';
+import { objectGone } from '../client/routine-decisions.ts';
+import { budgetCounted, budgetUncountable } from './decisions.ts';
 
 const byNamespace = 'namespace';
 /** After this time, an accepted eviction that has not deleted its pod no longer counts. */
@@ -69,7 +72,7 @@ function budgetsOf(pod: Pod, tools: Tools): PodDisruptionBudget[] {
 
 function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   const budget = tools.informer(podDisruptionBudgets).get(key);
-  if (budget === undefined) return done({ saw: `budget ${key} is gone`, decided: 'nothing to do' });
+  if (budget === undefined) return done(objectGone({ kind: 'budget', key }));
   const { selector } = budget.spec;
   const members =
     selector === undefined
@@ -92,10 +95,9 @@ function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
     (pod) => pod.metadata.deletionTimestamp === undefined && disrupted[pod.metadata.name] === undefined && isPodReady(pod),
   ).length;
   const status = statusOf(budget, expected, healthy, disrupted, tools.sim.clock.timestamp);
-  const report: PassReport = {
-    saw: `${counted(healthy, 'healthy pod')} of ${expected.count} for budget ${key}, ${expected.desired} needed`,
-    decided: `${counted(status.disruptionsAllowed, 'pod')} can be evicted`,
-  };
+  const { minAvailable, maxUnavailable } = budget.spec;
+  const counts = { healthy, expected: expected.count, needed: expected.desired, allowed: status.disruptionsAllowed };
+  const report = budgetCounted({ key, ...counts, minAvailable, maxUnavailable, isNew: !deepEqual(status, budget.status) });
   const written = yield* write(tools, ctx, budget, status, report);
   if (written !== undefined) return written;
   return recheckUs === undefined ? done(report) : requeueAfter(Math.ceil((recheckUs - nowUs) / 1000), report);
@@ -107,21 +109,20 @@ function* write(
   ctx: Context,
   budget: PodDisruptionBudget,
   status: PodDisruptionBudgetStatus,
-  report: PassReport,
+  report: Decision,
 ): Task<Outcome | undefined> {
   if (deepEqual(status, budget.status)) return undefined;
   const updated = yield* tools.client.updateStatus(ctx, podDisruptionBudgets, { ...budget, status });
-  if (!updated.ok) return updated.status.reason === 'NotFound' ? done(report) : retry(updated.status, report);
+  if (!updated.ok) return updated.status.reason === 'NotFound' ? done(attempted(report)) : retry(updated.status, attempted(report));
   const due = Object.values(status.disruptedPods ?? {}).length > 0;
-  const finished = { ...report, wrote: `status of ${keyOf(budget)}` };
-  return due ? requeueAfter(deletionTimeoutUs / 1000, finished) : done(finished);
+  return due ? requeueAfter(deletionTimeoutUs / 1000, report) : done(report);
 }
 
 function* fail(tools: Tools, ctx: Context, budget: PodDisruptionBudget, problem: string): Task<Outcome> {
   const text = `Failed to calculate the number of expected pods: ${problem}`;
   tools.recorder.event(ctx, budget, 'Warning', 'CalculateExpectedPodCountFailed', text);
   const status = withSyncFailed(budget.status, problem, tools.sim.clock.timestamp);
-  const report: PassReport = { saw: problem, decided: 'allow no evictions until the pods can be counted' };
+  const report = budgetUncountable(problem);
   const written = yield* write(tools, ctx, budget, status, report);
   return written ?? done(report);
 }

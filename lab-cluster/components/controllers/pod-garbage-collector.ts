@@ -10,7 +10,8 @@ import type { Status } from '../../api/shared/errors/status.ts';
 import type { Context, Micros, Task } from '../../base/sim/sim.ts';
 import { conditionOf } from './shared/conditions.ts';
 import { defineController, type Tools, watchFor, watchWith } from './define-controller.ts';
-import { counted } from '../../base/text/phrases.ts';
+import { nothingToDo } from '../client/routine-decisions.ts';
+import { type GarbageCause, garbageDeleted, garbageFound, nodeReturned } from './decisions.ts';
 
 interface Memory {
   /** When the garbage of a key can be deleted. */
@@ -20,8 +21,7 @@ interface Memory {
 
 interface Garbage {
   readonly pods: readonly Pod[];
-  readonly saw: string;
-  readonly isOrphaned?: true;
+  readonly cause: GarbageCause;
 }
 
 const checkPeriodUs = 20_000_000;
@@ -84,35 +84,32 @@ function podHandlers(tools: Tools<Memory>) {
 
 function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outcome> {
   const { client, memory, sim } = tools;
-  const { pods: found, saw, isOrphaned = false } = garbageOf(tools, key);
+  const { pods: found, cause } = garbageOf(tools, key);
+  const isOrphaned = cause.type === 'nodeGone';
   // Only a finalizer keeps such a pod.
   const garbage = found.filter((pod) => !isPodTerminal(pod) || pod.metadata.deletionGracePeriodSeconds !== 0);
   if (garbage.length === 0) {
     memory.dueUs.delete(key);
-    return done({ saw: 'no pod is garbage', decided: 'nothing to do' });
+    return done(nothingToDo);
   }
   const { nowUs } = sim.clock;
   const dueUs = memory.dueUs.get(key) ?? nowUs + checkPeriodUs - (nowUs % checkPeriodUs) + (isOrphaned ? quarantineUs : 0);
   memory.dueUs.set(key, dueUs);
-  if (nowUs < dueUs)
-    return requeueAfter((dueUs - nowUs) / 1000, {
-      saw,
-      decided: isOrphaned ? 'wait, because the node may return' : 'wait for the next check',
-    });
+  if (nowUs < dueUs) return requeueAfter((dueUs - nowUs) / 1000, garbageFound(cause));
   if (isOrphaned) {
     const live = yield* client.get(ctx, nodes, undefined, key);
-    if (!live.ok && live.status.reason !== 'NotFound') return retry(live.status, { saw });
+    if (!live.ok && live.status.reason !== 'NotFound') return retry(live.status);
     if (live.ok) {
       memory.dueUs.delete(key);
-      return done({ saw: `node ${key} exists again`, decided: 'keep its pods' });
+      return done(nodeReturned(key));
     }
   }
   for (const pod of garbage) {
     const problem = yield* remove(tools, ctx, pod, isOrphaned ? [disruptionOf(tools, pod)] : []);
-    if (problem !== undefined) return retry(problem, { saw });
+    if (problem !== undefined) return retry(problem);
   }
   memory.dueUs.delete(key);
-  return done({ saw, decided: 'delete them', wrote: `deleted ${counted(garbage.length, 'pod')}` });
+  return done(garbageDeleted({ cause, pods: garbage.length }));
 }
 
 function garbageOf({ informer }: Tools<Memory>, key: string): Garbage {
@@ -120,19 +117,18 @@ function garbageOf({ informer }: Tools<Memory>, key: string): Garbage {
     const finished = [...informer(pods).list()].filter(isPodTerminal).sort(evictedThenOldest);
     return {
       pods: finished.slice(0, -MAX_FINISHED),
-      saw: `${finished.length} pods have finished, and the cluster keeps ${MAX_FINISHED}`,
+      cause: { type: 'finished', kept: MAX_FINISHED },
     };
   }
   if (key === UNSCHEDULED) {
     const unscheduled = informer(pods).byIndex(byNode, '').filter(isTerminating);
-    return { pods: unscheduled, saw: `${counted(unscheduled.length, 'pod')} terminating without a node` };
+    return { pods: unscheduled, cause: { type: 'unscheduled' } };
   }
   const here = informer(pods).byIndex(byNode, key);
   const node = informer(nodes).get(key);
-  if (node === undefined)
-    return { pods: here, saw: `node ${key} is gone, ${counted(here.length, 'pod')} still bound to it`, isOrphaned: true };
+  if (node === undefined) return { pods: here, cause: { type: 'nodeGone', node: key } };
   const terminating = isOutOfService(node) ? here.filter(isTerminating) : [];
-  return { pods: terminating, saw: `node ${key} is out of service, ${counted(terminating.length, 'pod')} terminating on it` };
+  return { pods: terminating, cause: { type: 'outOfService', node: key } };
 }
 
 function evictedThenOldest(left: Pod, right: Pod): number {

@@ -11,9 +11,12 @@ import type { ResourceList } from '../../api/shared/quantities/resource-list.ts'
 import { addLists, equalLists, maskList } from '../../api/shared/quantities/resource-sums.ts';
 import { isUnknown } from '../../api/unused-kinds.ts';
 import type { Informer, InformerHandlers } from '../client/informer-types.ts';
-import { done, retry } from '../client/reconcile-loop.ts';
+import { done } from '../client/reconcile-loop.ts';
 import type { Context } from '../../base/sim/sim.ts';
 import { defineController, type Tools, type Watch, watchWith } from './define-controller.ts';
+import { afterWrite } from '../client/after-write.ts';
+import { objectGone, upToDate } from '../client/routine-decisions.ts';
+import { quotaCounted } from './decisions.ts';
 
 const BY_NAMESPACE = 'namespace';
 const RESYNC_US = 300_000_000;
@@ -54,17 +57,16 @@ export const resourceQuotaController = defineController<QuotasByNamespace>({
   started: (tools) => resync(tools),
   *reconcile(tools, ctx, key) {
     const quota = tools.informer(resourceQuotas).get(key);
-    if (quota === undefined) return done({ saw: `quota ${key} is gone`, decided: 'nothing to do' });
+    if (quota === undefined) return done(objectGone({ kind: 'quota', key }));
     const hard = quota.spec.hard ?? {};
     const used = maskList({ ...quota.status.used, ...usageOf(tools, quota) }, new Set(Object.keys(hard)));
     const { status } = quota;
     const settled =
       status.hard !== undefined && status.used !== undefined && equalLists(status.hard, hard) && equalLists(status.used, used);
-    if (settled) return done({ saw: 'its status is up to date', decided: 'nothing to do' });
+    if (settled) return done(upToDate({ kind: 'quota', key }));
     const written = yield* tools.client.updateStatus(ctx, resourceQuotas, { ...quota, status: { hard, used } });
-    const amounts = Object.keys(used).map((name) => `${name} ${used[name]}`);
-    const report = { saw: `in use: ${amounts.join(', ')}`, decided: 'update its status' };
-    return written.ok ? done({ ...report, wrote: `resourcequotas/${key} status` }) : retry(written.status, report);
+    const report = quotaCounted({ key, used, hard });
+    return afterWrite(written, report);
   },
 });
 

@@ -7,6 +7,10 @@ import { keyOf } from '../../api/shared/object/object.ts';
 import { encodeBase64 } from '../../base/text/base64.ts';
 import { done, retry } from '../client/reconcile-loop.ts';
 import { defineController, type Tools, watchFor } from './define-controller.ts';
+import { afterWrite } from '../client/after-write.ts';
+import { attempted, namedObject } from '../client/pass-decisions.ts';
+import { nothingToDo, upToDate } from '../client/routine-decisions.ts';
+import { tokenSecretDeleted, tokenWritten } from './decisions.ts';
 
 const TYPE = 'kubernetes.io/service-account-token';
 const NAME_ANNOTATION = 'kubernetes.io/service-account.name';
@@ -34,24 +38,22 @@ export const serviceAccountTokenController = defineController({
   *reconcile(tools, ctx, key) {
     const secret = tools.informer(secrets).get(key);
     if (secret?.type !== TYPE || secret.metadata.deletionTimestamp !== undefined) {
-      return done({ saw: `${key} is deleted or is no token Secret`, decided: 'nothing to do' });
+      return done(nothingToDo);
     }
     const { name, namespace = '', uid } = secret.metadata;
     // The informer may not show a new account yet. Only the server knows for certain that an account does not exist.
     const live = yield* tools.client.get(ctx, serviceAccounts, namespace, secret.metadata.annotations?.[NAME_ANNOTATION] ?? '');
-    if (!live.ok && live.status.reason !== 'NotFound') return retry(live.status, { saw: `${key} requests a token` });
+    if (!live.ok && live.status.reason !== 'NotFound') return retry(live.status);
     const account = live.ok ? sameAccount(secret, live.value) : undefined;
     if (account === undefined) {
-      const report = { saw: `${key} is for an account that does not exist`, decided: 'delete it' };
+      const report = tokenSecretDeleted({ secret: name, account: secret.metadata.annotations?.[NAME_ANNOTATION] ?? '' });
       const removed = yield* tools.client.delete(ctx, secrets, namespace, name, { preconditions: { uid } });
-      return removed.ok || removed.status.reason === 'NotFound'
-        ? done({ ...report, wrote: `secrets/${key}` })
-        : retry(removed.status, report);
+      return removed.ok || removed.status.reason === 'NotFound' ? done(report) : retry(removed.status, attempted(report));
     }
-    if (isComplete(secret, account, tools)) return done({ saw: `${key} has its token`, decided: 'nothing to do' });
-    const report = { saw: `${key} lacks its token`, decided: `write a token for ${account.metadata.name}` };
+    if (isComplete(secret, account, tools)) return done(upToDate({ kind: 'Secret', key }));
+    const report = tokenWritten({ secret: name, account: namedObject(account) });
     const written = yield* tools.client.update(ctx, secrets, filled(secret, account, tools));
-    return written.ok ? done({ ...report, wrote: `secrets/${key}` }) : retry(written.status, report);
+    return afterWrite(written, report);
   },
 });
 

@@ -4,6 +4,9 @@ import { namespaces } from '../../api/core/namespace/kind.ts';
 import { serviceAccounts } from '../../api/core/service-account/kind.ts';
 import { done, retry } from '../client/reconcile-loop.ts';
 import { defineController, watch, watchFor } from './define-controller.ts';
+import { attempted } from '../client/pass-decisions.ts';
+import { nothingToDo, objectLeaving } from '../client/routine-decisions.ts';
+import { defaultAccountCreated } from './decisions.ts';
 
 export const serviceAccountController = defineController({
   name: 'service-account-controller',
@@ -15,15 +18,15 @@ export const serviceAccountController = defineController({
   *reconcile(tools, ctx, name) {
     const namespace = tools.informer(namespaces).get(name);
     if (namespace === undefined || namespace.status.phase !== 'Active') {
-      return done({ saw: `namespace ${name} is deleted or being deleted`, decided: 'nothing to do' });
+      return done(objectLeaving({ kind: 'namespace', key: name }));
     }
     if (tools.informer(serviceAccounts).get(`${name}/default`) !== undefined) {
-      return done({ saw: `${name} has its default service account`, decided: 'nothing to do' });
+      return done(nothingToDo);
     }
     const draft = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace: name } } as const;
     const created = yield* tools.client.create(ctx, serviceAccounts, draft);
-    const report = { saw: `${name} has no default service account`, decided: 'create it' };
-    if (!created.ok && created.status.reason !== 'AlreadyExists') return retry(created.status, report);
-    return done({ ...report, wrote: `serviceaccounts/${name}/default` });
+    const report = defaultAccountCreated(name);
+    if (!created.ok && created.status.reason !== 'AlreadyExists') return retry(created.status, attempted(report));
+    return done(report);
   },
 });

@@ -8,6 +8,9 @@ import type { Context, Task } from '../../base/sim/sim.ts';
 import { finalizerRemoval } from './shared/adoption.ts';
 import { defineController, type Tools, watchFor } from './define-controller.ts';
 import { lacksFinalizer, waitsForFinalizer } from './shared/finalizer.ts';
+import { afterWrite } from '../client/after-write.ts';
+import { nothingToDo, objectGone, objectLeaving } from '../client/routine-decisions.ts';
+import { rangeReleased, rangeReported, rangeUnused } from './decisions.ts';
 
 const FINALIZER = 'networking.k8s.io/service-cidr-finalizer';
 const MANAGED_BY = 'ipaddress.kubernetes.io/managed-by';
@@ -36,11 +39,11 @@ export const serviceCidrsController = defineController({
   ],
   *reconcile(tools, ctx, name) {
     const range = tools.informer(serviceCidrs).get(name);
-    if (range === undefined) return done({ saw: `range ${name} is gone`, decided: 'nothing to do' });
+    if (range === undefined) return done(objectGone({ kind: 'range', key: name }));
     if (range.metadata.deletionTimestamp !== undefined) return yield* release(tools, ctx, range);
     if (lacksFinalizer(range, FINALIZER)) {
       const written = yield* tools.client.patch(ctx, serviceCidrs, undefined, name, { metadata: { finalizers: [FINALIZER] } }, 'strategic');
-      if (!written.ok) return retry(written.status, { saw: `range ${name} is not protected` });
+      if (!written.ok) return retry(written.status);
     }
     return yield* setReady(tools, ctx, range, ready);
   },
@@ -54,28 +57,28 @@ function deletedRanges(tools: Tools): readonly string[] {
 
 function* release(tools: Tools, ctx: Context, range: ServiceCIDR): Task<Outcome> {
   const { name, deletionTimestamp = '' } = range.metadata;
-  if (!waitsForFinalizer(range, FINALIZER)) return done({ saw: `range ${name} is being deleted`, decided: 'nothing to do' });
+  if (!waitsForFinalizer(range, FINALIZER)) return done(objectLeaving({ kind: 'range', key: name }));
   const needed = addressOnlyIn(tools, range);
-  if (needed !== undefined) return yield* setReady(tools, ctx, range, inUse, `${needed} is in no other range`);
+  if (needed !== undefined) return yield* setReady(tools, ctx, range, inUse, needed);
   const { clock } = tools.sim;
   const leftUs = clock.calendar.instantOf(deletionTimestamp) + GRACE_US - clock.nowUs;
-  if (leftUs > 0) return requeueAfter(leftUs / 1000, { saw: `no Service needs range ${name}`, decided: 'wait until all API servers know' });
+  if (leftUs > 0) return requeueAfter(leftUs / 1000, rangeUnused(name));
   const written = yield* tools.client.patch(ctx, serviceCidrs, undefined, name, { metadata: finalizerRemoval(FINALIZER) }, 'strategic');
-  const report = { saw: `no Service needs range ${name}`, decided: 'remove its finalizer' };
-  return written.ok ? done({ ...report, wrote: `servicecidrs/${name}` }) : retry(written.status, report);
+  const report = rangeReleased(name);
+  return afterWrite(written, report);
 }
 
 /** Simplified: a range that has the condition is not written again. */
-function* setReady(tools: Tools, ctx: Context, range: ServiceCIDR, next: typeof ready, saw = 'it protects its addresses'): Task<Outcome> {
+function* setReady(tools: Tools, ctx: Context, range: ServiceCIDR, next: typeof ready, needed?: string): Task<Outcome> {
   const { name } = range.metadata;
   const present = range.status.conditions?.find(({ type }) => type === 'Ready');
-  if (present?.status === next.status) return done({ saw, decided: 'nothing to do' });
+  if (present?.status === next.status) return done(nothingToDo);
   const { apiVersion, kind } = range;
   const condition = { type: 'Ready', ...next, lastTransitionTime: tools.sim.clock.timestamp };
   const body = { apiVersion, kind, metadata: { name }, status: { conditions: [condition] } };
   const written = yield* tools.client.apply(ctx, serviceCidrs, body, { fieldManager: 'service-cidr-controller', subresource: 'status' });
-  const report = { saw, decided: `set its condition Ready to ${next.status}` };
-  return written.ok ? done({ ...report, wrote: `servicecidrs/${name}` }) : retry(written.status, report);
+  const report = rangeReported({ name, needed });
+  return afterWrite(written, report);
 }
 
 /** An address of a Service that no other range has. Undefined if the range can go. */

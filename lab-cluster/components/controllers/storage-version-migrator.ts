@@ -15,6 +15,9 @@ import type { Context, Task } from '../../base/sim/sim.ts';
 import { done, type Outcome, requeueAfter, retry } from '../client/reconcile-loop.ts';
 import { defineController, type Tools, watch } from './define-controller.ts';
 import { conditionOf, withCondition } from './shared/conditions.ts';
+import { afterWrite } from '../client/after-write.ts';
+import { nothingToDo } from '../client/routine-decisions.ts';
+import { migrationMarked, migrationWaits } from './decisions.ts';
 
 /** How long a migration waits for its resource to appear. */
 const PATIENCE_MS = 60_000;
@@ -42,15 +45,14 @@ export const storageVersionMigrator = defineController({
   clientLimits: { qps: 400, burst: 3000 },
   *reconcile(tools, ctx, name) {
     const migration = tools.informer(storageVersionMigrations).get(name);
-    if (migration === undefined || statesOf(migration).some((state) => state !== 'Running'))
-      return done({ saw: `${name} has ended`, decided: 'nothing to do' });
+    if (migration === undefined || statesOf(migration).some((state) => state !== 'Running')) return done(nothingToDo);
     const resource = migratedResource(migration);
     const kind = tools.custom.catalog.kinds.find((one) => one.resource === resource);
     const pass = { tools, ctx, migration, kind };
     if (statesOf(migration).length === 0) return yield* report(pass, 'Running');
     if (kind === undefined) {
       const ageMs = parseDateMs(tools.sim.clock.timestamp) - parseDateMs(migration.metadata.creationTimestamp);
-      if (ageMs < PATIENCE_MS) return requeueAfter(POLL_MS, { saw: `the cluster has no ${resource}`, decided: 'wait for the resource' });
+      if (ageMs < PATIENCE_MS) return requeueAfter(POLL_MS, migrationWaits(resource));
       return yield* report(pass, 'Failed', 'resource does not exist in discovery');
     }
     if (kind.computed !== true) return yield* migrate(pass, kind);
@@ -107,12 +109,11 @@ function* report(pass: Pass, state: State, message = ''): Task<Outcome> {
           { type: state, status: 'True', reason: `StorageVersionMigration${state}`, message, lastTransitionTime },
         ];
   const { name } = migration.metadata;
-  const facts = { saw: `${name} asks to store all ${migratedResource(migration)} again`, decided: `mark it as ${state}` };
   const written = yield* tools.client.updateStatus(ctx, storageVersionMigrations, {
     ...migration,
     status: { ...migration.status, conditions },
   });
-  return written.ok ? done({ ...facts, wrote: `storageversionmigrations/${name}` }) : retry(written.status, facts);
+  return afterWrite(written, migrationMarked({ name, resource: migratedResource(migration), state }));
 }
 
 /** After a success, the CRD lists only its storage version as stored. Its author can then remove the other versions. */

@@ -8,7 +8,8 @@ import type { Service } from './replication.ts';
 import type { Requests } from './requests.ts';
 import { changeRoster, infoOf, isRosterCommand, memberOf, nameOf, type RosterCommand } from './roster.ts';
 import type { ServerLog } from './server-log.ts';
-import { describeApplied } from './state-machine.ts';
+import type { Decision } from '../../base/sim/decision.ts';
+import { entryApplied, entryCommitted, entryCopied, type EntryResult, entryResult, snapshotLoaded } from './decisions.ts';
 
 export interface ApplierParts {
   readonly node: MemberNode;
@@ -26,11 +27,11 @@ const LATE_US = 1_000_000;
 /** Shorter lags of background writes are usual, and would push the others out of the journal. */
 const NOTED_LAG_US = 50_000;
 
-const ROSTER_CHANGES: Readonly<Record<RosterCommand['op'], { readonly line: string; readonly wrote: string }>> = {
-  memberAdd: { line: 'added member', wrote: 'is a new member. It gets all data when it starts.' },
-  memberRemove: { line: 'removed member', wrote: 'is no longer a member, and does not count for a majority.' },
-  memberPromote: { line: 'promote member', wrote: 'now votes, and counts for a majority.' },
-  memberPublish: { line: 'published local member to cluster through raft', wrote: 'has started, and serves clients.' },
+const ROSTER_LINES: Readonly<Record<RosterCommand['op'], string>> = {
+  memberAdd: 'added member',
+  memberRemove: 'removed member',
+  memberPromote: 'promote member',
+  memberPublish: 'published local member to cluster through raft',
 };
 
 export class Applier {
@@ -69,12 +70,7 @@ export class Applier {
     this.#log.noteLag((state.store.timeOf(state.store.revision) ?? 0) + 1);
     this.#log.write('info', 'applied snapshot', { 'current-applied-index': applied, 'incoming-leader-snapshot-index': snapshot.index });
     const span = trace.start('sync', cause.span === 0 ? startedBy : cause, { verb: 'load snapshot', object: name });
-    trace.end(span, {
-      did: `loaded a snapshot from ${this.#leaderName()}`,
-      saw: `It had applied the log up to entry ${applied}. The leader no longer has the next entries.`,
-      decided: "Replace all data with the leader's snapshot.",
-      wrote: `The store at revision ${data.state.store.revision}, log entry ${snapshot.index}.`,
-    });
+    trace.end(span, snapshotLoaded({ leader: this.#leaderName(), applied, revision: data.state.store.revision, index: snapshot.index }));
     this.#parts.service.stateReplaced(state.store.revision);
     this.#parts.rosterChanged(span);
   }
@@ -89,14 +85,13 @@ export class Applier {
   /** Adds a span for each foreground entry that a follower has written. */
   traceCopies(entries: readonly LogEntry[]): void {
     const { trace, clock } = this.#sim;
-    const from = this.#leaderName();
+    const leader = this.#leaderName();
     for (const { index, term, value } of entries) {
       if (value === undefined || value.ctx.background || (value.committedUs >= 0 && clock.nowUs - value.committedUs > LATE_US)) continue;
-      trace.end(trace.start('replicate', value.ctx, { verb: 'append', object: value.fields.object ?? '' }), {
-        saw: `Entry ${index} of term ${term} from ${from}.`,
-        decided: 'It follows the entries that this member has, so accept it.',
-        wrote: 'The entry is on disk, and the leader gets a confirmation.',
-      });
+      trace.end(
+        trace.start('replicate', value.ctx, { verb: 'append', object: value.fields.object ?? '' }),
+        entryCopied({ index, term, leader }),
+      );
     }
   }
 
@@ -106,7 +101,7 @@ export class Applier {
     if (isRosterCommand(command)) return this.#changeRoster(entry, proposal, command);
     const { state } = this.#data;
     const applied = state.apply(command, proposal.committedUs, ctx);
-    if (!proposal.isSpanEnded) this.#endSpan(entry, proposal, describeApplied(command, applied), state.store.revision);
+    if (!proposal.isSpanEnded) this.#endSpan(entry, proposal, entryResult(command, applied), state.store.revision);
     this.#parts.service.applied(command, applied);
     this.#parts.requests.answer(proposal, applied.reply);
   }
@@ -114,33 +109,32 @@ export class Applier {
   #changeRoster(entry: LogEntry, proposal: Proposal, command: RosterCommand): void {
     const data = this.#data;
     const { op, member } = command;
-    const { line, wrote } = ROSTER_CHANGES[op];
+    const line = ROSTER_LINES[op];
     data.roster = changeRoster(data.roster, command);
     if (op !== 'memberPublish' || member.raftId === data.raftId)
       this.#log.write('info', line, { 'cluster-id': data.roster.clusterId, 'member-id': member.id, 'peer-urls': member.peerUrls });
-    if (!proposal.isSpanEnded) this.#endSpan(entry, proposal, `${nameOf(member)} ${wrote}`, 0);
+    if (!proposal.isSpanEnded) this.#endSpan(entry, proposal, { op, member: nameOf(member) }, 0);
     const value: MembersResult = { members: data.roster.members.map(infoOf), ...(op === 'memberAdd' && { added: infoOf(member) }) };
     this.#parts.requests.answer(proposal, { ok: true, value });
     this.#parts.rosterChanged(proposal.ctx);
   }
 
   /** It names each field, because a spread here took a tenth of the time of a replicated write. */
-  #endSpan({ index, term }: LogEntry, proposal: Proposal, wrote: string, revision: number): void {
+  #endSpan({ index, term }: LogEntry, proposal: Proposal, result: EntryResult, revision: number): void {
     const { membership } = this.#parts.node;
     const { trace } = this.#sim;
     const { ctx } = proposal;
     proposal.isSpanEnded = true;
-    if (ctx.background || membership.voters.length === 1) return trace.end(ctx, { revision, wrote });
-    trace.end(ctx, {
-      revision,
-      wrote,
-      saw: `Entry ${index} of term ${term} is on the disks of at least ${quorumOf(membership)} of ${membership.voters.length} members.`,
-      decided: `That is a majority, so ${this.#leaderName()} committed it.`,
-    });
+    const voters = membership.voters.length;
+    const { rule, facts }: Decision =
+      ctx.background || voters === 1
+        ? entryApplied(result)
+        : entryCommitted({ index, term, leader: this.#leaderName(), quorum: quorumOf(membership), voters, result });
+    trace.end(ctx, { revision, rule, facts });
   }
 
-  #leaderName(): string {
+  #leaderName(): string | undefined {
     const leader = memberOf(this.#data.roster, this.#parts.node.leader);
-    return leader === undefined ? 'the leader' : `the leader ${nameOf(leader)}`;
+    return leader && nameOf(leader);
   }
 }

@@ -1,11 +1,13 @@
 // Tells observers about elections, in spans and log lines. It decides nothing: it watches the Raft core of one member.
 import { quorumOf } from './raft/membership.ts';
 import type { MemberId, Role } from './raft/types.ts';
-import type { Context, Sim, SpanEnd, Timer } from '../../base/sim/sim.ts';
+import type { Context, Sim, Timer } from '../../base/sim/sim.ts';
 import type { EtcdData, MemberNode } from './data.ts';
 import type { PeerMessage } from './log.ts';
 import { memberOf, nameOf } from './roster.ts';
 import type { ServerLog } from './server-log.ts';
+import type { Decision } from '../../base/sim/decision.ts';
+import { electionStarted, electionWon, preVoteAsked, steppedDown, voteGranted } from './decisions.ts';
 
 /** Enough for an election, also with a split vote. After that, a cluster without a quorum is idle. */
 const ELECTION_US = 4_000_000;
@@ -84,26 +86,17 @@ export class Elections {
     const { type, granted, to, term } = message;
     if (type !== 'voteReply' || !granted) return event.background ? (this.#cause ?? event) : event;
     const candidate = this.#name(to);
-    return this.#step('vote', this.#causeOf(event), {
-      did: `voted for ${candidate} in term ${term}`,
-      saw: `${candidate} asks for votes in term ${term}. Its log has every entry that this member has.`,
-      decided: `Vote for ${candidate}. A member has one vote in each term.`,
-      wrote: 'The vote is on disk, so a restart cannot change it.',
-    });
+    return this.#step('vote', this.#causeOf(event), voteGranted({ candidate, term }));
   }
 
   #trace(before: { readonly role: Role | undefined; readonly term: number }, event: Context): Context {
     const { role, term, membership } = this.#node;
-    const majority = `${quorumOf(membership)} of ${membership.voters.length} members`;
+    const majority = { quorum: quorumOf(membership), voters: membership.voters.length };
     const isNew = role !== before.role || term !== before.term;
     if (role === 'preCandidate' && isNew && !this.#hasCampaigned) {
       this.#hasCampaigned = true;
-      const silence = this.#lastLeader === 0 || this.#lastLeader === this.#data.raftId ? 'a leader' : this.#name(this.#lastLeader);
-      const span = this.#step('campaign', this.#causeOf(event), {
-        did: `asked the others for a pre-vote, because no heartbeat came from ${silence}`,
-        saw: `No heartbeat from ${silence} before the election timeout.`,
-        decided: `Ask whether ${majority} would vote for it. This pre-vote does not start a new term.`,
-      });
+      const leader = this.#lastLeader === 0 || this.#lastLeader === this.#data.raftId ? undefined : this.#name(this.#lastLeader);
+      const span = this.#step('campaign', this.#causeOf(event), preVoteAsked({ ...majority, leader }));
       this.expect(span);
       return span;
     }
@@ -111,30 +104,15 @@ export class Elections {
       const isAsked = before.role === 'follower';
       const { span, background } = this.#causeOf(event);
       const cause = { span, background: ++this.#elections > MAX_FOREGROUND_ELECTIONS || background };
-      return this.#step('run for leader', cause, {
-        did: `started the election of term ${term}`,
-        saw: isAsked ? 'The leader asks this member to take over.' : `At least ${majority} would vote for it.`,
-        decided: `Start term ${term}, vote for itself, and ask the others for their votes.`,
-        wrote: `Term ${term} and its own vote.`,
-      });
+      return this.#step('run for leader', cause, electionStarted({ ...majority, term, isAsked }));
     }
     if (role === 'leader' && isNew) {
-      return this.#step('lead', this.#causeOf(event), {
-        did: `became the leader of term ${term}, with the votes of ${majority}`,
-        saw: `${majority} voted for it in term ${term}.`,
-        decided: 'That is a majority, so it is the leader.',
-        wrote: 'An empty log entry. Its commit also commits all earlier entries.',
-      });
+      return this.#step('lead', this.#causeOf(event), electionWon({ ...majority, term }));
     }
     if (before.role !== 'leader' || role === 'leader' || term !== before.term) return event;
     if (!membership.voters.includes(this.#data.raftId)) return event;
     this.#hasCampaigned = true;
-    return this.#step('step down', this.#causeOf(event), {
-      did: `stepped down as the leader, because fewer than ${majority} answer`,
-      saw: `Fewer than ${majority} answered within an election timeout.`,
-      decided: 'Step down. Without a majority it can commit no write.',
-      wrote: 'Nothing. Writes and linearizable reads now wait for a new leader.',
-    });
+    return this.#step('step down', this.#causeOf(event), steppedDown(majority));
   }
 
   /** Missing heartbeats also have a cause: the newest step that ended or cut off a member. */
@@ -149,10 +127,10 @@ export class Elections {
     return newest;
   }
 
-  #step(verb: string, cause: Context, texts: SpanEnd): Context {
+  #step(verb: string, cause: Context, decision: Decision): Context {
     const { trace, name } = this.#sim;
     this.#lastStep = trace.start('sync', cause, { verb, object: name });
-    trace.end(this.#lastStep, texts);
+    trace.end(this.#lastStep, decision);
     if (this.#cause !== undefined) this.#cause = this.#lastStep;
     return this.#lastStep;
   }
@@ -182,8 +160,8 @@ export class Elections {
     return memberOf(this.#data.roster, raftId)?.id ?? '0';
   }
 
-  #name(raftId: MemberId): string {
+  #name(raftId: MemberId): string | undefined {
     const member = memberOf(this.#data.roster, raftId);
-    return member === undefined ? 'another member' : nameOf(member);
+    return member && nameOf(member);
   }
 }

@@ -6,6 +6,7 @@ import type { CallResult, Context, Sim, Stream } from '../../base/sim/sim.ts';
 import type { EtcdReply, EtcdRequest, KeyValue, LeaseResult, RangeResult, TxnRequest, TxnResult, WatchFrame } from './api.ts';
 import { readStore } from './data.ts';
 import { startEtcdMember } from './member.ts';
+import { wordsOf } from '../../base/sim/decision.ts';
 
 const ADDRESS = 'etcd-0:2379';
 const CTX: Context = { span: 0, background: false };
@@ -94,7 +95,7 @@ describe('an etcd member', () => {
     const { id } = ask<LeaseResult>(lab, { op: 'leaseGrant', ttlSeconds: 10 });
     ask(lab, { op: 'leaseRevoke', id });
     const texts = [false, true].flatMap((background) =>
-      [...lab.kernel.trace.between(0, lab.kernel.nowUs, background)].map(({ end }) => end.wrote),
+      [...lab.kernel.trace.between(0, lab.kernel.nowUs, background)].map(({ end }) => wordsOf(end).wrote),
     );
     expect(texts).toContain('A lease. Keys that are attached to it are deleted when it ends.');
     expect(texts).toContain('The end of a lease that had no keys.');

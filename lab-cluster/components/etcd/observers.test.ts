@@ -6,6 +6,7 @@ import { EtcdLab, put } from '../../testing/fixtures/etcd-lab.ts';
 import type { EtcdRequest } from './api.ts';
 import { storeOf } from './data.ts';
 import { memberAt } from './member-past.ts';
+import { spanTexts } from '../../base/sim/span-texts.ts';
 
 /** Runs the steps, and describes each by its answer, its spans, the members' log lines and their state afterwards. */
 function story(lab: EtcdLab, steps: Readonly<Record<string, () => unknown>>): string {
@@ -26,8 +27,7 @@ function story(lab: EtcdLab, steps: Readonly<Record<string, () => unknown>>): st
     const fromUs = lab.kernel.nowUs;
     const answer = step();
     const spans = [...lab.kernel.trace.between(fromUs + 1, lab.kernel.nowUs, false)].map(
-      ({ verb, object, end: { did, saw, decided, wrote } }) =>
-        `  ${verb} ${object}: ${[did, saw, decided, wrote].filter(Boolean).join(' | ')}`,
+      ({ verb, object, end }) => `  ${verb} ${object}: ${Object.values(spanTexts(end)).filter(Boolean).join(' | ')}`,
     );
     const { members, leader, reachable, quorum, voters, hasQuorum, entries, alarms } = lab.view;
     for (const { id, name } of members) names.set(id, `<${name}>`);

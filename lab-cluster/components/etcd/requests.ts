@@ -10,6 +10,7 @@ import type { Peers } from './peers.ts';
 import type { Caller } from './replication.ts';
 import { isRosterCommand, membershipChangeOf } from './roster.ts';
 import { WaitingRequest } from './waiting.ts';
+import { entryAbandoned } from './decisions.ts';
 
 interface Held {
   readonly request: WaitingRequest;
@@ -148,13 +149,8 @@ export class Requests {
     if (proposal.isSpanEnded) return failure;
     proposal.isSpanEnded = true;
     const isDropped = failure.error.reason === 'proposalDropped';
-    const why = this.#node.leader === 0 ? 'This member knows no leader.' : 'No majority of the members confirmed the entry in time.';
-    this.#sim.trace.end(proposal.ctx, {
-      code: 500,
-      saw: isDropped ? 'Another change of the members or of the leader is under way.' : why,
-      decided: `Answer "${failure.error.message}".`,
-      wrote: isDropped ? 'Nothing.' : 'Nothing so far. If the entry is in a log, a leader may still commit it.',
-    });
+    const obstacle = isDropped ? 'dropped' : this.#node.leader === 0 ? 'noLeader' : 'noMajority';
+    this.#sim.trace.end(proposal.ctx, { ...entryAbandoned({ obstacle, message: failure.error.message }), code: 500 });
     return failure;
   }
 }

@@ -1,6 +1,7 @@
 // The lines that a member logs, in etcd's JSON format, and how it ends after a fatal error.
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import type { Context, Micros, Sim } from '../../base/sim/sim.ts';
+import { memberExited } from './decisions.ts';
 
 export type MemberRole = 'leader' | 'follower' | 'candidate' | 'learner';
 
@@ -96,7 +97,7 @@ export class ServerLog {
     const { trace, name } = this.#sim;
     this.#journal.failure = failure;
     const span = trace.start('life', cause, { verb: 'exit', object: name });
-    trace.end(span, { did: `exited: ${failure}`, saw: failure, code: 1 });
+    trace.end(span, { ...memberExited(failure), code: 1 });
     this.#sim.exit(span, 'end');
     return span;
   }

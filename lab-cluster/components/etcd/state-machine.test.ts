@@ -3,8 +3,10 @@ import { describe, expect, test } from 'vitest';
 import type { Compare, OpResult, TxnOp, TxnRequest, TxnResult } from './api.ts';
 import { crc32c, hashStore } from './hash.ts';
 import { versionBytes } from './space.ts';
-import { type Command, describeApplied, StateMachine } from './state-machine.ts';
+import { type Command, StateMachine } from './state-machine.ts';
 import { duplicateKey, holds, isReadOnly } from './txn.ts';
+import { wordsOf } from '../../base/sim/decision.ts';
+import { entryApplied, entryResult } from './decisions.ts';
 
 const CTX = { span: 0, background: false };
 const txn = (...success: TxnOp[]): TxnRequest => ({ op: 'txn', compare: [], success });
@@ -189,5 +191,5 @@ test.each<[Command, string]>([
   [txn(), 'Nothing, because a condition of the request was not met.'],
   [{ op: 'leaseRevoke', id: 1 }, 'Nothing: etcdserver: requested lease not found.'],
 ])('the span of %j says what it wrote', (command, text) => {
-  expect(describeApplied(command, stateAfter().state.apply(command, 0, CTX))).toBe(text);
+  expect(wordsOf(entryApplied(entryResult(command, stateAfter().state.apply(command, 0, CTX)))).wrote).toBe(text);
 });

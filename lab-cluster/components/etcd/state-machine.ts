@@ -138,22 +138,6 @@ export class StateMachine {
   }
 }
 
-const WRITTEN = 'A log entry. It is on disk and applied, and watchers get the change.';
-/** What a log entry did that changed no key. */
-const WITHOUT_KEYS: Readonly<Record<Command['op'], string>> = {
-  txn: 'Nothing, because a condition of the request was not met.',
-  leaseGrant: 'A lease. Keys that are attached to it are deleted when it ends.',
-  leaseRevoke: 'The end of a lease that had no keys.',
-  compact: 'Old revisions were removed. All current values stay.',
-  alarm: 'An alarm began or ended. While one is active, etcd rejects writes.',
-};
-
-/** The `wrote` text of the command's span. */
-export function describeApplied(command: Command, { events, reply }: Applied): string {
-  if (!reply.ok) return `Nothing: ${reply.error.message}.`;
-  return events.length > 0 ? WRITTEN : WITHOUT_KEYS[command.op];
-}
-
 export function leaseNotFound(): EtcdReply<never> {
   return { ok: false, error: { reason: 'leaseNotFound', message: LEASE_NOT_FOUND } };
 }

@@ -10,6 +10,7 @@ import { Handle, type PodFacts } from './functions.ts';
 import { type JsonMap, toJson } from './json-values.ts';
 import type { Rule, Step, Template, Write } from './operator-definition.ts';
 import { writeObject, type Writer } from './write-object.ts';
+import type { OperatorChange } from './decisions.ts';
 
 /** Nested loops and growing variables of a user's rule must not stop the simulation. */
 const MAX_STEPS = 20_000;
@@ -25,7 +26,7 @@ export class Pass {
   status: JsonMap | undefined;
   againMs: number | undefined;
   exitCode: number | undefined;
-  readonly changes: string[] = [];
+  readonly changes: OperatorChange[] = [];
   readonly events: JsonMap[] = [];
   readonly lines: string[] = [];
   readonly #writer: Writer;
@@ -117,7 +118,7 @@ export class Pass {
       this.#variables.set(write.errors, [...(Array.isArray(earlier) ? (earlier as Value[]) : []), written.error]);
       return;
     }
-    if (written.did !== undefined) this.changes.push(written.did);
+    if (written.change !== undefined) this.changes.push(written.change);
     if (written.stored !== undefined && written.stored.metadata.uid === this.self?.metadata.uid) this.self = written.stored;
   }
 

@@ -18,6 +18,9 @@ import { type KindName, type OperatorDefinition, type Rule, rulesFor } from './o
 import { PassReads } from './pass-reads.ts';
 import { Pass, textOf } from './pass.ts';
 import { idOf, WatchedObjects } from './watched-objects.ts';
+import { namedObject } from '../client/pass-decisions.ts';
+import { nothingToDo, objectGone } from '../client/routine-decisions.ts';
+import { operatorChangeText, operatorPass, operatorPaused } from './decisions.ts';
 
 export interface OperatorOptions {
   readonly transport: Transport;
@@ -133,18 +136,18 @@ class Operator {
 
   *#reconcile(ctx: Context, key: string): Task<Outcome> {
     const subject = this.#subjects.get(key);
-    if (subject === undefined) return done({ saw: 'the object is gone', decided: 'nothing to do' });
+    if (subject === undefined) return done(nothingToDo);
     const pauseMs = this.#pauseMs(subject);
     if (pauseMs > 0) {
       this.#queue.addAfter(key, pauseMs, ctx, 'background');
-      return done({ saw: `the last ${BUSY.passes} passes all changed something`, decided: 'pause, because the rule may be in a loop' });
+      return done(operatorPaused(BUSY.passes));
     }
     this.#unfollow(key, subject);
     const { informer, rule } = subject;
     const owner = informer && this.#objects.newest(informer, subject.key);
     if (informer !== undefined && owner === undefined) {
       this.#subjects.delete(key);
-      return done({ saw: `${informer.kind.kind} ${subject.key} is gone`, decided: 'nothing to do' });
+      return done(objectGone({ kind: informer.kind.kind, key: subject.key }));
     }
     const follow = (id: string): void => {
       subject.ids.add(id);
@@ -155,17 +158,16 @@ class Operator {
     const namespace = owner?.metadata.namespace ?? pod.namespace;
     const pass = new Pass(this.#sim, { ctx, client, objects, reads, sent: this.#sent, namespace, owner }, pod, this.#definition.data);
     const problem = (yield* pass.run(rule)) ?? (informer && (yield* this.#writeStatus(ctx, informer.kind, pass)));
-    const saw = owner === undefined ? 'its container has started' : `${owner.kind} ${subject.key}`;
-    const report = { saw, ...(pass.changes.length === 0 ? {} : { did: `${pass.changes.join(', ')} (simulated)` }) };
+    const decision = operatorPass({ kind: owner?.kind, key: subject.key, changes: pass.changes, isComplete: problem === undefined });
     this.#announce(ctx, subject, pass, problem);
     if (problem !== undefined) {
       objects.forgetRefusals();
-      return retry(problem, report);
+      return retry(problem, decision);
     }
     const againMs = Math.min(pass.againMs ?? Infinity, reads.missedKind ? MAX_WAIT_MS : Infinity);
     if (pass.exitCode !== undefined) this.#options.exit(ctx, pass.exitCode);
     else if (againMs < Infinity) this.#queue.addAfter(key, Math.max(againMs, MIN_AGAIN_MS), ctx, 'background');
-    return done({ ...report, decided: pass.changes.length === 0 ? 'nothing to change' : 'follow the rules of its image file' });
+    return done(decision);
   }
 
   #pauseMs(subject: Subject): number {
@@ -193,14 +195,15 @@ class Operator {
     if (!written.ok) return written.status.code === 404 ? undefined : (written.status.message ?? '');
     this.#objects.remember(kind, written.value);
     if (written.value.metadata.resourceVersion !== self.metadata.resourceVersion)
-      changes.push(`set the status of ${kind.kind} ${self.metadata.name}`);
+      changes.push({ verb: 'status', kind: kind.kind, ...namedObject(self) });
     return undefined;
   }
 
   /** Events and log lines of steps appear only if the pass changed something, because most passes repeat the one before. */
   #announce(ctx: Context, subject: Subject, { self, changes, events, lines }: Pass, problem: string | undefined): void {
     const about = self === undefined ? '' : `${self.kind} ${subject.key}: `;
-    if (changes.length > 0 || self === undefined) for (const line of [...changes, ...lines]) this.#log('info', `${about}${line}`);
+    if (changes.length > 0 || self === undefined)
+      for (const line of [...changes.map(operatorChangeText), ...lines]) this.#log('info', `${about}${line}`);
     // A conflict only means that the watch is behind.
     if (problem !== undefined && !/the object has been modified|already exists$/.test(problem)) {
       this.#log('error', `${about}${problem}`);

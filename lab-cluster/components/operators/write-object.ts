@@ -10,6 +10,8 @@ import { coversObject, merged, sortedJson } from './json-values.ts';
 import type { Write } from './operator-definition.ts';
 import { isName, type PassReads } from './pass-reads.ts';
 import { idOf, type WatchedObjects } from './watched-objects.ts';
+import { namedObject } from '../client/pass-decisions.ts';
+import type { OperatorChange } from './decisions.ts';
 
 export interface Writer {
   readonly ctx: Context;
@@ -23,11 +25,10 @@ export interface Writer {
   readonly owner: KubeObject | undefined;
 }
 
-/** `did` is absent if nothing changed. `stored` is the object after the change. */
-export type Written = { readonly did?: string; readonly stored?: KubeObject } | { readonly error: string };
+/** `change` is absent if nothing changed. `stored` is the object after the change. */
+export type Written = { readonly change?: OperatorChange; readonly stored?: KubeObject } | { readonly error: string };
 
 const MAX_REMEMBERED = 10_000;
-const DONE = { create: 'created', apply: 'applied', update: 'updated', patch: 'patched', delete: 'deleted' } as const;
 
 export function* writeObject(writer: Writer, write: Write, given: unknown): Task<Written> {
   const { ctx, objects, reads, sent } = writer;
@@ -54,10 +55,10 @@ export function* writeObject(writer: Writer, write: Write, given: unknown): Task
   if (write.isDryRun) return {};
   if (sent.size >= MAX_REMEMBERED) sent.clear();
   sent.set(id, text);
-  const did = `${present === null ? DONE.create : DONE[write.verb]} ${kind.kind} ${name}`;
-  if (write.verb === 'delete') return { did };
+  const change = { verb: present === null ? 'create' : write.verb, kind: kind.kind, ...namedObject(present ?? result.value) };
+  if (write.verb === 'delete') return { change };
   objects.remember(kind, result.value);
-  return result.value.metadata.resourceVersion === present?.metadata.resourceVersion ? {} : { did, stored: result.value };
+  return result.value.metadata.resourceVersion === present?.metadata.resourceVersion ? {} : { change, stored: result.value };
 }
 
 function isObject(value: unknown): value is KubeObject {

@@ -6,6 +6,7 @@ import type { CycleInput } from './framework.ts';
 import { findVictims } from './preemption.ts';
 import type { Profile } from './profile.ts';
 import { nodeAt } from './snapshot.ts';
+import { choiceMessage } from './decisions.ts';
 
 /** The detail of a `decide` span: the inputs of the decision, and a `kind` that identifies the type. */
 export interface DecisionDetail {
@@ -65,17 +66,4 @@ function tableOf({ input, profile }: DecisionDetail): SchedulerTable {
       decision.chosen === '' ? fitMessage(decision, input, preemption) : choiceMessage(decision.chosen, decision.feasible, decision.ties),
     nodes: [...rows].map(([node, row]) => ({ node, ...row })),
   };
-}
-
-/** Explains in a sentence why the node was chosen. */
-export function choiceMessage(chosen: string, feasible: number, ties: number): string {
-  if (feasible === 1) return `${chosen} is the only node that can take the pod`;
-  if (ties > 1) return `${ties} nodes tie for the highest score; ${chosen} was picked at random`;
-  return `${chosen} has the highest score of ${feasible} nodes`;
-}
-
-/** The same reason as a phrase that follows the name of the node. */
-export function choiceReason(feasible: number, ties: number): string {
-  if (feasible === 1) return 'the only node that can take it';
-  return ties > 1 ? `picked at random from ${ties} equally good nodes` : `the best of ${feasible} nodes`;
 }

@@ -3,12 +3,12 @@
 import { pods } from '../../api/core/pod/kind.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { releaseOf } from '../../api/shared/releases/process-release.ts';
-import type { Context, Task } from '../../base/sim/sim.ts';
+import type { Context, SpanEnd, Task } from '../../base/sim/sim.ts';
 import { bindVolumes, releaseVolumes, reserveVolumes } from './bind-volumes.ts';
 import { type Decision, decide } from './cycle.ts';
 import { bindDevices, type DevicePlan, freeDevices, reserveDevices, unreserveDevices } from './devices/bind-devices.ts';
 import { evictVictims } from './evict.ts';
-import { choiceMessage, choiceReason, type DecisionDetail } from './explain.ts';
+import { type DecisionDetail } from './explain.ts';
 import { fitMessage } from './fit-message.ts';
 import type { CycleInput } from './framework.ts';
 import { findVictims, type Preemption } from './preemption.ts';
@@ -16,14 +16,11 @@ import type { QueuedPod } from './queue.ts';
 import type { SchedulerState } from './scheduler-state.ts';
 import { nodeNamed } from './snapshot.ts';
 import { planVolumes, type VolumePlan } from './volume-plan.ts';
+import { namedObject } from '../client/pass-decisions.ts';
+import { foundNoNode, podPlaced, podsPreempted, schedulingFailed } from './decisions.ts';
 
 /** Later attempts to get devices wait in the background, because a quota can reject the claim for ever. */
 const URGENT_ATTEMPTS = 2;
-
-function fittingNodes(feasible: number, evaluated: number): string {
-  if (evaluated === 1) return feasible === 1 ? 'The only node' : 'No node';
-  return feasible === evaluated ? `All ${evaluated} nodes` : `${feasible} of ${evaluated} nodes`;
-}
 
 /** Schedules the next pod in the queue. Returns false if there is none. */
 export function scheduleNext(state: SchedulerState): boolean {
@@ -39,10 +36,10 @@ export function scheduleNext(state: SchedulerState): boolean {
   const { size } = input.snapshot;
   state.nextStart = size === 0 ? 0 : (state.nextStart + decision.evaluated) % size;
   const detail: DecisionDetail = { kind: 'scheduling-decision', input, profile };
-  const { name } = pod.metadata;
-  const saw = `${name} has no node. ${fittingNodes(decision.feasible, decision.evaluated)} can take it`;
+  const { name, uid } = pod.metadata;
+  const { feasible, evaluated } = decision;
   if (decision.error !== undefined) {
-    sim.trace.end(span, { did: `failed to schedule ${name}`, saw: decision.error, decided: 'Try again after a pause', detail });
+    sim.trace.end(span, { ...schedulingFailed({ pod: name, message: decision.error }), uid, detail });
     // The error can last for ever, and the cluster must still become idle.
     reportError(state, queued, decision.error, { ...span, background: true });
     return true;
@@ -50,8 +47,7 @@ export function scheduleNext(state: SchedulerState): boolean {
   if (decision.chosen === '') {
     const preemption = findVictims(input, decision, profile);
     const message = fitMessage(decision, input, preemption);
-    const { did, decided } = failureTexts(name, message, preemption);
-    sim.trace.end(span, { did, saw, decided, wrote: message, detail });
+    sim.trace.end(span, { ...failureOf(pod, decision, message, preemption), uid, detail });
     markUnschedulable(state, queued, decision, preemption, message, span);
     if (input.devices !== undefined) sim.spawn(freeDevices(state, span, decision));
     return true;
@@ -59,9 +55,8 @@ export function scheduleNext(state: SchedulerState): boolean {
   const volumes = volumePlanOf(input, decision.chosen);
   cache.putPod(pod, decision.chosen);
   if (volumes !== undefined) reserveVolumes(state.claims, volumes, decision.chosen);
-  const decided = choiceMessage(decision.chosen, decision.feasible, decision.ties);
-  const did = `put ${name} on ${decision.chosen}, ${choiceReason(decision.feasible, decision.ties)}`;
-  sim.trace.end(span, { did, saw, decided, wrote: `a Binding, which assigns ${name} to ${decision.chosen}`, detail });
+  const { rule, facts } = podPlaced({ pod: name, node: decision.chosen, feasible, evaluated, ties: decision.ties });
+  sim.trace.end(span, { rule, facts, uid, detail, reads: readsOfRetry(input, decision.chosen) });
   sim.spawn(bind(state, queued, decision.chosen, { volumes, devices: input.devices && reserveDevices(state, decision) }, span));
   return true;
 }
@@ -82,19 +77,25 @@ function inputFor({ cache, siblings, claims, devices, nextStart, namespaces, bud
   };
 }
 
-function failureTexts(
-  name: string,
+/** A pod that had to wait depends on its last rejection, and on a later change of the node that now fits. */
+function readsOfRetry({ pod: { pod }, snapshot }: CycleInput, chosen: string): readonly number[] | undefined {
+  if (pod.status.conditions === undefined) return undefined;
+  const own = Number(pod.metadata.resourceVersion);
+  const ofNode = Number(nodeNamed(snapshot, chosen)?.node.metadata.resourceVersion);
+  return ofNode > own ? [own, ofNode] : [own];
+}
+
+function failureOf(
+  { metadata, spec }: Pod,
+  { feasible, evaluated }: Decision,
   message: string,
   preemption: Preemption | undefined,
-): { readonly did: string; readonly decided: string } {
-  if (preemption?.type !== 'found')
-    return { did: `found no node for ${name}: ${message}`, decided: 'No node can take the pod: it waits until the cluster changes' };
-  const { nodeName, victims } = preemption.candidate;
-  const names = victims.map(({ pod }) => pod.metadata.name).join(', ');
-  return {
-    did: `made room for ${name} on ${nodeName}: ${names} must leave`,
-    decided: `No node has room. On ${nodeName}, the pod can replace pods of lower priority: ${names}`,
-  };
+): SpanEnd {
+  const attempt = { pod: metadata.name, feasible, evaluated, message };
+  if (preemption?.type !== 'found') return foundNoNode(attempt);
+  const { nodeName: node, violations } = preemption.candidate;
+  const victims = preemption.candidate.victims.map(({ pod, priority }) => ({ ...namedObject(pod), priority }));
+  return podsPreempted({ ...attempt, node, priority: spec.priority ?? 0, priorityClass: spec.priorityClassName, victims, violations });
 }
 
 /** How the pod gets its volumes on the chosen node. Undefined if all are bound. */

@@ -21,6 +21,7 @@ import { scheduleNext } from './schedule-one.ts';
 import type { SchedulerState } from './scheduler-state.ts';
 import { Siblings } from './siblings.ts';
 import { TemplateMemos } from './template-memo.ts';
+import { configurationRejected } from './decisions.ts';
 
 export interface SchedulerOptions {
   readonly transport: Transport;
@@ -55,7 +56,7 @@ export function startScheduler(sim: Sim, options: SchedulerOptions): void {
       const settings = text === undefined ? defaultSettings : readConfiguration(text, releaseOf(sim));
       if (typeof settings !== 'string') return run(sim, options, settings);
       const start = sim.trace.start('life', sim.startedBy, { verb: 'start', object: sim.name });
-      sim.trace.end(start, { saw: settings, decided: 'end, and start again in 10 s', code: 1 });
+      sim.trace.end(start, { ...configurationRejected(settings), code: 1 });
       sim.clock.after(RESTART_US, true, () => sim.exit(start, 'restart'));
     })(),
   );

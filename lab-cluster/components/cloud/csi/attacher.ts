@@ -6,23 +6,26 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import type { DriverTools } from './driver-tools.ts';
 import { DRIVER } from './disk-driver.ts';
 import { addFinalizer, removeFinalizer } from './finalizers.ts';
+import { attempted } from '../../client/pass-decisions.ts';
+import { nothingToDo } from '../../client/routine-decisions.ts';
+import { diskAttached, diskDetached, otherDriver, volumeLetGo } from './decisions.ts';
 
 const FINALIZER = `external-attacher/${DRIVER.replaceAll('.', '-')}`;
 
 export function* attachVolume(tools: DriverTools, ctx: Context, name: string): Task<Outcome> {
   const { client, informers } = tools;
   const attachment = informers.informer(volumeAttachments).get(name);
-  if (attachment?.spec.attacher !== DRIVER) return done({ decided: 'this attachment is not ours' });
+  if (attachment?.spec.attacher !== DRIVER) return done(otherDriver);
   if (attachment.metadata.deletionTimestamp !== undefined) return yield* detach(tools, ctx, attachment);
-  if (attachment.status.attached) return done({ saw: 'the disk is attached', decided: 'nothing to do' });
+  if (attachment.status.attached) return done(nothingToDo);
   const { nodeName, source } = attachment.spec;
   const volume = yield* client.get(ctx, persistentVolumes, undefined, source.persistentVolumeName ?? '');
-  const report = { saw: `node ${nodeName} needs volume ${source.persistentVolumeName ?? ''}`, decided: 'attach its disk' };
+  const report = diskAttached({ volume: source.persistentVolumeName ?? '', node: nodeName });
   if (!volume.ok) return yield* fail(tools, ctx, attachment, volume.status.message ?? '');
   const marked = yield* addFinalizer(client, ctx, volumeAttachments, attachment, FINALIZER);
-  if (!marked.ok) return retry(marked.status, report);
+  if (!marked.ok) return retry(marked.status, attempted(report));
   const kept = yield* addFinalizer(client, ctx, persistentVolumes, volume.value, FINALIZER);
-  if (!kept.ok) return retry(kept.status, report);
+  if (!kept.ok) return retry(kept.status, attempted(report));
   const answer = yield* tools.ask(ctx, { do: 'attach-disk', name: volume.value.spec.csi?.volumeHandle ?? '', machine: nodeName });
   if (!answer.ok) return yield* fail(tools, ctx, marked.value, answer.message);
   const written = yield* client.patch(
@@ -34,8 +37,8 @@ export function* attachVolume(tools: DriverTools, ctx: Context, name: string): T
     'merge',
     'status',
   );
-  if (!written.ok) return retry(written.status, report);
-  return done({ ...report, did: `attached disk ${volume.value.metadata.name} to ${nodeName}`, wrote: `volumeattachments/${name} status` });
+  if (!written.ok) return retry(written.status, attempted(report));
+  return done(report);
 }
 
 function* fail({ client, sim }: DriverTools, ctx: Context, { metadata }: VolumeAttachment, why: string): Task<Outcome> {
@@ -48,29 +51,25 @@ function* fail({ client, sim }: DriverTools, ctx: Context, { metadata }: VolumeA
 function* detach(tools: DriverTools, ctx: Context, attachment: VolumeAttachment): Task<Outcome> {
   const { client, informers } = tools;
   const { name, finalizers = [] } = attachment.metadata;
-  if (!finalizers.includes(FINALIZER)) return done({ saw: 'the disk is detached', decided: 'nothing to do' });
+  if (!finalizers.includes(FINALIZER)) return done(nothingToDo);
   const { nodeName, source } = attachment.spec;
   const handle = informers.informer(persistentVolumes).get(source.persistentVolumeName ?? '')?.spec.csi?.volumeHandle;
-  const report = { saw: `node ${nodeName} no longer needs volume ${source.persistentVolumeName ?? ''}`, decided: 'detach its disk' };
+  const report = diskDetached({ volume: source.persistentVolumeName ?? '', node: nodeName });
   const answer = yield* tools.ask(ctx, { do: 'detach-disk', name: handle ?? source.persistentVolumeName ?? '', machine: nodeName });
-  if (!answer.ok) return retry(answer.message, report);
+  if (!answer.ok) return retry(answer.message, attempted(report));
   const written = yield* client.patch(ctx, volumeAttachments, undefined, name, { status: { attached: false } }, 'merge', 'status');
   const freed = written.ok ? yield* removeFinalizer(client, ctx, volumeAttachments, written.value, FINALIZER) : written;
-  if (!freed.ok && freed.status.reason !== 'NotFound') return retry(freed.status, report);
-  return done({
-    ...report,
-    did: `detached disk ${source.persistentVolumeName ?? ''} from ${nodeName}`,
-    wrote: `volumeattachments/${name}`,
-  });
+  if (!freed.ok && freed.status.reason !== 'NotFound') return retry(freed.status, attempted(report));
+  return done(report);
 }
 
 /** A deleted volume is kept until no node has its disk. */
 export function* finishVolume({ client, informers }: DriverTools, ctx: Context, name: string): Task<Outcome> {
   const volume = informers.informer(persistentVolumes).get(name);
   if (volume?.metadata.deletionTimestamp === undefined || volume.metadata.finalizers?.includes(FINALIZER) !== true)
-    return done({ decided: 'nothing to do' });
+    return done(nothingToDo);
   const isAttached = [...informers.informer(volumeAttachments).list()].some(({ spec }) => spec.source.persistentVolumeName === name);
   if (isAttached) return retry('its disk is still attached');
   const freed = yield* removeFinalizer(client, ctx, persistentVolumes, volume, FINALIZER);
-  return freed.ok || freed.status.reason === 'NotFound' ? done({ decided: 'let the volume go' }) : retry(freed.status);
+  return freed.ok || freed.status.reason === 'NotFound' ? done(volumeLetGo) : retry(freed.status);
 }

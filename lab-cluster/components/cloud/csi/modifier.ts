@@ -10,38 +10,41 @@ import { done, type Outcome, retry } from '../../client/reconcile-loop.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import type { DriverTools } from './driver-tools.ts';
 import { DRIVER } from './disk-driver.ts';
+import { attempted } from '../../client/pass-decisions.ts';
+import { nothingToDo } from '../../client/routine-decisions.ts';
+import { diskModified, otherDriver } from './decisions.ts';
 
 export function* modifyVolume(tools: DriverTools, ctx: Context, key: string): Task<Outcome> {
   const { client, informers, recorder, sim } = tools;
   const claim = informers.informer(persistentVolumeClaims).get(key);
   const wanted = claim?.spec.volumeAttributesClassName ?? '';
   if (claim?.status.phase !== 'Bound' || wanted === '' || claim.status.currentVolumeAttributesClassName === wanted)
-    return done({ saw: 'the volume has its class', decided: 'nothing to do' });
+    return done(nothingToDo);
   const name = claim.spec.volumeName ?? '';
-  if (informers.informer(persistentVolumes).get(name)?.spec.csi?.driver !== DRIVER) return done({ decided: 'this volume is not ours' });
-  const report = { saw: `claim ${key} asks for the class ${wanted}`, decided: 'modify its disk' };
+  if (informers.informer(persistentVolumes).get(name)?.spec.csi?.driver !== DRIVER) return done(otherDriver);
+  const report = diskModified({ key, volume: name, wanted });
   const known = yield* client.get(ctx, volumeAttributesClasses, undefined, wanted);
   if (!known.ok) {
     if (known.status.reason === 'NotFound') recorder.event(ctx, claim, 'Warning', 'VolumeModifyFailed', `VAC ${wanted} does not exist.`);
     yield* writeStatus(tools, ctx, claim, { modifyVolumeStatus: { status: 'Pending', targetVolumeAttributesClassName: wanted } });
-    return retry(known.status, report);
+    return retry(known.status, attempted(report));
   }
   const condition = { type: 'ModifyingVolume', status: 'True', lastTransitionTime: sim.clock.timestamp };
   const modifyVolumeStatus = { status: 'InProgress', targetVolumeAttributesClassName: wanted };
   const begun = yield* writeStatus(tools, ctx, claim, { modifyVolumeStatus, conditions: operationConditions(claim.status, condition) });
-  if (!begun.ok) return retry(begun.status, report);
+  if (!begun.ok) return retry(begun.status, attempted(report));
   const about = `${claim.metadata.name} with vac ${wanted}`;
   recorder.event(ctx, claim, 'Normal', 'VolumeModify', `external resizer is modifying volume ${about}`);
   const written = yield* client.patch(ctx, persistentVolumes, undefined, name, { spec: { volumeAttributesClassName: wanted } }, 'merge');
-  if (!written.ok) return retry(written.status, report);
+  if (!written.ok) return retry(written.status, attempted(report));
   const ended = yield* writeStatus(tools, ctx, claim, {
     currentVolumeAttributesClassName: wanted,
     modifyVolumeStatus: null,
     conditions: operationConditions(claim.status),
   });
-  if (!ended.ok) return retry(ended.status, report);
+  if (!ended.ok) return retry(ended.status, attempted(report));
   recorder.event(ctx, claim, 'Normal', 'VolumeModifySuccessful', `external resizer modified volume ${about} successfully`);
-  return done({ ...report, did: `gave disk ${name} the class ${wanted}`, wrote: `persistentvolumes/${name}` });
+  return done(report);
 }
 
 function writeStatus(

@@ -19,6 +19,9 @@ import type { DriverTools } from './driver-tools.ts';
 import { REGION_NAME, ZONE_NAMES } from '../zones.ts';
 import { DRIVER, isServed, isZonal, ZONE } from './disk-driver.ts';
 import { removeFinalizer } from './finalizers.ts';
+import { attempted, namedObject } from '../../client/pass-decisions.ts';
+import { nothingToDo } from '../../client/routine-decisions.ts';
+import { chosenNodeGone, diskCreated, diskDeleted, diskKept, modeUnsupported, otherDriver, populatorAwaited } from './decisions.ts';
 
 const FINALIZER = 'external-provisioner.volume.kubernetes.io/finalizer';
 /** A disk can be attached to one machine at a time. */
@@ -28,42 +31,51 @@ export function* provisionVolume(tools: DriverTools, ctx: Context, key: string):
   const { client, recorder, informers } = tools;
   const claim = informers.informer(persistentVolumeClaims).get(key);
   const storageClass = claim && informers.informer(storageClasses).get(storageClassOf(claim));
-  if (claim === undefined || storageClass === undefined || !isWanted(claim, storageClass)) return done({ decided: 'no volume is needed' });
+  if (claim === undefined || storageClass === undefined || !isWanted(claim, storageClass)) return done(nothingToDo);
   const name = `pvc-${claim.metadata.uid}`;
-  if (informers.informer(persistentVolumes).get(name) !== undefined)
-    return done({ saw: `volume ${name} exists`, decided: 'nothing to do' });
-  const report = { saw: `claim ${key} asks for a volume`, decided: 'create a disk' };
+  if (informers.informer(persistentVolumes).get(name) !== undefined) return done(nothingToDo);
+  const report = diskCreated({
+    claim: claim.metadata.name,
+    volume: name,
+    gib: sizeOf(claim) / 2 ** 30,
+    storageClass: namedObject(storageClass),
+  });
   recorder.event(ctx, claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim ${JSON.stringify(key)}`);
   const zone = yield* zoneFor(tools, ctx, claim);
   if (zone === undefined) {
     // The chosen node is gone, so the scheduler must choose again.
     yield* client.update(ctx, persistentVolumeClaims, withoutAnnotation(claim, SELECTED_NODE));
-    return done({ ...report, decided: 'the chosen node is gone' });
+    return done(chosenNodeGone);
   }
   if (needsPopulator(claim)) {
     recorder.event(ctx, claim, 'Normal', 'Provisioning', 'Assuming an external populator will provision the volume');
-    return done({ ...report, decided: 'leave it to the program that knows its data source' });
+    return done(populatorAwaited);
   }
   const why = yield* createDisk(tools, ctx, claim, isZonal(storageClass) ? zone : REGION_NAME);
   if (why !== undefined) {
     const message = `failed to provision volume with StorageClass ${JSON.stringify(storageClass.metadata.name)}: ${why}`;
     recorder.event(ctx, claim, 'Warning', 'ProvisioningFailed', message);
-    return retry(why, report);
+    const mode = unsupportedMode(claim);
+    return retry(why, mode === undefined ? attempted(report) : modeUnsupported({ claim: claim.metadata.name, mode }));
   }
   const created = yield* client.create(ctx, persistentVolumes, volumeFor(claim, storageClass, zone));
-  if (!created.ok && created.status.reason !== 'AlreadyExists') return retry(created.status, report);
+  if (!created.ok && created.status.reason !== 'AlreadyExists') return retry(created.status, attempted(report));
   recorder.event(ctx, claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
-  return done({ ...report, did: `created disk ${name} for claim ${claim.metadata.name}`, wrote: `persistentvolumes/${name}` });
+  return done(report);
 }
 
 /** Returns why there is no disk. */
 function* createDisk(tools: DriverTools, ctx: Context, claim: PersistentVolumeClaim, zone: string): Task<string | undefined> {
   const data = dataSourceOf(tools, claim);
   if ('problem' in data) return data.problem;
-  const unsupported = claim.spec.accessModes?.find((mode) => !MODES.has(mode));
+  const unsupported = unsupportedMode(claim);
   if (unsupported !== undefined) return `rpc error: code = InvalidArgument desc = access mode ${unsupported} is not supported`;
   const made = yield* tools.ask(ctx, { do: 'create-disk', name: `pvc-${claim.metadata.uid}`, sizeBytes: sizeOf(claim), zone, ...data });
   return made.ok ? undefined : `rpc error: code = Internal desc = ${made.message}`;
+}
+
+function unsupportedMode({ spec }: PersistentVolumeClaim): string | undefined {
+  return spec.accessModes?.find((mode) => !MODES.has(mode));
 }
 
 function isWanted(claim: PersistentVolumeClaim, storageClass: StorageClass): boolean {
@@ -146,15 +158,15 @@ function volumeFor(claim: PersistentVolumeClaim, storageClass: StorageClass, zon
 export function* deleteVolume(tools: DriverTools, ctx: Context, name: string): Task<Outcome> {
   const { client, recorder, informers } = tools;
   const volume = informers.informer(persistentVolumes).get(name);
-  if (volume?.spec.csi?.driver !== DRIVER) return done({ decided: 'this volume is not ours' });
+  if (volume?.spec.csi?.driver !== DRIVER) return done(otherDriver);
   const isProtected = volume.metadata.finalizers?.includes(FINALIZER) === true;
   if (volume.spec.persistentVolumeReclaimPolicy !== 'Delete') {
     const freed = isProtected ? yield* removeFinalizer(client, ctx, persistentVolumes, volume, FINALIZER) : undefined;
-    return freed === undefined || freed.ok ? done({ decided: 'keep the disk' }) : retry(freed.status);
+    return freed === undefined || freed.ok ? done(diskKept) : retry(freed.status);
   }
   const isDone = volume.metadata.deletionTimestamp !== undefined && !isProtected;
-  if (volume.status.phase !== 'Released' || isDone) return done({ decided: 'nothing to delete' });
-  const report = { saw: `volume ${name} is released`, decided: 'delete its disk' };
+  if (volume.status.phase !== 'Released' || isDone) return done(nothingToDo);
+  const report = diskDeleted(name);
   const attached = [...informers.informer(volumeAttachments).list()].find(({ spec }) => spec.source.persistentVolumeName === name);
   const deleted =
     attached === undefined
@@ -162,12 +174,12 @@ export function* deleteVolume(tools: DriverTools, ctx: Context, name: string): T
       : ({ ok: false, message: `persistentvolume ${name} is still attached to node ${attached.spec.nodeName}` } as const);
   if (!deleted.ok) {
     recorder.event(ctx, volume, 'Warning', 'VolumeFailedDelete', deleted.message);
-    return retry(deleted.message, report);
+    return retry(deleted.message, attempted(report));
   }
   const removed = yield* client.delete(ctx, persistentVolumes, undefined, name);
-  if (!removed.ok && removed.status.reason !== 'NotFound') return retry(removed.status, report);
+  if (!removed.ok && removed.status.reason !== 'NotFound') return retry(removed.status, attempted(report));
   const latest = yield* client.get(ctx, persistentVolumes, undefined, name);
   const freed = latest.ok ? yield* removeFinalizer(client, ctx, persistentVolumes, latest.value, FINALIZER) : latest;
-  if (!freed.ok && freed.status.reason !== 'NotFound') return retry(freed.status, report);
-  return done({ ...report, did: `deleted disk ${name}`, wrote: `deleted persistentvolumes/${name}` });
+  if (!freed.ok && freed.status.reason !== 'NotFound') return retry(freed.status, attempted(report));
+  return done(report);
 }

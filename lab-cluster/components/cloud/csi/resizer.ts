@@ -10,6 +10,9 @@ import { done, type Outcome, retry } from '../../client/reconcile-loop.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import type { DriverTools } from './driver-tools.ts';
 import { DRIVER } from './disk-driver.ts';
+import { attempted, namedObject } from '../../client/pass-decisions.ts';
+import { nothingToDo } from '../../client/routine-decisions.ts';
+import { diskExpanded } from './decisions.ts';
 
 const PENDING = 'Waiting for user to (re-)start a pod to finish file system resize of volume on node.';
 
@@ -18,13 +21,13 @@ export function* expandVolume(tools: DriverTools, ctx: Context, key: string): Ta
   const claim = informers.informer(persistentVolumeClaims).get(key);
   const wanted = claim?.spec.resources?.requests?.['storage'] ?? '0';
   if (claim?.status.phase !== 'Bound' || compareQuantities(wanted, claim.status.capacity?.['storage'] ?? '0') <= 0)
-    return done({ saw: 'the claim has its size', decided: 'nothing to do' });
+    return done(nothingToDo);
   const name = claim.spec.volumeName ?? '';
   const volume = informers.informer(persistentVolumes).get(name);
   const isExpanded = claim.status.allocatedResourceStatuses?.['storage'] === 'NodeResizePending';
   const isLargeEnough = volume !== undefined && compareQuantities(volume.spec.capacity?.['storage'] ?? '0', wanted) >= 0;
-  if (volume?.spec.csi?.driver !== DRIVER || (isExpanded && isLargeEnough)) return done({ decided: 'the kubelet does the rest' });
-  const report = { saw: `claim ${key} asks for ${wanted}`, decided: 'expand its disk' };
+  if (volume?.spec.csi?.driver !== DRIVER || (isExpanded && isLargeEnough)) return done(nothingToDo);
+  const report = diskExpanded({ key, volume: namedObject(volume), from: claim.status.capacity?.['storage'] ?? '0', to: wanted });
   recorder.event(ctx, claim, 'Normal', 'Resizing', `External resizer is resizing volume ${name}`);
   const now = sim.clock.timestamp;
   const begun = yield* reportState(tools, ctx, claim, 'ControllerResizeInProgress', {
@@ -32,20 +35,20 @@ export function* expandVolume(tools: DriverTools, ctx: Context, key: string): Ta
     status: 'True',
     lastTransitionTime: now,
   });
-  if (!begun.ok) return retry(begun.status, report);
+  if (!begun.ok) return retry(begun.status, attempted(report));
   const answer = yield* tools.ask(ctx, { do: 'resize-disk', name: volume.spec.csi.volumeHandle, sizeBytes: milliValue(wanted) / 1000 });
   if (!answer.ok) {
     const why = `resize volume ${JSON.stringify(name)} by resizer ${JSON.stringify(DRIVER)} failed: rpc error: code = Internal desc = ${answer.message}`;
     recorder.event(ctx, claim, 'Warning', 'VolumeResizeFailed', why);
-    return retry(answer.message, report);
+    return retry(answer.message, attempted(report));
   }
   const grown = yield* client.patch(ctx, persistentVolumes, undefined, name, { spec: { capacity: { storage: wanted } } }, 'merge');
-  if (!grown.ok) return retry(grown.status, report);
+  if (!grown.ok) return retry(grown.status, attempted(report));
   const pending = { type: 'FileSystemResizePending', status: 'True', lastTransitionTime: now, message: PENDING } as const;
   const ended = yield* reportState(tools, ctx, claim, 'NodeResizePending', pending);
-  if (!ended.ok) return retry(ended.status, report);
+  if (!ended.ok) return retry(ended.status, attempted(report));
   recorder.event(ctx, claim, 'Normal', 'FileSystemResizeRequired', 'Require file system resize of volume on node');
-  return done({ ...report, did: `expanded disk ${name} to ${wanted}`, wrote: `persistentvolumes/${name}` });
+  return done(report);
 }
 
 function reportState(

@@ -6,6 +6,10 @@ import { secrets } from '../../../api/core/secret/kind.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
 import { done, retry } from '../../client/reconcile-loop.ts';
 import { defineController, watchFor } from '../define-controller.ts';
+import { afterWrite } from '../../client/after-write.ts';
+import { attempted } from '../../client/pass-decisions.ts';
+import { nothingToDo } from '../../client/routine-decisions.ts';
+import { clusterInfoSigned, tokenExpired, tokenValid } from './decisions.ts';
 
 const CLUSTER_INFO_KEY = `kube-public/${CLUSTER_INFO}`;
 
@@ -28,7 +32,7 @@ export const bootstrapSigner = defineController({
   *reconcile(tools, ctx, key) {
     const map = tools.informer(configMaps).get(key);
     const content = map?.data?.['kubeconfig'];
-    if (map === undefined || content === undefined) return done({ saw: 'cluster-info has no kubeconfig', decided: 'nothing to do' });
+    if (map === undefined || content === undefined) return done(nothingToDo);
     const tokens = [...tools.informer(secrets).list()].filter(
       (secret) => isToken(secret) && tokenField(secret, 'usage-bootstrap-signing') === 'true',
     );
@@ -38,12 +42,10 @@ export const bootstrapSigner = defineController({
     });
     const old = Object.entries(map.data ?? {});
     const data = Object.fromEntries([...old.filter(([name]) => !name.startsWith(SIGNATURE_PREFIX)), ...signatures]);
-    const saw = `${tokens.length} ${tokens.length === 1 ? 'token' : 'tokens'} for signing`;
-    if (old.length === Object.keys(data).length && old.every(([name, value]) => data[name] === value))
-      return done({ saw, decided: 'nothing to do' });
+    if (old.length === Object.keys(data).length && old.every(([name, value]) => data[name] === value)) return done(nothingToDo);
     const written = yield* tools.client.update(ctx, configMaps, { ...map, data });
-    const report = { saw, decided: 'sign cluster-info' };
-    return written.ok ? done({ ...report, wrote: `configmaps/${key}` }) : retry(written.status, report);
+    const report = clusterInfoSigned(tokens.length);
+    return afterWrite(written, report);
   },
 });
 
@@ -59,16 +61,14 @@ export const tokenCleaner = defineController({
   *reconcile({ informer, client, queue, sim: { clock } }, ctx, key) {
     const secret = informer(secrets).get(key);
     const expiration = secret === undefined ? '' : tokenField(secret, 'expiration');
-    if (secret === undefined || expiration === '') return done({ saw: 'no token that expires', decided: 'nothing to do' });
+    if (secret === undefined || expiration === '') return done(nothingToDo);
     const leftMs = (clock.calendar.instantOf(expiration) - clock.nowUs) / 1000;
     if (leftMs > 0) {
       queue.addAfter(key, leftMs, ctx, 'background');
-      return done({ saw: `the token expires at ${expiration}`, decided: 'wait' });
+      return done(tokenValid);
     }
     const deleted = yield* client.delete(ctx, secrets, 'kube-system', secret.metadata.name);
-    const report = { saw: 'the token has expired', decided: 'delete it' };
-    return deleted.ok || deleted.status.reason === 'NotFound'
-      ? done({ ...report, wrote: `secrets/${key}` })
-      : retry(deleted.status, report);
+    const report = tokenExpired(key);
+    return deleted.ok || deleted.status.reason === 'NotFound' ? done(report) : retry(deleted.status, attempted(report));
   },
 });

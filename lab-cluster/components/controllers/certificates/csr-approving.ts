@@ -9,6 +9,9 @@ import { done, retry } from '../../client/reconcile-loop.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { defineController, type Tools, watch } from '../define-controller.ts';
 import { kubeletClientProblem, SIGNERS } from './kubelet-requests.ts';
+import { afterWrite } from '../../client/after-write.ts';
+import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
+import { approvalAwaited, requestApproved } from './decisions.ts';
 
 const RECOGNIZED = [
   { permission: 'selfnodeclient', message: 'Auto approving self kubelet client certificate after SubjectAccessReview.' },
@@ -27,9 +30,9 @@ export const csrApprovingController = defineController({
   workers: 1,
   *reconcile(tools, ctx, name) {
     const request = tools.informer(certificateSigningRequests).get(name);
-    if (request === undefined) return done({ saw: `request ${name} is gone`, decided: 'nothing to do' });
+    if (request === undefined) return done(objectGone({ kind: 'request', key: name }));
     if ((request.status.certificate ?? '') !== '' || hasCondition(request, 'Approved') || hasCondition(request, 'Denied')) {
-      return done({ saw: `request ${name} is already approved or denied`, decided: 'nothing to do' });
+      return done(nothingToDo);
     }
     const parsed = parseRequest(latinOfBase64(request.spec.request));
     const recognized = parsed.ok ? RECOGNIZED.filter(({ permission }) => recognizes(permission, request, parsed.value)) : [];
@@ -39,12 +42,11 @@ export const csrApprovingController = defineController({
       if (!allowed.value) continue;
       const condition = { type: 'Approved', status: 'True', reason: 'AutoApproved', message };
       const status = { ...request.status, conditions: [...(request.status.conditions ?? []), condition] };
-      const report = { saw: `${request.spec.username} requests a kubelet's certificate`, decided: 'approve it' };
+      const report = requestApproved({ name, user: request.spec.username ?? '' });
       const written = yield* tools.client.updateSubresource(ctx, certificateSigningRequests, { ...request, status }, 'approval');
-      return written.ok ? done({ ...report, wrote: `certificatesigningrequests/${name} approval` }) : retry(written.status, report);
+      return afterWrite(written, report);
     }
-    const decided = recognized.length === 0 ? 'leave the decision to a user' : 'do not approve it, because RBAC does not allow it';
-    return done({ saw: `${request.spec.username ?? ''} requests a certificate`, decided });
+    return done(approvalAwaited({ name, user: request.spec.username ?? '', isOfKubelet: recognized.length > 0 }));
   },
 });
 

@@ -9,6 +9,9 @@ import { type Authority, signRequest } from '../../../base/x509/authority.ts';
 import { type CertificateRequest, parseRequest } from '../../../base/x509/certificate-request.ts';
 import { defineController, watch } from '../define-controller.ts';
 import { clientProblem, kubeletClientProblem, kubeletServingProblem, SIGNERS } from './kubelet-requests.ts';
+import { afterWrite } from '../../client/after-write.ts';
+import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
+import { certificateIssued, requestDenied, signerUnknown, signingRefused } from './decisions.ts';
 
 type Rule = (request: CertificateRequest, usages: readonly string[]) => string | undefined;
 
@@ -40,24 +43,26 @@ export const csrSigningController = defineController({
   workers: 1,
   *reconcile(tools, ctx, name) {
     const request = tools.informer(certificateSigningRequests).get(name);
-    if (request === undefined) return done({ saw: `request ${name} is gone`, decided: 'nothing to do' });
-    if ((request.status.certificate ?? '') !== '') return done({ saw: `request ${name} has its certificate`, decided: 'nothing to do' });
+    if (request === undefined) return done(objectGone({ kind: 'request', key: name }));
+    if ((request.status.certificate ?? '') !== '') return done(nothingToDo);
     if (!hasCondition(request, 'Approved') || hasCondition(request, 'Denied') || hasCondition(request, 'Failed')) {
-      return done({ saw: `request ${name} is not approved`, decided: 'nothing to do' });
+      return done(hasCondition(request, 'Denied') ? requestDenied(name) : nothingToDo);
     }
     const rule = RULES.get(request.spec.signerName);
-    if (rule === undefined) return done({ saw: `request ${name} is for ${request.spec.signerName}`, decided: 'nothing to do' });
+    if (rule === undefined) return done(signerUnknown({ name, signer: request.spec.signerName }));
     const parsed = parseRequest(latinOfBase64(request.spec.request));
     if (!parsed.ok) return retry(`unable to parse csr "${name}": ${parsed.why}`);
     const problem = rule(parsed.value, request.spec.usages ?? []);
     const report =
-      problem === undefined ? { saw: 'it is approved', decided: 'issue the certificate' } : { saw: problem, decided: 'mark it as failed' };
+      problem === undefined
+        ? certificateIssued({ name, subject: parsed.value.commonName, signer: request.spec.signerName })
+        : signingRefused({ name, message: problem });
     const next =
       problem === undefined
         ? signed(request, parsed.value, tools.authority(), secondsSinceEpoch(tools.sim.clock))
         : failed(request, problem);
     const written = yield* tools.client.updateStatus(ctx, certificateSigningRequests, next);
-    return written.ok ? done({ ...report, wrote: `certificatesigningrequests/${name} status` }) : retry(written.status, report);
+    return afterWrite(written, report);
   },
 });
 

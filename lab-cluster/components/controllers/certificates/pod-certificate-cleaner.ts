@@ -2,8 +2,11 @@
 // Simplified: upstream looks for them only every five minutes.
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { podCertificateRequests } from '../../../api/certificates/pod-certificate-request/kind.ts';
-import { done, retry } from '../../client/reconcile-loop.ts';
+import { done } from '../../client/reconcile-loop.ts';
 import { defineController, watch } from '../define-controller.ts';
+import { afterWrite } from '../../client/after-write.ts';
+import { objectGone } from '../../client/routine-decisions.ts';
+import { podRequestDeleted, podRequestKept } from './decisions.ts';
 
 const LIFETIME_MS = 15 * 60_000;
 
@@ -20,15 +23,15 @@ export const podCertificateCleaner = defineController({
   workers: 1,
   *reconcile(tools, ctx, key) {
     const request = tools.informer(podCertificateRequests).get(key);
-    if (request === undefined) return done({ saw: `${key} is gone`, decided: 'nothing to do' });
+    if (request === undefined) return done(objectGone({ kind: 'request', key }));
     const { namespace, name, uid, creationTimestamp } = request.metadata;
     const leftMs = parseDateMs(creationTimestamp) + LIFETIME_MS - parseDateMs(tools.sim.clock.timestamp);
     if (leftMs > 0) {
       tools.queue.addAfter(key, leftMs, ctx, 'background');
-      return done({ saw: `${name} is recent`, decided: 'keep it for now' });
+      return done(podRequestKept(name));
     }
-    const report = { saw: `${name} is 15 minutes old`, decided: 'delete it' };
+    const report = podRequestDeleted({ key, minutes: LIFETIME_MS / 60_000 });
     const deleted = yield* tools.client.delete(ctx, podCertificateRequests, namespace, name, { preconditions: { uid } });
-    return deleted.ok ? done({ ...report, wrote: `podcertificaterequests/${key}` }) : retry(deleted.status, report);
+    return afterWrite(deleted, report);
   },
 });

@@ -5,6 +5,9 @@ import { namespaces } from '../../../api/core/namespace/kind.ts';
 import { done, retry } from '../../client/reconcile-loop.ts';
 import { isNamespaceTerminating } from '../shared/pod-writes.ts';
 import { defineController, watch, watchFor } from '../define-controller.ts';
+import { attempted } from '../../client/pass-decisions.ts';
+import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
+import { rootPublished } from './decisions.ts';
 
 const mapName = 'kube-root-ca.crt';
 const descriptionAnnotation = 'kubernetes.io/description';
@@ -18,11 +21,11 @@ export const rootCaController = defineController({
   *reconcile(tools, ctx, name) {
     const namespace = tools.informer(namespaces).get(name);
     // As upstream, it does not check whether the namespace is terminating. The server then rejects the write.
-    if (namespace === undefined) return done({ saw: `namespace ${name} is gone`, decided: 'nothing to do' });
+    if (namespace === undefined) return done(objectGone({ kind: 'namespace', key: name }));
     const certificate = tools.rootCertificate();
     const map = tools.informer(configMaps).get(`${name}/${mapName}`);
     if (map !== undefined && map.data?.['ca.crt'] === certificate && Object.keys(map.data).length === 1) {
-      return done({ saw: `${name} has the certificate`, decided: 'nothing to do' });
+      return done(nothingToDo);
     }
     const data = { 'ca.crt': certificate };
     const metadata = { name: mapName, namespace: name, annotations: { [descriptionAnnotation]: description } };
@@ -30,11 +33,8 @@ export const rootCaController = defineController({
       map === undefined
         ? yield* tools.client.create(ctx, configMaps, { apiVersion: 'v1', kind: 'ConfigMap', metadata, data })
         : yield* tools.client.update(ctx, configMaps, { ...map, data });
-    const report = {
-      saw: map === undefined ? `${name} has no ${mapName}` : `${mapName} in ${name} was changed`,
-      decided: 'publish the certificate',
-    };
-    if (written.ok) return done({ ...report, wrote: `configmaps/${name}/${mapName}` });
-    return isNamespaceTerminating(written.status) ? done(report) : retry(written.status, report);
+    const report = rootPublished({ namespace: name, map: mapName, isNew: map === undefined });
+    if (written.ok) return done(report);
+    return isNamespaceTerminating(written.status) ? done(attempted(report)) : retry(written.status, attempted(report));
   },
 });

@@ -2,8 +2,11 @@
 import { bundlePrefixOf, clusterTrustBundles } from '../../../api/certificates/cluster-trust-bundle/kind.ts';
 import { hexOf } from '../../../base/text/byte-text.ts';
 import { sha256 } from '../../../base/text/digest.ts';
-import { done, retry } from '../../client/reconcile-loop.ts';
+import { done } from '../../client/reconcile-loop.ts';
 import { defineController, type Tools, watchFor } from '../define-controller.ts';
+import { afterWrite } from '../../client/after-write.ts';
+import { nothingToDo } from '../../client/routine-decisions.ts';
+import { bundlePublished } from './decisions.ts';
 
 const SIGNER = 'kubernetes.io/kube-apiserver-serving';
 
@@ -24,8 +27,7 @@ export const trustBundlePublisher = defineController({
     const bundle = tools.informer(clusterTrustBundles).get(name);
     const spec = { signerName: SIGNER, trustBundle: tools.rootCertificate() };
     const isWanted = name === wantedName(tools);
-    if (isWanted ? bundle?.spec.trustBundle === spec.trustBundle : bundle === undefined)
-      return done({ saw: `${name} ${isWanted ? 'has the certificate' : 'is gone'}`, decided: 'nothing to do' });
+    if (isWanted ? bundle?.spec.trustBundle === spec.trustBundle : bundle === undefined) return done(nothingToDo);
     const { apiVersion, kind } = clusterTrustBundles;
     const written =
       bundle === undefined
@@ -33,11 +35,8 @@ export const trustBundlePublisher = defineController({
         : isWanted
           ? yield* client.update(ctx, clusterTrustBundles, { ...bundle, spec })
           : yield* client.delete(ctx, clusterTrustBundles, undefined, name);
-    const report = {
-      saw: `${name} is ${bundle === undefined ? 'missing' : 'out of date'}`,
-      decided: isWanted ? 'publish the certificate' : 'delete it',
-    };
-    return written.ok ? done({ ...report, wrote: `clustertrustbundles/${name}` }) : retry(written.status, report);
+    const report = bundlePublished({ name, isNew: bundle === undefined, isWanted });
+    return afterWrite(written, report);
   },
 });
 

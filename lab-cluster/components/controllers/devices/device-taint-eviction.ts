@@ -4,7 +4,7 @@ import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { Supply } from '../../../api/resource/allocation/supply.ts';
-import { deviceTaintText, taintsByRules, tolerationsOf } from '../../../api/resource/allocation/taints.ts';
+import { taintsByRules, tolerationsOf } from '../../../api/resource/allocation/taints.ts';
 import { deviceTaintRules } from '../../../api/resource/device-taint-rule/kind.ts';
 import { isPodConsumer, isReservedFor, resourceClaimKeys, usesDevices } from '../../../api/resource/pod-claims.ts';
 import { resourceClaims } from '../../../api/resource/resource-claim/kind.ts';
@@ -25,6 +25,8 @@ import { counted } from '../../../base/text/phrases.ts';
 import { done, type Outcome, retry } from '../../client/reconcile-loop.ts';
 import { defineController, type Tools, watchFor } from '../define-controller.ts';
 import { conditionOf } from '../shared/conditions.ts';
+import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
+import { deviceTaintTolerated, evictedFromDevice, taintRuleReported } from './decisions.ts';
 
 interface Memory {
   /** The taints that drivers have published, by device. */
@@ -123,14 +125,14 @@ function* evictIfDue(tools: Tools<Memory>, ctx: Context, key: string): Task<Outc
   if (pod === undefined || first === undefined) {
     if (memory.planned.delete(key) && pod && !pod.metadata.deletionTimestamp)
       recorder.event(ctx, pod, 'Normal', REASON, 'Cancelling deletion');
-    return done({ saw: `no taint of a device threatens pod ${key}`, decided: 'nothing to do' });
+    return done(nothingToDo);
   }
-  const saw = `device ${deviceKey(first.result)} of pod ${key} has the taint ${deviceTaintText(first.taint)}`;
+  const tainted = { pod: pod.metadata.name, device: first.result, taint: first.taint };
   const waitMs = first.atMs - parseDateMs(sim.clock.timestamp);
   if (waitMs > 0) {
     memory.planned.add(key);
     queue.addAfter(key, waitMs, ctx, 'background');
-    return done({ saw, decided: `its claim tolerates that for another ${waitMs / 1000} s` });
+    return done(deviceTaintTolerated({ ...tainted, seconds: waitMs / 1000 }));
   }
   const { namespace, name, uid } = pod.metadata;
   recorder.event(ctx, pod, 'Normal', REASON, 'Marking for deletion');
@@ -144,19 +146,18 @@ function* evictIfDue(tools: Tools<Memory>, ctx: Context, key: string): Task<Outc
   for (const { metadata, spec } of rules)
     if (evictions.some(({ taint }) => taint === spec.taint))
       memory.evicted.set(metadata.uid, (memory.evicted.get(metadata.uid) ?? new Set<string>()).add(uid));
-  return done({ did: `evicted pod ${name} from a tainted device`, saw, decided: 'delete the pod', wrote: `deleted pod ${key}` });
+  return done(evictedFromDevice(tainted));
 }
 
 function* reportProgress(tools: Tools<Memory>, ctx: Context, name: string): Task<Outcome> {
   const rule = tools.informer(deviceTaintRules).get(name);
-  if (rule === undefined) return done({ saw: `rule ${name} is gone`, decided: 'nothing to do' });
+  if (rule === undefined) return done(objectGone({ kind: 'rule', key: name }));
   const { uid, generation } = rule.metadata;
   const count = tools.memory.evicted.get(uid)?.size ?? 0;
   const [reason, text] = progressOf(tools, rule, count);
   const message = `${text} ${count === 0 ? '' : `${counted(count, 'pod')} evicted since starting the controller.`}`.trim();
   const old: Condition | undefined = conditionOf(rule.status.conditions, PROGRESS);
-  if (old?.observedGeneration === generation && (reason === 'NoEffect' || (old?.message ?? '') === message))
-    return done({ saw: 'its status is up to date', decided: 'nothing to do' });
+  if (old?.observedGeneration === generation && (reason === 'NoEffect' || (old?.message ?? '') === message)) return done(nothingToDo);
   const status = reason === 'PodsPendingEviction' ? 'True' : 'False';
   const conditions = [
     { type: PROGRESS, status, reason, message, observedGeneration: generation, lastTransitionTime: tools.sim.clock.timestamp },
@@ -170,9 +171,7 @@ function* reportProgress(tools: Tools<Memory>, ctx: Context, name: string): Task
     'strategic',
     'status',
   );
-  return written.ok
-    ? done({ saw: message || 'the rule affects no pod', decided: 'update its status', wrote: `status of ${name}` })
-    : retry(written.status);
+  return written.ok ? done(taintRuleReported({ name, message })) : retry(written.status);
 }
 
 function progressOf(tools: Tools<Memory>, rule: DeviceTaintRule, evicted: number): readonly [reason: string, message: string] {

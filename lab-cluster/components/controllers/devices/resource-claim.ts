@@ -19,11 +19,20 @@ import { resourceClaims } from '../../../api/resource/resource-claim/kind.ts';
 import { allocatedDevices, type ClaimConsumer, type ResourceClaim } from '../../../api/resource/types.ts';
 import { controllerIn, controllerOf, keyOf } from '../../../api/shared/object/object.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
-import { counted, listed } from '../../../base/text/phrases.ts';
 import { done, type Outcome, retry } from '../../client/reconcile-loop.ts';
 import { defineController, type Tools, watchFor, watchWith } from '../define-controller.ts';
 import { controllerReference } from '../shared/adoption.ts';
 import { withoutFinalizer } from '../shared/finalizer.ts';
+import { afterWrite } from '../../client/after-write.ts';
+import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
+import {
+  deviceClaimDeleted,
+  deviceClaimsCreated,
+  deviceClaimsReserved,
+  devicesAwaited,
+  devicesFreed,
+  reservationsRemoved,
+} from './decisions.ts';
 
 interface Memory {
   /** New claims that the informer does not show yet, by `entryKey`. */
@@ -116,8 +125,7 @@ function* equipPod(tools: Tools<Memory>, ctx: Context, key: string): Task<Outcom
   const { client, memory } = tools;
   const pod = tools.informer(pods).get(key);
   memory.waiting.delete(key);
-  if (pod === undefined || pod.metadata.deletionTimestamp !== undefined || isDone(pod))
-    return done({ saw: `pod ${key} is done`, decided: 'nothing to do' });
+  if (pod === undefined || pod.metadata.deletionTimestamp !== undefined || isDone(pod)) return done(nothingToDo);
   const { namespace, name, uid } = pod.metadata;
   const resourceClaimStatuses: PodResourceClaim[] = [];
   for (const entry of lackingEntries(tools, pod)) {
@@ -139,9 +147,8 @@ function* equipPod(tools: Tools<Memory>, ctx: Context, key: string): Task<Outcom
     'strategic',
     'status',
   );
-  const wrote = listed(resourceClaimStatuses.map((entry) => `ResourceClaim ${entry.resourceClaimName}`));
-  const report = { saw: `pod ${key} names a ResourceClaimTemplate`, decided: 'give it a claim of its own', wrote };
-  return patched.ok ? done({ ...report, did: `created ${wrote} for pod ${name}` }) : retry(patched.status, report);
+  const report = deviceClaimsCreated({ pod: name, claims: resourceClaimStatuses.map((entry) => entry.resourceClaimName ?? '') });
+  return afterWrite(patched, report);
 }
 
 /** A text is an error. */
@@ -181,23 +188,19 @@ function* reserveClaims(tools: Tools<Memory>, ctx: Context, pod: Pod): Task<Outc
     const claim = tools.informer(resourceClaims).get(key);
     if (claim?.status.allocation === undefined) {
       tools.memory.waiting.add(keyOf(pod));
-      return done({ saw: `the pod has a node, but claim ${key} has no devices`, decided: 'wait' });
+      return done(devicesAwaited(key));
     }
     const written = yield* tools.client.updateStatus(ctx, resourceClaims, withReservation(claim, pod));
     if (!written.ok) return retry(written.status);
   }
-  return done({
-    saw: `pod ${keyOf(pod)} has its claims`,
-    decided: keys.length === 0 ? 'nothing to do' : 'reserve them for it',
-    wrote: keys.join(', '),
-  });
+  return done(keys.length === 0 ? nothingToDo : deviceClaimsReserved(keys));
 }
 
 /** A generated claim is deleted in the pass after it has lost its devices. */
 function* freeClaim(tools: Tools<Memory>, ctx: Context, key: string): Task<Outcome> {
   const { client } = tools;
   const claim = tools.informer(resourceClaims).get(key);
-  if (claim === undefined) return done({ saw: `claim ${key} is gone`, decided: 'nothing to do' });
+  if (claim === undefined) return done(objectGone({ kind: 'claim', key }));
   const { namespace, name, finalizers = [], deletionTimestamp } = claim.metadata;
   const reservedFor: ClaimConsumer[] = [];
   for (const consumer of claim.status.reservedFor ?? []) {
@@ -209,29 +212,22 @@ function* freeClaim(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
     const pod = live?.ok === true ? live.value : known;
     if (!isPodConsumer(consumer) || (pod?.metadata.uid === consumer.uid && !isDone(pod))) reservedFor.push(consumer);
   }
-  const saw = `claim ${key} is in use by ${counted(reservedFor.length, 'pod')}`;
   const hasLostPod = reservedFor.length < (claim.status.reservedFor?.length ?? 0);
   if (reservedFor.length === 0 && finalizers.includes(CLAIM_FINALIZER) && (hasLostPod || deletionTimestamp !== undefined))
-    return yield* deallocate(tools, ctx, claim, saw);
+    return yield* deallocate(tools, ctx, claim);
   if (hasLostPod) {
     const written = yield* client.updateStatus(ctx, resourceClaims, { ...claim, status: { ...claim.status, reservedFor } });
-    return written.ok
-      ? done({ saw, decided: 'remove the reservations of pods that are done', wrote: `status of ${name}` })
-      : retry(written.status);
+    return written.ok ? done(reservationsRemoved({ name, users: reservedFor.length })) : retry(written.status);
   }
   const owner = ownerPod(tools, claim);
-  if (reservedFor.length > 0 || owner === undefined || !isDone(owner) || deletionTimestamp !== undefined)
-    return done({ saw, decided: 'nothing to do' });
+  if (reservedFor.length > 0 || owner === undefined || !isDone(owner) || deletionTimestamp !== undefined) return done(nothingToDo);
   const deleted = yield* client.delete(ctx, resourceClaims, namespace, name);
-  return deleted.ok || deleted.status.reason === 'NotFound'
-    ? done({ saw, decided: 'delete it, because its pod is done', wrote: `deleted ${name}` })
-    : retry(deleted.status);
+  return deleted.ok || deleted.status.reason === 'NotFound' ? done(deviceClaimDeleted(name)) : retry(deleted.status);
 }
 
-function* deallocate({ client }: Tools<Memory>, ctx: Context, claim: ResourceClaim, saw: string): Task<Outcome> {
+function* deallocate({ client }: Tools<Memory>, ctx: Context, claim: ResourceClaim): Task<Outcome> {
   const { name } = claim.metadata;
   const cleared = yield* client.updateStatus(ctx, resourceClaims, { ...claim, status: {} });
   const written = cleared.ok ? yield* client.update(ctx, resourceClaims, withoutFinalizer(cleared.value, CLAIM_FINALIZER)) : cleared;
-  const did = `freed ${counted(allocatedDevices(claim).length, 'device')} of ResourceClaim ${name}`;
-  return written.ok ? done({ did, saw, decided: 'free its devices', wrote: `status and finalizer of ${name}` }) : retry(written.status);
+  return afterWrite(written, devicesFreed({ name, devices: allocatedDevices(claim).length }));
 }

@@ -13,7 +13,7 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import { services } from '../../../api/core/service/kind.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
-import { done, retry, type Outcome, type PassReport } from '../../client/reconcile-loop.ts';
+import { done, retry, type Outcome } from '../../client/reconcile-loop.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { defineController, watchWith, type Tools } from '../define-controller.ts';
 import { isNamespaceTerminating } from '../shared/pod-writes.ts';
@@ -28,7 +28,9 @@ import {
   type ResolvedPort,
   type ServiceMembers,
 } from './service-members.ts';
-import { counted } from '../../../base/text/phrases.ts';
+import type { Decision } from '../../../base/sim/decision.ts';
+import { attempted } from '../../client/pass-decisions.ts';
+import { endpointsDeleted, endpointsSynced, endpointsUnmanaged } from './decisions.ts';
 
 const managedByLabel = 'endpoints.kubernetes.io/managed-by';
 const headlessLabel = 'service.kubernetes.io/headless';
@@ -54,20 +56,20 @@ function* reconcile(tools: Tools<ServiceMembers>, ctx: Context, key: string): Ta
   const service = tools.informer(services).get(key);
   if (service === undefined) return yield* removeFor(tools, ctx, key);
   if (service.spec.type === 'ExternalName' || service.spec.selector === undefined) {
-    return done({ saw: `service ${key} selects no pods`, decided: 'do not change its endpoints' });
+    return done(endpointsUnmanaged(key));
   }
   const { subsets, ready, truncated } = subsetsOf(service, tools.memory.of(key));
   const current = tools.informer(endpoints).get(key);
   const labels = labelsOf(service);
-  const report: PassReport = { saw: `${counted(ready, 'ready pod')} behind service ${key}` };
   if (current !== undefined && sameSubsets(current.subsets ?? [], subsets) && deepEqual(current.metadata.labels, labels)) {
-    return done({ ...report, decided: 'its endpoints are up to date' });
+    return done(endpointsSynced({ key, ready, verb: undefined }));
   }
   const annotations = {
     ...current?.metadata.annotations,
     [triggerAnnotation]: triggerTime(service, tools.memory.of(key)),
     ...(truncated ? { [capacityAnnotation]: 'truncated' } : {}),
   };
+  const report = endpointsSynced({ key, ready, verb: current === undefined ? 'create' : 'update' });
   return yield* write(tools, ctx, service, { current, labels, annotations, subsets }, report);
 }
 
@@ -78,7 +80,7 @@ interface Wanted {
   readonly subsets: readonly EndpointSubset[];
 }
 
-function* write(tools: Tools<ServiceMembers>, ctx: Context, service: Service, wanted: Wanted, report: PassReport): Task<Outcome> {
+function* write(tools: Tools<ServiceMembers>, ctx: Context, service: Service, wanted: Wanted, report: Decision): Task<Outcome> {
   const { current, labels, annotations, subsets } = wanted;
   const { name, namespace = '' } = service.metadata;
   const metadata = { name, namespace, labels, annotations };
@@ -86,9 +88,8 @@ function* write(tools: Tools<ServiceMembers>, ctx: Context, service: Service, wa
     current === undefined
       ? yield* tools.client.create(ctx, endpoints, { apiVersion: 'v1', kind: 'Endpoints', metadata, subsets })
       : yield* tools.client.update(ctx, endpoints, { ...current, metadata: { ...current.metadata, labels, annotations }, subsets });
-  const writeReport = { ...report, decided: current === undefined ? 'create its endpoints' : 'update its endpoints' };
-  if (written.ok) return done({ ...writeReport, wrote: `endpoints/${namespace}/${name}` });
-  if (isNamespaceTerminating(written.status)) return done(writeReport);
+  if (written.ok) return done(report);
+  if (isNamespaceTerminating(written.status)) return done(attempted(report));
   const [reason, verb] = current === undefined ? ['FailedToCreateEndpoint', 'create'] : ['FailedToUpdateEndpoint', 'update'];
   tools.recorder.event(
     ctx,
@@ -97,15 +98,15 @@ function* write(tools: Tools<ServiceMembers>, ctx: Context, service: Service, wa
     reason as string,
     `Failed to ${verb} endpoint ${namespace}/${name}: ${written.status.message ?? ''}`,
   );
-  return retry(written.status, writeReport);
+  return retry(written.status, attempted(report));
 }
 
 function* removeFor(tools: Tools<ServiceMembers>, ctx: Context, key: string): Task<Outcome> {
   const [namespace, name] = key.split('/') as [string, string];
   const deleted = yield* tools.client.delete(ctx, endpoints, namespace, name);
-  const report = { saw: `service ${key} is gone`, decided: 'delete its endpoints' };
-  if (deleted.ok) return done({ ...report, wrote: `deleted endpoints/${key}` });
-  return deleted.status.reason === 'NotFound' ? done(report) : retry(deleted.status, report);
+  const report = endpointsDeleted(key);
+  if (deleted.ok) return done(report);
+  return deleted.status.reason === 'NotFound' ? done(attempted(report)) : retry(deleted.status, attempted(report));
 }
 
 function labelsOf(service: Service): Readonly<Record<string, string>> {

@@ -14,7 +14,9 @@ import { controllerReference } from '../shared/adoption.ts';
 import { defineController, watchWith, type Tools } from '../define-controller.ts';
 import { planSlices, type PortGroup } from './endpointslice-plan.ts';
 import { isNamespaceTerminating } from '../shared/pod-writes.ts';
-import { counted } from '../../../base/text/phrases.ts';
+import { attempted } from '../../client/pass-decisions.ts';
+import { nothingToDo } from '../../client/routine-decisions.ts';
+import { endpointsMirrored, mirrorsDeleted } from './decisions.ts';
 
 const MANAGED_BY = 'endpointslicemirroring-controller.k8s.io';
 const managedByLabel = 'endpointslice.kubernetes.io/managed-by';
@@ -74,17 +76,18 @@ function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   const isMirrored = source !== undefined && isWanted(source) && service !== undefined && service.spec.selector === undefined;
   const groups = isMirrored ? (source.subsets ?? []).map(groupOf) : [];
   const count = groups.reduce((sum, group) => sum + group.endpoints.length, 0);
-  const report = { saw: isMirrored ? `${counted(count, 'address')} in endpoints ${key}` : `endpoints ${key} need no copy` };
   if (!isMirrored || count === 0) {
+    const report = present.length === 0 ? nothingToDo : mirrorsDeleted({ key, slices: present.length });
     const problem = yield* remove(tools, ctx, present);
-    return problem === undefined ? done({ ...report, decided: `delete ${counted(present.length, 'slice')}` }) : retry(problem, report);
+    return problem === undefined ? done(report) : retry(problem, attempted(report));
   }
   reportSkipped(tools, ctx, source);
+  const report = endpointsMirrored({ key, addresses: count });
   for (const addressType of ['IPv4', 'IPv6'] as const) {
     const problem = yield* write(tools, ctx, source, { addressType, groups, present });
-    if (problem !== undefined && !isNamespaceTerminating(problem)) return retry(problem, report);
+    if (problem !== undefined && !isNamespaceTerminating(problem)) return retry(problem, attempted(report));
   }
-  return done({ ...report, decided: 'copy them to EndpointSlices' });
+  return done(report);
 }
 
 function isWanted({ metadata: { labels = {}, annotations = {} } }: Endpoints): boolean {

@@ -14,11 +14,13 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { controllerReference } from '../shared/adoption.ts';
 import { defineController, watchWith, type Tools } from '../define-controller.ts';
 import { groupsOf } from './endpointslice-endpoints.ts';
-import { endpointsPerSlice, planSlices, type SlicePlan } from './endpointslice-plan.ts';
+import { planSlices, type SlicePlan } from './endpointslice-plan.ts';
 import { isNamespaceTerminating } from '../shared/pod-writes.ts';
 import { createServiceMembers, isHeadless, triggerTime, type ServiceMembers } from './service-members.ts';
 import { addTopologyHints, capacityText, type CountByZone, isOverloaded, wantsTopologyHints, zoneShares } from './topology-hints.ts';
-import { counted } from '../../../base/text/phrases.ts';
+import { attempted } from '../../client/pass-decisions.ts';
+import { objectGone, objectLeaving } from '../../client/routine-decisions.ts';
+import { nothingSelected, slicesSynced } from './decisions.ts';
 
 interface Memory extends ServiceMembers {
   /** The latest revision that this controller wrote, by Service and slice key. 'deleted' for slices that it removed. */
@@ -76,11 +78,14 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   if (service === undefined) {
     tools.memory.written.delete(key);
     tools.memory.hinted.delete(key);
-    return done({ saw: `service ${key} is gone`, decided: 'nothing: the garbage collector deletes its slices' });
+    return done(objectGone({ kind: 'service', key }));
   }
   const { type, selector } = service.spec;
-  if (type === 'ExternalName' || selector === undefined) return done({ saw: `service ${key} selects no pods`, decided: 'nothing to do' });
-  if (service.metadata.deletionTimestamp !== undefined) return done({ saw: `service ${key} is being deleted`, decided: 'nothing to do' });
+  if (type === 'ExternalName' || selector === undefined)
+    return done(
+      nothingSelected({ service: service.metadata.name, externalName: type === 'ExternalName' ? service.spec.externalName : undefined }),
+    );
+  if (service.metadata.deletionTimestamp !== undefined) return done(objectLeaving({ kind: 'service', key }));
   const present = presentSlices(tools, key);
   if (present === undefined) return retry('the informer does not show the last write yet');
   const zoneOf = (node: string): string | undefined => tools.informer(nodes).get(node)?.metadata.labels?.[zoneLabel];
@@ -93,16 +98,18 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   if (!withTopology && tools.memory.hinted.delete(key)) reportHints(tools, ctx, service, 'Topology Aware Hints has been disabled');
   const endpointCount = groups.reduce((sum, group) => sum + group.endpoints.length, 0);
   const problem = yield* carryOut(tools, ctx, service, plan, labels);
-  const changes = plan.create.length + plan.update.length + plan.remove.length;
-  const report = {
-    ...(changes === 0 || problem !== undefined
-      ? {}
-      : { did: `listed ${counted(endpointCount, 'pod')} behind Service ${service.metadata.name}` }),
-    saw: `${counted(endpointCount, 'endpoint')} behind service ${key}, ${counted(present.length, 'slice')}`,
-    decided: decidedText(plan),
-    wrote: problem === undefined ? wroteText(plan) : '',
-  };
-  return problem === undefined || isNamespaceTerminating(problem) ? done(report) : retry(problem, report);
+  const report = slicesSynced({
+    key,
+    service: service.metadata.name,
+    selector,
+    endpoints: endpointCount,
+    slices: present.length,
+    created: plan.create.length,
+    updated: plan.update.length,
+    deleted: plan.remove.length,
+  });
+  if (problem === undefined) return done(report);
+  return isNamespaceTerminating(problem) ? done(attempted(report)) : retry(problem, attempted(report));
 }
 
 /** Queues the Services whose endpoints get too much traffic now that the nodes have changed. */
@@ -137,17 +144,6 @@ function reportHints({ recorder }: Tools<Memory>, ctx: Context, service: Service
   const isEnabled = message.endsWith('enabled');
   const reason = isEnabled ? 'TopologyAwareHintsEnabled' : 'TopologyAwareHintsDisabled';
   recorder.event(ctx, service, isEnabled ? 'Normal' : 'Warning', reason, `${message}, addressType: IPv4`);
-}
-
-function decidedText({ create, update, remove }: SlicePlan): string {
-  if (create.length + update.length + remove.length === 0) return 'its slices are up to date';
-  return `create ${create.length}, update ${update.length}, delete ${remove.length} of at most ${endpointsPerSlice} endpoints each`;
-}
-
-function wroteText({ create, update, remove }: SlicePlan): string {
-  return create.length + update.length + remove.length === 0
-    ? ''
-    : [...update, ...remove].map((slice) => slice.metadata.name).join(', ') || 'a new slice';
 }
 
 /** The slices of a Service. Undefined if the informer does not show this controller's last writes yet. */

@@ -14,8 +14,21 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { ownerRemoval } from '../shared/adoption.ts';
 import { defineController, watchWith, type Tools } from '../define-controller.ts';
 import { OwnerGraph, foregroundFinalizer, orphanFinalizer, type GraphNode, type Touched } from './owner-graph.ts';
-import { counted } from '../../../base/text/phrases.ts';
-import { listed } from '../shared/trace-texts.ts';
+import type { Decision } from '../../../base/sim/decision.ts';
+import { attempted } from '../../client/pass-decisions.ts';
+import { nothingToDo } from '../../client/routine-decisions.ts';
+import {
+  type Collected,
+  dependentDeleted,
+  dependentsAwaited,
+  dependentsOrphaned,
+  foregroundEnded,
+  kindUnknown,
+  ownerAbsent,
+  ownersDropped,
+  ownerUnseen,
+  stillOwned,
+} from './decisions.ts';
 
 /** Every kind in its stored version. Events have no owners and are numerous, so they are left out. */
 const watched = kinds.filter((kind) => isStored(kind) && kind.plural !== events.plural);
@@ -82,23 +95,22 @@ function isAbsent({ needs }: Kind, { reason, details }: Status): boolean {
 
 function* reconcile(tools: Tools<OwnerGraph>, ctx: Context, uid: string): Task<Outcome> {
   const node = tools.memory.get(uid);
-  if (node === undefined) return done({ saw: 'the object no longer exists', decided: 'nothing to do' });
+  if (node === undefined) return done(nothingToDo);
   if (node.orphaning) return yield* orphanDependents(tools, ctx, node);
-  if (node.beingDeleted && !node.deletingDependents)
-    return done({ saw: `${label(node)} is being deleted already`, decided: 'nothing to do' });
+  if (node.beingDeleted && !node.deletingDependents) return done(nothingToDo);
   const kind = kindNamed(tools, node);
   // Simplified: an owner of an unknown kind counts as existing.
   if (kind === undefined) {
     tools.memory.ofUnknownKinds.add(uid);
-    return done({ saw: `the cluster has no kind ${node.kind}`, decided: 'keep the object' });
+    return done(kindUnknown(node.kind));
   }
   const live = yield* tools.client.get(ctx, kind, node.namespace, node.name);
   if (!live.ok && !isAbsent(kind, live.status)) return retry(live.status);
   if (!live.ok || live.value.metadata.uid !== node.uid) {
     for (const touched of tools.memory.forget(node.uid)) tools.queue.add(touched.uid, ctx);
-    return done({ saw: `${label(node)} does not exist`, decided: 'check the objects that it owned' });
+    return done(ownerAbsent(factsOf(node)));
   }
-  if (node.virtual) return done({ saw: `${label(node)} exists`, decided: 'wait until an informer shows it' });
+  if (node.virtual) return done(ownerUnseen(factsOf(node)));
   if (node.deletingDependents) return yield* deleteDependents(tools, ctx, kind, node);
   return yield* collectIfUnowned(tools, ctx, kind, node, live.value);
 }
@@ -113,14 +125,14 @@ interface Owners {
 /** Deletes the object if all its owners were deleted. */
 function* collectIfUnowned(tools: Tools<OwnerGraph>, ctx: Context, kind: Kind, node: GraphNode, live: KubeObject): Task<Outcome> {
   const references = live.metadata.ownerReferences ?? [];
-  if (references.length === 0) return done({ saw: `${label(node)} has no owner`, decided: 'nothing to do' });
+  if (references.length === 0) return done(nothingToDo);
   const owners = yield* classify(tools, ctx, node, references);
   if (!owners.ok) return retry(owners.status);
   const { solid, gone, waiting } = owners.value;
-  const saw = sawOwners(node, owners.value);
+  const object = factsOf(node);
+  const lost = [...gone, ...waiting];
   if (solid.length > 0) {
-    const lost = [...gone, ...waiting];
-    if (lost.length === 0) return done({ saw, decided: 'keep it' });
+    if (lost.length === 0) return done(stillOwned(solid));
     const patched = yield* removeOwners(
       tools,
       ctx,
@@ -128,21 +140,22 @@ function* collectIfUnowned(tools: Tools<OwnerGraph>, ctx: Context, kind: Kind, n
       node,
       lost.map((owner) => owner.uid),
     );
-    const report = { saw, decided: 'keep it, and remove its references to deleted owners' };
-    return patched.ok || patched.status.reason === 'NotFound' ? done({ ...report, wrote: label(node) }) : retry(patched.status, report);
+    const report = ownersDropped({ object, solid, lost });
+    return patched.ok || patched.status.reason === 'NotFound' ? done(report) : retry(patched.status, attempted(report));
   }
+  const report = dependentDeleted({ object, owners: references, isForeground: waiting.length > 0 });
   if (waiting.length > 0 && node.dependents.size > 0) {
     const unblocked = yield* breakCycle(tools, ctx, kind, node, live);
-    if (!unblocked.ok) return deletedOutcome(node, unblocked, { saw, decided: 'let its owners go first' });
+    if (!unblocked.ok) return deletedOutcome(unblocked, report);
     const deleted = yield* tools.client.delete(ctx, kind, node.namespace, node.name, {
       preconditions: { uid: node.uid, resourceVersion: unblocked.value.metadata.resourceVersion },
       propagationPolicy: 'Foreground',
     });
-    return deletedOutcome(node, deleted, { saw, decided: 'delete it in the foreground, because it owns other objects' });
+    return deletedOutcome(deleted, report);
   }
   const propagationPolicy = policyOf(live);
   const deleted = yield* deleteAsSeen(tools, ctx, kind, node, live, propagationPolicy);
-  return deletedOutcome(node, deleted, { saw, decided: 'delete it' });
+  return deletedOutcome(deleted, report);
 }
 
 /** Objects that own each other would wait for each other for ever, so this one stops blocking its owners. */
@@ -175,24 +188,15 @@ function* removeOwners(
   return yield* client.patch(ctx, kind, namespace, name, { metadata }, 'merge');
 }
 
-function sawOwners(node: GraphNode, { solid, gone, waiting }: Owners): string {
-  const parts: string[] = [];
-  if (solid.length > 0) parts.push(`owned by ${listed(solid.map(ownerLabel))}`);
-  if (gone.length > 0) parts.push(`its owner ${listed(gone.map(ownerLabel))} is gone`);
-  if (waiting.length > 0) parts.push(`its owner ${listed(waiting.map(ownerLabel))} waits until its dependents are deleted`);
-  return `${label(node)}: ${parts.join(', ')}`;
-}
-
 /** If the object's finalizers show how a client wanted to delete it, the collector uses the same policy. */
 function policyOf({ metadata: { finalizers = [] } }: KubeObject): 'Orphan' | 'Foreground' | 'Background' {
   if (finalizers.includes(orphanFinalizer)) return 'Orphan';
   return finalizers.includes(foregroundFinalizer) ? 'Foreground' : 'Background';
 }
 
-function deletedOutcome(node: GraphNode, deleted: Result<KubeObject>, report: { readonly saw: string; readonly decided: string }): Outcome {
-  if (deleted.ok)
-    return done({ did: `deleted ${node.kind} ${node.name}, because its owner is gone`, ...report, wrote: `deleted ${label(node)}` });
-  return deleted.status.reason === 'NotFound' ? done(report) : retry(deleted.status, report);
+function deletedOutcome(deleted: Result<KubeObject>, report: Decision): Outcome {
+  if (deleted.ok) return done(report);
+  return deleted.status.reason === 'NotFound' ? done(attempted(report)) : retry(deleted.status, attempted(report));
 }
 
 /** Deletes the version that was checked. If the object has changed since but has the same owners, deletes it too. */
@@ -264,31 +268,27 @@ function reportNamespace({ recorder }: Tools<OwnerGraph>, ctx: Context, node: Gr
 function* deleteDependents(tools: Tools<OwnerGraph>, ctx: Context, kind: Kind, node: GraphNode): Task<Outcome> {
   const { size } = node.blockers;
   if (size > 0) {
-    return done({
-      saw: `${label(node)} is being deleted in the foreground`,
-      decided: `wait until ${counted(size, 'dependent')} ${size === 1 ? 'is' : 'are'} deleted`,
-    });
+    return done(dependentsAwaited({ object: factsOf(node), dependents: size }));
   }
   const problem = yield* removeFinalizer(tools, ctx, kind, node, foregroundFinalizer);
-  const report = { saw: `${label(node)} is being deleted in the foreground and has no more dependents`, decided: 'remove its finalizer' };
-  return problem === undefined ? done({ ...report, wrote: `removed finalizer ${foregroundFinalizer}` }) : retry(problem, report);
+  const report = foregroundEnded(factsOf(node));
+  return problem === undefined ? done(report) : retry(problem, attempted(report));
 }
 
 /** Carries out an orphaning delete: the dependents lose their owner reference and continue to exist. */
 function* orphanDependents(tools: Tools<OwnerGraph>, ctx: Context, node: GraphNode): Task<Outcome> {
-  const report = {
-    saw: `${label(node)} is being deleted, but its dependents must be kept`,
-    decided: `remove the owner reference from ${counted(node.dependents.size, 'dependent')}`,
-  };
+  const [first] = node.dependents;
+  const report = dependentsOrphaned({ object: factsOf(node), dependents: node.dependents.size, first: first && factsOf(first) });
   for (const dependent of [...node.dependents]) {
     const kind = kindNamed(tools, dependent);
     if (kind === undefined) continue;
     const patched = yield* removeOwners(tools, ctx, kind, dependent, [node.uid]);
-    if (!patched.ok && patched.status.reason !== 'NotFound' && patched.status.reason !== 'Invalid') return retry(patched.status, report);
+    if (!patched.ok && patched.status.reason !== 'NotFound' && patched.status.reason !== 'Invalid')
+      return retry(patched.status, attempted(report));
   }
   const kind = kindNamed(tools, node);
   const problem = kind === undefined ? undefined : yield* removeFinalizer(tools, ctx, kind, node, orphanFinalizer);
-  return problem === undefined ? done({ ...report, wrote: `removed finalizer ${orphanFinalizer}` }) : retry(problem, report);
+  return problem === undefined ? done(report) : retry(problem, attempted(report));
 }
 
 function* removeFinalizer(
@@ -319,6 +319,7 @@ function label({ apiVersion, kind, collection, namespace, name }: GraphNode): st
   return namespace === undefined ? `${plural}/${name}` : `${plural}/${namespace}/${name}`;
 }
 
-function ownerLabel({ kind, name }: OwnerReference): string {
-  return `${kind} ${name}`;
+/** A copy, because the trace must not keep the graph alive. */
+function factsOf({ kind, name, uid }: GraphNode): Collected {
+  return { kind, name, uid };
 }

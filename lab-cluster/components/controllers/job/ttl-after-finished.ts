@@ -7,6 +7,8 @@ import { keyOf } from '../../../api/shared/object/object.ts';
 import { done, type Outcome, retry } from '../../client/reconcile-loop.ts';
 import type { Context, Micros, Now, Task } from '../../../base/sim/sim.ts';
 import { defineController, type Tools, watchWith } from '../define-controller.ts';
+import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
+import { expiryAwaited, jobExpired } from './ttl-decisions.ts';
 
 export const ttlAfterFinishedController = defineController({
   name: 'ttl-after-finished-controller',
@@ -37,19 +39,23 @@ function expiryOf(job: Job, { calendar }: Now): Micros | undefined {
 function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   const { client, informer } = tools;
   const job = informer(jobs).get(key);
-  const saw = `Job ${key}`;
-  if (job === undefined || !isExpired(tools, ctx, job)) return done({ saw, decided: 'not yet' });
+  if (job === undefined) return done(objectGone({ kind: 'Job', key }));
+  if (!isExpired(tools, ctx, job)) return keep(tools, job);
   // The local copy may be stale, and a deleted Job cannot be restored.
   const { namespace, name } = job.metadata;
   const fresh = yield* client.get(ctx, jobs, namespace, name);
-  if (!fresh.ok) return fresh.status.reason === 'NotFound' ? done({ saw, decided: 'it is gone' }) : retry(fresh.status, { saw });
-  if (!isExpired(tools, ctx, fresh.value)) return done({ saw, decided: 'not yet' });
+  if (!fresh.ok) return fresh.status.reason === 'NotFound' ? done(objectGone({ kind: 'Job', key })) : retry(fresh.status);
+  if (!isExpired(tools, ctx, fresh.value)) return keep(tools, fresh.value);
   const { uid } = fresh.value.metadata;
   const deleted = yield* client.delete(ctx, jobs, namespace, name, { propagationPolicy: 'Foreground', preconditions: { uid } });
-  if (!deleted.ok && deleted.status.reason !== 'NotFound') return retry(deleted.status, { saw });
-  const seconds = fresh.value.spec.ttlSecondsAfterFinished;
-  const did = `deleted Job ${name}, because it finished ${seconds} s ago`;
-  return done({ did, saw, decided: 'its time is over: delete it', wrote: `deleted jobs/${key}` });
+  if (!deleted.ok && deleted.status.reason !== 'NotFound') return retry(deleted.status);
+  const seconds = fresh.value.spec.ttlSecondsAfterFinished ?? 0;
+  return done({ ...jobExpired({ job: name, seconds }), reads: [Number(fresh.value.metadata.resourceVersion)] });
+}
+
+function keep({ sim }: Tools, job: Job): Outcome {
+  if (expiryOf(job, sim.clock) === undefined) return done(nothingToDo);
+  return done(expiryAwaited({ job: job.metadata.name, seconds: job.spec.ttlSecondsAfterFinished ?? 0 }));
 }
 
 /** If time is left, the Job gets another pass when it is over. */

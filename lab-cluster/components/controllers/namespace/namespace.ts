@@ -13,7 +13,9 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { defineController, watchWith, type Tools } from '../define-controller.ts';
 import { deleteAggregated } from './namespace-aggregated.ts';
 import { discoveryProblem, namespaceConditions, type Content } from './namespace-conditions.ts';
-import { listed } from '../shared/trace-texts.ts';
+import { attempted } from '../../client/pass-decisions.ts';
+import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
+import { namespaceEmptied, namespaceKept } from './decisions.ts';
 
 const finalizer = 'kubernetes';
 /** Waits before it deletes contents, so that all API servers know that the namespace is terminating. */
@@ -51,14 +53,12 @@ export const namespaceController = defineController({
 });
 
 function* reconcile(tools: Tools, ctx: Context, name: string): Task<Outcome> {
-  if (tools.informer(namespaces).get(name) === undefined) return done({ saw: `namespace ${name} is gone`, decided: 'nothing to do' });
+  if (tools.informer(namespaces).get(name) === undefined) return done(objectGone({ kind: 'namespace', key: name }));
   const live = yield* tools.client.get(ctx, namespaces, undefined, name);
-  if (!live.ok) return live.status.reason === 'NotFound' ? done({ saw: `namespace ${name} is gone` }) : retry(live.status);
+  if (!live.ok) return live.status.reason === 'NotFound' ? done(objectGone({ kind: 'namespace', key: name })) : retry(live.status);
   const namespace = live.value;
-  if (namespace.metadata.deletionTimestamp === undefined)
-    return done({ saw: `namespace ${name} is not being deleted`, decided: 'nothing to do' });
-  if (!(namespace.spec.finalizers ?? []).includes(finalizer))
-    return done({ saw: `namespace ${name} has no finalizer`, decided: 'nothing to do' });
+  if (namespace.metadata.deletionTimestamp === undefined) return done(nothingToDo);
+  if (!(namespace.spec.finalizers ?? []).includes(finalizer)) return done(nothingToDo);
 
   // Pods are deleted first, because they may need their secrets, config maps and volumes for a clean shutdown.
   const first = yield* deleteContent(tools, ctx, name, podResource);
@@ -112,22 +112,12 @@ interface Waiting {
 /** Writes the conditions with the remaining contents, and checks again later. */
 function* wait(tools: Tools, ctx: Context, namespace: Namespace, content: Content, { reported, waitMs }: Waiting): Task<Outcome> {
   const { name } = namespace.metadata;
-  const report = reportOf(name, content);
+  const { remaining, finalizers, undiscovered } = content;
   const updated = yield* writeConditions(tools, ctx, namespace, reported);
-  if (!updated.ok) return retry(updated.status, report);
-  const wrote = updated.value === namespace ? '' : `conditions of ${name}`;
+  const kept = namespaceKept({ name, remaining, finalizers, undiscovered, isReported: updated.ok && updated.value !== namespace });
+  if (!updated.ok) return retry(updated.status, kept);
   const [problem = content.undiscovered.length > 0 ? serviceUnavailable(discoveryProblem(content)) : undefined] = content.failures;
-  return problem === undefined ? requeueAfter(waitMs, { ...report, wrote }) : retry(problem, { ...report, wrote });
-}
-
-function reportOf(name: string, { undiscovered, remaining }: Content): { readonly saw: string; readonly decided: string } {
-  if (undiscovered.length > 0) {
-    const saw = `the server of ${listed(undiscovered)} does not answer, and may still have objects in namespace ${name}`;
-    return { saw, decided: 'keep the namespace and ask again' };
-  }
-  if (remaining.length === 0) return { saw: `objects in namespace ${name} could not be deleted`, decided: 'keep the namespace and retry' };
-  const objects = listed(remaining.map(({ resource, count }) => `${resource} (${count})`));
-  return { saw: `namespace ${name} still has ${objects}`, decided: 'delete them and check again' };
+  return problem === undefined ? requeueAfter(waitMs, kept) : retry(problem, kept);
 }
 
 /** Returns `namespace` itself if its conditions are up to date. */
@@ -139,12 +129,12 @@ function* writeConditions({ client, sim }: Tools, ctx: Context, namespace: Names
 
 /** The conditions come first, because other finalizers can keep the namespace. */
 function* finalize(tools: Tools, ctx: Context, namespace: Namespace): Task<Outcome> {
-  const report = { saw: `namespace ${namespace.metadata.name} is empty`, decided: 'remove its finalizer' };
+  const report = namespaceEmptied({ name: namespace.metadata.name, finalizer });
   const updated = yield* writeConditions(tools, ctx, namespace, emptyContent);
-  if (!updated.ok) return retry(updated.status, report);
+  if (!updated.ok) return retry(updated.status, attempted(report));
   const { spec } = updated.value;
   const next = { ...updated.value, spec: { ...spec, finalizers: (spec.finalizers ?? []).filter((held) => held !== finalizer) } };
   const finalized = yield* tools.client.updateSubresource(ctx, namespaces, next, 'finalize');
-  if (finalized.ok || finalized.status.reason === 'NotFound') return done({ ...report, wrote: `removed finalizer ${finalizer}` });
-  return retry(finalized.status, report);
+  if (finalized.ok || finalized.status.reason === 'NotFound') return done(report);
+  return retry(finalized.status, attempted(report));
 }

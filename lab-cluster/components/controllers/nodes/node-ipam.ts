@@ -4,6 +4,9 @@ import { nodes } from '../../../api/core/node/kind.ts';
 import { formatAddress, parseRange } from '../../../base/sim/address.ts';
 import { done, retry } from '../../client/reconcile-loop.ts';
 import { defineController, watch, type Tools } from '../define-controller.ts';
+import { attempted } from '../../client/pass-decisions.ts';
+import { nothingToDo } from '../../client/routine-decisions.ts';
+import { podRangeAssigned, podRangeLacking, podRangeReleased } from './decisions.ts';
 
 interface Memory {
   /** Node names by range number, for ranges that this process assigned and the informer may not show yet. */
@@ -39,23 +42,23 @@ export const nodeIpamController = defineController<Memory>({
     const node = tools.informer(nodes).get(name);
     if (node === undefined) {
       for (const [number, owner] of tools.memory.assigned) if (owner === name) tools.memory.assigned.delete(number);
-      return done({ saw: `node ${name} is gone`, decided: 'release its range' });
+      return done(podRangeReleased(name));
     }
     if (node.spec.podCIDR !== undefined && node.spec.podCIDR !== '') {
-      return done({ saw: `node ${name} has ${node.spec.podCIDR}`, decided: 'nothing to do' });
+      return done(nothingToDo);
     }
     const number = firstFree(tools, name);
     if (number === undefined) {
       tools.recorder.event(ctx, node, 'Normal', 'CIDRNotAvailable', `Node ${name} status is now: CIDRNotAvailable`);
-      return retry('no range of pod addresses is free', { saw: `node ${name} has no range` });
+      return retry('no range of pod addresses is free', podRangeLacking(name));
     }
     const cidr = rangeText(rangesOf(tools), number);
     tools.memory.assigned.set(number, name);
     const patched = yield* tools.client.patch(ctx, nodes, undefined, name, { spec: { podCIDR: cidr, podCIDRs: [cidr] } }, 'strategic');
-    const report = { saw: `node ${name} has no range`, decided: `assign ${cidr}, the first free range` };
-    if (patched.ok) return done({ wrote: `nodes/${name}`, ...report });
+    const report = podRangeAssigned({ node: name, cidr });
+    if (patched.ok) return done(report);
     tools.memory.assigned.delete(number);
-    return retry(patched.status, report);
+    return retry(patched.status, attempted(report));
   },
 });
 

@@ -16,7 +16,11 @@ import { createNodeEvents, type NodeEvents } from './node-events.ts';
 import { nodeReference } from './node-reference.ts';
 import { wantedTaints } from './node-taints.ts';
 import { NO_OUTAGES, outageOf, type Outages, sameOutages, ZoneTally } from './zone-outage.ts';
-import { counted } from '../../../base/text/phrases.ts';
+import { taintsBeyond } from '../../../api/core/node/taint-difference.ts';
+import { afterWrite } from '../../client/after-write.ts';
+import { attempted } from '../../client/pass-decisions.ts';
+import { objectGone } from '../../client/routine-decisions.ts';
+import { markedUnreachable, type NodeHealth, taintsChanged, taintsCurrent, taintsPostponed, taintsThrottled } from './decisions.ts';
 
 interface Memory {
   readonly heartbeats: Heartbeats;
@@ -130,13 +134,13 @@ function sameReadiness(node: KubeNode, previous: KubeNode): boolean {
 
 function* reconcile(tools: Tools<Memory>, ctx: Context, name: string): Task<Outcome> {
   const node = tools.informer(nodes).get(name);
-  if (node === undefined) return done({ saw: `node ${name} is gone`, decided: 'nothing to do' });
+  if (node === undefined) return done(objectGone({ kind: 'node', key: name }));
   const lastUs = tools.memory.heartbeats.lastUs(name) ?? 0;
   const silentUs = tools.sim.clock.nowUs - lastUs;
   const ready = conditionOf(node.status.conditions, 'Ready');
   if (silentUs >= graceUs && ready?.status !== 'Unknown') return yield* markUnknown(tools, ctx, node, silentUs);
   const marked = ready !== undefined && ready.status !== 'True' ? yield* markPodsNotReady(tools, ctx, node) : { count: 0 };
-  if (marked.problem !== undefined) return retry(marked.problem, { saw: `node ${name} is not ready` });
+  if (marked.problem !== undefined) return retry(marked.problem);
   return yield* setTaints(tools, ctx, node, marked.count);
 }
 
@@ -169,22 +173,15 @@ function* markUnknown(tools: Tools<Memory>, ctx: Context, node: KubeNode, silent
       lastTransitionTime: now,
     });
   }
-  const report = {
-    saw: `no heartbeat from ${name} for ${Math.floor(silentUs / 1_000_000)} s`,
-    decided: 'set its conditions to Unknown',
-  };
+  const silence = { node: name, seconds: Math.floor(silentUs / 1_000_000), pods: 0 };
   const updated = yield* tools.client.updateStatus(ctx, nodes, { ...node, status: { ...node.status, conditions } });
-  if (!updated.ok) return retry(updated.status, report);
+  if (!updated.ok) return retry(updated.status, attempted(markedUnreachable(silence)));
   // A node that was never ready does not become unready.
   if (conditionOf(present, 'Ready')?.status === 'True') {
     tools.recorder.event(ctx, nodeReference(name, node.metadata.uid), 'Normal', 'NodeNotReady', `Node ${name} status is now: NodeNotReady`);
   }
   const marked = yield* markPodsNotReady(tools, ctx, node);
-  const finished = {
-    did: `marked ${name} as unreachable, because its kubelet sent no heartbeats`,
-    ...report,
-    wrote: `status of ${name}; ${counted(marked.count, 'pod')} marked not ready`,
-  };
+  const finished = markedUnreachable({ ...silence, pods: marked.count });
   return marked.problem === undefined ? done(finished) : retry(marked.problem, finished);
 }
 
@@ -215,29 +212,29 @@ function* setTaints(tools: Tools<Memory>, ctx: Context, node: KubeNode, markedPo
   const { name } = node.metadata;
   const { memory, sim } = tools;
   const now = sim.clock.timestamp;
-  const ready = conditionOf(node.status.conditions, 'Ready')?.status ?? 'unknown yet';
-  const saw = `node ${name}, Ready is ${ready}${markedPods > 0 ? `, ${counted(markedPods, 'pod')} marked not ready` : ''}`;
+  const ready = conditionOf(node.status.conditions, 'Ready')?.status;
+  const health = { node: name, ready, markedPods };
   const present = node.spec.taints ?? [];
   const noSchedule = wantedTaints(node, 'NoSchedule', now);
   if (noSchedule !== present && node.spec.taints !== noSchedule && !sameTaints(noSchedule, present)) {
-    return yield* patchTaints(tools, ctx, node, noSchedule, saw);
+    return yield* patchTaints(tools, ctx, node, noSchedule, health);
   }
   const noExecute = wantedTaints(node, 'NoExecute', now, outageOf(node, memory.outages));
   if (sameTaints(noExecute, present)) {
     memory.executeAtUs.delete(name);
-    return done({ saw, decided: 'its taints are up to date' });
+    return done(taintsCurrent(health));
   }
   // Without heartbeats the taint follows at once. A change between Ready and NotReady is handled at the next check, every five seconds.
   const atUs = memory.executeAtUs.get(name) ?? sim.clock.nowUs + (ready === 'Unknown' ? evictionPeriodMs * 1000 : untilNextCheckUs(sim));
   if (sim.clock.nowUs < atUs) {
     memory.executeAtUs.set(name, atUs);
-    return requeueAfter((atUs - sim.clock.nowUs) / 1000, { saw, decided: 'update the NoExecute taints at the next check' });
+    return requeueAfter((atUs - sim.clock.nowUs) / 1000, taintsPostponed(health));
   }
   // One taint replaces the other without a turn.
   const waitUs = noExecute.length > present.length ? memory.zones.takeTurn(node, sim.clock.nowUs) : 0;
-  if (waitUs > 0) return requeueAfter(waitUs / 1000, { saw, decided: 'wait, because another node of its zone has just got the taint' });
+  if (waitUs > 0) return requeueAfter(waitUs / 1000, taintsThrottled(health));
   memory.executeAtUs.delete(name);
-  return yield* patchTaints(tools, ctx, node, noExecute, saw);
+  return yield* patchTaints(tools, ctx, node, noExecute, health);
 }
 
 function sameTaints(one: readonly Taint[], other: readonly Taint[]): boolean {
@@ -246,14 +243,10 @@ function sameTaints(one: readonly Taint[], other: readonly Taint[]): boolean {
   );
 }
 
-function* patchTaints(tools: Tools<Memory>, ctx: Context, node: KubeNode, taints: readonly Taint[], saw: string): Task<Outcome> {
+function* patchTaints(tools: Tools<Memory>, ctx: Context, node: KubeNode, taints: readonly Taint[], health: NodeHealth): Task<Outcome> {
   const { name, resourceVersion } = node.metadata;
   const change = { metadata: { resourceVersion }, spec: { taints: taints.length === 0 ? null : taints } };
   const patched = yield* tools.client.patch(ctx, nodes, undefined, name, change, 'strategic');
-  const texts = taints.map((taint) => `${taint.key}:${taint.effect}`);
-  const report = { saw, decided: texts.length === 0 ? 'remove its taints' : `taint it with ${texts.join(' and ')}` };
-  const isRemoval = taints.length < (node.spec.taints?.length ?? 0);
-  const action = isRemoval ? `removed a taint of ${name}` : `tainted ${name}, so that pods avoid it`;
-  const did = taints.length === 0 ? `removed the taints of ${name}, so that pods can use it` : action;
-  return patched.ok ? done({ did, ...report, wrote: `taints of ${name}` }) : retry(patched.status, report);
+  const old = node.spec.taints ?? [];
+  return afterWrite(patched, taintsChanged({ ...health, added: taintsBeyond(taints, old), removed: taintsBeyond(old, taints) }));
 }

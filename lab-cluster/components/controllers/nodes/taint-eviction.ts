@@ -11,6 +11,10 @@ import type { EventSubject } from '../../client/event-recorder.ts';
 import { done, requeueAfter, retry, type Outcome } from '../../client/reconcile-loop.ts';
 import type { Context, Micros, Task } from '../../../base/sim/sim.ts';
 import { defineController, watchWith, type Tools } from '../define-controller.ts';
+import type { Decision } from '../../../base/sim/decision.ts';
+import { attempted } from '../../client/pass-decisions.ts';
+import { objectLeaving } from '../../client/routine-decisions.ts';
+import { taintJudged } from './decisions.ts';
 
 interface Memory {
   /** The time since which a pod has been on a tainted node. */
@@ -70,24 +74,21 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   const pod = tools.informer(pods).get(key);
   if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) {
     memory.since.delete(key);
-    return done({ saw: `pod ${key} is deleted or being deleted`, decided: 'nothing to do' });
+    return done(objectLeaving({ kind: 'pod', key }));
   }
   const node = tools.informer(nodes).get(pod.spec.nodeName ?? '');
   const taints = node === undefined ? [] : noExecuteTaints(node);
   const seconds = toleratedSeconds(pod, taints);
-  if (seconds === 'forever') return stay(tools, ctx, pod, taints);
-  if (seconds === 0) cancel(tools, ctx, pod);
+  const deciding = taints.filter((taint) => toleratedSeconds(pod, [taint]) === seconds);
+  const verdict = { pod: pod.metadata.name, node: pod.spec.nodeName ?? '', taints: deciding, seconds, isEvicted: false };
+  if (seconds === 'forever' || seconds === 0) cancel(tools, ctx, pod);
+  if (seconds === 'forever') return done(taintJudged(verdict));
   const since = memory.since.get(key) ?? sim.clock.nowUs;
   if (seconds > 0) memory.since.set(key, since);
   const leftUs = since + seconds * 1_000_000 - sim.clock.nowUs;
   noteDeadline(sim, { kind: 'eviction', object: `pods/${key}`, sinceUs: since, atUs: sim.clock.nowUs + leftUs });
-  const saw = `pod ${key} on ${pod.spec.nodeName}, tainted ${taints.map((taint) => taint.key).join(' and ')}`;
-  if (leftUs > 0)
-    return requeueAfter(leftUs / 1000, {
-      saw,
-      decided: `wait, because it tolerates the taint for ${seconds} s, and ${Math.ceil(leftUs / 1_000_000)} s are left`,
-    });
-  return yield* evict(tools, ctx, pod, saw);
+  if (leftUs > 0) return requeueAfter(leftUs / 1000, taintJudged(verdict));
+  return yield* evict(tools, ctx, pod, taintJudged({ ...verdict, isEvicted: true }));
 }
 
 /** Ends the countdown of a pod, if it has one. */
@@ -98,19 +99,12 @@ function cancel({ memory, recorder, sim }: Tools<Memory>, ctx: Context, pod: Pod
     recorder.event(ctx, podReference(pod), 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`);
 }
 
-function stay(tools: Tools<Memory>, ctx: Context, pod: Pod, taints: readonly Taint[]): Outcome {
-  const key = keyOf(pod);
-  cancel(tools, ctx, pod);
-  const saw = taints.length === 0 ? `pod ${key} on a node without NoExecute taints` : `pod ${key} tolerates all taints of its node`;
-  return done({ saw, decided: 'keep it' });
-}
-
 /** Events of an eviction refer to the pod only by name. */
 function podReference({ metadata: { name, namespace = '' } }: Pod): EventSubject {
   return { apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace } };
 }
 
-function* evict(tools: Tools<Memory>, ctx: Context, pod: Pod, saw: string): Task<Outcome> {
+function* evict(tools: Tools<Memory>, ctx: Context, pod: Pod, report: Decision): Task<Outcome> {
   const { namespace, name, uid, generation } = pod.metadata;
   const key = keyOf(pod);
   tools.recorder.event(ctx, podReference(pod), 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${key}`);
@@ -123,7 +117,6 @@ function* evict(tools: Tools<Memory>, ctx: Context, pod: Pod, saw: string): Task
     lastTransitionTime: tools.sim.clock.timestamp,
     ...(generation === undefined ? {} : { observedGeneration: generation }),
   };
-  const report = { saw, decided: 'its toleration time is over: delete it' };
   const marked = yield* tools.client.patch(
     ctx,
     pods,
@@ -133,13 +126,9 @@ function* evict(tools: Tools<Memory>, ctx: Context, pod: Pod, saw: string): Task
     'strategic',
     'status',
   );
-  if (!marked.ok && marked.status.reason !== 'NotFound') return retry(marked.status, report);
+  if (!marked.ok && marked.status.reason !== 'NotFound') return retry(marked.status, attempted(report));
   const deleted = yield* tools.client.delete(ctx, pods, namespace, name);
-  if (!deleted.ok && deleted.status.reason !== 'NotFound') return retry(deleted.status, report);
+  if (!deleted.ok && deleted.status.reason !== 'NotFound') return retry(deleted.status, attempted(report));
   tools.memory.since.delete(key);
-  return done({
-    did: `deleted ${name}, because ${pod.spec.nodeName} has a taint that it does not tolerate`,
-    ...report,
-    wrote: `deleted pods/${key}`,
-  });
+  return done(report);
 }

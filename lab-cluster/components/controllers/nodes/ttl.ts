@@ -5,7 +5,9 @@ import type { KubeNode } from '../../../api/core/node/types.ts';
 import { done, retry } from '../../client/reconcile-loop.ts';
 import type { Context } from '../../../base/sim/sim.ts';
 import { defineController, watchWith, type Tools } from '../define-controller.ts';
-import { counted } from '../../../base/text/phrases.ts';
+import { attempted } from '../../client/pass-decisions.ts';
+import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
+import { cacheTimeSet } from './decisions.ts';
 
 interface Memory {
   /** The index of the current entry in `steps`. It changes only when the cluster's size leaves that entry's range. */
@@ -34,10 +36,10 @@ export const ttlController = defineController<Memory>({
   memory: () => ({ step: 0 }),
   *reconcile(tools, ctx, name) {
     const node = tools.informer(nodes).get(name);
-    if (node === undefined) return done({ saw: `node ${name} is gone`, decided: 'nothing to do' });
+    if (node === undefined) return done(objectGone({ kind: 'node', key: name }));
     const wanted = wantedText(tools);
-    if (node.metadata.annotations?.[annotation] === wanted) return done({ saw: `node ${name} has ${wanted} s`, decided: 'nothing to do' });
-    const report = { saw: counted(tools.informer(nodes).size, 'node'), decided: `let its kubelet cache objects for ${wanted} s` };
+    if (node.metadata.annotations?.[annotation] === wanted) return done(nothingToDo);
+    const report = cacheTimeSet({ node: name, nodes: tools.informer(nodes).size, seconds: wanted });
     const patched = yield* tools.client.patch(
       ctx,
       nodes,
@@ -46,8 +48,8 @@ export const ttlController = defineController<Memory>({
       { metadata: { annotations: { [annotation]: wanted } } },
       'strategic',
     );
-    if (patched.ok || patched.status.reason === 'NotFound') return done({ wrote: `nodes/${name}`, ...report });
-    return retry(patched.status, report);
+    if (patched.ok || patched.status.reason === 'NotFound') return done(report);
+    return retry(patched.status, attempted(report));
   },
 });
 

@@ -17,6 +17,8 @@ import { done, type Outcome, requeueAfter, retry } from '../../client/reconcile-
 import type { Context, Micros, Task } from '../../../base/sim/sim.ts';
 import { BY_CLAIM } from './claim-use.ts';
 import type { Tools } from '../define-controller.ts';
+import { nothingToDo } from '../../client/routine-decisions.ts';
+import { type AttachmentChange, attachmentsSynced } from './decisions.ts';
 
 export interface AttachMemory {
   /** The last problem that was reported for a volume and node, because each is reported once. */
@@ -38,15 +40,14 @@ const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
 export function* syncAttachments(tools: AttachTools, ctx: Context, name: string): Task<Outcome> {
   const volume = tools.informer(persistentVolumes).get(name);
-  if (volume !== undefined && !isAttachable(tools, volume))
-    return done({ saw: `volume ${name} needs no attachment`, decided: 'nothing to do' });
+  if (volume !== undefined && !isAttachable(tools, volume)) return done(nothingToDo);
   const attachments = tools
     .informer(volumeAttachments)
     .byIndex(BY_VOLUME, name)
     .filter(({ metadata }) => OWN_NAME.test(metadata.name));
   const users = volume === undefined ? new Map<string, Pod[]>() : podsByNode(tools, volume);
   let waitMs: number | undefined;
-  const did: string[] = [];
+  const changes: AttachmentChange[] = [];
   for (const attachment of attachments) {
     const { nodeName } = attachment.spec;
     if (attachment.metadata.deletionTimestamp !== undefined) continue;
@@ -69,7 +70,7 @@ export function* syncAttachments(tools: AttachTools, ctx: Context, name: string)
     tools.memory.reported.delete(key);
     const problem = yield* detach(tools, ctx, attachment);
     if (problem !== undefined) return retry(problem);
-    did.push(`detached volume ${name} from ${nodeName}`);
+    changes.push({ type: 'detach', node: nodeName });
   }
   if (volume !== undefined) {
     for (const [nodeName, here] of users) {
@@ -77,18 +78,15 @@ export function* syncAttachments(tools: AttachTools, ctx: Context, name: string)
       const other = attachments[0];
       if (other !== undefined && !canBeShared(volume)) {
         reportSecondNode(tools, ctx, volume, nodeName, here, users);
+        changes.push({ type: 'blocked', node: nodeName, holder: other.spec.nodeName });
         continue;
       }
       const problem = yield* attach(tools, ctx, volume, nodeName);
       if (problem !== undefined) return retry(problem);
-      did.push(`asked to attach volume ${name} to ${nodeName}`);
+      changes.push({ type: 'attach', node: nodeName });
     }
   }
-  const report = {
-    ...(did.length === 0 ? {} : { did: did.join(', ') }),
-    saw: `${users.size} ${users.size === 1 ? 'node needs' : 'nodes need'} volume ${name}, ${attachments.length} ${attachments.length === 1 ? 'has' : 'have'} it`,
-    decided: did.length === 0 ? 'change nothing' : did.join(', '),
-  };
+  const report = attachmentsSynced({ volume: name, needing: users.size, having: attachments.length, changes });
   return waitMs === undefined ? done(report) : requeueAfter(waitMs, report);
 }
 

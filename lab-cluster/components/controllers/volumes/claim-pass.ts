@@ -10,6 +10,7 @@ import {
   mismatchOf,
   SELECTED_NODE,
 } from '../../../api/core/persistent-volume/binding.ts';
+import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
 import type { Result } from '../../../api/shared/errors/status.ts';
 import { newestOf } from '../../../api/shared/object/newest.ts';
@@ -20,10 +21,14 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { type BinderTools, candidatesFor, podsOfClaim } from './binder-memory.ts';
 import { bind, saveClaim, setClaimPhase } from './binder-writes.ts';
 import { provision } from './provisioning.ts';
+import type { Decision } from '../../../base/sim/decision.ts';
+import { attempted, namedObject } from '../../client/pass-decisions.ts';
+import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
+import { bindingKept, claimBound, claimLost, type ClaimObstacle, claimWaits, claimWish, defaultClassGiven } from './binder-decisions.ts';
 
 /** What a pass decided, and its last write. */
 interface Step {
-  readonly report: PassReport;
+  readonly report: Decision & Pick<PassReport, 'reads'>;
   readonly written?: Result<unknown>;
 }
 
@@ -33,14 +38,15 @@ export function* syncClaim(tools: BinderTools, ctx: Context, key: string): Task<
   if (claim === undefined) {
     memory.claims.forget(key);
     memory.resync.remove(key);
-    return done({ saw: `claim ${key} is gone`, decided: 'nothing to do' });
+    return done(objectGone({ kind: 'claim', key }));
   }
   const isBound = claim.metadata.annotations?.[BIND_COMPLETED] !== undefined;
   const { report, written } = yield* isBound ? syncBoundClaim(tools, ctx, claim) : syncUnboundClaim(tools, ctx, claim);
   if (written?.ok === false) {
     memory.resync.add(key, ctx);
-    if (releaseOf(tools.sim).has('BinderRetriesClaims') && written.status.reason !== 'Conflict') return retry(written.status, report);
-    return done({ ...report, decided: `${report.decided ?? ''}; try again at the next resync, because ${written.status.message ?? ''}` });
+    if (releaseOf(tools.sim).has('BinderRetriesClaims') && written.status.reason !== 'Conflict')
+      return retry(written.status, attempted(report));
+    return done({ ...attempted(report), retryReason: written.status.message ?? '' });
   }
   const bound = memory.claims.get(key)?.status.phase;
   if (bound === 'Pending') memory.resync.add(key, { span: ctx.span, background: true });
@@ -53,25 +59,30 @@ function* syncUnboundClaim(tools: BinderTools, ctx: Context, claim: PersistentVo
   const storageClass = tools.informer(storageClasses).get(storageClassOf(claim));
   const isDelayed = storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
   const volume = findVolumeFor(claim, candidatesFor(tools, claim), { isDelayed });
-  const { name } = claim.metadata;
-  if (volume !== undefined) {
-    const report = { saw: `volume ${volume.metadata.name} fits`, decided: 'bind it to the claim' };
-    const written = yield* bind(tools, ctx, volume, claim);
-    return written.ok ? { report: { ...report, did: `bound claim ${name} to volume ${volume.metadata.name}` } } : { report, written };
-  }
+  if (volume !== undefined) return yield* bindTo(tools, ctx, volume, claim);
   const assigned = yield* assignDefaultClass(tools, ctx, claim);
   if (assigned !== undefined) return assigned;
   if (isDelayed && claim.metadata.annotations?.[SELECTED_NODE] === undefined) {
     const { reason, message } = whyDelayed(tools, claim);
     tools.recorder.event(ctx, claim, 'Normal', reason, message);
-    const report = { saw: `class ${storageClassOf(claim)} binds volumes when a pod needs them`, decided: message };
+    const report = waits(claim, { type: 'noConsumer' });
     return { report, written: yield* setClaimPhase(tools, ctx, claim, 'Pending') };
   }
   if (storageClassOf(claim) !== '') return { report: provision(tools, ctx, claim, storageClass) };
   const message = 'no persistent volumes available for this claim and no storage class is set';
   tools.recorder.event(ctx, claim, 'Normal', 'FailedBinding', message);
-  const report = { saw: 'no volume fits, and the claim has no storage class', decided: 'wait for a volume' };
+  const report = waits(claim, { type: 'noVolume' });
   return { report, written: yield* setClaimPhase(tools, ctx, claim, 'Pending') };
+}
+
+function waits(claim: PersistentVolumeClaim, obstacle: ClaimObstacle): Decision {
+  return claimWaits({ ...claimWish(claim), obstacle });
+}
+
+function* bindTo(tools: BinderTools, ctx: Context, volume: PersistentVolume, claim: PersistentVolumeClaim): Task<Step> {
+  const match = claim.spec.volumeName ? 'named' : volume.spec.claimRef ? 'reserved' : 'fits';
+  const bound = claimBound({ ...claimWish(claim), volume: namedObject(volume), capacity: volume.spec.capacity?.['storage'] ?? '0', match });
+  return { report: { ...bound, reads: [Number(volume.metadata.resourceVersion)] }, written: yield* bind(tools, ctx, volume, claim) };
 }
 
 function whyDelayed(tools: BinderTools, claim: PersistentVolumeClaim): { readonly reason: string; readonly message: string } {
@@ -87,7 +98,10 @@ function* assignDefaultClass(tools: BinderTools, ctx: Context, claim: Persistent
   const found = newestOf([...tools.informer(storageClasses).list()].filter(isDefaultClass));
   if (found === undefined) return undefined;
   const storageClassName = found.metadata.name;
-  const report = { saw: 'the claim has no storage class', decided: `give it the default class ${storageClassName}` };
+  const report = {
+    ...defaultClassGiven({ claim: claim.metadata.name, storageClass: namedObject(found) }),
+    reads: [Number(found.metadata.resourceVersion)],
+  };
   return { report, written: yield* saveClaim(tools, ctx, claim, { ...claim, spec: { ...claim.spec, storageClassName } }) };
 }
 
@@ -96,23 +110,21 @@ function* syncNamedVolume(tools: BinderTools, ctx: Context, claim: PersistentVol
   const volume = tools.memory.volumes.get(name);
   const pending = (): Task<Result<unknown>> => setClaimPhase(tools, ctx, claim, 'Pending');
   if (volume === undefined) {
-    return { report: { saw: `there is no volume ${name}`, decided: 'wait for it' }, written: yield* pending() };
+    return { report: waits(claim, { type: 'absent', volume: name }), written: yield* pending() };
   }
   const { claimRef } = volume.spec;
   if (claimRef !== undefined && !isVolumeBoundTo(volume, claim)) {
     const message = `volume ${JSON.stringify(name)} already bound to a different claim.`;
     tools.recorder.event(ctx, claim, 'Warning', 'FailedBinding', message);
-    const report = { saw: `volume ${name} belongs to claim ${claimRef.namespace ?? ''}/${claimRef.name ?? ''}`, decided: 'wait for it' };
+    const report = waits(claim, { type: 'taken', volume: namedObject(volume), owner: claimRef.name ?? '' });
     return claim.metadata.annotations?.[BOUND_BY_CONTROLLER] === undefined ? { report, written: yield* pending() } : { report };
   }
   const mismatch = claimRef === undefined ? mismatchOf(volume, claim) : undefined;
   if (mismatch !== undefined) {
     tools.recorder.event(ctx, claim, 'Warning', 'VolumeMismatch', `Cannot bind to requested volume ${JSON.stringify(name)}: ${mismatch}`);
-    return { report: { saw: mismatch, decided: 'wait until the volume fits' }, written: yield* pending() };
+    return { report: waits(claim, { type: 'mismatch', volume: namedObject(volume), message: mismatch }), written: yield* pending() };
   }
-  const report = { saw: `the claim asks for volume ${name}`, decided: 'bind the two' };
-  const written = yield* bind(tools, ctx, volume, claim);
-  return written.ok ? { report: { ...report, did: `bound claim ${claim.metadata.name} to volume ${name}` } } : { report, written };
+  return yield* bindTo(tools, ctx, volume, claim);
 }
 
 function* syncBoundClaim(tools: BinderTools, ctx: Context, claim: PersistentVolumeClaim): Task<Step> {
@@ -125,13 +137,13 @@ function* syncBoundClaim(tools: BinderTools, ctx: Context, claim: PersistentVolu
   const { claimRef } = volume.spec;
   if (claimRef !== undefined && claimRef.uid !== claim.metadata.uid)
     return yield* lose(tools, ctx, claim, 'ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly');
-  const report = { saw: `claim ${claim.metadata.name} has volume ${volumeName}`, decided: 'keep them bound' };
+  const report = bindingKept({ claim: claim.metadata.name, volume: volumeName });
   return { report, written: yield* bind(tools, ctx, volume, claim) };
 }
 
 function* lose(tools: BinderTools, ctx: Context, claim: PersistentVolumeClaim, reason: string, message: string): Task<Step> {
-  const report = { saw: message, decided: 'the claim is lost' };
-  if (claim.status.phase === 'Lost') return { report };
+  const report = claimLost({ claim: claim.metadata.name, message });
+  if (claim.status.phase === 'Lost') return { report: nothingToDo };
   const written = yield* setClaimPhase(tools, ctx, claim, 'Lost');
   if (written.ok) tools.recorder.event(ctx, written.value, 'Warning', reason, message);
   return { report, written };

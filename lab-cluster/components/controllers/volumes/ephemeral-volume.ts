@@ -9,6 +9,8 @@ import { done, retry } from '../../client/reconcile-loop.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import { controllerReference } from '../shared/adoption.ts';
 import { defineController, watchFor } from '../define-controller.ts';
+import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
+import { ephemeralClaimsCreated } from './decisions.ts';
 
 /** In a real cluster, the scheduler has looked at the pod before its claim exists, and reports that. */
 const REACTION_MS = 10;
@@ -40,10 +42,9 @@ export const ephemeralVolumeController = defineController({
   },
   *reconcile(tools, ctx, key) {
     const pod = tools.informer(pods).get(key);
-    if (pod === undefined || pod.metadata.deletionTimestamp !== undefined)
-      return done({ saw: `pod ${key} is gone`, decided: 'nothing to do' });
+    if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return done(objectGone({ kind: 'pod', key }));
     const { name: podName, namespace = '', uid } = pod.metadata;
-    const wrote: string[] = [];
+    const claims: string[] = [];
     for (const volume of pod.spec.volumes ?? []) {
       const template = (volume['ephemeral'] as { readonly volumeClaimTemplate?: Template } | undefined)?.volumeClaimTemplate;
       if (template === undefined) continue;
@@ -73,15 +74,8 @@ export const ephemeralVolumeController = defineController({
         );
         return retry(created.status);
       }
-      wrote.push(name);
+      claims.push(name);
     }
-    if (wrote.length === 0) return done({ saw: `pod ${key} has its claims`, decided: 'nothing to do' });
-    const names = wrote.join(', ');
-    return done({
-      did: `created claim ${names} for pod ${podName}`,
-      saw: `pod ${key} has ephemeral volumes`,
-      decided: 'create their claims',
-      wrote: names,
-    });
+    return done(claims.length === 0 ? nothingToDo : ephemeralClaimsCreated({ pod: podName, claims }));
   },
 });

@@ -5,6 +5,8 @@ import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-
 import { compareQuantities } from '../../../api/shared/quantities/quantity.ts';
 import { done } from '../../client/reconcile-loop.ts';
 import { defineController, watchWith, type Tools } from '../define-controller.ts';
+import { nothingToDo } from '../../client/routine-decisions.ts';
+import { expansionNoticed } from './decisions.ts';
 
 export const expandController = defineController({
   name: 'expand-controller',
@@ -25,9 +27,9 @@ export const expandController = defineController({
   *reconcile(tools, ctx, key) {
     const claim = tools.informer(persistentVolumeClaims).get(key);
     if (claim === undefined || compareQuantities(requestOf(claim), claim.status.capacity?.['storage'] ?? '0') <= 0)
-      return done({ saw: 'the claim has its size', decided: 'nothing to do' });
+      return done(nothingToDo);
     tools.recorder.event(ctx, claim, 'Normal', 'ExternalExpanding', 'waiting for an external controller to expand this PVC');
-    return done({ saw: `claim ${key} asks for ${requestOf(claim)}`, decided: 'leave it to the driver' });
+    return done(expansionNoticed({ key, size: requestOf(claim) }));
   },
 });
 

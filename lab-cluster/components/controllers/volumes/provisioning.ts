@@ -19,25 +19,33 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { type BinderTools, runOnce } from './binder-memory.ts';
 import { saveClaim } from './binder-writes.ts';
 import { HOST_PATH, hostPathVolume, isInTree } from './in-tree-volumes.ts';
+import type { Decision } from '../../../base/sim/decision.ts';
+import { claimWaits, claimWish, volumeOrdered } from './binder-decisions.ts';
 
 export function provision(
   tools: BinderTools,
   ctx: Context,
   claim: PersistentVolumeClaim,
   storageClass: StorageClass | undefined,
-): PassReport {
+): Decision & Pick<PassReport, 'reads'> {
   const name = storageClassOf(claim);
-  const saw = 'no volume fits the claim';
+  const wish = claimWish(claim);
   const problem = problemOf(name, storageClass);
   if (storageClass === undefined || problem !== undefined) {
     tools.recorder.event(ctx, claim, 'Warning', 'ProvisioningFailed', problem ?? '');
-    return { saw, decided: `no volume can be created: ${problem ?? ''}` };
+    return claimWaits({
+      ...wish,
+      obstacle: storageClass ? { type: 'noProvisioner', provisioner: storageClass.provisioner } : { type: 'noClass' },
+    });
   }
   const { provisioner } = storageClass;
   runOnce(tools, `provision ${claim.metadata.uid}`, ctx, (cause) =>
     provisioner === HOST_PATH ? createHostPath(tools, cause, claim, storageClass) : askProvisioner(tools, cause, claim, provisioner),
   );
-  return { saw, decided: `ask ${provisioner} for a volume`, did: `asked ${provisioner} for a volume for claim ${claim.metadata.name}` };
+  const ordered = volumeOrdered({ ...wish, provisioner, node: claim.metadata.annotations?.[SELECTED_NODE] });
+  const classRevision = Number(storageClass.metadata.resourceVersion);
+  // A class that is newer than the claim has ended its wait.
+  return classRevision > Number(claim.metadata.resourceVersion) ? { ...ordered, reads: [classRevision] } : ordered;
 }
 
 function problemOf(name: string, storageClass: StorageClass | undefined): string | undefined {

@@ -2,9 +2,12 @@
 // Models pkg/controller/volume/pvprotection.
 import { persistentVolumes } from '../../../api/core/persistent-volume/kind.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
-import { done, retry } from '../../client/reconcile-loop.ts';
+import { done } from '../../client/reconcile-loop.ts';
 import { defineController, watchFor } from '../define-controller.ts';
 import { lacksFinalizer, waitsForFinalizer, withFinalizer, withoutFinalizer } from '../shared/finalizer.ts';
+import { afterWrite } from '../../client/after-write.ts';
+import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
+import { protectionAdded, protectionKept, protectionRemoved } from './decisions.ts';
 
 const FINALIZER = 'kubernetes.io/pv-protection';
 
@@ -19,16 +22,16 @@ export const pvProtectionController = defineController({
   workers: 1,
   *reconcile(tools, ctx, name) {
     const volume = tools.informer(persistentVolumes).get(name);
-    if (volume === undefined) return done({ saw: `volume ${name} is gone`, decided: 'nothing to do' });
+    if (volume === undefined) return done(objectGone({ kind: 'volume', key: name }));
+    const facts = { kind: 'volume', name, finalizer: FINALIZER } as const;
+    const { name: claim = '', uid = '' } = volume.spec.claimRef ?? {};
     const isDeleted = waitsForFinalizer(volume, FINALIZER);
-    if (isDeleted && volume.status.phase === 'Bound') return done({ saw: 'it is bound to a claim', decided: 'keep it' });
-    if (!isDeleted && !lacksFinalizer(volume, FINALIZER)) return done({ saw: `volume ${name} is protected`, decided: 'nothing to do' });
-    const report = isDeleted
-      ? { saw: 'it is bound to no claim', decided: 'remove its finalizer' }
-      : { saw: `volume ${name} is not protected`, decided: 'protect it' };
+    if (isDeleted && volume.status.phase === 'Bound') return done(protectionKept({ ...facts, user: { name: claim, uid } }));
+    if (!isDeleted && !lacksFinalizer(volume, FINALIZER)) return done(nothingToDo);
+    const report = isDeleted ? protectionRemoved(facts) : protectionAdded(facts);
     const next = isDeleted ? withoutFinalizer(volume, FINALIZER) : withFinalizer(volume, FINALIZER);
     const written = yield* tools.client.update(ctx, persistentVolumes, next);
-    return written.ok ? done({ ...report, wrote: `persistentvolumes/${name}` }) : retry(written.status, report);
+    return afterWrite(written, report);
   },
 });
 

@@ -14,6 +14,10 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { BY_CLAIM, claimsOf, indexPodsByClaim, needsClaim, usesClaim } from './claim-use.ts';
 import { defineController, type Tools, watchFor, watchWith } from '../define-controller.ts';
 import { lacksFinalizer, waitsForFinalizer, withFinalizer, withoutFinalizer } from '../shared/finalizer.ts';
+import { afterWrite } from '../../client/after-write.ts';
+import { namedObject } from '../../client/pass-decisions.ts';
+import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
+import { claimUseReported, protectionAdded, protectionKept, protectionRemoved } from './decisions.ts';
 
 const FINALIZER = 'kubernetes.io/pvc-protection';
 const IN_USE = { status: 'False', reason: 'PodUsingPVC', message: 'A pod is currently referencing this PVC' } as const;
@@ -49,20 +53,21 @@ export const pvcProtectionController = defineController({
   },
   *reconcile(tools, ctx, key) {
     const claim = tools.informer(persistentVolumeClaims).get(key);
-    if (claim === undefined) return done({ saw: `claim ${key} is gone`, decided: 'nothing to do' });
+    if (claim === undefined) return done(objectGone({ kind: 'claim', key }));
+    const facts = { kind: 'claim', name: claim.metadata.name, finalizer: FINALIZER } as const;
     if (waitsForFinalizer(claim, FINALIZER)) {
       const user = yield* userOf(tools, ctx, claim, usesClaim);
       if (!user.ok) return retry(user.status);
-      if (user.value !== undefined) return done({ saw: `pod ${user.value} uses it`, decided: 'keep it' });
-      const report = { saw: 'no pod uses it', decided: 'remove its finalizer' };
+      if (user.value !== undefined) return done(protectionKept({ ...facts, user: namedObject(user.value) }));
+      const report = protectionRemoved(facts);
       const written = yield* tools.client.update(ctx, persistentVolumeClaims, withoutFinalizer(claim, FINALIZER));
-      return written.ok ? done({ ...report, wrote: `persistentvolumeclaims/${key}` }) : retry(written.status, report);
+      return afterWrite(written, report);
     }
     if (!needsChange(claim) && hasStaleUse(tools, claim)) return yield* reportUse(tools, ctx, claim);
-    if (!lacksFinalizer(claim, FINALIZER)) return done({ saw: `claim ${key} is protected`, decided: 'nothing to do' });
-    const report = { saw: `claim ${key} is not protected`, decided: 'protect it' };
+    if (!lacksFinalizer(claim, FINALIZER)) return done(nothingToDo);
+    const report = protectionAdded(facts);
     const written = yield* tools.client.update(ctx, persistentVolumeClaims, withFinalizer(claim, FINALIZER));
-    return written.ok ? done({ ...report, wrote: `persistentvolumeclaims/${key}` }) : retry(written.status, report);
+    return afterWrite(written, report);
   },
 });
 
@@ -94,10 +99,10 @@ function* reportUse(tools: Tools, ctx: Context, claim: PersistentVolumeClaim): T
   const user = yield* userOf(tools, ctx, claim, needsClaim);
   if (!user.ok) return retry(user.status);
   const use = user.value === undefined ? UNUSED : IN_USE;
-  const report = { saw: user.value === undefined ? 'no pod uses it' : `pod ${user.value} uses it`, decided: `set Unused to ${use.status}` };
+  const report = claimUseReported(user.value && namedObject(user.value));
   const conditions = withCondition(claim.status.conditions, { type: 'Unused', ...use, lastTransitionTime: tools.sim.clock.timestamp });
   const written = yield* tools.client.updateStatus(ctx, persistentVolumeClaims, { ...claim, status: { ...claim.status, conditions } });
-  return written.ok ? done({ ...report, wrote: `persistentvolumeclaims/${keyOf(claim)}` }) : retry(written.status, report);
+  return afterWrite(written, report);
 }
 
 /** A pod that runs on a node still uses its claims. */
@@ -105,20 +110,15 @@ function mayReleaseClaims(pod: Pod): boolean {
   return isPodTerminal(pod) || (pod.spec.nodeName ?? '') === '';
 }
 
-/** The name of a pod that uses the claim. If the informer shows none, asks the server, because the informer may be stale. */
-function* userOf(
-  tools: Tools<unknown>,
-  ctx: Context,
-  claim: PersistentVolumeClaim,
-  uses: typeof usesClaim,
-): Task<Result<string | undefined>> {
+/** A pod that uses the claim. If the informer shows none, asks the server, because the informer may be stale. */
+function* userOf(tools: Tools<unknown>, ctx: Context, claim: PersistentVolumeClaim, uses: typeof usesClaim): Task<Result<Pod | undefined>> {
   const known = tools
     .informer(pods)
     .byIndex(BY_CLAIM, keyOf(claim))
     .find((pod) => uses(pod, claim));
-  if (known !== undefined) return { ok: true, value: known.metadata.name };
+  if (known !== undefined) return { ok: true, value: known };
   const { namespace } = claim.metadata;
   const live = yield* tools.client.list(ctx, pods, namespace === undefined ? {} : { namespace });
   if (!live.ok) return live;
-  return { ok: true, value: live.value.items.find((pod) => uses(pod, claim))?.metadata.name };
+  return { ok: true, value: live.value.items.find((pod) => uses(pod, claim)) };
 }

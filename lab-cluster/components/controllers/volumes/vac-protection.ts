@@ -5,9 +5,12 @@ import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-
 import { persistentVolumes } from '../../../api/core/persistent-volume/kind.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import { type VolumeAttributesClass, volumeAttributesClasses } from '../../../api/storage/volume-attributes-class/kind.ts';
-import { done, retry } from '../../client/reconcile-loop.ts';
+import { done } from '../../client/reconcile-loop.ts';
 import { defineController, type Tools, watchFor } from '../define-controller.ts';
 import { lacksFinalizer, waitsForFinalizer, withFinalizer, withoutFinalizer } from '../shared/finalizer.ts';
+import { afterWrite } from '../../client/after-write.ts';
+import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
+import { protectionAdded, protectionKept, protectionRemoved } from './decisions.ts';
 
 const FINALIZER = 'kubernetes.io/vac-protection';
 const BY_CLASS = 'by-attributes-class';
@@ -32,16 +35,15 @@ export const vacProtectionController = defineController({
   },
   *reconcile(tools, ctx, name) {
     const found = tools.informer(volumeAttributesClasses).get(name);
-    if (found === undefined) return done({ saw: `class ${name} is gone`, decided: 'nothing to do' });
+    if (found === undefined) return done(objectGone({ kind: 'class', key: name }));
+    const facts = { kind: 'class', name, finalizer: FINALIZER } as const;
     const isDeleted = waitsForFinalizer(found, FINALIZER);
-    if (isDeleted && isUsed(tools, name)) return done({ saw: 'a volume or a claim uses it', decided: 'keep it' });
-    if (!isDeleted && !lacksFinalizer(found, FINALIZER)) return done({ saw: `class ${name} is protected`, decided: 'nothing to do' });
-    const report = isDeleted
-      ? { saw: 'no volume or claim uses it', decided: 'remove its finalizer' }
-      : { saw: `class ${name} is not protected`, decided: 'protect it' };
+    if (isDeleted && isUsed(tools, name)) return done(protectionKept(facts));
+    if (!isDeleted && !lacksFinalizer(found, FINALIZER)) return done(nothingToDo);
+    const report = isDeleted ? protectionRemoved(facts) : protectionAdded(facts);
     const next = isDeleted ? withoutFinalizer(found, FINALIZER) : withFinalizer(found, FINALIZER);
     const written = yield* tools.client.update(ctx, volumeAttributesClasses, next);
-    return written.ok ? done({ ...report, wrote: `volumeattributesclasses/${name}` }) : retry(written.status, report);
+    return afterWrite(written, report);
   },
 });
 

@@ -7,15 +7,20 @@ import type { PersistentVolume } from '../../../api/core/persistent-volume/types
 import type { Result } from '../../../api/shared/errors/status.ts';
 import type { ObjectReference } from '../../../api/shared/object/object-reference.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
-import { done, type Outcome, type PassReport, retry } from '../../client/reconcile-loop.ts';
+import { done, type Outcome, retry } from '../../client/reconcile-loop.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import type { BinderTools } from './binder-memory.ts';
 import { saveVolume, setVolumePhase, unbind } from './binder-writes.ts';
 import { withDeletionFinalizer } from './in-tree-volumes.ts';
 import { reclaim } from './reclaiming.ts';
+import type { Decision } from '../../../base/sim/decision.ts';
+import { attempted, namedObject } from '../../client/pass-decisions.ts';
+import { objectGone } from '../../client/routine-decisions.ts';
+import { bindingKept, bindingUnfinished, volumeAvailable, volumeFreed, volumeReleased } from './binder-decisions.ts';
+import { volumeUnchecked } from './decisions.ts';
 
 interface Step {
-  readonly report: PassReport;
+  readonly report: Decision;
   readonly written: Result<unknown>;
 }
 
@@ -25,44 +30,42 @@ export function* syncVolume(tools: BinderTools, ctx: Context, name: string): Tas
   const known = tools.memory.volumes.get(name);
   if (known === undefined) {
     tools.memory.volumes.forget(name);
-    return done({ saw: `volume ${name} is gone`, decided: 'nothing to do' });
+    return done(objectGone({ kind: 'volume', key: name }));
   }
   const volume = yield* saveVolume(tools, ctx, known, withDeletionFinalizer(known));
-  const { report, written } = volume.ok
-    ? yield* syncPhase(tools, ctx, volume.value)
-    : { report: { decided: 'protect the volume until its storage is deleted' }, written: volume };
+  const { report, written } = volume.ok ? yield* syncPhase(tools, ctx, volume.value) : { report: volumeUnchecked, written: volume };
   // After a conflict, the change that caused it starts another pass.
-  if (written.ok || written.status.reason === 'Conflict' || written.status.code === 422) return done(report);
-  return retry(written.status, report);
+  if (written.ok || written.status.reason === 'Conflict' || written.status.code === 422)
+    return done(written.ok ? report : attempted(report));
+  return retry(written.status, attempted(report));
 }
 
 function* syncPhase(tools: BinderTools, ctx: Context, volume: PersistentVolume): Task<Step> {
   const { name } = volume.metadata;
   const { claimRef } = volume.spec;
   if (!claimRef?.uid) {
-    const report = { saw: `no claim has volume ${name}`, decided: 'it is available' };
     const wasFree = volume.status.phase === 'Available';
+    const report = volumeAvailable({ volume: name, isNew: !wasFree });
     const written = yield* setVolumePhase(tools, ctx, volume, 'Available');
     if (!wasFree && written.ok) tools.memory.resync.expectChange(ctx);
     return { report, written };
   }
   const claim = yield* claimOf(tools, ctx, volume, claimRef);
-  if (!claim.ok) return { report: { decided: 'look for its claim' }, written: claim };
-  if (claim.value === undefined) return yield* release(tools, ctx, volume, `claim ${claimRef.name ?? ''} is gone`);
+  if (!claim.ok) return { report: volumeUnchecked, written: claim };
+  if (claim.value === undefined) return yield* release(tools, ctx, volume, { isGone: true });
   if (!claim.value.spec.volumeName) return finishBinding(tools, ctx, volume, claim.value);
   if (claim.value.spec.volumeName === name) {
-    const report = { saw: `claim ${keyOf(claim.value)} has volume ${name}`, decided: 'it is bound' };
+    const report = bindingKept({ claim: claim.value.metadata.name, volume: name });
     return { report, written: yield* setVolumePhase(tools, ctx, volume, 'Bound') };
   }
-  const saw = `claim ${keyOf(claim.value)} has another volume`;
   const isProvisioned = volume.metadata.annotations?.[PROVISIONED_BY] !== undefined;
-  if (isProvisioned && volume.spec.persistentVolumeReclaimPolicy === 'Delete') return yield* release(tools, ctx, volume, saw);
-  return { report: { saw, decided: 'free the volume' }, written: yield* unbind(tools, ctx, volume) };
+  if (isProvisioned && volume.spec.persistentVolumeReclaimPolicy === 'Delete') return yield* release(tools, ctx, volume, { isGone: false });
+  return { report: volumeFreed(namedObject(claim.value)), written: yield* unbind(tools, ctx, volume) };
 }
 
 /** The claim's pass does the rest, because only one worker may bind claims. */
 function finishBinding(tools: BinderTools, ctx: Context, volume: PersistentVolume, claim: PersistentVolumeClaim): Step {
-  const report = { saw: `claim ${keyOf(claim)} does not name its volume yet`, decided: 'look at the claim' };
+  const report = bindingUnfinished(namedObject(claim));
   if (hasSameVolumeMode(volume, claim)) {
     tools.queue.add(keyOf(claim), ctx);
     return { report, written: NOTHING };
@@ -86,14 +89,14 @@ function finishBinding(tools: BinderTools, ctx: Context, volume: PersistentVolum
   return { report, written: NOTHING };
 }
 
-function* release(tools: BinderTools, ctx: Context, volume: PersistentVolume, saw: string): Task<Step> {
+function* release(tools: BinderTools, ctx: Context, volume: PersistentVolume, { isGone }: { readonly isGone: boolean }): Task<Step> {
   const isKnown = volume.status.phase === 'Released' || volume.status.phase === 'Failed';
   const policy = volume.spec.persistentVolumeReclaimPolicy ?? 'Retain';
-  const report = { saw, decided: `release the volume; its policy is ${policy}` };
+  const { name = '', uid = '' } = volume.spec.claimRef ?? {};
+  const report = volumeReleased({ volume: volume.metadata.name, claim: { name, uid }, isGone, policy, isNew: !isKnown });
   const released = isKnown ? ({ ok: true, value: volume } as const) : yield* setVolumePhase(tools, ctx, volume, 'Released');
   if (released.ok) reclaim(tools, ctx, released.value);
-  const did = isKnown || !released.ok ? {} : { did: `released volume ${volume.metadata.name}, because ${saw}` };
-  return { report: { ...report, ...did }, written: released };
+  return { report, written: released };
 }
 
 /** The claim that has the volume. The informer can be late, so the server is asked before a volume is released. */
