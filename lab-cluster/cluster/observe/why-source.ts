@@ -19,6 +19,7 @@ import { containersOf, lastWords, openPortsOf, startProblemOf } from './observe-
 import type { StoreObserver } from './observe-store.ts';
 import { createListIndex } from '../view/why/list-index.ts';
 import { componentTroubles } from './component-troubles.ts';
+import { wordsOf } from '../../base/sim/decision.ts';
 
 export interface WhyParts {
   readonly kernel: Kernel;
@@ -68,7 +69,7 @@ export function createWhySource({ kernel, store, application, isUp, faults }: Wh
     startError(process) {
       for (const span of recent()) {
         if (span.component !== process) continue;
-        return span.kind === 'life' && span.end.code === 1 ? span.end.saw : undefined;
+        return span.kind === 'life' && span.end.code === 1 ? wordsOf(span.end).saw : undefined;
       }
       return undefined;
     },
