@@ -83,7 +83,7 @@ describe('kubelab why', () => {
     expect(await kubelab('why pod/client')).toMatch(/^0 Pod client got no answer to its last request: .*closed/);
     expect(await kubelab('why pod/web')).toMatch(/^0 Pod web did not receive the last request: .*closed/);
     await lab.request('DELETE', `${POLICIES}/closed`);
-    expect(await kubelab('why pod/client')).toContain('has no known problem');
+    expect(await kubelab('why pod/client')).toContain('is running and ready');
   });
 
   test('names the policy that drops DNS queries', async () => {
@@ -101,7 +101,7 @@ describe('kubelab why', () => {
     await loop('reader', 'curlimages/curl', `curl -sk -H "Authorization: Bearer ${token}" https://kubernetes${CORE}/secrets`);
     await skip(120);
     expect(await kubelab('why pod/reader')).toContain('ServiceAccount default may not list secrets in the namespace default');
-    expect(await kubelab('why pod/client')).toContain('has no known problem');
+    expect(await kubelab('why pod/client')).toContain('is running and ready');
   });
 });
 

@@ -6,6 +6,7 @@ import { whyLines } from '../features/cluster-commands/why-lines.ts';
 import { type Cluster, type KubeObject, rootCauses, type Why } from '../index.ts';
 import type { RunScreen } from './run-screen.ts';
 import { withoutControllerLines } from './without-controller.ts';
+import { hasFinding } from '../cluster/view/why/why-types.ts';
 
 /** A user solves the first problems first, and often the others with them. */
 const MAX_PROBLEMS = 20;
@@ -47,8 +48,8 @@ export function showVerdicts(screen: RunScreen, cluster: Cluster, applied: reado
   const problems = problemsIn(cluster, judged);
   for (const problem of problems.slice(0, MAX_PROBLEMS)) {
     const [first = '', ...details] = problemLines({ ...problem, why: { ...problem.why, next: '' } });
-    const isLasting = problem.why.isProblem && problem.why.standing === 'lasting';
-    screen.say(first, isLasting ? 'bad' : 'risky', isLasting ? '✗' : '!');
+    const isBroken = problem.why.verdict === 'broken';
+    screen.say(first, isBroken ? 'bad' : 'risky', isBroken ? '✗' : '!');
     for (const line of details) screen.say(line);
     if (problem.why.next !== '') screen.say(`  → ${problem.why.next}`, 'strong');
   }
@@ -77,7 +78,7 @@ function problemsIn(cluster: Cluster, judged: readonly Judged[]): readonly Probl
 
 function problemLines({ why, affected }: Problem): readonly string[] {
   const others = affected.length === 0 ? [] : [`This also affects ${listed(affected, 8)}.`];
-  return whyLines({ ...why, assumptions: [], steps: [...(why.isProblem ? why.steps : []), ...others] });
+  return whyLines({ ...why, assumptions: [], steps: [...(hasFinding(why) ? why.steps : []), ...others] });
 }
 
 /** Whether an object misses another one or an image, and no similar name suggests a typo. */

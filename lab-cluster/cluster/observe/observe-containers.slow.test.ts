@@ -10,9 +10,9 @@ const PODS = [
   ['fails', 'python:3.12', 'pip install x >/dev/null 2>&1 && sleep 9999', /may be right.*Python Package Index/],
   ['follows', 'python:3.12', 'pip install flask 2>/dev/null; flask run', /may be right/],
   ['script', 'gcr.io/google-samples/cassandra:v13', 'cqlsh 2>/dev/null; sleep 9999', /only assumed.*CQL/],
-  ['echo', 'busybox:1.36', 'echo kubelab does not simulate tea; sleep 9999', /no known problem/],
+  ['echo', 'busybox:1.36', 'echo kubelab does not simulate tea; sleep 9999', /is running and ready/],
   ['imitates', 'busybox:1.36', 'echo kubelab does not simulate tea; exit 1', /keeps restarting.*tea”\.?$/m],
-  ['visited', 'python:3.12', 'sleep 9999', /no known problem/],
+  ['visited', 'python:3.12', 'sleep 9999', /is running and ready/],
 ] as const;
 
 let runner: ScriptRunner;

@@ -18,6 +18,7 @@ import { type Role, roleName, roleOf } from './roles.ts';
 import { assumedTexts } from './verdict-rows.ts';
 import type { WhySource } from './why/question.ts';
 import { type Why, whyOf } from './why/why.ts';
+import { hasFinding } from './why/why-types.ts';
 
 /** The data for explanations: the trace, and the stored objects with their history. */
 export interface ExplainSource {
@@ -91,11 +92,11 @@ function explainObject(source: ExplainSource, name: string): Explanation {
     title: objectTitle(name, source.catalog),
     subtitle: `revision ${object.metadata.resourceVersion}`,
     saw: trouble === '' ? state : `${state} ${trouble}`,
-    ...(why.isProblem && { why: { text: why.text, next: why.next } }),
+    ...(hasFinding(why) && { why: { text: why.text, next: why.next } }),
     ...(why.assumed.length > 0 && { assumed: assumedTexts(source.why.application().assumptionsOf(stored), why) }),
     reasons: reasonsFor(source, name, object, why),
     diff: objectLines(stored),
-    command: objectCommand(name, why.isProblem ? 'describe' : 'get', source.catalog),
+    command: objectCommand(name, hasFinding(why) ? 'describe' : 'get', source.catalog),
     ...tableOf(source, name, object),
     ...(isolation === undefined ? {} : { isolation }),
     ...roleTexts(object.kind, source),
@@ -130,7 +131,7 @@ function explainComponent(source: ExplainSource, name: string): Explanation {
 /** The reasons for an object's state: its problem, then a component that is down, or the causes of the newest step about the object. */
 function reasonsFor(source: ExplainSource, name: string, object: KubeObject, why: Why): readonly Reason[] {
   const problemAt = (span: SpanId): readonly Reason[] =>
-    (why.isProblem ? [why.because, ...why.steps] : []).map((text) => {
+    (hasFinding(why) ? [why.because, ...why.steps] : []).map((text) => {
       const other = namedObject(source.why, object, text);
       return { text: text.replace(/\.$/, ''), span, isCause: true, ...(other !== undefined && { object: other }) };
     });

@@ -26,14 +26,15 @@ export function failuresOf(application: Application, object: KubeObject): readon
   return application.mistakesOf(object).filter(({ outcome }) => outcome === 'fails');
 }
 
-/** Pods that are only starting, a past request and an idle object are no problem for a screen. */
+/** Whether the cause of the answer breaks the object. Otherwise only a further mistake can. */
 export function isLasting(why: Why | undefined): boolean {
   return why?.isProblem === true && why.standing === 'lasting';
 }
 
 /** The row with the cause comes first. Each further mistake has a row too, so that the user sees all faulty lines at once. */
 export function problemRows(stored: KubeObject, why: Why | undefined, sources: RowSources): readonly ProblemRow[] {
-  const failing = why?.isProblem === false ? [] : failuresOf(sources.application, stored);
+  if (why !== undefined && why.verdict !== 'broken') return [];
+  const failing = failuresOf(sources.application, stored);
   if (failing.length === 0 && !isLasting(why)) return [];
   const named = { object: sources.keyOf(stored), title: `${stored.kind} ${stored.metadata.name}`, isNew: false };
   const blamed = failing.find((mistake) => isCausedBy(why?.cause, mistake));

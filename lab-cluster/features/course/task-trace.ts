@@ -10,6 +10,7 @@ import { actorTitle } from '../../cluster/view/titles.ts';
 import type { Lesson } from './lesson.ts';
 import type { TraceStep } from './lesson-state.ts';
 import { pathOf, selected } from './selection.ts';
+import { hasFinding } from '../../cluster/view/why/why-types.ts';
 
 /** A longer chain keeps its first step and its last ones. */
 const MAX_STEPS = 7;
@@ -26,7 +27,7 @@ export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number
   );
   const problemOf = (object: KubeObject): string | undefined => {
     const why = cluster.why(pathOf(selection, object));
-    return why?.isProblem === true ? why.text.replace(/\.$/, '') : undefined;
+    return why !== undefined && hasFinding(why) ? why.text.replace(/\.$/, '') : undefined;
   };
   // A rollout ends by deleting an old pod, but the new pods explain its result.
   const isTelling = (object: KubeObject): boolean =>

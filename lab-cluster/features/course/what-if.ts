@@ -5,6 +5,7 @@ import { objectTexts } from '../../cluster/view/object-texts.ts';
 import { LessonRun } from './lesson-run.ts';
 import type { WhatIf } from './lesson-state.ts';
 import type { Progress } from './progress.ts';
+import { hasFinding } from '../../cluster/view/why/why-types.ts';
 
 /** These change all the time, or only repeat other changes. */
 const NOISE = new Set(['events', 'leases', 'endpoints', 'ipaddresses', 'controllerrevisions']);
@@ -35,12 +36,13 @@ function changesOf(original: Cluster, copy: Cluster, revision: number): WhatIf['
     const [before, after] = [original.objectAt(object), copy.objectAt(object)];
     if (after === undefined) return before === undefined ? [] : [{ object, change: 'deleted', state: '' }];
     const why = copy.why(object);
-    const state = why?.isProblem === true ? why.text : objectTexts(after).state.replace(/^.* is stored at revision \d+\.$/, '');
+    const state =
+      why !== undefined && hasFinding(why) ? why.text : objectTexts(after).state.replace(/^.* is stored at revision \d+\.$/, '');
     // A kubelet renews the status of its node from time to time.
     const isRenewal =
       after.kind === 'Node' &&
       before !== undefined &&
-      why?.isProblem !== true &&
+      (why === undefined || !hasFinding(why)) &&
       objectTexts(before).state === objectTexts(after).state &&
       isSameSpec(before, after);
     return isRenewal ? [] : [{ object, change: before === undefined ? 'created' : 'changed', state }];

@@ -15,6 +15,7 @@ import { steadyUrlText } from '../../unix/http/steady-request.ts';
 import type { Answer } from './run-causes.ts';
 import { linesOfField, nameKey, objectNameOf, type Trial } from './trial.ts';
 import type { RequestResult, TryCause } from './try-types.ts';
+import { hasFinding } from '../../cluster/view/why/why-types.ts';
 
 /** The warnings that explain a failed request. */
 const ABOUT_REQUESTS = /port|service|selector|protocol|loopback|^ingress-|^broken$/;
@@ -35,16 +36,16 @@ export function sendRequests(
     const entry = objectNameOf(object);
     const behind = objectsBehind(object, live);
     // A stand-in's answer says nothing about the application.
-    if (typeof plan === 'string' || (!why.isProblem && !behind.some(isOwnWorkload))) return [];
+    if (typeof plan === 'string' || (!hasFinding(why) && !behind.some(isOwnWorkload))) return [];
     const names = new Set(behind.map((each) => nameKey(objectNameOf(each))));
     return plan.urls.map((target, index) => {
       const url = steadyUrlText(object.kind !== 'Service' && target.host === plan.entry.metadata.name ? { ...target, host: '*' } : target);
       const sent = send(cluster, key, plan, index);
       const { status = '', failure = 'timed out' } = sent?.result ?? {};
       const result = { entry, url, answer: status || failure || 'connected' };
-      if (failure === '') return { ...result, result: why.verdict === 'works' ? 'works' : 'assumed' };
+      if (failure === '') return { ...result, result: why.verdict === 'works' && !hasFinding(why) ? 'works' : 'assumed' };
       // Only the real program knows its paths and users.
-      if (failure.startsWith('status 4') && !why.isProblem) return { ...result, result: 'assumed' };
+      if (failure.startsWith('status 4') && !hasFinding(why)) return { ...result, result: 'assumed' };
       const related = [...known, ...causes].filter(
         ({ type, name, objects }) => (type !== 'warning' || ABOUT_REQUESTS.test(name)) && objects.some((each) => names.has(nameKey(each))),
       );
@@ -117,7 +118,7 @@ function failureCause(
       .at()
       .assumptionsOf(object)
       .some(({ about }) => about === 'image');
-  const isMistake = why?.isProblem === true && !isUncertain;
+  const isMistake = why !== undefined && hasFinding(why) && !isUncertain;
   return {
     type: isMistake ? 'mistake' : 'limit',
     name: isMistake ? 'broken' : 'outside-simulation',

@@ -14,6 +14,7 @@ import { consequencesOf } from './consequences.ts';
 import { isDown } from './settle.ts';
 import { type Found, linesOfField, linesOfName, liveObjects, nameKey, objectNameOf, type Trial, type Written } from './trial.ts';
 import type { TryCause } from './try-types.ts';
+import { hasFinding } from '../../cluster/view/why/why-types.ts';
 
 export interface Answer {
   readonly key: string;
@@ -76,7 +77,7 @@ function warningsFrom({ model }: Written, mistake: Mistake, failing: Found['obje
 /** A container that has recovered fails no try, but the user should know what ended it. */
 function recoveries(trial: Trial, answers: readonly Answer[]): readonly Found[] {
   return answers
-    .filter((answer) => answer.why.isProblem && answer.why.standing === 'past' && answer.why.cause?.container && !isTroubled(answer))
+    .filter((answer) => hasFinding(answer.why) && answer.why.standing === 'past' && answer.why.cause?.container && !isTroubled(answer))
     .filter(({ object, why }) => why.cause?.mistake === undefined && !isIgnored('broken', object.metadata.name, trial.request.ignored))
     .map((answer) => ({ ...causeOf(trial, answer, undefined), type: 'warning', objects: [objectNameOf(answer.object)] }));
 }
@@ -166,7 +167,7 @@ function hasLongGuessedName({ release }: Written, { metadata: { name } }: KubeOb
 
 function typeOf(trial: Trial, { object, why }: Answer, mistake: Mistake | undefined): TryCause['type'] {
   if (why.cause?.name === 'scaled-to-zero') return 'warning';
-  if (!why.isProblem || (why.cause?.name === 'starting' && why.standing === 'transient')) return 'limit';
+  if (!hasFinding(why) || (why.cause?.name === 'starting' && why.standing === 'transient')) return 'limit';
   if (mistake === undefined ? isIgnored('broken', object.metadata.name, trial.request.ignored) : isSwitchedOff(trial, mistake))
     return 'warning';
   if (mistake === undefined) return why.isUncertain ? 'limit' : 'mistake';

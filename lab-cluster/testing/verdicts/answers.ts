@@ -25,7 +25,7 @@ export function answersIn(cluster: Cluster): readonly Answer[] {
 }
 
 export function isFailing({ why }: Answer): boolean {
-  return why.isProblem && why.standing === 'lasting';
+  return why.verdict === 'broken';
 }
 
 function causeName(cause: Cause | undefined): string | undefined {
@@ -68,7 +68,7 @@ export function* disagreements(cluster: Cluster, answers: readonly Answer[]): Ge
       if (!answers.some(({ object, why }) => why.hasRisk && sentence.startsWith(`${object.kind} ${object.metadata.name} `)))
         yield `only the picture shows: ${sentence}`;
   for (const { key, why } of answers)
-    if (!why.isProblem && verdicts.problems.some(({ object, isNew }) => object === key && !isNew))
+    if (why.verdict !== 'broken' && verdicts.problems.some(({ object, isNew }) => object === key && !isNew))
       yield `only the screens show a problem: ${why.text}`;
 }
 

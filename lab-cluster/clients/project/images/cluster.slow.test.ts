@@ -19,8 +19,8 @@ const TEXTS = {
 };
 const probe = (port: number): string => `readinessProbe: {httpGet: {port: ${port}}}`;
 const PODS = [
-  ['local', `image: "notes-web:v1", ${probe(80)}`, /^true .*no known problem/],
-  ['never', 'image: "notes-web:v1", imagePullPolicy: Never', /^true .*no known problem/],
+  ['local', `image: "notes-web:v1", ${probe(80)}`, /^true .*is running and ready/],
+  ['never', 'image: "notes-web:v1", imagePullPolicy: Never', /^true .*is running and ready/],
   ['private', `image: 123456789012.dkr.ecr.eu-west-1.amazonaws.com/site, ${probe(81)}`, /^true .*only assumed.*without the copy of dist/s],
   ['usual', `image: api, ${probe(3000)}`, /^true .*only assumed.*npm start, port 3000/s],
   ['moved', `image: api, env: [{name: PORT, value: "81"}], ${probe(81)}`, /^true .*only assumed/],

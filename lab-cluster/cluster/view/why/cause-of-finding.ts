@@ -2,9 +2,10 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type Cause, mistakeIdentityOf, objectIdentityOf } from './cause.ts';
 import { type CauseOrigin, usualOrigins } from './cause-names.ts';
-import type { Facts } from './question.ts';
+import type { Facts, WhySource } from './question.ts';
+import { withoutSecretValues } from './hidden-secrets.ts';
 
-export function causeOfFinding(facts: Facts, asked: KubeObject): Cause {
+export function causeOfFinding(facts: Facts, asked: KubeObject, source: WhySource): Cause {
   const { cause: name = 'note', subject = asked, symptom, container = symptom?.container, field = [], mistake, behind } = facts;
   return {
     name,
@@ -12,9 +13,9 @@ export function causeOfFinding(facts: Facts, asked: KubeObject): Cause {
     object: objectIdentityOf(subject),
     container,
     field,
-    evidence: symptom?.lines ?? [],
+    evidence: (symptom?.lines ?? []).map((line) => (symptom?.container === undefined ? line : withoutSecretValues(line, subject, source))),
     mistake: mistake && mistakeIdentityOf(mistake),
-    behind: behind && causeOfFinding(behind, asked),
+    behind: behind && causeOfFinding(behind, asked, source),
   };
 }
 

@@ -10,6 +10,7 @@ import { isAboutContainer, newestEvent } from './object-events.ts';
 import type { Finding, WhySource } from './question.ts';
 import { inNamespace, lowerFirst, quoted, rootMessage } from './words.ts';
 import { isNoteOnOption } from '../../../base/text/commands/ignored-note.ts';
+import { withoutSecretValues } from './hidden-secrets.ts';
 
 /** Exit codes with one usual meaning, by the conventions of shells and of the kernel (128 + signal). */
 const MEANINGS: Readonly<Record<number, string>> = {
@@ -40,7 +41,7 @@ export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, 
     };
   }
   const lines = lastLines(pod, name, end, source);
-  const words = end.exitCode === 0 ? (lines.at(-1) ?? '') : tellingLine(lines);
+  const words = withoutSecretValues(end.exitCode === 0 ? (lines.at(-1) ?? '') : tellingLine(lines), pod, source);
   const symptom = { kind: 'crash', container: name, lines } as const;
   const meaning = MEANINGS[end.exitCode];
   const said = words === '' ? '' : `; its last output was ${quoted(words)}`;
@@ -90,7 +91,7 @@ function lastLines(pod: Pod, name: string, { message }: ContainerStateTerminated
 
 /** The line that most probably says why a container crashed, or empty. */
 export function crashLine(pod: Pod, name: string, end: ContainerStateTerminated, source: WhySource): string {
-  return tellingLine(lastLines(pod, name, end, source));
+  return withoutSecretValues(tellingLine(lastLines(pod, name, end, source)), pod, source);
 }
 
 /** How a container ends that the kubelet stops: normally, or with the number of the signal. */
@@ -124,10 +125,11 @@ function failedProbeEnd(pod: Pod, name: string, source: WhySource): End {
     ['Unhealthy'],
     (event) => isAboutContainer(name)(event) && !probeFieldIn(event.message ?? '').includes('readinessProbe'),
   );
+  const report = failure?.message && withoutSecretValues(failure.message.trim(), pod, source);
   return {
     cause: 'probe-fails',
     field: failure?.message === undefined ? ['livenessProbe'] : probeFieldIn(failure.message),
-    because: `the kubelet restarts container ${name}, because its ${lowerFirst(failure?.message?.trim() ?? 'liveness probe failed')}`,
+    because: `the kubelet restarts container ${name}, because its ${lowerFirst(report ?? 'liveness probe failed')}`,
     steps: ['After failureThreshold failures in a row, the kubelet stops the container and starts it again'],
     next: inCluster(
       'Check the path, port and delays of the probe',

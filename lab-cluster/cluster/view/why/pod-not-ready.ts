@@ -9,6 +9,7 @@ import { isAboutContainer, newestEvent } from './object-events.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { inNamespace, lowerFirst } from './words.ts';
+import { withoutSecretValues } from './hidden-secrets.ts';
 
 const STATE = 'is not ready';
 
@@ -63,18 +64,19 @@ function probeFinding(pod: Pod, { name, started, state }: ContainerStatus, sourc
   const probe = started === false ? container?.startupProbe : container?.readinessProbe;
   const word = started === false ? 'startup' : 'readiness';
   const failure = newestEvent(source, pod, ['Unhealthy'], isAboutContainer(name))?.message?.trim();
+  const report = failure && withoutSecretValues(failure, pod, source);
   const ports = declaredPorts(container);
   if (probe === undefined) return { state: STATE, because: `container ${name} has just started` };
   const { initialDelaySeconds = 0 } = probe;
-  const delay = failure === undefined && initialDelaySeconds > 0 ? [`The first probe comes ${initialDelaySeconds} s after the start`] : [];
+  const delay = report === undefined && initialDelaySeconds > 0 ? [`The first probe comes ${initialDelaySeconds} s after the start`] : [];
   return {
     state: STATE,
     cause: failure === undefined ? 'not-ready' : 'probe-fails',
     field: failure === undefined ? [`${word}Probe`] : probeFieldIn(failure),
     because:
-      failure === undefined
+      report === undefined
         ? `the first ${word} probe of container ${name} has not succeeded yet`
-        : `container ${name}: ${lowerFirst(failure)}`,
+        : `container ${name}: ${lowerFirst(report)}`,
     ...(failure !== undefined && { symptom: { kind: 'probe', container: name, lines: [failure] } }),
     steps: [`The kubelet probes it every ${probe.periodSeconds ?? 10} s: ${probeText(probe)}`, ...delay, ...ports],
     next: inCluster(

@@ -10,6 +10,7 @@ import { ownMistakes } from './mistakes.ts';
 import { newestEvent } from './object-events.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
 import { inNamespace, rootMessage } from './words.ts';
+import { withoutSecretValues } from './hidden-secrets.ts';
 
 const STATE = 'does not start';
 
@@ -59,7 +60,7 @@ export const podNotStarted = defineQuestion<Pod>({
 });
 
 function lastWordsStep(source: WhySource, pod: Pod, container: string): string {
-  const words = source.lastWords(pod, container).at(-1) ?? '';
+  const words = withoutSecretValues(source.lastWords(pod, container).at(-1) ?? '', pod, source);
   return words === '' ? '' : `Its last output was: ${words}`;
 }
 

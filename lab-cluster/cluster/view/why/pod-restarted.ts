@@ -21,8 +21,10 @@ export const podRestarted = defineQuestion<Pod>({
     const end = status?.lastState?.terminated;
     if (status === undefined || end === undefined) return undefined;
     const found = containerEnd(pod, status, end, source);
-    const state = `is running again after ${counted(status.restartCount, 'restart')}`;
+
     const isOver = source.dateMs - parseDateMs(end.finishedAt ?? status.state?.running?.startedAt ?? '') > RECOVERED_MS;
+    const isInLoop = looping !== undefined && !isOver;
+    const state = isInLoop ? 'keeps restarting' : `is running again after ${counted(status.restartCount, 'restart')}`;
     return { state, ...found, ...(looping === undefined && { isPast: true }), ...(isOver && { isHarmless: true, isExamined: true }) };
   },
 });

@@ -10,7 +10,7 @@ function answer(line: string): readonly string[] {
   const { verdict, text, steps, next, faults, standing = 'lasting' } = whyOf(source, first);
   const facts = steps.map((step) => `${faults?.includes(step) === true ? '!' : '-'} ${step}`);
   return [
-    verdict === 'broken' ? text : `${verdict === 'works' ? 'OK' : 'Assumed'}: ${text}`,
+    verdict === 'broken' || verdict === 'waiting' ? text : `${verdict === 'works' ? 'OK' : 'Assumed'}: ${text}`,
     ...(standing === 'lasting' ? [] : [`(${standing})`]),
     ...facts,
     ...(next === '' ? [] : [`> ${next}`]),

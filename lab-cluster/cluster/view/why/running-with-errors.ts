@@ -6,6 +6,7 @@ import { failedRemoteCall } from './causes/network-errors.ts';
 import { podsBehind } from './owned-pods.ts';
 import { defineQuestion } from './question.ts';
 import { quoted } from './words.ts';
+import { withoutSecretValues } from './hidden-secrets.ts';
 
 /** A program that has printed more since its error has probably overcome it. */
 const NEWEST_LINES = 2;
@@ -24,7 +25,8 @@ export const podReportsError = defineQuestion<Pod>({
         if (container === undefined) continue;
         const cause = failedRemoteCall(line, { pod, container, source, ask });
         if (cause === undefined || cause.isAssumed === true) continue;
-        const because = `container ${name} prints ${quoted(line)}; the cause is that ${cause.because}`;
+        const output = withoutSecretValues(line, pod, source);
+        const because = `container ${name} prints ${quoted(output)}; the cause is that ${cause.because}`;
         return {
           state: 'runs with errors',
           container: name,

@@ -43,6 +43,12 @@ export function standingOf(finding: Finding, asked: KubeObject, source: WhySourc
   return isSuspended || onlyWaits || cause === 'scaled-to-zero' || finding.isHarmless === true ? 'idle' : 'lasting';
 }
 
+/** A cordoned node, a suspended CronJob and a workload with an idle autoscaler do what they were told. Other idle objects do not work yet. */
+export function isWaiting(standing: Standing, { kind }: KubeObject, { subject }: Facts): boolean {
+  if (standing !== 'idle') return standing === 'transient';
+  return kind !== 'Node' && kind !== 'CronJob' && (subject?.kind !== 'HorizontalPodAutoscaler' || kind === subject.kind);
+}
+
 function isPendingClaim(object: KubeObject): boolean {
   return object.kind === 'PersistentVolumeClaim' && valueAt(object, ['status', 'phase']) !== 'Lost';
 }

@@ -9,6 +9,7 @@ import type { StartProblem } from '../../../components/node/images/conditions/co
 import { mountFieldOf } from './causes/failure.ts';
 import { ownedBy } from './owned-pods.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
+import { withoutSecretValues } from './hidden-secrets.ts';
 
 const STATES: Readonly<Record<StartProblem['effect'], string>> = {
   exit: 'cannot start',
@@ -67,7 +68,13 @@ function findingOf(pod: Pod, source: WhySource, effects?: readonly StartProblem[
     // Other containers of the pod reach a server on 127.0.0.1.
     if ((effect === 'loopback' || effect === 'refuse') && containerStatuses.length > 1) continue;
     const isRestarting = effect === 'exit' && restartCount > 0;
-    const words = effect === 'exit' && state?.running === undefined ? source.lastWords(pod, name).slice(-3) : [];
+    const words =
+      effect === 'exit' && state?.running === undefined
+        ? source
+            .lastWords(pod, name)
+            .slice(-3)
+            .map((line) => withoutSecretValues(line, pod, source))
+        : [];
     return {
       state: isRestarting ? 'keeps restarting' : STATES[effect],
       subject: pod,

@@ -187,10 +187,10 @@ beforeAll(() => {
 });
 
 test.each([
-  ['deployments/sound/web', 'works', /^Deployment web has no known problem\.$/, /^$/],
-  ['services/sound/web', 'works', /^Service web has no known problem\.$/, /^$/],
-  ['deployments/kube-system/coredns', 'works', /no known problem/, /^$/],
-  ['services/kube-system/kube-dns', 'works', /no known problem/, /^$/],
+  ['deployments/sound/web', 'works', /^Deployment web has (\d) of \1 pods? ready\.$/, /^$/],
+  ['services/sound/web', 'works', /^Service web selects \d ready pods?\.$/, /^$/],
+  ['deployments/kube-system/coredns', 'works', /has 2 of 2 pods ready/, /^$/],
+  ['services/kube-system/kube-dns', 'works', /selects 2 ready pods/, /^$/],
   ['deployments/unknown/web', 'assumed', /does not know the image ghcr\.io\/acme\/shop.*listens on port 8080/, /--images DIR/],
   ['services/unknown/web', 'assumed', /does not know the image ghcr\.io\/acme\/shop/, /--images DIR/],
   ['deployments/placeholder/web', 'assumed', /runs a placeholder/, /--images DIR/],
@@ -203,7 +203,7 @@ test.each([
   ['serviceaccounts/operator/default', 'works', /no known problem/, /^$/],
   ['serviceaccounts/sibling/shop-leader', 'broken', /may not list services in the namespace sibling\.$/, /rolebinding/],
   ['deployments/scheduler/web', 'assumed', /does not simulate the scheduler picky/, /^$/],
-  ['deployments/supplied/web', 'works', /no known problem/, /^$/],
+  ['deployments/supplied/web', 'works', /has 1 of 1 pod ready/, /^$/],
   ['deployments/invented/web', 'assumed', /a stand-in/, /^$/],
   ['services/loopback/web', 'broken', /127\.0\.0\.1/, /0\.0\.0\.0/],
   ['services/port/web', 'broken', /(?=.*8111).*\b80\b/, /targetPort to 80/],

@@ -5,8 +5,11 @@ import type { AssumptionName, Verdict } from '../../../clients/application/model
 import type { Cause, MistakeIdentity, ObjectIdentity } from './cause.ts';
 
 export interface Why {
-  /** `broken` exactly if `isProblem`. `assumed`: the result rests on something that the simulation does not know. */
-  readonly verdict: Verdict;
+  /**
+   * Screens are red exactly for `broken`. `waiting`: it does not work yet, because it is starting or idle.
+   * `assumed`: the result rests on something that the simulation does not know.
+   */
+  readonly verdict: Verdict | 'waiting';
   /** What `text` says, for code: the problem, or else the first risk. Absent without either, and in answers about etcd or a request. */
   readonly cause?: Cause;
   /** The further mistakes that the answer mentions. */
@@ -14,18 +17,18 @@ export interface Why {
 
   /** What the simulation assumes, as sentences. A broken object can have assumptions too. */
   readonly assumed: readonly string[];
-  /** False if the object has no problem. Then `text` describes its state. */
+  /** True if it is broken, or its standing is `transient`. Otherwise `text` describes its state. */
   readonly isProblem: boolean;
   /** One sentence, with the name of the object. */
   readonly text: string;
-  /** The cause alone, as a clause. Empty without a problem. */
+  /** The cause alone, as a clause. Empty unless `hasFinding`. */
   readonly because: string;
   readonly steps: readonly string[];
   /** What the user can do. Empty if the cluster goes on by itself. */
   readonly next: string;
   /** The steps that name an active fault. Absent without one. */
   readonly faults?: readonly string[];
-  /** True if the object is not broken, and `text` names a risk: it can hang, may fail, or calls a broken Service. */
+  /** True if the object is not broken, and `text` names a risk: it can hang, may fail, calls a broken Service, has recovered or is idle. */
   readonly hasRisk?: true;
 
   /** `assumed` with its facts. Each one can change the result of this object. */
@@ -36,6 +39,8 @@ export interface Why {
   readonly place?: { readonly object: ObjectIdentity; readonly path: Path };
   /** Present if the state of the object needs an explanation. */
   readonly standing?: Standing;
+  /** What the problem means for a rollout: `The rollout is stuck. The 3 old pods still serve.` It is also the first step. */
+  readonly outcome?: string;
   readonly short?: ShortAnswer;
   /** It is broken here, but the simulation cannot tell whether a real cluster fails too. */
   readonly isUncertain?: true;
@@ -78,4 +83,9 @@ export interface ShortAnswer extends Brief {
   readonly ownState: string;
   /** The sentence of the answer without the name of the pod. */
   readonly text: string;
+}
+
+/** The object has a problem, has had one, or is idle. That can explain a missed goal or a lost request, whatever the verdict. */
+export function hasFinding({ isProblem, hasRisk, standing }: Why): boolean {
+  return isProblem || (hasRisk === true && standing !== undefined);
 }

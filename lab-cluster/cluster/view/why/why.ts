@@ -11,16 +11,17 @@ import { causeOfFinding } from './cause-of-finding.ts';
 import { chainOf, mistakeIdentityOf } from './cause.ts';
 import { withCause } from './causes/find-cause.ts';
 import { placeOf } from './faulty-field.ts';
-import { withWrittenMistake } from './mistakes.ts';
+import { withWrittenMistake, ownMistakes } from './mistakes.ts';
 import type { Finding, Remark, WhySource } from './question.ts';
 import { questions } from './registry.ts';
 import { remarksOf } from './remarks.ts';
 import { shortAnswerOf, withBrief } from './short-answer.ts';
-import { standingOf } from './standing.ts';
+import { standingOf, isWaiting } from './standing.ts';
 import { isUncertain, isUnserved } from './uncertainty.ts';
 import type { Why } from './why-types.ts';
 import { sentence } from './words.ts';
 import { withInventedContent } from './invented-content.ts';
+import { healthyState, stuckRollout } from './outcome.ts';
 
 export type { Why };
 
@@ -54,11 +55,11 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
   const faults = faultsOf(source, object, [...inquiry.troubled]);
   const named = faults.map(({ id, title }) => `Fault ${id} is active: ${title}.`);
   const remarks = remarksOf(stored, finding, source, (other) => inquiry.findingOf(other, 1));
-  const isBroken = finding !== undefined && finding.isAssumed !== true && finding.isHarmless !== true;
+  const isFound = finding !== undefined && finding.isAssumed !== true && finding.isHarmless !== true;
   const general = assumptionsOf(stored, source);
   const assumptions = assumptionsOfAnswer(general, finding, remarks);
   const facts = finding ?? (remarks[0] && { ...remarks[0].facts });
-  const cause = facts && causeOfFinding(facts, stored);
+  const cause = facts && causeOfFinding(facts, stored, source);
   const remarked = remarks.flatMap((remark) => remark.facts?.mistake ?? []).map(mistakeIdentityOf);
   const hasGap = general.some((each) => each.name !== 'stand-in' && each.name !== 'substitute' && each.name !== 'not-run');
   const common = {
@@ -80,25 +81,32 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
       const state = risk.outcome === 'can-hang' ? 'can hang later' : risk.state;
       return { ...common, text: sentence(`${name} ${state}: ${risk.because}`), steps, ...advising(risk.next), hasRisk: true };
     }
-    const text = first === undefined ? `${name} has no known problem.` : sentence(`${name} is only assumed to work: ${first.text}`);
+    const text =
+      first === undefined
+        ? `${name} ${healthyState(object, source) ?? 'has no known problem'}.`
+        : sentence(`${name} is only assumed to work: ${first.text}`);
     return { ...common, text, steps, next: first?.next ?? '' };
   }
   const { state, because } = finding;
+  const standing = standingOf(finding, stored, source, faults.length > 0);
+  const outcome = isFound && standing === 'lasting' ? stuckRollout(object, finding, source) : undefined;
   const explained = {
     ...common,
     text: sentence(`${name} ${state}: ${because}`),
-    steps: [...(finding.steps ?? []).map(sentence), ...remarks.map(remarkText), ...named],
-    standing: standingOf(finding, stored, source, faults.length > 0),
+    steps: [...(outcome === undefined ? [] : [outcome]), ...(finding.steps ?? []).map(sentence), ...remarks.map(remarkText), ...named],
+    standing,
+    ...(outcome !== undefined && { outcome }),
     short: shortAnswerOf(finding, object),
   };
-  if (!isBroken) return { ...explained, ...advising(finding.next) };
+  if (!isFound) return { ...explained, ...advising(finding.next) };
   const fault = faults.at(-1);
   // The advice for a lost node undoes its fault too, and says what happens otherwise.
   const isUndone = fault === undefined || (finding.lostNode !== undefined && fault.concerns.includes(`node/${finding.lostNode}`));
+  const isBroken = standing === 'lasting' || ownMistakes(stored, source).some((mistake) => mistake.outcome === 'fails');
   return {
     ...explained,
-    verdict: 'broken',
-    isProblem: true,
+    verdict: isBroken ? 'broken' : isWaiting(standing, stored, finding) ? 'waiting' : common.verdict,
+    ...(isBroken || standing === 'transient' ? { isProblem: true } : { hasRisk: true }),
     because,
     ...advising(isUndone ? finding.next : inCluster(fault.repair)),
     ...(named.length > 0 && { faults: named }),

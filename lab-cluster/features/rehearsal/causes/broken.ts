@@ -1,6 +1,7 @@
 // Explains all other symptoms by the answer of `why`, and by the mistake that this answer names.
 import { defineCause } from './cause.ts';
 import { shownMistake, fromMistake } from './evidence.ts';
+import { hasFinding } from '../../../cluster/view/why/why-types.ts';
 
 export const broken = defineCause({
   name: 'broken',
@@ -14,7 +15,8 @@ export const broken = defineCause({
       if (mistake !== undefined) return fromMistake(mistake);
       const why = run.cluster.why(run.keyOf(object));
       // In the middle of a scenario, `why` would blame any pod that is starting.
-      if (why?.isProblem !== true || (symptom.type === 'loss' && symptom.fate !== 'no-pods' && run.disturbance !== 'none')) continue;
+      if (why === undefined || !hasFinding(why) || (symptom.type === 'loss' && symptom.fate !== 'no-pods' && run.disturbance !== 'none'))
+        continue;
       const field = why.place?.object.uid === object.metadata.uid ? why.place.path : [];
       return { object, field, because: why.because, advice: why.next };
     }

@@ -3,6 +3,7 @@ import { workloadOf } from '../../../clients/application/workload.ts';
 import { lastingStatuses } from '../run/workloads.ts';
 import { defineCause } from './cause.ts';
 import { eventsOf, mistakesOf, fromMistake } from './evidence.ts';
+import { hasFinding } from '../../../cluster/view/why/why-types.ts';
 
 export const keepsRestarting = defineCause({
   name: 'keeps-restarting',
@@ -25,7 +26,7 @@ export const keepsRestarting = defineCause({
     const why = run.cluster.why(run.keyOf(workload.object));
     const isBackUp = status?.restartCount === 1 && status.ready && workload.object.kind !== 'Pod';
     // While the container is down, or with a cause in the manifests, `why` knows more.
-    if (why?.isProblem && !(isBackUp && why.cause?.origin === 'program')) return undefined;
+    if (why !== undefined && hasFinding(why) && !(isBackUp && why.cause?.origin === 'program')) return undefined;
     const field = workload.containers.find(({ container }) => container.name === status?.name)?.path;
     const { reason, exitCode } = status?.lastState?.terminated ?? {};
     return status && { field, because: `container ${status.name} exits on its own (${reason}, exit code ${exitCode})` };

@@ -8,6 +8,7 @@ import { kindKeyOf } from '../../../clients/application/surroundings.ts';
 import { chainOf } from '../../../cluster/view/why/cause.ts';
 import type { Run } from './run.ts';
 import { wantedPods } from './workloads.ts';
+import { hasFinding } from '../../../cluster/view/why/why-types.ts';
 
 /** Load balancers, proxies and the first metrics come later than the pods. */
 const LATE_PARTS_SECONDS = 90;
@@ -75,9 +76,9 @@ function noteAssumptions(run: Run): void {
     const why = run.cluster.why(run.keyOf(object));
     if (why?.assumptions?.some(({ name }) => name === 'not-run'))
       run.assumptions.add(`${object.kind} ${object.metadata.name} was not run, so nothing shows that it succeeds.`);
-    else if (why?.isProblem && why.standing === 'idle' && why.place?.object.uid === object.metadata.uid)
+    else if (why && hasFinding(why) && why.standing === 'idle' && why.place?.object.uid === object.metadata.uid)
       run.assumptions.add(`${why.text} No pod fails because of that, so it is not a finding.`);
-    else if (why?.isProblem && why.standing === 'past' && why.cause?.container !== undefined)
+    else if (why && hasFinding(why) && why.standing === 'past' && why.cause?.container !== undefined)
       run.assumptions.add(`${object.kind} ${object.metadata.name} failed at first and then recovered, which is not a finding.`);
     const own = application.assumptionsOf(object).filter((each) => each.object.metadata.uid === object.metadata.uid);
     const isCustom = kindKeyOf(object) !== object.kind;
