@@ -70,7 +70,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const diffs = new DiffDocuments(columns);
   const addresses = new ServiceAddresses(lab, () => host.hasPorts && vscode.workspace.isTrusted);
   const documents = new ObjectDocuments({ api, store, reader, clock: lab, columns, addresses, kubernetes });
-  const clusterView = new ClusterView({ extensionUri: extension.extensionUri, lab, documents, columns, addresses, reader, manifests });
+  const clusterView = new ClusterView({ extension, lab, documents, columns, addresses, reader, manifests });
   const log = createLog();
   const liveFiles = new LiveFiles({ api, store, reader, refusals, diffs, columns, log: (...lines) => log.append(...lines) });
   const keeper = new ClusterKeeper(lab, extension, (line) => log.append(line));

@@ -119,12 +119,12 @@ export { type HeaderValues, responseHeaders } from './api/shared/requests/respon
 export type { Micros, NetFault, SpanId, SpanKind } from './base/sim/sim.ts';
 export { createPictureDiffer } from './cluster/view/delta.ts';
 export { spanLines } from './cluster/view/run-output.ts';
-export { type RunStep, runSteps } from './cluster/view/run-steps.ts';
 export { type FailedProbe, failedProbeOf } from './cluster/view/failed-probe.ts';
 export { type PodHealth, podHealth } from './cluster/view/pod-health.ts';
 export type * from './cluster/view/etcd-types.ts';
 export type * from './cluster/view/picture-types.ts';
 export type { ChainTable, PacketHop, PacketOrder, Reply } from './components/network/packet-walk-types.ts';
+export type { ActionRow } from './cluster/view/picture-types.ts';
 export { flowOf } from './cluster/observe/observe-flow.ts';
 export type { CompleteWalk as PacketWalk } from './cluster/observe/observe-request.ts';
 export type * from './components/scheduler/table-types.ts';

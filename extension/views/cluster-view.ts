@@ -27,6 +27,9 @@ import { ViewOutbox } from './view-outbox.ts';
 
 /** How many spans of an episode are sent to the page. The page requests more if it needs them. */
 const maxSpans = 500;
+const openingsKey = 'kubelab.openingsSeen';
+/** After so many replays, Play passes the usual first steps quickly. */
+const slowOpenings = 3;
 
 /** It draws a preview while the page is visible, and acts on its buttons and links. */
 export interface PreviewOwner extends vscode.Disposable {
@@ -36,7 +39,7 @@ export interface PreviewOwner extends vscode.Disposable {
 }
 
 interface Services {
-  readonly extensionUri: vscode.Uri;
+  readonly extension: Pick<vscode.ExtensionContext, 'extensionUri' | 'globalState'>;
   readonly lab: LabClient;
   readonly documents: ObjectDocuments;
   readonly columns: Columns;
@@ -48,6 +51,7 @@ interface Services {
 export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Disposable {
   readonly places: FilePlaces;
   readonly #extensionUri: vscode.Uri;
+  readonly #globalState: vscode.Memento;
   readonly #lab: LabClient;
   readonly #documents: ObjectDocuments;
   readonly #columns: Columns;
@@ -75,12 +79,13 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   #previewOwner: PreviewOwner | undefined;
   #preview: Preview | undefined;
 
-  constructor({ extensionUri, lab, documents, columns, addresses, reader, manifests }: Services) {
+  constructor({ extension, lab, documents, columns, addresses, reader, manifests }: Services) {
     this.places = new FilePlaces(this.#sources, reader, manifests);
     this.#relay = new ApplicationRelay(this.places, (message) => this.#post(message));
     this.#columns = columns;
     this.#addresses = addresses;
-    this.#extensionUri = extensionUri;
+    this.#extensionUri = extension.extensionUri;
+    this.#globalState = extension.globalState;
     this.#lab = lab;
     this.#documents = documents;
     this.#savedSources = createMemo<SavedPlace>(lab, 'sources', (saved) => {
@@ -350,6 +355,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#postServices();
     if (!host.hasPorts) this.#post({ type: 'noPorts' });
     this.#postAnalogy();
+    this.#postKnowsOpening();
     this.#post({ type: 'lesson', strip: this.#strip });
     if (this.#preview !== undefined) this.#post({ type: 'preview', preview: this.#preview });
     this.#previewOwner?.setVisible(true);
@@ -388,6 +394,14 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   #postServices(): void {
     this.#post({ type: 'services', ports: this.#addresses.ports });
+  }
+
+  get #openingsSeen(): number {
+    return Number(this.#globalState.get(openingsKey)) || 0;
+  }
+
+  #postKnowsOpening(): void {
+    if (this.#openingsSeen >= slowOpenings) this.#post({ type: 'knowsOpening' });
   }
 
   #postAnalogy(): void {
@@ -442,6 +456,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       case 'replay':
         this.#isReplaying = message.isPlaying;
         return;
+      case 'openingSeen':
+        await this.#globalState.update(openingsKey, this.#openingsSeen + 1);
+        return this.#postKnowsOpening();
       case 'copy':
         await vscode.env.clipboard.writeText(message.text);
         return;

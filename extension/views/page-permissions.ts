@@ -17,6 +17,7 @@ export const allowedMethods: ReadonlySet<string> = new Set<ViewMethod>([
   'follow',
   'application',
   'followApplication',
+  'actions',
   'episodes',
   'episode',
   'requests',

@@ -25,6 +25,7 @@ import type { Why } from './view/why/why.ts';
 import type { DiagramObserver } from './observe/observe-diagram.ts';
 import type { ApplicationObserver } from './observe/observe-application.ts';
 import type { StoredChange, StoreObserver } from './observe/observe-store.ts';
+import type { OwnWork } from './observe/own-work.ts';
 import type { KubectlProcess } from './inputs/kubectl-process.ts';
 import type { NetworkSources } from './wiring/cluster-network.ts';
 import type { Login } from './inputs/logins.ts';
@@ -161,6 +162,7 @@ export interface Action<Result = unknown> {
 export interface ClusterParts extends NetworkSources {
   /** The objects in etcd, now and earlier. */
   readonly store: StoreObserver;
+  readonly ownWork: OwnWork;
   /** The model of these objects: their links, mistakes and assumptions. */
   readonly application: ApplicationObserver;
   /** The images that exist, with the simulated registry. */

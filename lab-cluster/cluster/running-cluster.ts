@@ -25,6 +25,8 @@ import type { ChosenParts } from './wiring/chosen-parts.ts';
 import { listActions } from './observe/observe-actions.ts';
 import { bootSteps } from './observe/observe-boot.ts';
 import { answerRead, frozenRead, isReadOfTheStore } from './observe/observe-read.ts';
+import { storyOf } from './observe/observe-story.ts';
+import { OwnWork } from './observe/own-work.ts';
 import { verdictsAt } from './observe/observe-verdicts.ts';
 import { explain } from './observe/observe-why.ts';
 import { type KubectlProcess, actionOf, describeRequest, objectOf } from './inputs/kubectl-process.ts';
@@ -133,7 +135,8 @@ export class RunningCluster implements Cluster {
       return (release = typeof server === 'object' ? server.release : release);
     });
     const application = new ApplicationObserver(packets.requests, this.#store, assembly.catalogue, assembly);
-    this.parts = { kernel, machines, kubectl, store: this.#store, application, images: assembly.catalogue, packets, answers: {} };
+    const ownWork = new OwnWork(kernel.trace, this.#store);
+    this.parts = { kernel, machines, kubectl, store: this.#store, ownWork, application, images: assembly.catalogue, packets, answers: {} };
     this.#pictures = new PictureMaker({ kernel, machines, observer: this.#store, controllers, hidesCauses: () => this.faults.hidesCauses });
     const world = { ...this.parts, switches: new Switches(kernel, this.#pictures) };
     this.faults = new FaultBoard(world, (span) => this.#roots.push(span));
@@ -326,7 +329,7 @@ export class RunningCluster implements Cluster {
   }
 
   explain(what: { readonly span?: SpanId; readonly object?: string; readonly timeUs?: Micros }): Explanation {
-    return explain(this.#whyParts, what);
+    return explain(this.#whyParts, what, (object, newest) => storyOf(this, object, newest, what.timeUs));
   }
 
   why(object: string, timeUs?: Micros): Why | undefined {

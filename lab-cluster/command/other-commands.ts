@@ -47,6 +47,7 @@ async function runOtherCommand(args: OtherArguments, output: Output): Promise<nu
     case 'test':
       return runRehearsal(args, output);
     case 'why':
+    case 'flow':
     case 'packet':
     case 'traffic':
     case 'machine':

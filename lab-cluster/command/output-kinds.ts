@@ -1,6 +1,7 @@
 // The kinds of files that commands write, and how to recognise an earlier one by its first bytes.
 import { constants, gunzipSync } from 'node:zlib';
 import { isJunitXml } from '../base/text/junit.ts';
+import { isSvg } from '../base/text/xml.ts';
 
 export interface OutputKind {
   /** Completes "it is not …". */
@@ -20,7 +21,7 @@ export const OUTPUT_KINDS = {
   trace: { name: 'an earlier trace', matches: textLike(/^\s*\{\s*"traceHash":/) },
   junit: { name: 'a JUnit report', matches: (start) => isJunitXml(start.toString()), createsFolders: true },
   csv: { name: 'the table of a class', matches: textLike(/^\uFEFF"Name","File",/), createsFolders: true },
-  svg: { name: 'an SVG image', matches: textLike(/^\s*(?:<[?!][^]*)?<svg\b/) },
+  svg: { name: 'an SVG image', matches: (start) => isSvg(start.toString()) },
   session: { name: 'a session file', matches: isSession, mode: 0o600 },
   auditLog: { name: 'an audit log', matches: textLike(/^(?:\{.*"auditID":|\S+ AUDIT: )/) },
   kubeconfig: { name: 'a kubeconfig that kubelab wrote', matches: isOwnKubeconfig },

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { terminalOf } from '../host/node/terminal-output.ts';
+import { pod } from '../testing/fixtures/flow-actions.ts';
 import { parseArguments } from './arguments.ts';
 import { run } from './run.ts';
 import { RunScreen } from './run-screen.ts';
@@ -38,9 +39,9 @@ spec: {template: {spec: {serviceAccountName: nobody, restartPolicy: Never, conta
 `;
 
 /** Without `columns`, the output is a pipe. */
-async function printed(columns: number | undefined, ...flags: readonly string[]): Promise<string> {
+async function printed(yaml: string, columns: number | undefined, ...flags: readonly string[]): Promise<string> {
   const file = path.join(folder, 'app.yaml');
-  writeFileSync(file, manifests);
+  writeFileSync(file, yaml);
   const args = parseArguments(['run', file, ...flags]);
   let text = '';
   // The line of progress depends on the computer's speed.
@@ -51,16 +52,16 @@ async function printed(columns: number | undefined, ...flags: readonly string[])
 }
 
 test('a terminal gets the steps that matter, within its width', async () => {
-  const text = await printed(80);
+  const text = await printed(manifests, 80);
   expect(text.split('\n').filter(({ length }) => length > 80)).toEqual([]);
   const steps = text.slice(text.indexOf('\n\n') + 2, text.indexOf('idle at'));
   await expect(steps).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata', 'run-screen.txt'));
 });
 
 test('--all gives a terminal what a pipe gets', async () => {
-  const piped = await printed(undefined);
+  const piped = await printed(manifests, undefined);
   expect(piped).toContain('→ API server → etcd');
-  expect(await printed(80, '--all')).toBe(piped);
+  expect(await printed(manifests, 80, '--all')).toBe(piped);
 });
 
 test.each([
@@ -75,13 +76,37 @@ test.each([
   expect(text).toBe(expected);
 });
 
-test('a narrow terminal gets the actor in the sentence, and a long word in pieces', () => {
+test('a narrow terminal gets a long word in pieces', () => {
   const lines: string[] = [];
   const screen = new RunScreen({
     columns: 30,
     showProgress() {},
     write: (parts) => void lines.push(parts.map(({ text }) => text).join('')),
   });
-  screen.steps([{ startUs: 9_500_000, actor: 'Runtime', text: `pulled ${'x'.repeat(30)}`, more: '2 times', hasFailed: false }]);
-  expect(lines).toEqual(['9.5 s   Runtime pulled', `        ${'x'.repeat(22)}`, `        ${'x'.repeat(8)} (2 times)`]);
+  screen.say(`pulled ${'x'.repeat(30)} twice`, 'bad', '✗');
+  expect(lines).toEqual(['✗ pulled', `  ${'x'.repeat(28)}`, '  xx twice']);
+});
+
+test.each([200, undefined])('with %s columns, a run reports a liveness probe that fails later', async (columns) => {
+  const probe = 'livenessProbe: {exec: {command: [cat, /tmp/beat]}, periodSeconds: 5}';
+  const text = await printed(
+    pod('till', `image: busybox, command: [sh, -c, "touch /tmp/beat; sleep 20; rm /tmp/beat; sleep 900"], ${probe}`),
+    columns,
+  );
+  expect(text).toMatch(/liveness/);
+  expect(text).not.toContain('no known problem');
+});
+
+test('a CronJob that skips runs with Forbid is not called broken', async () => {
+  const job = '{spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: busybox, command: [sleep, "150"]}]}}}}';
+  const cronJob = `{apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {schedule: "* * * * *", concurrencyPolicy: Forbid, jobTemplate: ${job}}}`;
+  const text = await printed(cronJob, 200, '--until', '300s');
+  expect(text).toMatch(/─ .*CronJob controller/);
+  expect(text).not.toMatch(/✗|does not work/);
+});
+
+test('the detailed log has the pull of an image before the start of its container', async () => {
+  const text = await printed(pod('till', 'image: "nginx:1.27"'), undefined);
+  const [pulled, started] = [text.search(/registry has|pulled/i), text.search(/started (?:the )?container/i)];
+  expect(0 < pulled && pulled < started, text).toBe(true);
 });

@@ -1,16 +1,6 @@
 // `kubelab run`: creates a cluster, applies manifests, runs until the condition is met or the cluster is idle, and prints the
 // steps.
-import {
-  bootToIdle,
-  type Cluster,
-  createCluster,
-  ImageCatalogue,
-  outsidePorts,
-  probeWaits,
-  releaseTitle,
-  runSteps,
-  spanLines,
-} from '../index.ts';
+import { bootToIdle, type Cluster, createCluster, ImageCatalogue, outsidePorts, probeWaits, releaseTitle, spanLines } from '../index.ts';
 import type { Output, Tone } from '../host/node/terminal-output.ts';
 import type { RunArguments } from './arguments.ts';
 import { syntaxLines } from './check-file.ts';
@@ -18,6 +8,7 @@ import { type Until, parseCondition } from './condition.ts';
 import { loadOtherCommands } from './load-other-commands.ts';
 import { Applier } from './run-apply.ts';
 import { attempt, clusterOptionsOf, failNode, prepareRun, RUN_LIMIT_US, secondsText, traceText, writeOutput } from './run-flags.ts';
+import { flowsOfRun } from './run-flows.ts';
 import { readRunInputs } from './run-inputs.ts';
 import { RunProgress } from './run-progress.ts';
 import { RunScreen } from './run-screen.ts';
@@ -77,10 +68,12 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   const end = outcome(cluster, until, reached);
   const { fail } = args;
   const failure = reached && fail !== undefined ? progress.during(`without ${fail}`, (stepped) => failNode(cluster, fail, stepped)) : [];
+  const told = { files: args.files, roots, hasErrors: !applied, hasFailedNode: failure.length > 0 };
+  const flows = (screen ?? sequence) === undefined ? [] : flowsOfRun(cluster, told);
   const spans = cluster.eachSpan(startUs, cluster.nowUs, false);
   say('');
   for (const line of droppedStepLines(cluster, startUs)) say(line, 'risky');
-  if (screen !== undefined) screen.steps(runSteps(spans));
+  if (screen !== undefined) for (const flow of flows) screen.flow(flow);
   else if (output.outAll !== undefined) output.outAll(spanLines(spans));
   else for (const line of spanLines(spans)) say(line);
   say('');
@@ -91,8 +84,7 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   for (const line of outsideLines(outsidePorts(cluster.parts))) say(line);
   say(end, reached ? 'plain' : 'bad');
   for (const line of failure) say(line);
-  const drawn = (): string =>
-    loadOtherCommands().sequenceOfRun(cluster, { files: args.files, roots, hasErrors: !applied, hasFailedNode: failure.length > 0 });
+  const drawn = (): string => loadOtherCommands().sequenceOfRun(flows);
   const written = [writeOutput(output, trace, () => traceText(cluster)), writeOutput(output, sequence, drawn)].every(Boolean);
   say(`trace hash: ${cluster.traceHash}`, 'faint');
   screen?.say('--all prints every step and assumption', 'faint');

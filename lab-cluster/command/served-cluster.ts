@@ -1,4 +1,4 @@
-// Runs the commands `why`, `packet`, `traffic`, `machine`, `component` and `fault` against a served cluster, over HTTPS.
+// Runs the commands `why`, `flow`, `packet`, `traffic`, `machine`, `component` and `fault` against a served cluster, over HTTPS.
 import type { ClusterCommand } from '../features/cluster-commands/arguments.ts';
 import { beginCommand } from '../features/cluster-commands/commands.ts';
 import { messageIn, type Question } from '../features/cluster-commands/questions.ts';
@@ -6,15 +6,18 @@ import { LAB_PATH, type ServedMethod } from '../host/gateway.ts';
 import { errorCode } from '../host/node/disk/error-code.ts';
 import { type ClusterClient, openKubeconfig } from './kubeconfig-client.ts';
 import { kubectlFiles } from './kubeconfig-files.ts';
+import { checkOutput } from './output-file.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { expectedMessage } from '../base/text/internal-error.ts';
 
 /** Returns the exit code. */
 export function runOnServedCluster(args: ClusterCommand, output: Output): Promise<0 | 1> {
   return withServedCluster(args, output, async (askCluster, namespace) => {
-    const command = beginCommand(args, namespace);
+    const command = beginCommand(args, namespace, output.terminal?.columns);
     let step = command.next();
     while (step.done !== true) step = command.next(await askCluster(step.value));
+    const { svg } = step.value;
+    if (svg !== undefined) checkOutput(svg.path, 'svg').write(svg.text);
     for (const line of step.value.lines) output.out(line);
     return step.value.exitCode;
   });

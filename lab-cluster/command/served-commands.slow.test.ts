@@ -1,4 +1,5 @@
 // Tests the commands that act on a served cluster: `kubelab machine`, `kubelab packet`, and `kubelab why` about what only the trace knows.
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ServedLab } from '../testing/fixtures/served-lab.ts';
 import { parseArguments } from './arguments.ts';
@@ -45,6 +46,15 @@ async function startCluster(): Promise<void> {
 
 beforeAll(startCluster);
 afterAll(() => lab.stop());
+
+test('kubelab flow prints the latest packet, a read of kubectl, and the list', async () => {
+  await kubelab('packet svc/web');
+  expect(await kubelab(`flow --sequence ${lab.kubeconfig}.svg`)).toMatch(/^0 +● a request to web\n.*├─ The client.*Wrote the sequence/s);
+  expect(readFileSync(`${lab.kubeconfig}.svg`, 'utf8')).toContain('Sequence diagram: a request to web');
+  expect(await kubelab(`flow --sequence ${lab.kubeconfig}`)).toMatch(/^1 error: .* is not an SVG image/);
+  await lab.request('GET', `${CORE}/pods`, { headers: { 'Kubectl-Command': 'kubectl get', 'Kubectl-Session': 'a' } });
+  expect(await kubelab('flow list')).toMatch(/change +create Pod web\n.*read +list pods in default$/s);
+});
 
 describe('kubelab packet', () => {
   test('prints the path with its rules, and what assigned each address', async () => {

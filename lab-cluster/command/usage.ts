@@ -25,6 +25,7 @@ Run a cluster:
   etcd snapshot …      inspect an etcd snapshot, or restore a cluster from it
 Work with the cluster of "kubelab serve":
   why KIND/NAME        explain why an object is not as you want it
+  flow [ID|list]       print what your latest action caused, step by step
   packet KIND/NAME     send a packet to a Service or pod, and print its path
   traffic ACTION       send steady requests to a Service, Ingress or route
   fault ACTION         inject a fault, see its effect, and repair it
@@ -37,7 +38,6 @@ Teach:
   lesson check FOLDER  try a lesson that you have written
   grade FOLDER         grade the hand-ins of a class, or a learner's files
   page                 write the course, or your own lessons, as a web app
-
 kubelab COMMAND --help has the details. kubelab --version prints the version.
 kubelab help WORDS searches the manual. kubelab help manual lists its pages.`;
 

@@ -138,7 +138,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
 
   'lab-cluster/features/cluster-commands': {
-    ours: lab('base', 'api', 'clients/kubectl'),
+    ours: lab('base', 'api', 'clients/kubectl', 'clients/drawing'),
     types: lab('components', 'cluster', 'clients/sources/application-files.ts'),
     packages: [],
   },

@@ -37,6 +37,7 @@ export function createFakeEditor(scene: Scene): EditorApi & { send(message: ToVi
         return scene.episode;
       case 'timeline':
         return { ...scene.timeline, traceHash: '' };
+      case 'actions':
       case 'requests':
       case 'flows':
       case 'activity':

@@ -154,7 +154,7 @@ export class SequenceElement extends ViewElement {
     event.preventDefault();
     event.stopPropagation();
     const band = bands[current];
-    if (move === 0 && band !== undefined) this.#send('kl-message', { span: band.messages.at(-1)?.span, step: band.number });
+    if (move === 0 && band !== undefined) this.#send('kl-message', { span: band.messages.at(-1)?.span ?? band.span, step: band.number });
     else this.#choose(Math.max(0, Math.min(current + move, bands.length - 1)));
   };
 

@@ -114,6 +114,8 @@ export class Conductor implements UserActions {
         return this.#store.dispatch({ do: 'sources', sources: message.sources });
       case 'services':
         return this.#store.dispatch({ do: 'services', ports: message.ports });
+      case 'knowsOpening':
+        return this.#store.dispatch({ do: 'switch', part: { knowsOpening: true } });
       case 'noPorts':
         return this.#store.dispatch({ do: 'services', ports: [], hasPorts: false });
       case 'analogy':

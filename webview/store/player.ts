@@ -2,28 +2,43 @@
 import type { SpanId } from '../../lab-cluster/index.ts';
 import { endOf, isOpen } from './episodes.ts';
 import { isOwn } from './loops.ts';
+import { plainText } from './steps.ts';
 import { pictureOf, shownFlow } from './subject.ts';
 import type { ViewData } from './view-data.ts';
 import type { ViewStore } from './view-store.ts';
 
-const stepMs = 2500;
+const minStepMs = 2500;
+/** A longer sentence gets the time to read it. */
+const letterMs = 40;
+const routineMs = 400;
 /** Longer than kube-proxy waits between two updates of its rules. */
 const quietUs = 1_500_000;
 /** Some actions never settle, such as a pod that keeps crashing. */
 const patienceUs = 20_000_000;
 
-export function createPlayer(store: ViewStore) {
+export function createPlayer(store: ViewStore, onOpeningSeen: () => void) {
   let timer: ReturnType<typeof setTimeout> | undefined;
+
+  function wait(): void {
+    const { state } = store;
+    const { sentence = [], isRoutine } = shownFlow(state)?.steps[pictureOf(state).step - 1] ?? {};
+    const isLast = pictureOf(state).step === shownFlow(state)?.steps.length;
+    timer = setTimeout(
+      next,
+      isRoutine && state.knowsOpening && !isLast ? routineMs : Math.max(minStepMs, plainText(sentence).length * letterMs),
+    );
+  }
 
   function next(): void {
     const { state } = store;
     if (!state.playing) return;
     const { step } = pictureOf(state);
     const flow = shownFlow(state);
+    if (!state.knowsOpening && flow?.steps.findLast(({ isRoutine }) => isRoutine)?.number === step) onOpeningSeen();
     if (step < (flow?.steps.length ?? 0)) store.dispatch({ do: 'step', step: step + 1 });
     else if (flow?.kind !== 'action' || flow.root !== state.lab?.newest || state.lab.paused || hasSettled(state, flow.root))
       return store.dispatch({ do: 'live' });
-    timer = setTimeout(next, stepMs);
+    wait();
   }
 
   return {
@@ -31,7 +46,7 @@ export function createPlayer(store: ViewStore) {
       clearTimeout(timer);
       if (pictureOf(store.state).step === 0) return;
       store.dispatch({ do: 'playing', playing: true });
-      timer = setTimeout(next, stepMs);
+      wait();
     },
     stop(): void {
       clearTimeout(timer);

@@ -15,6 +15,7 @@ function bench(episode = ordinary.episode) {
   const answers: Record<string, unknown> = {
     episodes: [{ root: 1, title: '', startUs: 0 }],
     episode,
+    actions: [],
     timeline: { ...ordinary.timeline, traceHash: '' },
   };
   const host: HostLink = {
@@ -44,10 +45,10 @@ describe('the poller', () => {
     const { lab, asked } = bench();
     lab({ revision: 5 });
     await vi.advanceTimersByTimeAsync(3000);
-    expect(asked).toEqual(['episodes', 'episode', 'flow', 'timeline']);
+    expect(asked).toEqual(['episodes', 'episode', 'flow', 'timeline', 'actions']);
     lab({ revision: 5, timeUs: 99 });
     await vi.advanceTimersByTimeAsync(3000);
-    expect(asked).toHaveLength(4);
+    expect(asked).toHaveLength(5);
   });
 
   it('requests them again after an action without a new revision, such as a killed process or a dry run', async () => {

@@ -125,7 +125,7 @@ export class Poller {
       }
       const { episode, flow } = this.#store.state;
       if (episode?.truncated === true && flow?.root === episode.root ? isLongDue : hasChanged) await this.#pollFlow();
-      if (isLongDue) await this.#pollTimeline();
+      if (isLongDue) await Promise.all([this.#pollTimeline(), this.#pollAllActions()]);
     } catch {
       // The cluster may have stopped. Its next state says so.
     } finally {
@@ -167,6 +167,12 @@ export class Poller {
     const isRestored = known === undefined && root === this.#restored && root === this.#followed();
     if (isRestored && goal.at === 'past' && flow.steps.every(({ atUs }) => atUs > goal.timeUs)) return this.#onReplayLost?.();
     if (differ(flow, this.#store.state.flow)) this.#store.dispatch({ do: 'flow', flow });
+  }
+
+  async #pollAllActions(): Promise<void> {
+    const epoch = this.#epoch;
+    const actions = await this.#host.call('actions', { limit: maxActions });
+    if (epoch === this.#epoch && differ(actions, this.#store.state.allActions)) this.#store.dispatch({ do: 'allActions', actions });
   }
 
   async #pollKeys(): Promise<void> {

@@ -17,6 +17,7 @@ export type Action =
   | { readonly do: 'picture'; readonly delta: PictureDelta; readonly cursor: Cursor }
   | { readonly do: 'episode'; readonly episode: Episode }
   | { readonly do: 'actions'; readonly actions: ViewState['actions'] }
+  | { readonly do: 'allActions'; readonly actions: ViewState['allActions'] }
   | { readonly do: 'flow'; readonly flow: Flow }
   /** Shows a step of another action. */
   | { readonly do: 'replay'; readonly flow: Flow; readonly step: number }
@@ -76,6 +77,8 @@ function applyAction(state: ViewState, action: Action): ViewState {
       return applyEpisode(state, action.episode);
     case 'actions':
       return { ...state, actions: action.actions };
+    case 'allActions':
+      return { ...state, allActions: action.actions };
     case 'flow':
       return applyFlow(state, action.flow);
     case 'replay':
@@ -96,7 +99,7 @@ function applyAction(state: ViewState, action: Action): ViewState {
       return { ...state, timeline: action.timeline };
     case 'rewound':
       return withSubject(
-        { ...state, actions: [], episode: undefined, flow: undefined },
+        { ...state, actions: [], allActions: [], episode: undefined, flow: undefined },
         state.preview === undefined ? clusterNow : state.subject,
       );
     case 'keys':
@@ -241,6 +244,7 @@ function applyLab(state: ViewState, lab: LabState | null): ViewState {
       ...(!hasEnded && selection !== undefined && { subject: { ...selection, scene: clusterNow } }),
       showsSequence: state.showsSequence,
       hasPorts: state.hasPorts,
+      knowsOpening: state.knowsOpening,
       ...(state.preview !== undefined && { preview: state.preview, subject: state.subject, isExplained: state.isExplained }),
       textView: state.textView,
       showsSystemPods: state.showsSystemPods,

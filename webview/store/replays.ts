@@ -24,7 +24,7 @@ export class Replays {
     this.#store = store;
     this.#host = host;
     this.#fail = fail;
-    this.#player = createPlayer(store);
+    this.#player = createPlayer(store, () => host.send({ type: 'openingSeen' }));
     store.subscribe(() => this.#playAwaited());
   }
 

@@ -1,5 +1,5 @@
 // What the view knows apart from its subject. Subjects read it; view-state.ts adds the subject.
-import type { Analogy, DueRow, Episode, Explanation, FlowRow, Micros } from '../../lab-cluster/index.ts';
+import type { ActionRow, Analogy, DueRow, Episode, Explanation, FlowRow, Micros } from '../../lab-cluster/index.ts';
 import type { Diagram, Traffic } from '../../lab-cluster/clients/drawing/diagram-types.ts';
 import type { BookmarkRow, Cursor, LabMethods, LabState, ServicePort } from '../../lab-cluster/host/protocol.ts';
 import { clockText, labClock, type FaultyLines, type LessonStrip, type Preview, type Source } from '../protocol.ts';
@@ -46,6 +46,10 @@ export interface ViewData {
   readonly goal: Cursor;
   /** What the user has done, oldest first. */
   readonly actions: LabMethods['episodes']['result'];
+  /** All that has a flow, newest first: also reads, and what the cluster did by itself. Those never become the subject by themselves. */
+  readonly allActions: readonly ActionRow[];
+  /** Play passes the routine steps quickly. */
+  readonly knowsOpening: boolean;
   /** The spans of the newest action. */
   readonly episode: Episode | undefined;
   /** The steps of the action that the user replays, or else of the newest one. Read it with `shownFlow`. */
@@ -89,7 +93,9 @@ export interface ViewData {
   readonly problem: string;
 }
 
-export type Switches = Partial<Pick<ViewData, 'showsSequence' | 'showsEveryMessage' | 'showsSystemPods' | 'showsAllParts'>>;
+export type Switches = Partial<
+  Pick<ViewData, 'showsSequence' | 'showsEveryMessage' | 'showsSystemPods' | 'showsAllParts' | 'knowsOpening'>
+>;
 
 export const live: Cursor = { at: 'live' };
 
@@ -105,6 +111,8 @@ export const initialData: ViewData = {
   cursor: live,
   goal: live,
   actions: [],
+  allActions: [],
+  knowsOpening: false,
   episode: undefined,
   flow: undefined,
   playing: false,

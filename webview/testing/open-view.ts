@@ -44,7 +44,7 @@ export interface View extends Connection {
   resize(width: number, height: number): Promise<void>;
 }
 
-const READS = /^(follow|followApplication|application|episodes?|timeline|explain|etcdKeys|flows?|requests)$/;
+const READS = /^(follow|followApplication|application|actions|episodes?|timeline|explain|etcdKeys|flows?|requests)$/;
 
 export function openView(scene: Scene, options: ViewOptions = {}): Promise<View> {
   return openViewOf(() => createFakeEditor(scene), options);

@@ -1,11 +1,12 @@
 // Places the user's actions, bookmarks and deadlines on the timeline, and converts between its pixels and instants.
 // Marks get the room that their labels need. Between two marks, each revision gets the same room, so that idle time takes none.
-import type { Micros } from '../../lab-cluster/index.ts';
+import type { ActionRow, Micros } from '../../lab-cluster/index.ts';
 import { clamp } from '../layout/boxes.ts';
 import { bookmarksOf, dueOf, type Timeline, type ViewData } from '../store/view-data.ts';
+import { distinctWordings } from './mark-names.ts';
 
 export interface Mark {
-  readonly kind: 'start' | 'action' | 'fault' | 'bookmark' | 'due';
+  readonly kind: 'start' | 'action' | 'refusal' | 'own' | 'fault' | 'bookmark' | 'due';
   readonly timeUs: Micros;
   /** Wordings, the longest first. */
   readonly labels: readonly [string, ...string[]];
@@ -26,20 +27,33 @@ export interface Axis {
 }
 
 const minTarget = 24;
-const labelGap = 8;
+const labelGap = 12;
 /** The room of the handle, between the past and what is due. */
 const nowWidth = 26;
 const maxLabel = 190;
+const maxOwnDots = 5;
 
 /** Oldest first. */
 export function marksOf(view: ViewData): readonly Mark[] {
   const faults = view.lesson?.hidesCauses === true ? [] : (view.picture.faults ?? []);
+  const dots = otherDots(view);
+  const names = distinctWordings([
+    ...view.actions.map(({ title }) => title),
+    ...dots.map(({ kind, title }) => (kind === 'refused' ? `refused ${title}` : title)),
+  ]);
+  const others = dots.map(({ kind, root, title, startUs: timeUs, times }, index): Mark => {
+    const [first, ...rest] = names[view.actions.length + index] ?? [title];
+    const count = times === undefined ? '' : ` ×${times}`;
+    return { kind: kind === 'cluster' ? 'own' : 'refusal', timeUs, root, labels: [first + count, ...rest.map((text) => text + count)] };
+  });
   const actions = view.actions.map(({ root, title, startUs: timeUs }, index): Mark => {
     // Several actions can share an instant, and each fault marks only one of them.
     const place = index - view.actions.findIndex(({ startUs }) => startUs === timeUs);
     const fault = faults.filter(({ beganUs }) => beganUs === timeUs)[place];
-    const labels = wordings(title);
+    const labels = names[index] ?? [title];
     if (fault === undefined) return { kind: 'action', timeUs, root, labels };
+    // Faults of one kind would have the same badge.
+    if (faults.some((other) => other !== fault && other.badge === fault.badge)) return { kind: 'fault', timeUs, root, labels };
     return {
       kind: 'fault',
       timeUs,
@@ -49,27 +63,35 @@ export function marksOf(view: ViewData): readonly Mark[] {
   });
   const bookmarks = bookmarksOf(view)
     .filter(({ isHere }) => isHere)
-    .map(({ name, timeUs }): Mark => ({ kind: 'bookmark', timeUs, labels: [name, 'bookmark'] }));
+    .map(
+      ({ name, timeUs }, index, { length }): Mark => ({
+        kind: 'bookmark',
+        timeUs,
+        labels: [name, length > 1 ? `bookmark #${index + 1}` : 'bookmark'],
+      }),
+    );
   const due = dueOf(view).filter((row, _, all) => row === all.find(({ kind }) => kind === row.kind));
   const { fromUs } = view.timeline;
   return [
     { kind: 'start', timeUs: fromUs, labels: ['start'] },
-    ...[...actions, ...bookmarks].filter(({ timeUs }) => timeUs >= fromUs).sort((a, b) => a.timeUs - b.timeUs),
+    ...[...actions, ...others, ...bookmarks].filter(({ timeUs }) => timeUs >= fromUs).sort((a, b) => a.timeUs - b.timeUs),
     ...due.map(({ title, atUs }): Mark => ({ kind: 'due', timeUs: atUs, labels: [title] })),
   ];
 }
 
-/** `scale Deployment web`, `scale web`, `scale`. */
-function wordings(title: string): Mark['labels'] {
-  const verb = /^(?:an? |kubectl )?(\S+(?: (?:on|off|in)\b)?)/.exec(title)?.[1] ?? title;
-  return [title, title.replace(/ [A-Z]\w+(?= )/, ''), verb];
+/** Refused reads, and the newest of what the cluster did by itself. Oldest first. */
+function otherDots({ allActions, lesson }: ViewData): readonly ActionRow[] {
+  const own = allActions.filter(({ kind }) => kind === 'cluster').slice(0, maxOwnDots);
+  return lesson?.hidesCauses === true ? [] : allActions.filter((row) => row.kind === 'refused' || own.includes(row)).reverse();
 }
 
 /** The next deadline and the newest marks stay if not all have room. */
 export function layOutAxis(all: readonly Mark[], width: number, measure: (text: string) => number): Axis {
   const widthOf = (label: string) => Math.max(minTarget, Math.ceil(measure(label)) + labelGap);
   const due = all.filter(({ kind }) => kind === 'due');
-  const past = all.filter(({ kind }) => kind !== 'due').toReversed();
+  const newest = all.filter(({ kind }) => kind !== 'due').toReversed();
+  // The cluster's own work never pushes the user's newest action off the track.
+  const past = [...new Set([...newest.filter(({ kind }) => kind !== 'own').slice(0, 1), ...newest])];
   const labels = new Map<Mark, string>();
   let free = width - nowWidth;
   for (const mark of [...due.slice(0, 1), ...past.slice(0, 1), ...due.slice(1, 3), ...past.slice(1)]) {

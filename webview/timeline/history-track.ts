@@ -1,20 +1,26 @@
 // The track of the timeline outside a replay: a slider through the past, with the user's actions, bookmarks and what is due.
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
+import { repeat } from 'lit/directives/repeat.js';
 import { ViewElement } from '../elements/view-element.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { minutes } from '../store/format.ts';
 import type { ViewData } from '../store/view-data.ts';
+import { icon } from '../theme/icons.ts';
 import { measuredFont } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
 import { type Axis, instantAt, layOutAxis, marksOf, type PlacedMark, xOf } from './axis.ts';
 
 /** A pointer that moves less has clicked. */
 const dragFromPx = 4;
+const listWidth = 24;
+const remarks = { change: '', packet: '', read: '', refused: ' (refused)', cluster: ' (by the cluster)' } as const;
 const verbs = {
   start: 'Look at the',
   bookmark: 'Look at',
   action: 'Show the steps of',
+  refusal: 'Show the steps of the',
+  own: 'Show what the cluster did by itself:',
   fault: 'Show the steps of',
   due: 'Skip to',
 } as const;
@@ -27,9 +33,13 @@ export class HistoryTrack extends ViewElement {
   /** The marks keep their places under the pointer. */
   @state() private drag: { readonly axis: Axis; readonly fromX: number; hasMoved: boolean } | undefined;
 
+  get #hasList(): boolean {
+    return this.view.allActions.length > 0 && this.view.lesson?.hidesCauses !== true;
+  }
+
   #axis(): Axis {
     const font = measuredFont();
-    return this.drag?.axis ?? layOutAxis(marksOf(this.view), this.width, (text) => font.width(text, 11));
+    return this.drag?.axis ?? layOutAxis(marksOf(this.view), this.width - (this.#hasList ? listWidth : 0), (text) => font.width(text, 11));
   }
 
   protected override render() {
@@ -43,7 +53,23 @@ export class HistoryTrack extends ViewElement {
       <div class="rail" role="slider" tabindex="0" aria-label="Time" aria-valuenow=${percent} aria-valuetext=${place}
         title="Drag to look back" @keydown=${this.#key}></div>
       ${axis.marks.map((mark) => this.#mark(mark))}<i class="handle"></i>
-    </div>`;
+    </div>${this.#hasList ? this.#list() : nothing}`;
+  }
+
+  /** It also has the reads, and the dots that have no room. */
+  #list() {
+    const pick = ({ target }: Event) => {
+      const select = target as HTMLSelectElement;
+      this.conductor.replays.showAction(Number(select.value));
+      select.value = '';
+    };
+    const options = repeat(
+      this.view.allActions,
+      ({ root }) => root,
+      ({ root, kind, title, startUs }) => html`<option value=${root}>${minutes(startUs)} ${title}${remarks[kind]}</option>`,
+    );
+    return html`<span class="action-list" title="All actions and reads">${icon('history')}<select aria-label="All actions and reads" @change=${pick}>
+      <option value="" disabled selected>Show the steps of</option>${options}</select></span>`;
   }
 
   #mark({ kind, label, labels, timeUs, root, x, width }: PlacedMark) {
@@ -96,7 +122,7 @@ export class HistoryTrack extends ViewElement {
 }
 
 addStyles(`
-.history{position:relative;height:32px;touch-action:none;user-select:none}
+.history{flex:1;position:relative;height:32px;touch-action:none;user-select:none}
 .rail{position:absolute;inset:0;cursor:ew-resize;border-radius:4px}
 .rail::before,.rail::after{content:"";position:absolute;left:0}
 .history:has(.due) .rail::before{right:0;top:23px;border-top:2px dotted var(--quiet)}
@@ -107,7 +133,8 @@ addStyles(`
 .history .mark:hover{color:var(--kl-strong)}
 .history .mark:hover::after{scale:1.3}
 .history .start{--dot:var(--kl-edge)}
-.history .fault{--dot:var(--bad)}
+.history :is(.fault,.refusal){--dot:var(--bad)}
+.history .own::after{border-radius:2px;background:var(--kl-job)}
 .history .bookmark::after{border-radius:1px;rotate:45deg;background:var(--past)}
 .history .due::after{background:var(--bg);border:1.5px solid var(--warn)}
 `);

@@ -106,15 +106,16 @@ addStyles(`
 .timeline .icon{stroke-width:1.4}
 .timeline .bar-button.play{padding:0}
 .track{flex:none;margin:0 3px}
-kl-history{display:block}
+kl-history{display:flex;align-items:center}
+.action-list{position:relative;display:grid;place-items:center;width:24px;height:24px;border-radius:4px}
 .timeline-end{display:flex;flex:1;min-width:0;align-items:center;justify-content:flex-end;gap:5px}
 .timeline-end [aria-label^=Skip]{margin-right:auto;color:var(--kl-link)}
 .timeline-end.tight .bar-button.filled{padding:0 6px;font-size:11px}
 .timeline .clock{font:11px/16px var(--mono)}
 .speed{position:relative;display:flex;align-items:center;gap:1px;height:24px;padding:0 2px 0 4px;border-radius:4px}
-.speed:hover{background:var(--hover)}
-.speed:has(:focus-visible){outline:var(--focus) solid var(--vscode-focusBorder)}
-.speed select{position:absolute;inset:0;width:100%;opacity:0;cursor:pointer;font:inherit;color:var(--vscode-dropdown-foreground);background:var(--vscode-dropdown-background)}
+:is(.speed,.action-list):hover{background:var(--hover)}
+:is(.speed,.action-list):has(:focus-visible){outline:var(--focus) solid var(--vscode-focusBorder)}
+:is(.speed,.action-list) select{position:absolute;inset:0;width:100%;opacity:0;cursor:pointer;font:inherit;color:var(--vscode-dropdown-foreground);background:var(--vscode-dropdown-background)}
 .timeline .live{display:flex;align-items:center;gap:5px;padding:0 2px}
 .dot{width:7px;height:7px;border-radius:50%;background:var(--ok);flex:none}
 .dot.paused{background:none;border-radius:0;border:solid var(--fg);border-width:0 2px}

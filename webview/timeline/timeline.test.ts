@@ -6,6 +6,7 @@ import { button, click, draw, enter, find, fire, openBrowser, press, texts, valu
 import { type Answers, openView, withPicture } from '../testing/open-view.ts';
 import * as the from '../testing/pictures.ts';
 import { instantAt, layOutAxis, type Mark, marksOf, xOf } from './axis.ts';
+import { distinctWordings } from './mark-names.ts';
 import { stepTrack } from './step-track.ts';
 
 const open = (answers: Answers = {}) => openView(withPicture(the.smallScene, the.nodeOff), { width: 700, height: 400, answers });
@@ -94,4 +95,24 @@ test('skips one day towards a deadline that is a week away', async () => {
   const view = await open();
   view.conductor.skipTo(7 * 86_400e6);
   expect(view.asked()).toEqual(['skip {"ms":86400000}']);
+});
+
+test('no two dots share a name', () => {
+  const titles = ['apply a.yaml', 'apply b.yaml', 'apply b.yaml', 'scale Deployment web', 'create Service web', 'create Deployment web'];
+  const all = distinctWordings(titles);
+  expect(all.map((names) => names.at(-1))).toEqual(['a', 'apply #2', 'apply #3', 'scale', 'create #1', 'create #2']);
+  expect(new Set(all.flat()).size).toBe(all.flatMap((names) => [...new Set(names)]).length);
+});
+
+test("a refused read and the cluster's own work get dots without taking the view, and other reads are in the list", async () => {
+  const rows = [
+    { root: 94, kind: 'cluster', title: 'restart Pod web', times: 3 },
+    { root: 92, kind: 'refused', title: 'list nodes' },
+    { root: 90, kind: 'read', title: 'list pods' },
+  ].map((row) => ({ ...row, startUs: the.scaling.startUs + row.root }));
+  const answers: Answers = { actions: () => rows, flow: ({ root }) => ({ ...scalingFlow, root }) };
+  const view = await openView(the.smallScene, { width: 1000, height: 400, answers });
+  expect([texts('.mark').slice(2), view.state.flow?.root]).toEqual([['refused list nodes', 'restart Pod web ×3'], the.scaling.root]);
+  await enter('.action-list select', '90');
+  expect([view.state.flow?.root, view.state.subject.kind]).toEqual([90, 'step']);
 });

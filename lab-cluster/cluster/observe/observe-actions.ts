@@ -7,20 +7,26 @@ import { fileTitle, type SentFile } from '../view/file-episode.ts';
 import type { ActionRow } from '../view/picture-types.ts';
 import { storedRow } from '../view/span-row.ts';
 
+interface Known {
+  readonly file?: SentFile | undefined;
+  readonly title?: string;
+  readonly times?: number;
+}
+
 /** Newest first. `limit` applies to each kind, so that reads do not push out changes. */
-export function listActions({ kernel: { trace }, store, packets }: ClusterParts, list: EpisodeList, limit: number): readonly ActionRow[] {
+export function listActions(
+  { kernel: { trace }, store, packets, ownWork }: ClusterParts,
+  list: EpisodeList,
+  limit: number,
+): readonly ActionRow[] {
   const rows = new Map<SpanId, ActionRow>();
   const counts = { change: 0, read: 0, refused: 0, packet: 0, cluster: 0 };
-  const add = (kind: ActionRow['kind'], root: SpanId, { file, title }: { file?: SentFile | undefined; title?: string } = {}): void => {
+  const add = (kind: ActionRow['kind'], root: SpanId, { file, title, times = 1 }: Known = {}): void => {
     const span = counts[kind] < limit && !rows.has(root) ? storedRow(trace, root) : undefined;
     if (span === undefined || span.startUs < list.sinceUs) return;
     counts[kind]++;
-    rows.set(root, {
-      root,
-      kind,
-      title: title ?? (file ? fileTitle(span, file) : episodeTitle(span, store.catalog)),
-      startUs: span.startUs,
-    });
+    const named = title ?? (file ? fileTitle(span, file) : episodeTitle(span, store.catalog));
+    rows.set(root, { root, kind, title: named, startUs: span.startUs, ...(times > 1 && { times }) });
   };
   for (const { span, title } of packets.walks.newestFirst()) {
     const cause = trace.get(trace.get(span)?.cause ?? 0);
@@ -28,6 +34,8 @@ export function listActions({ kernel: { trace }, store, packets }: ClusterParts,
   }
   for (const { root, file } of list.newestFirst()) add('change', root, { file });
   for (const { root, isRefused } of list.reads.newestFirst()) add(isRefused ? 'refused' : 'read', root);
+  const changesUs = [...rows.values()].flatMap(({ kind, startUs }) => (kind === 'change' ? [startUs] : []));
+  for (const entry of ownWork.newestFirst([list.sinceUs, ...changesUs])) add('cluster', entry.root, entry);
   return [...rows.values()].sort((one, other) => other.startUs - one.startUs || other.root - one.root);
 }
 

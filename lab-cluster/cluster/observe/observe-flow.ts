@@ -18,5 +18,6 @@ export function flowOf(cluster: Cluster, root: SpanId, { everyMessage, file, has
   const { packets, kernel } = cluster.parts;
   const walk = [...packets.walks.newestFirst()].find(({ span }) => span === root || kernel.trace.get(span)?.cause === root);
   const ofPacket = walk && kernel.trace.get(walk.span)?.kind === 'packet' ? completeWalk(cluster, walk).flow : undefined;
-  return ofPacket ?? actionFlow(flowSource(cluster), root, { file: file ?? cluster.sentFile(root), everyMessage, hasEnded });
+  const flow = ofPacket ?? actionFlow(flowSource(cluster), root, { file: file ?? cluster.sentFile(root), everyMessage, hasEnded });
+  return { ...flow, title: cluster.parts.ownWork.titleOf(root) ?? flow.title };
 }

@@ -19,13 +19,14 @@ const LOOK_BACK_SPANS = 50_000;
 export function explain(
   sources: WhyParts,
   what: { readonly span?: SpanId; readonly object?: string; readonly timeUs?: Micros },
+  story: ExplainSource['story'],
 ): Explanation {
-  const source = sourceAt(sources, what.timeUs);
+  const source = { ...sourceAt(sources, what.timeUs), story };
   const step = what.span === undefined ? undefined : explainSpan(source, what.span);
   return step ?? explainNamed(source, what.object ?? '');
 }
 
-function sourceAt(parts: WhyParts, timeUs: Micros | undefined): ExplainSource {
+function sourceAt(parts: WhyParts, timeUs: Micros | undefined): Omit<ExplainSource, 'story'> {
   const { store } = parts;
   const { trace } = parts.kernel;
   const catalog = store.catalogAt(timeUs);

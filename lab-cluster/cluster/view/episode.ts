@@ -100,7 +100,13 @@ const SESSIONS: Readonly<Record<string, string>> = {
 /** `apply deployments/default/web` becomes "apply Deployment web". */
 export function episodeTitle({ verb, object }: SpanRow, catalog: Catalog): string {
   if (object === '') return verb;
-  const { plural, name, subresource } = parseObject(object, catalog);
+  const { plural, namespace, name, subresource } = parseObject(object, catalog);
+  if (verb === 'get' || verb === 'watch') {
+    const lists = verb === 'get' ? 'list' : verb;
+    if (subresource === 'log') return `read the log of Pod ${name}`;
+    if (catalog.kindOfCollection(object) !== undefined) return `${lists} ${object}`;
+    if (catalog.kindOfCollection(plural)?.namespaced === true && namespace === '') return `${lists} ${plural} in ${name}`;
+  }
   if (subresource === 'eviction' || subresource === 'binding') return `${subresource === 'eviction' ? 'evict' : 'bind'} Pod ${name}`;
   if (subresource === 'scale' && (verb === 'patch' || verb === 'update')) return `scale ${objectTitle(object, catalog)}`;
   if (verb === 'connect' && plural === 'pods') return `${SESSIONS[subresource] ?? 'connect to'} Pod ${name}`;

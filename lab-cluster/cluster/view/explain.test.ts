@@ -79,6 +79,7 @@ function source(part: Partial<ExplainSource> = {}): ExplainSource {
     object: (object) => (object === 'pods/shop/web-1-x' ? pod : undefined),
     versions: () => ({ before: undefined, after: pod }),
     deletion: () => undefined,
+    story: (_object, { id, component }) => [{ text: `the steps up to ${component}`, span: id }],
     ownRole: () => undefined,
     schedulerTable: () => undefined,
     isolation: () => undefined,
@@ -122,7 +123,7 @@ describe('a step', () => {
     const all = [...spans, ...tries];
     const explanation = explainSpan(source({ span: (id) => all.find((each) => each.id === id) }), 158);
     expect(explanation?.reasons.map(({ text }) => text)).toEqual([
-      'Scheduler: No node, 28 (try 29)',
+      'Scheduler: No node, 28',
       'ReplicaSet controller: 3 pods',
       'You applied Deployment web',
     ]);
@@ -171,12 +172,7 @@ describe('an object', () => {
     expect(explainNamed(source(), 'pods/shop/web-1-x')).toMatchObject({
       title: 'Pod web-1-x',
       saw: 'Pending without a node, 0 of 1 container ready. 0/3 nodes are available: 3 Insufficient cpu.',
-      reasons: [
-        { text: '0/3 nodes are available: 3 Insufficient cpu' },
-        { text: 'Scheduler: No node fits' },
-        { text: 'ReplicaSet controller: 3 pods' },
-        { text: 'You applied Deployment web' },
-      ],
+      reasons: [{ text: '0/3 nodes are available: 3 Insufficient cpu' }, { text: 'the steps up to kube-scheduler' }],
       command: 'kubectl describe pod web-1-x -n shop',
       role: 'Pod',
     });

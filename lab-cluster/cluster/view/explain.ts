@@ -29,6 +29,8 @@ export interface ExplainSource {
   detail(id: SpanId): unknown;
   /** Steps about one object (`plural/namespace/name`), newest first. */
   stepsAbout(object: string): Iterable<SpanRow>;
+  /** The steps of the flow that led to this work on an object, nearest first. */
+  readonly story: (object: string, newest: SpanRow) => readonly Reason[];
   /** The newest step of one component. */
   lastStepOf(component: string): SpanRow | undefined;
   object(object: string): KubeObject | undefined;
@@ -46,6 +48,7 @@ export interface ExplainSource {
   readonly why: WhySource;
 }
 
+const WORK: ReadonlySet<SpanRow['kind']> = new Set(['reconcile', 'decide', 'sync', 'runtime']);
 const NOTHING = { saw: '', decided: '', wrote: '', reasons: [], pipeline: [], diff: [], command: '', role: '' } as const;
 
 /** Undefined if the trace no longer contains the step. */
@@ -128,7 +131,7 @@ function explainComponent(source: ExplainSource, name: string): Explanation {
   };
 }
 
-/** The reasons for an object's state: its problem, then a component that is down, or the causes of the newest step about the object. */
+/** The reasons for an object's state: its problem, then a component that is down, or the steps of its flow. */
 function reasonsFor(source: ExplainSource, name: string, object: KubeObject, why: Why): readonly Reason[] {
   const problemAt = (span: SpanId): readonly Reason[] =>
     (hasFinding(why) ? [why.because, ...why.steps] : []).map((text) => {
@@ -142,11 +145,9 @@ function reasonsFor(source: ExplainSource, name: string, object: KubeObject, why
     return [{ ...reason, isCause: true }, ...causesOf(end, (cause) => source.span(cause), source.catalog)];
   }
   for (const step of source.stepsAbout(name)) {
-    const text = step.wrote || step.decided || step.saw;
-    // Reading an object is no reason for its state.
-    if (text === '' || step.kind === 'watch' || step.kind === 'serve' || step.verb === 'get') continue;
-    const nearest = { text: `${actorTitle(step.component)}: ${text.replace(/\.$/, '')}`, span: step.id };
-    return [...problemAt(step.id), nearest, ...causesOf(step, (cause) => source.span(cause), source.catalog)];
+    // Reading an object is no reason for its state, and neither is a session or a refused request.
+    const isWrite = step.kind === 'request' && step.verb !== 'get' && step.revision > 0;
+    if (isWrite || WORK.has(step.kind)) return [...problemAt(step.id), ...source.story(name, step)];
   }
   return problemAt(0);
 }

@@ -323,6 +323,8 @@ export interface ActionRow {
   /** `refused` is a read too. `cluster`: the cluster did it by itself. */
   readonly kind: 'change' | 'read' | 'refused' | 'packet' | 'cluster';
   readonly title: string;
+  /** How often the cluster did this, if more than once. The flow tells the first time. */
+  readonly times?: number;
   readonly startUs: Micros;
 }
 

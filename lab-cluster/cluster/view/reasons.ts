@@ -1,4 +1,4 @@
-// Builds the chain of reasons for a step or an object's state, nearest first.
+// Builds the chain of causes of one span or write, nearest first. An object's reasons are steps of a flow (observe/observe-story.ts).
 import type { Catalog } from '../../api/catalog.ts';
 import type { SpanId } from '../../base/sim/sim.ts';
 import { actorTitle, objectTitle } from './titles.ts';
@@ -15,7 +15,6 @@ export function causesOf(start: SpanRow, span: (id: SpanId) => SpanRow | undefin
   const reasons: Reason[] = [];
   let below = start;
   let previous = '';
-  let tries = 1;
   for (let step = 0; step < MAX_STEPS && below.cause !== 0; step++) {
     const cause = span(below.cause);
     if (cause === undefined) {
@@ -25,19 +24,12 @@ export function causesOf(start: SpanRow, span: (id: SpanId) => SpanRow | undefin
     const text = reasonText(cause, below, catalog);
     below = cause;
     if (text === '') continue;
-    // Repeated steps of one component about the same object are tries, and become one reason.
+    // Of several spans of one component about the same object, the nearest is the reason.
     const current = `${cause.kind} ${cause.component} ${cause.object}`;
-    tries = current === previous ? tries + 1 : 1;
-    if (tries > 1) repeatLast(reasons, tries);
-    else reasons.push({ text, span: cause.id });
+    if (current !== previous) reasons.push({ text, span: cause.id });
     previous = current;
   }
   return reasons.length <= MAX_REASONS ? reasons : [...reasons.slice(0, MAX_REASONS - 1), ...reasons.slice(-1)];
-}
-
-function repeatLast(reasons: Reason[], tries: number): void {
-  const last = reasons.pop();
-  if (last !== undefined) reasons.push({ ...last, text: `${last.text.replace(/ \(try \d+\)$/, '')} (try ${tries})` });
 }
 
 /** Steps that only transport a request or a change (serve, commit, watch) are not reasons. */

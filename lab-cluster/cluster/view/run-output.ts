@@ -55,7 +55,12 @@ export function spanLines(spans: Iterable<SpanRow>): readonly string[] {
     newest.set(key, line);
     lines.add(line);
   }
-  return [...lines].map(lineText);
+  return [...lines].sort((one, other) => shownUs(one.span) - shownUs(other.span)).map(lineText);
+}
+
+/** A kubelet's step waits for the runtime, so its result comes after the runtime's lines. */
+function shownUs({ kind, startUs, endUs }: SpanRow): number {
+  return kind === 'sync' ? Math.max(startUs, endUs) : startUs;
 }
 
 /** A step sends a request, and the API server's answer has the revision that etcd gave the change. */
@@ -111,7 +116,7 @@ function countKeyOf(span: SpanRow): string {
 
 /** `    1.204 s  Scheduler                pod web-x2kqp has no node → node-2 scores best → bound it to node-2`. */
 function lineText({ span, writes, others, earlier }: Line): string {
-  const time = `${(span.startUs / 1_000_000).toFixed(3)} s`.padStart(11);
+  const time = `${(shownUs(span) / 1_000_000).toFixed(3)} s`.padStart(11);
   const actor = actorTitle(span.component).padEnd(ACTOR_WIDTH);
   const end = earlier === 0 ? othersText(span, others) : ` (the last of ${earlier + others.length + 1} such steps)`;
   return `${time}  ${actor} ${textOf(span)}${routeText(writes)}${end}`;

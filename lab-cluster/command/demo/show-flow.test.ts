@@ -16,17 +16,15 @@ async function screenOf(manifest: string): Promise<readonly string[]> {
 test('the sample passes each component in order, and leaves room for the address on one screen', async () => {
   const lines = await screenOf(sample);
   expect(lines.join('\n')).toMatch(
-    /─ kubectl .*API server .*etcd .*Deployment controller .*ReplicaSet controller .*Scheduler .*kubelet .*kube-proxy .*Pod web-\S+ +answered 200 OK: "Welcome to nginx!"/s,
+    /─ kubectl .*API server .*etcd .*Deployment controller .*ReplicaSet controller .*scheduler .*kubelets .*kube-proxy .*Pod web-\S+ answered 200 OK/s,
   );
   expect(lines.filter((line) => line.length >= 80)).toEqual([]);
   expect(lines.length).toBeLessThanOrEqual(19);
 });
 
 test('the steps follow the manifest', async () => {
-  const lines = await screenOf(sample.replace('replicas: 3', 'replicas: 1').replaceAll('web', 'shop').replace('1.27', '1.26'));
-  expect(lines.join('\n')).toMatch(
-    /put 1 pod on node-\d\n.*nginx:1.26 for 1 kubelet\n.*started 1 container .*from 1 endpoint\n.*Pod shop-/s,
-  );
+  const lines = await screenOf(sample.replace('replicas: 3', 'replicas: 1').replaceAll('web', 'shop'));
+  expect(lines.join('\n')).toMatch(/created pod shop-.*1 ready pod.*Service shop.*Pod shop-/s);
 });
 
 test('a request that no pod answers is an error', async () => {

@@ -25,6 +25,15 @@ export interface PacketArguments extends Omit<WhyArguments, 'command'> {
   readonly port: number | undefined;
 }
 
+export interface FlowArguments extends ClusterArguments {
+  readonly command: 'flow';
+  /** A number is the ID of an action. */
+  readonly choice: 'latest' | 'list' | number;
+  readonly format: 'text' | 'json';
+  /** The file for the sequence diagram. */
+  readonly sequence: string | undefined;
+}
+
 export interface TrafficArguments extends ClusterArguments {
   readonly command: 'traffic';
   readonly action: 'start' | 'stop' | 'list';
@@ -59,6 +68,7 @@ export interface FaultArguments extends ClusterArguments {
 
 export type ClusterCommand =
   | WhyArguments
+  | FlowArguments
   | PacketArguments
   | TrafficArguments
   | MachineArguments
@@ -84,6 +94,7 @@ const CLUSTER_FLAGS = ['--kubeconfig', '--context'];
 
 const COMMANDS = {
   why: { flags: ['--namespace', '-n'], parse: whyArguments },
+  flow: { flags: ['--format', '--sequence'], parse: flowArguments },
   packet: { flags: ['--from', '--port', '--namespace', '-n'], parse: packetArguments },
   traffic: { flags: ['--rate', '--path', '--port', '--namespace', '-n'], parse: trafficArguments },
   machine: { flags: [], parse: machineArguments },
@@ -113,6 +124,16 @@ function whyArguments([object, ...others]: readonly string[], values: Values): W
   if (others.length > 0) return `name one object, not also "${others[0]}"`;
   const namespace = values.get('--namespace') ?? values.get('-n');
   return { command: 'why', object, namespace, ...clusterArguments(values) };
+}
+
+function flowArguments([word, other]: readonly string[], values: Values): FlowArguments | string {
+  const choice = word === undefined ? 'latest' : word === 'list' ? word : wholeNumber(word);
+  if (choice === undefined) return `the word after "flow" is list or an ID from that list, not "${word}"`;
+  if (other !== undefined) return `flow takes list or one ID: leave out "${other}"`;
+  const [format = 'text', sequence] = [values.get('--format'), values.get('--sequence')];
+  if (format !== 'text' && format !== 'json') return `--format takes text or json, not "${format}"`;
+  if (choice === 'list' && sequence !== undefined) return '--sequence draws one action: name its ID instead of list';
+  return { command: 'flow', choice, format, sequence, ...clusterArguments(values) };
 }
 
 function packetArguments(words: readonly string[], values: Values): PacketArguments | string {

@@ -4,6 +4,7 @@ import type { Status } from '../../api/shared/errors/status.ts';
 import type { FaultAnswer, FaultRequest, FaultRow } from '../../cluster/faults/requests.ts';
 import type { ComponentOutcome } from '../../cluster/faults/components.ts';
 import type { MachineChange } from '../../cluster/faults/switches.ts';
+import type { ChosenFlow, FlowChoice } from '../../cluster/observe/choose-flow.ts';
 import type { PacketOrder, PacketWalk } from '../../components/network/packet-walk-types.ts';
 import type { TrafficOrder, TrafficOutcome, TrafficRow } from '../../cluster/traffic/traffic-types.ts';
 import type { Why } from '../../cluster/view/why/why.ts';
@@ -12,6 +13,7 @@ import type { WorkerOutcome } from '../../cluster/wiring/worker-changes.ts';
 /** The lab methods that the commands call. */
 interface Methods {
   readonly why: { readonly params: { readonly object: string }; readonly result: Why | undefined };
+  readonly chooseFlow: { readonly params: FlowChoice; readonly result: ChosenFlow };
   readonly packet: { readonly params: PacketOrder; readonly result: PacketWalk };
   readonly setTraffic: { readonly params: TrafficOrder; readonly result: TrafficOutcome };
   readonly runningTraffic: { readonly params: null; readonly result: readonly TrafficRow[] };
@@ -45,6 +47,8 @@ export interface Page {
 export interface Printed {
   readonly lines: readonly string[];
   readonly exitCode: 0 | 1;
+  /** The caller writes this file before it prints. It replaces only an empty file or another SVG image. */
+  readonly svg?: { readonly path: string; readonly text: string };
 }
 
 export function* read(path: string): Asking<Page> {

@@ -15,6 +15,19 @@ ${CLUSTER_FLAGS}
 
 Exits with 0 if the object exists, otherwise with 1.`;
 
+const FLOW_USAGE = `kubelab flow [ID|list] [--format text|json] [--sequence FILE] [--kubeconfig FILE] [--context NAME]
+
+Prints what your latest action caused, step by step: the same steps that the cluster view replays. An action is a change, a read
+such as "kubectl get" or "kubectl logs", or a request to a Service or pod. The command only reads.
+
+  list               lists the recent actions with their IDs, and what the cluster did by itself, such as autoscaling or a restart
+  ID                 prints the steps of that action
+  --format FORMAT    text or json (default: text)
+  --sequence FILE    also draws the steps as a sequence diagram, in SVG
+${CLUSTER_FLAGS}
+
+Exits with 0 if it printed the steps or the list, even if a step failed. Otherwise it exits with 1.`;
+
 const PACKET_USAGE = `kubelab packet KIND/NAME [--from SENDER] [--port N] [--namespace NAME] [--kubeconfig FILE] [--context NAME]
 
 Sends a packet through the cluster of "kubelab serve". Prints each place that it passes with the rule that matched, then the
@@ -110,6 +123,7 @@ Exits with 0 if the machine was added or removed, otherwise with 1.`;
 
 export const CLUSTER_USAGE = {
   why: WHY_USAGE,
+  flow: FLOW_USAGE,
   packet: PACKET_USAGE,
   traffic: TRAFFIC_USAGE,
   machine: MACHINE_USAGE,

@@ -1,5 +1,6 @@
 // Lists the lab methods. The protocol, the check of requests and the types of all callers are derived from this list.
 import { actInExam } from './act-in-exam.ts';
+import { actions } from './actions.ts';
 import { activeFaults } from './active-faults.ts';
 import { activity } from './activity.ts';
 import { api } from './api.ts';
@@ -7,6 +8,7 @@ import { application } from './application.ts';
 import { changeControlPlane } from './change-control-plane.ts';
 import { changeMachine } from './change-machine.ts';
 import { changeWorkers } from './change-workers.ts';
+import { chooseFlow } from './choose-flow.ts';
 import { closeSession } from './close-session.ts';
 import { objectsAround } from './objects-around.ts';
 import { openLog } from './open-log.ts';
@@ -200,6 +202,8 @@ export const methods = [
   verdicts,
   picture,
   episodes,
+  actions,
+  chooseFlow,
   episode,
   flow,
   spans,

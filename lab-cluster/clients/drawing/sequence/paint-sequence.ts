@@ -8,9 +8,9 @@ import { type Run, shortened, widthOf } from '../paint/words.ts';
 import { PARTS } from '../part-table.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { isStored } from './lanes.ts';
-import type { Band, SequenceLayout } from './lay-out-sequence.ts';
+import { type Band, LINE_HEIGHT, linesHeight, type SequenceLayout } from './lay-out-sequence.ts';
 import { paintMessage } from './paint-message.ts';
-import { actorText, messageText, stepText, summaryText, TRUNCATED_TEXT } from './texts.ts';
+import { actorText, elapsedText, messageText, stepText, summaryText, TRUNCATED_TEXT } from './texts.ts';
 
 interface BandState {
   readonly index: number;
@@ -39,7 +39,7 @@ export function paintHead({ flow, isUnfolded, lanes, measure, width, titleHeight
 
 export function paintBand(layout: SequenceLayout, band: Band, { index, step, isCurrent }: BandState): Part {
   const { flow, lanes, width, rowHeight } = layout;
-  const { number, messages, height } = band;
+  const { number, messages, lines, height } = band;
   const pen = new Pen(layout.measure);
   const isFailed = (band.step ?? messages[0])?.isFailed === true;
   const role = flow.kind === 'packet' ? 'traffic' : 'lit';
@@ -58,10 +58,13 @@ export function paintBand(layout: SequenceLayout, band: Band, { index, step, isC
     const thickness = part === 'api' ? 4 : 1;
     pen.rect(boxAt(x - thickness / 2, 0, thickness, height), 0, { fill: part === 'api' ? 'storeLine' : `${PARTS[part].role}Low` });
   }
-  const top = (height - messages.length * rowHeight) / 2;
+  const top = (height + linesHeight(lines) - messages.length * rowHeight) / 2;
+  const firstY = lines.length === 0 ? top + rowHeight / 2 : Math.floor(top - linesHeight(lines)) + 11;
+  if (messages.length > 0) paintSentence(pen, layout, band, { y: firstY, face });
+  else pen.group({ data: ['span', String(band.span)] }, () => paintSentence(pen, layout, band, { y: firstY, face }));
   if (number > 0 && (isCurrent || layout.bands[index - 1]?.number !== number)) {
     const state = number === step ? 'now' : step > 0 && number > step ? 'next' : 'done';
-    paintNumber(pen, number, { x: 18, y: top + rowHeight / 2 }, { ink: isFailed ? 'bad' : role, state });
+    paintNumber(pen, number, { x: 18, y: firstY }, { ink: isFailed ? 'bad' : role, state });
   }
   for (const [row, message] of messages.entries()) {
     pen.group({ hover: messageText(message, flow.startUs), data: ['span', String(message.span)] }, () =>
@@ -71,6 +74,21 @@ export function paintBand(layout: SequenceLayout, band: Band, { index, step, isC
   if (isCurrent) pen.rect(box, 6, { stroke: isFailed ? 'bad' : `${role}Active` });
   const label = band.step ? stepText(band.step, flow.startUs) : messages.map((message) => messageText(message, flow.startUs)).join(' ');
   return pen.part({ key: `band ${index}`, role: 'card', box: boxAt(0, 0, width, height), label });
+}
+
+/** `y` is the middle of the first line. The lines cover the lifelines with `face`. */
+function paintSentence(
+  pen: Pen,
+  { flow, timeRight }: SequenceLayout,
+  { step, lines, messages }: Band,
+  { y, face }: { y: number; face: Ink },
+): void {
+  for (const [row, line] of lines.entries()) {
+    pen.rect(boxAt(timeRight + 11, y + (row - 0.5) * LINE_HEIGHT, widthOf(pen.measure, line) + 6, LINE_HEIGHT), 0, { fill: face });
+    pen.text(line, timeRight + 14, y + row * LINE_HEIGHT);
+  }
+  if (step !== undefined && messages.length === 0)
+    pen.text([{ text: elapsedText(step.atUs - flow.startUs), ink: 'job', size: 11 }], timeRight, y, 'end');
 }
 
 /** Explains the kinds of arrows that the diagram has, as far as `room` reaches. */

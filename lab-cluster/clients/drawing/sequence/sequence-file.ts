@@ -19,7 +19,7 @@ const MARGIN = 12;
 /** Several flows stand one below the other. */
 export function sequenceFile(flows: readonly Flow[], { step = 0, showsEveryMessage }: Options = {}): string {
   const parts = flows.flatMap((flow) => {
-    const layout = layOutSequence(flow, { ...PAGE, measure: tableMeasure, showsEveryMessage });
+    const layout = layOutSequence(flow, { ...PAGE, measure: tableMeasure, showsEveryMessage, showsSentences: true });
     const bands = layout.bands.map((band, index) => paintBand(layout, band, { index, step, isCurrent: band.step?.number === step }));
     return [paintHead(layout), ...bands, paintLegend(layout, layout.width)];
   });

@@ -9,12 +9,14 @@ import {
 } from '../../cluster-commands/arguments.ts';
 import { beginCommand } from '../../cluster-commands/commands.ts';
 import { printable } from '../../../base/text/printable.ts';
-import type { Page, Question } from '../../cluster-commands/questions.ts';
+import type { Page, Printed, Question } from '../../cluster-commands/questions.ts';
 import { TEST_USAGE } from '../../cluster-commands/rehearsal-arguments.ts';
 import { CLUSTER_USAGE } from '../../cluster-commands/usage.ts';
 import { withFault } from '../../../cluster/faults/short-form.ts';
 import { answerFaults } from '../../../cluster/faults/requests.ts';
 import { faultKinds } from '../../../cluster/faults/registry.ts';
+import { isSvg } from '../../../base/text/xml.ts';
+import { writeText } from '../../../clients/kubectl/cli/files.ts';
 import { loadKubeconfig } from '../../../clients/kubectl/config/kubeconfig.ts';
 import { stringAt } from '../../../clients/kubectl/values.ts';
 import { changeableMachines, checkMachineName, setComponent } from '../../../cluster/faults/components.ts';
@@ -24,6 +26,7 @@ import { changeWorkers } from '../../../cluster/wiring/worker-changes.ts';
 import { packetAction } from '../../../cluster/inputs/packet-action.ts';
 import { outcomeWithoutChange, runningTraffic, trafficAction } from '../../../cluster/traffic/traffic-action.ts';
 import type { Action } from '../../../cluster/cluster-types.ts';
+import { chosenFlow } from '../../../cluster/observe/choose-flow.ts';
 import { whyAnything } from '../../../cluster/observe/why-anything.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
@@ -40,6 +43,7 @@ import { TRY_USAGE } from '../../cluster-commands/try-usage.ts';
 const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the simulated cluster.
 
   kubelab why KIND/NAME              says why an object is not as you want it
+  kubelab flow [ID|list]             prints what your latest action caused, step by step
   kubelab packet KIND/NAME           sends a packet to a Service or pod, and prints its path
   kubelab traffic ACTION             starts steady requests to a Service, Ingress or route, or stops them
   kubelab machine NODE ACTION        switches a machine off, unplugs it or fills its disk, and brings it back
@@ -64,6 +68,7 @@ export function createKubelab(link: ComputerLink): Tool {
       const [name = 'help', ...rest] = args;
       // Without an answer, the shell completes the names of files.
       if (name === '__complete' && OWN_CLUSTER_USAGE.has(rest[0] ?? '') && rest.length > 1) return 0;
+      if (name === '__complete' && rest.at(-2) === '--sequence') return 0;
       if (name === '__complete') return yield* printChoices(process, choicesFor(link, rest.slice(0, -1)));
       if (name === UNDO_FILES) return yield* undoFiles(process, rest);
       if (name === 'help' && rest[0] === UNDO_FILES) return yield* undoFiles(process, ['--help']);
@@ -79,9 +84,10 @@ export function createKubelab(link: ComputerLink): Tool {
           return yield* fail(process, `unknown command "${name}" in this terminal\nSee 'kubelab --help' for usage.`);
         const parsed = parseClusterCommand(name, rest);
         if (typeof parsed === 'string') return yield* fail(process, `${parsed}\nSee 'kubelab ${name} --help' for usage.`);
-        const command = beginCommand(parsed, contextNamespace(process, parsed));
+        const command = beginCommand(parsed, contextNamespace(process, parsed), process.descriptors.get(1)?.terminal?.columns);
         let step = command.next();
         while (step.done !== true) step = command.next(yield* answer(link, step.value));
+        if (step.value.svg !== undefined) writeSvg(process, step.value.svg);
         yield* process.print(toBytes(step.value.lines.map((line) => `${printable(line)}\n`).join('')));
         return step.value.exitCode;
       } catch (error) {
@@ -89,6 +95,14 @@ export function createKubelab(link: ComputerLink): Tool {
       }
     },
   });
+}
+
+/** Files in the terminal's folder are the user's real files. */
+function writeSvg(process: Process, { path, text }: NonNullable<Printed['svg']>): void {
+  const earlier = path.startsWith('/dev/') ? undefined : process.files.readFile(toBytes(path));
+  if (earlier?.ok === true && earlier.value.trim() !== '' && !isSvg(earlier.value))
+    throw new Error(`"${path}" cannot be written: it exists and is not an SVG image. Write the output to another place`);
+  writeText(process, path, text);
 }
 
 /** Only `why`, `packet` and `traffic` read the kubeconfig, so the other commands also work while it is damaged. */
@@ -104,6 +118,7 @@ function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readon
   if (command === undefined) return [...Object.keys(CLUSTER_USAGE), ...OWN_CLUSTER_USAGE.keys(), UNDO_FILES];
   if (command === UNDO_FILES) return [];
   if (command === 'fault') return first === undefined ? FAULT_WORDS : faultChoices(cluster, first, more);
+  if (command === 'flow') return flowChoices(cluster, more.at(-1) ?? first);
   if (more.length > 0) return [];
   if (command === 'traffic' && first === undefined) return TRAFFIC_WORDS;
   if (command === 'traffic')
@@ -116,6 +131,12 @@ function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readon
   if (command === 'component') return first === undefined ? componentsOf(kernel).map(({ name }) => name) : ['start', 'stop'];
   const kinds = command === 'why' ? ['pod', 'service', 'deployment', 'statefulset', 'daemonset', 'job', 'node'] : ['pod', 'service'];
   return first === undefined ? kinds.flatMap((kind) => namesOf(store, kind, `${kind}s`)) : [];
+}
+
+function flowChoices(cluster: ComputerLink['cluster'], last: string | undefined): readonly string[] {
+  if (last === '--format') return ['text', 'json'];
+  const ids = cluster.faults.hidesCauses ? [] : cluster.actions(5).map(({ root }) => String(root));
+  return [...(last === undefined ? ['list', ...ids] : []), '--format', '--sequence'];
 }
 
 function namesOf(store: ComputerLink['cluster']['parts']['store'], kind: string, plural: string): readonly string[] {
@@ -141,6 +162,8 @@ function* answer(link: ComputerLink, question: Question): Task<unknown> {
   switch (question.method) {
     case 'why':
       return whyAnything(cluster, question.params.object);
+    case 'chooseFlow':
+      return chosenFlow(cluster, question.params);
     case 'setComponent':
       return withFault(cluster.faults, () => setComponent(cluster.parts, question.params, (fault) => link.applyFault(fault)));
     case 'setFault':

@@ -1,0 +1,80 @@
+// `kubelab flow`: prints the steps of the latest or an earlier action, or lists the actions.
+import { evidenceLines, flowLines } from '../../clients/drawing/flow-lines.ts';
+import type { Flow } from '../../clients/drawing/flow-types.ts';
+import { sequenceFile } from '../../clients/drawing/sequence/sequence-file.ts';
+import { actorText, elapsedText, sentenceText } from '../../clients/drawing/sequence/texts.ts';
+import type { ActionRow } from '../../cluster/view/picture-types.ts';
+import type { FlowArguments } from './arguments.ts';
+import { type Asking, call, type Printed } from './questions.ts';
+
+const NO_ACTION = 'nothing has been done in this cluster yet. Try it with: kubectl create deployment web --image=nginx';
+
+export function* flow({ choice, format, sequence }: FlowArguments, columns: number | undefined): Asking<Printed> {
+  const { actions, chosen, nowUs, isBusy } = yield* call(
+    'chooseFlow',
+    choice === 'list' ? { isList: true } : choice === 'latest' ? {} : { root: choice },
+  );
+  if (choice === 'list') {
+    const listed = actions.toReversed();
+    return { lines: format === 'json' ? jsonLines({ actions: listed.map(actionJson) }) : listLines(listed, nowUs), exitCode: 0 };
+  }
+  if (chosen === undefined)
+    throw new Error(
+      choice === 'latest' ? NO_ACTION : `no action has the ID ${choice}, or it is too old. "kubelab flow list" shows the IDs`,
+    );
+  const file = sequence === undefined ? {} : { svg: { path: sequence, text: sequenceFile([chosen.flow]) } };
+  if (format === 'json') return { lines: jsonLines({ ...actionJson(chosen.action), steps: stepsJson(chosen.flow) }), exitCode: 0, ...file };
+  const change = chosen.action.kind === 'read' && choice === 'latest' ? actions.find(({ kind }) => kind === 'change') : undefined;
+  const lines = [
+    ...flowLines(chosen.flow, { columns, hasDetails: true }).map((line) => line.map(({ text }) => text).join('')),
+    ...(isBusy && chosen.action.kind === 'change' ? ['The cluster is still working, so more steps may follow.'] : []),
+    ...(change === undefined ? [] : [`For your latest change (${change.title}): kubelab flow ${change.root}`]),
+    ...(sequence === undefined ? [] : [`Wrote the sequence diagram to ${sequence}.`]),
+  ];
+  return { lines, exitCode: 0, ...file };
+}
+
+function listLines(actions: readonly ActionRow[], nowUs: number): readonly string[] {
+  if (actions.length === 0) return ['No actions yet.'];
+  const width = Math.max(2, ...actions.map(({ root }) => String(root).length));
+  const line = (id: string, age: string, kind: string, title: string): string =>
+    `${id.padEnd(width)}   ${age.padEnd(9)}${kind.padEnd(10)}${title}`;
+  return [
+    line('ID', 'AGE', 'KIND', 'ACTION'),
+    ...actions.map(({ root, startUs, kind, title, times }) =>
+      line(String(root), elapsedText(nowUs - startUs), kind, times ? `${title} (${times} times)` : title),
+    ),
+  ];
+}
+
+function jsonLines(value: object): readonly string[] {
+  return JSON.stringify(value, undefined, 2).split('\n');
+}
+
+function actionJson({ root, kind, title, startUs, times = 1 }: ActionRow): object {
+  return { id: root, kind, title, atMs: Math.round(startUs / 1000), times };
+}
+
+/** Scripts rely on these fields, so each is named here. */
+function stepsJson({ steps, startUs }: Flow): readonly object[] {
+  const afterMs = (us: number): number => Math.round((us - startUs) / 1000);
+  return steps.map(({ number, atUs, actors, sentence, isFailed = false, evidence, note, caveat, objects, messages }) => ({
+    number,
+    afterMs: afterMs(atUs),
+    actor: actorText(actors[0]),
+    sentence: sentenceText(sentence),
+    failed: isFailed,
+    evidence: evidenceLines(evidence),
+    note,
+    caveat,
+    objects,
+    messages: messages.map(({ timeUs, kind, from, to, labels, revision }) => ({
+      afterMs: afterMs(timeUs),
+      kind,
+      from: actorText(from),
+      to: actorText(to),
+      label: labels[0],
+      revision,
+    })),
+  }));
+}

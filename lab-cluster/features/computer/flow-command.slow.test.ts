@@ -1,0 +1,82 @@
+// Tests `kubelab flow` in the simulated terminal, what the cluster does by itself, and the reasons of a pod.
+import { expect, test } from 'vitest';
+import { flowOf } from '../../cluster/observe/observe-flow.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { pod } from '../../testing/fixtures/flow-actions.ts';
+import { flowProblems } from '../../testing/fixtures/flow-problems.ts';
+import { apply, FLOW_SCENARIOS, playScenario } from '../../testing/fixtures/flow-scenarios.ts';
+import { flowText, phraseText } from '../../testing/fixtures/flow-text.ts';
+import { ScriptRunner } from './script-runner.ts';
+
+function open() {
+  const cluster = bootedCluster();
+  const shell = new ScriptRunner(cluster, { files: { 'app.yaml': 'kind: Pod' } });
+  return { cluster, shell, type: (line: string) => shell.run(line).output };
+}
+
+test('prints the latest action, lists and chooses earlier ones, and writes JSON and a diagram', () => {
+  const { cluster, shell, type } = open();
+  expect(type('kubelab flow')).toMatch(/^error: nothing has been done/);
+  type('kubectl create deployment web --image=nginx; sleep 10');
+  const root = cluster.newestEpisode;
+  const sentences = flowOf(cluster, root).steps.map(({ sentence }) => phraseText(sentence));
+  const printed = type('kubelab flow');
+  expect(printed.match(/(?<=─ ).*/g)).toEqual(sentences);
+  type('kubectl get all; kubectl __complete get pods ""; kubectl get nodes --as=jo; kubectl describe deploy web');
+  expect(type('kubelab flow')).toMatch(new RegExp(`● get Deployment web\n.*: kubelab flow ${root}\n$`, 's'));
+  expect(type('kubelab flow list')).toMatch(
+    /^ID.*\n.*change +create Deployment web\n.*read +list pods in default\n.*refused +list nodes\n.*read +get Deployment web\n$/,
+  );
+  expect(JSON.parse(type(`kubelab flow ${root} --format json --sequence web.svg`))).toMatchObject({
+    id: root,
+    steps: sentences.map((sentence) => ({ sentence })),
+  });
+  expect(shell.readFile('web.svg')).toContain('Sequence diagram: create Deployment web');
+  expect(type('kubelab __complete flow ""')).toContain(`${root}\n--format`);
+  const errors = ['7', 'web', '--format yaml', 'list --sequence a.svg', '--sequence app.yaml'].map(
+    (words) => type(`kubelab flow ${words}`).split('\n')[0],
+  );
+  expect(errors).toEqual([
+    'error: no action has the ID 7, or it is too old. "kubelab flow list" shows the IDs',
+    'error: the word after "flow" is list or an ID from that list, not "web"',
+    'error: --format takes text or json, not "yaml"',
+    'error: --sequence draws one action: name its ID instead of list',
+    'error: "app.yaml" cannot be written: it exists and is not an SVG image. Write the output to another place',
+  ]);
+  cluster.faults.hidesCauses = true;
+  expect(type(`kubelab flow; kubelab flow list; kubelab flow ${root}`)).toMatch(/^(?:error: drills and mock exams have no .*\n){3}$/);
+});
+
+test("a pod's reasons are the steps of its flow", () => {
+  const { cluster, type } = open();
+  type(
+    `${apply(pod('app', 'image: nginx', 'initContainers: [{name: init, image: busybox, command: [sleep, "2"]}]'))}sleep 30; kubectl get pod app`,
+  );
+  const steps = flowOf(cluster, cluster.newestEpisode).steps.filter(
+    ({ number, isRoutine, isVerdict }) => number === 1 || !(isRoutine ?? isVerdict),
+  );
+  const reasons = cluster.explain({ object: 'pods/default/app' }).reasons.map(({ text }) => `${text}.`);
+  expect(reasons.reverse()).toEqual(steps.map(({ sentence }) => phraseText(sentence)));
+});
+
+const FLAPPING = `image: busybox, command: [sh, -c, "touch /tmp/ok; sleep 10; rm /tmp/ok; sleep 10; touch /tmp/ok; sleep 600"],
+  readinessProbe: {exec: {command: [cat, /tmp/ok]}, periodSeconds: 2}`;
+
+test.each([
+  ['autoscaler', /^(?:autoscale Deployment busy to \d 1,?)+$/, /autoscaler/i],
+  ['crash-loop', /^restart Pod crash-\S+ [2-9]$/, /kubelet/],
+  ['cron-job', /^run CronJob hello [23]$/, /CronJob controller/],
+  ['full-disk', /evict Pod web-/, /kubelet/],
+  ['flapping', /^ready Pod app 1,unready Pod app 1$/, /kubelet/],
+  ['drain', /^$/, /^/],
+])('lists what the cluster does by itself in the scenario %s', (name, listed, told) => {
+  const { cluster, root } = playScenario(FLOW_SCENARIOS[name] ?? { action: apply(pod('app', FLAPPING)), seconds: 40 });
+  const own = cluster.actions(20).filter(({ kind }) => kind === 'cluster');
+  expect(own.map(({ title, times = 1 }) => `${title} ${times}`).join()).toMatch(listed);
+  for (const action of own) {
+    const flow = flowOf(cluster, action.root);
+    expect([flow.title, ...flowProblems(cluster, flow)]).toEqual([action.title]);
+    expect(flowText({ ...flow, title: '' })).toMatch(told);
+  }
+  expect(JSON.parse(new ScriptRunner(cluster).run('kubelab flow --format json').output)).toMatchObject({ id: root });
+});
