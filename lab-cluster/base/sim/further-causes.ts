@@ -16,3 +16,8 @@ export function merged(kept: Context, other: Context | undefined): Context {
   if (other === undefined) return kept;
   return alongWith(other.causes?.reduce(alongWith, kept) ?? kept, other.background ? undefined : other.span);
 }
+
+/** The newer event becomes the parent, unless it is only a heartbeat. */
+export function mergedIntoNewer(older: Context | undefined, newer: Context): Context {
+  return older === undefined || older.background || !newer.background ? merged(newer, older) : merged(older, newer);
+}

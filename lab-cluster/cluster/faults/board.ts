@@ -1,4 +1,5 @@
 // Applies and repairs faults, and remembers them. The inputs `kill`, `restart` and `machine` are faults and repairs, too.
+import { recordChange } from '../../base/sim/last-changes.ts';
 import { type MachineChange, machineChanges } from './switches.ts';
 import type { Context, Micros, SpanId } from '../../base/sim/sim.ts';
 import type { FaultMark } from '../view/picture-types.ts';
@@ -171,6 +172,8 @@ export class FaultBoard {
     const reverse = this.#reverses.get(record);
     this.#reverses.delete(record);
     record.endedUs = this.world.kernel.nowUs;
+    const { machines = [], processes = [] } = record.plan;
+    for (const name of [record.target, ...machines, ...processes]) recordChange(this.world.kernel, 'repaired fault', name, ctx.span);
     reverse?.(ctx);
     this.world.switches.lifeCount++;
     return true;

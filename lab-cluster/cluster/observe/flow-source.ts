@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { explainDecision } from '../../components/scheduler/explain.ts';
 import type { Cluster } from '../cluster-types.ts';
 import type { FlowSource } from '../view/flow/flow-source.ts';
-import { storedRow } from '../view/span-row.ts';
+import { LazyRow } from '../view/span-row.ts';
 import { objectOfKey } from './observe-store.ts';
 
 export function flowSource(cluster: Cluster): FlowSource {
@@ -12,10 +12,17 @@ export function flowSource(cluster: Cluster): FlowSource {
   return {
     catalog: store.catalog,
     nowUs: cluster.nowUs,
-    span: (id) => storedRow(kernel.trace, id),
+    span(id) {
+      const record = kernel.trace.get(id);
+      return record && new LazyRow(record, record.end);
+    },
+    withCause: (span, cause) => new LazyRow(span, kernel.trace.get(span.id)?.end ?? {}, cause),
     endOf: (id) => kernel.trace.get(id)?.end ?? {},
     detail: (id) => kernel.trace.get(id)?.end.detail,
-    spansFrom: (fromUs, ring) => cluster.eachSpan(fromUs, cluster.nowUs, ring === 'background'),
+    *spansFrom(fromUs, ring) {
+      for (const record of kernel.trace.between(fromUs, cluster.nowUs, ring === 'background')) yield new LazyRow(record, record.end);
+    },
+    application: (timeUs) => application.at(timeUs < cluster.nowUs ? timeUs : undefined),
     objectOfKey: (key) => objects.get(key) ?? objects.set(key, objectOfKey(key)?.object).get(key),
     machineOf: (process) => kernel.processes().find(({ name }) => name === process)?.machine.name,
     versions: (object, revision) => store.versionsAround(object, revision),

@@ -1,6 +1,6 @@
 // Converts a step of the trace to plain data for the view, without its detail.
 import type { WebhookDetail } from '../../api/admissionregistration/webhook-detail.ts';
-import type { SpanId } from '../../base/sim/sim.ts';
+import type { SpanEnd, SpanId } from '../../base/sim/sim.ts';
 import type { SpanRecord } from '../../base/sim/span-ring.ts';
 import { spanTexts } from '../../base/sim/span-texts.ts';
 import type { SpanRow } from './picture-types.ts';
@@ -38,4 +38,55 @@ export function spanRow({ id, cause, kind, component, host, verb, object, startU
     wrote,
     ...(kind === 'webhook' && end.detail !== undefined && { webhook: end.detail as WebhookDetail }),
   };
+}
+
+/** A row for code that reads many spans and shows few. It makes its words only when they are read, so a copy of it has none. */
+export class LazyRow implements SpanRow {
+  readonly id: SpanId;
+  readonly cause: SpanId;
+  readonly kind: SpanRow['kind'];
+  readonly component: string;
+  readonly host: string;
+  readonly verb: string;
+  readonly object: string;
+  readonly startUs: number;
+  readonly endUs: number;
+  readonly revision: number;
+  readonly code: number;
+  readonly background: boolean;
+  readonly webhook?: WebhookDetail;
+  readonly #end: SpanEnd;
+
+  constructor(span: Omit<SpanRecord, 'end'>, end: SpanEnd, cause = span.cause) {
+    this.id = span.id;
+    this.kind = span.kind;
+    this.component = span.component;
+    this.host = span.host;
+    this.verb = span.verb;
+    this.object = span.object;
+    this.startUs = span.startUs;
+    this.endUs = span.endUs;
+    this.cause = cause;
+    this.revision = end.revision ?? 0;
+    this.code = end.code ?? 0;
+    this.background = span.id % 2 === 1;
+    if (span.kind === 'webhook' && end.detail !== undefined) this.webhook = end.detail as WebhookDetail;
+    this.#end = end;
+  }
+
+  get did(): string {
+    return spanTexts(this.#end).did;
+  }
+
+  get saw(): string {
+    return spanTexts(this.#end).saw;
+  }
+
+  get decided(): string {
+    return spanTexts(this.#end).decided;
+  }
+
+  get wrote(): string {
+    return spanTexts(this.#end).wrote;
+  }
 }

@@ -1,8 +1,10 @@
 // Gives the programs of a pod the network of the running cluster.
+import type { Machine } from '../../base/sim/machine.ts';
+import { TrafficCauses } from '../../components/network/traffic-causes.ts';
 import { PodNetwork } from '../../components/network/pod-network.ts';
 import { containersOf, containerTable } from '../../components/node/runtime/container-table.ts';
 import type { CriSandbox } from '../../components/node/runtime/cri.ts';
-import type { Context, Sim } from '../../base/sim/sim.ts';
+import type { Context, Sim, SpanId } from '../../base/sim/sim.ts';
 import { clusterNetwork, type NetworkSources, reportPacket, reportReply } from './cluster-network.ts';
 import { withListeners } from '../../components/node/kernel/listeners.ts';
 
@@ -32,6 +34,7 @@ export function podNetwork(
     address: ip,
     cluster: () => clusterNetwork(sources),
     client,
+    causes: new TrafficCauses(sim, config.podUid, startOfServer),
     requests: sources.packets.requests,
     onClientPacket: (walk) => reportPacket(sources.packets, walk),
     onClientReply: (walk) => reportReply(sources.packets, walk),
@@ -43,4 +46,10 @@ export function podNetwork(
       return { span: cause.span, background: cause.background || attempt > 0 || sim.clock.nowUs - startedAtUs > FOREGROUND_US };
     },
   });
+}
+
+function startOfServer(machine: Machine, address: string): SpanId | undefined {
+  const table = containerTable(machine);
+  const sandbox = [...table.sandboxes.values()].findLast(({ ip }) => ip === address);
+  return sandbox && containersOf(table, sandbox.id).at(-1)?.cause.span;
 }

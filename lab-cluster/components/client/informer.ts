@@ -1,5 +1,7 @@
 // An informer: it lists a resource once, watches it, lists it again when the watch is lost, and calls handlers for every change.
 // Models staging/src/k8s.io/client-go/tools/cache/reflector.go and shared_informer.go.
+import { listFailed, listRead } from './informer-decisions.ts';
+import { afterRepair } from '../../base/sim/last-changes.ts';
 import { pathOf, type Kind } from '../../api/kind.ts';
 import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
 import type { WatchEvent } from '../../api/shared/requests/request.ts';
@@ -172,16 +174,13 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
   *#listAll(failures: number): Task<boolean> {
     const { trace } = this.#sim;
     const { kind } = this;
-    const span = trace.start(
-      'watch',
-      { span: this.#why.span, background: failures >= attemptsInForeground },
-      { object: kind.collection, verb: 'list' },
-    );
+    const cause = { span: this.#why.span, background: failures >= attemptsInForeground };
+    const span = trace.start('watch', failures > 0 ? afterRepair(this.#sim, cause) : cause, { object: kind.collection, verb: 'list' });
     // The first list may come from the server's cache. Later lists must not be older than what the informer has already seen.
     const listed = yield* this.#client.list(span, kind, this.#revision === '' ? { resourceVersion: '0', ...this.#options } : this.#options);
     if (!listed.ok) {
-      const { message, reason = 'no reason given', code } = listed.status;
-      trace.end(span, { saw: `the list failed: ${message ?? reason}`, code });
+      const { message, reason, code } = listed.status;
+      trace.end(span, { ...listFailed({ message: message ?? reason }), code });
       // An older API server, or one with the gate off, lacks the kind. That must not block the whole process.
       if (code === 404 && kind.needs !== undefined) this.#firstSync.settle();
       return false;
@@ -191,8 +190,9 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
     // The changes in a list count as foreground, even if the list itself was a background retry.
     this.#lastListed = { span: span.span, background: this.#options.background === true };
     this.#replace(listed.value.items, this.#lastListed);
-    const saw = `${listed.value.items.length} ${kind.plural} at revision ${this.#revision}`;
-    trace.end(span, { saw, revision: Number(this.#revision) });
+    const revision = Number(this.#revision);
+    const { rule, facts } = listRead({ count: listed.value.items.length, plural: kind.plural, revision });
+    trace.end(span, { rule, facts, revision });
     this.#firstSync.settle();
     return true;
   }
@@ -231,7 +231,10 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
     const { namespace, name } = event.object.metadata;
     const { trace } = this.#sim;
     const from = this.#options.background === true && !cause.background ? { span: cause.span, background: true } : cause;
-    const span = trace.start('watch', from, { object: nameOf(this.kind, namespace, name), verb: VERBS[event.type] });
+    const span = trace.start('watch', afterRepair(this.#sim, from), {
+      object: nameOf(this.kind, namespace, name),
+      verb: VERBS[event.type],
+    });
     if (event.type === 'DELETED') this.#remove(keyOf(event.object), event.object, span);
     else this.#put(event.object, span);
     trace.end(span, { revision: Number(this.#revision) });

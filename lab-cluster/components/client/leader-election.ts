@@ -1,5 +1,7 @@
 // Elects one of several instances of a component with a Lease. The others stand by until the leader no longer renews it.
 // Models staging/src/k8s.io/client-go/tools/leaderelection.
+import { slot } from '../../base/sim/machine.ts';
+import { alongWith } from '../../base/sim/further-causes.ts';
 import { noteDeadline } from '../../base/sim/deadlines.ts';
 import { type Lease, leases } from '../../api/coordination/lease/kind.ts';
 import type { Context, Micros, Sim, Task } from '../../base/sim/sim.ts';
@@ -133,7 +135,7 @@ class Candidate {
     if (got.ok && got.value.metadata.resourceVersion !== this.#seen?.metadata.resourceVersion) this.#see(got.value);
     if (got.ok && this.#isTaken(got.value)) return 'waits';
     const written = got.ok
-      ? yield* client.update(ctx, leases, this.#next(got.value))
+      ? yield* client.update(alongWith(ctx, this.#lossOfLeader()?.span), leases, this.#next(got.value))
       : yield* client.create(ctx, leases, {
           apiVersion: 'coordination.k8s.io/v1',
           kind: 'Lease',
@@ -142,7 +144,19 @@ class Candidate {
         });
     if (!written.ok) return written.status.code === 0 ? 'unreachable' : 'waits';
     this.#see(written.value);
+    this.#leaders.set(name, this.#sim.name);
     return 'leads';
+  }
+
+  /** The process that last took each Lease, for the trace only. */
+  get #leaders(): Map<string, string> {
+    return slot(this.#sim.surroundings, 'leaders', () => new Map());
+  }
+
+  #lossOfLeader(): Context | undefined {
+    const { trace, name } = this.#sim;
+    const leader = this.#leaders.get(this.#election.name) ?? name;
+    return leader === name ? undefined : (trace.cutOf(leader) ?? trace.endOf(leader));
   }
 
   #see(lease: Lease): void {

@@ -1,5 +1,7 @@
 // The loop of every controller: take a key from the queue, reconcile it, and record the result in the trace.
 // Models the worker functions of pkg/controller (processNextWorkItem).
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import { outcomeOf } from '../../base/sim/decision.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { Context, Sim, SpanEnd, Task } from '../../base/sim/sim.ts';
 import type { WorkQueue } from './work-queue.ts';
@@ -32,6 +34,8 @@ export interface ReconcileLoop {
   readonly workers: number;
   /** The object that the trace shows for a key, for example `deployments/default/web`. */
   nameOf(key: string): string;
+  /** The cached object of a key. A pass that is more than routine records its UID and revision. */
+  objectOf?(key: string): KubeObject | undefined;
   reconcile(ctx: Context, key: string): Task<Outcome>;
 }
 
@@ -39,12 +43,14 @@ export function startReconcileLoop(sim: Sim, loop: ReconcileLoop): void {
   for (let worker = 0; worker < loop.workers; worker++) sim.spawn(work(sim, loop));
 }
 
-function* work(sim: Sim, { queue, nameOf, reconcile }: ReconcileLoop): Task<void> {
+function* work(sim: Sim, { queue, nameOf, objectOf, reconcile }: ReconcileLoop): Task<void> {
   for (;;) {
     const { key, ctx } = yield* queue.take();
     const span = sim.trace.start('reconcile', ctx, { object: nameOf(key), verb: 'reconcile' });
+    const object = objectOf?.(key);
     const outcome = yield* reconcile(span, key);
-    sim.trace.end(span, outcome.kind === 'retry' ? { ...outcome.report, retryReason: outcome.why } : outcome.report);
+    const report = withInput(outcome.report, object);
+    sim.trace.end(span, outcome.kind === 'retry' ? { ...report, retryReason: outcome.why } : report);
     if (outcome.kind === 'retry') {
       queue.addRateLimited(key, span);
     } else {
@@ -53,4 +59,11 @@ function* work(sim: Sim, { queue, nameOf, reconcile }: ReconcileLoop): Task<void
     }
     queue.done(key);
   }
+}
+
+/** Routine reports stay as they are, so that the trace can share them. */
+function withInput(report: PassReport, object: KubeObject | undefined): PassReport {
+  if (object === undefined || outcomeOf(report) === 'unchanged') return report;
+  const revision = Number(object.metadata.resourceVersion);
+  return Object.assign({ uid: object.metadata.uid }, report, { reads: report.reads?.concat(revision) ?? [revision] });
 }

@@ -1,11 +1,12 @@
 // A queue of keys for a controller. A key is queued once, only one worker has it at a time, and failed keys wait longer each time.
 // Models staging/src/k8s.io/client-go/util/workqueue.
+import { merged } from '../../base/sim/further-causes.ts';
 import type { Context, Sim, Task, Timer } from '../../base/sim/sim.ts';
 import { sleep } from '../../base/sim/task.ts';
 
 export interface WorkItem {
   readonly key: string;
-  /** The first cause of this pass. It also covers later causes for the same key. */
+  /** The first cause of this pass. Later ones for the same key are its further causes. */
   readonly ctx: Context;
 }
 
@@ -49,6 +50,7 @@ export function createWorkQueue(sim: Sim, delays: RetryDelays = usualDelays): Wo
 interface Waiting {
   readonly atUs: number;
   readonly timer: Timer;
+  ctx: Context;
 }
 
 class KeyQueue implements WorkQueue {
@@ -77,7 +79,7 @@ class KeyQueue implements WorkQueue {
     const known = this.#dirty.get(key);
     if (known !== undefined) {
       // A foreground cause explains the pass better than a heartbeat that came first.
-      if (known.background && !ctx.background) this.#dirty.set(key, ctx);
+      this.#dirty.set(key, known.background && !ctx.background ? merged(ctx, known) : merged(known, ctx));
       return;
     }
     this.#dirty.set(key, ctx);
@@ -92,13 +94,17 @@ class KeyQueue implements WorkQueue {
     const delayUs = Math.round(delayMs * 1000);
     const atUs = clock.nowUs + delayUs;
     const known = this.#waiting.get(key);
-    if (known !== undefined && known.atUs <= atUs) return;
+    if (known !== undefined && known.atUs <= atUs) {
+      known.ctx = merged(known.ctx, ctx);
+      return;
+    }
     known?.timer.cancel();
     const timer = clock.after(delayUs, ctx.background || wait === 'background', () => {
       this.#waiting.delete(key);
-      this.add(key, ctx);
+      this.add(key, waiting.ctx);
     });
-    this.#waiting.set(key, { atUs, timer });
+    const waiting: Waiting = { atUs, timer, ctx };
+    this.#waiting.set(key, waiting);
   }
 
   // Simplified: upstream also limits all keys together to 10 retries per second.

@@ -129,6 +129,7 @@ function prepare(sim: Sim, shared: Shared, controller: Controller): () => void {
       queue: tools.queue,
       workers: controller.workers ?? workersDefault,
       nameOf: (key) => controller.nameOf?.(key, tools) ?? nameOfKey(main, key),
+      objectOf: (key) => (main && !controller.nameOf ? tools.informer(main).get(key) : undefined),
       reconcile: (ctx, key) => controller.reconcile(tools, ctx, key),
     });
     controller.started?.(tools);

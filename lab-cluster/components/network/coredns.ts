@@ -1,5 +1,6 @@
 // CoreDNS: resolves the names of Services over the simulated network, from its local copy of Services and EndpointSlices
 // and as its Corefile says.
+import { recordChange } from '../../base/sim/last-changes.ts';
 import { services } from '../../api/core/service/kind.ts';
 import { endpointSlices } from '../../api/discovery/endpoint-slice/kind.ts';
 import type { Transport } from '../client/client.ts';
@@ -12,7 +13,7 @@ import { readFlags } from '../client/settings/read-flags.ts';
 import { readCorefile } from './corefile.ts';
 import { coreDnsFlags, loopingZone, notSimulatedIn } from './corefile-rules.ts';
 import type { ServerBlock } from './corefile-types.ts';
-import type { DnsAnswer } from './dns.ts';
+import { CLUSTER_DOMAIN, type DnsAnswer } from './dns.ts';
 import { answerWith, type OwnAnswer, serverFor } from './dns-plugins.ts';
 import { type DnsQuery, type DnsResponse, isOutsideName, type WholeZone } from './dns-records.ts';
 import { nameServersOf, queryAddress } from './name-servers.ts';
@@ -175,6 +176,10 @@ function watchZone(sim: Sim, transport: Transport): WholeZone {
   slices.addIndex('service', ({ metadata }) => {
     const name = metadata.labels?.['kubernetes.io/service-name'];
     return name === undefined ? [] : [`${metadata.namespace}/${name}`];
+  });
+  serviceInformer.handle({
+    add: ({ metadata }, { span }) =>
+      recordChange(sim, 'changed name', `${metadata.name}.${metadata.namespace}.svc.${CLUSTER_DOMAIN}`, span),
   });
   factory.startAll();
   return {

@@ -1,5 +1,6 @@
 // The network of a pod as its programs use it: asks CoreDNS, and connects through kube-proxy's rules with servers in other pods and on the
 // simulated internet.
+import type { TrafficCauses } from './traffic-causes.ts';
 import { isInRange } from '../../base/sim/address.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import { sleep } from '../../base/sim/task.ts';
@@ -54,6 +55,7 @@ export interface PodNetworkOptions {
   readonly onClientReply?: (walk: PacketWalk) => void;
   /** Absent for a process of the machine itself, whose probes and calls are no traffic of an application. */
   readonly requests?: RequestLog;
+  readonly causes?: TrafficCauses;
   /** Adds the ports of the machine's services to the sockets that processes have opened. */
   readonly showSockets?: (opened: readonly SocketFacts[]) => readonly SocketFacts[];
 }
@@ -103,6 +105,8 @@ export class PodNetwork implements Network {
   *lookUp(name: Bytes, type: Bytes, server: Bytes): Task<DnsReply> {
     const { sim } = this.#options;
     const cause = this.#cause;
+    const causes = type === 'A' && this.#options.client?.() === undefined ? this.#options.causes : undefined;
+    causes?.asks(name);
     const query: DnsQuery = { name, type, client: this.#options.address };
     const way = { title: 'DNS query', from: this.#sender, to: server, port: DNS_PORT, protocol: 'udp' } as const;
     const { walk, delivery } = routePacket(this.#options.cluster(), way, sim.rng);
@@ -116,6 +120,7 @@ export class PodNetwork implements Network {
       return { code: 'timeout', records: [] };
     }
     const found = reply.value.records.find((record) => record.type === 'A')?.data;
+    if (found !== undefined) causes?.resolved(name);
     if (found !== undefined) this.#resolved = { address: found, name };
     return reply.value;
   }
@@ -143,6 +148,7 @@ export class PodNetwork implements Network {
       routePacket(this.#options.cluster(), { title, from, to: address, port, protocol: 'tcp' }, sim.rng);
     const watch = this.#watch(this.#hostOf(address), purpose);
     const send = (way: PacketWalk): Task<PacketWalk> => (isSteady ? sendQuietly(sim, way) : sendRecorded(sim, cause, way));
+    if (!isClients) this.#options.causes?.asks(to);
     let { walk, delivery } = route();
     let sent = yield* send(walk);
     watch?.sent(sent, this.#options.cluster());
@@ -168,6 +174,7 @@ export class PodNetwork implements Network {
       namespace: own,
       request: watch,
     });
+    if (opened.ok) this.#options.causes?.connected(to, machine, packet.destination, cause.span);
     if (opened.ok) opened.value.gate = gate;
     else watch?.end('refused');
     if (isClients && onClientReply !== undefined) {

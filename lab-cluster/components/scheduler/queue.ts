@@ -1,6 +1,7 @@
 // Keeps the pods that need a node in groups: ready to be scheduled (active), waiting after a failure (backoff), or waiting for a change of
 // the cluster (unschedulable). It decides only their order, not their nodes.
 // Models pkg/scheduler/backend/queue: scheduling_queue.go, active_queue.go and backoff_queue.go.
+import { alongWith } from '../../base/sim/further-causes.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { Context, Micros, Sim, Timer } from '../../base/sim/sim.ts';
@@ -163,7 +164,8 @@ export class SchedulingQueue {
     const { uid } = queued.pod.metadata;
     if (this.#places.get(uid)?.place !== 'unschedulable' || this.#held.has(uid)) return;
     this.#leave(queued, 'unschedulable');
-    queued.ctx = ctx;
+    // The event that first queued the pod stays a cause of each retry.
+    queued.ctx = alongWith(ctx, queued.ctx.causes?.[0] ?? queued.ctx.span);
     if (queued.readyUs <= this.#sim.clock.nowUs) return this.#activate(queued);
     this.#places.set(uid, { queued, place: 'backoff' });
     insertSorted(this.#waiting, 0, queued, isReadyBefore);

@@ -22,6 +22,8 @@ export interface FileHost {
   readonly confinement?: Confinement | undefined;
   /** The disk on which the root of a machine lies. */
   readonly rootDisk?: Pick<MountFacts, 'source' | 'type' | 'sizeBytes' | 'usedBytes'>;
+  /** A process looks for a file, or is about to change it. The path is absolute, and can have `.` and `..`. */
+  onAccess?(path: Bytes, access: 'look' | 'change'): void;
   openDevice(device: Bytes, user: FilesUser): Attempt<OpenFile>;
 }
 
@@ -249,6 +251,7 @@ export class ProcessFiles implements Files {
   }
 
   #refusal(operation: FileOperation, path: Bytes): Errno | undefined {
+    if (operation !== 'read') this.#host.onAccess?.(this.#absolute(path), 'change');
     const { confinement } = this.#host;
     if (confinement === undefined) return undefined;
     const found = this.#walk(path, /^(?:read|write|chmod|chown)$/.test(operation));
@@ -262,7 +265,9 @@ export class ProcessFiles implements Files {
 
   #walk(path: Bytes, follow: boolean): Found | Errno {
     if (path === '') return 'ENOENT';
-    const found = walk(this.#root ?? this.#host.root, this.#absolute(path), this.#user, follow);
+    const absolute = this.#absolute(path);
+    this.#host.onAccess?.(absolute, 'look');
+    const found = walk(this.#root ?? this.#host.root, absolute, this.#user, follow);
     const isMissing = typeof found === 'string' ? found === 'ENOENT' : found.place === undefined;
     if (isMissing && this.#root === undefined) this.missingPath = path;
     return found;

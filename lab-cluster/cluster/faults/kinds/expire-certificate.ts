@@ -1,4 +1,5 @@
 // Lets the certificate of the API server, or of one of its clients, expire.
+import { recordChange } from '../../../base/sim/last-changes.ts';
 import { expiredByFault } from '../../../components/kubeadm/pki/expired-by-fault.ts';
 import { connectsAfter, failedHandshake, hinder, observeRejections, rejectedClient, WITH_CERTIFICATE, x509Error } from '../certificates.ts';
 import { defineFault, type Prediction, type World } from '../fault.ts';
@@ -31,7 +32,8 @@ export const expireCertificate = defineFault({
       reverse: ['renew the certificate of', name],
       processes: [process],
       forecast: () => (isServer ? serverForecast(world, name) : clientForecast(world, process, owner)),
-      begin() {
+      begin(ctx) {
+        recordChange(kernel, 'expired certificate', process, ctx.span);
         const sinceUs = kernel.nowUs;
         const validity = { fromUs: Number.NEGATIVE_INFINITY, untilUs: kernel.calendar.dateUs(sinceUs) - 1_000_000 };
         const letIn = isServer ? undefined : lockOut(world, process);
@@ -51,6 +53,7 @@ export const expireCertificate = defineFault({
           return isIts ? rejectedClient(x509Error(world, server.machine, validity)) : undefined;
         });
         return () => {
+          recordChange(kernel, 'expired certificate', process, undefined);
           renew();
           expired.delete(file);
           letIn?.();

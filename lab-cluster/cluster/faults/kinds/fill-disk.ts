@@ -1,4 +1,5 @@
 // Fills the disk of a machine with files that are not Kubernetes'.
+import { recordChange } from '../../../base/sim/last-changes.ts';
 import { memberName } from '../../wiring/machines.ts';
 import { isDiskFilled, setFilled } from '../../../components/node/disk-use.ts';
 import { setDiskCondition } from '../../../base/sim/disk.ts';
@@ -41,10 +42,12 @@ export const fillDisk = defineFault({
         const isNode = world.machines.nodes.includes(machine);
         return [{ text: `The disk on ${name} has ${free} left.` }, ...ofEtcd, ...(isNode && isRecorded ? pressure(world, name) : [])];
       },
-      begin() {
+      begin(ctx) {
+        recordChange(world.kernel, 'changed disk', name, ctx.span);
         setFilled(machine, shareOf(free));
         setDiskCondition(machine, { isFull: shareOf(free) === 0 });
-        return () => {
+        return (repair) => {
+          recordChange(world.kernel, 'changed disk', name, repair.span);
           setFilled(machine, undefined);
           setDiskCondition(machine, { isFull: false });
         };

@@ -9,7 +9,7 @@ import { observed } from './cards/observed.ts';
 import { withCaveats } from './caveats.ts';
 import { spansAround, spansOfAction } from './collect-spans.ts';
 import { withDirectWrite } from './direct-write.ts';
-import { withEnding } from './ending.ts';
+import { withEnding } from './ending/ending.ts';
 import type { FlowSource } from './flow-source.ts';
 import { foldSteps, stepOf } from './fold-steps.ts';
 import { inputStep } from './input-step.ts';
@@ -34,7 +34,7 @@ export function actionFlow(source: FlowSource, root: SpanId, { file, everyMessag
   const tree = span.kind === 'input' ? spansOfAction(source, span, file?.roots ?? [root]) : spansAround(source, span);
   const opening = openingSteps(tree, file);
   const drafts = [...opening, ...foldSteps(tree, new Set(opening.flatMap(({ spans }) => spans)), USUAL_STEPS - opening.length)];
-  const steps = numbered(span.kind === 'input' ? withEnding(tree, drafts, { hasEnded }) : withCaveats(tree, withFocus(tree, span, drafts)));
+  const steps = numbered(withCaveats(withEnding(tree, span.kind === 'input' ? drafts : withFocus(tree, span, drafts), { hasEnded })));
   const arrows = everyMessage === true ? tree.spans.filter((each) => hasArrow(tree, each)) : undefined;
   return {
     kind: 'action',

@@ -2,40 +2,41 @@
 import type { SpanId } from '../../../base/sim/sim.ts';
 import type { SpanRow } from '../picture-types.ts';
 import type { FlowSource } from './flow-source.ts';
-import { SHARED_WORK_US, SharedWork, TIMER_US } from './shared-work.ts';
-import { isRead, isWork, SpanTree } from './span-tree.ts';
+import { LaterActions } from './later-actions.ts';
+import { Links } from './links.ts';
+import { isWork, SpanTree } from './span-tree.ts';
 
 const MAX_CAUSES = 120;
+/** How long a flow follows background work. An autoscaler waits five minutes before it removes pods. */
+const BACKGROUND_US = 480_000_000;
+/** Actions that follow each other so closely share the work that both have caused. */
+const TOGETHER_US = 10_000_000;
+/** The flow of a component's span begins after the last pause of this length among its causes. */
+const PAUSE_US = 10_000_000;
 
 /** `roots` are the inputs of the action, of which `first` is the oldest. */
 export function spansOfAction(source: FlowSource, first: SpanRow, roots: readonly SpanId[]): SpanTree {
   const tree = new SpanTree(source);
   const own = new Set(roots);
-  const shared = new SharedWork(source, first);
-  const ofLaterActions = new Set<SpanId>();
-  const changedLater = new Set<string | undefined>();
-  for (const span of bothRings(source, first.startUs, first.startUs + TIMER_US)) {
-    const isEarly = span.startUs < first.startUs + SHARED_WORK_US;
-    const cause = tree.get(span.cause);
-    if (own.has(span.id)) tree.add(span);
-    else if (span.kind === 'input') {
-      if (span.id < first.id || isRead(span) || span.verb === 'close' || span.verb === 'dry-run') continue;
-      ofLaterActions.add(span.id);
-      tree.undisturbedUntilUs = Math.min(tree.undisturbedUntilUs, span.startUs - 1);
-    } else if (ofLaterActions.has(span.cause)) {
-      ofLaterActions.add(span.id);
-      if (span.kind === 'commit' && !isEarly) changedLater.add(source.objectOfKey(span.object));
-    } else if (cause === undefined) {
-      const known = shared.knownCauseOf(span);
-      const adopter = known ?? shared.likelyCauseOf(span);
-      if (adopter === undefined) continue;
-      tree.add({ ...span, cause: adopter });
-      if (known === undefined) tree.guesses.set(span.id, span.id);
-      shared.note(span);
-    } else if (follows(span, cause) && !changedLater.has(span.object)) {
+  const links = new Links(tree);
+  const later = new LaterActions(tree, first);
+  for (const span of bothRings(source, first.startUs, first.startUs + BACKGROUND_US)) {
+    if (own.has(span.id)) {
       tree.add(span);
-      shared.note(span);
+      continue;
     }
+    const causes = links.causesOf(span);
+    const cause = tree.get(span.cause);
+    const rival = later.behind(span, causes);
+    const isShared = rival === undefined || rival.startUs < first.startUs + TOGETHER_US;
+    const isChild = cause !== undefined && follows(span, cause);
+    const link =
+      isChild || !isShared || span.object.startsWith('events/') ? undefined : links.parentOf(span, causes, later.has(span.cause));
+    const isOwn = isChild && (isShared || causes.every((id) => !later.has(id) || source.span(id)?.kind === 'watch'));
+    if ((isOwn || link !== undefined) && !later.hasChanged(span.object)) {
+      tree.add(link === undefined ? span : source.withCause(span, link));
+      links.note(span, causes);
+    } else later.note(span, rival);
   }
   return tree;
 }
@@ -43,16 +44,23 @@ export function spansOfAction(source: FlowSource, first: SpanRow, roots: readonl
 /** A component's span with its causes and effects. Causes that lead back to the cluster's boot are left out. */
 export function spansAround(source: FlowSource, focus: SpanRow): SpanTree {
   const causes = [focus];
-  for (let cause = source.span(focus.cause); cause && causes.length < MAX_CAUSES; cause = source.span(cause.cause)) causes.push(cause);
+  for (let cause = source.span(focus.cause); cause && causes.length < MAX_CAUSES; cause = source.span(cause.cause)) {
+    if (cause.endUs >= 0 && (causes.at(-1) ?? focus).startUs - cause.endUs > PAUSE_US) break;
+    causes.push(cause);
+  }
   const nearest = Math.max(causes.slice(0, 4).findIndex(isWork), causes[1]?.kind === 'request' ? 1 : 0);
   const chain = causes.at(-1)?.kind === 'input' && causes.at(-2)?.verb !== 'start' ? causes : causes.slice(0, nearest + 1);
   const ids = new Set(chain.map(({ id }) => id));
   const effects = new Set([focus.id]);
   const tree = new SpanTree(source);
-  for (const span of bothRings(source, (chain.at(-1) ?? focus).startUs, focus.startUs + TIMER_US)) {
+  const links = new Links(tree);
+  const later = new LaterActions(tree, focus);
+  for (const span of bothRings(source, (chain.at(-1) ?? focus).startUs, focus.startUs + BACKGROUND_US)) {
     const cause = tree.get(span.cause);
+    const rival = later.behind(span, links.causesOf(span));
     if (ids.has(span.id)) tree.add(span);
-    else if (cause !== undefined && follows(span, cause)) {
+    else if (cause === undefined || rival !== undefined) later.note(span, rival);
+    else if (follows(span, cause) && !later.hasChanged(span.object)) {
       if (effects.has(cause.id)) effects.add(span.id);
       // A cause keeps all its requests, so that its counts are true.
       if (effects.has(span.id) || !(span.kind === 'watch' || isWork(span))) tree.add(span);

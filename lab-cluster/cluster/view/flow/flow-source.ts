@@ -1,4 +1,5 @@
 // What a request flow is derived from: the trace, and the stored objects with their history.
+import type { Application } from '../../../clients/application/application.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Micros, SpanEnd, SpanId } from '../../../base/sim/sim.ts';
 import type { ExplainSource } from '../explain.ts';
@@ -9,6 +10,7 @@ export interface FlowSource extends Pick<ExplainSource, 'catalog' | 'span' | 'de
   readonly nowUs: Micros;
   /** What the span decided. Empty if it has not ended. */
   endOf(span: SpanId): SpanEnd;
+  withCause(span: SpanRow, cause: SpanId): SpanRow;
   /** Oldest first. */
   spansFrom(fromUs: Micros, ring: 'foreground' | 'background'): Iterable<SpanRow>;
   /** `pods/default/web` for its key in etcd. */
@@ -18,6 +20,7 @@ export interface FlowSource extends Pick<ExplainSource, 'catalog' | 'span' | 'de
   listAt<T extends KubeObject>(plural: string, timeUs: Micros): readonly T[];
   /** Undefined if the object did not exist, or if a task hides causes from the learner. */
   why(object: string, timeUs: Micros): Why | undefined;
+  application(timeUs: Micros): Application;
   /** Whether the simulation only assumes how the pod behaves. */
   isAssumed(pod: KubeObject): boolean;
 }

@@ -15,14 +15,19 @@ export interface Write {
   readonly verb: 'create' | 'update' | 'delete';
 }
 
+export interface LaterAction {
+  readonly startUs: Micros;
+  /** The objects that it or its effects wrote, each with the first revision. */
+  readonly written: Map<string, number>;
+  changesProcesses: boolean;
+}
+
 export class SpanTree {
   readonly source: FlowSource;
   /** Each span comes after its cause. */
   readonly spans: SpanRow[] = [];
-  /** The instant before the user's next action, or the present. */
-  undisturbedUntilUs: Micros;
-  /** Maps each span whose cause is only a guess, and all its effects, to that span. */
-  readonly guesses = new Map<SpanId, SpanId>();
+  /** Oldest first. */
+  readonly laterActions: LaterAction[] = [];
   readonly #byId = new Map<SpanId, SpanRow>();
   readonly #children = new Map<SpanId, SpanRow[]>();
   readonly #work = new Map<string, SpanRow[]>();
@@ -32,14 +37,11 @@ export class SpanTree {
 
   constructor(source: FlowSource) {
     this.source = source;
-    this.undisturbedUntilUs = source.nowUs;
   }
 
   add(span: SpanRow): void {
     this.spans.push(span);
     this.#byId.set(span.id, span);
-    const guess = this.guesses.get(span.cause);
-    if (guess !== undefined) this.guesses.set(span.id, guess);
     addTo(this.#children, span.cause, span);
     if (span.kind === 'input') this.#inputs.push(span);
     if (span.kind === 'commit' && span.verb === 'delete') this.#removed.add(this.source.objectOfKey(span.object));

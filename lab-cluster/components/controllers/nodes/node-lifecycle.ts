@@ -1,5 +1,7 @@
 // The node lifecycle controller: detects nodes without heartbeats, updates their conditions, and adds taints that keep pods away.
 // Models pkg/controller/nodelifecycle/node_lifecycle_controller.go.
+import { lastChange } from '../../../base/sim/last-changes.ts';
+import { alongWith } from '../../../base/sim/further-causes.ts';
 import { leases, type Lease } from '../../../api/coordination/lease/kind.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
 import type { KubeNode, NodeCondition, Taint } from '../../../api/core/node/types.ts';
@@ -50,7 +52,10 @@ export const nodeLifecycleController = defineController<Memory>({
       graceUs,
       overdueUs,
       silencedBy: (node) => tools.sim.trace.endOf(kubeletOf(node)) ?? tools.informer(leases).lostBy,
-      missed: (node, ctx) => tools.queue.add(node, ctx),
+      missed(node, ctx) {
+        const fault = tools.sim.trace.cutOf(kubeletOf(node))?.span ?? lastChange(tools.sim, 'expired certificate', kubeletOf(node));
+        tools.queue.add(node, alongWith(ctx, fault));
+      },
     });
     const nodeEvents = createNodeEvents(tools, monitorPeriodUs);
     return { heartbeats, executeAtUs: new Map(), nodeEvents, zones: new ZoneTally(), outages: NO_OUTAGES };

@@ -1,5 +1,6 @@
 // kube-proxy: writes the packet rules of one node from the cluster's Services. The node's kernel applies them to packets.
 // Models cmd/kube-proxy and pkg/proxy/iptables/proxier.go.
+import { merged } from '../../../base/sim/further-causes.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import { services } from '../../../api/core/service/kind.ts';
@@ -156,7 +157,7 @@ class Proxier {
 
   #mark(key: string, ctx: Context): void {
     const better = this.#cause.span === 0 || (this.#cause.background && !ctx.background);
-    if (this.#dirty.size === 0 || better) this.#cause = ctx;
+    this.#cause = this.#dirty.size === 0 || better ? ctx : merged(this.#cause, ctx);
     this.#dirty.add(key);
     if (this.#begun) this.#schedule();
   }

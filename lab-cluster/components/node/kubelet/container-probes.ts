@@ -1,8 +1,10 @@
 // Runs the probes of one container and counts their results. It reports when a probe starts to succeed or fail.
 // Models pkg/kubelet/prober/worker.go.
+import { lastChange } from '../../../base/sim/last-changes.ts';
+import { alongWith } from '../../../base/sim/further-causes.ts';
 import type { Container, Probe } from '../../../api/core/pod/spec/container.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
-import type { Context, Sim, Task, Timer } from '../../../base/sim/sim.ts';
+import type { Context, Sim, SpanId, Task, Timer } from '../../../base/sim/sim.ts';
 import type { CriContainer, ProbeAction, ProbeResult } from '../runtime/cri.ts';
 import type { RuntimeClient } from './runtime-client.ts';
 
@@ -30,6 +32,9 @@ interface ProbeState {
   equalResults: number;
   lastResult: boolean | undefined;
   timer: Timer | undefined;
+  /** The pod's newest input at the last probe, and the one with which the result changed. For the trace only. */
+  input?: SpanId | undefined;
+  changedBy?: SpanId | undefined;
 }
 
 /** For this time, startup and readiness probes run in the foreground until their first success, because the user waits for it. */
@@ -153,6 +158,9 @@ export class ContainerProbes {
   #take(state: ProbeState, { success, output, isWarning }: ProbeResult, ctx: Context): void {
     const { kind, probe } = state;
     state.equalResults = state.lastResult === success ? state.equalResults + 1 : 1;
+    const input = lastChange(this.#sim, 'new input', this.#container.podUid);
+    if (state.lastResult === !success) state.changedBy = input === state.input ? undefined : input;
+    state.input = input;
     state.lastResult = success;
     if (!success) this.#hooks.failed(kind, output, ctx);
     if (isWarning === true) this.#hooks.warned(kind, output, ctx);
@@ -160,7 +168,7 @@ export class ContainerProbes {
     if (state.equalResults < needed || state.verdict === success) return;
     state.verdict = success;
     // A new verdict changes the pod's status, so it continues in the foreground.
-    this.#hooks.changed(kind, success, { span: ctx.span, background: false });
+    this.#hooks.changed(kind, success, alongWith({ span: ctx.span, background: false }, state.changedBy));
   }
 }
 

@@ -1,5 +1,6 @@
 // Notifies pod workers once a second that the runtime changed their containers, as a kubelet's relist does.
 // Models pkg/kubelet/pleg/generic.go.
+import { mergedIntoNewer } from '../../../base/sim/further-causes.ts';
 import type { Context, Micros, Sim } from '../../../base/sim/sim.ts';
 
 const RELIST_US = 1_000_000;
@@ -23,8 +24,7 @@ export class LifecycleEvents {
 
   /** Marks the pod as changed. Its worker is notified at the next relist. */
   mark(podUid: string, ctx: Context): void {
-    const known = this.#changed.get(podUid);
-    if (known === undefined || known.background || !ctx.background) this.#changed.set(podUid, ctx);
+    this.#changed.set(podUid, mergedIntoNewer(this.#changed.get(podUid), ctx));
     if (ctx.background ? this.#backgroundSet || this.#foregroundSet : this.#foregroundSet) return;
     if (ctx.background) this.#backgroundSet = true;
     else this.#foregroundSet = true;

@@ -1,5 +1,6 @@
 // Runs the passes of each pod one at a time, and chooses the next one: run, stop or finish.
 // Models pkg/kubelet/pod_workers.go.
+import { mergedIntoNewer } from '../../../base/sim/further-causes.ts';
 import type { Context, SpanEnd, Task } from '../../../base/sim/sim.ts';
 import { type Kubelet, type PodWorker, mustStop, spanName } from './kubelet-state.ts';
 import { finishPod, shortenGrace, stopPod } from './pod-stop.ts';
@@ -8,7 +9,7 @@ import { runPod } from './pod-run.ts';
 /** Requests a pass. It follows the pass in progress. A stop interrupts a pass that only waits. */
 export function requestSync(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
   kubelet.syncCount += 1;
-  if (worker.due === undefined || worker.due.background || !ctx.background) worker.due = ctx;
+  worker.due = mergedIntoNewer(worker.due, ctx);
   if (worker.busy) {
     shortenGrace(kubelet, worker, ctx);
     if (!(worker.interruptible && mustStop(worker))) return;

@@ -1,5 +1,7 @@
 // Runs the pods that come from files of the node or from a URL, also without an API server. Their mirror pods show them in the API.
 // Models pkg/kubelet/config/common.go and pkg/kubelet/pod/mirror_client.go.
+import { lastChange } from '../../../base/sim/last-changes.ts';
+import { alongWith } from '../../../base/sim/further-causes.ts';
 import { fieldErrorBody } from '../../../api/shared/errors/field-errors.ts';
 import { keyOf, type OwnerReference } from '../../../api/shared/object/object.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
@@ -62,8 +64,16 @@ export class StaticPods {
       if (read.problem !== undefined) this.#logProblem(origin, read.problem);
     }
     const kept = new Set([...now.values()].flatMap(({ uids }) => uids));
-    for (const { uids } of before?.values() ?? []) for (const uid of uids) if (!kept.has(uid)) this.#stop(uid, ctx);
+    for (const [origin, { uids }] of before ?? [])
+      for (const uid of uids) if (!kept.has(uid)) this.#stop(uid, this.#afterEdit(origin, ctx));
     this.#known.set(source, now);
+  }
+
+  /** The login that changed the file, or moved its folder, is a further cause. */
+  #afterEdit(origin: string, { span }: Context): Context {
+    const { sim, settings } = this.#kubelet;
+    const edits = [origin, settings.staticPodPath].map((path) => lastChange(sim, 'changed file', `${sim.machine.name}${path}`) ?? 0);
+    return alongWith({ span, background: false }, Math.max(...edits));
   }
 
   #logProblem(origin: string, problem: string): void {
@@ -74,7 +84,7 @@ export class StaticPods {
   #start(source: Source, manifests: Manifests, ctx: Context): Known {
     const { sim, workers } = this.#kubelet;
     const { origin, content } = manifests;
-    const span = sim.trace.start('sync', { span: ctx.span, background: false }, { verb: 'read', object: origin });
+    const span = sim.trace.start('sync', this.#afterEdit(origin, ctx), { verb: 'read', object: origin });
     const found = podsOf(this.#kubelet, source, manifests);
     if (typeof found === 'string') {
       sim.trace.end(span, { saw: `${origin} has no valid pod: ${found}`, decided: 'Ignore it', code: 422 });
@@ -93,10 +103,9 @@ export class StaticPods {
     return { content, uids: found.map(({ metadata }) => metadata.uid) };
   }
 
-  #stop(uid: string, { span }: Context): void {
+  #stop(uid: string, ctx: Context): void {
     const worker = this.#kubelet.workers.get(uid);
     if (worker === undefined) return;
-    const ctx: Context = { span, background: false };
     worker.gone = true;
     worker.wanted = undefined;
     this.#kubelet.sync(worker, ctx);

@@ -1,5 +1,7 @@
 // Creates, starts, stops and removes containers. Their programs define what the processes do.
 // Models containerd's internal/cri/server container_create.go, container_start.go and container_stop.go.
+import { lastChange, recordChange } from '../../../base/sim/last-changes.ts';
+import { alongWith } from '../../../base/sim/further-causes.ts';
 import type { Context, Micros } from '../../../base/sim/sim.ts';
 import { ownOptions } from '../images/conditions/start-paths.ts';
 import type { ImageDefinition } from '../images/image-definition.ts';
@@ -201,6 +203,7 @@ export function stopContainer(daemon: Daemon, containerId: string, timeoutMs: nu
   if (container === undefined || container.state !== 'running' || sandbox === undefined) return done();
   const span = sim.trace.start('runtime', ctx, { verb: 'stop', object: nameOf(sandbox, container.name) });
   const callbacks = daemon.endCallbacks.get(containerId) ?? [];
+  if (container.isProcess) recordChange(sim, 'stopped program', container.cause.span, span.span);
   const requestedAtUs = sim.clock.nowUs;
   callbacks.push(() => {
     const { exitCode = 0, finishedAtUs = 0 } = table.containers.get(containerId) ?? {};
@@ -284,7 +287,7 @@ function endContainer(daemon: Daemon, containerId: string): void {
   const finishedAtUs: Micros = Math.min(container.endsAtUs ?? sim.clock.nowUs, sim.clock.nowUs);
   const sandbox = table.sandboxes.get(container.sandboxId);
   const object = sandbox === undefined ? container.name : nameOf(sandbox, container.name);
-  const span = sim.trace.start('runtime', container.cause, { verb: 'exit', object });
+  const span = sim.trace.start('runtime', causeOfExit(daemon, container), { verb: 'exit', object });
   const { endsAtUs: _, ...rest } = container;
   const { exitMessage: text } = container.program;
   const exitMessage = container.stopRequested !== true && text !== undefined ? `: ${text}` : '';
@@ -295,6 +298,13 @@ function endContainer(daemon: Daemon, containerId: string): void {
   const callbacks = daemon.endCallbacks.get(containerId) ?? [];
   daemon.endCallbacks.delete(containerId);
   for (const act of callbacks) act();
+}
+
+/** A user's signal ends a container, and so does the file or the answer that its script waited for. */
+function causeOfExit({ sim }: Daemon, { id, podUid, cause, isProcess, stopRequested }: ContainerRecord): Context {
+  const input = isProcess ? lastChange(sim, 'new input', podUid) : undefined;
+  if (input !== undefined) recordChange(sim, 'new input', podUid, undefined);
+  return stopRequested === true ? cause : alongWith(cause, lastChange(sim, 'sent signal', id) ?? input);
 }
 
 function naturalEnd({ program }: ContainerRecord): { exitCode: number; reason: string; message: string } {

@@ -1,9 +1,10 @@
 // The processes and files of one container: its entry point, and the commands that clients and probes run in it.
+import { recordChange } from '../../../base/sim/last-changes.ts';
 import { containerTable } from './container-table.ts';
 import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { invariant } from '../../../base/sim/invariant.ts';
 import { slot } from '../../../base/sim/machine.ts';
-import type { Context, Micros, Sim, Task } from '../../../base/sim/sim.ts';
+import type { Context, Micros, Sim, SpanId, Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Confinement } from '../../../unix/files/confinement.ts';
@@ -102,6 +103,7 @@ function allPrograms(): ReadonlyMap<Bytes, Program> {
 
 /** `MaxContainerTerminationMessageLength` of the kubelet. */
 const MAX_MESSAGE_BYTES = 4096;
+const MAX_EDITS = 1000;
 
 export class ContainerUnix extends ContainerSystem {
   readonly options: ContainerUnixOptions;
@@ -115,6 +117,8 @@ export class ContainerUnix extends ContainerSystem {
   readonly #user: Credentials;
   /** The requests of users whose commands run here, by their first process. */
   readonly #clients = new WeakMap<RunningProcess, Context>();
+  /** The paths that users' commands have changed, until a program of the container looks at them. */
+  #edits: Map<Bytes, SpanId> | undefined;
   #isOutOfMemory = false;
   /** Computed when a process first looks. */
   #isolation: ContainerIsolation | undefined;
@@ -202,6 +206,28 @@ export class ContainerUnix extends ContainerSystem {
     let process = this.current;
     while (process?.parent !== undefined) process = process.parent;
     return process && this.#clients.get(process);
+  }
+
+  onAccess(path: Bytes, access: 'look' | 'change'): void {
+    if ((access === 'look' && !this.#edits?.size) || this.current === undefined || path.startsWith('/dev/')) return;
+    const { client } = this;
+    if (access === 'change') {
+      if (client === undefined) this.#edits?.delete(cleanPath(path));
+      else if ((this.#edits ??= new Map()).size < MAX_EDITS) this.#edits.set(cleanPath(path), client.span);
+    } else if (client === undefined) {
+      for (let part = cleanPath(path); part !== ''; part = part.slice(0, Math.max(0, part.lastIndexOf('/')))) {
+        const edit = this.#edits?.get(part);
+        if (this.#edits?.delete(part)) recordChange(this.sim, 'new input', this.options.sandbox.config.podUid, edit);
+      }
+    }
+  }
+
+  override kill(...order: Parameters<ContainerSystem['kill']>): ReturnType<ContainerSystem['kill']> {
+    const [pid, signal] = order;
+    // Process 1 ignores SIGKILL from inside, and SIGHUP only makes a server read its configuration.
+    const mayEnd = pid === 1 && signal !== 'KILL' && signal !== 'HUP';
+    if (mayEnd) recordChange(this.sim, 'sent signal', this.options.id, this.client?.span);
+    return super.kill(...order);
   }
 
   /** Runs a command for a user. */

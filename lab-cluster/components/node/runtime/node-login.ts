@@ -1,4 +1,5 @@
 // Runs the shell of a node for a user who logs in with ssh.
+import { recordChange } from '../../../base/sim/last-changes.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
@@ -109,6 +110,10 @@ export class LoginSystem extends ContainerSystem {
   get kernelFiles(): Readonly<Record<string, () => Bytes>> {
     const { swaps, modules } = linuxOf(this.sim.machine);
     return { swaps: () => swapTable(swaps), modules: () => moduleTable(modules) };
+  }
+
+  onAccess(path: Bytes, access: 'look' | 'change'): void {
+    if (access === 'change') recordChange(this.sim, 'changed file', `${this.sim.machine.name}${cleanPath(path)}`, this.#client.span);
   }
 
   noteOnSetting(name: Bytes): Bytes | undefined {

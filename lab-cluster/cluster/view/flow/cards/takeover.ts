@@ -6,7 +6,8 @@ import { cell, code, durationText, nameOf, say } from '../wording.ts';
 
 export const takeover = defineCard({
   find(span, tree) {
-    const isTakeover = span.kind === 'request' && span.object.startsWith('leases/') && tree.get(span.cause)?.kind === 'life';
+    const isTakeover =
+      span.kind === 'request' && span.object.startsWith('leases/') && span.revision > 0 && tree.source.endOf(span.id).causes !== undefined;
     return isTakeover ? [{ span, topic: span.object, writes: tree.writes(span) }] : undefined;
   },
   describe([{ span }], tree) {

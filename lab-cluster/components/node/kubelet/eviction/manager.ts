@@ -1,5 +1,7 @@
 // Ends pods when their node runs out of memory, disk space or process numbers, and reports the pressure in the node's conditions.
 // Models pkg/kubelet/eviction/eviction_manager.go.
+import { lastChange } from '../../../../base/sim/last-changes.ts';
+import { alongWith } from '../../../../base/sim/further-causes.ts';
 import { nodeReference } from '../../node-reference.ts';
 import { qosClassOfPod } from '../../../../api/core/pod/pod-resources.ts';
 import { toleratesAny } from '../../../../api/core/pod/placement.ts';
@@ -122,7 +124,9 @@ export class EvictionManager {
     const [victim] = victimsOf(resource, useOfPods(this.#kubelet.sim.machine, active));
     const worker = active.find(({ pod }) => pod === victim?.pod);
     if (victim === undefined || worker === undefined) return undefined;
-    return this.#evict(worker, evictionMessage(victim, threshold, seen), ctx, this.#graceMs(threshold, worker.pod));
+    const { sim } = this.#kubelet;
+    const cause = resource === 'ephemeral-storage' ? alongWith(ctx, lastChange(sim, 'changed disk', sim.machine.name)) : ctx;
+    return this.#evict(worker, evictionMessage(victim, threshold, seen), cause, this.#graceMs(threshold, worker.pod));
   }
 
   /** Only a soft threshold leaves the pod time to end. */
@@ -146,8 +150,8 @@ export class EvictionManager {
     return undefined;
   }
 
-  #evict(worker: PodWorker, message: string, { span }: Context, graceMs = IMMEDIATE_MS): PodWorker {
-    const ctx: Context = { span, background: false };
+  #evict(worker: PodWorker, message: string, cause: Context, graceMs = IMMEDIATE_MS): PodWorker {
+    const ctx: Context = { ...cause, background: false };
     this.#kubelet.recorder.event(ctx, worker.pod, 'Warning', 'Evicted', message);
     worker.evicted = { message, graceMs };
     this.#kubelet.sync(worker, ctx);

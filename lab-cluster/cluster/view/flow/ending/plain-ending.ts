@@ -1,0 +1,54 @@
+// The last step of a flow that leaves nothing to judge: a read, a refusal, a deletion, or an action that reaches no workload.
+import { upperFirst } from '../../../../base/text/phrases.ts';
+import type { Phrase } from '../../../../clients/drawing/flow-types.ts';
+import type { StepDraft } from '../card.ts';
+import { isRead, type SpanTree } from '../span-tree.ts';
+import { cell, countCell, distinct, say, strong, titleOfAll } from '../wording.ts';
+
+export type Ending = Pick<StepDraft, 'sentence' | 'evidence'> & Partial<StepDraft>;
+
+/** `isAnswered`: requests have got their answers, and nothing else has happened. */
+export function plainEnding(tree: SpanTree, steps: readonly StepDraft[], isAnswered: boolean): Ending {
+  const isFailed = steps.at(-1)?.isFailed;
+  const removed = removedObjects(tree);
+  const gone = goneSentence(tree);
+  if (gone.length > 0) return { sentence: gone, evidence: { cells: [countCell('Removed', removed.size, 'object')] } };
+  if (!isAnswered) {
+    const sentence = removed.size > 0 ? isGone(tree, [...removed]) : say`No workload has changed because of this.`;
+    const writes = tree.spans.filter(({ kind, revision, code }) => kind === 'commit' && revision > 0 && code < 400);
+    return { sentence, evidence: { cells: [countCell('Stored', writes.length, 'write')] }, ...(isFailed && { isFailed }) };
+  }
+  const requests = tree.spans.filter(({ kind }) => kind === 'request');
+  const isOnlyRead = requests.every(isRead);
+  // etcd can still commit a write whose client has given up.
+  const isOpen = isFailed && !isOnlyRead && tree.spans.some(({ kind, code, endUs }) => kind === 'commit' && (endUs < 0 || code >= 500));
+  const ofFailure = isOpen
+    ? 'The request failed, and etcd has not confirmed the write.'
+    : 'The request failed, and the cluster is as it was.';
+  const ofSuccess = isOnlyRead ? 'A read changes nothing in the cluster.' : 'Nothing was stored, so no component has to act.';
+  return {
+    sentence: say`${isFailed ? ofFailure : ofSuccess}`,
+    evidence: { cells: [cell('Stored', isOpen ? 'not confirmed' : 'nothing')] },
+    ...(isFailed && { isFailed }),
+  };
+}
+
+/** Names the user's objects that etcd has removed, unless a namesake has replaced them. Empty without any. */
+export function goneSentence(tree: SpanTree): Phrase {
+  const removed = removedObjects(tree);
+  const gone = distinct(tree.userWrites().map(({ object }) => object)).filter((object) => removed.has(object));
+  return gone.length === 0 ? [] : isGone(tree, gone);
+}
+
+function isGone({ source }: SpanTree, objects: readonly string[]): Phrase {
+  return say`${strong(upperFirst(titleOfAll(objects, source.catalog)))} ${objects.length === 1 ? 'is' : 'are'} gone.`;
+}
+
+function removedObjects({ spans, source }: SpanTree): ReadonlySet<string> {
+  const removed = new Set<string>();
+  for (const { kind, verb, object: key, revision, code } of spans) {
+    const object = kind === 'commit' && revision > 0 && code < 400 ? source.objectOfKey(key) : undefined;
+    if (object !== undefined) removed[verb === 'delete' ? 'add' : 'delete'](object);
+  }
+  return removed;
+}

@@ -1,0 +1,136 @@
+// Words the judge's verdict on the objects of an action as its last step.
+import { isPodActive, isPodReady } from '../../../../api/core/pod/readiness.ts';
+import type { Pod } from '../../../../api/core/pod/types.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
+import { valueAt } from '../../../../api/shared/schema/field-path.ts';
+import type { Micros } from '../../../../base/sim/sim.ts';
+import { counted, upperFirst } from '../../../../base/text/phrases.ts';
+import type { Actor, EvidenceCell, Phrase } from '../../../../clients/drawing/flow-types.ts';
+import { objectTexts } from '../../object-texts.ts';
+import { isLasting } from '../../problem-rows.ts';
+import type { Why } from '../../why/why.ts';
+import type { StepDraft } from '../card.ts';
+import type { FlowSource } from '../flow-source.ts';
+import type { SpanTree } from '../span-tree.ts';
+import { brief, cell, say, shortNames, strong, titleOf } from '../wording.ts';
+import { type Ending, goneSentence } from './plain-ending.ts';
+
+export interface Judged {
+  readonly object: string;
+  readonly stored: KubeObject;
+  readonly atUs: Micros;
+  /** Undefined if a task hides causes from the learner. */
+  readonly why: Why | undefined;
+}
+
+const MAX_CELLS = 3;
+/** Controllers have written the status of their objects this long after the last step. */
+const STATUS_US = 1_500_000;
+
+export function verdictOn(tree: SpanTree, steps: readonly StepDraft[], worst: Judged, others: readonly Judged[]): Ending {
+  const { source } = tree;
+  const { object, why } = worst;
+  const all = [worst, ...others];
+  const refused = tree.spans.filter(
+    ({ kind, verb, code, cause }) => kind === 'request' && verb !== 'get' && code >= 400 && tree.get(cause)?.kind === 'input',
+  );
+  const isIncomplete = refused.length > 0 && steps.at(-1)?.isFailed === true;
+  const isStuck = isLasting(why) && !isCordoned(worst);
+  const parts = [isIncomplete ? say`A part of your action was refused.` : goneSentence(tree), sentenceOn(source, worst)];
+  const reasons = why?.isProblem && why.short ? reasonCells(why.short, isStuck) : [];
+  const shown = (reasons.length > 0 ? others.filter((each) => each.why?.isProblem) : all).slice(0, MAX_CELLS - reasons.length);
+  const rest = others.filter((each) => !shown.includes(each));
+  const failing = rest.filter((each) => isLasting(each.why)).length;
+  const caveat = caveatOn(why, steps);
+  return {
+    span: tree.workOn(object).at(-1)?.id ?? steps.at(-1)?.span ?? 0,
+    atUs: why?.isProblem ? worst.atUs : reachedUs(source, worst, Math.max(...steps.map(({ atUs }) => atUs))),
+    actors: [actorFor(worst)],
+    name: isStuck ? 'Stuck' : why?.standing === 'transient' ? 'Waiting' : 'Result',
+    sentence: parts.filter(({ length }) => length > 0).reduce((text, part) => say`${text} ${part}`),
+    evidence: { cells: [...reasons, ...shown.map((each) => stateCell(source, each))] },
+    note: failing > 0 ? `${counted(failing, 'more object')} ${failing === 1 ? 'has' : 'have'} a problem.` : undefined,
+    objects: all.map((each) => each.object),
+    ...((isStuck || isIncomplete) && { isFailed: true }),
+    ...(caveat && { caveat }),
+  };
+}
+
+function sentenceOn(source: FlowSource, subject: Judged): Phrase {
+  const { object, stored, why } = subject;
+  const title = strong(upperFirst(titleOf(object, source.catalog)));
+  if (why === undefined) return say`This is the state of ${title} afterwards.`;
+  if (why.short === undefined) {
+    if (why.hasRisk || why.isProblem) return say`${shortNames(why.text)}`;
+    return say`${title} ${why.verdict === 'assumed' ? 'is only assumed to work' : 'has no known problem'}.${readyText(stored)}`;
+  }
+  const reason = shortNames(why.short.headline);
+  const old = isLasting(why) && why.cause?.name !== 'paused' ? oldReadyPods(source, subject) : 0;
+  if (old === 0) return say`${title} ${shortNames(why.short.ownState)}: ${reason}.`;
+  return say`The rollout of ${title} is stuck: ${reason}. ${old === 1 ? 'The old pod still serves' : `The ${old} old pods still serve`}.`;
+}
+
+function readyText(stored: KubeObject): string {
+  const ready = valueAt(stored, ['status', 'readyReplicas']) ?? valueAt(stored, ['status', 'numberReady']);
+  return typeof ready === 'number' && ready > 0 ? ` ${counted(ready, 'pod')} ${ready === 1 ? 'is' : 'are'} ready.` : '';
+}
+
+/** The ready pods of a Deployment's or StatefulSet's earlier templates. */
+function oldReadyPods(source: FlowSource, { stored, atUs }: Judged): number {
+  const owned = <T extends KubeObject>(plural: string, owners: readonly KubeObject[]): readonly T[] =>
+    source
+      .listAt<T>(plural, atUs)
+      .filter(({ metadata }) => owners.some((owner) => owner.metadata.uid === metadata.ownerReferences?.[0]?.uid));
+  const serves = (pod: Pod): boolean => isPodActive(pod) && isPodReady(pod);
+  if (stored.kind === 'StatefulSet') {
+    const newest = valueAt(stored, ['status', 'updateRevision']);
+    return owned<Pod>('pods', [stored]).filter((pod) => serves(pod) && pod.metadata.labels?.['controller-revision-hash'] !== newest).length;
+  }
+  if (stored.kind !== 'Deployment') return 0;
+  const revisionOf = ({ metadata }: KubeObject): string | undefined => metadata.annotations?.['deployment.kubernetes.io/revision'];
+  const earlier = owned('replicasets', [stored]).filter((set) => revisionOf(set) !== revisionOf(stored));
+  return owned<Pod>('pods', earlier).filter(serves).length;
+}
+
+function reasonCells({ symptom, cause }: NonNullable<Why['short']>, isStuck: boolean): readonly EvidenceCell[] {
+  return [
+    cell('Reason', brief(symptom, cause ? 64 : 140), isStuck ? 'failed' : undefined),
+    ...(cause ? [cell('Cause', brief(cause, 80))] : []),
+  ];
+}
+
+function stateCell({ catalog }: FlowSource, subject: Judged): EvidenceCell {
+  const { object, stored, why } = subject;
+  const mark =
+    isLasting(why) && !isCordoned(subject) ? 'failed' : why?.verdict === 'works' && !why.short && !why.hasRisk ? 'passed' : undefined;
+  return cell(upperFirst(titleOf(object, catalog)), brief(why?.short?.ownState ?? objectTexts(stored).state, 80), mark);
+}
+
+function isCordoned({ stored, why }: Judged): boolean {
+  return stored.kind === 'Node' && why?.cause?.name === 'cordoned';
+}
+
+function caveatOn(why: Why | undefined, steps: readonly StepDraft[]): string | undefined {
+  if (why?.short?.limit || why?.isUncertain) return 'This may be a limit of the simulation, so a real cluster can differ.';
+  if (why?.isProblem) return undefined;
+  if (steps.some(({ isAssumed }) => isAssumed)) return 'The simulation only assumes that the app works.';
+  const assumed = why?.assumptions?.find(({ isStated }) => !isStated || !(why.short ?? why.hasRisk));
+  return assumed && brief(assumed.text, 160);
+}
+
+/** The replay does not jump ahead for a result that has not changed since the last step. */
+function reachedUs(source: FlowSource, { object, stored, atUs }: Judged, lastUs: Micros): Micros {
+  const isReached = (timeUs: Micros): boolean =>
+    source.objectAt(object, timeUs)?.metadata.resourceVersion === stored.metadata.resourceVersion;
+  return [lastUs, lastUs + STATUS_US].find((timeUs) => timeUs <= atUs && isReached(timeUs)) ?? atUs;
+}
+
+/** No component is at fault for an Ingress without a class, or a Service with a wrong selector. */
+function actorFor({ object, stored, why }: Judged): Actor {
+  if (!why?.isProblem) return { part: 'you' };
+  if (stored.kind === 'Pod') {
+    const machine = (stored as Pod).spec.nodeName;
+    return machine ? { part: 'pod', pod: object, machine } : { part: 'scheduler' };
+  }
+  return { part: /^(?:apps|batch|autoscaling)\//.test(stored.apiVersion) || why.cause?.name === 'component-down' ? 'controllers' : 'you' };
+}
