@@ -1,4 +1,6 @@
 // The switches of processes and machines, which the faults in `cluster/faults/` use. The trace gets a step for each process.
+import { decisionType } from '../../components/client/pass-decisions.ts';
+import type { Decision } from '../../base/sim/decision.ts';
 import { podNetworkOf } from '../../components/network/cni.ts';
 import { restoreKubeletFile } from '../../components/node/kubelet/startup/kubelet-machine.ts';
 import { keepThroughReboot } from '../../components/node/runtime/reboot.ts';
@@ -34,6 +36,18 @@ const PROCESS_TEXTS: Readonly<Record<ProcessChange, string>> = {
   restart: "started again with nothing but its machine's disk",
 };
 
+const processChanged = decisionType<{ process: string; change: ProcessChange }>('switch.process', 'acted', ({ process, change }) => ({
+  wrote: `${process} ${PROCESS_TEXTS[change]}`,
+}));
+
+const machineSwitched = decisionType<{ process: string; machine: string; isOn: boolean }>(
+  'switch.machine',
+  'acted',
+  ({ process, machine, isOn }) => ({
+    wrote: `${process} ${isOn ? 'started' : 'ended'}, because ${machine} was switched ${isOn ? 'on' : 'off'}`,
+  }),
+);
+
 export class Switches {
   /** Grows when a process or a fault begins or ends. */
   lifeCount = 0;
@@ -52,10 +66,10 @@ export class Switches {
     const isStart = change === 'restart' || change === 'start';
     if (found === undefined || process === 'kubectl' || found.up === isStart || !kernel.isOn(found.machine)) return false;
     if (change === 'SIGSTOP' || change === 'SIGCONT') {
-      this.#note(change === 'SIGSTOP' ? 'pause' : 'continue', process, PROCESS_TEXTS[change], ctx, true);
+      this.#note(change === 'SIGSTOP' ? 'pause' : 'continue', process, processChanged({ process, change }), ctx, true);
       return change === 'SIGSTOP' ? kernel.pause(process) : kernel.resume(process);
     }
-    const span = this.#note(isStart ? 'restart' : 'kill', process, PROCESS_TEXTS[change], ctx, found.isSupervised);
+    const span = this.#note(isStart ? 'restart' : 'kill', process, processChanged({ process, change }), ctx, found.isSupervised);
     if (change === 'SIGKILL' || change === 'stop') kernel.kill(process, span);
     else if (change === 'SIGTERM') kernel.terminate(process, span);
     else kernel.restart(process, span);
@@ -71,7 +85,9 @@ export class Switches {
       case 'switchOff':
         return kernel.isOn(machine) && this.#switchOff(machine, ctx);
       case 'switchOn':
-        return kernel.switchOn(machine, (process) => this.#note('restart', process, `started, because ${name} was switched on`, ctx));
+        return kernel.switchOn(machine, (process) =>
+          this.#note('restart', process, machineSwitched({ process, machine: name, isOn: true }), ctx),
+        );
       case 'unplug':
       case 'plugIn': {
         const isPlugged = change === 'plugIn';
@@ -91,16 +107,16 @@ export class Switches {
     keepThroughReboot(machine);
     closeConnections(machine);
     return this.#kernel.switchOff(machine, (process) =>
-      this.#note('kill', process, `ended, because ${machine.name} was switched off`, ctx),
+      this.#note('kill', process, machineSwitched({ process, machine: machine.name, isOn: false }), ctx),
     );
   }
 
   /** The step is the cause of what a started process does, and of what is missing after the end of one. */
-  #note(verb: string, process: string, text: string, ctx: Context, isAlwaysShown = false): Context {
+  #note(verb: string, process: string, decision: Decision, ctx: Context, isAlwaysShown = false): Context {
     const { trace, nowUs } = this.#kernel;
     const lane = new Lane(process, this.#pictures.hostOf(process));
     const span = trace.start(nowUs, lane, 'life', ctx, { verb, object: process });
-    trace.end(nowUs, span, { wrote: `${process} ${text}` });
+    trace.end(nowUs, span, decision);
     this.lifeCount++;
     // Simplified: pictures of the past show that a process in a container ran, also while its container waited for its restart.
     if (!isAlwaysShown) this.#pictures.noteLife(process, verb === 'restart', nowUs);

@@ -1,5 +1,7 @@
 // Adds and removes a control-plane node, as a process on the user's computer. Each step can be repeated, so a saved cluster continues it.
 // Models `kubeadm join --control-plane`, and `kubeadm reset` with `kubectl delete node`. Simplified: the node is not drained first.
+import type { Decision } from '../../base/sim/decision.ts';
+import { installerActed, installerGaveUp } from './installer-decisions.ts';
 import { nodes } from '../../api/core/node/kind.ts';
 import { createNetTransport } from '../../components/client/net-transport.ts';
 import { createClient } from '../../components/client/rest-client.ts';
@@ -76,7 +78,7 @@ class Installer {
 
   *run(change: ControlPlaneChange['change']): Task<void> {
     const isDone = yield* change === 'add' ? this.#add() : this.#remove();
-    if (!isDone) this.#note(change, `gave up after 4 minutes: ${this.#problem}`);
+    if (!isDone) this.#note(change, installerGaveUp(this.#problem));
     this.#sim.exit(this.#ctx, 'end');
   }
 
@@ -86,15 +88,15 @@ class Installer {
 
   *#add(): Task<boolean> {
     const { machines, startNode } = this.#tools;
-    if (!(yield* this.#changeMember('memberAdd', 'added a learner to etcd, which does not vote yet'))) return false;
+    if (!(yield* this.#changeMember('memberAdd'))) return false;
     if (this.#machine === undefined) {
       const machine = machines.addControlPlane(this.#node);
       machine.disk.set(JOINS_ETCD, true);
       shareFiles(machines);
-      this.#note('add', `copied the keys to ${this.#node}, wrote its static pods and started its kubelet`);
+      this.#note('add', installerActed({ stage: 'start', node: this.#node }));
       startNode(machine, this.#ctx);
     }
-    return yield* this.#changeMember('memberPromote', 'promoted the learner to a voter, because it has caught up');
+    return yield* this.#changeMember('memberPromote');
   }
 
   *#remove(): Task<boolean> {
@@ -102,14 +104,14 @@ class Installer {
     const kubelet = `kubelet/${this.#node}`;
     const machine = this.#machine;
     if (machine !== undefined) {
-      this.#note('remove', `stopped the kubelet, the API server and the scheduler of ${this.#node}`);
+      this.#note('remove', installerActed({ stage: 'stop', node: this.#node }));
       kernel.kill(kubelet, this.#ctx);
       for (const component of ['kube-scheduler', API_SERVER]) {
         kernel.terminate(instanceName(machines, component, machine), this.#ctx);
         yield* sleep(this.#sim, SHUTDOWN_MS);
       }
     }
-    if (!(yield* this.#changeMember('memberRemove', 'removed the member from etcd'))) {
+    if (!(yield* this.#changeMember('memberRemove'))) {
       kernel.restart(kubelet, this.#ctx);
       return false;
     }
@@ -125,12 +127,12 @@ class Installer {
 
   #removeMachine(machine: Machine): void {
     const { machines } = this.#tools;
-    this.#note('remove', `removed the machine ${this.#node} and its entry in the load balancer`);
+    this.#note('remove', installerActed({ stage: 'remove', node: this.#node }));
     shareFiles(machines);
     removeMachine(this.#tools, machine, this.#ctx);
   }
 
-  *#changeMember(change: MemberChange, did: string): Task<boolean> {
+  *#changeMember(change: MemberChange): Task<boolean> {
     if (!this.#isStacked) return true;
     const others = (): readonly string[] => this.#tools.machines.etcd.filter(({ name }) => name !== this.#node).map(memberAddress);
     const outcome = yield* changeMember(this.#sim, this.#ctx, change, {
@@ -139,7 +141,7 @@ class Installer {
       endUs: this.#endUs,
     });
     if (!outcome.ok) this.#problem = outcome.problem;
-    else if (outcome.isSent) this.#note(change, did);
+    else if (outcome.isSent) this.#note(change, installerActed({ stage: change, node: this.#node }));
     return outcome.ok;
   }
 
@@ -148,9 +150,9 @@ class Installer {
     return this.#sim.clock.nowUs < this.#endUs;
   }
 
-  #note(verb: string, did: string): void {
+  #note(verb: string, decision: Decision): void {
     const { trace } = this.#sim;
     this.#ctx = trace.start('sync', this.#ctx, { verb, object: `nodes/${this.#node}` });
-    trace.end(this.#ctx, { did });
+    trace.end(this.#ctx, decision);
   }
 }

@@ -1,5 +1,6 @@
 // Elects one of several instances of a component with a Lease. The others stand by until the leader no longer renews it.
 // Models staging/src/k8s.io/client-go/tools/leaderelection.
+import { decisionType } from './pass-decisions.ts';
 import { slot } from '../../base/sim/machine.ts';
 import { alongWith } from '../../base/sim/further-causes.ts';
 import { noteDeadline } from '../../base/sim/deadlines.ts';
@@ -40,6 +41,11 @@ const URGENT_ATTEMPTS = 40;
 const RENEW_DEADLINE_US = 10_000_000;
 /** The timeout of the client that renews. It leaves time for a second attempt. */
 const ATTEMPT_US = RENEW_DEADLINE_US / 2;
+
+const leadershipLost = decisionType('election.lost', 'acted', () => ({
+  saw: 'its Lease could not be renewed for 10 s',
+  decided: 'end with "leaderelection lost"',
+}));
 
 /** Waits until this process leads. From then on, it renews the Lease in the background. */
 export function* waitForLeadership(sim: Sim, election: Election): Task<void> {
@@ -98,7 +104,7 @@ class Candidate {
     const waitMs = this.#election.contest === 'rivals' ? RETRY_MS : LONE_RENEWAL_MS;
     while (yield* this.#renewBefore(sim.clock.nowUs + RENEW_DEADLINE_US, ctx)) yield* sleep(sim, waitMs, true);
     const lost = sim.trace.start('life', { span: ctx.span, background: false }, { verb: 'end', object: sim.name });
-    sim.trace.end(lost, { saw: 'its Lease could not be renewed for 10 s', decided: 'end with "leaderelection lost"' });
+    sim.trace.end(lost, leadershipLost());
     sim.exit(lost, 'restart');
   }
 

@@ -3,7 +3,7 @@ import { listed } from '../../../base/text/phrases.ts';
 import type { SpanRow } from '../picture-types.ts';
 import { actorOf } from './actors.ts';
 import type { StepDraft } from './card.ts';
-import { observedCells } from './cards/observed.ts';
+import { decisionCells } from './cards/observed.ts';
 import { messageOf } from './messages.ts';
 import type { SpanTree } from './span-tree.ts';
 import { brief, cell, code, distinct, say, strong } from './wording.ts';
@@ -53,7 +53,7 @@ function copyStep(tree: SpanTree, commit: SpanRow): readonly StepDraft[] {
 function commitStep(tree: SpanTree, commit: SpanRow): StepDraft {
   const { id, revision, endUs, verb, object } = commit;
   // etcd can commit an entry and then refuse to apply it, for example if its lease is unknown.
-  const isFailed = commit.code >= 400 || commit.wrote.startsWith('Nothing: etcdserver');
+  const isFailed = commit.code >= 400 || tree.outcome(commit) === 'failed';
   const isStored = !isFailed && verb === 'put';
   const request = messageOf(tree, commit, isFailed ? 'error' : isStored ? 'OK' : 'answer');
   const did = isFailed ? 'answered with an error' : isStored ? say`stored the key ${code(brief(object, 40))}` : 'committed the log entry';
@@ -64,8 +64,8 @@ function commitStep(tree: SpanTree, commit: SpanRow): StepDraft {
     actors: [request.to],
     name: 'Commit',
     sentence: say`${strong('etcd')} ${did}.`,
-    evidence: { cells: observedCells(commit, isStored ? `revision ${revision}` : '') },
-    note: isStored ? undefined : brief(commit.wrote, 140),
+    evidence: { cells: decisionCells(tree, commit, isStored ? `revision ${revision}` : '') },
+    note: isStored ? undefined : tree.words(commit).wrote,
     messages: [{ ...request, kind: 'reply', timeUs: endUs, from: request.to, to: request.from, ...(isFailed && { isFailed }) }],
     objects: [],
     ...(isStored && { stored: { revision, titles: [brief(object, 24), 'a key'] } }),

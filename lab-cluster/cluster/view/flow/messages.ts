@@ -1,4 +1,5 @@
 // Turns spans into the arrows of a flow.
+import { entryCopied } from '../../../components/etcd/decisions.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Actor, Message } from '../../../clients/drawing/flow-types.ts';
 import type { SpanRow } from '../picture-types.ts';
@@ -40,7 +41,7 @@ export function watchBefore(tree: SpanTree, work: SpanRow, ...labels: readonly s
 /** False for spans that are part of another arrow, and for work that changed nothing. */
 export function hasArrow(tree: SpanTree, span: SpanRow): boolean {
   if (span.kind === 'serve') return tree.get(span.cause)?.kind !== 'request';
-  return isWork(span) ? span.did !== '' : span.kind !== 'commit' && span.kind !== 'input';
+  return isWork(span) ? Boolean(tree.words(span).did) : span.kind !== 'commit' && span.kind !== 'input';
 }
 
 /** What a request asks for: `create`, `scale`, `evict`. */
@@ -87,13 +88,19 @@ function arrowOf(tree: SpanTree, span: SpanRow): Arrow {
     case 'replicate': {
       const labels = span.kind === 'commit' ? [verb] : [`copy to ${span.component}`, 'copy'];
       // The member that took the write may be a follower, which passes it to the leader.
-      const [, name = ''] = /from the leader (\S+)\.$/.exec(span.saw) ?? [];
+      const name = tree.facts(span, entryCopied)?.leader ?? '';
       const machine = name && tree.source.machineOf(name);
       return { kind: 'request', from: machine ? { part: 'etcd', name, machine } : cause ? actorOf(tree, cause) : own, to: own, labels };
     }
     default: {
+      const { arrow, did } = tree.words(span);
       const isFromMember = own.part === 'etcd' && cause?.kind === 'sync' && cause.component.startsWith('etcd');
-      return { kind: 'request', from: isFromMember ? actorOf(tree, cause) : own, to: own, labels: [brief(span.did || verb, 48), verb] };
+      return {
+        kind: 'request',
+        from: isFromMember ? actorOf(tree, cause) : own,
+        to: own,
+        labels: [brief(arrow ?? (did || verb), 48), verb],
+      };
     }
   }
 }

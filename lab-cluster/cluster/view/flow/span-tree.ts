@@ -86,6 +86,12 @@ export class SpanTree {
     return this.source.objectAt(object, span.startUs)?.metadata.uid;
   }
 
+  /** The instant before a later action changes the object, or the present. */
+  undisturbedUntilUs(object: string): Micros {
+    const action = this.laterActions.find(({ written }) => written.has(object));
+    return action === undefined ? this.source.nowUs : action.startUs - 1;
+  }
+
   /** What the action's own requests have stored. */
   userWrites(): readonly Write[] {
     return this.#inputs.flatMap((input) => this.writes(input));

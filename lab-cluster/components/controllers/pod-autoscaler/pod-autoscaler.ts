@@ -1,5 +1,6 @@
 // The horizontal pod autoscaler: looks at the load of a workload every 15 s, and changes the number of its pods.
 // Models reconcileAutoscaler of pkg/controller/podautoscaler/horizontal.go.
+import { withLoadCause } from './load-cause.ts';
 import { mayScaleFromZero, measuresWithoutPods, tolerancesOf } from './autoscaler-features.ts';
 import { withoutCondition } from '../shared/conditions.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
@@ -55,7 +56,9 @@ export const podAutoscaler = defineController<Memory>({
     port: 'Reads the load of the cranes every few moments, and orders more of them, or fewer.',
     office: 'Watches the queue at the counter, and opens or closes more desks.',
   },
-  reconcile,
+  *reconcile(tools, ctx, key) {
+    return withLoadCause(tools, key, yield* reconcile(tools, ctx, key), tools.memory.selectors.get(key));
+  },
 });
 
 function handlers(tools: Tools<Memory>) {

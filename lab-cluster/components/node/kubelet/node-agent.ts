@@ -1,5 +1,7 @@
 // Maintains the Node object: registers it, renews its Lease, and reports its status. By default that is every 10 s and 5 minutes.
 // Models pkg/kubelet/kubelet_node_status.go and component-helpers/apimachinery/lease/controller.go.
+import { afterRepair, lastChange } from '../../../base/sim/last-changes.ts';
+import { alongWith } from '../../../base/sim/further-causes.ts';
 import { type Lease, leases } from '../../../api/coordination/lease/kind.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
 import type { KubeNode, NodeStatus } from '../../../api/core/node/types.ts';
@@ -130,6 +132,14 @@ export class NodeAgent {
     this.#isReporting = false;
   }
 
+  /** A report on a timer can be the effect of a fault, or of its repair. */
+  #causeOfReport(ctx: Context, before: KubeNode['status'], next: KubeNode['status']): Context {
+    const { sim } = this.#parts;
+    const cause = isReady(next) && !isReady(before) ? afterRepair(sim, ctx) : ctx;
+    const isOfDisk = changedPressures(before, next).some((reason) => reason.endsWith('DiskPressure'));
+    return isOfDisk ? alongWith(cause, lastChange(sim, 'changed disk', sim.machine.name)) : cause;
+  }
+
   *#sendStatus(ctx: Context): Task<void> {
     const { client, options } = this.#parts;
     const node = this.#node;
@@ -140,7 +150,7 @@ export class NodeAgent {
     if ((node.status.nodeInfo?.bootID ?? bootId) !== bootId)
       this.#recordEvent(ctx, 'Rebooted', `Node ${options.nodeName} has been rebooted, boot id: ${bootId}`, 'Warning');
     const sent = yield* client.patch(
-      ctx,
+      this.#causeOfReport(ctx, node.status, next),
       nodes,
       undefined,
       options.nodeName,

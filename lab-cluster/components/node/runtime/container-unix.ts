@@ -1,4 +1,5 @@
 // The processes and files of one container: its entry point, and the commands that clients and probes run in it.
+import { cleanPath } from '../../../base/text/clean-path.ts';
 import { recordChange } from '../../../base/sim/last-changes.ts';
 import { containerTable } from './container-table.ts';
 import { isCorrected } from '../../../api/shared/releases/generations.ts';

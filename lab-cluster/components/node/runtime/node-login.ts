@@ -1,4 +1,5 @@
 // Runs the shell of a node for a user who logs in with ssh.
+import { cleanPath } from '../../../base/text/clean-path.ts';
 import { recordChange } from '../../../base/sim/last-changes.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';

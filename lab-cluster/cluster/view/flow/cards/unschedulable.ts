@@ -10,7 +10,7 @@ export const unschedulable = defineCard({
   find(span, tree) {
     if (span.kind !== 'decide' || !span.did.startsWith('found no node')) return undefined;
     const decisions = tree.workOn(span.object).filter(({ kind }) => kind === 'decide');
-    const pod = tree.source.objectAt<Pod>(span.object, Math.max(span.endUs, tree.undisturbedUntilUs));
+    const pod = tree.source.objectAt<Pod>(span.object, Math.max(span.endUs, tree.undisturbedUntilUs(span.object)));
     const isPending = pod !== undefined && !pod.spec.nodeName && decisions.at(-1)?.did.startsWith('found no node') === true;
     return isPending && decisions.find(({ did }) => did === decisions.at(-1)?.did) === span
       ? [{ span, topic: '', writes: tree.writes(span) }]

@@ -1,6 +1,5 @@
 // Ends a flow with the judge's verdict. A result may not come although no step failed: a probe never passes, or a Service selects no pod.
 import type { Micros } from '../../../../base/sim/sim.ts';
-import { isLasting } from '../../problem-rows.ts';
 import type { StepDraft } from '../card.ts';
 import { isWork, type SpanTree } from '../span-tree.ts';
 import { plainEnding } from './plain-ending.ts';
@@ -70,7 +69,7 @@ function judged({ source }: SpanTree, subjects: readonly string[], atUs: Micros)
 }
 
 function isPassing({ why }: Judged): boolean {
-  return why?.standing === 'transient';
+  return why?.verdict === 'waiting';
 }
 
 function rankOf(subject: Judged | undefined): number {
@@ -78,5 +77,5 @@ function rankOf(subject: Judged | undefined): number {
   const { object, why } = subject;
   // The user takes a node out on purpose, and wants to know what became of the workloads.
   if (object.startsWith('nodes/')) return 9;
-  return [isLasting(why), isPassing(subject), why?.isProblem, why?.hasRisk, why?.verdict === 'assumed', true].indexOf(true);
+  return [why?.verdict === 'broken', isPassing(subject), why?.hasRisk, why?.verdict === 'assumed', true].indexOf(true);
 }

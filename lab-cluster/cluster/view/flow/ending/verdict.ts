@@ -1,13 +1,10 @@
 // Words the judge's verdict on the objects of an action as its last step.
-import { isPodActive, isPodReady } from '../../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
-import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import type { Micros } from '../../../../base/sim/sim.ts';
 import { counted, upperFirst } from '../../../../base/text/phrases.ts';
 import type { Actor, EvidenceCell, Phrase } from '../../../../clients/drawing/flow-types.ts';
 import { objectTexts } from '../../object-texts.ts';
-import { isLasting } from '../../problem-rows.ts';
 import type { Why } from '../../why/why.ts';
 import type { StepDraft } from '../card.ts';
 import type { FlowSource } from '../flow-source.ts';
@@ -35,18 +32,18 @@ export function verdictOn(tree: SpanTree, steps: readonly StepDraft[], worst: Ju
     ({ kind, verb, code, cause }) => kind === 'request' && verb !== 'get' && code >= 400 && tree.get(cause)?.kind === 'input',
   );
   const isIncomplete = refused.length > 0 && steps.at(-1)?.isFailed === true;
-  const isStuck = isLasting(why) && !isCordoned(worst);
+  const isStuck = why?.verdict === 'broken';
   const parts = [isIncomplete ? say`A part of your action was refused.` : goneSentence(tree), sentenceOn(source, worst)];
   const reasons = why?.isProblem && why.short ? reasonCells(why.short, isStuck) : [];
   const shown = (reasons.length > 0 ? others.filter((each) => each.why?.isProblem) : all).slice(0, MAX_CELLS - reasons.length);
   const rest = others.filter((each) => !shown.includes(each));
-  const failing = rest.filter((each) => isLasting(each.why)).length;
+  const failing = rest.filter((each) => each.why?.verdict === 'broken').length;
   const caveat = caveatOn(why, steps);
   return {
     span: tree.workOn(object).at(-1)?.id ?? steps.at(-1)?.span ?? 0,
     atUs: why?.isProblem ? worst.atUs : reachedUs(source, worst, Math.max(...steps.map(({ atUs }) => atUs))),
     actors: [actorFor(worst)],
-    name: isStuck ? 'Stuck' : why?.standing === 'transient' ? 'Waiting' : 'Result',
+    name: isStuck ? 'Stuck' : why?.verdict === 'waiting' ? 'Waiting' : 'Result',
     sentence: parts.filter(({ length }) => length > 0).reduce((text, part) => say`${text} ${part}`),
     evidence: { cells: [...reasons, ...shown.map((each) => stateCell(source, each))] },
     note: failing > 0 ? `${counted(failing, 'more object')} ${failing === 1 ? 'has' : 'have'} a problem.` : undefined,
@@ -56,40 +53,12 @@ export function verdictOn(tree: SpanTree, steps: readonly StepDraft[], worst: Ju
   };
 }
 
-function sentenceOn(source: FlowSource, subject: Judged): Phrase {
-  const { object, stored, why } = subject;
+function sentenceOn(source: FlowSource, { object, why }: Judged): Phrase {
   const title = strong(upperFirst(titleOf(object, source.catalog)));
   if (why === undefined) return say`This is the state of ${title} afterwards.`;
-  if (why.short === undefined) {
-    if (why.hasRisk || why.isProblem) return say`${shortNames(why.text)}`;
-    return say`${title} ${why.verdict === 'assumed' ? 'is only assumed to work' : 'has no known problem'}.${readyText(stored)}`;
-  }
-  const reason = shortNames(why.short.headline);
-  const old = isLasting(why) && why.cause?.name !== 'paused' ? oldReadyPods(source, subject) : 0;
-  if (old === 0) return say`${title} ${shortNames(why.short.ownState)}: ${reason}.`;
-  return say`The rollout of ${title} is stuck: ${reason}. ${old === 1 ? 'The old pod still serves' : `The ${old} old pods still serve`}.`;
-}
-
-function readyText(stored: KubeObject): string {
-  const ready = valueAt(stored, ['status', 'readyReplicas']) ?? valueAt(stored, ['status', 'numberReady']);
-  return typeof ready === 'number' && ready > 0 ? ` ${counted(ready, 'pod')} ${ready === 1 ? 'is' : 'are'} ready.` : '';
-}
-
-/** The ready pods of a Deployment's or StatefulSet's earlier templates. */
-function oldReadyPods(source: FlowSource, { stored, atUs }: Judged): number {
-  const owned = <T extends KubeObject>(plural: string, owners: readonly KubeObject[]): readonly T[] =>
-    source
-      .listAt<T>(plural, atUs)
-      .filter(({ metadata }) => owners.some((owner) => owner.metadata.uid === metadata.ownerReferences?.[0]?.uid));
-  const serves = (pod: Pod): boolean => isPodActive(pod) && isPodReady(pod);
-  if (stored.kind === 'StatefulSet') {
-    const newest = valueAt(stored, ['status', 'updateRevision']);
-    return owned<Pod>('pods', [stored]).filter((pod) => serves(pod) && pod.metadata.labels?.['controller-revision-hash'] !== newest).length;
-  }
-  if (stored.kind !== 'Deployment') return 0;
-  const revisionOf = ({ metadata }: KubeObject): string | undefined => metadata.annotations?.['deployment.kubernetes.io/revision'];
-  const earlier = owned('replicasets', [stored]).filter((set) => revisionOf(set) !== revisionOf(stored));
-  return owned<Pod>('pods', earlier).filter(serves).length;
+  const outcome = why.outcome === undefined ? '' : ` ${why.outcome}`;
+  if (why.short !== undefined) return say`${title} ${shortNames(`${why.short.ownState}: ${why.short.headline}`)}.${outcome}`;
+  return why.verdict === 'assumed' && !why.hasRisk ? say`${title} is only assumed to work.` : say`${shortNames(why.text)}${outcome}`;
 }
 
 function reasonCells({ symptom, cause }: NonNullable<Why['short']>, isStuck: boolean): readonly EvidenceCell[] {
@@ -99,15 +68,9 @@ function reasonCells({ symptom, cause }: NonNullable<Why['short']>, isStuck: boo
   ];
 }
 
-function stateCell({ catalog }: FlowSource, subject: Judged): EvidenceCell {
-  const { object, stored, why } = subject;
-  const mark =
-    isLasting(why) && !isCordoned(subject) ? 'failed' : why?.verdict === 'works' && !why.short && !why.hasRisk ? 'passed' : undefined;
+function stateCell({ catalog }: FlowSource, { object, stored, why }: Judged): EvidenceCell {
+  const mark = why?.verdict === 'broken' ? 'failed' : why?.verdict === 'works' && !why.short && !why.hasRisk ? 'passed' : undefined;
   return cell(upperFirst(titleOf(object, catalog)), brief(why?.short?.ownState ?? objectTexts(stored).state, 80), mark);
-}
-
-function isCordoned({ stored, why }: Judged): boolean {
-  return stored.kind === 'Node' && why?.cause?.name === 'cordoned';
 }
 
 function caveatOn(why: Why | undefined, steps: readonly StepDraft[]): string | undefined {
