@@ -10,14 +10,14 @@ import { type CronPass, deleteJob, isListed, reportCron, setCronStatus, unlist }
 
 /** Deletes finished Jobs until the history limits are met. */
 export function* cleanHistory(pass: CronPass, children: readonly Job[]): Task<void> {
-  const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = pass.cronJob.spec;
-  for (const [type, limit] of [
-    ['Complete', successfulJobsHistoryLimit],
-    ['Failed', failedJobsHistoryLimit],
+  for (const [type, field] of [
+    ['Complete', 'successfulJobsHistoryLimit'],
+    ['Failed', 'failedJobsHistoryLimit'],
   ] as const) {
+    const limit = pass.cronJob.spec[field];
     if (limit === undefined) continue;
     const finished = children.filter((job) => finishedCondition(job)?.type === type).sort(byStart);
-    for (const job of finished.slice(0, Math.max(0, finished.length - limit))) yield* deleteJob(pass, job);
+    for (const job of finished.slice(0, Math.max(0, finished.length - limit))) yield* deleteJob(pass, job, { field, value: limit });
   }
 }
 

@@ -7,6 +7,7 @@ import type { Status } from '../../../api/shared/errors/status.ts';
 import type { EventType } from '../../client/event-correlator.ts';
 import type { Context, Task, Timer } from '../../../base/sim/sim.ts';
 import type { Tools } from '../define-controller.ts';
+import type { CronAct, CronSetting, CronVerdict } from './cron-job-decisions.ts';
 
 export interface CronMemory {
   /** By the CronJob's key. */
@@ -27,9 +28,8 @@ export interface CronPass {
   /** The CronJob, with the changes of its status that this pass makes. */
   cronJob: CronJob;
   changed: boolean;
-  /** The completed actions, as predicates for the trace. */
-  readonly did: string[];
-  decided: string;
+  readonly acts: CronAct[];
+  verdict: CronVerdict;
 }
 
 export function setCronStatus(pass: CronPass, changes: Partial<CronJobStatus>): void {
@@ -50,7 +50,7 @@ export function unlist(pass: CronPass, uid: string | undefined): void {
 }
 
 /** Deletes a Job with its pods, and removes it from the list. */
-export function* deleteJob(pass: CronPass, { metadata }: Job): Task<Status | undefined> {
+export function* deleteJob(pass: CronPass, { metadata }: Job, setting: CronSetting): Task<Status | undefined> {
   const { namespace, name, uid } = metadata;
   const deleted = yield* pass.tools.client.delete(pass.ctx, jobs, namespace, name, { propagationPolicy: 'Background' });
   if (!deleted.ok) {
@@ -59,7 +59,7 @@ export function* deleteJob(pass: CronPass, { metadata }: Job): Task<Status | und
   }
   unlist(pass, uid);
   reportCron(pass, 'Normal', 'SuccessfulDelete', `Deleted job ${name}`);
-  pass.did.push(`deleted Job ${name}`);
+  pass.acts.push({ type: 'delete', job: { name, uid }, setting });
   return undefined;
 }
 

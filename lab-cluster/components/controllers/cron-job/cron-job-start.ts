@@ -15,20 +15,22 @@ import { controllerReference } from '../shared/adoption.ts';
 import { dueRun } from './cron-job-due.ts';
 import { type CronPass, deleteJob, isListed, reportCron, setCronStatus } from './cron-job-pass.ts';
 import { isNamespaceTerminating } from '../shared/pod-writes.ts';
+import { refOf } from '../shared/workload-decisions.ts';
+import type { CronVerdict } from './cron-job-decisions.ts';
 
 const SCHEDULED_AT = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 
 /** Undefined if the CronJob will not run until it is changed. */
 export function scheduleOf(pass: CronPass): Schedule | undefined {
   const { metadata, spec } = pass.cronJob;
-  const decide = (text: string): undefined => void (pass.decided = text);
-  if (metadata.deletionTimestamp !== undefined) return decide('start no Job, because the CronJob is being deleted');
+  const decide = (verdict: CronVerdict): undefined => void (pass.verdict = verdict);
+  if (metadata.deletionTimestamp !== undefined) return decide('deleting');
   const zoneProblem = spec.timeZone === undefined ? undefined : timeZoneProblem(spec.timeZone);
   if (zoneProblem !== undefined) {
     reportCron(pass, 'Warning', 'UnknownTimeZone', `invalid timeZone: ${JSON.stringify(spec.timeZone)}: ${zoneProblem}`);
-    return decide('start no Job, because its time zone is invalid');
+    return decide('invalid-zone');
   }
-  if (spec.suspend === true) return decide('start no Job, because the CronJob is suspended');
+  if (spec.suspend === true) return decide('suspended');
   if (spec.schedule.includes('TZ')) {
     const page = 'https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/';
     const text = `CRON_TZ or TZ used in schedule ${JSON.stringify(spec.schedule)} is not officially supported, see ${page} for more details`;
@@ -37,7 +39,7 @@ export function scheduleOf(pass: CronPass): Schedule | undefined {
   const schedule = parseSchedule(spec.schedule, spec.timeZone);
   if (!('problem' in schedule)) return schedule;
   reportCron(pass, 'Warning', 'UnparseableSchedule', `unparseable schedule: ${JSON.stringify(spec.schedule)} : ${schedule.problem}`);
-  return decide('start no Job, because its schedule is invalid');
+  return decide('invalid-schedule');
 }
 
 export type Started = { readonly next: 'at-schedule' | 'never' } | { readonly problem: Status };
@@ -50,7 +52,7 @@ export function* startDueRun(pass: CronPass, schedule: Schedule, now: number): T
   const due = dueRun(pass.cronJob, schedule, now, 'deadline');
   if ('problem' in due) {
     reportCron(pass, 'Warning', 'InvalidSchedule', `invalid schedule: ${spec.schedule} : ${due.problem}`);
-    pass.decided = 'start no Job, because its schedule has no dates';
+    pass.verdict = 'no-dates';
     return { next: 'never' };
   }
   const { date, missed } = due;
@@ -62,7 +64,7 @@ export function* startDueRun(pass: CronPass, schedule: Schedule, now: number): T
   if (spec.startingDeadlineSeconds !== undefined && date + spec.startingDeadlineSeconds < now) {
     const text = new Date(date * 1000).toUTCString().replace('GMT', '+0000');
     reportCron(pass, 'Warning', 'MissSchedule', `Missed scheduled time to start a job: ${text}`);
-    pass.decided = 'start no Job, because its starting deadline is over';
+    pass.verdict = 'too-late';
     return atSchedule;
   }
   const name = nameOfRun(pass.cronJob, date);
@@ -71,10 +73,10 @@ export function* startDueRun(pass: CronPass, schedule: Schedule, now: number): T
   if (spec.concurrencyPolicy === 'Forbid' && (status.active ?? []).length > 0) {
     const text = 'Not starting job because prior execution is running and concurrency policy is Forbid';
     reportCron(pass, 'Normal', 'JobAlreadyActive', text);
-    pass.decided = 'start no Job yet, because the one before still runs';
+    pass.verdict = 'forbidden';
     return atSchedule;
   }
-  pass.decided = 'start the run that is due';
+  pass.verdict = 'due';
   const kept = spec.concurrencyPolicy === 'Replace' ? yield* deleteActive(pass) : undefined;
   return kept === undefined ? yield* createRun(pass, date) : { problem: kept };
 }
@@ -91,7 +93,7 @@ function* deleteActive(pass: CronPass): Task<Status | undefined> {
       reportCron(pass, 'Warning', 'FailedGet', `Get job: ${found.status.message ?? ''}`);
       return found.status;
     }
-    const problem = yield* deleteJob(pass, found.value);
+    const problem = yield* deleteJob(pass, found.value, { field: 'concurrencyPolicy', value: 'Replace' });
     if (problem !== undefined) return problem;
   }
   return undefined;
@@ -105,8 +107,7 @@ function* createRun(pass: CronPass, date: number): Task<Started> {
   if (created.ok) {
     job = created.value;
     reportCron(pass, 'Normal', 'SuccessfulCreate', `Created job ${job.metadata.name}`);
-    const time = new Date(date * 1000).toISOString().slice(11, 16);
-    pass.did.push(`created Job ${job.metadata.name}, because it was due at ${time} UTC`);
+    pass.acts.push({ type: 'create', job: refOf(job), date, running: cronJob.status.active?.length ?? 0 });
   } else if (created.status.reason === 'AlreadyExists') {
     // The controller was killed after it had created the Job.
     const found = yield* tools.client.get(ctx, jobs, cronJob.metadata.namespace, draft.metadata.name ?? '');

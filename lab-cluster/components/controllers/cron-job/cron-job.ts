@@ -15,8 +15,9 @@ import { nextPass } from './cron-job-due.ts';
 import { type CronMemory, type CronPass, writeCronStatus } from './cron-job-pass.ts';
 import { scheduleOf, startDueRun, type Started } from './cron-job-start.ts';
 import { defineController, type Tools, watchFor, watchWith } from '../define-controller.ts';
-import { counted } from '../../../base/text/phrases.ts';
-import { listed } from '../shared/trace-texts.ts';
+import { objectGone } from '../../client/routine-decisions.ts';
+import { recorded } from '../shared/workload-decisions.ts';
+import { cronJobSynced } from './cron-job-decisions.ts';
 
 /** Jobs by `namespace/name` of their controller. As upstream, a new CronJob with an old name sees the Jobs of the old one. */
 const byOwnerName = 'controller-name';
@@ -73,22 +74,26 @@ function cronJobHandlers(tools: Tools<CronMemory>): InformerHandlers<CronJob> {
 
 function* reconcile(tools: Tools<CronMemory>, ctx: Context, key: string): Task<Outcome> {
   const cronJob = tools.informer(cronJobs).get(key);
-  if (cronJob === undefined) return done({ saw: `CronJob ${key} is gone`, decided: 'nothing to do' });
+  if (cronJob === undefined) return done(objectGone({ kind: 'CronJob', key }));
   const named = tools.informer(jobs).byIndex(byOwnerName, key);
   const checksOwner = releaseOf(tools.sim).has('CronJobChecksOwner');
   const children = checksOwner ? named.filter((job) => controllerOf(job)?.uid === cronJob.metadata.uid) : named;
-  const pass: CronPass = { tools, ctx, cronJob, changed: false, did: [], decided: 'start no Job, because none is due' };
+  const pass: CronPass = { tools, ctx, cronJob, changed: false, acts: [], verdict: 'not-due' };
   yield* cleanHistory(pass, children);
   const lost = yield* updateActive(pass, children);
   const schedule = lost === undefined ? scheduleOf(pass) : undefined;
   const started: Started = schedule === undefined ? { next: 'never' } : yield* startDueRun(pass, schedule, dateSeconds(tools.sim.clock));
   const unwritten = pass.changed ? yield* writeCronStatus(pass) : undefined;
-  const report = {
-    ...(pass.did.length === 0 ? {} : { did: listed(pass.did) }),
-    saw: `${counted(children.length, 'Job')}, ${(cronJob.status.active ?? []).length} active`,
-    decided: pass.decided,
-    wrote: pass.changed && unwritten === undefined ? `status of cronjobs/${key}` : '',
-  };
+  const report = cronJobSynced({
+    key,
+    schedule: cronJob.spec.schedule,
+    timeZone: cronJob.spec.timeZone,
+    jobs: children.length,
+    active: cronJob.status.active?.length ?? 0,
+    verdict: pass.verdict,
+    wroteStatus: pass.changed && unwritten === undefined,
+    acts: recorded(pass.acts),
+  });
   const problem = unwritten ?? lost ?? ('problem' in started ? started.problem : undefined);
   if (problem !== undefined) return retry(problem, report);
   if (schedule !== undefined && 'next' in started && started.next === 'at-schedule') passAtSchedule(tools, pass.cronJob, schedule);

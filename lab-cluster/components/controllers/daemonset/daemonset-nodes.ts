@@ -7,6 +7,7 @@ import { mayRunOn, toleratesAny } from '../../../api/core/pod/placement.ts';
 import type { Affinity, NodeSelector } from '../../../api/core/pod/spec/affinity.ts';
 import type { PodSpec, PodTemplateSpec, Toleration } from '../../../api/core/pod/spec/pod-spec.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
+import type { Obstacle } from './daemonset-decisions.ts';
 
 export const REVISION_HASH_LABEL = 'controller-revision-hash';
 const GENERATION_LABEL = 'pod-template-generation';
@@ -28,17 +29,21 @@ export interface NodeFit {
   readonly starts: boolean;
   /** Whether a pod that already runs there stays. */
   readonly keeps: boolean;
+  readonly obstacle: Obstacle | undefined;
 }
 
 /** Returns a function that decides about one node. */
 export function nodeFitOf(set: DaemonSet): (node: KubeNode) => NodeFit {
   const { spec } = set.spec.template;
   const tolerations = daemonTolerations(spec);
+  const { affinity: _, ...withoutAffinity } = spec;
   return ({ metadata, spec: { taints = [] } }) => {
-    if ((spec.nodeName ?? '') !== '' && spec.nodeName !== metadata.name) return { starts: false, keeps: false };
-    if (!mayRunOn(spec, metadata)) return { starts: false, keeps: false };
+    if ((spec.nodeName ?? '') !== '' && spec.nodeName !== metadata.name) return { starts: false, keeps: false, obstacle: 'nodeName' };
+    if (!mayRunOn(spec, metadata))
+      return { starts: false, keeps: false, obstacle: mayRunOn(withoutAffinity, metadata) ? 'nodeAffinity' : 'nodeSelector' };
     const repelling = taints.filter((taint) => taint.effect !== 'PreferNoSchedule' && !toleratesAny(tolerations, taint));
-    return { starts: repelling.length === 0, keeps: repelling.every((taint) => taint.effect !== 'NoExecute') };
+    const evicting = repelling.find((taint) => taint.effect === 'NoExecute');
+    return { starts: repelling.length === 0, keeps: evicting === undefined, obstacle: evicting ?? repelling[0] };
   };
 }
 

@@ -11,12 +11,12 @@ import type { Expectations } from '../../client/expectations.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { claim } from '../shared/adoption.ts';
 import type { BackOff } from '../../client/back-off.ts';
-import { type NodeFit, targetNodeOf, templateForNode } from './daemonset-nodes.ts';
+import { type NodeFit, REVISION_HASH_LABEL, targetNodeOf, templateForNode } from './daemonset-nodes.ts';
 import type { Tools } from '../define-controller.ts';
 import { inParallel } from '../shared/parallel.ts';
 import { createSlowly, deletePod, podFrom } from '../shared/pod-writes.ts';
-import { counted } from '../../../base/text/phrases.ts';
-import { listed } from '../shared/trace-texts.ts';
+import { batchOf } from '../shared/workload-decisions.ts';
+import type { DaemonAct, RemovalReason } from './daemonset-decisions.ts';
 
 export interface DaemonSetMemory {
   readonly expectations: Expectations;
@@ -30,10 +30,7 @@ export interface DaemonSetPass {
   readonly set: DaemonSet;
   /** All nodes at the start of the pass, by name. */
   readonly nodes: ReadonlyMap<string, NodeFit>;
-  /** The completed actions, as predicates for the trace. */
-  readonly did: string[];
-  readonly decided: string[];
-  readonly wrote: string[];
+  readonly acts: DaemonAct[];
   /** The pods by node, until a write makes them outdated. */
   found: PodsByNode | undefined;
 }
@@ -43,14 +40,13 @@ export type PodsByNode = ReadonlyMap<string, readonly Pod[]>;
 
 export interface Removal {
   readonly pod: Pod;
-  /** The reason for the trace: `the template changed`. */
-  readonly why: string;
+  readonly why: RemovalReason;
 }
 
 export interface Changes {
   /** The nodes that get a new pod. */
   readonly nodes: readonly string[];
-  readonly nodesWhy: string;
+  readonly isSurge: boolean;
   readonly removals: readonly Removal[];
 }
 
@@ -75,7 +71,7 @@ export function* podsByNode(pass: DaemonSetPass): Task<Result<PodsByNode>> {
   return { ok: true, value: found };
 }
 
-export function* claimPods({ tools, ctx, set }: DaemonSetPass): Task<Result<readonly Pod[]>> {
+export function* claimPods({ tools, ctx, set, acts }: DaemonSetPass): Task<Result<readonly Pod[]>> {
   const { objects, problem } = yield* claim<DaemonSet, Pod>(ctx, {
     client: tools.client,
     ownerKind: daemonSets,
@@ -83,6 +79,7 @@ export function* claimPods({ tools, ctx, set }: DaemonSetPass): Task<Result<read
     selector: set.spec.selector,
     ownedKind: pods,
     owned: tools.informer(pods),
+    acts,
   });
   return problem === undefined ? { ok: true, value: objects } : { ok: false, status: problem };
 }
@@ -100,16 +97,13 @@ export function* applyChanges(pass: DaemonSetPass, hash: string, changes: Change
     removals.map(({ pod }) => keyOf(pod)),
   );
   if (nodes.length + removals.length === 0) return undefined;
-  if (nodes.length > 0) pass.decided.push(`create ${counted(nodes.length, 'pod')}, because ${changes.nodesWhy}`);
-  if (removals.length > 0) pass.decided.push(`delete ${counted(removals.length, 'pod')}, because ${reasonsOf(removals)}`);
   const drafts = nodes.map((node) => podFrom(set, templateForNode(set, hash, node)));
   const { created, missed, problem } = yield* createSlowly(tools, ctx, set, drafts);
   // The informer will not show the pods that were not created.
   for (let pod = 0; pod < missed; pod++) expectations.creationObserved(key);
-  if (created.length > 0) {
-    pass.did.push(`created ${counted(created.length, 'pod')}, because ${changes.nodesWhy}`);
-    pass.wrote.push(`created ${listed(created.map((pod) => pod.metadata.name))}`);
-  }
+  const [node] = nodes;
+  if (node !== undefined)
+    pass.acts.push({ type: 'create', pods: batchOf(nodes.length, created), nodes: changes.nodes.length, node, isSurge: changes.isSurge });
   const undeleted = yield* remove(pass, key, removals);
   pass.found = undefined;
   return problem ?? undeleted;
@@ -122,22 +116,26 @@ function* remove(pass: DaemonSetPass, key: string, removals: readonly Removal[])
     removals.map(({ pod }) => deletePod(tools, ctx, set, pod)),
   );
   let problem: Status | undefined;
-  const deleted: Removal[] = [];
+  const deleted: Pod[] = [];
   results.forEach((result, index) => {
     const removal = removals[index] as Removal;
-    if (result.ok) deleted.push(removal);
+    if (result.ok) deleted.push(removal.pod);
     else {
       tools.memory.expectations.deletionObserved(key, keyOf(removal.pod));
       if (result.status.reason !== 'NotFound') problem ??= result.status;
     }
   });
-  if (deleted.length > 0) {
-    pass.did.push(`deleted ${counted(deleted.length, 'pod')}, because ${reasonsOf(deleted)}`);
-    pass.wrote.push(`deleted ${listed(deleted.map(({ pod }) => pod.metadata.name))}`);
+  const [first] = removals;
+  if (first !== undefined) {
+    const node = targetNodeOf(first.pod) ?? '';
+    pass.acts.push({
+      type: 'delete',
+      pods: batchOf(removals.length, deleted),
+      reasons: [...new Set(removals.map(({ why }) => why))],
+      node,
+      hash: first.pod.metadata.labels?.[REVISION_HASH_LABEL],
+      obstacle: pass.nodes.get(node)?.obstacle,
+    });
   }
   return problem;
-}
-
-function reasonsOf(removals: readonly Removal[]): string {
-  return listed([...new Set(removals.map(({ why }) => why))]);
 }

@@ -9,7 +9,6 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { type NodeFit, REVISION_HASH_LABEL } from './daemonset-nodes.ts';
 import { applyChanges, type DaemonSetPass, podsByNode, type PodsByNode, type Removal } from './daemonset-pass.ts';
 import { maxSurge } from './daemonset-rollout.ts';
-import { counted } from '../../../base/text/phrases.ts';
 
 /** A longer wait for the next pod is background work, so that the cluster can be idle although a daemon fails again and again. */
 const foregroundWaitMs = 30_000;
@@ -25,11 +24,11 @@ export function* placePods(pass: DaemonSetPass, hash: string): Task<Status | und
     if (there === undefined) {
       if (fit.starts) nodes.push(node);
     } else if (!fit.keeps) {
-      for (const pod of there) if (!isTerminating(pod)) removals.push({ pod, why: 'the node must not run any' });
+      for (const pod of there) if (!isTerminating(pod)) removals.push({ pod, why: 'unfit' });
     } else if (prune(pass, node, fit, there, hash, removals) === 'empty') nodes.push(node);
   }
   removals.push(...unscheduledWithoutNode(pass, found.value));
-  return yield* applyChanges(pass, hash, { nodes, nodesWhy: `${counted(nodes.length, 'node')} had none`, removals });
+  return yield* applyChanges(pass, hash, { nodes, isSurge: false, removals });
 }
 
 /** Finds the pods to delete on a node that keeps its pod. Returns whether the node needs another pod at once. */
@@ -44,7 +43,7 @@ function prune(
   const running = there.filter((pod) => !isTerminating(pod) && !removeIfStopped(pass, node, pod, removals)).sort(byAge);
   // Without surge, the next pod waits until the old one has stopped.
   if (maxSurge(pass.set, 1) === 0) {
-    for (const pod of running.slice(1)) removals.push({ pod, why: 'a node had more than one' });
+    for (const pod of running.slice(1)) removals.push({ pod, why: 'duplicate' });
     return 'settled';
   }
   if (running.length === 0 && fit.starts) return 'empty';
@@ -68,13 +67,13 @@ function removeIfStopped({ tools, ctx, set }: DaemonSetPass, node: string, pod: 
     failures.next(key, nowUs, nowUs);
     const message = `Found failed daemon pod ${keyOf(pod)} on node ${node}, will try to kill it`;
     tools.recorder.event(ctx, set, 'Warning', 'FailedDaemonPod', message);
-    removals.push({ pod, why: 'a failed pod must be replaced' });
+    removals.push({ pod, why: 'failed' });
     return true;
   }
   if (phase !== 'Succeeded') return false;
   const message = `Found succeeded daemon pod ${keyOf(pod)} on node ${node}, will try to delete it`;
   tools.recorder.event(ctx, set, 'Normal', 'SucceededDaemonPod', message);
-  removals.push({ pod, why: 'a pod that ended must be replaced' });
+  removals.push({ pod, why: 'ended' });
   return true;
 }
 
@@ -83,10 +82,10 @@ function surplusInSurge({ tools, set }: DaemonSetPass, running: readonly Pod[], 
   const isNew = (pod: Pod): boolean => pod.metadata.labels?.[REVISION_HASH_LABEL] === hash;
   const newest = running.find(isNew);
   const old = running.find((pod) => !isNew(pod));
-  const removals: Removal[] = running.filter((pod) => pod !== newest && pod !== old).map((pod) => ({ pod, why: 'a node had too many' }));
+  const removals: Removal[] = running.filter((pod) => pod !== newest && pod !== old).map((pod) => ({ pod, why: 'surplus' }));
   if (newest === undefined || old === undefined) return removals;
-  if (!isPodReady(old)) removals.push({ pod: old, why: 'the old pod is not ready and has a replacement' });
-  else if (isPodAvailable(newest, minReadySeconds(set), tools.sim.clock)) removals.push({ pod: old, why: 'the replacement is available' });
+  if (!isPodReady(old)) removals.push({ pod: old, why: 'unready' });
+  else if (isPodAvailable(newest, minReadySeconds(set), tools.sim.clock)) removals.push({ pod: old, why: 'replaced' });
   return removals;
 }
 
@@ -95,7 +94,7 @@ function unscheduledWithoutNode({ nodes }: DaemonSetPass, found: PodsByNode): re
   const removals: Removal[] = [];
   for (const [node, there] of found) {
     if (nodes.has(node)) continue;
-    for (const pod of there) if ((pod.spec.nodeName ?? '') === '') removals.push({ pod, why: 'the node does not exist any more' });
+    for (const pod of there) if ((pod.spec.nodeName ?? '') === '') removals.push({ pod, why: 'node-gone' });
   }
   return removals;
 }

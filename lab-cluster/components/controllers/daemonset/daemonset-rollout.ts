@@ -13,7 +13,7 @@ export function maxSurge(set: DaemonSet, nodes: number): number {
   return shareOf(set, set.spec.updateStrategy?.rollingUpdate?.maxSurge, nodes);
 }
 
-function maxUnavailable(set: DaemonSet, nodes: number): number {
+export function maxUnavailable(set: DaemonSet, nodes: number): number {
   const most = shareOf(set, set.spec.updateStrategy?.rollingUpdate?.maxUnavailable, nodes);
   // Without any room, no update would be possible.
   return most === 0 && maxSurge(set, nodes) === 0 ? 1 : most;
@@ -56,8 +56,6 @@ function pairOn(set: DaemonSet, node: string, found: PodsByNode, hash: string): 
   return { node, pods: { ...(current === undefined ? {} : { current }), ...(old === undefined ? {} : { old }) } };
 }
 
-const outdated = 'the template changed';
-
 /** Deletes old pods as far as `maxUnavailable` allows. `placePods` then creates new ones on their nodes. */
 function replace(pass: DaemonSetPass, pairs: readonly Pair[], wanted: number): Changes {
   const most = maxUnavailable(pass.set, wanted);
@@ -75,7 +73,8 @@ function replace(pass: DaemonSetPass, pairs: readonly Pair[], wanted: number): C
     } else if (pods.old !== undefined && unavailable < most) candidates.push(pods.old);
   }
   const replaced = [...broken, ...candidates.slice(0, Math.max(0, most - unavailable))];
-  return { nodes: [], nodesWhy: '', removals: replaced.map((pod) => ({ pod, why: outdated })) };
+  if (replaced.length === 0 && pairs.some(({ pods }) => pods?.old !== undefined)) pass.acts.push({ type: 'hold', unavailable });
+  return { nodes: [], isSurge: false, removals: replaced.map((pod) => ({ pod, why: 'outdated' })) };
 }
 
 /** Creates new pods beside the old ones, and deletes an old one when the new one is available. */
@@ -96,19 +95,19 @@ function surgeAhead(pass: DaemonSetPass, pairs: readonly Pair[], most: number, w
     if (shown !== undefined && isAvailable(pass, shown)) available++;
     if (old === undefined) continue;
     if (current !== undefined) {
-      if (isAvailable(pass, current)) removals.push({ pod: old, why: 'the replacement is available' });
+      if (isAvailable(pass, current)) removals.push({ pod: old, why: 'replaced' });
       else surging++;
       continue;
     }
     const works = isAvailable(pass, old);
-    if (pass.nodes.get(node)?.starts !== true) (works ? leaving : removals).push({ pod: old, why: 'the node must not run any' });
+    if (pass.nodes.get(node)?.starts !== true) (works ? leaving : removals).push({ pod: old, why: 'unfit' });
     else if (!works) broken.push(node);
     else if (surging < most) candidates.push(node);
   }
   // The pods of nodes that should have none any more help out until enough others are available.
   removals.push(...leaving.slice(0, Math.max(0, available - wanted)));
   const nodes = [...broken, ...candidates.slice(0, Math.max(0, most - surging))];
-  return { nodes, nodesWhy: 'an old pod runs until its replacement is available', removals };
+  return { nodes, isSurge: true, removals };
 }
 
 function isAvailable({ set, tools }: DaemonSetPass, pod: Pod): boolean {

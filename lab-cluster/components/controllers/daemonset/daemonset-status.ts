@@ -31,7 +31,7 @@ export function* writeDaemonSetStatus(pass: DaemonSetPass, hash: string, observe
 }
 
 /** Writes the status. After a failure, reads the object again and tries once more. */
-function* store({ tools, ctx, set, wrote }: DaemonSetPass, counts: Counts, generation: number | undefined): Task<Status | undefined> {
+function* store({ tools, ctx, set, acts }: DaemonSetPass, counts: Counts, generation: number | undefined): Task<Status | undefined> {
   const first = yield* tools.client.updateStatus(ctx, daemonSets, withStatus(set, counts, generation));
   if (!first.ok) {
     const { namespace, name } = set.metadata;
@@ -40,9 +40,7 @@ function* store({ tools, ctx, set, wrote }: DaemonSetPass, counts: Counts, gener
     const second = yield* tools.client.updateStatus(ctx, daemonSets, withStatus(fresh.value, counts, generation));
     if (!second.ok) return second.status;
   }
-  wrote.push(
-    `status: ${counts.numberReady} of ${counts.desiredNumberScheduled} ready, ${counts.updatedNumberScheduled} of the new template`,
-  );
+  acts.push({ type: 'status', ready: counts.numberReady, updated: counts.updatedNumberScheduled });
   return undefined;
 }
 

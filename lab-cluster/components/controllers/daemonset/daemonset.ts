@@ -20,14 +20,15 @@ import { nodeFitOf, REVISION_HASH_LABEL } from './daemonset-nodes.ts';
 import type { DaemonSetMemory, DaemonSetPass } from './daemonset-pass.ts';
 import { placePods } from './daemonset-placement.ts';
 import { deleteOldRevisions, findRevisions } from './daemonset-revisions.ts';
-import { rollForward } from './daemonset-rollout.ts';
+import { maxSurge, maxUnavailable, rollForward } from './daemonset-rollout.ts';
 import { writeDaemonSetStatus } from './daemonset-status.ts';
 import { defineController, type Tools, watchWith } from '../define-controller.ts';
 import { indexByController } from '../shared/owner-index.ts';
 import { isNamespaceTerminating } from '../shared/pod-writes.ts';
-import { counted } from '../../../base/text/phrases.ts';
-import { listed } from '../shared/trace-texts.ts';
 import { enqueueAdopters, watchOwnedPods } from '../shared/watch-owned-pods.ts';
+import { objectGone } from '../../client/routine-decisions.ts';
+import { MAX_NAMED, recorded } from '../shared/workload-decisions.ts';
+import { daemonSetIgnored, daemonSetSynced, type ExcludedNode } from './daemonset-decisions.ts';
 
 const failureFirstMs = 1_000;
 const failureMostMs = 15 * 60_000;
@@ -55,16 +56,16 @@ export const daemonSetController = defineController<DaemonSetMemory>({
 
 function* reconcile(tools: Tools<DaemonSetMemory>, ctx: Context, key: string): Task<Outcome> {
   const set = tools.informer(daemonSets).get(key);
-  if (set === undefined) return done({ saw: `DaemonSet ${key} is gone`, decided: 'nothing to do' });
+  if (set === undefined) return done(objectGone({ kind: 'DaemonSet', key }));
   if (isEmptySelector(set.spec.selector)) {
     tools.recorder.event(ctx, set, 'Warning', 'SelectingAll', 'This daemon set is selecting all pods. A non-empty selector is required.');
-    return done({ saw: 'its selector matches all pods', decided: 'do nothing' });
+    return done(daemonSetIgnored('selects-all'));
   }
   // The garbage collector may already have deleted its revisions, without which the status cannot be calculated.
-  if (set.metadata.deletionTimestamp !== undefined) return done({ decided: 'do nothing, because the DaemonSet is being deleted' });
+  if (set.metadata.deletionTimestamp !== undefined) return done(daemonSetIgnored('deleting'));
   const fitOf = nodeFitOf(set);
   const fits = new Map([...tools.informer(nodes).list()].map((node) => [node.metadata.name, fitOf(node)] as const));
-  const pass: DaemonSetPass = { tools, ctx, set, nodes: fits, did: [], decided: [], wrote: [], found: undefined };
+  const pass: DaemonSetPass = { tools, ctx, set, nodes: fits, acts: [], found: undefined };
   const history = yield* findRevisions(pass);
   if (!history.ok) return failed(history.status, reportOf(pass));
   const { current, old } = history.value;
@@ -72,7 +73,7 @@ function* reconcile(tools: Tools<DaemonSetMemory>, ctx: Context, key: string): T
   const settled = tools.memory.expectations.satisfied(key);
   const problem = settled ? yield* update(pass, key, hash, old) : undefined;
   const { counts, problem: unwritten } = yield* writeDaemonSetStatus(pass, hash, settled ? 'observed' : 'waiting');
-  const report = reportOf(pass, settled ? undefined : 'wait until the informer shows the pods that it created or deleted');
+  const report = reportOf(pass, settled);
   if (problem !== undefined) return failed(problem, report);
   if (unwritten !== undefined) return failed(unwritten, report);
   const { minReadySeconds = 0 } = set.spec;
@@ -94,14 +95,24 @@ function* update(pass: DaemonSetPass, key: string, hash: string, old: readonly C
   return yield* deleteOldRevisions(pass, old);
 }
 
-function reportOf({ did, decided, wrote, nodes: fits }: DaemonSetPass, waiting?: string): PassReport {
-  const wanted = [...fits.values()].filter((fit) => fit.starts).length;
-  return {
-    ...(did.length === 0 ? {} : { did: listed(did) }),
-    saw: `${counted(wanted, 'suitable node')} of ${fits.size}`,
-    decided: waiting ?? (decided.length === 0 ? 'keep its pods as they are' : listed(decided)),
-    wrote: wrote.join('; '),
-  };
+function reportOf({ set, acts, found, nodes: fits }: DaemonSetPass, isSettled = true): PassReport {
+  const excluded: ExcludedNode[] = [];
+  let suitable = 0;
+  for (const [node, { obstacle, keeps }] of fits) {
+    if (obstacle === undefined) suitable++;
+    else if (excluded.length < MAX_NAMED) excluded.push({ node, obstacle, keepsPod: keeps && found?.has(node) === true });
+  }
+  return daemonSetSynced({
+    nodes: fits.size,
+    suitable,
+    firstExcluded: recorded(excluded),
+    nodeSelector: set.spec.template.spec.nodeSelector,
+    isOnDelete: set.spec.updateStrategy?.type === 'OnDelete',
+    maxSurge: maxSurge(set, suitable),
+    maxUnavailable: maxUnavailable(set, suitable),
+    isSettled,
+    acts: recorded(acts),
+  });
 }
 
 /** In a terminating namespace no object can be created. The DaemonSet will be deleted with the namespace. */

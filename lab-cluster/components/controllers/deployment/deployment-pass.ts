@@ -1,4 +1,4 @@
-// The data of one reconcile pass over a Deployment: the objects that it works on, and the texts for the trace.
+// The data of one reconcile pass over a Deployment: the objects that it works on, and its acts for the trace.
 import { deployments } from '../../../api/apps/deployment/kind.ts';
 import type { Deployment } from '../../../api/apps/deployment/types.ts';
 import type { ReplicaSet } from '../../../api/apps/replica-set/kind.ts';
@@ -6,6 +6,7 @@ import type { Status } from '../../../api/shared/errors/status.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import type { Tools } from '../define-controller.ts';
+import type { DeploymentAct, StatusAct } from './deployment-decisions.ts';
 
 export interface DeploymentPass {
   readonly tools: Tools;
@@ -15,10 +16,9 @@ export interface DeploymentPass {
    * write then causes a conflict, and the pass is repeated with fresh data.
    */
   deployment: Deployment;
-  /** The completed actions, as predicates for the trace. */
-  readonly did: string[];
-  readonly decided: string[];
-  readonly wrote: string[];
+  /** The ReplicaSet that already had the current template. */
+  current: ReplicaSet | undefined;
+  readonly acts: DeploymentAct[];
 }
 
 /** The ReplicaSets of a Deployment: the one with the current template, and the older ones. */
@@ -61,9 +61,9 @@ export function deploymentCondition(
 }
 
 /** Writes the Deployment's status with this pass's changes. */
-export function* writeDeploymentStatus(pass: DeploymentPass, what: string): Task<Status | undefined> {
+export function* writeDeploymentStatus(pass: DeploymentPass, act: StatusAct): Task<Status | undefined> {
   const written = yield* pass.tools.client.updateStatus(pass.ctx, deployments, pass.deployment);
   if (!written.ok) return written.status;
-  pass.wrote.push(`status: ${what}`);
+  pass.acts.push(act);
   return undefined;
 }

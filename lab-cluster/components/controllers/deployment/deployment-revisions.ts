@@ -24,11 +24,12 @@ import {
   type Step,
 } from './deployment-pass.ts';
 import { isNamespaceTerminating } from '../shared/pod-writes.ts';
-import { counted } from '../../../base/text/phrases.ts';
+import { refOf } from '../shared/workload-decisions.ts';
 
 /** Finds the ReplicaSet with the current template, and updates revision numbers. Creates it if it is missing and `create` is set. */
 export function* findRollout(pass: DeploymentPass, sets: readonly ReplicaSet[], create: 'create' | 'leave'): Task<Step<Rollout>> {
   const existing = [...sets].sort(byCreation).find((set) => hasTemplate(set, pass.deployment.spec.template));
+  pass.current = existing;
   const old = sets.filter((set) => set.metadata.uid !== existing?.metadata.uid);
   const revision = maxRevision(old) + 1n;
   if (existing !== undefined) {
@@ -60,7 +61,14 @@ function* keepCurrent(pass: DeploymentPass, set: ReplicaSet, revision: bigint): 
     const metadata = annotations === undefined ? set.metadata : { ...set.metadata, annotations };
     const next: ReplicaSet = { ...set, metadata, spec: sameWait ? set.spec : { ...set.spec, minReadySeconds } };
     const updated = yield* tools.client.update(ctx, replicaSets, next);
-    if (updated.ok) pass.wrote.push(`revision ${annotations?.[revisionAnnotation] ?? revision} on ReplicaSet ${set.metadata.name}`);
+    if (updated.ok)
+      pass.acts.push({
+        type: 'annotate',
+        set: refOf(set),
+        resourceVersion: updated.value.metadata.resourceVersion,
+        revision: annotations?.[revisionAnnotation] ?? String(revision),
+        was: set.metadata.annotations?.[revisionAnnotation],
+      });
     return updated;
   }
   let changed = setRevision(pass, set.metadata.annotations?.[revisionAnnotation] ?? '');
@@ -68,7 +76,7 @@ function* keepCurrent(pass: DeploymentPass, set: ReplicaSet, revision: bigint): 
     setProgress(pass, 'FoundNewReplicaSet', `Found new replica set "${set.metadata.name}"`);
     changed = true;
   }
-  const problem = changed ? yield* writeDeploymentStatus(pass, `found ReplicaSet ${set.metadata.name}`) : undefined;
+  const problem = changed ? yield* writeDeploymentStatus(pass, { type: 'found', set: refOf(set) }) : undefined;
   return problem === undefined ? step(set) : { ok: false, status: problem };
 }
 
@@ -81,9 +89,16 @@ function* createCurrent(pass: DeploymentPass, old: readonly ReplicaSet[], revisi
   let set: ReplicaSet;
   if (created.ok) {
     set = created.value;
-    pass.did.push(`created a ReplicaSet for this version of ${pass.deployment.metadata.name}`);
-    pass.decided.push(`create ReplicaSet ${name} for the new template`);
-    pass.wrote.push(`ReplicaSet ${name} with ${counted(wanted, 'replica')}`);
+    const last = pass.deployment.metadata.annotations?.[revisionAnnotation];
+    const previous = old.find(({ metadata }) => metadata.annotations?.[revisionAnnotation] === last);
+    pass.acts.push({
+      type: 'create',
+      set: refOf(set),
+      resourceVersion: set.metadata.resourceVersion,
+      size: wanted,
+      previous: previous && refOf(previous),
+      isFirst: old.length === 0 && pass.deployment.status.observedGeneration === undefined,
+    });
     if (wanted > 0)
       tools.recorder.event(ctx, pass.deployment, 'Normal', 'ScalingReplicaSet', `Scaled up replica set ${name} from 0 to ${wanted}`);
   } else {
@@ -101,7 +116,9 @@ function* createCurrent(pass: DeploymentPass, old: readonly ReplicaSet[], revisi
     setProgress(pass, 'NewReplicaSetCreated', `Created new replica set "${name}"`);
     changed = true;
   }
-  const problem = changed ? yield* writeDeploymentStatus(pass, `revision ${revision}, new ReplicaSet ${name}`) : undefined;
+  const problem = changed
+    ? yield* writeDeploymentStatus(pass, { type: 'announce', set: refOf(set), revision: String(revision) })
+    : undefined;
   return problem === undefined ? step(set) : { ok: false, status: problem };
 }
 
@@ -111,7 +128,7 @@ function* creationFailed(pass: DeploymentPass, name: string, status: Status): Ta
   if (status.reason === 'AlreadyExists') {
     const collisionCount = (deployment.status.collisionCount ?? 0) + 1;
     pass.deployment = { ...deployment, status: { ...deployment.status, collisionCount } };
-    yield* writeDeploymentStatus(pass, `another object has the name ${name}, collision ${collisionCount}`);
+    yield* writeDeploymentStatus(pass, { type: 'collision', name, count: collisionCount });
     return status;
   }
   if (isNamespaceTerminating(status)) return status;
@@ -122,7 +139,7 @@ function* creationFailed(pass: DeploymentPass, name: string, status: Status): Ta
       ...deployment,
       status: { ...deployment.status, conditions: withCondition(deployment.status.conditions, condition) },
     };
-    yield* writeDeploymentStatus(pass, 'the ReplicaSet could not be created');
+    yield* writeDeploymentStatus(pass, { type: 'not-created' });
   }
   tools.recorder.event(ctx, deployment, 'Warning', 'ReplicaSetCreateError', message);
   return status;

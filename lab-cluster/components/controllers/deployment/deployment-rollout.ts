@@ -38,20 +38,20 @@ export function* replaceAll(
   if (!before.ok) return before.status;
   const active = activeOf(before.value.old);
   for (const set of active) {
-    const scaled = yield* scaleTo(pass, set, 0);
+    const scaled = yield* scaleTo(pass, set, 0, 'recreate');
     if (!scaled.ok) return scaled.status;
   }
   if (active.length > 0) return yield* writeRolloutStatus(pass, before.value);
   const lingering = before.value.old.some((set) => set.status.replicas > 0 || podsOf(set).some((pod) => !isPodTerminal(pod)));
   if (lingering) {
-    pass.decided.push('wait until the last old pod has stopped');
+    pass.acts.push({ type: 'await-stop' });
     return yield* writeRolloutStatus(pass, before.value);
   }
   const found = before.value.current === undefined ? yield* findRollout(pass, sets, 'create') : before;
   if (!found.ok) return found.status;
   const { current } = found.value;
   if (current === undefined) return undefined;
-  const scaled = yield* scaleTo(pass, current, replicasOf(pass.deployment));
+  const scaled = yield* scaleTo(pass, current, replicasOf(pass.deployment), 'restore');
   if (!scaled.ok) return scaled.status;
   return yield* finish(pass, { ...found.value, current: scaled.value });
 }
@@ -71,7 +71,7 @@ function* growCurrent(pass: DeploymentPass, rollout: Rollout, current: ReplicaSe
   if (size === wanted) return step(false);
   const next = size > wanted ? wanted : newReplicasWanted(pass.deployment, allOf(rollout), size);
   if (next === size) return step(false);
-  const scaled = yield* scaleTo(pass, current, next);
+  const scaled = yield* scaleTo(pass, current, next, next > size && wantedReplicas(rollout.old) > 0 ? 'surge' : 'restore');
   return scaled.ok ? step(true) : scaled;
 }
 
@@ -82,12 +82,15 @@ function* shrinkOld(pass: DeploymentPass, rollout: Rollout, current: ReplicaSet)
   const minAvailable = replicasOf(pass.deployment) - maxUnavailable(pass.deployment);
   const newUnavailable = replicasOf(current) - (current.status.availableReplicas ?? 0);
   const most = wantedReplicas(allOf(rollout)) - minAvailable - newUnavailable;
-  if (most <= 0) return step(false);
+  if (most <= 0) {
+    pass.acts.push({ type: 'hold', unavailable: newUnavailable });
+    return step(false);
+  }
 
-  const unhealthy = yield* shrink(pass, [...active].sort(byCreation), most, (set) => replicasOf(set) - (set.status.availableReplicas ?? 0));
+  const unhealthy = yield* shrink(pass, [...active].sort(byCreation), most, 'unhealthy');
   if (!unhealthy.ok) return unhealthy;
   const spare = availableReplicas([...unhealthy.value.sets, current]) - minAvailable;
-  const healthy = yield* shrink(pass, unhealthy.value.sets, Math.max(0, spare), replicasOf);
+  const healthy = yield* shrink(pass, unhealthy.value.sets, Math.max(0, spare), 'spare');
   if (!healthy.ok) return healthy;
   return step(unhealthy.value.removed + healthy.value.removed > 0);
 }
@@ -97,13 +100,14 @@ interface Shrunk {
   readonly removed: number;
 }
 
-/** Removes at most `most` pods, from the oldest ReplicaSet first, and at most `spare` from each. */
-function* shrink(pass: DeploymentPass, sets: readonly ReplicaSet[], most: number, spare: (set: ReplicaSet) => number): Task<Step<Shrunk>> {
+/** Removes at most `most` pods, from the oldest ReplicaSet first. With `unhealthy`, the available pods stay. */
+function* shrink(pass: DeploymentPass, sets: readonly ReplicaSet[], most: number, rule: 'unhealthy' | 'spare'): Task<Step<Shrunk>> {
   const after: ReplicaSet[] = [];
   let removed = 0;
   for (const set of sets) {
-    const part = Math.max(0, Math.min(most - removed, spare(set), replicasOf(set)));
-    const scaled = yield* scaleTo(pass, set, replicasOf(set) - part);
+    const kept = rule === 'unhealthy' ? (set.status.availableReplicas ?? 0) : 0;
+    const part = Math.max(0, Math.min(most - removed, replicasOf(set) - kept));
+    const scaled = yield* scaleTo(pass, set, replicasOf(set) - part, rule);
     if (!scaled.ok) return scaled;
     after.push(scaled.value);
     removed += part;

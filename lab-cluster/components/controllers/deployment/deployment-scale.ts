@@ -6,15 +6,16 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { desiredReplicasAnnotation, revisionOf, sizeAnnotations } from './deployment-annotations.ts';
 import { hasRevisionHistoryLimit, isRollingUpdate, maxSurge, proportionOf, replicasOf, wantedReplicas } from './deployment-math.ts';
 import { activeOf, allOf, byCreation, step, type DeploymentPass, type Rollout, type Step } from './deployment-pass.ts';
-import { counted } from '../../../base/text/phrases.ts';
+import { refOf } from '../shared/workload-decisions.ts';
+import type { ScaleRule } from './deployment-decisions.ts';
 
 /** Sets the size if it differs, and records an event. */
-export function* scaleTo(pass: DeploymentPass, set: ReplicaSet, size: number): Task<Step<ReplicaSet>> {
+export function* scaleTo(pass: DeploymentPass, set: ReplicaSet, size: number, rule: ScaleRule): Task<Step<ReplicaSet>> {
   if (replicasOf(set) === size) return step(set);
-  return yield* resize(pass, set, size, size > replicasOf(set) ? 'up' : 'down');
+  return yield* resize(pass, set, size, size > replicasOf(set) ? 'up' : 'down', rule);
 }
 
-function* resize(pass: DeploymentPass, set: ReplicaSet, size: number, direction: 'up' | 'down'): Task<Step<ReplicaSet>> {
+function* resize(pass: DeploymentPass, set: ReplicaSet, size: number, direction: 'up' | 'down', rule: ScaleRule): Task<Step<ReplicaSet>> {
   const { tools, ctx, deployment } = pass;
   const wanted = replicasOf(deployment);
   const before = replicasOf(set);
@@ -24,9 +25,7 @@ function* resize(pass: DeploymentPass, set: ReplicaSet, size: number, direction:
   const updated = yield* tools.client.update(ctx, replicaSets, next);
   if (!updated.ok || before === size) return updated;
   const { name } = set.metadata;
-  pass.did.push(`asked ReplicaSet ${name} for ${counted(size, 'pod')} instead of ${before}`);
-  pass.decided.push(`scale ${name} ${direction} from ${before} to ${size}`);
-  pass.wrote.push(`ReplicaSet ${name} with ${counted(size, 'replica')}`);
+  pass.acts.push({ type: 'scale', set: refOf(set), resourceVersion: updated.value.metadata.resourceVersion, from: before, to: size, rule });
   tools.recorder.event(ctx, deployment, 'Normal', 'ScalingReplicaSet', `Scaled ${direction} replica set ${name} from ${before} to ${size}`);
   return updated;
 }
@@ -46,12 +45,12 @@ export function* scaleRollout(pass: DeploymentPass, rollout: Rollout): Task<Stat
   const wanted = replicasOf(deployment);
   const only = activeOrLatest(rollout);
   if (only !== undefined) {
-    const scaled = yield* scaleTo(pass, only, wanted);
+    const scaled = yield* scaleTo(pass, only, wanted, 'replicas');
     return scaled.ok ? undefined : scaled.status;
   }
   if (isSaturated(rollout.current, wanted)) {
     for (const set of activeOf(rollout.old)) {
-      const scaled = yield* scaleTo(pass, set, 0);
+      const scaled = yield* scaleTo(pass, set, 0, 'replaced');
       if (!scaled.ok) return scaled.status;
     }
     return undefined;
@@ -76,7 +75,7 @@ function* scaleInProportion(pass: DeploymentPass, sets: readonly ReplicaSet[], w
   // The largest ReplicaSet gets the pods that remain after rounding.
   if (sizes[0] !== undefined && toAdd !== 0) sizes[0] = Math.max(0, sizes[0] + toAdd - added);
   for (const [index, set] of ordered.entries()) {
-    const scaled = yield* resize(pass, set, sizes[index] ?? replicasOf(set), growing ? 'up' : 'down');
+    const scaled = yield* resize(pass, set, sizes[index] ?? replicasOf(set), growing ? 'up' : 'down', 'proportion');
     if (!scaled.ok) return scaled.status;
   }
   return undefined;
@@ -109,7 +108,7 @@ export function* deleteOldRevisions(pass: DeploymentPass, old: readonly ReplicaS
     if (set.status.replicas !== 0 || replicasOf(set) !== 0 || generation > (set.status.observedGeneration ?? 0)) continue;
     const deleted = yield* tools.client.delete(ctx, replicaSets, namespace, name);
     if (!deleted.ok && deleted.status.reason !== 'NotFound') return deleted.status;
-    pass.wrote.push(`deleted ReplicaSet ${name} of revision ${revisionOf(set)}`);
+    pass.acts.push({ type: 'prune', set: refOf(set), revision: String(revisionOf(set)), limit: alive.length - surplus });
   }
   return undefined;
 }

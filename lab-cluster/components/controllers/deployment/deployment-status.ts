@@ -9,7 +9,6 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { conditionOf, withCondition, withoutCondition } from '../shared/conditions.ts';
 import { availableReplicas, hasProgressDeadline, maxUnavailable, replicasOf, wantedReplicas } from './deployment-math.ts';
 import { allOf, deploymentCondition, writeDeploymentStatus, type DeploymentPass, type Rollout } from './deployment-pass.ts';
-import { counted } from '../../../base/text/phrases.ts';
 
 /** Whether all wanted pods have the new template and are available, and no other pods exist. */
 export function isComplete(deployment: Deployment, status: DeploymentStatus): boolean {
@@ -49,10 +48,12 @@ export function* writeRolloutStatus(pass: DeploymentPass, rollout: Rollout): Tas
 function* writeIfNew(pass: DeploymentPass, status: DeploymentStatus): Task<Status | undefined> {
   if (deepEqual(pass.deployment.status, status)) return undefined;
   pass.deployment = { ...pass.deployment, status };
-  return yield* writeDeploymentStatus(
-    pass,
-    `${counted(status.replicas ?? 0, 'pod')}, ${status.updatedReplicas ?? 0} of the new template, ${status.availableReplicas ?? 0} available`,
-  );
+  return yield* writeDeploymentStatus(pass, {
+    type: 'counts',
+    pods: status.replicas ?? 0,
+    updated: status.updatedReplicas ?? 0,
+    available: status.availableReplicas ?? 0,
+  });
 }
 
 function calculateStatus(pass: DeploymentPass, rollout: Rollout): DeploymentStatus {
@@ -116,7 +117,7 @@ function withProgress(
     );
   }
   if (hasTimedOut(pass, present)) {
-    pass.decided.push('report that the rollout has timed out');
+    pass.acts.push({ type: 'time-out', seconds: deployment.spec.progressDeadlineSeconds ?? 0, isNew: hasDeadline(present) });
     return withCondition(
       conditions,
       deploymentCondition(pass, 'Progressing', 'False', 'ProgressDeadlineExceeded', `${what} has timed out progressing.`),

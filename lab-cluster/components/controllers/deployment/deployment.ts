@@ -9,12 +9,12 @@ import type { Status } from '../../../api/shared/errors/status.ts';
 import { controllerIn, controllerOf, keyOf } from '../../../api/shared/object/object.ts';
 import { isEmptySelector, matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { InformerHandlers } from '../../client/informer-types.ts';
-import { done, retry, type Outcome } from '../../client/reconcile-loop.ts';
+import { done, retry, type Outcome, type PassReport } from '../../client/reconcile-loop.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { claim } from '../shared/adoption.ts';
 import { conditionOf, withCondition } from '../shared/conditions.ts';
 import { defineController, watch, watchFor, watchWith, type Tools } from '../define-controller.ts';
-import { hasProgressDeadline, replicasOf } from './deployment-math.ts';
+import { availableReplicas, hasProgressDeadline, replicasOf, wantedReplicas } from './deployment-math.ts';
 import { deploymentCondition, writeDeploymentStatus, type DeploymentPass } from './deployment-pass.ts';
 import { findRollout } from './deployment-revisions.ts';
 import { replaceAll, rollForward } from './deployment-rollout.ts';
@@ -22,8 +22,9 @@ import { deleteOldRevisions, isScalingEvent, scaleRollout } from './deployment-s
 import { writeCounts } from './deployment-status.ts';
 import { indexByController, ownedBy } from '../shared/owner-index.ts';
 import { isNamespaceTerminating } from '../shared/pod-writes.ts';
-import { counted } from '../../../base/text/phrases.ts';
-import { listed } from '../shared/trace-texts.ts';
+import { objectGone } from '../../client/routine-decisions.ts';
+import { MAX_NAMED, recorded } from '../shared/workload-decisions.ts';
+import { deploymentSynced } from './deployment-decisions.ts';
 
 export const deploymentController = defineController({
   name: 'deployment-controller',
@@ -38,7 +39,8 @@ export const deploymentController = defineController({
 
 function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   const deployment = tools.informer(deployments).get(key);
-  if (deployment === undefined) return done({ saw: `Deployment ${key} is gone`, decided: 'nothing to do' });
+  if (deployment === undefined) return done(objectGone({ kind: 'Deployment', key }));
+  const pass: DeploymentPass = { tools, ctx, deployment, current: undefined, acts: [] };
   const { objects: sets, problem: unclaimed } = yield* claim<Deployment, ReplicaSet>(ctx, {
     client: tools.client,
     ownerKind: deployments,
@@ -46,23 +48,37 @@ function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
     selector: deployment.spec.selector,
     ownedKind: replicaSets,
     owned: tools.informer(replicaSets),
+    acts: pass.acts,
   });
-  const pass: DeploymentPass = { tools, ctx, deployment, did: [], decided: [], wrote: [] };
   const problem = unclaimed ?? (yield* sync(pass, sets));
-  const report = {
-    ...(pass.did.length === 0 ? {} : { did: listed(pass.did) }),
-    saw: `${counted(replicasOf(deployment), 'replica')} wanted, ${sawSets(sets)}`,
-    decided: pass.decided.length === 0 ? 'keep its ReplicaSets as they are' : listed(pass.decided, 6),
-    wrote: pass.wrote.join('; '),
-  };
+  const report = reportOf(pass, sets);
   // In a terminating namespace no object can be created. The Deployment will be deleted with the namespace.
   if (problem !== undefined && !isNamespaceTerminating(problem)) return retry(problem, report);
   return done(report);
 }
 
-function sawSets(sets: readonly ReplicaSet[]): string {
-  if (sets.length === 0) return 'no ReplicaSet yet';
-  return listed(sets.map((set) => `${set.metadata.name} ${set.status.availableReplicas ?? 0}/${replicasOf(set)} available`));
+function reportOf({ deployment, current, acts }: DeploymentPass, sets: readonly ReplicaSet[]): PassReport {
+  const newPods = current === undefined ? 0 : replicasOf(current);
+  return deploymentSynced({
+    name: deployment.metadata.name,
+    wanted: replicasOf(deployment),
+    strategy: deployment.spec.strategy,
+    minReadySeconds: deployment.spec.minReadySeconds ?? 0,
+    setCount: sets.length,
+    firstSets: sets
+      .slice(0, MAX_NAMED)
+      .map((set) => ({
+        name: set.metadata.name,
+        uid: set.metadata.uid,
+        size: replicasOf(set),
+        available: set.status.availableReplicas ?? 0,
+      })),
+    current: current?.metadata.uid,
+    oldPods: wantedReplicas(sets) - newPods,
+    newPods,
+    available: availableReplicas(sets),
+    acts: recorded(acts),
+  });
 }
 
 /** Runs one pass. Returns the failed request that ended it, if any. */
@@ -70,7 +86,7 @@ function* sync(pass: DeploymentPass, sets: readonly ReplicaSet[]): Task<Status |
   const { deployment } = pass;
   if (isEmptySelector(deployment.spec.selector)) return yield* rejectEmptySelector(pass);
   if (deployment.metadata.deletionTimestamp !== undefined) {
-    pass.decided.push('only update its counts, because it is being deleted');
+    pass.acts.push({ type: 'deleting' });
     return yield* countOnly(pass, sets);
   }
   const pausing = yield* writePauseCondition(pass);
@@ -97,6 +113,7 @@ function* scaleOnly(pass: DeploymentPass, sets: readonly ReplicaSet[]): Task<Sta
   const problem = yield* scaleRollout(pass, rollout.value);
   if (problem !== undefined) return problem;
   if (pass.deployment.spec.paused === true) {
+    pass.acts.push({ type: 'paused' });
     const cleanupProblem = yield* deleteOldRevisions(pass, rollout.value.old);
     if (cleanupProblem !== undefined) return cleanupProblem;
   }
@@ -115,7 +132,7 @@ function* rejectEmptySelector(pass: DeploymentPass): Task<Status | undefined> {
   const { generation = 0 } = deployment.metadata;
   if ((deployment.status.observedGeneration ?? 0) >= generation) return undefined;
   pass.deployment = { ...deployment, status: { ...deployment.status, observedGeneration: generation } };
-  return yield* writeDeploymentStatus(pass, 'its selector matches all pods, so it has no effect');
+  return yield* writeDeploymentStatus(pass, { type: 'selects-all' });
 }
 
 /** Writes a condition when a rollout is paused or resumed, because the progress deadline does not run during a pause. */
@@ -128,7 +145,7 @@ function* writePauseCondition(pass: DeploymentPass): Task<Status | undefined> {
   const [reason, message] = paused ? ['DeploymentPaused', 'Deployment is paused'] : ['DeploymentResumed', 'Deployment is resumed'];
   const condition = deploymentCondition(pass, 'Progressing', 'Unknown', reason as string, message as string);
   pass.deployment = { ...deployment, status: { ...deployment.status, conditions: withCondition(deployment.status.conditions, condition) } };
-  return yield* writeDeploymentStatus(pass, paused ? 'the rollout is paused' : 'the rollout is resumed');
+  return yield* writeDeploymentStatus(pass, { type: paused ? 'pause' : 'resume' });
 }
 
 /** The Deployment that controls a ReplicaSet, or for an orphan, all Deployments that can adopt it. */

@@ -8,17 +8,7 @@ import { countIndexes } from './job-indexes.ts';
 import { isFailed } from './job-pods.ts';
 import { metSuccessRule } from './job-success-policy.ts';
 import type { JobSurvey } from './job-survey.ts';
-
-/**
- * A Job gets SuccessCriteriaMet or FailureTarget as soon as its end is certain, and Complete or Failed when all its pods have ended.
- * `isNew` is false if the Job has the first condition already.
- */
-export interface JobEnd {
-  readonly outcome: 'success' | 'failure';
-  readonly isNew: boolean;
-  readonly reason: string;
-  readonly message: string;
-}
+import type { JobEnd } from './job-decisions.ts';
 
 export const completionsReached: JobEnd = {
   outcome: 'success',

@@ -8,6 +8,7 @@ import type { Expectations } from '../../client/expectations.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import type { Tools } from '../define-controller.ts';
 import type { Backoff } from './job-backoff.ts';
+import type { JobAct } from './job-decisions.ts';
 
 /** Changes of pods and of the status wait this long, so that one pass covers many of them. */
 export const BATCH_MS = 1000;
@@ -34,10 +35,7 @@ export interface JobPass {
   readonly released: ReadonlySet<string>;
   /** The numbers of pods after the pass's own creations and deletions. */
   readonly counts: PodCounts;
-  /** The completed actions, as predicates for the trace. */
-  readonly did: string[];
-  readonly decided: string[];
-  readonly wrote: string[];
+  readonly acts: JobAct[];
 }
 
 export interface PodCounts {
@@ -56,7 +54,7 @@ export function* writeStatus(pass: JobPass): Task<Status | undefined> {
   if (!written.ok) return written.status;
   pass.job = written.value;
   const { active = 0, succeeded = 0, failed = 0 } = written.value.status;
-  pass.wrote.push(`status: ${active} active, ${succeeded} succeeded, ${failed} failed`);
+  pass.acts.push({ type: 'status', active, succeeded, failed });
   return undefined;
 }
 

@@ -11,14 +11,19 @@ import type { JobPass } from './job-pass.ts';
 import { isIndexed, isTracked, TRACKING_FINALIZER, validIndexOf } from './job-pods.ts';
 import { inParallel } from '../shared/parallel.ts';
 import { deletePod } from '../shared/pod-writes.ts';
-import { counted } from '../../../base/text/phrases.ts';
-import { listed } from '../shared/trace-texts.ts';
+import { batchOf } from '../shared/workload-decisions.ts';
+import type { JobDeletion } from './job-decisions.ts';
 
 /**
  * Deletes pods, and updates the counts of the pass. Pods that the Job does not need (`unneeded`) lose their finalizer first, so
  * that they count neither as succeeded nor as failed. Returns a failed request, if any.
  */
-export function* deletePods(pass: JobPass, victims: readonly Pod[], kind: 'unneeded' | 'counted', why: string): Task<Status | undefined> {
+export function* deletePods(
+  pass: JobPass,
+  victims: readonly Pod[],
+  kind: 'unneeded' | 'counted',
+  why: JobDeletion,
+): Task<Status | undefined> {
   const { tools, key, counts } = pass;
   const { expectations } = tools.memory;
   if (victims.length === 0) return undefined;
@@ -35,12 +40,8 @@ export function* deletePods(pass: JobPass, victims: readonly Pod[], kind: 'unnee
     counts.terminating += 1;
     if (isPodReady(pod)) counts.ready -= 1;
   });
-  pass.decided.push(`delete ${counted(victims.length, 'pod')}`);
-  const names = victims.filter((_, position) => problems[position] === undefined).map((pod) => pod.metadata.name);
-  if (names.length > 0) {
-    pass.did.push(`deleted ${counted(names.length, 'pod')}, because ${why}`);
-    pass.wrote.push(`deleted ${listed(names)}`);
-  }
+  const deleted = victims.filter((_, position) => problems[position] === undefined);
+  pass.acts.push({ type: 'delete', pods: batchOf(victims.length, deleted), why });
   return problems.find((problem) => problem !== undefined && problem.reason !== 'NotFound');
 }
 

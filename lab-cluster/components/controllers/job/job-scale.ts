@@ -12,8 +12,7 @@ import { deletePods, unneededPods } from './job-removal.ts';
 import type { JobIndexes, JobSurvey } from './job-survey.ts';
 import { podOfIndex, podOfJob } from './job-template.ts';
 import { createSlowly } from '../shared/pod-writes.ts';
-import { counted } from '../../../base/text/phrases.ts';
-import { listed } from '../shared/trace-texts.ts';
+import { batchOf } from '../shared/workload-decisions.ts';
 
 /** The largest number of pods that one pass creates or deletes. */
 const MAX_PODS = 500;
@@ -21,10 +20,10 @@ const MAX_PODS = 500;
 /** Either creates or deletes pods. Returns the failed request that ended it, if any. */
 export function* scaleJob(pass: JobPass, survey: JobSurvey): Task<Status | undefined> {
   const { job, counts } = pass;
-  if (job.spec.suspend === true) return yield* deletePods(pass, unneededPods(pass, counts.active), 'unneeded', 'the Job is suspended');
+  if (job.spec.suspend === true) return yield* deletePods(pass, unneededPods(pass, counts.active), 'unneeded', { rule: 'suspended' });
   const wanted = wantedPods(job, survey.succeeded, counts.active);
   const surplus = unneededPods(pass, Math.max(0, counts.active - wanted)).slice(0, MAX_PODS);
-  if (surplus.length > 0) return yield* deletePods(pass, surplus, 'unneeded', `the Job needs only ${wanted}`);
+  if (surplus.length > 0) return yield* deletePods(pass, surplus, 'unneeded', { rule: 'surplus', needed: wanted });
   const missing = wanted - counts.active - (replacesOnlyEnded(job) ? counts.terminating : 0);
   return missing > 0 ? yield* createPods(pass, survey, Math.min(missing, MAX_PODS)) : undefined;
 }
@@ -40,7 +39,7 @@ function* createPods(pass: JobPass, survey: JobSurvey, missing: number): Task<St
   const { tools, ctx, key, job, counts } = pass;
   const { drafts, waitMs } = draftsOf(pass, survey, missing);
   if (waitMs > 0) {
-    pass.decided.push(`wait ${Math.ceil(waitMs / 1000)} s before it replaces failed pods`);
+    pass.acts.push({ type: 'back-off', seconds: Math.ceil(waitMs / 1000) });
     tools.queue.addAfter(key, Math.max(waitMs, BATCH_MS), ctx, 'background');
     // As upstream, the status then shows no active pods. If one is ready, the server rejects this status until the wait is over.
     counts.active = 0;
@@ -53,11 +52,7 @@ function* createPods(pass: JobPass, survey: JobSurvey, missing: number): Task<St
   // The informer will not show the pods that were not created.
   for (let pod = 0; pod < missed; pod++) expectations.creationObserved(key);
   counts.active += drafts.length - missed;
-  pass.decided.push(`create ${counted(drafts.length, 'pod')}`);
-  if (created.length > 0) {
-    pass.did.push(`created ${counted(created.length, 'pod')}, because ${missing} ${missing === 1 ? 'was' : 'were'} missing`);
-    pass.wrote.push(`created ${listed(created.map((pod) => pod.metadata.name))}`);
-  }
+  pass.acts.push({ type: 'create', pods: batchOf(drafts.length, created), missing });
   return problem;
 }
 

@@ -4,7 +4,7 @@
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { Task } from '../../../base/sim/sim.ts';
-import type { JobEnd } from './job-end.ts';
+import type { JobEnd } from './job-decisions.ts';
 import { judgeFailure } from './job-failure-policy.ts';
 import { countIndexes, hasIndex, indexesText, withIndexes } from './job-indexes.ts';
 import { ensureCondition, type JobPass, newCondition, setStatus, writeStatus } from './job-pass.ts';
@@ -158,13 +158,13 @@ function finish(pass: JobPass, end: JobEnd): boolean {
   return true;
 }
 
-function reportEnd({ tools, ctx, job, did }: JobPass, { outcome, reason, message }: JobEnd): void {
+function reportEnd({ tools, ctx, job, acts }: JobPass, end: JobEnd): void {
+  const { outcome, reason, message } = end;
+  acts.push({ type: 'end', end });
   if (outcome === 'failure') {
-    did.push(`marked the Job as failed: ${message}`);
     tools.recorder.event(ctx, job, 'Warning', reason, message);
     return;
   }
-  did.push('marked the Job as complete');
   if (job.spec.completions !== undefined && (job.status.succeeded ?? 0) > job.spec.completions) {
     const text = 'Too many succeeded pods running after completion count reached';
     tools.recorder.event(ctx, job, 'Warning', 'TooManySucceededPods', text);

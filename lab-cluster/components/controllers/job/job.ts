@@ -10,21 +10,22 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { controllerIn, controllerOf } from '../../../api/shared/object/object.ts';
 import { createExpectations } from '../../client/expectations.ts';
-import { done, type Outcome, type PassReport, retry } from '../../client/reconcile-loop.ts';
+import { done, type Outcome, retry } from '../../client/reconcile-loop.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { claim } from '../shared/adoption.ts';
 import { defineController, type Tools, watchWith } from '../define-controller.ts';
-import { completionsReached, deadlineOf, endOfJob, type JobEnd } from './job-end.ts';
+import { completionsReached, deadlineOf, endOfJob } from './job-end.ts';
 import { jobHandlers, podHandlers, podOfKey } from './job-handlers.ts';
 import { BATCH_MS, ensureCondition, type JobMemory, type JobPass, newCondition, setStatus } from './job-pass.ts';
-import { isTerminating, isTracked, TRACKING_FINALIZER } from './job-pods.ts';
+import { isIndexed, isTerminating, isTracked, TRACKING_FINALIZER } from './job-pods.ts';
 import { deletePods, releasePod } from './job-removal.ts';
 import { scaleJob } from './job-scale.ts';
 import { type JobSurvey, surveyJob } from './job-survey.ts';
 import { trackPods } from './job-tracking.ts';
 import { indexByController } from '../shared/owner-index.ts';
-import { counted } from '../../../base/text/phrases.ts';
-import { listed } from '../shared/trace-texts.ts';
+import { objectGone } from '../../client/routine-decisions.ts';
+import { recorded } from '../shared/workload-decisions.ts';
+import { type JobAct, type JobEnd, type JobFacts, jobIgnored, jobSynced, orphanChecked } from './job-decisions.ts';
 
 const OWN_NAME = 'kubernetes.io/job-controller';
 const MAX_RETRY_MS = 60_000;
@@ -51,10 +52,11 @@ function* reconcile(tools: Tools<JobMemory>, ctx: Context, key: string): Task<Ou
   const podKey = podOfKey(key);
   if (podKey !== undefined) return yield* releaseOrphan(tools, ctx, podKey);
   const job = tools.informer(jobs).get(key);
-  if (job === undefined) return done({ saw: `Job ${key} is gone`, decided: 'nothing to do' });
-  if (isManagedElsewhere(job)) return done({ saw: `Job ${key} is managed by ${job.spec.managedBy}`, decided: 'leave it alone' });
-  if (isJobFinished(job)) return done({ saw: `Job ${key} has finished`, decided: 'nothing to do' });
+  if (job === undefined) return done(objectGone({ kind: 'Job', key }));
+  if (isManagedElsewhere(job)) return done(jobIgnored({ key, managedBy: job.spec.managedBy }));
+  if (isJobFinished(job)) return done(jobIgnored({ key }));
   const settled = tools.memory.expectations.satisfied(key);
+  const acts: JobAct[] = [];
   const { objects, problem: unclaimed } = yield* claim<Job, Pod>(ctx, {
     client: tools.client,
     ownerKind: jobs,
@@ -63,20 +65,33 @@ function* reconcile(tools: Tools<JobMemory>, ctx: Context, key: string): Task<Ou
     ownedKind: pods,
     owned: tools.informer(pods),
     finalizer: TRACKING_FINALIZER,
+    acts,
   });
-  const pass = createPass(tools, ctx, { key, job, objects });
+  const pass = createPass(tools, ctx, { key, job, objects, acts });
   const survey = surveyJob(pass);
-  const saw = `${counted(pass.counts.active, 'active pod')}, ${survey.succeeded} succeeded, ${survey.failed} failed`;
   const problem = unclaimed ?? (yield* sync(pass, survey, settled));
-  const report = {
-    ...(pass.did.length === 0 ? {} : { did: listed(pass.did) }),
-    saw,
-    decided: pass.decided.length === 0 ? 'keep its pods as they are' : listed(pass.decided),
-    wrote: pass.wrote.join('; '),
-  };
-  if (problem !== undefined) return tryAgain(pass, problem, report);
+  const facts = factsOf(pass, survey);
+  if (problem !== undefined) return tryAgain(pass, problem, facts);
   tools.memory.failures.delete(key);
-  return done(report);
+  return done(jobSynced(facts));
+}
+
+function factsOf({ job, activePods, acts }: JobPass, { succeeded, failed }: JobSurvey): JobFacts {
+  const { completions, parallelism = 1, backoffLimit = 0, backoffLimitPerIndex, activeDeadlineSeconds, template } = job.spec;
+  return {
+    active: activePods.length,
+    succeeded,
+    failed,
+    completions,
+    parallelism,
+    backoffLimit,
+    backoffLimitPerIndex,
+    activeDeadlineSeconds,
+    isIndexed: isIndexed(job),
+    restartsInPlace: template.spec.restartPolicy === 'OnFailure',
+    owner: controllerOf(job)?.uid,
+    acts: recorded(acts),
+  };
 }
 
 function isManagedElsewhere({ spec }: Job): boolean {
@@ -87,9 +102,10 @@ interface Found {
   readonly key: string;
   readonly job: Job;
   readonly objects: readonly Pod[];
+  readonly acts: JobAct[];
 }
 
-function createPass(tools: Tools<JobMemory>, ctx: Context, { key, job, objects }: Found): JobPass {
+function createPass(tools: Tools<JobMemory>, ctx: Context, { key, job, objects, acts }: Found): JobPass {
   // An adopted pod has got its finalizer just now, but not in this copy.
   const own = objects.map((pod) => (controllerOf(pod) === undefined && !isTracked(pod) ? withTracking(pod) : pod));
   const activePods = own.filter(isPodActive);
@@ -102,9 +118,7 @@ function createPass(tools: Tools<JobMemory>, ctx: Context, { key, job, objects }
     activePods,
     released: new Set(tools.memory.released.get(key)),
     counts: { active: activePods.length, ready: activePods.filter(isPodReady).length, terminating: own.filter(isTerminating).length },
-    did: [],
-    decided: [],
-    wrote: [],
+    acts,
   };
 }
 
@@ -123,7 +137,7 @@ function* sync(pass: JobPass, survey: JobSurvey, settled: boolean): Task<Status 
   let changed = false;
   let problem: Status | undefined;
   if (end !== undefined) {
-    problem = yield* deletePods(pass, activePods, 'counted', end.outcome === 'success' ? 'the Job has succeeded' : 'the Job has failed');
+    problem = yield* deletePods(pass, activePods, 'counted', { rule: 'ended', end });
     // Some pods still run, or the informer does not show all pods yet.
     if (counts.active > 0 || !settled) end = undefined;
   } else {
@@ -155,6 +169,7 @@ function writeSuspension(pass: JobPass): boolean {
   const text = isSuspended ? { reason: 'JobSuspended', message: 'Job suspended' } : { reason: 'JobResumed', message: 'Job resumed' };
   if (!ensureCondition(pass, newCondition(tools.sim, 'Suspended', isSuspended ? 'True' : 'False', text))) return false;
   tools.recorder.event(ctx, pass.job, 'Normal', isSuspended ? 'Suspended' : 'Resumed', text.message);
+  pass.acts.push({ type: isSuspended ? 'suspend' : 'resume' });
   // The deadline counts from the last start.
   if (!isSuspended) setStatus(pass, { startTime: tools.sim.clock.timestamp });
   else if (releaseOf(tools.sim).has('MutableSchedulingDirectivesForSuspendedJobs')) {
@@ -165,26 +180,25 @@ function writeSuspension(pass: JobPass): boolean {
 }
 
 /** Upstream's Job controller waits longer than others: 1 s, 2 s, 4 s … up to a minute. */
-function tryAgain({ tools, ctx, key }: JobPass, problem: Status, report: PassReport): Outcome {
+function tryAgain({ tools, ctx, key }: JobPass, problem: Status, facts: JobFacts): Outcome {
   const { failures } = tools.memory;
   const count = failures.get(key) ?? 0;
   failures.set(key, count + 1);
   const delayMs = Math.min(MAX_RETRY_MS, BATCH_MS * 2 ** count);
   tools.queue.addAfter(key, delayMs, ctx, count < FOREGROUND_FAILURES ? 'foreground' : 'background');
-  return done({ ...report, decided: `${report.decided}; try again in ${delayMs / 1000} s, because ${problem.message ?? problem.reason}` });
+  return done(jobSynced({ ...facts, retry: { seconds: delayMs / 1000, message: problem.message ?? problem.reason } }));
 }
 
 /** Removes the finalizer of a pod that no Job will count any more. */
 function* releaseOrphan(tools: Tools<JobMemory>, ctx: Context, key: string): Task<Outcome> {
   const pod = tools.informer(pods).get(key);
-  if (pod === undefined || !isTracked(pod)) return done({ saw: `pod ${key} has no finalizer of a Job`, decided: 'nothing to do' });
+  if (pod === undefined || !isTracked(pod)) return done(orphanChecked({ key, finalizer: 'absent' }));
   const owner = controllerOf(pod);
   const job = controllerIn(tools.informer(jobs), jobs, pod);
   const isOther = owner !== undefined && (owner.kind !== 'Job' || owner.apiVersion !== 'batch/v1');
   if (isOther || (job !== undefined && (isManagedElsewhere(job) || !isJobFinished(job))))
-    return done({ saw: `pod ${key} has a controller`, decided: 'keep its finalizer' });
-  const report = { saw: `pod ${key} has no Job that would count it`, decided: 'remove its finalizer' };
+    return done(orphanChecked({ key, finalizer: 'needed' }));
   const problem = yield* releasePod({ tools, ctx }, pod);
-  if (problem !== undefined && problem.reason !== 'NotFound') return retry(problem, report);
-  return done({ ...report, wrote: `pods/${key}` });
+  if (problem !== undefined && problem.reason !== 'NotFound') return retry(problem, orphanChecked({ key, finalizer: 'stuck' }));
+  return done(orphanChecked({ key, finalizer: 'removed' }));
 }

@@ -3,6 +3,7 @@
 import type { AutoscalerSpec, ScalingRules } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
+import type { ScaleLimit } from './autoscaler-decisions.ts';
 
 interface Recommendation {
   readonly atUs: Micros;
@@ -29,6 +30,7 @@ type Verdict = Pick<Condition, 'type' | 'status'> & { readonly reason: string; r
 export interface Limited {
   readonly replicas: number;
   readonly conditions: readonly Verdict[];
+  readonly limit: ScaleLimit | undefined;
 }
 
 const SECOND = 1_000_000;
@@ -43,9 +45,15 @@ export function limitReplicas(wish: Wish): Limited {
   const stable = stabilize(wish);
   const limit = spec.behavior === undefined ? limitByRules(wish, stable.replicas) : limitByPolicies(wish, stable.replicas);
   const isLimited = limit.replicas !== stable.replicas;
+  const rule = limit.why === tooMany ? 'maxReplicas' : limit.why === tooFew ? 'minReplicas' : 'rate';
   const steady = { reason: 'ReadyForNewScale', message: 'recommended size matches current size' };
   return {
     replicas: limit.replicas,
+    limit: isLimited
+      ? { rule, value: limit.replicas }
+      : stable.replicas === desired
+        ? undefined
+        : { rule: 'stabilizationWindowSeconds', value: stable.seconds },
     conditions: [
       { type: 'AbleToScale', status: 'True', ...(stable.replicas === desired ? steady : stable.why) },
       { type: 'ScalingLimited', status: isLimited ? 'True' : 'False', ...limit.why },
@@ -67,7 +75,7 @@ interface Limit {
 }
 
 /** The smallest recommendation of the window for more pods, and the largest of the window for fewer. */
-function stabilize({ spec, history, nowUs, current, desired }: Wish): Limit {
+function stabilize({ spec, history, nowUs, current, desired }: Wish): Limit & { readonly seconds: number } {
   const upSeconds = spec.behavior?.scaleUp?.stabilizationWindowSeconds ?? 0;
   const downSeconds = spec.behavior?.scaleDown?.stabilizationWindowSeconds ?? DOWN_WINDOW_SECONDS;
   const within = (seconds: number): readonly number[] =>
@@ -81,6 +89,7 @@ function stabilize({ spec, history, nowUs, current, desired }: Wish): Limit {
   return {
     // Without `behavior`, only a decrease is stabilized.
     replicas: spec.behavior === undefined ? most : Math.min(Math.max(current, least), most),
+    seconds: isUp ? upSeconds : downSeconds,
     why: {
       reason: isUp ? 'ScaleUpStabilized' : 'ScaleDownStabilized',
       message: `recent recommendations were ${lower} than current one, applying the ${lowest} recent recommendation`,

@@ -1,6 +1,6 @@
 // Calculates how many pods a workload needs for its load. Works with amounts in thousandths, as upstream does.
 // Models pkg/controller/podautoscaler/replica_calculator.go and metrics/utilization.go.
-import type { MetricStatus } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
+import type { MetricSpec, MetricStatus } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import { podCondition } from '../../../api/core/pod/readiness.ts';
 import { podRequests } from '../../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -175,7 +175,16 @@ function isStarting(pod: Pod, sample: Sample, { calendar, nowUs }: Now): boolean
   return isUnready && startUs + FIRST_READY_US > changedUs;
 }
 
-function requestsOf({ pods, resource }: Question, container: string): { readonly amounts: Amounts } | { readonly problem: string } {
+/** The resource of a utilization target, if a pod does not request it. */
+export function missingRequestOf({ resource }: MetricSpec, pods: readonly Pod[]): string | undefined {
+  if (resource === undefined || resource.target.averageValue !== undefined) return undefined;
+  return 'problem' in requestsOf({ pods, resource: resource.name }, '') ? resource.name : undefined;
+}
+
+function requestsOf(
+  { pods, resource }: Pick<Question, 'pods' | 'resource'>,
+  container: string,
+): { readonly amounts: Amounts } | { readonly problem: string } {
   const amounts: Amounts = new Map();
   for (const pod of pods) {
     const request =

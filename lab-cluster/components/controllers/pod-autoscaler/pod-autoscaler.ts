@@ -19,7 +19,9 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { limitReplicas, noteChange, type ScaleHistory } from './autoscaler-limits.ts';
 import { measure } from './autoscaler-metrics.ts';
 import { defineController, type Tools, watchWith } from '../define-controller.ts';
-import { counted } from '../../../base/text/phrases.ts';
+import { objectGone } from '../../client/routine-decisions.ts';
+import { type AutoscalerFacts, autoscalerSynced, type Finding, type Reading } from './autoscaler-decisions.ts';
+import { missingRequestOf } from './autoscaler-replicas.ts';
 
 const PERIOD_MS = 15_000;
 const BELOW_MINIMUM = 'Current number of replicas below Spec.MinReplicas';
@@ -39,8 +41,8 @@ interface Pass {
   readonly key: string;
   readonly stored: HorizontalPodAutoscaler;
   status: AutoscalerStatus;
-  did: string;
-  decided: string;
+  finding: Finding;
+  scaled: AutoscalerFacts['scaled'];
 }
 
 export const podAutoscaler = defineController<Memory>({
@@ -82,15 +84,14 @@ function handlers(tools: Tools<Memory>) {
 
 function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outcome> {
   const stored = tools.informer(horizontalPodAutoscalers).get(key);
-  if (stored === undefined) return done({ saw: `autoscaler ${key} is gone`, decided: 'nothing to do' });
-  const pass: Pass = { tools, ctx, key, stored, status: stored.status, did: '', decided: 'change nothing' };
+  if (stored === undefined) return done(objectGone({ kind: 'autoscaler', key }));
+  const pass: Pass = { tools, ctx, key, stored, status: stored.status, finding: { type: 'zero' }, scaled: undefined };
   const { kind, name } = stored.spec.scaleTargetRef;
   const scaled = yield* scaleTarget(pass);
   yield* writeStatus(pass);
   for (const { reason, message } of scaled.later) tools.recorder.event(ctx, stored, 'Warning', reason, message);
   tools.queue.addAfter(key, PERIOD_MS, tools.memory.causes.get(key) ?? ctx, 'background');
-  const saw = `${kind} ${name} with ${counted(pass.status.currentReplicas ?? 0, 'replica')}`;
-  return done({ ...(pass.did === '' ? {} : { did: pass.did }), saw, decided: pass.decided });
+  return done(autoscalerSynced({ kind, name, current: pass.status.currentReplicas ?? 0, finding: pass.finding, scaled: pass.scaled }));
 }
 
 /** Events that follow the status. */
@@ -102,7 +103,7 @@ const nothingLater: Scaled = { later: [] };
 
 function* scaleTarget(pass: Pass): Task<Scaled> {
   const { tools, ctx, stored } = pass;
-  const { scaleTargetRef, minReplicas = 1, maxReplicas } = stored.spec;
+  const { minReplicas = 1, maxReplicas } = stored.spec;
   const found = yield* findScale(pass);
   if (typeof found === 'string') {
     tools.recorder.event(ctx, stored, 'Warning', 'FailedGetScale', found);
@@ -113,7 +114,7 @@ function* scaleTarget(pass: Pass): Task<Scaled> {
       'FailedGetScale',
       `the HPA controller was unable to get the target's current scale: ${found}`,
     );
-    pass.decided = `try again in 15 s, because ${found}`;
+    pass.finding = { type: 'no-target', message: found };
     return nothingLater;
   }
   setCondition(pass, 'AbleToScale', 'True', 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
@@ -122,21 +123,27 @@ function* scaleTarget(pass: Pass): Task<Scaled> {
   if (current === 0 && !mayScaleFromZero(stored, releaseOf(tools.sim))) {
     dropDisabledCondition(pass);
     setCondition(pass, 'ScalingActive', 'False', 'ScalingDisabled', 'scaling is disabled since the replica count of the target is zero');
-    pass.decided = `leave ${scaleTargetRef.name} alone, because it is scaled to zero`;
+    pass.finding = { type: 'zero' };
     setCounts(pass, current, current, null);
     return nothingLater;
   }
-  if (current > maxReplicas)
+  if (current > maxReplicas) {
+    pass.finding = { type: 'out-of-bounds', limit: { rule: 'maxReplicas', value: maxReplicas } };
     return yield* rescale(pass, found, maxReplicas, { reason: 'Current number of replicas above Spec.MaxReplicas' });
-  if (current > 0 && current < minReplicas) return yield* rescale(pass, found, minReplicas, { reason: BELOW_MINIMUM });
+  }
+  if (current > 0 && current < minReplicas) {
+    pass.finding = { type: 'out-of-bounds', limit: { rule: 'minReplicas', value: minReplicas } };
+    return yield* rescale(pass, found, minReplicas, { reason: BELOW_MINIMUM });
+  }
   const wish = yield* replicasByMetrics(pass, found.scale);
   if ('problem' in wish) {
     setCounts(pass, current, pass.status.desiredReplicas, wish.statuses);
-    pass.decided = `change nothing, because ${wish.problem}`;
+    pass.finding = { type: 'no-metric', message: wish.problem, missingRequest: wish.missingRequest };
     return { later: [{ reason: 'FailedComputeMetricsReplicas', message: wish.problem }] };
   }
   const limited = limitReplicas({ spec: stored.spec, history, nowUs: tools.sim.clock.nowUs, current, desired: wish.replicas });
   for (const { type, status, reason, message } of limited.conditions) setCondition(pass, type, status, reason, message);
+  pass.finding = { type: 'measured', reading: wish.reading, desired: wish.replicas, limit: limited.limit };
   const reason = wish.replicas > current ? `${wish.metric} above target` : wish.replicas < current ? 'All metrics below target' : '';
   if (current === 0 && limited.replicas < minReplicas)
     return yield* rescale(pass, found, minReplicas, { reason: reason || BELOW_MINIMUM, statuses: wish.statuses });
@@ -198,8 +205,7 @@ function* rescale(pass: Pass, { kind, scale }: FoundScale, replicas: number, { r
   noteScaledToZero(pass, replicas);
   setCounts(pass, current, replicas, statuses ?? null);
   pass.status = { ...pass.status, lastScaleTime: tools.sim.clock.timestamp };
-  pass.did = `scaled ${scale.metadata.name} from ${current} to ${replicas}: ${reason}`;
-  pass.decided = `scale to ${replicas}`;
+  pass.scaled = { uid: scale.metadata.uid, to: replicas, message: reason };
   return nothingLater;
 }
 
@@ -217,8 +223,13 @@ function dropDisabledCondition(pass: Pass): void {
 }
 
 type Wished =
-  | { readonly replicas: number; readonly metric: string; readonly statuses: readonly MetricStatus[] }
-  | { readonly problem: string; readonly statuses: readonly MetricStatus[] | null };
+  | {
+      readonly replicas: number;
+      readonly metric: string;
+      readonly reading: Reading | undefined;
+      readonly statuses: readonly MetricStatus[];
+    }
+  | { readonly problem: string; readonly missingRequest?: string | undefined; readonly statuses: readonly MetricStatus[] | null };
 
 /** The largest number of pods that any metric asks for. */
 function* replicasByMetrics(pass: Pass, { spec, status }: Scale): Task<Wished> {
@@ -233,6 +244,7 @@ function* replicasByMetrics(pass: Pass, { spec, status }: Scale): Task<Wished> {
   const statuses: MetricStatus[] = [];
   const failures: { readonly reason: string; readonly problem: string; readonly whole: string }[] = [];
   let best = { replicas: 0, metric: '' };
+  let reading: Reading | undefined;
   for (const metric of metrics) {
     const found = yield* measure({ client: tools.client, ctx, catalog: tools.custom.catalog }, metric, target);
     if ('problem' in found) {
@@ -242,18 +254,21 @@ function* replicasByMetrics(pass: Pass, { spec, status }: Scale): Task<Wished> {
       continue;
     }
     statuses.push(found.status);
-    if (best.replicas === 0 || found.replicas > best.replicas) best = found;
+    if (best.replicas === 0 || found.replicas > best.replicas) {
+      best = found;
+      reading = { spec: metric, status: found.status };
+    }
   }
   const [first] = failures;
   // If some metrics are missing, the others can only add pods.
   if (first !== undefined && (failures.length >= metrics.length || best.replicas < current)) {
     setCondition(pass, 'ScalingActive', 'False', first.reason, `the HPA was unable to compute the replica count: ${first.problem}`);
     const problem = `invalid metrics (${failures.length} invalid out of ${metrics.length}), first error is: ${first.whole}`;
-    return { problem, statuses };
+    return { problem, statuses, missingRequest: metrics.map((metric) => missingRequestOf(metric, selected.pods)).find(Boolean) };
   }
   const text = `the HPA was able to successfully calculate a replica count from ${best.metric}`;
   setCondition(pass, 'ScalingActive', 'True', 'ValidMetricFound', text);
-  return { ...best, statuses };
+  return { ...best, reading, statuses };
 }
 
 /** The pods of the workload. They must belong to only one autoscaler. */

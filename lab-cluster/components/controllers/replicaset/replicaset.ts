@@ -12,7 +12,7 @@ import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { createExpectations, type Expectations } from '../../client/expectations.ts';
 import type { InformerHandlers } from '../../client/informer-types.ts';
-import { done, requeueAfter, retry, type Outcome } from '../../client/reconcile-loop.ts';
+import { done, requeueAfter, retry, type Outcome, type PassReport } from '../../client/reconcile-loop.ts';
 import type { Context, Now, Task } from '../../../base/sim/sim.ts';
 import { claim } from '../shared/adoption.ts';
 import { defineController, watch, watchWith, type Controller, type Tools } from '../define-controller.ts';
@@ -23,8 +23,9 @@ import { createPodTally, type PodTally } from '../shared/pod-tally.ts';
 import { createPodsSlowly, deletePod } from '../shared/pod-writes.ts';
 import { type Replicated, selectorOf, templateOf } from './replicated.ts';
 import { replicaSetStatus, writeReplicaSetStatus, type PodCounts, type ReplicaFailure } from './replicaset-status.ts';
-import { counted } from '../../../base/text/phrases.ts';
-import { listed } from '../shared/trace-texts.ts';
+import { objectGone } from '../../client/routine-decisions.ts';
+import { batchOf, recorded } from '../shared/workload-decisions.ts';
+import { type ReplicaAct, type ReplicaFacts, replicasSynced } from './replicaset-decisions.ts';
 
 interface Memory {
   /** The kind that the controller runs. */
@@ -57,27 +58,31 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   const replicaSet = tools.informer(tools.memory.kind).get(key);
   if (replicaSet === undefined) {
     memory.expectations.forget(key);
-    return done({ saw: `${memory.kind.kind} ${key} is gone`, decided: 'nothing to do' });
+    return done(objectGone({ kind: memory.kind.kind, key }));
   }
   const settled = memory.expectations.satisfied(key);
-  const survey = yield* countPods(tools, ctx, replicaSet);
-  if (survey.problem !== undefined) return retry(survey.problem, { saw: `${counted(survey.counts.active, 'active pod')}` });
+  const acts: ReplicaAct[] = [];
+  const survey = yield* countPods(tools, ctx, replicaSet, acts);
+  const { active, ready } = survey.counts;
+  const reportOf = (state: ReplicaFacts['state'], wroteStatus: boolean): PassReport =>
+    replicasSynced({
+      kind: memory.kind.kind,
+      wanted: replicaSet.spec.replicas ?? 1,
+      active,
+      ready,
+      state,
+      wroteStatus,
+      acts: recorded(acts),
+    });
+  if (survey.problem !== undefined) return retry(survey.problem, reportOf('unclaimed', false));
   const terminating = countTerminating(tools, replicaSet);
   const deleting = replicaSet.metadata.deletionTimestamp !== undefined;
-  const act = settled && !deleting ? yield* manage(tools, ctx, replicaSet, survey) : undefined;
-  const status = replicaSetStatus(replicaSet, survey.counts, act?.failure, sim.clock.timestamp, terminating);
+  const managed = settled && !deleting ? yield* manage(tools, ctx, replicaSet, survey) : undefined;
+  const status = replicaSetStatus(replicaSet, survey.counts, managed?.failure, sim.clock.timestamp, terminating);
   const written = yield* writeReplicaSetStatus(ctx, client, memory.kind, replicaSet, status);
-  const report = {
-    ...(act?.did === undefined ? {} : { did: act.did }),
-    saw: sawText(replicaSet, survey.counts),
-    decided: deleting
-      ? `create no pods, because the ${memory.kind.kind} is being deleted`
-      : (act?.decided ?? 'wait until the informer shows the pods that it created or deleted'),
-    wrote: [act?.wrote, written?.ok ? `status with ${counted(status.replicas, 'replica')}, ${status.readyReplicas ?? 0} ready` : undefined]
-      .filter((text) => text !== undefined && text !== '')
-      .join('; '),
-  };
-  if (act?.failure !== undefined) return retry(act.failure.problem, report);
+  if (managed !== undefined) acts.push(managed.act);
+  const report = reportOf(deleting ? 'deleting' : settled ? 'settled' : 'unsettled', written?.ok === true);
+  if (managed?.failure !== undefined) return retry(managed.failure.problem, report);
   if (written !== undefined && !written.ok) return written.status.reason === 'NotFound' ? done(report) : retry(written.status, report);
   return survey.nextAvailableMs === undefined ? done(report) : requeueAfter(survey.nextAvailableMs, report);
 }
@@ -91,10 +96,6 @@ function countTerminating({ sim, memory }: Tools<Memory>, replicaSet: Replicated
   return terminating;
 }
 
-function sawText(replicaSet: Replicated, counts: PodCounts): string {
-  return `${replicaSet.spec.replicas ?? 1} wanted, ${counted(counts.active, 'active pod')}, ${counts.ready} ready`;
-}
-
 interface Survey {
   readonly counts: PodCounts;
   /** The active pods. Needed only if some must be deleted. */
@@ -105,7 +106,7 @@ interface Survey {
 }
 
 /** Counts the ReplicaSet's pods. Uses the tally if no pod must be adopted or released, and counts one by one otherwise. */
-function* countPods(tools: Tools<Memory>, ctx: Context, replicaSet: Replicated): Task<Survey> {
+function* countPods(tools: Tools<Memory>, ctx: Context, replicaSet: Replicated, acts: ReplicaAct[]): Task<Survey> {
   const { uid } = replicaSet.metadata;
   const selector = selectorOf(replicaSet);
   const { tally } = tools.memory;
@@ -133,6 +134,7 @@ function* countPods(tools: Tools<Memory>, ctx: Context, replicaSet: Replicated):
     ownedKind: pods,
     owned: podInformer,
     filter: isPodActive,
+    acts,
   });
   const nextAvailableMs = nextAvailability(replicaSet.spec.minReadySeconds ?? 0, objects, tools.sim.clock);
   return {
@@ -163,37 +165,30 @@ function carriesTemplateLabels(replicaSet: Replicated, labels: Readonly<Record<s
   return true;
 }
 
-interface Act {
-  readonly did?: string;
-  readonly decided: string;
-  readonly wrote: string;
+interface Managed {
+  readonly act: ReplicaAct;
   readonly failure?: ReplicaFailure;
 }
 
-function* manage(tools: Tools<Memory>, ctx: Context, replicaSet: Replicated, survey: Survey): Task<Act> {
+function* manage(tools: Tools<Memory>, ctx: Context, replicaSet: Replicated, survey: Survey): Task<Managed | undefined> {
   const missing = (replicaSet.spec.replicas ?? 1) - survey.counts.active;
   if (missing > 0) return yield* createMissing(tools, ctx, replicaSet, Math.min(missing, burstReplicas));
   if (missing < 0) return yield* deleteSurplus(tools, ctx, replicaSet, survey.pods(), Math.min(-missing, burstReplicas));
-  return { decided: 'change nothing, because the number of pods is right', wrote: '' };
+  return undefined;
 }
 
-function* createMissing(tools: Tools<Memory>, ctx: Context, replicaSet: Replicated, count: number): Task<Act> {
+function* createMissing(tools: Tools<Memory>, ctx: Context, replicaSet: Replicated, count: number): Task<Managed> {
   const key = keyOf(replicaSet);
   const { expectations } = tools.memory;
   expectations.expectCreations(key, count);
   const { created, missed, problem } = yield* createPodsSlowly(tools, ctx, replicaSet, templateOf(replicaSet), count);
   // The informer will not show the pods that were not created.
   for (let pod = 0; pod < missed; pod++) expectations.creationObserved(key);
-  const names = listed(created.map((pod) => pod.metadata.name));
-  const did = `created ${counted(created.length, 'pod')}, because ${count} ${count === 1 ? 'was' : 'were'} missing`;
-  const act =
-    created.length === 0
-      ? { decided: `create ${counted(count, 'pod')}`, wrote: '' }
-      : { did, decided: `create ${counted(count, 'pod')}`, wrote: `created ${names}` };
-  return problem === undefined ? act : { ...act, failure: { reason: 'FailedCreate', problem } };
+  const act: ReplicaAct = { type: 'create', pods: batchOf(count, created) };
+  return problem === undefined ? { act } : { act, failure: { reason: 'FailedCreate', problem } };
 }
 
-function* deleteSurplus(tools: Tools<Memory>, ctx: Context, replicaSet: Replicated, active: readonly Pod[], count: number): Task<Act> {
+function* deleteSurplus(tools: Tools<Memory>, ctx: Context, replicaSet: Replicated, active: readonly Pod[], count: number): Task<Managed> {
   const key = keyOf(replicaSet);
   const { expectations } = tools.memory;
   const victims = podsToDelete(active, relatedPods(tools, replicaSet), count, tools.sim.clock);
@@ -208,12 +203,9 @@ function* deleteSurplus(tools: Tools<Memory>, ctx: Context, replicaSet: Replicat
     expectations.deletionObserved(key, keyOf(victims[index] as Pod));
     if (result.status.reason !== 'NotFound') problem ??= result.status;
   });
-  const names = victims.filter((_, index) => results[index]?.ok).map((pod) => pod.metadata.name);
-  const { replicas = 1 } = replicaSet.spec;
-  const did = `deleted ${counted(names.length, 'pod')}, because ${replicas} ${replicas === 1 ? 'is' : 'are'} wanted`;
-  const decided = `delete ${counted(count, 'surplus pod')}`;
-  const act = names.length === 0 ? { decided, wrote: '' } : { did, decided, wrote: `deleted ${listed(names)}` };
-  return problem === undefined ? act : { ...act, failure: { reason: 'FailedDelete', problem } };
+  const deleted = victims.filter((_, index) => results[index]?.ok);
+  const act: ReplicaAct = { type: 'delete', pods: batchOf(count, deleted) };
+  return problem === undefined ? { act } : { act, failure: { reason: 'FailedDelete', problem } };
 }
 
 /** The active pods of all ReplicaSets of the same Deployment, because old and new pods share the nodes. */

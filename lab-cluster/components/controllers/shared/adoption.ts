@@ -9,6 +9,7 @@ import type { Client } from '../../client/client.ts';
 import type { Informer } from '../../client/informer-types.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { orphansIn, ownedBy } from './owner-index.ts';
+import { type OwnerChange, refOf } from './workload-decisions.ts';
 
 /** The informer needs `indexByController`. */
 export interface Claim<Owner extends KubeObject, Owned extends KubeObject> {
@@ -22,6 +23,8 @@ export interface Claim<Owner extends KubeObject, Owned extends KubeObject> {
   filter?(object: Owned): boolean;
   /** Added to adopted objects, and removed from released ones. */
   readonly finalizer?: string;
+  /** Receives each adoption and release, for the trace. */
+  readonly acts?: { push(change: OwnerChange): unknown };
 }
 
 export interface Claimed<T> {
@@ -63,7 +66,7 @@ export function controllerReference(owner: KubeObject): OwnerReference {
 
 function* adopt<Owner extends KubeObject, Owned extends KubeObject>(
   ctx: Context,
-  { client, ownerKind, owner, ownedKind, finalizer }: Claim<Owner, Owned>,
+  { client, ownerKind, owner, ownedKind, finalizer, selector, acts }: Claim<Owner, Owned>,
   object: Owned,
 ): Task<Status | undefined> {
   // The informer's data may be stale, so this asks the server. Only an existing owner that is not being deleted can adopt.
@@ -76,17 +79,19 @@ function* adopt<Owner extends KubeObject, Owned extends KubeObject>(
   const finalizers = finalizer === undefined ? {} : { finalizers: [finalizer] };
   const change = { metadata: { ownerReferences: [controllerReference(owner)], uid, ...finalizers } };
   const patched = yield* client.patch(ctx, ownedKind, namespace, name, change, 'strategic');
+  if (patched.ok) acts?.push({ type: 'adopt', kind: ownedKind.kind, object: refOf(object), selector });
   return patched.ok ? undefined : patched.status;
 }
 
 function* release<Owner extends KubeObject, Owned extends KubeObject>(
   ctx: Context,
-  { client, owner, ownedKind, finalizer }: Claim<Owner, Owned>,
+  { client, owner, ownedKind, finalizer, selector, acts }: Claim<Owner, Owned>,
   object: Owned,
 ): Task<Status | undefined> {
   const { namespace, name, uid } = object.metadata;
   const change = ownerRemoval(uid, [owner.metadata.uid], finalizer);
   const patched = yield* client.patch(ctx, ownedKind, namespace, name, change, 'strategic');
+  if (patched.ok) acts?.push({ type: 'release', kind: ownedKind.kind, object: refOf(object), selector });
   // NotFound and Invalid mean that the object was deleted or has no such owner any more. Both are fine.
   if (patched.ok || patched.status.reason === 'NotFound' || patched.status.reason === 'Invalid') return undefined;
   return patched.status;

@@ -8,6 +8,7 @@ import { sleep } from '../../../base/sim/task.ts';
 import { eventVerb, type StatefulSetPass } from './statefulset-pass.ts';
 import { claimName, podName } from './statefulset-pods.ts';
 import { hasOtherController, isClaimOfEarlierPod, ownersOfClaim } from './statefulset-retention.ts';
+import { refOf } from '../shared/workload-decisions.ts';
 
 const conflictAttempts = 5;
 const conflictRetryMs = 1;
@@ -26,7 +27,7 @@ export function* createMissingClaims(pass: StatefulSetPass, ordinal: number): Ta
     const created = yield* tools.client.create(ctx, persistentVolumeClaims, claimDraft(set, template, ordinal));
     const pod = podName(set, ordinal);
     if (created.ok) {
-      pass.wrote.push(`PersistentVolumeClaim ${name}`);
+      pass.acts.push({ type: 'claim', claim: refOf(created.value) });
       const message = `${eventVerb(tools, 'create')} Claim ${name} Pod ${pod} in StatefulSet ${set.metadata.name} success`;
       tools.recorder.event(ctx, set, 'Normal', 'SuccessfulCreate', message);
       continue;
@@ -56,7 +57,7 @@ function claimDraft(set: StatefulSet, template: ClaimTemplate, ordinal: number):
 }
 
 /** The claims of a pod that exist. */
-function* claimsOfPod({ tools, set }: StatefulSetPass, ordinal: number): Iterable<PersistentVolumeClaim> {
+export function* claimsOfPod({ tools, set }: StatefulSetPass, ordinal: number): Iterable<PersistentVolumeClaim> {
   for (const template of set.spec.volumeClaimTemplates ?? []) {
     const claim = tools.informer(persistentVolumeClaims).get(`${set.metadata.namespace}/${claimName(set, template, ordinal)}`);
     if (claim !== undefined) yield claim;

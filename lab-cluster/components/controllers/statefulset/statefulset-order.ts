@@ -1,6 +1,5 @@
 // Creates, deletes and updates the pods of a StatefulSet in order: each one waits for the one before it.
 // Models updateStatefulSet of pkg/controller/statefulset/stateful_set_control.go.
-import { counted } from '../../../base/text/phrases.ts';
 import { statefulSetMaxUnavailable } from '../../../api/apps/deployment/rollout-bounds.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -10,6 +9,8 @@ import { hasRightOwners, updateOwners } from './statefulset-claims.ts';
 import { isUnavailable, type Members, type Progress, type Slot, type StatefulSetPass } from './statefulset-pass.ts';
 import { isAvailable, isRunningAndReady, isTerminating, ordinalOf } from './statefulset-pods.ts';
 import { correctPod, createPod, deletePod, restoreClaims } from './statefulset-writes.ts';
+import { refOf } from '../shared/workload-decisions.ts';
+import type { Awaited } from './statefulset-decisions.ts';
 
 const maxAtOnce = 500;
 
@@ -30,7 +31,7 @@ export function* takeStep(pass: StatefulSetPass, members: Members): Task<Step> {
   return yield* releaseOf(pass.tools.sim).has('MaxUnavailableStatefulSet') ? replaceSeveral(pass, slots) : replaceOne(pass, slots);
 }
 
-function isOrdered({ set }: StatefulSetPass): boolean {
+export function isOrdered({ set }: StatefulSetPass): boolean {
   return set.spec.podManagementPolicy !== 'Parallel';
 }
 
@@ -60,7 +61,7 @@ function* fillSlot(pass: StatefulSetPass, slot: Slot): Task<Progress> {
   const { phase } = pod.status;
   if (phase === 'Failed' || phase === 'Succeeded') {
     if (isTerminating(pod)) return 'wait';
-    const deleted = yield* deletePod(pass, pod, phase === 'Failed' ? 'it failed' : 'it ended');
+    const deleted = yield* deletePod(pass, pod, phase === 'Failed' ? 'failed' : 'ended');
     return deleted === 'next' ? 'wait' : deleted;
   }
   if (phase === 'Pending') {
@@ -70,17 +71,17 @@ function* fillSlot(pass: StatefulSetPass, slot: Slot): Task<Progress> {
   if (isOrdered(pass)) {
     const reason = reasonToWait(pass, pod);
     if (reason !== undefined) {
-      pass.decided.push(`wait until ${pod.metadata.name} ${reason}`);
+      pass.acts.push({ type: 'await', pod: refOf(pod), until: reason });
       return 'wait';
     }
   }
   return yield* correctPod(pass, pod, ordinal);
 }
 
-function reasonToWait({ set, tools }: StatefulSetPass, pod: Pod): string | undefined {
-  if (isTerminating(pod)) return 'has stopped';
-  if (!isRunningAndReady(pod)) return 'is ready';
-  return isAvailable(set, pod, tools.sim.clock) ? undefined : `has been ready for ${set.spec.minReadySeconds} s`;
+function reasonToWait({ set, tools }: StatefulSetPass, pod: Pod): Awaited | undefined {
+  if (isTerminating(pod)) return 'stopped';
+  if (!isRunningAndReady(pod)) return 'ready';
+  return isAvailable(set, pod, tools.sim.clock) ? undefined : 'min-ready';
 }
 
 /** If claims are deleted when the set shrinks, they get the pod as their owner before it is deleted. */
@@ -94,15 +95,15 @@ function* releaseClaims(pass: StatefulSetPass, pod: Pod): Task<Progress> {
 function* removeSurplus(pass: StatefulSetPass, pod: Pod, firstUnavailable: Pod | undefined): Task<Progress> {
   if (isTerminating(pod)) {
     if (!isOrdered(pass)) return 'next';
-    pass.decided.push(`wait until ${pod.metadata.name} has stopped`);
+    pass.acts.push({ type: 'await', pod: refOf(pod), until: 'stopped' });
     return 'wait';
   }
   // Only the lowest of several unavailable pods is deleted. The others must become available first.
   if (isOrdered(pass) && isUnavailable(pass, pod) && pod !== firstUnavailable) {
-    pass.decided.push(`wait until ${firstUnavailable?.metadata.name} is available`);
+    pass.acts.push({ type: 'await', pod: refOf(firstUnavailable ?? pod), until: 'available' });
     return 'wait';
   }
-  const deleted = yield* deletePod(pass, pod, 'fewer pods are wanted');
+  const deleted = yield* deletePod(pass, pod, 'surplus');
   return deleted === 'next' ? 'wait' : deleted;
 }
 
@@ -112,11 +113,11 @@ function* replaceOne(pass: StatefulSetPass, slots: readonly Slot[]): Task<Step> 
   for (let index = slots.length - 1; index >= partition; index--) {
     const { pod, revision } = slots[index] as Slot;
     if (pod !== undefined && revision !== pass.revisions.update.metadata.name && !isTerminating(pod)) {
-      const deleted = yield* deletePod(pass, pod, 'the template changed');
+      const deleted = yield* deletePod(pass, pod, 'outdated');
       return { progress: deleted, replaced: 1 };
     }
     if (isUnavailable(pass, pod)) {
-      if (pod !== undefined) pass.decided.push(`wait until ${pod.metadata.name} is available`);
+      if (pod !== undefined) pass.acts.push({ type: 'await', pod: refOf(pod), until: 'available' });
       return { progress: 'wait', replaced: 0 };
     }
   }
@@ -139,10 +140,9 @@ function* replaceSeveral(pass: StatefulSetPass, slots: readonly Slot[]): Task<St
   const replacesBroken = releaseOf(pass.tools.sim).has('StatefulSetReplacesBrokenPodsFirst');
   const isFree = (pod: Pod): boolean => replacesBroken && isUnavailable(pass, pod);
   const chosen = [...outdated.filter(isFree), ...outdated.filter((pod) => !isFree(pod)).slice(0, Math.max(0, limit - unavailable))];
-  if (chosen.length === 0)
-    pass.decided.push(`wait, because it has ${counted(unavailable, 'unavailable pod')} and maxUnavailable is ${limit}`);
+  if (chosen.length === 0) pass.acts.push({ type: 'hold', unavailable, limit });
   for (const [replaced, pod] of chosen.entries()) {
-    const progress = yield* deletePod(pass, pod, 'the template changed');
+    const progress = yield* deletePod(pass, pod, 'outdated');
     if (progress !== 'next') return { progress, replaced };
   }
   return { progress: 'wait', replaced: chosen.length };

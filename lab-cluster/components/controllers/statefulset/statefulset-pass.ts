@@ -8,16 +8,14 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Context } from '../../../base/sim/sim.ts';
 import type { Tools } from '../define-controller.ts';
 import { firstOrdinal, isTerminating, isWanted, ordinalOf, replicasOf, REVISION_LABEL, isAvailable } from './statefulset-pods.ts';
+import type { StatefulAct } from './statefulset-decisions.ts';
 
 export interface StatefulSetPass {
   readonly tools: Tools;
   readonly ctx: Context;
   readonly set: StatefulSet;
   readonly revisions: Revisions;
-  /** The completed actions, as predicates for the trace. */
-  readonly did: string[];
-  readonly decided: string[];
-  readonly wrote: string[];
+  readonly acts: StatefulAct[];
 }
 
 /** `current` is the revision before an update, `update` the one of the set's template. They are equal when no update is running. */

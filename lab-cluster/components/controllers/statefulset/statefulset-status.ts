@@ -49,7 +49,7 @@ export function statusOf({ set, revisions, tools }: StatefulSetPass, pods: reado
 }
 
 /** Writes the status if it changed. After a conflict, writes it into the newer version of the object. */
-export function* writeStatus({ tools, ctx, set, wrote }: StatefulSetPass, status: StatefulSetStatus): Task<Status | undefined> {
+export function* writeStatus({ tools, ctx, set, acts }: StatefulSetPass, status: StatefulSetStatus): Task<Status | undefined> {
   const { observedGeneration = 0 } = set.status;
   const isSame = compared.every((field) => (status[field] ?? 0) === (set.status[field] ?? 0));
   if (isSame && (status.observedGeneration ?? 0) <= observedGeneration) return undefined;
@@ -57,7 +57,7 @@ export function* writeStatus({ tools, ctx, set, wrote }: StatefulSetPass, status
   for (let attempt = 1; ; attempt++) {
     const written = yield* tools.client.updateStatus(ctx, statefulSets, { ...latest, status });
     if (written.ok) {
-      wrote.push(`status: ${status.readyReplicas ?? 0} of ${replicasOf(set)} ready, ${status.updatedReplicas ?? 0} of the new template`);
+      acts.push({ type: 'status', updated: status.updatedReplicas ?? 0 });
       return undefined;
     }
     if (written.status.reason !== 'Conflict' || attempt === attempts) return written.status;

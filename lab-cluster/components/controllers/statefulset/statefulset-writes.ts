@@ -5,9 +5,11 @@ import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
-import { createMissingClaims, hasRightOwners, hasStaleClaim, updateOwners } from './statefulset-claims.ts';
+import { claimsOfPod, createMissingClaims, hasRightOwners, hasStaleClaim, updateOwners } from './statefulset-claims.ts';
 import { eventVerb, type Progress, type Slot, type StatefulSetPass, templateOf } from './statefulset-pass.ts';
-import { podDraft, podName, withIdentity } from './statefulset-pods.ts';
+import { podDraft, podName, REVISION_LABEL, withIdentity } from './statefulset-pods.ts';
+import { refOf } from '../shared/workload-decisions.ts';
+import type { Deletion } from './statefulset-decisions.ts';
 
 /** Creates the slot's pod, after its claims. */
 export function* createPod(pass: StatefulSetPass, { ordinal, revision }: Slot): Task<Progress> {
@@ -15,10 +17,11 @@ export function* createPod(pass: StatefulSetPass, { ordinal, revision }: Slot): 
   const { current, update } = pass.revisions;
   const name = podName(set, ordinal);
   if (hasStaleClaim(pass, ordinal)) {
-    pass.decided.push(`wait until the claims of the earlier ${name} are deleted`);
+    pass.acts.push({ type: 'await-claims', name });
     return 'wait';
   }
-  pass.decided.push(`create ${name}`);
+  pass.acts.push({ type: 'try-create', name });
+  const [kept] = claimsOfPod(pass, ordinal);
   const unclaimed = yield* createMissingClaims(pass, ordinal);
   if (unclaimed !== undefined) return report(pass, 'create', name, unclaimed);
   const template = templateOf(revision === update.metadata.name ? update : current);
@@ -26,10 +29,13 @@ export function* createPod(pass: StatefulSetPass, { ordinal, revision }: Slot): 
   if (!created.ok && created.status.reason === 'AlreadyExists') return { problem: created.status.message ?? '' };
   const unowned = yield* updateOwners(pass, nameOnly(name), ordinal);
   if (unowned !== undefined) return report(pass, 'update', name, unowned);
-  if (created.ok) {
-    pass.did.push(`created ${name}`);
-    pass.wrote.push(`Pod ${name}`);
-  }
+  if (created.ok)
+    pass.acts.push({
+      type: 'create',
+      pod: refOf(created.value),
+      keptClaim: kept && refOf(kept),
+      isUpdated: revision === update.metadata.name,
+    });
   return report(pass, 'create', name, created.ok ? undefined : (created.status.message ?? ''));
 }
 
@@ -61,15 +67,10 @@ export function* correctPod(pass: StatefulSetPass, pod: Pod, ordinal: number): T
   return report(pass, 'update', name, updated.ok ? undefined : (updated.status.message ?? ''));
 }
 
-/** `why` completes a sentence for the trace: `deleted db-2, because the template changed`. */
-export function* deletePod(pass: StatefulSetPass, pod: Pod, why: string): Task<Progress> {
+export function* deletePod(pass: StatefulSetPass, pod: Pod, why: Deletion): Task<Progress> {
   const { namespace, name } = pod.metadata;
-  pass.decided.push(`delete ${name}, because ${why}`);
   const deleted = yield* pass.tools.client.delete(pass.ctx, pods, namespace, name);
-  if (deleted.ok) {
-    pass.did.push(`deleted ${name}, because ${why}`);
-    pass.wrote.push(`deleted ${name}`);
-  }
+  pass.acts.push({ type: 'delete', pod: refOf(pod), why, revision: pod.metadata.labels?.[REVISION_LABEL], isDone: deleted.ok });
   const isGone = deleted.ok || (deleted.status.reason === 'NotFound' && releaseOf(pass.tools.sim).has('StatefulSetIgnoresGonePod'));
   return report(pass, 'delete', name, isGone ? undefined : (deleted.status.message ?? ''));
 }

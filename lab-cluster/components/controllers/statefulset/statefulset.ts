@@ -13,14 +13,15 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { claim } from '../shared/adoption.ts';
 import { defineController, type Tools, watch } from '../define-controller.ts';
 import { indexByController } from '../shared/owner-index.ts';
-import { type Step, takeStep } from './statefulset-order.ts';
+import { isOrdered, type Step, takeStep } from './statefulset-order.ts';
 import { membersOf, type StatefulSetPass } from './statefulset-pass.ts';
-import { ordinalOf, replicasOf } from './statefulset-pods.ts';
+import { ordinalOf, replicasOf, REVISION_LABEL } from './statefulset-pods.ts';
 import { deleteOldRevisions, findRevisions, listRevisions } from './statefulset-revisions.ts';
 import { statusOf, writeStatus } from './statefulset-status.ts';
-import { counted } from '../../../base/text/phrases.ts';
-import { listed } from '../shared/trace-texts.ts';
 import { watchOwnedPods } from '../shared/watch-owned-pods.ts';
+import { objectGone } from '../../client/routine-decisions.ts';
+import { recorded } from '../shared/workload-decisions.ts';
+import { type StatefulAct, statefulSetSynced } from './statefulset-decisions.ts';
 
 export const statefulSetController = defineController({
   name: 'statefulset-controller',
@@ -36,9 +37,10 @@ export const statefulSetController = defineController({
 
 function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   const set = tools.informer(statefulSets).get(key);
-  if (set === undefined) return done({ saw: `StatefulSet ${key} is gone`, decided: 'nothing to do' });
+  if (set === undefined) return done(objectGone({ kind: 'StatefulSet', key }));
   const known = yield* listRevisions(tools, ctx, set);
   if (!known.ok) return retry(known.status);
+  const acts: StatefulAct[] = [];
   const { objects, problem } = yield* claim<StatefulSet, Pod>(ctx, {
     client: tools.client,
     ownerKind: statefulSets,
@@ -46,13 +48,14 @@ function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
     selector: set.spec.selector,
     ownedKind: pods,
     owned: tools.informer(pods),
+    acts,
     filter: (pod) => ordinalOf(set, pod) !== undefined,
   });
   if (problem !== undefined) return retry(problem);
   const revisions = yield* findRevisions(tools, ctx, set, known.value);
   if (!revisions.ok) return retry(revisions.status);
 
-  const pass: StatefulSetPass = { tools, ctx, set, revisions: revisions.value, did: [], decided: [], wrote: [] };
+  const pass: StatefulSetPass = { tools, ctx, set, revisions: revisions.value, acts };
   // A pod that becomes available during this pass needs another one.
   const passStart = { nowUs: tools.sim.clock.nowUs, calendar: tools.sim.clock.calendar };
   const isDeleted = set.metadata.deletionTimestamp !== undefined;
@@ -73,15 +76,20 @@ function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   return waits ? requeueAfter(minReadySeconds * 1000, report) : done(report);
 }
 
-function reportOf({ set, did, decided, wrote }: StatefulSetPass, found: readonly Pod[], ready: number): PassReport {
-  const nothing =
-    set.metadata.deletionTimestamp === undefined
-      ? 'keep its pods as they are'
-      : 'only count its pods, because the StatefulSet is being deleted';
-  return {
-    ...(did.length === 0 ? {} : { did: listed(did) }),
-    saw: `${replicasOf(set)} wanted, ${counted(found.length, 'pod')}, ${ready} ready`,
-    decided: decided.length === 0 ? nothing : listed(decided),
-    wrote: wrote.join('; '),
-  };
+function reportOf(pass: StatefulSetPass, found: readonly Pod[], ready: number): PassReport {
+  const { set, revisions, acts } = pass;
+  const { updateStrategy, minReadySeconds = 0, volumeClaimTemplates = [], persistentVolumeClaimRetentionPolicy } = set.spec;
+  return statefulSetSynced({
+    wanted: replicasOf(set),
+    pods: found.length,
+    ready,
+    outdated: found.filter(({ metadata }) => metadata.labels?.[REVISION_LABEL] !== revisions.update.metadata.name).length,
+    isOrdered: isOrdered(pass),
+    isOnDelete: updateStrategy?.type === 'OnDelete',
+    partition: updateStrategy?.rollingUpdate?.partition ?? 0,
+    minReadySeconds,
+    whenScaled: volumeClaimTemplates.length === 0 ? undefined : (persistentVolumeClaimRetentionPolicy?.whenScaled ?? 'Retain'),
+    isDeleting: set.metadata.deletionTimestamp !== undefined,
+    acts: recorded(acts),
+  });
 }
