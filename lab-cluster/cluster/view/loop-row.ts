@@ -87,6 +87,6 @@ function reasonOf(object: Workload, unready: Unready | undefined): string {
   return [...(unready?.counts ?? [])].map(([word, count]) => `${count} ${word}`).join(', ');
 }
 
-function conditionOf(conditions: readonly Condition[] | undefined, type: string): Condition | undefined {
+export function conditionOf(conditions: readonly Condition[] | undefined, type: string): Condition | undefined {
   return conditions?.find((condition) => condition.type === type);
 }

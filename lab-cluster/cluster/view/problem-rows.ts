@@ -9,6 +9,7 @@ import { isCausedBy } from './why/cause.ts';
 import type { WhySource } from './why/question.ts';
 import type { Why } from './why/why.ts';
 import { sentence } from './why/words.ts';
+import { causeKey } from '../../clients/application/cause-key.ts';
 
 /** Stands for the name of a mistake if only the running cluster shows the problem. */
 export const OBSERVED = 'observed';
@@ -42,8 +43,8 @@ export function problemRows(stored: KubeObject, why: Why | undefined, sources: R
   const said = new Set<string>();
   const rows = [...new Set([...(blamed ? [blamed] : []), ...failing])].flatMap((mistake): ProblemRow[] => {
     const { name, path, state, because, repair } = mistake;
-    if (said.has(because)) return [];
-    said.add(because);
+    if (said.has(causeKey(mistake))) return [];
+    said.add(causeKey(mistake));
     const cause = mistake === blamed ? why?.cause : undefined;
     return [{ ...named, mistake: name, path, state, because, repair: sentence(repair.text), cause }];
   });

@@ -1,11 +1,8 @@
 // Says whether a component of the control plane is gone: a user has killed it, or has removed or broken its static pod.
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { safe } from '../../../base/text/repair-harm.ts';
 import type { Absence } from './absent-kubelet.ts';
-import { repairOf } from './component-trouble.ts';
 import type { WhySource } from './question.ts';
-
-const TITLES = { 'kube-scheduler': 'the scheduler', 'kube-controller-manager': 'the controller manager' } as const;
+import { absenceCauses } from './wording/absent-component.ts';
 
 /** Undefined if the controller manager runs all of these controllers. */
 export function absentController(source: WhySource, ...controllers: readonly string[]): Absence | undefined {
@@ -14,27 +11,20 @@ export function absentController(source: WhySource, ...controllers: readonly str
   for (const name of controllers) {
     const node = source.nodeWithout?.(name);
     if (node === undefined) continue;
-    return {
-      because: `the --controllers flag of the controller manager leaves out ${name}`,
-      repair: safe(`After ssh ${node}, correct the flag in /etc/kubernetes/manifests/kube-controller-manager.yaml`),
-    };
+    return absenceCauses.controllerLeftOut({ name, node });
   }
   return undefined;
 }
 
 /** Undefined if the component runs. */
-export function absentComponent(source: WhySource, name: keyof typeof TITLES): Absence | undefined {
+export function absentComponent(source: WhySource, name: 'kube-scheduler' | 'kube-controller-manager'): Absence | undefined {
   const trouble = source.componentTroubles?.().find(({ component }) => component === name);
   const instances = source.list<Pod>('pods', 'kube-system').filter(({ metadata }) => metadata.labels?.['component'] === name);
-  if (trouble !== undefined && (instances.length < 2 || source.isStopped(name)))
-    return { because: `${TITLES[name]} ${trouble.state} (${trouble.problem})`, repair: safe(repairOf(trouble)) };
+  if (trouble !== undefined && (instances.length < 2 || source.isStopped(name))) return absenceCauses.troubled({ name, trouble });
   const mirrors = source.list<Pod>('pods', 'kube-system').filter(({ metadata }) => metadata.labels?.['tier'] === 'control-plane');
   const [other] = mirrors;
   if (other !== undefined && !mirrors.some(({ metadata }) => metadata.labels?.['component'] === name)) {
-    return {
-      because: `${TITLES[name]} has no static pod`,
-      repair: safe(`Put a valid ${name}.yaml into /etc/kubernetes/manifests on ${other.spec.nodeName}`),
-    };
+    return absenceCauses.noStaticPod({ name, nodeName: other.spec.nodeName });
   }
-  return source.isStopped(name) ? { because: `${TITLES[name]} is stopped`, repair: safe(`Restart ${name}`) } : undefined;
+  return source.isStopped(name) ? absenceCauses.stopped({ name }) : undefined;
 }

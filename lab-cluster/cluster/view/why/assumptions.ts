@@ -5,11 +5,12 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { releaseOfVersion } from '../../../api/shared/releases/release.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { DESCRIBE_IMAGE } from '../../../clients/application/assumptions/known-image.ts';
 import { servicesBehind } from '../../../clients/application/assumptions/assumed-backends.ts';
+import { DESCRIBE_IMAGE } from '../../../clients/application/assumptions/known-image.ts';
 import { unknownProgramText } from '../../../clients/application/assumptions/unknown-program.ts';
 import type { Assumption } from '../../../clients/application/model-types.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
+import { wordsOf } from './diagnosis.ts';
 import { containerOf } from './mistakes.ts';
 import { ownedBy, podsBehind } from './owned-pods.ts';
 import type { Finding, Remark, WhySource } from './question.ts';
@@ -47,7 +48,8 @@ export function assumptionsOfAnswer(
     ...(isStated && { isStated }),
   });
   if (finding?.isAssumed === true) {
-    const { assumption: name = 'limit', brief, because } = finding;
+    const { assumption: name = 'limit' } = finding;
+    const { brief, because } = wordsOf(finding);
     const others = general.filter((each) => each.name !== finding.assumption);
     return [entry({ name, text: brief?.limit ?? because, next: '' }, true), ...others.map((each) => entry(each, false))];
   }
@@ -56,7 +58,7 @@ export function assumptionsOfAnswer(
   return [
     ...general.map((each) => entry(each, each === stated)),
     ...risks.map((risk) =>
-      entry({ name: 'despite-risk', text: `kubelab assumes that it works, although ${risk.because}`, next: '' }, risk === stated),
+      entry({ name: 'despite-risk', text: `kubelab assumes that it works, although ${wordsOf(risk).because}`, next: '' }, risk === stated),
     ),
   ];
 }

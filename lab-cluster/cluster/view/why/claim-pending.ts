@@ -3,16 +3,12 @@ import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { isDefaultClass, type StorageClass } from '../../../api/storage/storage-class/kind.ts';
 import { storageClassOf } from '../../../api/storage/storage-class-name.ts';
-import { inCluster, safe } from '../../../base/text/repair-harm.ts';
+import { isDefaultClass, type StorageClass } from '../../../api/storage/storage-class/kind.ts';
 import { provisioningCause } from './kubernetes-messages.ts';
 import { newestEvent } from './object-events.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import { rootMessage } from './words.ts';
-
-const STATE = 'is pending';
+import { claimCauses } from './wording/claim-pending.ts';
 
 export const claimPending = defineQuestion<PersistentVolumeClaim>({
   kinds: ['PersistentVolumeClaim'],
@@ -21,11 +17,7 @@ export const claimPending = defineQuestion<PersistentVolumeClaim>({
     const { status, spec } = claim;
     if (status.phase === 'Bound') return undefined;
     if (status.phase === 'Lost') {
-      return {
-        state: 'is Lost',
-        because: `its volume ${spec.volumeName ?? ''} no longer exists`,
-        next: safe('Create the claim again. The data of the volume is gone'),
-      };
+      return claimCauses.volumeLost({ volumeName: spec.volumeName });
     }
     if (spec.volumeName) return namedVolume(claim, spec.volumeName, source);
     const name = storageClassOf(claim);
@@ -37,29 +29,18 @@ export const claimPending = defineQuestion<PersistentVolumeClaim>({
 
 function namedVolume(claim: PersistentVolumeClaim, name: string, source: WhySource): Finding {
   const event = newestEvent(source, claim, ['VolumeMismatch', 'FailedBinding'])?.message;
-  const because = rootMessage(event ?? `volume ${name} is not bound to it yet`);
-  return { state: STATE, because, next: safe('Create a volume with that name, or remove spec.volumeName from a new claim') };
+  return claimCauses.namedVolumeUnbound({ event, name });
 }
 
 function withoutClass(claim: PersistentVolumeClaim, classes: readonly StorageClass[], source: WhySource): Finding {
   const volumes = source.list<PersistentVolume>('persistentvolumes').filter(({ status }) => status.phase === 'Available');
   const standard = classes.find(isDefaultClass)?.metadata.name;
   const isEmpty = claim.spec.storageClassName === '';
-  const { requests } = claim.spec.resources ?? {};
-  const wanted = `${requests?.['storage'] ?? ''} with ${listed(claim.spec.accessModes ?? [])}`;
-  const found = volumes.map(
-    ({ metadata, spec }) =>
-      `${metadata.name} has ${spec.capacity?.['storage']} with ${listed(spec.accessModes ?? [])}, class ${spec.storageClassName || 'none'}`,
-  );
+  const size = claim.spec.resources?.requests?.['storage'];
+  const className = storageClassOf(claim);
   return {
-    state: STATE,
-    because: `no free volume fits it, and ${isEmpty ? 'its storageClassName is empty, so none is created' : `there is no ${storageClassOf(claim) === '' ? 'default ' : ''}StorageClass that could create one`}`,
+    ...claimCauses.noClass({ size, accessModes: claim.spec.accessModes, volumes, isEmpty, className, standard }),
     awaitsController: true,
-    steps: [`The claim asks for ${wanted}`, ...found.slice(0, 3)],
-    next:
-      standard === undefined
-        ? safe('Create a PersistentVolume that fits, or a StorageClass')
-        : safe(`Remove storageClassName from the claim to use the class ${standard}`),
   };
 }
 
@@ -71,36 +52,17 @@ function unprovisioned(
   const { name, namespace } = claim.metadata;
   const failure = newestEvent(source, claim, ['ProvisioningFailed'])?.message;
   if (failure !== undefined)
-    return {
-      state: STATE,
-      cause: provisioningCause(failure),
-      because: rootMessage(failure),
-      next: inCluster('Check the StorageClass', `kubectl describe storageclass ${metadata.name}`),
-    };
+    return { ...claimCauses.provisioningFails({ failure, name: metadata.name }), cause: provisioningCause(failure) };
   const isUsed = source.list<Pod>('pods', namespace).some((pod) => pod.spec.volumes?.some((volume) => claimNameOf(pod, volume) === name));
   if (volumeBindingMode === 'WaitForFirstConsumer') {
     // With a pod, the claim waits for the scheduler, and the pod says why.
     if (isUsed && claim.metadata.annotations?.['volume.kubernetes.io/selected-node'] === undefined) return undefined;
     if (isUsed) return waitsForProvisioner(provisioner, metadata.name);
-    const steps = [`StorageClass ${metadata.name} creates the volume where the first pod runs (WaitForFirstConsumer)`];
-    return {
-      state: STATE,
-      because: 'no pod uses it yet',
-      steps,
-      next: safe('Nothing is wrong: create the pod that mounts it'),
-      isHarmless: true,
-    };
+    return { ...claimCauses.unused({ name: metadata.name }), isHarmless: true };
   }
   return waitsForProvisioner(provisioner, metadata.name);
 }
 
 function waitsForProvisioner(provisioner: string, className: string): Finding {
-  const because = `the provisioner ${provisioner} has not created its volume yet`;
-  return {
-    state: STATE,
-    cause: 'no-provisioner',
-    because,
-    awaitsController: true,
-    next: safe(`Check that this provisioner is running. Without one, create a PersistentVolume of class ${className}`),
-  };
+  return { ...claimCauses.awaitsProvisioner({ provisioner, className }), cause: 'no-provisioner', awaitsController: true };
 }

@@ -3,84 +3,53 @@ import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { hasRuleForAll, matchingRule, RESTARTING_ALL, restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
 import { allContainers } from '../../../api/core/pod/spec/used-features.ts';
 import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
-import { inCluster, safe } from '../../../base/text/repair-harm.ts';
+import { isNoteOnOption } from '../../../base/text/commands/ignored-note.ts';
 import { tellingLine } from './causes/read-errors.ts';
+import { withoutSecretValues } from './hidden-secrets.ts';
 import { probeFieldIn, reports, runtimeCause } from './kubernetes-messages.ts';
 import { isAboutContainer, newestEvent } from './object-events.ts';
-import type { Finding, WhySource } from './question.ts';
-import { inNamespace, lowerFirst, quoted, rootMessage } from './words.ts';
-import { isNoteOnOption } from '../../../base/text/commands/ignored-note.ts';
-import { withoutSecretValues } from './hidden-secrets.ts';
+import type { Ground, WhySource } from './question.ts';
+import { endCauses } from './wording/container-end.ts';
+import { rootMessage } from './words.ts';
 
-/** Exit codes with one usual meaning, by the conventions of shells and of the kernel (128 + signal). */
-const MEANINGS: Readonly<Record<number, string>> = {
-  126: 'the command cannot be executed',
-  127: 'the command was not found',
-  137: 'it was stopped with SIGKILL',
-  139: 'it accessed memory that it does not own (SIGSEGV)',
-  143: 'it was stopped with SIGTERM',
-};
-
-type End = Omit<Finding, 'state'>;
-
-export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, end: ContainerStateTerminated, source: WhySource): End {
+export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, end: ContainerStateTerminated, source: WhySource): Ground {
   const container = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((each) => each.name === name);
-  const previous = restartCount > 0 ? ' --previous' : '';
-  const logs = `kubectl logs ${pod.metadata.name} -c ${name}${previous}${inNamespace(pod.metadata)}`;
   if (end.reason === RESTARTING_ALL) return restartOfAll(pod);
   if (end.reason === 'OOMKilled') return outOfMemory(name, container, pod);
   if (wasStoppedByProbe(pod, name, end, source)) return failedProbeEnd(pod, name, source);
   if (end.reason === 'StartError') {
     const error = startErrorOf(end.message ?? '');
-    const next = safe('Correct the container in spec.containers, then create the pod again');
     return {
+      ...endCauses.startError({ name, error }),
       cause: runtimeCause(end.message ?? ''),
-      because: `container ${name}: ${error}`,
-      next,
       symptom: { kind: 'crash', container: name, lines: [error] },
     };
   }
   const lines = lastLines(pod, name, end, source);
-  const words = withoutSecretValues(end.exitCode === 0 ? (lines.at(-1) ?? '') : tellingLine(lines), pod, source);
+  const output = withoutSecretValues(end.exitCode === 0 ? (lines.at(-1) ?? '') : tellingLine(lines), pod, source);
   const symptom = { kind: 'crash', container: name, lines } as const;
-  const meaning = MEANINGS[end.exitCode];
-  const said = words === '' ? '' : `; its last output was ${quoted(words)}`;
+  const policy = restartPolicyOf(pod.spec, container);
   const isByRule = matchingRule(container, end.exitCode) !== undefined;
   if (end.exitCode === 0 && !isByRule) {
-    const whose = container?.restartPolicy === undefined ? "the pod's" : 'its';
     return {
+      ...endCauses.completed({ output, restartPolicy: container?.restartPolicy, name, policy }),
       cause: 'container-completes',
-      because: `container ${name} exited normally, but ${whose} restartPolicy is ${restartPolicyOf(pod.spec, container)}${said}`,
-      headline: `container ${name} exited normally, but ${whose} restartPolicy is ${restartPolicyOf(pod.spec, container)}`,
-      steps: ['A container of such a pod must keep running, as a server does'],
-      next: safe('Start a long-running program, or use a Job for one-off work'),
       symptom: { ...symptom, lines: lines.slice(-1) },
       hasCause: true,
     };
   }
   return {
+    ...endCauses.crashed({ restartCount, metadata: pod.metadata, name, exitCode: end.exitCode, output, isByRule }),
     cause: 'container-crashes',
-    because: `container ${name} ended with exit code ${end.exitCode}${meaning === undefined ? '' : `, which means that ${meaning}`}${said}`,
-    headline: `container ${name} ended with exit code ${end.exitCode}${meaning === undefined ? '' : `, which means that ${meaning}`}`,
-    ...(isByRule && { steps: ['This exit code matches one of its restartPolicyRules, so the kubelet starts it again'] }),
-    next: inCluster('Read its logs', logs),
     symptom,
   };
 }
 
-function restartOfAll({ metadata, spec }: Pod): End {
+function restartOfAll({ metadata, spec }: Pod): Ground {
   const names = allContainers(spec)
     .filter(hasRuleForAll)
     .map(({ name }) => name);
-  return {
-    cause: 'container-crashes',
-    because: `container ${names.join(' or ')} ended with an exit code that matches its rule RestartAllContainers`,
-    steps: [
-      'The kubelet removes all containers and starts them again, beginning with the init containers. The pod keeps its address and volumes',
-    ],
-    next: inCluster('Follow its logs until it ends', `kubectl logs -f ${metadata.name} -c ${names[0]}${inNamespace(metadata)}`),
-    hasCause: true,
-  };
+  return { ...endCauses.allRestarted({ names, metadata }), cause: 'container-crashes', hasCause: true };
 }
 
 function lastLines(pod: Pod, name: string, { message }: ContainerStateTerminated, source: WhySource): readonly string[] {
@@ -106,19 +75,18 @@ function wasStoppedByProbe(pod: Pod, name: string, { exitCode }: ContainerStateT
   return STOPPED_CODES.has(exitCode) && reports(event?.message ?? '', 'killed-by-probe');
 }
 
-function outOfMemory(name: string, container: Container | undefined, { spec }: Pod): End {
+function outOfMemory(name: string, container: Container | undefined, { spec }: Pod): Ground {
   const own = container?.resources?.limits?.['memory'];
   const limit = own ?? spec.resources?.limits?.['memory'];
   return {
+    ...endCauses.outOfMemory({ name, limit, own }),
     cause: 'out-of-memory',
     ...(own !== undefined && { field: ['resources', 'limits', 'memory'] }),
-    because: `container ${name} was OOMKilled${limit === undefined ? '' : `: it needed more memory than its limit of ${limit}`}`,
-    next: safe(`Raise resources.limits.memory of the ${limit === own ? 'container' : 'pod'}, or make the program use less`),
     symptom: { kind: 'memory', container: name },
   };
 }
 
-function failedProbeEnd(pod: Pod, name: string, source: WhySource): End {
+function failedProbeEnd(pod: Pod, name: string, source: WhySource): Ground {
   const failure = newestEvent(
     source,
     pod,
@@ -127,14 +95,9 @@ function failedProbeEnd(pod: Pod, name: string, source: WhySource): End {
   );
   const report = failure?.message && withoutSecretValues(failure.message.trim(), pod, source);
   return {
+    ...endCauses.killedByProbe({ name, report, metadata: pod.metadata }),
     cause: 'probe-fails',
     field: failure?.message === undefined ? ['livenessProbe'] : probeFieldIn(failure.message),
-    because: `the kubelet restarts container ${name}, because its ${lowerFirst(report ?? 'liveness probe failed')}`,
-    steps: ['After failureThreshold failures in a row, the kubelet stops the container and starts it again'],
-    next: inCluster(
-      'Check the path, port and delays of the probe',
-      `kubectl describe pod ${pod.metadata.name}${inNamespace(pod.metadata)}`,
-    ),
     symptom: { kind: 'probe', container: name, lines: [failure?.message?.trim() ?? ''] },
   };
 }

@@ -1,17 +1,16 @@
 // Why does a container not run? Its image cannot be pulled, its configuration is missing, or its program ends again and again.
-import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { RESTARTING_ALL } from '../../../api/core/pod/spec/restart-rules.ts';
 import { allContainers } from '../../../api/core/pod/spec/used-features.ts';
 import type { ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
-import { type Advice, safe } from '../../../base/text/repair-harm.ts';
 import { popularNameNear } from '../../../clients/application/hazards/commands/unpullable-image.ts';
 import { pullCause } from '../../../clients/application/unpulled-image.ts';
-import { containerFailure, awaitsRestart } from '../pod-health.ts';
+import { awaitsRestart, containerFailure } from '../pod-health.ts';
 import { containerEnd, startErrorOf } from './container-end.ts';
-import { isImageAbsent, nameIn, reports, runtimeCause } from './kubernetes-messages.ts';
+import { nameIn, reports, runtimeCause } from './kubernetes-messages.ts';
 import { newestEvent } from './object-events.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
-import { rootMessage } from './words.ts';
+import { containerCauses } from './wording/container-failing.ts';
+import { inState } from './wording/shared.ts';
 
 export const containerFailing = defineQuestion<Pod>({
   kinds: ['Pod'],
@@ -31,14 +30,7 @@ export const containerFailing = defineQuestion<Pod>({
 function endedForGood({ spec, status }: Pod): Finding | undefined {
   const ended = status.containerStatuses?.find(({ state }) => state?.terminated !== undefined);
   if (ended === undefined || spec.restartPolicy !== 'Always' || status.phase !== 'Running') return undefined;
-  return {
-    state: 'is not ready',
-    cause: 'container-completes',
-    container: ended.name,
-    because: `container ${ended.name} has ended, and its own restartPolicy does not restart it`,
-    steps: ['A pod is ready only while all its containers run'],
-    next: safe(`For one-off work, move ${ended.name} to initContainers`),
-  };
+  return { ...containerCauses.endedForGood({ endedName: ended.name }), cause: 'container-completes', container: ended.name };
 }
 
 /** The container never ran: its message says why. */
@@ -49,8 +41,8 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
   const end =
     terminated ?? (waiting?.reason === 'CrashLoopBackOff' || waiting?.reason === RESTARTING_ALL ? status.lastState?.terminated : undefined);
   if (end !== undefined) {
-    const state = end.reason === START_ERROR ? 'cannot start' : status.restartCount > 0 ? 'keeps restarting' : 'fails';
-    return { state, ...containerEnd(pod, status, end, source) };
+    const state = end.reason === START_ERROR ? 'unstartable' : status.restartCount > 0 ? 'restarting' : 'failing';
+    return inState(state, containerEnd(pod, status, end, source));
   }
   const error = startErrorOf(waiting?.message ?? waiting?.reason ?? '');
   const ofOwnImage = /^(?:ErrImage|ImagePull)/.test(waiting?.reason ?? '') ? ownImageFinding(pod, status, source) : undefined;
@@ -61,21 +53,16 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
       return unpulled(pod, status, waiting.message ?? '', source);
     case 'ErrImageNeverPull':
       return {
-        state: 'cannot start',
+        ...containerCauses.neverPulled({ name: status.name, nodeName: pod.spec.nodeName, message: waiting.message }),
         cause: 'image-not-pulled',
-        because: `container ${status.name} has imagePullPolicy Never, and ${pod.spec.nodeName} does not have its image`,
-        steps: [`The kubelet reports: ${waiting.message}`, 'An image built on your computer is not on the nodes'],
-        next: safe('Push the image to a registry and set imagePullPolicy to IfNotPresent, or load the image onto every node'),
       };
     case 'CreateContainerConfigError':
       return envFileFinding(pod, status) ?? misconfigured(status, waiting.message ?? '');
     default:
       return {
-        state: 'cannot start',
+        ...containerCauses.startError({ name: status.name, error }),
         cause: waiting?.reason === 'PostStartHookError' ? 'hook-fails' : runtimeCause(waiting?.message ?? ''),
-        because: `container ${status.name}: ${error}`,
         symptom: { kind: 'crash', container: status.name, lines: [error] },
-        next: safe('Correct the container in spec.containers, then create the pod again'),
       };
   }
 }
@@ -83,31 +70,21 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
 function imageVolumeFinding(pod: Pod, { name, state }: ContainerStatus, source: WhySource): Finding | undefined {
   const { reason = '', message = '' } = state?.waiting ?? {};
   const container = allContainers(pod.spec).find((each) => each.name === name);
-  const found = { state: 'cannot start', steps: [`The kubelet reports: ${message}`], hasCause: true } as const;
   for (const { name: volume, subPath } of container?.volumeMounts ?? []) {
     const index = (pod.spec.volumes ?? []).findIndex((each) => each.name === volume);
     const image = pod.spec.volumes?.[index]?.image?.reference;
     if (image === undefined) continue;
-    const subject = `the image ${image} of volume ${volume}`;
     if (subPath !== undefined && nameIn(message, 'image-sub-path') === subPath) {
       if (reports(message, 'sub-path-is-file'))
-        return {
-          ...found,
-          because: `${subPath} is a file in ${subject}, and subPath can mount only a folder`,
-          next: safe('Mount the folder that contains it'),
-        };
-      const next = safe('Correct subPath. kubelab knows only the main files of public images, so the real image may have the folder');
-      return { ...found, because: `${subject} has no folder ${subPath}`, next };
+        return { ...containerCauses.subPathIsFile({ message, image, volume, subPath }), hasCause: true };
+      return { ...containerCauses.subPathMissing({ message, image, volume, subPath }), hasCause: true };
     }
     if (!reason.includes('Image') || !message.includes(image)) continue;
     const own = pullCause(pod, image, message, source.application().around);
-    const { because, next } = own
-      ? { because: own.because, next: safe(own.next) }
-      : {
-          because: `cannot be pulled: ${rootMessage(message.replace(/^Back-off.*?ErrImagePull: /, ''))}`,
-          next: reason === 'ErrImageNeverPull' ? safe('Set pullPolicy of the volume to IfNotPresent') : pullAdvice(image, source),
-        };
-    return { ...found, cause: 'image-not-pulled', field: ['volumes', index, 'image', 'reference'], because: `${subject} ${because}`, next };
+    const facts = { cause: 'image-not-pulled', field: ['volumes', index, 'image', 'reference'] } as const;
+    if (own) return { ...containerCauses.builtVolumeImageUnpulled({ message, image, volume, own }), ...facts, hasCause: true };
+    const meant = meantImage(image, source);
+    return { ...containerCauses.volumeImageUnpulled({ message, image, volume, reason, meant }), ...facts, hasCause: true };
   }
   return undefined;
 }
@@ -118,11 +95,8 @@ function envFileFinding({ spec }: Pod, { name, state }: ContainerStatus): Findin
   const { env = [] } = allContainers(spec).find((each) => each.name === name) ?? {};
   const file = env.flatMap(({ valueFrom }) => valueFrom?.fileKeyRef ?? []).find((each) => each.key === (key ?? each.key));
   if (!reports(message, 'env-file-invalid') || file === undefined) return undefined;
-  const problem = key === undefined ? 'is missing or has a malformed line' : `has no value for ${key}`;
   return {
-    state: 'cannot start',
-    because: `container ${name} reads a variable from ${file.path} in volume ${file.volumeName}, and that file ${problem}`,
-    next: safe(`Have an init container write the line ${file.key}='value' to it. The single quotes are required`),
+    ...containerCauses.envFileInvalid({ key, name, path: file.path, volumeName: file.volumeName, fileKey: file.key }),
     hasCause: true,
   };
 }
@@ -133,15 +107,11 @@ function ownImageFinding(pod: Pod, { name, state }: ContainerStatus, source: Why
   const message = state?.waiting?.message ?? '';
   const cause = pullCause(pod, image, message, source.application().around);
   if (cause === undefined) return undefined;
-  const steps = [`The kubelet reports: ${rootMessage(message.replace(/^Back-off.*?ErrImagePull: /, ''))}`];
   return {
-    state: 'cannot start',
+    ...containerCauses.builtImageUnpulled({ message, image, name, cause }),
     cause: 'image-not-pulled',
     field: ['image'],
-    because: `the image ${image} of container ${name} ${cause.because}`,
-    steps,
     hasCause: true,
-    next: safe(cause.next),
   };
 }
 
@@ -149,61 +119,30 @@ function unpulled(pod: Pod, { name }: ContainerStatus, message: string, source: 
   const container = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((each) => each.name === name);
   const image = container?.image ?? '';
   // The message of the back-off may leave out why the pull failed.
-  const failed = newestEvent(source, pod, ['Failed'], (event) => reports(event.message, 'pull-failed'))?.message;
+  const failed = newestEvent(source, pod, ['Failed'], (event) => reports(event.message, 'pull-failed'))?.message ?? message;
+  const meant = meantImage(image, source);
   return {
-    state: 'cannot start',
+    ...containerCauses.imageUnpulled({ image, name, failed, container, meant }),
     cause: 'image-not-pulled',
     field: ['image'],
-    because: `the image ${image} of container ${name} cannot be pulled: ${rootMessage(failed ?? message)}`,
-    steps: ['The kubelet tries again, and waits longer each time, up to 5 minutes', ...localImageSteps(container)],
-    headline: `image ${image} ${isImageAbsent(failed ?? message) ? 'does not exist or needs a login' : 'cannot be pulled'}`,
     symptom: { kind: 'pull', container: name },
     hasCause: true,
-    next: pullAdvice(image, source),
   };
 }
 
-function pullAdvice(image: string, source: WhySource): Advice {
+function meantImage(image: string, source: WhySource): string | undefined {
   const found = source.application().around.images.find(image);
   const written = /^[\w.-]+(?=(:[^/]*)?$)/.exec(image)?.[0] ?? '';
   const near = found !== undefined && 'missing' in found && found.missing === 'repository' ? popularNameNear(written) : undefined;
-  if (near !== undefined) return safe(`Did you mean ${image.replace(written, near)}? Correct the image name`);
-  return safe('Check the image name and tag. For a private registry, set spec.imagePullSecrets');
-}
-
-/** An image without a registry and a user in its name is often one that the user has built. */
-function localImageSteps(container: Container | undefined): readonly string[] {
-  if (container?.imagePullPolicy !== 'Always' || container.image?.includes('/') === true) return [];
-  return [
-    'Its imagePullPolicy is Always, the default for the tag latest, so the kubelet asks Docker Hub even if the node has the image. ' +
-      'For an image that you have built and loaded, set IfNotPresent',
-  ];
+  return near && image.replace(written, near);
 }
 
 function misconfigured({ name }: ContainerStatus, message: string): Finding {
   if (reports(message, 'root-user-set')) {
-    const because = `container ${name} has runAsUser 0, and runAsNonRoot, which it may inherit from the pod, forbids that`;
-    return {
-      state: 'cannot start',
-      cause: 'runs-as-root',
-      because,
-      next: safe(`Set runAsNonRoot: false in the securityContext of ${name}, or use another user`),
-    };
+    return { ...containerCauses.rootUserSet({ name }), cause: 'runs-as-root' };
   }
   if (reports(message, 'non-root-unmet')) {
-    const because = `container ${name}: ${message.replace(/ \(pod: .*$/, '')}`;
-    return {
-      state: 'cannot start',
-      cause: 'runs-as-root',
-      because,
-      next: safe('Set securityContext.runAsUser to a number other than 0, or use an image with such a user'),
-    };
+    return { ...containerCauses.imageRunsAsRoot({ name, message }), cause: 'runs-as-root' };
   }
-  return {
-    state: 'cannot start',
-    because: `container ${name}: ${rootMessage(message)}`,
-    symptom: { kind: 'config', container: name, lines: [message] },
-    steps: [`The kubelet reports: ${message}`],
-    next: safe('Create what is missing, or correct the name in the pod. The kubelet then starts the container by itself'),
-  };
+  return { ...containerCauses.configMissing({ name, message }), symptom: { kind: 'config', container: name, lines: [message] } };
 }

@@ -1,21 +1,18 @@
 // Notes what a healthy database does with its data. Both layouts suit a test, so they are no warnings and leave the verdict as it is.
 import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { type Advice, harmful } from '../../../base/text/repair-harm.ts';
 import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
 import { usualDataFolder } from '../../../clients/application/hazards/storage/database-folder.ts';
 import { loneDatabaseOf } from '../../../clients/application/lone-database.ts';
 import type { Surroundings } from '../../../clients/application/surroundings.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
+import type { Advised, Diagnosed, Words } from './diagnosis.ts';
 import { podsBehind } from './owned-pods.ts';
 import type { WhySource } from './question.ts';
+import { databaseCauses } from './wording/database-remarks.ts';
 
-interface Note {
-  readonly state: string;
-  readonly because: string;
-  readonly next: Advice;
-}
+type Note = Diagnosed<Words & Advised>;
 
 export function databaseNotes(object: KubeObject, source: WhySource): readonly Note[] {
   return object.kind === 'Service' ? separateData(object as Service, source) : temporaryData(object, source.application().around);
@@ -33,14 +30,7 @@ function temporaryData(object: KubeObject, around: Surroundings): readonly Note[
     if (held === undefined || mounts.some(({ volume, isProjected }) => !isProjected && (volume?.emptyDir ?? volume?.image) === undefined))
       return [];
     if (held.isProjected) return [];
-    const because = `the data folder of ${name} is on volume ${held.mount.name}, an emptyDir, which is deleted with the pod`;
-    return [
-      {
-        state: 'loses its data with its pod',
-        because,
-        next: harmful('deletes-data', 'To keep the data, replace the emptyDir with a PersistentVolumeClaim'),
-      },
-    ];
+    return [databaseCauses.temporaryData({ name, mountName: held.mount.name })];
   });
 }
 
@@ -53,11 +43,5 @@ function separateData(service: Service, source: WhySource): readonly Note[] {
     return workload && loneDatabaseOf(workload, source.application().around);
   });
   if (first === undefined || first.name !== second?.name) return [];
-  return [
-    {
-      state: 'sends its clients to separate databases',
-      because: `it selects ${pods.length} pods of ${first.name}, and their manifests set up no replication`,
-      next: harmful('hides-data', 'Let the Service select one pod, or set up replication'),
-    },
-  ];
+  return [databaseCauses.separateData({ pods, firstName: first.name })];
 }

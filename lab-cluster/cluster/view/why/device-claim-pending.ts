@@ -4,6 +4,8 @@ import { resourceClaimNames } from '../../../api/resource/pod-claims.ts';
 import type { ResourceClaim } from '../../../api/resource/types.ts';
 import { deviceShortage } from './device-shortage.ts';
 import { defineQuestion } from './question.ts';
+import { deviceClaimCauses } from './wording/device-claim-pending.ts';
+import { inState } from './wording/shared.ts';
 
 export const deviceClaimPending = defineQuestion<ResourceClaim>({
   kinds: ['ResourceClaim'],
@@ -13,9 +15,7 @@ export const deviceClaimPending = defineQuestion<ResourceClaim>({
     const { namespace, name } = claim.metadata;
     const isAwaited = source.list<Pod>('pods', namespace).some((pod) => !pod.spec.nodeName && resourceClaimNames(pod).includes(name));
     const shortage = isAwaited ? deviceShortage([claim], source) : undefined;
-    return {
-      state: 'is pending',
-      ...(shortage ?? { because: 'it gets its devices when the scheduler places a pod that uses it', isHarmless: true }),
-    };
+    if (shortage !== undefined) return inState('pending', shortage);
+    return { ...deviceClaimCauses.unused(), isHarmless: true };
   },
 });

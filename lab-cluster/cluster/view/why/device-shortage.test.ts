@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { ResourceClaim } from '../../../api/resource/types.ts';
 import { deviceShortage } from './device-shortage.ts';
 import type { WhySource } from './question.ts';
+import { wordsOf } from './diagnosis.ts';
 
 const metadata = { name: 'a' };
 const named = (length: number) => Array.from({ length }, (_, index) => ({ name: `n${index}` }));
@@ -18,5 +19,5 @@ test.each([
   const requests = named(count).map(({ name }) => ({ name, exactly: { deviceClassName: 'a', allocationMode: 'ExactCount', count: 1 } }));
   const constraints = [{ requests: [`n${count - 1}`], matchAttribute: 'd/numa' }];
   const claim = { metadata, spec: { devices: { requests, constraints } }, status: {} } as unknown as ResourceClaim;
-  expect(deviceShortage([claim], source)?.because).toBe(because);
+  expect(wordsOf(deviceShortage([claim], source))?.because).toBe(because);
 });

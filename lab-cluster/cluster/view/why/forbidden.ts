@@ -1,12 +1,11 @@
 // Why is a program in a pod forbidden to do something? No role of its ServiceAccount allows it.
+import type { Pod } from '../../../api/core/pod/types.ts';
 import type { ClusterRoleBinding } from '../../../api/rbac/cluster-role-binding/kind.ts';
 import type { PolicyRule, Subject } from '../../../api/rbac/rules-and-subjects.ts';
-import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { inCluster, safe } from '../../../base/text/repair-harm.ts';
 import { allows, nearGrant } from './near-grant.ts';
 import { defineQuestion, type Finding, type RefusedRequest, type WhySource } from './question.ts';
-import { inNamespace } from './words.ts';
+import { accessCauses } from './wording/forbidden.ts';
 
 export const forbidden = defineQuestion({
   kinds: ['Pod', 'ServiceAccount'],
@@ -27,9 +26,7 @@ export function refusalOf(object: KubeObject, source: WhySource): Finding | unde
   // Simulated proxies watch EndpointSlices in every version, while older real ones need only Endpoints.
   const cause = refused.resource === 'endpointslices' ? 'not-simulated' : 'access-denied';
   const near = nearGrant(refused, { namespace, account }, source);
-  return near === undefined
-    ? { ...finding, cause }
-    : { state: finding.state, cause, because: `${finding.because} (403); ${near.because}`, next: near.next };
+  return near === undefined ? { ...finding, cause } : { ...accessCauses.nearlyGranted({ finding, near }), cause };
 }
 
 function refusalFinding(
@@ -39,24 +36,9 @@ function refusalFinding(
 ): Finding {
   const { verb, resource, apiGroup, namespace } = refused;
   const { account } = owner;
-  const where = namespace === '' ? 'in the whole cluster' : `in the namespace ${namespace}`;
-  const role = smallestRole(refused, source);
-  const scope = namespace === '' ? 'clusterrolebinding' : 'rolebinding';
-  const target = namespace === '' ? '' : inNamespace({ namespace });
-  const bind = (name: string): string =>
-    `kubectl create ${scope} ${account}-${name.split('=').at(-1)} --${name} --serviceaccount=${owner.namespace}:${account}${target}`;
-  const group = apiGroup === '' ? '' : `.${apiGroup}`;
-  return {
-    state: 'lacks a permission',
-    because: `ServiceAccount ${account} may not ${verb} ${resource}${group} ${where}`,
-    steps: [role === undefined ? 'No role in the cluster allows exactly this' : `The ${role.kind} ${role.metadata.name} would allow it`],
-    next:
-      role === undefined
-        ? safe(
-            `Create a role: kubectl create ${namespace === '' ? 'clusterrole' : 'role'} NAME --verb=${verb} --resource=${resource}${group}${target}, then bind it`,
-          )
-        : inCluster('', bind(`${role.kind.toLowerCase()}=${role.metadata.name}`)),
-  };
+  const smallest = smallestRole(refused, source);
+  const role = smallest && { kind: smallest.kind, name: smallest.metadata.name };
+  return accessCauses.denied({ namespace, account, ownerNamespace: owner.namespace, apiGroup, verb, resource, role });
 }
 
 interface AnyRole extends KubeObject {

@@ -1,20 +1,8 @@
 // Why does a Gateway not work? It has no controller, a listener is invalid, or its proxy has no address or no pod.
-import { GATEWAY_GROUP, type Gateway, type GatewayClass, PROXY_OF } from '../../../api/gateway/types.ts';
-import { type Condition, type KubeObject, keyOf } from '../../../api/shared/object/object.ts';
-import { safe } from '../../../base/text/repair-harm.ts';
+import { type Gateway, GATEWAY_GROUP, type GatewayClass, PROXY_OF } from '../../../api/gateway/types.ts';
+import { type Condition, keyOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
-
-const STATE = 'routes no requests';
-
-const ADVICE: Readonly<Record<string, string>> = {
-  InvalidCertificateRef: 'Create the Secret with kubectl create secret tls, or correct tls.certificateRefs',
-  RefNotPermitted: 'Create a ReferenceGrant in that namespace',
-  InvalidRouteKinds: 'Correct allowedRoutes.kinds',
-  InvalidParameters: 'Create the object, or correct parametersRef',
-  UnsupportedAddress: 'Remove spec.addresses',
-  UnsupportedProtocol: 'Change the protocol of the listener',
-  PortUnavailable: 'Give the listener another port',
-};
+import { gatewayCauses } from './wording/gateway-not-programmed.ts';
 
 export const gatewayNotProgrammed = defineQuestion<Gateway | GatewayClass>({
   kinds: ['Gateway', 'GatewayClass'],
@@ -30,8 +18,7 @@ export const gatewayNotProgrammed = defineQuestion<Gateway | GatewayClass>({
     // The model names a class that is missing.
     if (itsClass === undefined) return undefined;
     const found = classFinding(itsClass);
-    if (found !== undefined)
-      return { ...found, state: STATE, because: `GatewayClass ${gatewayClassName} ${found.state}: ${found.because}` };
+    if (found !== undefined) return { ...found, ...gatewayCauses.classFails({ found, gatewayClassName }) };
     if (!isCurrent(gateway, gateway.status?.conditions)) return unseen(itsClass.spec.controllerName);
     return listenerFinding(gateway) ?? proxyFinding(gateway, source, ask);
   },
@@ -46,33 +33,14 @@ export function isCurrent({ metadata }: KubeObject, conditions: readonly Conditi
 }
 
 export function unseen(controllerName: string): Finding {
-  const because = `the controller ${controllerName} has not seen its newest version`;
-  return {
-    state: 'is not in effect',
-    cause: 'controller-pending',
-    because,
-    next: safe('Check that the controller pod is running, and read its log'),
-  };
-}
-
-/** The message of a condition as a clause. */
-export function clauseOf({ message, reason = '' }: Condition): string {
-  return `${(message ?? '').replace(/^(?:No|The|An|These|Filters|Addresses|Backend|Certificate)\b/, (word) => word.toLowerCase())} (${reason})`;
+  return { ...gatewayCauses.unseen({ controllerName }), cause: 'controller-pending' };
 }
 
 function classFinding({ spec, status }: GatewayClass): Finding | undefined {
   const accepted = status?.conditions?.find(({ type }) => type === 'Accepted');
-  const state = 'is not accepted';
   if (accepted?.status === 'True') return undefined;
-  if (accepted?.status === 'False') return { state, because: clauseOf(accepted), next: safe(ADVICE[accepted.reason ?? ''] ?? '') };
-  const because = `no controller named ${spec.controllerName} has accepted it`;
-  return {
-    state,
-    cause: 'no-controller',
-    because,
-    awaitsController: true,
-    next: safe('Install that controller, or create a class with the controllerName of an installed one'),
-  };
+  if (accepted?.status === 'False') return gatewayCauses.classRejected({ accepted });
+  return { ...gatewayCauses.noController({ controllerName: spec.controllerName }), cause: 'no-controller', awaitsController: true };
 }
 
 function listenerFinding({ spec, status }: Gateway): Finding | undefined {
@@ -88,11 +56,9 @@ function listenerFinding({ spec, status }: Gateway): Finding | undefined {
     spec.listeners.some(({ name, protocol }) => name === first.name && ['TCP', 'TLS', 'UDP'].includes(protocol));
   const isPartial = faults.length < listeners.length;
   return {
-    state: isPartial ? 'only partly works' : STATE,
+    ...gatewayCauses.listenerInvalid({ isPartial, firstName: first.name, fault: first.fault }),
     isPartial,
     cause: isUnsimulated ? 'not-simulated' : 'gateway-invalid',
-    because: `its listener ${first.name} is invalid: ${clauseOf(first.fault)}`,
-    next: safe(ADVICE[first.fault.reason ?? ''] ?? ''),
   };
 }
 
@@ -104,7 +70,7 @@ function proxyFinding(gateway: Gateway, source: WhySource, ask: Ask): Finding | 
   const part = parts.find(({ metadata }) => metadata.annotations?.[PROXY_OF] === keyOf(gateway));
   const found = part && ask(part);
   if (part !== undefined && found !== undefined)
-    return { ...found, state: STATE, because: `the ${part.kind} ${part.metadata.name} of its proxy ${found.state}: ${found.because}` };
-  const next = safe(ADVICE[fault.reason ?? ''] ?? (part === undefined ? 'Read the log of the gateway controller' : ''));
-  return { state: STATE, because: clauseOf(fault), next };
+    return { ...found, ...gatewayCauses.proxyFails({ found, kind: part.kind, partName: part.metadata.name }) };
+  const lacksProxy = part === undefined;
+  return gatewayCauses.conditionFalse({ fault, lacksProxy });
 }

@@ -1,11 +1,9 @@
 // Why does an Ingress not answer, although its links are whole? A Service behind it fails, or no controller has taken it.
 import type { Ingress } from '../../../api/networking/ingress/types.ts';
-import { safe } from '../../../base/text/repair-harm.ts';
 import { servicesBehind } from '../../../clients/application/assumptions/assumed-backends.ts';
 import { lostBehindProxy } from './packet-lost.ts';
 import { defineQuestion } from './question.ts';
-
-const STATE = 'routes no requests';
+import { ingressCauses } from './wording/ingress-without-backend.ts';
 
 export const ingressWithoutBackend = defineQuestion<Ingress>({
   kinds: ['Ingress'],
@@ -15,17 +13,10 @@ export const ingressWithoutBackend = defineQuestion<Ingress>({
     for (const service of services) {
       const found = ask(service) ?? lostBehindProxy(service, source);
       if (found === undefined) continue;
-      const state = services.length > 1 ? 'routes only some requests' : STATE;
-      return { ...found, state, because: `Service ${service.metadata.name} ${found.state}: ${found.because}` };
+      const hasOthers = services.length > 1;
+      return { ...found, ...ingressCauses.serviceFails({ hasOthers, found, serviceName: service.metadata.name }) };
     }
     if ((ingress.status.loadBalancer.ingress ?? []).length > 0) return undefined;
-    return {
-      state: STATE,
-      because: 'no ingress controller has picked it up yet',
-      next: safe(
-        `${ingress.spec.ingressClassName === undefined ? 'Set spec.ingressClassName. ' : ''}Check that the controller pod is running, and read its log`,
-      ),
-      awaitsController: true,
-    };
+    return { ...ingressCauses.noController({ ingressClassName: ingress.spec.ingressClassName }), awaitsController: true };
   },
 });

@@ -1,14 +1,13 @@
 // A program may fail on the made-up content of a stand-in. That is the user's mistake only if the other objects show it by themselves.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { INVENTED } from '../../../api/shared/object/stand-in.ts';
-import { NO_ADVICE } from '../../../base/text/repair-harm.ts';
 import { type Application, createApplication } from '../../../clients/application/application.ts';
 import { basisOf } from '../../../clients/application/assumptions/stand-in.ts';
 import type { Surroundings } from '../../../clients/application/surroundings.ts';
 import { isSameMistake, mistakeIdentityOf } from './cause.ts';
 import { isAccessDenial } from './kubernetes-messages.ts';
 import { factsChain, type Finding, type WhySource } from './question.ts';
-import { briefOf } from './short-answer.ts';
+import { examinedCauses } from './wording/examined.ts';
 
 /** No content of a stand-in leads to these. */
 const OTHER_SYMPTOMS = /^(?:pull|config|memory|mount|pending|refused)$/;
@@ -16,7 +15,7 @@ const OF_RIGHTS = /^(?:ServiceAccount|Role|ClusterRole)$/;
 const OF_SETTINGS = /^(?:Secret|ConfigMap)$/;
 
 export function withInventedContent(finding: Finding, object: KubeObject, source: WhySource): Finding {
-  const { symptom, because } = finding;
+  const { symptom } = finding;
   if (finding.isAssumed || finding.isHarmless || OTHER_SYMPTOMS.test(symptom?.kind ?? '')) return finding;
   const application = source.application();
   const basis = basisOf(object, application.linksOf, application.around);
@@ -41,15 +40,11 @@ export function withInventedContent(finding: Finding, object: KubeObject, source
   // A stand-in has each key that its source gives it.
   if (shown.some((name) => /^missing-(?!service$|service-port$)/.test(name))) return finding;
   if (shownIn(application.around.index(withoutInventedSettings)).length > 0) return finding;
-  const doubt = `kubelab has only a stand-in for ${inventedName(invented)}, which may be the cause`;
-  const brief = briefOf(finding);
   return {
     ...finding,
     cause: 'invented-content',
     assumption: 'invented-content',
-    brief: { ...brief, because: `${brief.because}; ${doubt}`, limit: doubt },
-    because: `${because}; ${doubt}`,
-    next: NO_ADVICE,
+    ...examinedCauses.inventedContent({ finding, standIn: inventedName(invented) }),
     isAssumed: true,
   };
 }

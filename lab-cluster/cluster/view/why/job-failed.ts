@@ -3,15 +3,14 @@ import { trueCondition } from '../../../api/batch/job/finished.ts';
 import type { Job } from '../../../api/batch/job/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
-import { continued, inCluster, NO_ADVICE } from '../../../base/text/repair-harm.ts';
 import { absentController } from './absent-component.ts';
 import type { ObservedName } from './cause-names.ts';
 import { creationFailure } from './creation-failure.ts';
 import { ownMistakes } from './mistakes.ts';
 import { ownedBy, unreadyPods } from './owned-pods.ts';
-import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
-import { counted } from '../../../base/text/phrases.ts';
-import { inNamespace } from './words.ts';
+import { type Ask, defineQuestion, type Finding, type Ground, type WhySource } from './question.ts';
+import { jobCauses } from './wording/job-failed.ts';
+import { inState } from './wording/shared.ts';
 
 /** For a Job that has no failed pod left. */
 const CAUSES: Readonly<Record<string, ObservedName>> = { BackoffLimitExceeded: 'evidence-deleted', DeadlineExceeded: 'deadline-exceeded' };
@@ -28,8 +27,7 @@ export const jobFailed = defineQuestion<Job>({
       };
     if (trueCondition(job, 'Complete') !== undefined) return undefined;
     if (job.spec.suspend === true) {
-      const command = `kubectl patch job ${job.metadata.name}${inNamespace(job.metadata)} -p '{"spec":{"suspend":false}}'`;
-      return { state: 'does not run', cause: 'paused', because: 'it is suspended', next: inCluster('', command) };
+      return { ...jobCauses.suspended({ metadata: job.metadata }), cause: 'paused' };
     }
     return unfinished(job, source, ask);
   },
@@ -40,46 +38,34 @@ function lastFailure(job: Job, source: WhySource, ask: Ask): Finding | undefined
   const pods = ownedBy<Pod>(source, 'pods', job).filter(({ status }) => status.phase === 'Failed');
   const last = pods.toSorted((left, right) => (left.metadata.creationTimestamp < right.metadata.creationTimestamp ? 1 : -1))[0];
   const found = last && ask(last);
-  return found && { ...found, because: `pod ${last?.metadata.name} ${found.state}: ${found.because}` };
+  return found && { ...found, ...jobCauses.podFailed({ found, podName: last?.metadata.name }) };
 }
 
 function failure(job: Job, { reason = '', message = reason }: Pick<Condition, 'reason' | 'message'>, source: WhySource, ask: Ask): Finding {
   const short =
     reason === 'DeadlineExceeded' ? ownMistakes(job, source).find(({ path }) => path.at(-1) === 'activeDeadlineSeconds') : undefined;
-  const last: Omit<Finding, 'state'> | undefined = short
-    ? { mistake: short, because: short.because, next: short.repair }
-    : lastFailure(job, source, ask);
+  const last: Ground | undefined = short ? { ...jobCauses.deadlineTooShort({ short }), mistake: short } : lastFailure(job, source, ask);
   const { name } = job.metadata;
-  const tries = `It has tried ${counted(job.status.failed ?? 0, 'pod')}, and backoffLimit is ${job.spec.backoffLimit ?? 6}`;
-  // The advice of a pod that only quotes its error is to read the log.
-  const repair = last?.next?.text && last.next.forFiles !== '' ? last.next : inCluster('Correct the template');
-  const command = `kubectl delete job ${name}${inNamespace(job.metadata)}`;
-  const again = {
-    ...continued(repair, `, then create the Job again: ${command}, and apply it`),
-    command,
-    forFiles: repair.forFiles ?? repair.text,
+  return {
+    ...last,
+    ...jobCauses.failed({ failed: job.status.failed, backoffLimit: job.spec.backoffLimit, last, name, metadata: job.metadata, message }),
   };
-  const next = last?.isAssumed === true ? NO_ADVICE : again;
-  return { ...last, state: 'has failed', because: last?.because ?? message, steps: [message, tries], next };
 }
 
 function unfinished(job: Job, source: WhySource, ask: Ask): Finding | undefined {
-  const state = 'has not finished';
   const [waiting] = unreadyPods(source, job).filter(({ status }) => status.phase !== 'Failed');
   const found = waiting && ask(waiting);
   const codes = waiting?.status.containerStatuses?.flatMap((each) => each.state?.terminated?.exitCode ?? []) ?? [];
   // A failure may come from an assumption, but an endless container blocks the Job in any case.
   const hasEnded = codes.includes(0) || (codes.length > 0 && source.application().assumptionsOf(job).length > 0);
   const endless = hasEnded ? ownMistakes(job, source).find(({ name }) => name === 'container-never-ends') : undefined;
-  if (found !== undefined && endless !== undefined)
-    return { state, cause: 'mistake', mistake: endless, because: endless.because, next: endless.repair };
-  if (found !== undefined) return { ...found, state, because: `pod ${waiting?.metadata.name} ${found.state}: ${found.because}` };
+  if (found !== undefined && endless !== undefined) return { ...jobCauses.neverEnds({ endless }), cause: 'mistake', mistake: endless };
+  if (found !== undefined) return { ...found, ...jobCauses.podWaits({ found, podName: waiting?.metadata.name }) };
   if ((job.status.active ?? 0) > 0) return undefined;
   const manager = absentController(source, 'job-controller');
-  if (manager !== undefined)
-    return { state, cause: 'component-down', because: `${manager.because}, so nothing creates its pods`, next: manager.repair };
+  if (manager !== undefined) return { ...jobCauses.noController({ manager }), cause: 'component-down' };
   const last = lastFailure(job, source, ask);
-  if (last !== undefined) return { ...last, state, steps: ['The Job waits longer after each failure, then starts another pod'] };
+  if (last !== undefined) return { ...last, ...jobCauses.backsOff({ last }) };
   const refused = creationFailure(job, source);
-  return refused && { state, ...refused };
+  return refused && inState('unfinished', refused);
 }

@@ -5,15 +5,13 @@ import { classesByResource, extendedClaimOf } from '../../../api/resource/alloca
 import { resourceClaimName, resourceClaimNames, usesDevices } from '../../../api/resource/pod-claims.ts';
 import { allocatedDevices, type ResourceClaim } from '../../../api/resource/types.ts';
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import { inCluster, safe } from '../../../base/text/repair-harm.ts';
-import { type DeviceCause, deviceShortage } from './device-shortage.ts';
+import { deviceShortage } from './device-shortage.ts';
 import { nameIn, reports } from './kubernetes-messages.ts';
 import { newestEvent } from './object-events.ts';
-import type { WhySource } from './question.ts';
-import { inNamespace } from './words.ts';
+import type { Ground, WhySource } from './question.ts';
+import { deviceCauses } from './wording/missing-device.ts';
 
-export function missingDevice(pod: Pod, source: WhySource): DeviceCause | undefined {
+export function missingDevice(pod: Pod, source: WhySource): Ground | undefined {
   const { message = '' } = podCondition(pod, 'PodScheduled') ?? {};
   const isRejected = reports(message, 'devices-unallocated');
   if (!isRejected && !usesDevices(pod)) return undefined;
@@ -22,39 +20,29 @@ export function missingDevice(pod: Pod, source: WhySource): DeviceCause | undefi
   const claims = claimsOfPod(pod, source);
   const awaited = claims.flatMap(allocatedDevices).find(({ bindingConditions }) => bindingConditions);
   if (awaited !== undefined && pod.status.nominatedNodeName) {
-    const because = `the scheduler is waiting for the driver ${awaited.driver} to report ${listed(awaited.bindingConditions ?? [])} for the device ${awaited.device}`;
-    return { because, steps: ['After ten minutes, it frees the device and starts again'] };
+    return deviceCauses.awaitsBinding({ driver: awaited.driver, bindingConditions: awaited.bindingConditions, device: awaited.device });
   }
   const shared = claims.find(({ status }) => status.allocation?.nodeSelector && status.reservedFor);
   if (shared !== undefined && reports(message, 'devices-elsewhere')) {
-    const users = listed(shared.status.reservedFor?.map(({ name }) => name) ?? []);
-    const because = `it shares ResourceClaim ${shared.metadata.name} with ${users}, and no node that has those devices can take it`;
-    return { because, steps: [message.replace(/\. .*/s, '')], next: safe('For devices of its own, give the pod a ResourceClaimTemplate') };
+    const users = shared.status.reservedFor?.map(({ name }) => name) ?? [];
+    return deviceCauses.sharedElsewhere({ sharedName: shared.metadata.name, users, message });
   }
   if (!isRejected) return undefined;
   const extended = extendedClaimOf(pod, classesByResource(pod, source.list('deviceclasses'))).claim;
   return deviceShortage([...claims.filter(({ status }) => status.allocation === undefined), extended], source);
 }
 
-export function unpreparedDevice(pod: Pod, source: WhySource): DeviceCause | undefined {
+export function unpreparedDevice(pod: Pod, source: WhySource): Ground | undefined {
   if (!usesDevices(pod) || podCondition(pod, 'PodReadyToStartContainers')?.status === 'True') return undefined;
   const message = newestEvent(source, pod, ['FailedPrepareDynamicResources'])?.message?.replace(/^.*dynamic resources: /, '');
   if (message === undefined) return undefined;
   const driver = nameIn(message, 'driver-unregistered');
   if (driver !== undefined) {
-    const steps = ['The kubelet starts a pod only after the driver has prepared its devices'];
-    return {
-      because: `the driver ${driver} has not registered with the kubelet of ${pod.spec.nodeName}`,
-      steps,
-      next: inCluster('Check that a pod of the driver runs on that node', 'kubectl get pods -A -o wide'),
-    };
+    return deviceCauses.driverUnregistered({ driver, nodeName: pod.spec.nodeName });
   }
   const open = claimsOfPod(pod, source).find(({ status }) => status.allocation === undefined);
-  const bypassed = open && {
-    because: `spec.nodeName bypasses the scheduler, so its ResourceClaim ${open.metadata.name} gets no devices`,
-    next: safe('Choose the node with a nodeSelector instead'),
-  };
-  return absentClaim(pod, source) ?? bypassed ?? { because: `the kubelet cannot prepare its devices: ${message}` };
+  const bypassed = open && deviceCauses.schedulerBypassed({ openName: open.metadata.name });
+  return absentClaim(pod, source) ?? bypassed ?? deviceCauses.unprepared({ message });
 }
 
 function claimsOfPod(pod: Pod, source: WhySource): readonly ResourceClaim[] {
@@ -62,7 +50,7 @@ function claimsOfPod(pod: Pod, source: WhySource): readonly ResourceClaim[] {
   return source.list<ResourceClaim>('resourceclaims', pod.metadata.namespace).filter(({ metadata }) => names.includes(metadata.name));
 }
 
-function absentClaim(pod: Pod, source: WhySource): DeviceCause | undefined {
+function absentClaim(pod: Pod, source: WhySource): Ground | undefined {
   for (const entry of pod.spec.resourceClaims ?? []) {
     const own = resourceClaimName(pod, entry);
     const [kind, name] = own === undefined ? ['ResourceClaimTemplate', entry.resourceClaimTemplateName ?? ''] : ['ResourceClaim', own];
@@ -73,21 +61,13 @@ function absentClaim(pod: Pod, source: WhySource): DeviceCause | undefined {
         name,
         existing.map((metadata) => metadata.name),
       );
-      return {
-        because: `${kind} ${name} does not exist${near ? `; ${near} exists` : ''}`,
-        next: near ? safe(`Correct the name to ${near}`) : safe(`Create the ${kind}, or correct the name`),
-      };
+      return deviceCauses.claimMissing({ kind, name, near });
     }
-    if (found.deletionTimestamp !== undefined)
-      return { because: `its ${kind} ${name} is being deleted`, next: safe('Create it again when it is gone') };
+    if (found.deletionTimestamp !== undefined) return deviceCauses.claimLeaving({ kind, name });
     if (own !== undefined) continue;
     const refusal = newestEvent(source, pod, ['FailedResourceClaimCreation'])?.message?.split('create ResourceClaim : ')[1];
-    if (refusal === undefined)
-      return { cause: 'controller-pending', because: 'the controller manager has not created its ResourceClaim yet' };
-    return {
-      because: `the API server rejects its ResourceClaim: ${refusal.replace(/^.* is forbidden: /, '')}`,
-      next: inCluster('See the claims and quotas', `kubectl get resourceclaims,quota${inNamespace(pod.metadata)}`),
-    };
+    if (refusal === undefined) return { ...deviceCauses.claimNotCreated(), cause: 'controller-pending' };
+    return deviceCauses.claimRejected({ refusal, metadata: pod.metadata });
   }
   return undefined;
 }

@@ -1,12 +1,13 @@
 // Why does an object not work although nothing has failed yet? The model has found a mistake in it.
-import { workloadOf } from '../../../clients/application/workload.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { type InstalledProgram, placeholderFor, placeholderText } from '../../../clients/application/assumptions/installed-programs.ts';
-import type { Mistake } from '../../../clients/application/model-types.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { type InstalledProgram, placeholderFor } from '../../../clients/application/assumptions/installed-programs.ts';
+import type { Mistake } from '../../../clients/application/model-types.ts';
+import { workloadOf } from '../../../clients/application/workload.ts';
 import { isOfGatewayApi } from './gateway-not-programmed.ts';
-import { becauseOf, ownMistakes } from './mistakes.ts';
+import { ownMistakes } from './mistakes.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
+import { predictedCauses } from './wording/mistaken.ts';
 
 /** The status of a Service or an Ingress says little, so its mistakes come before it. */
 export const brokenLink = defineQuestion({
@@ -30,18 +31,9 @@ function firstFailure(object: KubeObject, source: WhySource): Finding | undefine
   const mistake = failures.find(({ name }) => name !== 'missing-class') ?? failures[0];
   if (mistake === undefined) return undefined;
   const setter = labelSetter(mistake, source);
-  if (setter !== undefined)
-    return {
-      state: mistake.state,
-      mistake,
-      because: `${mistake.because}; kubelab does not run the operator that may set it: ${placeholderText(setter)}`,
-      isAssumed: true,
-    };
-  const steps =
-    object.kind === 'PersistentVolumeClaim' && valueAt(object, ['status', 'phase']) !== 'Bound'
-      ? ['Most of a claim cannot be changed, so delete it and apply it again']
-      : [];
-  return { state: mistake.state, mistake, because: becauseOf(mistake, object), steps, next: mistake.repair };
+  if (setter !== undefined) return { ...predictedCauses.labelOfOperator({ mistake, setter }), mistake, isAssumed: true };
+  const isUnboundClaim = object.kind === 'PersistentVolumeClaim' && valueAt(object, ['status', 'phase']) !== 'Bound';
+  return { ...predictedCauses.mistake({ isUnboundClaim, mistake, object }), mistake };
 }
 
 /** Some operators label pods themselves, with a key in their own domain. */

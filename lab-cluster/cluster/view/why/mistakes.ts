@@ -12,6 +12,8 @@ import { workloadOf } from '../../../clients/application/workload.ts';
 import { isShownAs } from './causes/confirmed-mistakes.ts';
 import { podsBehind } from './owned-pods.ts';
 import type { Finding, WhySource } from './question.ts';
+import { examinedCauses } from './wording/examined.ts';
+import { causeKey } from '../../../clients/application/cause-key.ts';
 
 /** Probes and memory limits end a container only after a while, so it must have run this long to contradict them. */
 const PROVEN_MS = 300_000;
@@ -22,12 +24,21 @@ const GOVERNORS = ['NetworkPolicy', 'ResourceQuota', 'LimitRange', 'PodDisruptio
 export function ownMistakes(object: KubeObject, source: WhySource): readonly Mistake[] {
   const application = source.application();
   const owner = application.around.topOwner(object);
-  const all = [...(owner === object ? [] : application.mistakesOf(owner)), ...application.mistakesOf(object)];
+  const inherited = owner === object ? [] : application.mistakesOf(owner).filter((mistake) => !isOfOtherTemplate(mistake, object));
+  const all = [...inherited, ...application.mistakesOf(object)];
   // One cause can have several effects, and a certain one counts most.
-  const distinct = [...grouped(all, ({ because }) => [because]).values()].flatMap(
+  const distinct = [...grouped(all, (mistake) => [causeKey(mistake)]).values()].flatMap(
     (same) => same.find(({ outcome }) => outcome === 'fails') ?? same.slice(0, 1),
   );
   return distinct.filter((mistake) => !isContradicted(mistake, object, source));
+}
+
+/** During a rollout, the old pods serve without the faulty value. */
+function isOfOtherTemplate({ object, path }: Mistake, pod: KubeObject): boolean {
+  const at = path.indexOf('template');
+  if (at < 0 || pod.kind !== 'Pod' || !isPodReady(pod as Pod)) return false;
+  const written = valueAt(object, path);
+  return written !== undefined && typeof written !== 'object' && written !== valueAt(pod, path.slice(at + 1));
 }
 
 /** Links a finding to the mistake as the user has written it: in the workload, and not in its pod. */
@@ -39,7 +50,7 @@ export function withWrittenMistake(finding: Finding, object: KubeObject, source:
   return {
     ...finding,
     mistake: written.includes(mistake) ? mistake : (written.find((each) => isCopyOf(mistake, each)) ?? mistake),
-    ...(finding.mistake === undefined && mistake.repair.edits !== undefined && { next: mistake.repair }),
+    ...(finding.mistake === undefined && mistake.repair.edits !== undefined && examinedCauses.repairedByEdit({ finding, mistake })),
   };
 }
 
@@ -155,11 +166,4 @@ export function containerOf({ object, path }: Pick<Mistake, 'object' | 'path'>):
   const at = path.findIndex((step) => step === 'containers' || step === 'initContainers');
   const name = at < 0 ? undefined : valueAt(object, [...path.slice(0, at + 2), 'name']);
   return typeof name === 'string' ? name : undefined;
-}
-
-/** The cause, which names the faulty object if that is not the one in question or its workload. */
-export function becauseOf({ object, because }: Mistake, asked: KubeObject): string {
-  const name = `${object.kind} ${object.metadata.name}`;
-  const isOwn = object.metadata.uid === asked.metadata.uid || (workloadOf(object) !== undefined && workloadOf(asked) !== undefined);
-  return isOwn ? because : `in ${name}, ${because}`;
 }

@@ -1,9 +1,9 @@
 // Why does a deleted namespace not go away? It waits until its last object is gone.
 import type { Namespace } from '../../../api/core/namespace/kind.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
-import { inCluster } from '../../../base/text/repair-harm.ts';
 import { absentController } from './absent-component.ts';
 import { defineQuestion } from './question.ts';
+import { namespaceCauses } from './wording/namespace-terminating.ts';
 import { lowerFirst } from './words.ts';
 
 /** The conditions that name a cause, the most specific first. */
@@ -19,28 +19,16 @@ export const namespaceTerminating = defineQuestion<Namespace>({
   cause: 'terminating',
   answer({ metadata, status }, source) {
     if (metadata.deletionTimestamp === undefined) return undefined;
-    const state = 'stays Terminating';
     const manager = absentController(source, 'namespace-controller');
-    if (manager !== undefined) return { state, because: `${manager.because}, so nothing deletes the objects in it`, next: manager.repair };
+    if (manager !== undefined) return namespaceCauses.noController({ manager });
     const found = TELLING.flatMap(
       (type) => status.conditions?.filter((condition) => condition.type === type && condition.status === 'True') ?? [],
     );
     const [first, ...others] = found.map(textOf);
-    if (first === undefined) return { state: 'is being deleted', because: 'the namespace controller first deletes the objects in it' };
-    if (found[0]?.type === 'NamespaceDeletionDiscoveryFailure')
-      return {
-        state,
-        because: first,
-        next: inCluster('Repair or delete each APIService that is not available', 'kubectl get apiservices'),
-      };
+    if (first === undefined) return namespaceCauses.emptying();
+    if (found[0]?.type === 'NamespaceDeletionDiscoveryFailure') return namespaceCauses.discoveryFails({ first });
     const isHeld = found[0]?.type === 'NamespaceFinalizersRemaining';
-    const next = isHeld
-      ? inCluster(
-          'Find the objects with finalizers',
-          `kubectl get all,pvc,configmap -n ${metadata.name} -o custom-columns=KIND:.kind,NAME:.metadata.name,FINALIZERS:.metadata.finalizers`,
-        )
-      : inCluster('List what is left', `kubectl get all,pvc,configmap -n ${metadata.name}`);
-    return { state, because: first, steps: others, next };
+    return namespaceCauses.contentRemains({ isHeld, name: metadata.name, first, others });
   },
 });
 

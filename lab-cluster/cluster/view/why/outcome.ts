@@ -13,6 +13,7 @@ import { podVersions } from '../pod-version.ts';
 import { workloadCounts } from '../workload-counts.ts';
 import { ownedBy, podsBehind } from './owned-pods.ts';
 import type { Facts, WhySource } from './question.ts';
+import { absentKubelet } from './absent-kubelet.ts';
 
 /** Follows the object's name. Undefined if its status tells nothing. */
 export function healthyState(object: KubeObject, source: WhySource): string | undefined {
@@ -20,7 +21,10 @@ export function healthyState(object: KubeObject, source: WhySource): string | un
   switch (object.kind) {
     case 'Pod':
       if ((object as Pod).status.phase === 'Succeeded') return 'has completed';
-      return isPodReady(object as Pod) ? 'is running and ready' : undefined;
+      if (!isPodReady(object as Pod)) return undefined;
+      return absentKubelet(source, (object as Pod).spec.nodeName ?? '') === undefined
+        ? 'is running and ready'
+        : 'was ready when its kubelet last reported';
     case 'Deployment':
     case 'ReplicaSet':
     case 'StatefulSet':

@@ -3,7 +3,7 @@ import type { ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { containerEnd } from './container-end.ts';
 import { defineQuestion } from './question.ts';
-import { counted } from '../../../base/text/phrases.ts';
+import { restartCauses } from './wording/pod-restarted.ts';
 
 /** After this time the kubelet, too, forgets the back-off of a container. */
 const RECOVERED_MS = 600_000;
@@ -24,8 +24,12 @@ export const podRestarted = defineQuestion<Pod>({
 
     const isOver = source.dateMs - parseDateMs(end.finishedAt ?? status.state?.running?.startedAt ?? '') > RECOVERED_MS;
     const isInLoop = looping !== undefined && !isOver;
-    const state = isInLoop ? 'keeps restarting' : `is running again after ${counted(status.restartCount, 'restart')}`;
-    return { state, ...found, ...(looping === undefined && { isPast: true }), ...(isOver && { isHarmless: true, isExamined: true }) };
+    return {
+      ...found,
+      ...restartCauses.restarted({ isInLoop, restartCount: status.restartCount, found }),
+      ...(looping === undefined && { isPast: true }),
+      ...(isOver && { isHarmless: true, isExamined: true }),
+    };
   },
 });
 

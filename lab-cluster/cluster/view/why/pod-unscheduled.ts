@@ -3,18 +3,13 @@ import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-
 import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
 import { isPodTerminal, podCondition } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { safe } from '../../../base/text/repair-harm.ts';
 import { absentComponent } from './absent-component.ts';
 import { lackingResourceIn, mistakesReportedIn, schedulingCause } from './kubernetes-messages.ts';
 import { missingDevice } from './missing-device.ts';
 import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
-import { unfitNodes } from './unfit-nodes.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import { unfitText } from './unfit-reasons.ts';
-import { inNamespace } from './words.ts';
-
-const STATE = 'is pending';
-const DEFAULT_SCHEDULER = 'default-scheduler';
+import { obstaclesOf } from './unfit-nodes.ts';
+import { DEFAULT_SCHEDULER, schedulingCauses } from './wording/pod-unscheduled.ts';
+import { inState } from './wording/shared.ts';
 
 export const podUnscheduled = defineQuestion<Pod>({
   kinds: ['Pod'],
@@ -24,30 +19,22 @@ export const podUnscheduled = defineQuestion<Pod>({
     if (spec.nodeName || isPodTerminal(pod)) return undefined;
     const gates = (spec.schedulingGates ?? []).map(({ name }) => name);
     if (gates.length > 0) {
-      return {
-        state: STATE,
-        because:
-          gates.length === 1 ? `its scheduling gate ${gates[0]} is still set` : `its scheduling gates ${listed(gates)} are still set`,
-        steps: ['The scheduler ignores a pod until the last of its gates is removed'],
-        next: safe('Remove spec.schedulingGates', `kubectl edit pod ${metadata.name}${inNamespace(metadata)}`),
-      };
+      return schedulingCauses.gated({ gates, metadata });
     }
     const idle = withoutScheduler(pod, source);
     if (idle !== undefined) return idle;
     const scheduled = podCondition(pod, 'PodScheduled');
     const device = missingDevice(pod, source);
-    if (device !== undefined) return { cause: 'device-claim-invalid', ...device, state: STATE, hasCause: true };
+    if (device !== undefined) return { cause: 'device-claim-invalid', ...inState('pending', device), hasCause: true };
     if (scheduled?.status !== 'False' || (status.nominatedNodeName && !hasWeakerPods(pod, source))) {
       // The scheduler sets no condition while it waits for a volume. A provisioner that only takes time is not a cause.
       const claim = claimFinding(pod, source, ask);
-      const because = status.nominatedNodeName
-        ? `the scheduler has chosen ${status.nominatedNodeName}, but has not bound the pod yet`
-        : 'the scheduler has not chosen a node yet';
-      return claim && !claim.awaitsController ? claim : { state: STATE, cause: 'controller-pending', because };
+      return claim && !claim.awaitsController
+        ? claim
+        : { ...schedulingCauses.undecided({ nominatedNodeName: status.nominatedNodeName }), cause: 'controller-pending' };
     }
     if (status.nominatedNodeName) {
-      const because = `it is waiting for lower-priority pods to leave ${status.nominatedNodeName}`;
-      return { state: STATE, isTransient: true, because, steps: ['The scheduler evicts them, because no node had room'] };
+      return { ...schedulingCauses.preempting({ nominatedNodeName: status.nominatedNodeName }), isTransient: true };
     }
     return claimFinding(pod, source, ask) ?? unfit(pod, source, scheduled.message ?? scheduled.reason ?? '');
   },
@@ -63,23 +50,14 @@ function hasWeakerPods({ spec, status }: Pod, source: WhySource): boolean {
 function withoutScheduler({ spec, status }: Pod, source: WhySource): Finding | undefined {
   const { schedulerName = DEFAULT_SCHEDULER } = spec;
   if (schedulerName !== DEFAULT_SCHEDULER && status.conditions?.some(({ type }) => type === 'PodScheduled') !== true) {
-    return {
-      state: STATE,
-      because: `no scheduler named ${schedulerName} has looked at it`,
-      steps: [`The cluster's own scheduler takes pods whose spec.schedulerName is ${DEFAULT_SCHEDULER}, or that of another profile`],
-      awaitsController: true,
-      next: safe('Remove spec.schedulerName, or run that scheduler'),
-    };
+    return { ...schedulingCauses.otherScheduler({ schedulerName }), awaitsController: true };
   }
   const error = source.startError('kube-scheduler');
   if (error !== undefined) {
-    const next = safe('Correct the ConfigMap kube-scheduler in the namespace kube-system: the scheduler tries again every 10 s');
-    return { state: STATE, cause: 'component-down', because: `the scheduler cannot start: ${error}`, next };
+    return { ...schedulingCauses.schedulerCannotStart({ error }), cause: 'component-down' };
   }
   const absent = schedulerName === DEFAULT_SCHEDULER ? absentComponent(source, 'kube-scheduler') : undefined;
-  return (
-    absent && { state: STATE, cause: 'component-down', because: `${absent.because}, so nothing chooses its node`, next: absent.repair }
-  );
+  return absent && { ...schedulingCauses.noScheduler({ absent }), cause: 'component-down' };
 }
 
 /** A claim that is not bound keeps the pod from every node. */
@@ -90,26 +68,23 @@ function claimFinding(pod: Pod, source: WhySource, ask: Ask): Finding | undefine
     if (claim === undefined) continue;
     const found = claim.status.phase === 'Bound' ? undefined : ask(claim);
     if (found === undefined || found.isHarmless === true) continue;
-    return { ...found, state: STATE, because: `its claim ${claim.metadata.name} ${found.state}: ${found.because}` };
+    return { ...found, ...schedulingCauses.claimUnbound({ found, claimName: claim.metadata.name }) };
   }
   return undefined;
 }
 
 function unfit(pod: Pod, source: WhySource, message: string): Finding {
-  const { steps, next } = unfitNodes(pod, source, message);
+  const obstacles = obstaclesOf(pod, source, message);
+  const decision = source.decision(pod);
   // The end of the message says that preemption does not help, which is only interesting with priorities.
-  const because = message
+  const reasons = message
     .replace(/ (?:(?:no new claims to deallocate|still not schedulable|\w+ of ResourceClaim completed), )?preemption: .*$/s, '')
     .replace(/\.$/, '');
   return {
-    state: STATE,
+    ...schedulingCauses.noNodeFits({ reasons, obstacles, decision }),
     cause: schedulingCause(message),
-    headline: unfitText(because),
     ...unfitField(pod, message),
-    because,
-    steps,
-    next,
-    symptom: { kind: 'pending', lines: [because] },
+    symptom: { kind: 'pending', lines: [reasons] },
     hasCause: true,
   };
 }

@@ -5,15 +5,14 @@ import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
-import type { Advice } from '../../../base/text/repair-harm.ts';
 import type { Application } from '../../../clients/application/application.ts';
 import type { AssumptionName, Mistake, Outcome } from '../../../clients/application/model-types.ts';
-import type { PolicyDrop } from '../../../components/network/packet-walk-types.ts';
 import type { ComponentProblem } from '../../../components/client/settings/component-problems.ts';
+import type { PolicyDrop } from '../../../components/network/packet-walk-types.ts';
 import type { StartProblem } from '../../../components/node/images/conditions/condition-types.ts';
 import type { SchedulerTable } from '../../../components/scheduler/table-types.ts';
 import type { ObservedName } from './cause-names.ts';
-import type { Brief } from './why-types.ts';
+import type { Advised, Clause, Diagnosed, Words } from './diagnosis.ts';
 
 /** These become the `Cause` of the answer. An object that passes on the finding of another one keeps them. */
 export interface Facts {
@@ -32,22 +31,14 @@ export interface Facts {
   readonly isAssumed?: true;
 }
 
-export interface Finding extends Facts {
-  /** The state, to follow the object's name: `is pending`. */
-  readonly state: string;
-  /** The cause, as a clause without an end: `no pod has the label app=shoop; app=shop exists`. */
-  readonly because: string;
-  /** The facts that lead to the cause, nearest first. */
-  readonly steps?: readonly string[];
-  /** What the user can do next: a sentence, or a command. */
-  readonly next?: Advice;
-  /** Fewer words for `because`, for a card. */
-  readonly headline?: string;
-  /** Owners pass it on unchanged. */
-  readonly brief?: Brief;
+/** The cause of an object's state. */
+export type Finding = Ground<Words>;
+
+/** A cause that several states can have. */
+export interface Ground<W = Clause> extends Facts, Diagnosed<W> {
   /** What `isAssumed` rests on. Default: `limit`. */
   readonly assumption?: AssumptionName;
-  /** `next` brings this node back. */
+  /** Its repair brings this node back. */
   readonly lostNode?: string | undefined;
   /** Some of the requests to a Gateway or a route still arrive. */
   readonly isPartial?: boolean;
@@ -55,7 +46,7 @@ export interface Finding extends Facts {
   readonly isPast?: true;
   /** A healthy object passes through this state too. */
   readonly isTransient?: true;
-  /** `because` names a cause already, so only a sure mistake adds to it. */
+  /** The rule has found a cause already, so only a sure mistake adds to it. */
   readonly hasCause?: true;
   /** The search for the cause is done. Owners pass the finding on. */
   readonly isExamined?: true;
@@ -69,12 +60,10 @@ export interface Finding extends Facts {
   readonly isHarmless?: true;
 }
 
-export interface Remark {
+export interface Remark extends Diagnosed<Words & Advised> {
   /** `may-fail` leaves the verdict open. */
   readonly outcome: Outcome | 'note';
-  readonly state: string;
-  readonly because: string;
-  readonly next: Advice;
+
   readonly facts?: Facts;
 }
 

@@ -3,31 +3,31 @@ import type { Service } from '../../../api/core/service/types.ts';
 import type { Ingress } from '../../../api/networking/ingress/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { type Harm, harmful, inCluster, NO_ADVICE } from '../../../base/text/repair-harm.ts';
+import type { Harm } from '../../../base/text/repair-harm.ts';
 import { settingsOf } from '../../../clients/application/container-settings.ts';
 import type { Mistake, Outcome } from '../../../clients/application/model-types.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import { databaseNotes } from './database-remarks.ts';
 import { lastErrorAnswer } from './causes/ingress-errors.ts';
-import { becauseOf, nearbyMistakes, ownMistakes } from './mistakes.ts';
+import { databaseNotes } from './database-remarks.ts';
+import { nearbyMistakes, ownMistakes } from './mistakes.ts';
 import { podsBehind } from './owned-pods.ts';
 import { type Ask, factsChain, type Finding, type Remark, type WhySource } from './question.ts';
 import { awaitedPort } from './service-port-closed.ts';
+import { remarkedCauses } from './wording/remarks.ts';
+import { causeKey } from '../../../clients/application/cause-key.ts';
 
 const MAX_REMARKS = 5;
 
 export function remarksOf(object: KubeObject, finding: Finding | undefined, source: WhySource, ask: Ask): readonly Remark[] {
   const stated = factsChain(finding);
-  const said = new Set(stated.map(({ mistake }) => mistake?.because));
-  const isNew = ({ because }: Mistake): boolean => !said.has(because);
+  const said = new Set(stated.map(({ mistake }) => mistake && causeKey(mistake)));
+  const isNew = (mistake: Mistake): boolean => !said.has(causeKey(mistake));
   const isOtherCall = ({ facts }: Remark): boolean =>
     !stated.some(
       ({ subject, mistake }) => subject === facts?.behind?.subject || (mistake !== undefined && mistake === facts?.behind?.mistake),
     );
   const remark = (mistake: Mistake, outcome: Outcome): Remark => {
-    const state = outcome === 'fails' ? mistake.state : outcome === 'can-hang' ? 'can hang' : 'may fail';
-    return { outcome, state, because: becauseOf(mistake, object), next: mistake.repair, facts: { cause: 'mistake', mistake } };
+    return { ...remarkedCauses.mistake({ outcome, mistake, object }), outcome, facts: { cause: 'mistake', mistake } };
   };
   // Whether the mistake of another object hits this one depends on what its program does.
   const nearby = nearbyMistakes(object, source).filter(isNew);
@@ -53,16 +53,19 @@ function failingCalls(object: KubeObject, source: WhySource, ask: Ask): readonly
   return [...services].slice(0, MAX_REMARKS).flatMap((service) => {
     const found = ask(service);
     if (found === undefined || found.isAssumed === true) return [];
-    const state = `calls Service ${service.metadata.name}, which ${found.state}`;
     return [
-      { outcome: 'note', state, because: found.because, next: found.next ?? NO_ADVICE, facts: { cause: 'call-fails', behind: found } },
+      {
+        ...remarkedCauses.calledServiceFails({ serviceName: service.metadata.name, found }),
+        outcome: 'note',
+        facts: { cause: 'call-fails', behind: found },
+      },
     ];
   });
 }
 
 function lateServer(object: KubeObject, source: WhySource): readonly Remark[] {
-  const because = object.kind === 'Service' ? awaitedPort(object as Service, source) : undefined;
-  return because === undefined ? [] : [{ outcome: 'may-fail', state: 'may fail', because, next: NO_ADVICE, facts: { cause: 'starting' } }];
+  const port = object.kind === 'Service' ? awaitedPort(object as Service, source) : undefined;
+  return port === undefined ? [] : [{ ...remarkedCauses.portNotOpenYet({ port }), outcome: 'may-fail', facts: { cause: 'starting' } }];
 }
 
 /** An API server keeps its connection to etcd, so it notices invalid certificates only when it next connects. */
@@ -70,12 +73,7 @@ function lateFaults({ kind, metadata: { namespace, name } }: KubeObject, source:
   const faults = kind === 'Pod' && namespace === 'kube-system' ? (source.activeFaults?.() ?? []) : [];
   return faults
     .filter(({ concerns }) => concerns.includes(`static-pod/${name}`))
-    .map(({ title, repair }) => ({
-      outcome: 'may-fail',
-      state: 'may fail',
-      because: title,
-      next: inCluster(repair),
-    }));
+    .map((fault) => ({ ...remarkedCauses.activeFault({ fault }), outcome: 'may-fail' }));
 }
 
 /** A container reads its variables once, at its start. */
@@ -92,17 +90,18 @@ function staleVariables(object: KubeObject, source: WhySource): readonly Remark[
     );
     const origin = stale[0]?.[1].source?.object;
     if (origin === undefined) return [];
-    const changed = `${origin.kind} ${origin.metadata.name} has changed ${listed(stale.map(([name]) => name))}`;
-    const because = `${changed} since container ${placed.container.name} started, and a container reads its variables only then`;
+    const names = stale.map(([name]) => name);
+    const harm = restartHarm(source.application().around.topOwner(object));
     return [
       {
+        ...remarkedCauses.staleVariables({
+          kind: origin.kind,
+          originName: origin.metadata.name,
+          names,
+          containerName: placed.container.name,
+          harm,
+        }),
         outcome: 'note',
-        state: 'runs with old values',
-        because,
-        next: harmful(
-          restartHarm(source.application().around.topOwner(object)),
-          'Replace the pods, for example with kubectl rollout restart',
-        ),
       },
     ];
   });

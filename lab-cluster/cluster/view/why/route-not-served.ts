@@ -1,28 +1,18 @@
 // Why does an HTTPRoute not answer? Its Gateway is missing, refuses it or does not work, or a backend is invalid or does not answer.
 import {
-  GATEWAY_GROUP,
   type Gateway,
+  GATEWAY_GROUP,
   type GatewayClass,
   gatewayKeyOf,
   type HttpRoute,
   type ParentReference,
 } from '../../../api/gateway/types.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
-import { type KubeObject, keyOf } from '../../../api/shared/object/object.ts';
-import { safe } from '../../../base/text/repair-harm.ts';
-import { clauseOf, isCurrent, isOfGatewayApi, unseen } from './gateway-not-programmed.ts';
+import { keyOf, type KubeObject } from '../../../api/shared/object/object.ts';
+import { isCurrent, isOfGatewayApi, unseen } from './gateway-not-programmed.ts';
 import { lostBehindProxy } from './packet-lost.ts';
 import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
-
-const STATE = 'receives no requests';
-
-const ADVICE: Readonly<Record<string, string>> = {
-  NoMatchingParent: 'Correct sectionName or port in spec.parentRefs',
-  NotAllowedByListeners: 'Allow the namespace in allowedRoutes of the listener, or move the route',
-  NoMatchingListenerHostname: 'Use a host name that the listener covers',
-  BackendNotFound: 'Correct the name and port in backendRefs. Use the Service port, not the container port',
-  RefNotPermitted: 'Create a ReferenceGrant in the namespace of the Service',
-};
+import { routeCauses } from './wording/route-not-served.ts';
 
 export const routeNotServed = defineQuestion<HttpRoute>({
   kinds: ['HTTPRoute'],
@@ -30,12 +20,12 @@ export const routeNotServed = defineQuestion<HttpRoute>({
   answer(route, source, ask) {
     if (!isOfGatewayApi(route)) return undefined;
     const { parentRefs = [] } = route.spec;
-    if (parentRefs.length === 0) return { state: STATE, because: 'it names no Gateway', next: safe('Name a Gateway in spec.parentRefs') };
+    if (parentRefs.length === 0) return routeCauses.noParent();
     for (const parent of parentRefs) {
       const found = parentFinding(route, parent, source, ask);
       if (found !== undefined)
         return found.isPartial !== true && found.cause !== 'controller-pending' && parentRefs.length > 1
-          ? { ...found, state: `${STATE} from ${parent.name}` }
+          ? { ...found, ...routeCauses.oneParentFails({ found, parentName: parent.name }) }
           : found;
     }
     return backendFinding(route, source, ask);
@@ -44,29 +34,18 @@ export const routeNotServed = defineQuestion<HttpRoute>({
 
 function parentFinding(route: HttpRoute, parent: ParentReference, source: WhySource, ask: Ask): Finding | undefined {
   const key = gatewayKeyOf(route, parent);
-  if (key === undefined) return { state: STATE, because: `its parent ${parent.name} is not a Gateway, and only Gateways are simulated` };
+  if (key === undefined) return routeCauses.otherParentKind({ parentName: parent.name });
   const gateways = source.list<Gateway>(`gateways.${GATEWAY_GROUP}`);
   const gateway = gateways.find((each) => keyOf(each) === key);
   // The model names a Gateway that is missing.
   if (gateway === undefined) return undefined;
   const { conditions = [] } = route.status?.parents?.find(({ parentRef }) => deepEqual(parentRef, parent)) ?? {};
   const fault = isCurrent(route, conditions) ? conditions.find(({ status }) => status === 'False') : undefined;
-  if (fault !== undefined)
-    return {
-      state: fault.type === 'Accepted' ? STATE : 'answers with 500',
-      isPartial: fault.type !== 'Accepted',
-      because: clauseOf(fault),
-      next: safe(ADVICE[fault.reason ?? ''] ?? ''),
-    };
+  if (fault !== undefined) return { ...routeCauses.rejected({ fault }), isPartial: fault.type !== 'Accepted' };
   const found = usesOnlyWorkingListener(gateway, parent) ? undefined : ask(gateway);
   if (found !== undefined) {
     const isPartial = found.isPartial === true && parent.sectionName === undefined;
-    return {
-      ...found,
-      isPartial,
-      state: isPartial ? found.state : STATE,
-      because: `Gateway ${parent.name} ${found.state}: ${found.because}`,
-    };
+    return { ...found, ...routeCauses.gatewayFails({ found, isPartial, parentName: parent.name }), isPartial };
   }
   if (isCurrent(route, conditions)) return undefined;
   const classes = source.list<GatewayClass>(`gatewayclasses.${GATEWAY_GROUP}`);
@@ -83,8 +62,7 @@ function backendFinding({ metadata, spec }: HttpRoute, source: WhySource, ask: A
   for (const { name, namespace = metadata.namespace, weight } of (spec.rules ?? []).flatMap(({ backendRefs = [] }) => backendRefs)) {
     const service = weight === 0 ? undefined : source.list<KubeObject>('services', namespace).find((each) => each.metadata.name === name);
     const found = service && (ask(service) ?? lostBehindProxy(service, source));
-    if (found !== undefined)
-      return { ...found, state: 'has a backend that fails', because: `Service ${name} ${found.state}: ${found.because}` };
+    if (found !== undefined) return { ...found, ...routeCauses.backendFails({ found, name }) };
   }
   return undefined;
 }

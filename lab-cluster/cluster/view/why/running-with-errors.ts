@@ -1,12 +1,11 @@
 // Why does a workload not work although its pods are ready? They restart, or their programs report errors that the manifests explain.
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { NO_ADVICE } from '../../../base/text/repair-harm.ts';
 import { failedRemoteCall } from './causes/network-errors.ts';
+import { withoutSecretValues } from './hidden-secrets.ts';
 import { podsBehind } from './owned-pods.ts';
 import { defineQuestion } from './question.ts';
-import { quoted } from './words.ts';
-import { withoutSecretValues } from './hidden-secrets.ts';
+import { runningCauses } from './wording/running-with-errors.ts';
 
 /** A program that has printed more since its error has probably overcome it. */
 const NEWEST_LINES = 2;
@@ -26,13 +25,10 @@ export const podReportsError = defineQuestion<Pod>({
         const cause = failedRemoteCall(line, { pod, container, source, ask });
         if (cause === undefined || cause.isAssumed === true) continue;
         const output = withoutSecretValues(line, pod, source);
-        const because = `container ${name} prints ${quoted(output)}; the cause is that ${cause.because}`;
         return {
-          state: 'runs with errors',
+          ...runningCauses.printsError({ name, output, cause }),
           container: name,
           behind: cause.behind,
-          because,
-          next: cause.next ?? NO_ADVICE,
           symptom: { kind: 'waiting' },
           isExamined: true,
           isQuiet: true,
@@ -55,7 +51,7 @@ export const readyPodsFail = defineQuestion({
         const found = ask(pod);
         if (found?.symptom === undefined || found.isHarmless === true) return [];
         if (found.isPast === true && restartsOf(pod) < REPEATED_RESTARTS) return [];
-        return { ...found, state: 'has a pod that fails', because: `pod ${pod.metadata.name} ${found.state}: ${found.because}` };
+        return { ...found, ...runningCauses.readyPodFails({ found, podName: pod.metadata.name }) };
       });
     return failing.find(({ isPast }) => isPast !== true) ?? failing[0];
   },

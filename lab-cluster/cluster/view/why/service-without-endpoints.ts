@@ -4,11 +4,8 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
-import { inCluster, safe } from '../../../base/text/repair-harm.ts';
 import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
-import { inNamespace } from './words.ts';
-
-const STATE = 'has no endpoints';
+import { endpointCauses } from './wording/service-without-endpoints.ts';
 
 export const serviceWithoutEndpoints = defineQuestion<Service>({
   kinds: ['Service'],
@@ -30,42 +27,21 @@ function withoutPods(service: Service, source: WhySource, ask: Ask): Finding {
     .find(({ role }) => role === 'selects');
   const workload = link?.targets.find(({ kind }) => kind !== 'Pod');
   // The model leaves the link open if an operator may create the pods.
-  if (link?.state === 'unknown')
-    return { state: STATE, because: `kubelab cannot tell whether it would get pods: ${link.why}`, isAssumed: true };
-  if (workload === undefined)
-    return {
-      state: STATE,
-      because: 'the pods with its labels have ended',
-      next: inCluster('', `kubectl get pods${inNamespace(service.metadata)}`),
-    };
+  if (link?.state === 'unknown') return { ...endpointCauses.podsUnknown({ why: link.why }), isAssumed: true };
+  if (workload === undefined) return endpointCauses.podsEnded({ metadata: service.metadata });
   const { kind, metadata } = workload;
   const found = ask(workload);
-  if (found !== undefined) return { ...found, state: STATE, because: `${kind} ${metadata.name} ${found.state}: ${found.because}` };
+  if (found !== undefined) return { ...found, ...endpointCauses.workloadFails({ found, kind, name: metadata.name }) };
   if (link?.targets.every((each) => valueAt(each, ['spec', 'replicas']) === 0))
-    return {
-      state: STATE,
-      cause: 'scaled-to-zero',
-      because: 'its workload is scaled to 0 replicas',
-      next: safe('Raise replicas, unless that is intended'),
-    };
-  return {
-    state: STATE,
-    because: `${kind} ${metadata.name} has the right labels, but no pods`,
-    next: inCluster('Find out why', `kubectl describe ${kind.toLowerCase()} ${metadata.name}${inNamespace(metadata)}`),
-  };
+    return { ...endpointCauses.scaledToZero(), cause: 'scaled-to-zero' };
+  return endpointCauses.noPods({ kind, metadata });
 }
 
 function unready({ spec, metadata }: Service, selected: readonly Pod[], ask: Ask): Finding | undefined {
   if (spec.publishNotReadyAddresses === true || selected.some(isPodReady)) return undefined;
-  const state = 'has no ready endpoints';
   for (const pod of selected) {
     const found = ask(pod);
-    if (found !== undefined) return { ...found, state, because: `its pod ${pod.metadata.name} ${found.state}: ${found.because}` };
+    if (found !== undefined) return { ...found, ...endpointCauses.podFails({ found, podName: pod.metadata.name }) };
   }
-  return {
-    state,
-    because: 'none of its pods is ready yet',
-    isTransient: true,
-    next: inCluster('', `kubectl get pods${inNamespace(metadata)}`),
-  };
+  return { ...endpointCauses.podsStarting({ metadata }), isTransient: true };
 }

@@ -3,20 +3,13 @@ import { allContainers } from '../../../api/core/pod/spec/used-features.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { harmful } from '../../../base/text/repair-harm.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
 import type { StartProblem } from '../../../components/node/images/conditions/condition-types.ts';
 import { mountFieldOf } from './causes/failure.ts';
+import { withoutSecretValues } from './hidden-secrets.ts';
 import { ownedBy } from './owned-pods.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
-import { withoutSecretValues } from './hidden-secrets.ts';
-
-const STATES: Readonly<Record<StartProblem['effect'], string>> = {
-  exit: 'cannot start',
-  ignored: 'ignores a setting',
-  loopback: 'serves no other pod',
-  refuse: 'serves no other pod',
-};
+import { imageCauses } from './wording/start-condition.ts';
 
 export const startCondition = defineQuestion<Pod>({
   kinds: ['Pod'],
@@ -44,7 +37,7 @@ export const startConditionOfService = defineQuestion<Service>({
     const selected = source.application().around.selected(metadata.namespace, { matchLabels: selector });
     const pods = selected.flatMap(({ object }) => (object.kind === 'Pod' && keepsData(object, source) ? [object as Pod] : []));
     const finding = pods.map((pod) => findingOf(pod, source, ['loopback', 'refuse'])).find((each) => each !== undefined);
-    return finding && { ...finding, state: 'leads to a server that rejects its clients' };
+    return finding && { ...finding, ...imageCauses.rejectsClients({ finding }) };
   },
 });
 
@@ -63,7 +56,7 @@ function findingOf(pod: Pod, source: WhySource, effects?: readonly StartProblem[
   for (const { name, state, restartCount } of [...initContainerStatuses, ...containerStatuses]) {
     const problem = source.startProblem?.(pod, name);
     if (problem === undefined || effects?.includes(problem.effect) === false) continue;
-    const { effect, cause, repair, path } = problem;
+    const { effect, path } = problem;
     const container = allContainers(pod.spec).find((each) => each.name === name);
     // Other containers of the pod reach a server on 127.0.0.1.
     if ((effect === 'loopback' || effect === 'refuse') && containerStatuses.length > 1) continue;
@@ -76,13 +69,10 @@ function findingOf(pod: Pod, source: WhySource, effects?: readonly StartProblem[
             .map((line) => withoutSecretValues(line, pod, source))
         : [];
     return {
-      state: isRestarting ? 'keeps restarting' : STATES[effect],
+      ...imageCauses.conditionHolds({ isRestarting, problem, name, words }),
       subject: pod,
       container: name,
       field: path === undefined || container === undefined ? [] : mountFieldOf([path], container),
-      because: `in container ${name}, ${cause}`,
-      steps: words.length === 0 ? [] : [`Its last output was “${words.join(' ')}”`],
-      next: harmful(problem.harm ?? 'none', repair),
       isOfProgram: true,
       ...(effect !== 'exit' && { isQuiet: true }),
     };

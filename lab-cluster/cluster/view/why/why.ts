@@ -1,6 +1,6 @@
 // Says why an object is in its state: its verdict, one sentence, the facts behind it, and what the user can do.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { inCluster, NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
+import { inCluster, NO_ADVICE } from '../../../base/text/repair-harm.ts';
 import { bugText } from '../../../clients/application/application.ts';
 import type { Repair } from '../../../clients/application/model-types.ts';
 import { withDistinctKind } from '../namesake.ts';
@@ -10,18 +10,20 @@ import { assumptionsOf, assumptionsOfAnswer } from './assumptions.ts';
 import { causeOfFinding } from './cause-of-finding.ts';
 import { chainOf, mistakeIdentityOf } from './cause.ts';
 import { withCause } from './causes/find-cause.ts';
+import { wordsOf } from './diagnosis.ts';
 import { placeOf } from './faulty-field.ts';
-import { withWrittenMistake, ownMistakes } from './mistakes.ts';
+import { withInventedContent } from './invented-content.ts';
+import { ownMistakes, withWrittenMistake } from './mistakes.ts';
+import { healthyState, stuckRollout } from './outcome.ts';
 import type { Finding, Remark, WhySource } from './question.ts';
 import { questions } from './registry.ts';
 import { remarksOf } from './remarks.ts';
-import { shortAnswerOf, withBrief } from './short-answer.ts';
-import { standingOf, isWaiting } from './standing.ts';
+import { shortAnswerOf } from './short-answer.ts';
+import { isWaiting, standingOf } from './standing.ts';
 import { isUncertain, isUnserved } from './uncertainty.ts';
 import type { Why } from './why-types.ts';
+import { examinedCauses } from './wording/examined.ts';
 import { sentence } from './words.ts';
-import { withInventedContent } from './invented-content.ts';
-import { healthyState, stuckRollout } from './outcome.ts';
 
 export type { Why };
 
@@ -78,8 +80,9 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
     const status = risk !== undefined && texts.isOnlyStored ? [] : [texts.state];
     const steps = [...status, ...others.map(remarkText), ...named];
     if (risk !== undefined) {
-      const state = risk.outcome === 'can-hang' ? 'can hang later' : risk.state;
-      return { ...common, text: sentence(`${name} ${state}: ${risk.because}`), steps, ...advising(risk.next), hasRisk: true };
+      const words = wordsOf(risk);
+      const state = risk.outcome === 'can-hang' ? 'can hang later' : words.state;
+      return { ...common, text: sentence(`${name} ${state}: ${words.because}`), steps, ...advising(words.next), hasRisk: true };
     }
     const text =
       first === undefined
@@ -87,18 +90,18 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
         : sentence(`${name} is only assumed to work: ${first.text}`);
     return { ...common, text, steps, next: first?.next ?? '' };
   }
-  const { state, because } = finding;
+  const { state, because, steps = [], next } = wordsOf(finding);
   const standing = standingOf(finding, stored, source, faults.length > 0);
   const outcome = isFound && standing === 'lasting' ? stuckRollout(object, finding, source) : undefined;
   const explained = {
     ...common,
     text: sentence(`${name} ${state}: ${because}`),
-    steps: [...(outcome === undefined ? [] : [outcome]), ...(finding.steps ?? []).map(sentence), ...remarks.map(remarkText), ...named],
+    steps: [...(outcome === undefined ? [] : [outcome]), ...steps.map(sentence), ...remarks.map(remarkText), ...named],
     standing,
     ...(outcome !== undefined && { outcome }),
     short: shortAnswerOf(finding, object),
   };
-  if (!isFound) return { ...explained, ...advising(finding.next) };
+  if (!isFound) return { ...explained, ...advising(next) };
   const fault = faults.at(-1);
   // The advice for a lost node undoes its fault too, and says what happens otherwise.
   const isUndone = fault === undefined || (finding.lostNode !== undefined && fault.concerns.includes(`node/${finding.lostNode}`));
@@ -108,7 +111,7 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
     verdict: isBroken ? 'broken' : isWaiting(standing, stored, finding) ? 'waiting' : common.verdict,
     ...(isBroken || standing === 'transient' ? { isProblem: true } : { hasRisk: true }),
     because,
-    ...advising(isUndone ? finding.next : inCluster(fault.repair)),
+    ...advising(isUndone ? next : inCluster(fault.repair)),
     ...(named.length > 0 && { faults: named }),
 
     ...(isUncertain(stored, cause, hasGap, source.application()) && { isUncertain: true }),
@@ -121,7 +124,8 @@ function advising({ edits: _edits, ...repair }: Repair = NO_ADVICE): Pick<Why, '
   return { next: repair.text, ...(repair.text !== '' && { repair }) };
 }
 
-function remarkText({ state, because, next }: Remark): string {
+function remarkText(remark: Remark): string {
+  const { state, because, next } = wordsOf(remark);
   return `${sentence(`Also, it ${state}: ${because}`)} ${sentence(next.text)}`.trim();
 }
 
@@ -146,7 +150,12 @@ class Inquiry {
       const found = answer(object, this.#source, ask);
       if (found === undefined) continue;
       const observed = { cause, subject: object, ...this.#withoutBlame(found, object) };
-      const examined = withCause(withBrief(observed, object), object, this.#source, ask);
+      const examined = withCause(
+        { ...observed, ...examinedCauses.observed({ finding: observed, kind: object.kind }) },
+        object,
+        this.#source,
+        ask,
+      );
 
       const finding = withInventedContent(withWrittenMistake(examined, object, this.#source), object, this.#source);
       const isOver = finding.isHarmless === true || finding.isPast === true;
@@ -174,10 +183,8 @@ class Inquiry {
     return assumption === undefined
       ? finding
       : {
-          state: finding.state,
+          ...examinedCauses.unsimulatedController({ finding, assumption }),
           cause: 'not-simulated',
-          because: assumption.text,
-          next: safe(assumption.next),
           assumption: assumption.name,
           isAssumed: true,
         };

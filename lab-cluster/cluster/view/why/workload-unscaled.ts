@@ -1,6 +1,7 @@
 // Why does a workload with all its pods not follow its load? Its autoscaler has a problem.
 import type { HorizontalPodAutoscaler } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import { defineQuestion } from './question.ts';
+import { scalingCauses } from './wording/workload-unscaled.ts';
 
 export const workloadUnscaled = defineQuestion({
   kinds: ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController'],
@@ -9,6 +10,6 @@ export const workloadUnscaled = defineQuestion({
     const autoscalers = source.list<HorizontalPodAutoscaler>('horizontalpodautoscalers', metadata.namespace);
     const own = autoscalers.find(({ spec }) => spec.scaleTargetRef.kind === kind && spec.scaleTargetRef.name === metadata.name);
     const found = own && ask(own);
-    return found && { ...found, state: 'is not scaled', because: `its autoscaler ${own?.metadata.name} ${found.state}: ${found.because}` };
+    return found && { ...found, ...scalingCauses.autoscalerFails({ found, ownName: own?.metadata.name }) };
   },
 });

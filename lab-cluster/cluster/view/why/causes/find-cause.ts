@@ -1,12 +1,11 @@
 // Goes from a symptom to its cause: the mistake of the model that explains it, or else what the error message says about the manifest.
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
-import { NO_ADVICE } from '../../../../base/text/repair-harm.ts';
 import type { Mistake } from '../../../../clients/application/model-types.ts';
 import { workloadOf } from '../../../../clients/application/workload.ts';
-import { becauseOf, containerOf, nearbyMistakes, ownMistakes } from '../mistakes.ts';
+import { containerOf, nearbyMistakes, ownMistakes } from '../mistakes.ts';
 import type { Ask, Finding, Symptom, WhySource } from '../question.ts';
-import { briefOf } from '../short-answer.ts';
+import { examinedCauses } from '../wording/examined.ts';
 import { isQuotedIn, isShownAs } from './confirmed-mistakes.ts';
 import type { Reading } from './failure.ts';
 import { causeInErrors } from './read-errors.ts';
@@ -53,27 +52,19 @@ export function withCause(finding: Finding, object: KubeObject, source: WhySourc
   const sure = shown.find(isCertain) ?? shown[0];
   const certain = read === undefined || read.isAssumed === true ? fitting.find(isCertain) : undefined;
   const mistake = sure ?? certain ?? (read === undefined && finding.hasCause !== true ? fitting.find(mayExplain) : undefined);
-  const cause: Reading | undefined = mistake === undefined ? read : { because: becauseOf(mistake, object), next: mistake.repair };
+  const cause: Reading | undefined = mistake === undefined ? read : examinedCauses.mistake({ mistake, object });
   if (cause === undefined) return { ...finding, isExamined: true };
   const isGuess = mistake !== undefined && sure === undefined && certain === undefined;
   // The message about a missing object or a LimitRange adds nothing to the mistake.
   const isRepeated =
     symptom.kind === 'config' || symptom.kind === 'mount' || mistake?.name === 'missing-claim' || mistake?.name === 'limit-range-violated';
-  const link = cause.isAssumed === true ? '' : `the ${isGuess ? 'probable ' : ''}cause is that `;
-  const because = isRepeated && !isGuess ? cause.because : `${finding.because}; ${link}${cause.because}`;
-  const parts =
-    cause.isAssumed === true
-      ? { limit: cause.because }
-      : { cause: cause.because, ...(!isGuess && { headline: finding.headline ?? cause.because }) };
   return {
     ...finding,
     ...(read?.cause && (mistake === undefined || isOwn) && { cause: read.cause }),
     field: finding.field ?? cause.field ?? [],
     mistake: mistake ?? cause.mistake,
     behind: cause.behind,
-    because,
-    brief: { ...briefOf(finding), because, ...parts },
-    next: cause.next ?? finding.next ?? NO_ADVICE,
+    ...examinedCauses.explained({ finding, cause, isGuess, isRepeated }),
     isExamined: true,
     ...(cause.isAssumed === true && { isAssumed: true }),
   };

@@ -1,13 +1,11 @@
 // Reads the errors of the network: a name that does not resolve, a refused or lost connection, a port that is taken.
 import type { Service } from '../../../../api/core/service/types.ts';
 import { nearestName } from '../../../../api/shared/names/nearest-name.ts';
-import { listed } from '../../../../base/text/phrases.ts';
-import { harmful, NO_ADVICE, safe } from '../../../../base/text/repair-harm.ts';
 import { ownMistakes } from '../mistakes.ts';
 import { podsBehind } from '../owned-pods.ts';
 import type { Finding } from '../question.ts';
-import { asClause } from '../words.ts';
-import type { Reading, Failure } from './failure.ts';
+import { networkCauses } from '../wording/network-errors.ts';
+import type { Failure, Reading } from './failure.ts';
 
 /** The forms of nginx, BusyBox, curl, Go, Node, Java, Python and the clients of databases. */
 const UNKNOWN_HOST = [
@@ -20,8 +18,7 @@ const UNKNOWN_HOST = [
 export function unknownHost(line: string, failure: Failure): Reading | undefined {
   const host = UNKNOWN_HOST.map((form) => form.exec(line)?.[1]).find((name) => name !== undefined);
   if (host === undefined) return undefined;
-  if (line.includes(`${host}:///`) || line.includes(`${host}://:`))
-    return { because: 'the URL has no host', next: safe('If a variable holds the host, check that the container has that variable') };
+  if (line.includes(`${host}:///`) || line.includes(`${host}://:`)) return networkCauses.noHost();
   const { pod, source } = failure;
   const own = pod.metadata.namespace ?? '';
   const written = host.replace(/\.$/, '');
@@ -37,64 +34,39 @@ export function unknownHost(line: string, failure: Failure): Reading | undefined
   const elsewhere = services.find(({ metadata }) => metadata.name === name)?.metadata.namespace;
   const isOfCluster =
     parts.length === 1 || written.includes('.svc') || source.list('namespaces').some((each) => each.metadata.name === namespace);
-  if (!isOfCluster)
-    return {
-      because: `${written} is outside the cluster, and the simulated internet has only a few hosts`,
-      next: NO_ADVICE,
-      isAssumed: true,
-    };
-  const because = `no Service ${name} exists in the namespace ${namespace}`;
-  if (elsewhere !== undefined) return { because: `${because}; it is in ${elsewhere}`, next: safe(`Use the name ${name}.${elsewhere}`) };
+  if (!isOfCluster) return { ...networkCauses.outsideHost({ written }), isAssumed: true };
+  if (elsewhere !== undefined) return networkCauses.otherNamespace({ name, namespace, elsewhere });
   const names = services.flatMap(({ metadata }) =>
     metadata.namespace === namespace && metadata.name !== 'kubernetes' ? [metadata.name] : [],
   );
   const near = nearestName(name, names) ?? names.find((each) => each.includes(name) || name.includes(each));
-  if (near !== undefined) return { because: `${because}; ${near} exists`, next: safe(`Use the name ${near}`) };
-  return {
-    because: names.length === 0 ? because : `${because}, which has ${listed(names)}`,
-    next: safe(`Create the Service ${name}, or correct the name`),
-  };
+  if (near !== undefined) return networkCauses.misspeltService({ name, namespace, near });
+  return networkCauses.noService({ name, namespace, names });
 }
 
 /** The Service exists, so the pod does not reach the cluster's DNS, or the name stands for pods. */
 function unresolved(service: Service, parts: readonly string[], { pod, source, ask }: Failure): Reading | undefined {
   const { hostNetwork, dnsPolicy = 'ClusterFirst' } = pod.spec;
-  if (hostNetwork === true && dnsPolicy === 'ClusterFirst')
-    return { because: 'a pod with hostNetwork uses the DNS server of its node', next: safe('Set dnsPolicy: ClusterFirstWithHostNet') };
-  if (dnsPolicy === 'Default' || dnsPolicy === 'None')
-    return { because: `with dnsPolicy ${dnsPolicy} the pod does not use the cluster's DNS server`, next: safe('Remove dnsPolicy') };
+  if (hostNetwork === true && dnsPolicy === 'ClusterFirst') return networkCauses.hostNetworkDns();
+  if (dnsPolicy === 'Default' || dnsPolicy === 'None') return networkCauses.otherDnsPolicy({ dnsPolicy });
   const lost = source.lostRequestOf(pod);
-  if (lost?.isUnexplained === true)
-    return { because: asClause(lost.verdict), next: safe('Let the pod reach CoreDNS on port 53, with UDP and TCP') };
+  if (lost?.isUnexplained === true) return networkCauses.queryLost({ lost });
   const { name } = service.metadata;
-  if (service.spec.clusterIP !== 'None')
-    return parts[0] === name
-      ? undefined
-      : {
-          because: `only a headless Service gives names to pods, and ${name} has a cluster IP`,
-          next: harmful('downtime', 'Set clusterIP: None'),
-        };
+  if (service.spec.clusterIP !== 'None') return parts[0] === name ? undefined : networkCauses.notHeadless({ name });
   const named = podsBehind(service, source).find(({ spec }) => spec.hostname === parts[0]);
   if (parts[1] === name && named !== undefined && named.spec.subdomain !== name)
     return {
+      ...networkCauses.wrongSubdomain({ name, parts, subdomain: named.spec.subdomain }),
       mistake: ownMistakes(named, source).find((each) => each.name === 'stateful-set-service'),
-      because: `Service ${name} gives names only to pods with the subdomain ${name}, and ${parts[0]} has ${named.spec.subdomain || 'none'}`,
-      next: harmful('downtime', `Set serviceName of the StatefulSet, or subdomain of the pod, to ${name}`),
     };
   const found = ask(service);
-  const because = `the headless Service ${name} gives names only to ready pods`;
-  if (found !== undefined && !podsBehind(service, source).includes(pod)) return failedCall(found, `${because}, and it`);
-  return {
-    because,
-    next: safe('If its pods must find each other before they are ready, set publishNotReadyAddresses: true in the Service'),
-  };
+  if (found !== undefined && !podsBehind(service, source).includes(pod))
+    return { ...networkCauses.headlessServiceFails({ name, found }), ...failedCall(found) };
+  return networkCauses.peersNotReady({ name });
 }
 
 function shortLookUp({ metadata: { name, namespace } }: Service): Reading {
-  return {
-    because: `Service ${name} exists, but nslookup in BusyBox after 1.28 fails if one of the search domains does not know the name`,
-    next: safe(`Look up the full name, ${name}.${namespace}.svc.cluster.local`),
-  };
+  return networkCauses.shortLookUp({ name, namespace });
 }
 
 const NO_CONNECTION =
@@ -109,48 +81,32 @@ export function noConnection(line: string, { pod, source, ask }: Failure): Readi
   if (service === undefined) {
     const hasSidecar = pod.spec.containers.length > 1 || pod.spec.initContainers?.some(({ restartPolicy }) => restartPolicy === 'Always');
     if (!(words.has('localhost') || words.has('127.0.0.1')) || hasSidecar) return undefined;
-    return { because: 'localhost is the pod itself, and no server listens there', next: safe('Use the name of a Service as the host') };
+    return networkCauses.localhost();
   }
   const port = Number(/(?::|port )(\d{2,5})\b(?![.:]\d)/.exec(line.replace(/\d\d:\d\d:\d\d/g, ''))?.[1] ?? 0);
   const ports = (service.spec.ports ?? []).map((each) => each.port);
   const { name } = service.metadata;
   if (port > 0 && ports.length > 0 && !ports.includes(port) && service.spec.clusterIP !== 'None')
-    return {
-      because: `Service ${name} has no port ${port}; it has ${listed(ports.map(String))}`,
-      next: safe('Use the port of the Service'),
-    };
+    return networkCauses.wrongServicePort({ name, port, ports });
   const found = ask(service);
-  return found && failedCall(found, `Service ${name}`);
-}
-
-function failedCall(behind: Finding, service: string): Reading {
-  const { state, because, next, isAssumed } = behind;
-  return { behind, because: `${service} ${state}: ${because}`, ...(next !== undefined && { next }), ...(isAssumed && { isAssumed }) };
+  return found && { ...networkCauses.serviceFails({ name, found }), ...failedCall(found) };
 }
 
 export function takenPort(line: string, { pod, container }: Failure): Reading | undefined {
   const port = /:(\d{2,5})\b(?![.:]\d)/.exec(line.replace(/\d\d:\d\d:\d\d/g, ''))?.[1];
-  if (/bind|listen/i.test(line) && /permission denied/i.test(line) && Number(port) < 1024)
-    return {
-      because: `only root may listen on port ${port} here`,
-      next: safe('Use a port above 1023, or add the capability NET_BIND_SERVICE'),
-    };
+  if (/bind|listen/i.test(line) && /permission denied/i.test(line) && Number(port) < 1024) return networkCauses.privilegedPort({ port });
   if (!/address (?:already )?in use|EADDRINUSE/i.test(line)) return undefined;
-  const what = port === undefined ? 'the port' : `port ${port}`;
   const others = pod.spec.containers.filter(({ name }) => name !== container.name).map(({ name }) => name);
-  if (others.length > 0)
-    return {
-      because: `the containers of a pod share one network, and ${what} is taken by container ${others.join(' or ')}`,
-      next: safe('Make one of the programs listen on another port, or run them in separate pods'),
-    };
+  if (others.length > 0) return networkCauses.portTakenInPod({ port, others });
   if (pod.spec.hostNetwork !== true) return undefined;
-  return {
-    because: `the pod has hostNetwork, and another program on ${pod.spec.nodeName} has ${what}`,
-    next: safe('Use another port, or remove hostNetwork'),
-  };
+  return networkCauses.portTakenOnNode({ port, nodeName: pod.spec.nodeName });
 }
 
 /** A program that keeps running often only waits for a server in its own pod. */
 export function failedRemoteCall(line: string, failure: Failure): Reading | undefined {
   return /localhost|127\.0\.0\.1/.test(line) ? undefined : (unknownHost(line, failure) ?? noConnection(line, failure));
+}
+
+function failedCall(behind: Finding): Pick<Reading, 'behind' | 'isAssumed'> {
+  return { behind, ...(behind.isAssumed && { isAssumed: true }) };
 }

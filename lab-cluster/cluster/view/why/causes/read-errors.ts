@@ -1,17 +1,16 @@
 // Finds the cause of a container's failure from what it printed, and from the requests that it sent.
 import type { Pod } from '../../../../api/core/pod/types.ts';
-import { inCluster, NO_ADVICE, safe } from '../../../../base/text/repair-harm.ts';
-import { DESCRIBE_IMAGE, definitionOf } from '../../../../clients/application/assumptions/known-image.ts';
+import { definitionOf } from '../../../../clients/application/assumptions/known-image.ts';
 import type { ObservedName } from '../cause-names.ts';
 import { refusalOf } from '../forbidden.ts';
 import type { Ask, Symptom, WhySource } from '../question.ts';
+import { programCauses } from '../wording/read-errors.ts';
 import { missingProgram, unexecutable, unknownOption } from './command-errors.ts';
-import { type Reading, type Failure, mountedAt, mountFieldOf, pathsIn, type Reader } from './failure.ts';
+import { type Failure, mountedAt, mountFieldOf, pathsIn, type Reader, type Reading } from './failure.ts';
 import { deniedWrite, faultyFile, missingFile, readOnlyWrite } from './file-errors.ts';
 import { noConnection, takenPort, unknownHost } from './network-errors.ts';
 import { failedProbe } from './probe-errors.ts';
 import { unwrittenFile } from './unwritten-file.ts';
-import { quoted } from '../words.ts';
 
 /** The exact ones first: many messages also name a file and a line. */
 const READERS: readonly (readonly [Reader, ObservedName])[] = [
@@ -33,12 +32,7 @@ const PROBE_READERS = READERS.filter(([read]) => [unwrittenFile, missingProgram,
 
 /** Longer lines are data, and the patterns would take long. */
 const MAX_CHARACTERS = 1_000;
-const LIMITED: Reading = {
-  cause: 'not-simulated',
-  because: 'kubelab cannot run this program, which does not mean that the manifest is wrong',
-  next: NO_ADVICE,
-  isAssumed: true,
-};
+const LIMITED: Reading = { ...programCauses.notSimulated(), cause: 'not-simulated', isAssumed: true };
 /** What follows when a package was not installed, or a server ignored a directive. */
 const AFTER_LIMIT = /: (?:command )?not found$|probe failed with statuscode/;
 
@@ -75,17 +69,11 @@ function unknownOwner(line: string, failure: Failure): Reading | undefined {
   const image = definitionOf(container, source.application().around);
   if (image?.project?.runs !== 'placeholder' || !/permission denied/i.test(line)) return undefined;
   if (pathsIn(line).some((path) => mountedAt(path, failure) !== undefined)) return undefined;
-  return {
-    because: `kubelab does not know who owns the files of ${container.image}, so this may work with the real image`,
-    next: NO_ADVICE,
-    isAssumed: true,
-  };
+  return { ...programCauses.unknownOwner({ image: container.image }), isAssumed: true };
 }
 
 function unprintedLimit([limit]: readonly string[]): Reading | undefined {
-  return limit === undefined
-    ? undefined
-    : { ...LIMITED, because: `it hit a limit of the simulation, so the manifest may be right: ${quoted(limit)}` };
+  return limit === undefined ? undefined : { ...programCauses.limitHit({ limit }), cause: 'not-simulated', isAssumed: true };
 }
 
 /** The real image may pass a probe that its placeholder fails, and may have a file that a script misses. */
@@ -94,21 +82,13 @@ function unknownProgram({ kind, lines = [] }: Symptom, { pod, container, source 
   if (found === undefined || 'missing' in found || found.definition.isUnlisted !== true) return undefined;
   const isPlaceholder = source.containers(pod).some((each) => each.name === container.name && each.isPlaceholder);
   if (kind === 'probe' ? !isPlaceholder : !/no such file|can't open/i.test(lines.at(-1) ?? '')) return undefined;
-  return {
-    because: `kubelab does not know the image ${container.image}, so this may work with the real one`,
-    next: safe(DESCRIBE_IMAGE),
-    isAssumed: true,
-  };
+  return { ...programCauses.unknownImage({ image: container.image }), isAssumed: true };
 }
 
 function lostRequest({ pod, source }: Failure): Reading | undefined {
   const lost = source.lostRequestOf(pod);
   if (lost?.isUnexplained !== true) return undefined;
-  return {
-    cause: 'call-fails',
-    because: `its last request got no answer: ${lost.verdict}`,
-    next: inCluster('Trace a packet hop by hop with "kubelab packet"'),
-  };
+  return { ...programCauses.requestLost({ lost }), cause: 'call-fails' };
 }
 
 /** Programs often print a usage text, a stack trace or the rest of a response after their error. */

@@ -1,7 +1,7 @@
 // A placeholder writes no files. A container that misses a file in a volume shared with one may work with the real image.
-import { safe } from '../../../../base/text/repair-harm.ts';
-import { DESCRIBE_IMAGE, definitionOf } from '../../../../clients/application/assumptions/known-image.ts';
-import { type Reading, type Failure, mountedAt, pathsIn } from './failure.ts';
+import { definitionOf } from '../../../../clients/application/assumptions/known-image.ts';
+import { sharedFileCauses } from '../wording/unwritten-file.ts';
+import { type Failure, mountedAt, pathsIn, type Reading } from './failure.ts';
 
 export function unwrittenFile(line: string, failure: Failure): Reading | undefined {
   const { pod, container, source } = failure;
@@ -10,11 +10,7 @@ export function unwrittenFile(line: string, failure: Failure): Reading | undefin
     if (other.name === container.name || other.command !== undefined) continue;
     const mount = other.volumeMounts?.find(({ name, readOnly }) => volumes.has(name) && readOnly !== true);
     if (mount === undefined || definitionOf(other, source.application().around)?.isUnlisted !== true) continue;
-    return {
-      because: `kubelab does not know the image ${other.image}, and assumes that it writes this file to volume ${mount.name}`,
-      next: safe(DESCRIBE_IMAGE),
-      isAssumed: true,
-    };
+    return { ...sharedFileCauses.unknownWriter({ image: other.image, mountName: mount.name }), isAssumed: true };
   }
   return undefined;
 }

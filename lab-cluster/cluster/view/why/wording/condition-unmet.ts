@@ -1,0 +1,24 @@
+// The sentences and repairs for the causes that condition-unmet.ts finds.
+import { inCluster } from '../../../../base/text/repair-harm.ts';
+import { namespaceOption } from '../../titles.ts';
+import { defineCauses } from '../diagnosis.ts';
+
+export const conditionCauses = defineCauses({
+  unmet: ({
+    text,
+    problem,
+    resource,
+    name,
+    namespace,
+  }: {
+    text: string;
+    problem: string;
+    resource: string;
+    name: string;
+    namespace: string;
+  }) => ({
+    state: `${text.startsWith('not ') ? 'is' : 'reports'} ${text}`,
+    because: problem.replace(/\.$/, ''),
+    next: inCluster('', `kubectl describe ${resource} ${name}${namespaceOption(namespace)}`),
+  }),
+});
