@@ -33,6 +33,7 @@ export const operatorPass = defineDecision<{
   isComplete: boolean;
 }>({
   name: 'operator.pass',
+  weight: ({ changes }) => (changes[0]?.verb === 'status' ? 'report' : 'stage'),
   outcome: ({ changes, isComplete }) => (changes.length > 0 ? 'acted' : isComplete ? 'unchanged' : 'waits'),
   words: ({ kind, key, changes, isComplete }) => ({
     saw: kind === undefined ? 'its container has started' : `${kind} ${key}`,

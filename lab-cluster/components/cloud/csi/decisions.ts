@@ -16,6 +16,7 @@ export const diskAttached = decisionType<{ volume: string; node: string }>('csi.
   did: `attached disk ${volume} to ${node}`,
   saw: `node ${node} needs volume ${volume}`,
   decided: 'attach its disk',
+  arrow: `attach disk to ${node}`,
   wrote: 'status of the VolumeAttachment',
 }));
 

@@ -36,6 +36,7 @@ export const markedUnreachable = decisionType<{ node: string; seconds: number; p
     because: `its kubelet sent no heartbeat for ${seconds} s`,
     saw: `no heartbeat from ${node} for ${seconds} s`,
     decided: 'set its conditions to Unknown',
+    arrow: `mark ${node} as unreachable`,
     wrote: `status of ${node}; ${counted(pods, 'pod')} marked not ready`,
     note: 'Its pods count as not ready, although their containers may still run.',
   }),
@@ -96,7 +97,7 @@ export const taintsChanged = decisionType<NodeHealth & { added: readonly Taint[]
     return {
       ...common,
       did: `tainted ${node}`,
-      because: `it ${listed(added.map(({ key }) => STATES[key] ?? 'has a problem'))}`,
+      because: `it ${listed([...new Set(added.map(({ key }) => STATES[key] ?? 'has a problem'))])}`,
       decided: `taint it with ${taintList(added)}`,
     };
   },

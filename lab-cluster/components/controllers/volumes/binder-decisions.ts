@@ -78,35 +78,22 @@ export const claimWaits = decisionType<Wish & { obstacle: ClaimObstacle }>('clai
 }));
 
 /** `node` is the scheduler's choice. */
-export const volumeOrdered = decisionType<Wish & { provisioner: string; node: string | undefined }>(
-  'claim.provision',
-  'acted',
-  (facts) => ({
-    did: `asked for a volume of class ${facts.storageClass} for claim ${facts.claim}`,
+export const volumeOrdered = defineDecision<Wish & { provisioner: string; node: string | undefined }>({
+  name: 'claim.provision',
+  outcome: () => 'acted',
+  weight: () => 'minor',
+  words: ({ claim, storageClass, provisioner, node }) => ({
+    did: `asked for a volume of class ${storageClass} for claim ${claim}`,
+    because: node && 'its pod now has a node',
     saw: 'no volume fits the claim',
-    decided: `ask ${facts.provisioner} for a volume`,
+    decided: `ask ${provisioner} for a volume`,
+    arrow: 'ask for a volume',
     note:
-      facts.node === undefined
+      node === undefined
         ? 'The StorageClass names the provisioner that creates the volume.'
-        : 'With WaitForFirstConsumer, this waited until the scheduler had chosen a node.',
+        : 'With WaitForFirstConsumer, the volume is created where the pod will run.',
   }),
-);
-
-export const defaultClassGiven = decisionType<{ claim: string; storageClass: NamedObject }>(
-  'claim.default-class',
-  'acted',
-  ({ claim, storageClass }) => ({
-    did: `gave claim ${claim} the class ${storageClass.name}`,
-    because: 'that is now the default',
-    saw: 'the claim has no storage class',
-    decided: `give it the default class ${storageClass.name}`,
-  }),
-);
-
-export const bindingKept = decisionType<{ claim: string; volume: string }>('claim.keep', 'unchanged', ({ claim, volume }) => ({
-  saw: `claim ${claim} has volume ${volume}`,
-  decided: 'keep them bound',
-}));
+});
 
 export const claimLost = decisionType<{ claim: string; message: string }>('claim.lose', 'failed', ({ claim, message }) => ({
   did: `marked claim ${claim} as Lost`,

@@ -17,6 +17,7 @@ const CHANGES: Readonly<Record<AttachmentChange['type'], (volume: string, node: 
 
 export const attachmentsSynced = defineDecision<{ volume: string; needing: number; having: number; changes: readonly AttachmentChange[] }>({
   name: 'volume.attachments',
+  weight: () => 'minor',
   outcome: ({ changes }) => (changes.length === 0 ? 'unchanged' : changes.every(({ type }) => type === 'blocked') ? 'waits' : 'acted'),
   words({ volume, needing, having, changes }) {
     const saw = `${needing} ${needing === 1 ? 'node needs' : 'nodes need'} volume ${volume}, ${having} ${having === 1 ? 'has' : 'have'} it`;

@@ -6,17 +6,22 @@ import { defineCard, resultUs } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import { endOf, type SpanTree } from '../span-tree.ts';
 import { cell, code, durationText, nameOf, say, titleOfAll } from '../wording.ts';
-import { observedCells } from './observed.ts';
+import { counted } from '../../../../base/text/phrases.ts';
+import { decisionCells } from './observed.ts';
+import { balancerDeleted, balancerEnsured } from '../../../../components/cloud/decisions.ts';
 
 export const loadBalancer = defineCard({
   role: 'aside',
   find(span, tree) {
-    const order = span.component === 'service-controller' ? orderOf(tree, span) : undefined;
-    if (order === undefined) return undefined;
-    return order.verb === 'delete' || span.did !== '' ? [{ span, topic: order.verb, writes: tree.writes(span).slice(-1) }] : [];
+    const ensured = tree.facts(span, balancerEnsured);
+    const deleted = tree.facts(span, balancerDeleted);
+    if (ensured === undefined && deleted === undefined) return undefined;
+    return [{ span, topic: ensured ? `ensure ${ensured.isNew}` : `delete ${deleted?.type}`, writes: tree.writes(span).slice(-1) }];
   },
   describe(acts, tree) {
-    const [{ span, topic, writes }] = acts;
+    const [{ span, writes }] = acts;
+    const facts = tree.facts(span, balancerEnsured);
+    const { because, note } = tree.words(span);
     const actor = actorOf(tree, span);
     const order = orderOf(tree, span) ?? span;
     const services = titleOfAll(
@@ -24,24 +29,23 @@ export const loadBalancer = defineCard({
       tree.source.catalog,
     );
     const common = { actors: [actor, { part: 'balancer' }], name: 'Cloud' } as const;
-    if (topic === 'delete')
+    if (facts === undefined)
       return {
         ...common,
-        sentence: say`${subjectOf(actor)} deleted the load balancer of ${services}.`,
-        evidence: { cells: observedCells(span, '') },
+        sentence: say`${subjectOf(actor)} deleted the load balancer of ${services}${because ? `, because ${because}` : ''}.`,
+        evidence: { cells: decisionCells(tree, span) },
+        note,
         messages: [...watchBefore(tree, span), messageOf(tree, order)],
       };
-    const service = tree.source.objectAt<Service>(span.object, span.endUs);
-    const address = service?.status.loadBalancer.ingress?.[0]?.ip ?? 'unknown';
-    const [nodes = 'the nodes'] = /\d+ nodes?$/.exec(span.saw) ?? [];
-    const port = service?.spec.ports?.[0]?.nodePort;
+    const { ip: address, nodePort: port, isNew } = facts;
+    const nodes = counted(facts.nodes, 'node');
     const labels = [`Service ${nameOf(span.object)} has the address ${address}`, `address ${address}`, 'address'];
     const balanced = tree.source.listAt<Service>('services', span.endUs).filter(({ spec }) => spec.type === 'LoadBalancer');
     return {
       ...common,
       // The diagram can hold back a single address until this step. Of several, it shows only the count.
-      ...(balanced.length > 1 ? { shownUs: resultUs(acts[0]) } : { address }),
-      sentence: say`${subjectOf(actor)} got a load balancer for ${/^\d/.test(services) ? 'each of ' : ''}${services}.`,
+      ...(balanced.length > 1 || !isNew ? { shownUs: resultUs(acts[0]) } : { address }),
+      sentence: say`${subjectOf(actor)} ${isNew ? 'got a load balancer for' : 'updated the load balancer of'} ${/^\d/.test(services) ? 'each of ' : ''}${services}.`,
       evidence: {
         cells: [
           cell('Wanted', code('type: LoadBalancer')),

@@ -6,6 +6,7 @@ import { deployment } from './deployment.ts';
 import { election } from './election.ts';
 import { endpoints } from './endpoints.ts';
 import { eviction } from './eviction.ts';
+import { dependents, namespaceSweep } from './garbage.ts';
 import { loadBalancer } from './load-balancer.ts';
 import { nodeRequest } from './node-request.ts';
 import { observed } from './observed.ts';
@@ -15,14 +16,19 @@ import { podStop } from './pod-stop.ts';
 import { proxyRules } from './proxy-rules.ts';
 import { refusal } from './refusal.ts';
 import { replicas } from './replicas.ts';
+import { preemption } from './preemption.ts';
 import { scheduling } from './scheduling.ts';
 import { session } from './session.ts';
 import { startFailure } from './start-failure.ts';
 import { invalidManifest, mirrorPod, staticManifest } from './static-pod.ts';
-import { statusResult } from './status-result.ts';
+import { budgetStatus, quotaStatus } from './status-result.ts';
 import { nodeTaint, taintEviction } from './taints.ts';
 import { takeover } from './takeover.ts';
 import { unschedulable } from './unschedulable.ts';
+import { namespaceSweep } from './garbage.ts';
+import { operatorWork } from './operator.ts';
+import { passingWait } from './passing-wait.ts';
+import { schedulerIdle } from './scheduler-idle.ts';
 
 export const cards: readonly Card[] = [
   nodeRequest,
@@ -35,6 +41,8 @@ export const cards: readonly Card[] = [
   replicas,
   scheduling,
   unschedulable,
+  preemption,
+  schedulerIdle,
   invalidManifest,
   staticManifest,
   mirrorPod,
@@ -47,7 +55,12 @@ export const cards: readonly Card[] = [
   loadBalancer,
   endpoints,
   proxyRules,
-  statusResult,
+  quotaStatus,
+  budgetStatus,
+  dependents,
+  namespaceSweep,
+  passingWait,
+  operatorWork,
   nodeTaint,
   taintEviction,
   observed,

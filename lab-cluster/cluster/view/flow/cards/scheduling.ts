@@ -1,30 +1,44 @@
-// The scheduler chooses a node for a pod.
+// The scheduler chooses a node for a pod. Of pods with the same rules, the step shows the one that had the least choice.
 import { listed } from '../../../../base/text/phrases.ts';
-import type { SpanRow } from '../../picture-types.ts';
-import { defineCard } from '../card.ts';
+import { type Act, type Acts, defineCard } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
-import { nodeTable } from '../node-table.ts';
+import { nodeTable } from '../placement/node-table.ts';
+import { choiceWords } from '../placement/placement-reason.ts';
+import { placementOf, placementRules, schedulerInput } from '../placement/placement.ts';
 import { distinct, nameOf, say, strong } from '../wording.ts';
+import { podPlaced } from '../../../../components/scheduler/decisions.ts';
 
 export const scheduling = defineCard({
   find(span, tree) {
-    if (span.kind !== 'decide' || nodeOf(span) === '') return undefined;
+    const facts = tree.facts(span, podPlaced);
+    if (facts === undefined) return undefined;
     // A pod that waits for a claim first gets its nominatedNodeName, which does not bind it.
     const writes = tree.writes(span).filter(({ request }) => request.object !== `${span.object}/status`);
-    return [{ span, topic: '', writes: writes.slice(0, 1) }];
+    const input = schedulerInput(tree, span);
+    return [
+      { span, topic: input ? `${placementRules(input.pod.pod)} ${input.nominatedNode === facts.node}` : '', writes: writes.slice(0, 1) },
+    ];
   },
   describe(acts, tree) {
-    const [{ span, writes }, ...others] = acts;
-    const [write] = writes;
-    const node = nodeOf(span);
-    const count = distinct(acts.map((act) => act.span.object)).length;
+    const nodeOf = (act: Act): string => tree.facts(act.span, podPlaced)?.node ?? '';
+    const { act, placement, because, note } = exampleOf(acts, tree);
+    const {
+      span,
+      writes: [write],
+    } = act;
+    const node = nodeOf(act);
+    const count = distinct(acts.map((each) => each.span.object)).length;
     const isBound = write?.object === span.object;
     const labels = isBound ? [`bind pod to ${node}`, 'bind'] : [`choose ${node}`, 'choose'];
-    const rest = `The ${count === 2 ? 'other pod' : 'others'} went to ${listed(distinct(others.map((act) => nodeOf(act.span))).sort())}.`;
+    const others = distinct(acts.filter((each) => each.span.object !== span.object).map(nodeOf)).sort();
+    const rest = count > 1 && `The ${count === 2 ? 'other pod' : 'others'} went to ${listed(others)}.`;
+    const usual = write && !isBound ? 'It binds the pod to the node once the claim is ready.' : `${tree.words(span).decided}.`;
+    const pods = count === 1 ? `pod ${nameOf(span.object)}` : `${act === acts[0] ? 'the first' : 'one'} of ${count} pods`;
     return {
-      sentence: say`The ${strong('scheduler')} chose ${node} for ${count === 1 ? `pod ${nameOf(span.object)}` : `the first of ${count} pods`}.`,
-      ...nodeTable(tree, span),
-      note: count > 1 ? rest : write && !isBound ? 'It binds the pod to the node once the claim is ready.' : `${span.decided}.`,
+      span: span.id,
+      sentence: say`The ${strong('scheduler')} chose ${node} for ${pods}${because ? `, because ${because}` : ''}.`,
+      ...nodeTable(placement),
+      note: [rest, note].filter(Boolean).join(' ') || usual,
       messages: [
         ...watchBefore(tree, span, ...(tree.get(span.cause)?.object === span.object ? ['pod without a node', 'new pod'] : [])),
         messageOf(tree, write?.request ?? span, ...labels),
@@ -33,6 +47,15 @@ export const scheduling = defineCard({
   },
 });
 
-function nodeOf({ did }: SpanRow): string {
-  return /^put \S+ on ([^\s,]+)/.exec(did)?.[1] ?? '';
+/** Rules about other pods, such as anti-affinity, do not restrict the first pod. */
+function exampleOf(acts: Acts, tree: SpanTree) {
+  const explained = (act: Act) => {
+    const placement = placementOf(tree, act.span);
+    return { act, placement, ...(placement && choiceWords(placement)) };
+  };
+  const first = explained(acts[0]);
+  if (acts.length === 1) return first;
+  const choices = ({ span }: Act): number => tree.facts(span, podPlaced)?.feasible ?? 0;
+  const later = explained(acts.slice(1).reduce((least, act) => (choices(act) < choices(least) ? act : least)));
+  return later.because === undefined || later.because === first.because ? first : later;
 }

@@ -1,82 +1,79 @@
-// The node lifecycle controller taints a node, and the taint eviction controller deletes its pods.
-import type { KubeNode, Taint } from '../../../../api/core/node/types.ts';
-import type { Pod } from '../../../../api/core/pod/types.ts';
-import { listed } from '../../../../base/text/phrases.ts';
-import { noExecuteTaints, toleratedSeconds } from '../../../../api/core/node/toleration-time.ts';
-import { defineCard, writtenObjects } from '../card.ts';
-import type { SpanTree, Write } from '../span-tree.ts';
-import { brief, cell, countCell, distinct, nameOf } from '../wording.ts';
-import { observed } from './observed.ts';
-
-const CAUSES: Readonly<Record<string, string>> = {
-  unschedulable: 'is cordoned',
-  unreachable: 'is unreachable',
-  'not-ready': 'is not ready',
-  'network-unavailable': 'has no network',
-  'disk-pressure': 'is low on disk space',
-  'memory-pressure': 'is low on memory',
-  'pid-pressure': 'is low on process IDs',
-};
+// The node lifecycle controller taints a node, and the taint eviction controller judges its pods.
+import { wordsOf } from '../../../../base/sim/decision.ts';
+import { actorOf, subjectOf } from '../actors.ts';
+import { defineCard } from '../card.ts';
+import { describeDecision } from './observed.ts';
+import { messageOf, watchBefore } from '../messages.ts';
+import { cell, countCell, distinct, say, titleOfAll } from '../wording.ts';
+import { taintJudged, taintList, taintsChanged } from '../../../../components/controllers/nodes/decisions.ts';
 
 export const nodeTaint = defineCard({
-  find: (span, tree) => (span.object.startsWith('nodes/') && span.did.startsWith('tainted ') ? observed.find(span, tree) : undefined),
+  find(span, tree) {
+    const facts = tree.facts(span, taintsChanged);
+    return (
+      facts && [
+        {
+          span,
+          topic: `${facts.added.map(({ key }) => key).join()} ${facts.added.length === 0 && facts.removed[0]?.key}`,
+          writes: tree.writes(span).filter(({ object }) => object === span.object),
+          isMinor: facts.added.length === 0,
+        },
+      ]
+    );
+  },
   describe(acts, tree) {
-    const plain = observed.describe(acts, tree);
-    const node = acts[0].span.object;
-    const added = acts.flatMap(({ writes }) => writes.filter(({ object }) => object === node)).flatMap((write) => addedTaints(tree, write));
-    if (added.length === 0) return plain;
-    const causes = distinct(added.map((taint) => CAUSES[shortKey(taint)] ?? 'has a problem'));
+    const all = acts.flatMap(({ span }) => tree.facts(span, taintsChanged) ?? []);
+    const { node = '', ready, markedPods = 0 } = all[0] ?? {};
+    const own = all.filter((facts) => facts.node === node);
+    const added = own.flatMap((facts) => facts.added);
+    const words = wordsOf(taintsChanged({ node, ready, markedPods, added, removed: own.flatMap(({ removed }) => removed) }));
+    if (added.length === 0) return describeDecision(acts, tree, { ...words, arrow: `untaint ${node}` });
     const evicts = added.some(({ effect }) => effect === 'NoExecute');
-    const effects = `NoSchedule keeps new pods away.${evicts ? ' NoExecute also evicts running pods.' : ''}`;
+    const note = `NoSchedule keeps new pods away.${evicts ? ' NoExecute also evicts running pods.' : ''}`;
     return {
-      ...plain,
-      evidence: { cells: [cell('Observed', `${nameOf(node)} ${listed(causes)}`), cell('So it adds', taintsText(added))] },
-      note: plain.note ? `${effects} ${plain.note}` : effects,
+      ...describeDecision(acts, tree, { ...words, note, arrow: `taint ${node}` }),
+      evidence: { cells: [cell('Node', node), cell('So it adds', taintList(added))] },
     };
   },
 });
 
 export const taintEviction = defineCard({
-  find: (span, tree) =>
-    span.component === 'taint-eviction-controller' && span.did.startsWith('deleted ') ? observed.find(span, tree) : undefined,
+  find(span, tree) {
+    const facts = tree.facts(span, taintJudged);
+    if (facts === undefined) return undefined;
+    const { taints, seconds, isEvicted } = facts;
+    if (!isEvicted) {
+      const isLast = tree.workOn(span.object, span).findLast((each) => tree.facts(each, taintJudged)) === span;
+      // DaemonSets tolerate the taints of failed and starting nodes for ever.
+      const isRoutine = seconds === 'forever' && taints.every(({ key }) => key.startsWith('node.kubernetes.io/'));
+      if (!isLast || isRoutine || span.object.includes('/kube-system/')) return [];
+    }
+    return [
+      { span, topic: `${isEvicted} ${seconds} ${taintList(taints)}`, writes: tree.writes(span).filter(({ verb }) => verb === 'delete') },
+    ];
+  },
   describe(acts, tree) {
-    const plain = observed.describe(acts, tree);
-    const cases = acts.flatMap(({ span }) => {
-      const pod = tree.source.objectAt<Pod>(span.object, span.startUs);
-      const node = pod && tree.source.objectAt<KubeNode>(`nodes/${pod.spec.nodeName}`, span.startUs);
-      const taints = node ? noExecuteTaints(node) : [];
-      const seconds = pod && toleratedSeconds(pod, taints);
-      return typeof seconds === 'number' ? [{ taints, seconds }] : [];
-    });
-    if (cases.length === 0) return plain;
-    const times = distinct(cases.map(({ seconds }) => seconds)).sort((one, other) => one - other);
-    const hasWaited = times.some((seconds) => seconds > 0);
+    const [{ span, writes }] = acts;
+    const { taints = [], seconds = 0, isEvicted = false } = tree.facts(span, taintJudged) ?? {};
+    const pods = distinct(acts.map((act) => act.span.object));
+    const title = titleOfAll(pods, tree.source.catalog);
+    const [accept, refuse] = pods.length === 1 ? ['it tolerates', 'it does not tolerate'] : ['they tolerate', 'they do not tolerate'];
+    const time = seconds === 'forever' || seconds === 0 ? '' : ` for ${isEvicted ? 'only ' : ''}${seconds} s`;
+    const verb = isEvicted ? 'delete' : 'keep';
     return {
-      ...plain,
+      sentence: say`${subjectOf(actorOf(tree, span))} ${isEvicted ? 'deleted' : 'keeps'} ${title}, because ${seconds === 0 ? refuse : accept} ${taintList(taints)}${time}.`,
       evidence: {
         cells: [
-          cell('Taint', taintsText(cases.flatMap(({ taints }) => taints))),
-          cell('Tolerated', hasWaited ? `for ${distinct([times[0], times.at(-1)]).join(' to ')} s` : 'not at all'),
-          countCell('So it deletes', writtenObjects(acts).length, 'pod'),
+          cell('Taint', taintList(taints)),
+          cell('Tolerated', seconds === 0 ? 'not at all' : seconds === 'forever' ? 'without a limit' : `for ${seconds} s`),
+          countCell(`So it ${verb}s`, pods.length, 'pod'),
         ],
       },
-      note: hasWaited
-        ? 'That time is up. A pod sets it with tolerationSeconds.'
-        : 'A NoExecute taint evicts a pod at once, unless the pod tolerates it.',
+      note:
+        time === ''
+          ? 'A NoExecute taint evicts a pod at once, unless the pod tolerates it.'
+          : `${isEvicted ? 'That time is up' : 'The eviction follows after that time'}. A pod sets it with tolerationSeconds.`,
+      messages: [...watchBefore(tree, span), messageOf(tree, writes[0]?.request ?? span, `${verb} ${title}`, verb)],
     };
   },
 });
-
-function addedTaints(tree: SpanTree, write: Write): readonly Taint[] {
-  const { before, after } = tree.versions<KubeNode>(write);
-  const old = before?.spec.taints ?? [];
-  return after?.spec.taints?.filter(({ key, effect }) => !old.some((taint) => taint.key === key && taint.effect === effect)) ?? [];
-}
-
-function shortKey({ key }: Taint): string {
-  return key.replace('node.kubernetes.io/', '');
-}
-
-function taintsText(taints: readonly Taint[]): string {
-  return brief(listed(distinct(taints.map((taint) => `${shortKey(taint)}:${taint.effect}`))), 80);
-}
