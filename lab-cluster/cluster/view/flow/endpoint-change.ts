@@ -4,6 +4,7 @@ import type { Endpoint, EndpointSlice } from '../../../api/discovery/endpoint-sl
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { matchesLabels, printSelector } from '../../../api/shared/selectors/selector.ts';
+import type { SpanTree } from './span-tree.ts';
 import { distinct } from './wording.ts';
 import type { SpanRow } from '../picture-types.ts';
 import { slicesSynced } from '../../../components/controllers/endpoints/decisions.ts';

@@ -180,6 +180,6 @@ export function* deleteVolume(tools: DriverTools, ctx: Context, name: string): T
   if (!removed.ok && removed.status.reason !== 'NotFound') return retry(removed.status, attempted(report));
   const latest = yield* client.get(ctx, persistentVolumes, undefined, name);
   const freed = latest.ok ? yield* removeFinalizer(client, ctx, persistentVolumes, latest.value, FINALIZER) : latest;
-  if (!freed.ok && freed.status.reason !== 'NotFound') return retry(freed.status, attempted(report));
+  if (!freed.ok && freed.status.reason !== 'NotFound') return retry(freed.status, report);
   return done(report);
 }

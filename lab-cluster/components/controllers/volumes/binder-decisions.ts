@@ -144,3 +144,19 @@ export const volumeReleased = defineDecision<{ volume: string; claim: NamedObjec
     };
   },
 });
+
+export const defaultClassGiven = decisionType<{ claim: string; storageClass: NamedObject }>(
+  'claim.default-class',
+  'acted',
+  ({ claim, storageClass }) => ({
+    did: `gave claim ${claim} the class ${storageClass.name}`,
+    because: 'that is now the default',
+    saw: 'the claim has no storage class',
+    decided: `give it the default class ${storageClass.name}`,
+  }),
+);
+
+export const bindingKept = decisionType<{ claim: string; volume: string }>('claim.keep', 'unchanged', ({ claim, volume }) => ({
+  saw: `claim ${claim} has volume ${volume}`,
+  decided: 'keep them bound',
+}));

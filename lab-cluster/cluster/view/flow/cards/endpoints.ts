@@ -10,6 +10,7 @@ import { actorOf, subjectOf } from '../actors.ts';
 import { type Act, defineCard, lastOf, resultUs } from '../card.ts';
 import { currentSelector, type EndpointChange, endpointChanges, formerSelector, takesTraffic } from '../endpoint-change.ts';
 import { messageOf, watchBefore } from '../messages.ts';
+import type { SpanTree } from '../span-tree.ts';
 import { cell, code, countCell, distinct, nameOf, say } from '../wording.ts';
 import type { SpanRow } from '../../picture-types.ts';
 import { slicesSynced } from '../../../../components/controllers/endpoints/decisions.ts';
@@ -145,8 +146,9 @@ function addressCells(ready: readonly Endpoint[], port: string | undefined): rea
 }
 
 /** Every pod with a probe is unready at first, and one that cannot start has its own step. */
-function staysUnready({ source, undisturbedUntilUs }: SpanTree, span: SpanRow, name: string): boolean {
-  const pod = source.objectAt<Pod>(`pods/${span.object.split('/')[1]}/${name}`, Math.max(span.endUs, undisturbedUntilUs));
+function staysUnready(tree: SpanTree, span: SpanRow, name: string): boolean {
+  const object = `pods/${span.object.split('/')[1]}/${name}`;
+  const pod = tree.source.objectAt<Pod>(object, Math.max(span.endUs, tree.undisturbedUntilUs(object)));
   return pod?.status.phase === 'Running' && !isPodReady(pod) && !pod.metadata.deletionTimestamp;
 }
 
@@ -158,7 +160,7 @@ function getsPods(tree: SpanTree, span: SpanRow): boolean {
   return (
     hasPodWork(tree) &&
     tree.source
-      .listAt<Pod>('pods', Math.max(span.endUs, tree.undisturbedUntilUs))
+      .listAt<Pod>('pods', Math.max(span.endUs, tree.undisturbedUntilUs(span.object)))
       .some(({ metadata }) => metadata.namespace === namespace && matchesLabels(selector, metadata.labels))
   );
 }

@@ -25,7 +25,6 @@ import { budgetStatus, quotaStatus } from './status-result.ts';
 import { nodeTaint, taintEviction } from './taints.ts';
 import { takeover } from './takeover.ts';
 import { unschedulable } from './unschedulable.ts';
-import { namespaceSweep } from './garbage.ts';
 import { operatorWork } from './operator.ts';
 import { passingWait } from './passing-wait.ts';
 import { schedulerIdle } from './scheduler-idle.ts';

@@ -8,6 +8,7 @@ import { controllerOf } from '../../../../api/shared/object/object.ts';
 import { counted, listed } from '../../../../base/text/phrases.ts';
 import { defineCard } from '../card.ts';
 import { messageOf } from '../messages.ts';
+import type { SpanTree } from '../span-tree.ts';
 import { cell, nameOf, say, strong } from '../wording.ts';
 import type { SpanRow } from '../../picture-types.ts';
 import { taintList } from '../../../../components/controllers/nodes/decisions.ts';

@@ -5,6 +5,7 @@ import { messageOf, watchBefore } from '../messages.ts';
 import { nodeTable } from '../placement/node-table.ts';
 import { choiceWords } from '../placement/placement-reason.ts';
 import { placementOf, placementRules, schedulerInput } from '../placement/placement.ts';
+import type { SpanTree } from '../span-tree.ts';
 import { distinct, nameOf, say, strong } from '../wording.ts';
 import { podPlaced } from '../../../../components/scheduler/decisions.ts';
 

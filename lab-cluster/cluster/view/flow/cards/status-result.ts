@@ -3,6 +3,7 @@ import { compareQuantities } from '../../../../api/shared/quantities/quantity.ts
 import { counted, listed } from '../../../../base/text/phrases.ts';
 import { defineCard } from '../card.ts';
 import { describeDecision } from './observed.ts';
+import type { SpanTree } from '../span-tree.ts';
 import { cell, countCell, nameOf } from '../wording.ts';
 import type { SpanRow } from '../../picture-types.ts';
 import { budgetCounted, quotaCounted } from '../../../../components/controllers/decisions.ts';

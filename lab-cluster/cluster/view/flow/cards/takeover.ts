@@ -13,7 +13,7 @@ export const takeover = defineCard({
   describe([{ span }], tree) {
     const end = tree.get(span.cause) ?? span;
     return {
-      sentence: say`${subjectOf(actorOf(tree, span))} on ${span.host} took over as the leader, because the previous holder of the Lease had stopped.`,
+      sentence: say`${subjectOf(actorOf(tree, span))} on ${span.host} took over as the leader, because the previous one no longer renewed the Lease.`,
       evidence: {
         cells: [
           cell('Lease', code(nameOf(span.object))),

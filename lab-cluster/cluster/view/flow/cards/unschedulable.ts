@@ -16,7 +16,7 @@ export const unschedulable = defineCard({
     const attempts = tree.workOn(span.object, span).filter(({ kind }) => kind === 'decide');
     const alike = attempts.filter((each) => tree.facts(each, foundNoNode)?.message === message);
     if (alike[0] !== span || alike.at(-1) !== attempts.at(-1)) return [];
-    const pod = tree.source.objectAt<Pod>(span.object, Math.max(span.endUs, tree.undisturbedUntilUs));
+    const pod = tree.source.objectAt<Pod>(span.object, Math.max(span.endUs, tree.undisturbedUntilUs(span.object)));
     // A pod with a nominated node only waits for its victims to stop.
     if (pod === undefined || pod.spec.nodeName || pod.status.nominatedNodeName) return [];
     const { milliCpu, memoryBytes, others, hostPorts } = schedulerInput(tree, span)?.pod ?? {};

@@ -67,7 +67,7 @@ function preferenceOf({ pod, nodes, stored }: Placement, best: JudgedNode): stri
   const loser = (plugin: string): JudgedNode | undefined =>
     nodes.find((each) => each.feasible && each.total < best.total && weakestScore(each, best) === plugin);
   const met = nodeWishes(pod).filter((term) => matchesNodeTerm(term, stored(best.node)?.metadata ?? { name: best.node }));
-  if (met.length > 0 && loser('NodeAffinity')) return `its node affinity prefers ${nodeTermsText(met)}`;
+  if (met.length > 0 && loser('NodeAffinity')) return `the pod’s node affinity prefers ${nodeTermsText(met)}`;
   const { affinity, topologySpreadConstraints = [] } = pod.spec;
   const wishes = Object.entries({ near: affinity?.podAffinity, 'away from': affinity?.podAntiAffinity }).flatMap(([where, rules]) => {
     const terms = rules?.preferredDuringSchedulingIgnoredDuringExecution?.map(({ podAffinityTerm }) => podAffinityTerm) ?? [];

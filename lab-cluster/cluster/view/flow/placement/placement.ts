@@ -2,6 +2,7 @@
 import type { DecisionDetail } from '../../../../components/scheduler/explain.ts';
 import type { KubeNode } from '../../../../api/core/node/types.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
+import type { SpanTree } from '../span-tree.ts';
 import { type Obstacle, obstacleOf } from './obstacles.ts';
 import type { SpanRow } from '../../picture-types.ts';
 import type { SchedulerTable } from '../../../../components/scheduler/table-types.ts';
