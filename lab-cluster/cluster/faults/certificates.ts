@@ -8,6 +8,8 @@ import type { Micros } from '../../base/sim/sim.ts';
 import type { Observation, Window, World } from './fault.ts';
 import { spansOf } from './report/steps.ts';
 import { processNamed, programOf } from './targets.ts';
+import { certificateRejected } from '../../components/apiserver/decisions.ts';
+import { wordsOf } from '../../base/sim/decision.ts';
 
 /** The other programs send the token of a service account. */
 export const WITH_CERTIFICATE: readonly string[] = ['kubelet', 'kube-scheduler', 'kube-controller-manager', 'kubectl'];
@@ -33,7 +35,7 @@ function dateText(us: number): string {
 /** The API server checks a client's certificate for each request. It tells the client no reason. */
 export function rejectedClient(error: string | undefined): Obstacle | undefined {
   if (error === undefined) return undefined;
-  return { because: `Unable to authenticate the request: ${error}`, response: { code: 401, body: unauthorized() } };
+  return { problem: { of: 'client', error }, response: { code: 401, body: unauthorized() } };
 }
 
 export function failedHandshake(error: string | undefined): Obstacle | undefined {
@@ -49,7 +51,7 @@ export function failedHandshake(error: string | undefined): Obstacle | undefined
     code: 0,
   } as const;
   return {
-    because: `The client ended the handshake: ${message}`,
+    problem: { of: 'server', error: message },
     response: { code: TLS_FAILURE, body, raw: { contentType: 'text/plain; charset=utf-8', text: `${message}\n` } },
   };
 }
@@ -78,9 +80,14 @@ export function hinder({ kernel }: World, hindrance: Hindrance): () => void {
 
 /** The reason for a 401, which only the API server knows. */
 export function observeRejections(world: World, { beganUs, endedUs }: Window): readonly Observation[] {
-  const span = spansOf(world, beganUs, endedUs).find(
-    ({ kind, end }) => kind === 'serve' && end.code === 401 && end.decided?.includes('x509'),
-  );
+  const span = spansOf(world, beganUs, endedUs).find(({ end }) => certificateRejected.factsOf(end)?.of === 'client');
   if (span === undefined) return [];
-  return [{ sign: 'certificateRejected', atUs: span.endUs, names: [span.component], text: `${span.component} noted: ${span.end.decided}` }];
+  return [
+    {
+      sign: 'certificateRejected',
+      atUs: span.endUs,
+      names: [span.component],
+      text: `${span.component} noted: ${wordsOf(span.end).decided}`,
+    },
+  ];
 }

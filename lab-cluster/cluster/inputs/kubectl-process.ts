@@ -9,6 +9,10 @@ import { createNetTransport } from '../../components/client/net-transport.ts';
 import { invariant } from '../../base/sim/invariant.ts';
 import type { Context, NetFault, Sim, Stream, Task } from '../../base/sim/sim.ts';
 import type { SessionHandlers } from './session-handlers.ts';
+import { answerReceived } from '../../components/client/request-decisions.ts';
+import type { Decision } from '../../base/sim/decision.ts';
+import type { Status } from '../../api/shared/errors/status.ts';
+import { withoutSecretValues } from '../../api/shared/errors/secret-values.ts';
 
 /** The user of requests that the lab itself sends. */
 export const ADMIN: UserInfo = { name: 'kubernetes-admin', groups: ['kubeadm:cluster-admins', 'system:authenticated'] };
@@ -71,7 +75,7 @@ export class KubectlProcess {
     let answered = false;
     const opened = (response: ApiResponse, fault?: NetFault): void => {
       answered = true;
-      sim.trace.end(span, { code: response.code, saw: sawOf(response) });
+      sim.trace.end(span, { code: response.code, ...decisionOf(request, response) });
       handlers.opened(response, fault);
     };
     const stream = this.#connection.watch(request, span, {
@@ -96,7 +100,7 @@ export class KubectlProcess {
     const { sim } = this;
     const span = sim.trace.start('request', ctx, { verb: verbOf(request), object: objectOf(request) });
     const opened: SessionHandlers['opened'] = (response, fault) => {
-      sim.trace.end(span, { code: response.code, saw: sawOf(response) });
+      sim.trace.end(span, { code: response.code, ...decisionOf(request, response) });
       handlers.opened(response, fault);
     };
     return openSessionAt(sim, SERVER, { request, ctx: span }, { ...handlers, opened });
@@ -113,7 +117,7 @@ export class KubectlProcess {
     const sent = yield* this.#connection.send(request, span);
     const response = sent.ok ? sent.value : unreachable(sent.fault);
     const revision = Number((response.body as KubeObject | undefined)?.metadata?.resourceVersion);
-    sim.trace.end(span, { code: response.code, ...(revision > 0 ? { revision } : {}), saw: sawOf(response) });
+    sim.trace.end(span, { code: response.code, ...(revision > 0 ? { revision } : {}), ...decisionOf(request, response) });
     answer(response, sent.ok ? undefined : sent.fault);
   }
 }
@@ -189,9 +193,9 @@ function nameIn(body: unknown): string[] {
   return typeof metadata?.generateName === 'string' ? [`${metadata.generateName}*`] : [];
 }
 
-function sawOf({ code, body }: ApiResponse): string {
-  const message = code >= 400 ? (body as { readonly message?: string } | undefined)?.message : undefined;
-  return message === undefined ? `the server answered ${code}` : `the server refused (${code}): ${message}`;
+function decisionOf({ path }: ApiRequest, { code, body }: ApiResponse): Decision {
+  const status = code >= 400 ? (body as Status | undefined) : undefined;
+  return answerReceived({ code, message: status?.message && withoutSecretValues(status, path).message });
 }
 
 function unreachable(fault: NetFault): ApiResponse {

@@ -3,6 +3,7 @@ import type { Kernel } from '../../base/sim/kernel.ts';
 import type { SpanRecord } from '../../base/sim/span-ring.ts';
 import type { Why } from '../view/why/why.ts';
 import { sentence } from '../view/why/words.ts';
+import { refusalMessage, requestRefused } from '../../components/apiserver/decisions.ts';
 
 const LOOK_BACK_SPANS = 20_000;
 /** A bad request, a denial and an invalid object. A conflict passes with the next try. */
@@ -25,19 +26,24 @@ export function whyRejected({ trace }: Kernel, object: string, state: 'stored' |
     if (span.object === object) return isRejected ? answerOf(span, `${verb === 'create' ? 'create' : 'change'} it`) : undefined;
     // The span of a create from an outside client has no name, but most errors quote it.
     if (state === 'stored' || !isRejected) continue;
-    if (end.decided?.includes(`"${name}"`) === true) return answerOf(span, 'create it');
-    if (end.decided?.includes(' cannot be handled as ') === true) nameless ??= answerOf(span, 'create an object of this kind');
+    if (messageOf(end)?.includes(`"${name}"`) === true) return answerOf(span, 'create it');
+    if (messageOf(end)?.includes(' cannot be handled as ') === true) nameless ??= answerOf(span, 'create an object of this kind');
   }
   return nameless;
 }
 
 function answerOf({ object, verb, end }: SpanRecord, action: string): Why {
   // The message can quote a value. Its further lines are a diff.
-  const message = /^secrets(?:\/|$)/.test(object) ? undefined : end.decided?.replace(/^Refused: /, '').split('\n')[0];
+  const message = /^secrets(?:\/|$)/.test(object) ? undefined : messageOf(end)?.split('\n')[0];
   // The API server prints a whole pod template before the cause.
   const because = message?.replace(/(Invalid value: )\{.{200,}?\}(?=: [a-z])/g, '$1{…}') ?? `status ${end.code}`;
   const text = sentence(`The API server rejected the last request to ${action}: ${because}`);
   const isImmutable = verb !== 'create' && /immutable|updates .*(?:are forbidden|may not change)/.test(because);
   const next = isImmutable ? 'Keep the old value, or delete the object and create it again' : '';
   return { verdict: 'broken', assumed: [], isProblem: true, text, because, steps: [], next };
+}
+
+function messageOf(end: SpanRecord['end']): string | undefined {
+  const refusal = requestRefused.factsOf(end);
+  return refusal && refusalMessage(refusal);
 }

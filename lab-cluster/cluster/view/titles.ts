@@ -93,6 +93,22 @@ export function parseObject(object: string, catalog = builtInCatalog): ObjectNam
   return { plural, namespace: second, name: third, subresource: fourth };
 }
 
+/** What a request is for. Unlike `parseObject`, it knows collections such as `pods` and `pods/default`, whose name is empty. */
+export function targetOf(object: string, catalog = builtInCatalog): ObjectName {
+  const [plural = '', namespace = '', name] = object.split('/');
+  const kind = catalog.kindOfCollection(plural);
+  const isCollection = kind !== undefined && name === undefined && (kind.namespaced || namespace === '');
+  return isCollection ? { plural, namespace, name: '', subresource: '' } : parseObject(object, catalog);
+}
+
+/** `pods in namespace default`, `nodes` */
+export function collectionTitle(object: string, catalog = builtInCatalog): string {
+  const { plural, namespace } = targetOf(object, catalog);
+  const kind = catalog.kindOfCollection(plural);
+  const scope = namespace === '' ? (kind?.namespaced ? ' in all namespaces' : '') : ` in namespace ${namespace}`;
+  return `${kind?.group === 'metrics.k8s.io' ? 'the metrics of ' : ''}${kind?.plural ?? plural}${scope}`;
+}
+
 /** `Pod web-x2kqp`, or `Pod in default` for an object without a name yet. Custom objects need the catalog of their cluster. */
 export function objectTitle(object: string, catalog = builtInCatalog): string {
   const { plural, name } = parseObject(object, catalog);

@@ -39,6 +39,7 @@ import { hasCalledWebhooks } from './webhooks/request-time.ts';
 import { sentWarnings } from './encoding/sent-warnings.ts';
 import { subresourceOf } from './subresources/registry.ts';
 import { mediaTypeProblem } from './custom/media-types.ts';
+import { healthReported, serveEnd } from './decisions.ts';
 
 /** The address from which the server sends requests to itself. */
 const LOOPBACK = '::1';
@@ -234,7 +235,7 @@ function segmentProblem(name: string): string | undefined {
 }
 
 function notServed(call: Call, status: Status): Answer {
-  call.detail.pass('route', `refused: ${status.message}`);
+  call.detail.refusal = { step: 'route', status };
   return refusal(call, status);
 }
 
@@ -270,7 +271,7 @@ function* afterHealthCheck(call: Call, server: Server, path: string): Task<Answe
 function answerNonResource(call: Call, server: Server, path: string, etcd: EtcdHealth): Answer {
   // Health checks accept every HTTP method.
   const health = answerHealth(server, path, call.request.query, etcd);
-  if (health !== undefined) return { response: health, end: { code: health.code, saw: health.raw?.text ?? '', detail: call.detail } };
+  if (health !== undefined) return { response: health, end: serveEnd(call, healthReported({ body: health.raw?.text ?? '' }), health.code) };
   if (path === 'metrics')
     return {
       response: metricsAnswer(server.metrics, server.cache.catalog, (kind) => server.cache.of(kind).size),

@@ -8,6 +8,7 @@ import { type Access, accessOf } from './authz/access.ts';
 import type { Call } from './call.ts';
 import type { Answer } from './rest/read.ts';
 import type { Server } from './server-state.ts';
+import { type CertificateProblem, certificateRejected, serveEnd } from './decisions.ts';
 
 interface Arriving {
   /** The client's process. */
@@ -21,7 +22,7 @@ interface Arriving {
 
 export interface Obstacle {
   /** For the trace. */
-  readonly because: string;
+  readonly problem: CertificateProblem;
   readonly waitUs?: Micros;
   readonly response?: ApiResponse;
 }
@@ -52,12 +53,12 @@ export function* passHindrances(call: Call, server: Server, from: string): Task<
     access: accessOf(request, route, user),
   };
   for (const hindrance of [...hindrancesOf(server.sim.surroundings)]) {
-    const { because = '', waitUs, response } = hindrance(arriving) ?? {};
+    const { problem, waitUs, response } = hindrance(arriving) ?? {};
     if (waitUs !== undefined) yield* sleep(server.sim, waitUs / 1000, ctx.background);
-    if (response === undefined) continue;
+    if (problem === undefined || response === undefined) continue;
     if (response.code === 429) detail.user = (call.user = user).name;
-    detail.pass('authenticate', `refused: ${because}`);
-    return { response, end: { code: response.code, decided: because, detail } };
+    detail.refusal = { step: 'authenticate', status: { message: problem.error } };
+    return { response, end: serveEnd(call, certificateRejected(problem), response.code) };
   }
   return undefined;
 }

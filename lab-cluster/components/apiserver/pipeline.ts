@@ -8,28 +8,26 @@ import type { Arrival, AuditRecord } from './audit/audit-record.ts';
 import { ANONYMOUS, authenticate, type TokenNotes } from './authn/authenticate.ts';
 import { type Acting, impersonate } from './authn/impersonate.ts';
 import { accessOf } from './authz/access.ts';
-import { allowedText, forbiddenFor } from './authz/authorize.ts';
+import { forbiddenFor } from './authz/authorize.ts';
 import type { Call } from './call.ts';
 import { timeoutProblem } from './request/request-timeout.ts';
 import type { Route } from './request/route.ts';
 import { ServeDetail, type StepName } from './serve-detail.ts';
 import type { Server } from './server-state.ts';
+import { withoutSecretValues } from '../../api/shared/errors/secret-values.ts';
 
 export interface RequestStage {
   readonly name: StepName;
-  /** Returns a text for the trace, or an error that ends the request. */
+  /** Returns a name for the trace, or an error that ends the request. */
   run(call: Call, server: Server): string | Status;
 }
-
-const NOT_SERVED = 'no resource of this server';
 
 const requestStages: readonly RequestStage[] = [
   {
     name: 'route',
     // Unknown paths are not rejected here, but after authorisation. So anonymous users cannot find out what exists.
     run: ({ request, route }) =>
-      timeoutProblem(request, route) ??
-      (route.type === 'refused' ? NOT_SERVED : route.type === 'resource' ? route.kind.resource : route.path),
+      timeoutProblem(request, route) ?? (route.type === 'refused' ? '' : route.type === 'resource' ? route.kind.resource : route.path),
   },
   {
     name: 'authenticate',
@@ -49,7 +47,10 @@ const requestStages: readonly RequestStage[] = [
     run: (call, server) => {
       const access = accessOf(call.request, call.route, call.user);
       const opinion = (call.opinion = server.authorizers.authorize(access));
-      return opinion.decision === 'allow' ? allowedText(opinion, call.user) : forbiddenFor(access, opinion.reason);
+      call.detail.permission = opinion.permission;
+      if (opinion.decision === 'allow') return opinion.reason;
+      call.detail.denied = access;
+      return forbiddenFor(access, opinion.reason);
     },
   },
 ];
@@ -65,7 +66,7 @@ function actAs(call: Call, acting: Result<Acting>): string | Status {
   }
   call.user = user;
   call.detail.user = user.name;
-  return `${name}, acting as ${user.name}`;
+  return name;
 }
 
 /** Receives remarks about the user's token, for the client and the audit log. */
@@ -99,9 +100,9 @@ export function passRequestStages(call: Call, server: Server): Status | undefine
   return undefined;
 }
 
-/** Records the outcome of a step in the trace: a text, or the error that ends the request. Returns the error. */
+/** Records the outcome of a step in the trace: a name, or the error that ends the request. Returns the error. */
 export function noteStep(call: Call, step: StepName, outcome: string | Status): Status | undefined {
-  const isRefused = typeof outcome !== 'string';
-  call.detail.pass(step, isRefused ? `refused: ${outcome.message ?? outcome.reason ?? outcome.code}` : outcome);
-  return isRefused ? outcome : undefined;
+  if (typeof outcome === 'string') return void call.detail.pass(step, outcome);
+  call.detail.refusal = { step, status: withoutSecretValues(outcome, call.request.path) };
+  return outcome;
 }

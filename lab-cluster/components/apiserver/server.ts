@@ -48,6 +48,7 @@ import { CustomVersions } from './custom/versions.ts';
 import { type ServerSettings, USUAL_SETTINGS } from './server-settings.ts';
 import { Encryption } from './storage/encryption.ts';
 import { DEFAULT_POD_LIMIT } from './write/pod-limit.ts';
+import { serverReady } from './decisions.ts';
 
 export interface ApiServerOptions {
   readonly etcd: EtcdEndpoints;
@@ -153,8 +154,7 @@ function* open(server: Server, addons: readonly InstalledAddon[], life: Context)
     keepOwnEndpoint(server, life);
     server.sim.spawn(keepIdentityLease(server, { span: life.span, background: true }));
   }
-  const decided = 'Ready: the watch cache follows etcd and the initial objects exist.';
-  server.sim.trace.end(life, { decided, revision: server.cache.revision });
+  server.sim.trace.end(life, { ...serverReady, revision: server.cache.revision });
   yield* installAddons(server, addons, { span: life.span, background: true });
 }
 

@@ -114,7 +114,7 @@ describe('a client', () => {
     const { kernel, client, finish } = connected((_, number) => (number === 1 ? failure(400, 'BadRequest') : undefined));
     const get = () => finish(client.get(ctx, pods, 'default', 'a'));
     expect(get()).toEqual({ ok: false, status: failure(400, 'BadRequest').body });
-    expect([...kernel.trace.newestFirst()][0]?.end).toMatchObject({ code: 400, saw: 'BadRequest' });
+    expect([...kernel.trace.newestFirst()][0]?.end).toMatchObject({ code: 400, facts: { message: 'BadRequest' } });
     expect(get()).toMatchObject({ status: { code: 0, message: 'the API server did not answer: connection reset by peer' } });
     kernel.kill('server');
     expect(get()).toMatchObject({ status: { reason: 'ServiceUnavailable', message: 'the API server did not answer: connection refused' } });

@@ -11,6 +11,7 @@ import { sleep } from '../../base/sim/task.ts';
 import type { CallResult, Context, NetFault, Sim, SpanEnd, SpanStart, Task } from '../../base/sim/sim.ts';
 import type { Client, DeleteOptions, ListOptions, PatchType, Transport } from './client.ts';
 import { createRateLimiter, type RateLimiter } from './rate-limiter.ts';
+import { requestFailed } from './request-decisions.ts';
 
 export interface ClientOptions {
   /** Name in the trace, for example `replicaset-controller`. Without `userAgent`, it is also part of the user agent. */
@@ -186,7 +187,7 @@ function unreachableStatus(fault: NetFault): Status {
 
 function spanEndOf(sent: CallResult<ApiResponse>, result: Result<unknown>): SpanEnd {
   const code = sent.ok ? sent.value.code : 0;
-  if (!result.ok) return { code, saw: result.status.message ?? '' };
+  if (!result.ok) return { ...requestFailed({ message: result.status.message ?? '' }), code };
   const revision = Number((result.value as KubeObject | undefined)?.metadata?.resourceVersion);
   return revision > 0 ? { code, revision } : { code };
 }

@@ -1,11 +1,15 @@
 // Reads from the API server's record of a request what happened at each of the four gates.
 import { counted, upperFirst } from '../../../base/text/phrases.ts';
 import type { EvidenceCell, Gate } from '../../../clients/drawing/flow-types.ts';
-import type { ServeDetail } from '../../../components/apiserver/serve-detail.ts';
+import type { ServeDetail, StepName } from '../../../components/apiserver/serve-detail.ts';
 import type { SpanRow } from '../picture-types.ts';
 import { requestVerb } from './messages.ts';
 import type { SpanTree } from './span-tree.ts';
 import { brief, cell, distinct } from './wording.ts';
+import { kubeletRefused, requestRefused, reviewAnswered } from '../../../components/apiserver/decisions.ts';
+import { actWords, objectionWords } from '../../../components/apiserver/admission/decisions.ts';
+import { isAdministrator, permissionText } from '../../../components/apiserver/authz/permission.ts';
+import { isImmutable, plainMessage, refusalFact } from '../../../components/apiserver/refusal-words.ts';
 
 const STATUS: Readonly<Record<number, string>> = {
   400: 'Bad Request',
@@ -19,52 +23,84 @@ const STATUS: Readonly<Record<number, string>> = {
   503: 'Unavailable',
   504: 'Timeout',
 };
-const POLICY_CHANGE = /policy (\S+) changed ([^,]+)/g;
+const MAX_FACTS = 3;
 const MARKS = { passed: 'passed', refused: 'failed', 'not reached': 'skipped' } as const;
 
 export function statusText({ code }: SpanRow): string {
   return `${code} ${STATUS[code] ?? ''}`.trim();
 }
 
-/** The server's message, without the name of the object. */
-export function refusalText({ decided, code }: SpanRow): string {
-  if (code === 401) return 'The API server does not accept this token or certificate.';
-  const message = decided
-    .replace(/^(?:Refused|Rejected): (?:Internal error occurred: )?/, '')
-    .replace(/^[\w.]+ (?:"[^"]*" )?is (?:invalid|forbidden): /, '')
-    .replace(/^(policy '[^']*') with binding '[^']*' denied request: (?:expression '.*' resulted in error: )?/s, '$1: ')
-    .replace(/failed to call webhook: (?:Post "[^"]*": )?| in API group "[^"]*"/, '');
-  return brief(message.replace(/ \((?:pod or )?containers? [^)]*\)/g, ''), 140);
+/** Empty if the span is not the API server's. */
+export function detailOf(tree: SpanTree, serve: SpanRow): Partial<ServeDetail> {
+  return tree.source.detail(serve.id) ?? {};
+}
+
+/** Each clause as a sentence, with a space before it. */
+export function furtherSentences(clauses: readonly (string | undefined)[]): string {
+  return clauses.map((clause) => (clause ? ` ${upperFirst(clause)}.` : '')).join('');
+}
+
+/** The clause that says why a request was refused, and the server's message if that says more. */
+export function refusalOf(tree: SpanTree, serve: SpanRow): { readonly fact?: string | undefined; readonly note?: string | undefined } {
+  const refusal = tree.facts(serve, requestRefused);
+  const kubelet = tree.facts(serve, kubeletRefused);
+  if (kubelet) return { fact: `the kubelet${kubelet.node ? ` on ${kubelet.node}` : ''} answered: ${brief(kubelet.error, 140)}` };
+  if (refusal === undefined) return { note: tree.words(serve).decided };
+  const hook = refusingWebhook(tree, serve);
+  const fact = hook
+    ? `the webhook ${hook.webhook} ${hook.verdict === 'denied' ? 'denied it' : 'failed'}`
+    : refusalFact(refusal, detailOf(tree, serve));
+  const message = plainMessage(refusal.status);
+  if (fact === undefined || fact === message) return { fact: `it says: ${brief(message, 140).replace(/\.$/, '')}` };
+  const advice = refusal.status.details?.causes?.some(isImmutable) ? '. To change it, delete the object and create it again.' : '';
+  return { fact, note: serve.code === 401 ? undefined : `${brief(message, 140)}${advice}` };
+}
+
+/** What the gates decided about a request that passed, as clauses. Empty if they only did the usual. */
+export function gateFacts(tree: SpanTree, serve: SpanRow): readonly string[] {
+  const { permission, user = '', acts = [] } = detailOf(tree, serve);
+  // Every user may ask for a review.
+  const isUsual = permission === undefined || isAdministrator(permission) || tree.facts(serve, reviewAnswered) !== undefined;
+  return [...(isUsual ? [] : [permissionText(permission, user)]), ...distinct(acts.map((act) => actWords(act).fact))].slice(0, MAX_FACTS);
 }
 
 export function gatesOf(tree: SpanTree, serve: SpanRow): { readonly gates: readonly Gate[]; readonly cells: readonly EvidenceCell[] } {
-  const detail = (tree.source.detail(serve.id) ?? {}) as Partial<ServeDetail>;
-  const { user = '', authenticate = '', authorise = '', 'schema and validation': validation = '' } = detail;
-  const admission = [detail['mutating admission'] ?? '', detail['validating admission'] ?? ''];
+  const detail = detailOf(tree, serve);
+  const { user = '', refusal, objection, denied } = detail;
+  const resultOf = (...steps: readonly StepName[]): Gate['result'] =>
+    refusal && steps.includes(refusal.step) ? 'refused' : steps.some((step) => detail[step] !== undefined) ? 'passed' : 'not reached';
   const isAccepted = serve.code < 400;
   const who = tree.get(serve.cause)?.component === 'kubectl' ? 'You' : 'It';
-  const verb = requestVerb(tree, serve).replace(' every', '');
+  const wish = serve.verb === 'list' ? 'list them' : `${requestVerb(tree, serve).replace(' every', '')} it`;
+  const admission = objection && !isAccepted ? 'refused' : resultOf('mutating admission', 'validating admission');
+  // An apply that creates the object is authorised a second time, during admission.
+  const admit = denied ? 'not reached' : isAccepted && serve.verb.startsWith('delete') ? 'passed' : admission;
+  const authorize = denied ? 'refused' : resultOf('authorise');
   // The server decodes the body before admission, and records no stage for that.
-  const isMalformed = (serve.code === 400 || serve.code === 422) && resultOf([authorise]) === 'passed' && resultOf(admission) !== 'refused';
-  const admit = isAccepted && serve.verb.startsWith('delete') ? 'passed' : resultOf(admission);
+  const isMalformed =
+    (serve.code === 400 || serve.code === 422) &&
+    authorize === 'passed' &&
+    admit !== 'refused' &&
+    /^(?:create|update|patch)$/.test(serve.verb);
+  const isFixed = tree.facts(serve, requestRefused)?.status.details?.causes?.some(isImmutable);
   const rows: readonly (readonly [Gate['name'], Gate['result'], passed: string, refused: string])[] = [
-    ['authenticate', resultOf([authenticate]), brief(user.replace(/^system:serviceaccount:[^:]+:/, ''), 32), 'Unknown user'],
-    ['authorize', resultOf([authorise]), `${who} may ${verb} it`, `${who} may not ${verb} it`],
-    ['admit', admit, admittedBy(admission, tree.children(serve, 'webhook')), refusedBy(serve.decided)],
+    [
+      'authenticate',
+      resultOf('authenticate'),
+      brief(user.replace(/^system:serviceaccount:[^:]+:/, ''), 32),
+      user === '' ? 'Unknown user' : 'May not impersonate',
+    ],
+    ['authorize', authorize, `${who} may ${wish}`, `${who} may not ${wish}`],
+    ['admit', admit, admittedBy(detail), refusedBy(tree, serve)],
     [
       'validate',
-      isMalformed ? 'refused' : resultOf([validation]),
+      isMalformed ? 'refused' : resultOf('schema and validation'),
       admit === 'refused' ? 'Valid, checked earlier' : 'All fields valid',
-      'A field is invalid',
+      `A field is ${isFixed ? 'immutable' : serve.code === 403 ? 'forbidden' : 'invalid'}`,
     ],
   ];
-  const skipped = rows.some(([, result]) => result === 'refused')
-    ? 'Not reached'
-    : authenticate === ''
-      ? 'Not recorded'
-      : isAccepted
-        ? 'Nothing to check'
-        : 'Not checked';
+  const unchecked = detail.authenticate === undefined ? 'Not recorded' : isAccepted ? 'Nothing to check' : 'Not checked';
+  const skipped = rows.some(([, result]) => result === 'refused') ? 'Not reached' : unchecked;
   return {
     gates: rows.map(([name, result]) => ({ name, result })),
     cells: rows.map(([name, result, passed, refused]) =>
@@ -73,33 +109,22 @@ export function gatesOf(tree: SpanTree, serve: SpanRow): { readonly gates: reado
   };
 }
 
-/** What mutating policies did to the object. Undefined if they did nothing. */
-export function policyNote(tree: SpanTree, serve: SpanRow): string | undefined {
-  const text = (tree.source.detail(serve.id) as Partial<ServeDetail> | undefined)?.['mutating admission'] ?? '';
-  const changes = [...text.matchAll(POLICY_CHANGE)];
-  const [, failed] = /policy (\S+) failed and was ignored/.exec(text) ?? [];
-  if (changes.length === 0)
-    return failed && `The policy ${brief(failed, 40)} failed. Its failurePolicy is Ignore, so the request proceeds.`;
-  const [names = [], fields = []] = [1, 2].map((part) => distinct(changes.map((change) => change[part] ?? '')));
-  const subject = names.length === 1 ? `The MutatingAdmissionPolicy ${brief(names.join(), 40)}` : `${names.length} mutating policies`;
-  return `${subject} changed ${brief(fields.join(', '), 70)}.`;
+function admittedBy(detail: Partial<ServeDetail>): string {
+  const [act] = detail.acts ?? [];
+  if (act) return actWords(act).short;
+  const hasPlugins = Boolean(detail['mutating admission'] || detail['validating admission']);
+  const webhooks = distinct(Object.values(detail.webhooks ?? {}).flat()).length;
+  if (webhooks > 0) return `${hasPlugins ? 'Plugins and ' : ''}${counted(webhooks, 'webhook')}`;
+  return hasPlugins ? 'All plugins allow it' : 'No objection';
 }
 
-function resultOf(stages: readonly string[]): Gate['result'] {
-  return stages.some((text) => text.startsWith('refused: ')) ? 'refused' : stages.join('') === '' ? 'not reached' : 'passed';
+function refusedBy(tree: SpanTree, serve: SpanRow): string {
+  const hook = refusingWebhook(tree, serve);
+  if (hook) return hook.verdict === 'failed' ? 'A webhook failed' : 'A webhook refuses it';
+  const { objection } = detailOf(tree, serve);
+  return objection ? objectionWords(objection).short : 'A plugin refuses it';
 }
 
-function admittedBy(stages: readonly string[], calls: readonly SpanRow[]): string {
-  if (stages.some((text) => text.search(POLICY_CHANGE) >= 0)) return 'A policy changes it';
-  const plugins = distinct(stages.flatMap((text) => text.split(', '))).filter((name) => /^[A-Z]\w+$/.test(name)).length;
-  const webhooks = distinct(calls.flatMap(({ webhook }) => (webhook && webhook.type !== 'conversion' ? [webhook.webhook] : []))).length;
-  if (webhooks > 0) return `${plugins > 0 ? `${counted(plugins, 'plugin')}, ` : ''}${counted(webhooks, 'webhook')}`;
-  return plugins === 0 ? 'No objection' : 'All plugins allow it';
-}
-
-function refusedBy(message: string): string {
-  if (message.includes('failed calling webhook')) return 'A webhook failed';
-  if (/\bpolicy ['"].* denied request: /.test(message)) return 'A policy failed';
-  const [name = 'plugin'] = /\b(?:webhook(?= ")|quota(?=:)|PodSecurity)/.exec(message) ?? [];
-  return `${name === 'PodSecurity' ? name : `A ${name}`} refuses it`;
+function refusingWebhook(tree: SpanTree, serve: SpanRow): SpanRow['webhook'] {
+  return tree.children(serve, 'webhook').find((call) => tree.outcome(call) === 'failed')?.webhook;
 }

@@ -17,6 +17,8 @@ const SUBRESOURCES: Readonly<Record<string, string>> = {
   scale: 'scale',
   status: 'update status of',
   token: 'get token of',
+  log: 'read the log of',
+  approval: 'update approval of',
   exec: 'exec in',
   attach: 'attach to',
   portforward: 'connect to',

@@ -3,15 +3,23 @@ import { counted, listed, upperFirst } from '../../../base/text/phrases.ts';
 import type { Message } from '../../../clients/drawing/flow-types.ts';
 import { isCommand } from '../file-episode.ts';
 import type { SpanRow } from '../picture-types.ts';
-import { parseObject } from '../titles.ts';
+import { collectionTitle, targetOf } from '../titles.ts';
 import { actorName, actorOf, subjectOf } from './actors.ts';
 import type { StepDraft } from './card.ts';
-import { gatesOf, policyNote, refusalText, statusText } from './gates.ts';
+import { gatesOf, statusText, detailOf, furtherSentences, gateFacts, refusalOf } from './gates.ts';
 import { messageOf, requestVerb } from './messages.ts';
 import { endOf, isRead, type SpanTree, type Write } from './span-tree.ts';
 import { storedValue } from './stored-value.ts';
 import { webhookStep } from './webhook-step.ts';
 import { brief, cell, code, distinct, kindOf, say, strong, titleOf, titleOfAll } from './wording.ts';
+import { answerReceived, requestFailed } from '../../../components/client/request-decisions.ts';
+import { kubeletRefused, objectWritten, sessionOpened } from '../../../components/apiserver/decisions.ts';
+import { actWords } from '../../../components/apiserver/admission/decisions.ts';
+import { accessText, userText } from '../../../components/apiserver/authz/permission.ts';
+import { readStep } from './read-step.ts';
+import type { KubeNode } from '../../../api/core/node/types.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
 
 const METHODS: Readonly<Record<string, string>> = { create: 'POST', update: 'PUT', list: 'GET', watch: 'GET', deletecollection: 'DELETE' };
 const RUNS_PODS = /^(?:pods|deployments|replicasets|replicationcontrollers|statefulsets|daemonsets|jobs|cronjobs)\/[^/]+\/[^/]+$/;
@@ -36,26 +44,33 @@ export function requestSteps(tree: SpanTree, request: SpanRow, batch: Batch = {}
   if (serve === undefined || serve.endUs < 0) {
     if (request.code < 400) return [sent];
     const sentence = say`${subjectOf(sent.actors[0])} got no answer from the API server.`;
-    const note = brief(request.saw.replace(/^the server refused \(\d+\): /, ''), 140);
-    return [{ ...sent, sentence, note, atUs: endOf(request), messages: [messageOf(tree, request)], isFailed: true }];
+    const note = brief((tree.facts(request, answerReceived) ?? tree.facts(request, requestFailed))?.message ?? '', 140);
+    const { isRoutine: _isRoutine, ...step } = sent;
+    return [{ ...step, sentence, note, atUs: endOf(request), messages: [messageOf(tree, request)], isFailed: true }];
   }
   const calls = webhookStep(tree, serve);
   if (serve.code >= 400) return [sent, ...calls, refusalStep(tree, request, serve)];
   const write = tree.writes(request).at(-1);
-  return [sent, gateStep(tree, request, serve), ...calls, ...(write ? [etcdStep(tree, write)] : [])];
+  const gate = gateStep(tree, request, serve);
+  if (write) return [sent, gate, ...calls, etcdStep(tree, write)];
+  const answer = readStep(tree, serve);
+  const reply = replyOf(tree, request, serve, serve.code === 101 ? 'connected' : answer ? 'OK' : 'nothing stored');
+  const withReply = (step: StepDraft): StepDraft => ({ ...step, messages: [...step.messages, reply] });
+  return answer ? [sent, gate, ...calls, withReply(answer)] : [sent, withReply(gate), ...calls];
 }
 
 export function refusalStep(tree: SpanTree, request: SpanRow, serve: SpanRow): StepDraft {
-  const step = gateStep(tree, request, serve);
+  const { isRoutine: _isRoutine, ...step } = gateStep(tree, request, serve);
+  const { fact, note } = refusalOf(tree, serve);
   const isAtGate = step.gates?.some(({ result }) => result === 'refused') === true;
   const cells = [cell('Sent by', actorName(actorOf(tree, request))), cell('Answer', statusText(serve), 'failed')];
   return {
     ...step,
     atUs: endOf(serve),
-    sentence: say`The ${strong('API server')} ${serve.code >= 500 ? 'could not finish' : 'refused'} the request: ${statusText(serve)}.`,
+    sentence: say`The ${strong('API server')} ${serve.code >= 500 || serve.code === 404 || tree.facts(serve, kubeletRefused) ? 'could not finish' : 'refused'} the request: ${statusText(serve)}.${furtherSentences([fact])}`,
     ...(!isAtGate && { evidence: { cells } }),
-    note: refusalText(serve),
-    messages: step.messages.map((message) => ({ ...message, timeUs: endOf(serve) })),
+    note,
+    messages: [...step.messages, replyOf(tree, request, serve, statusText(serve))].map((message) => ({ ...message, timeUs: endOf(serve) })),
     isFailed: true,
   };
 }
@@ -63,27 +78,33 @@ export function refusalStep(tree: SpanTree, request: SpanRow, serve: SpanRow): S
 function clientStep(tree: SpanTree, request: SpanRow, { file, others = [], unsent = 0 }: Batch): StepDraft {
   const { catalog } = tree.source;
   const actor = actorOf(tree, request);
-  const { plural, namespace, name, subresource } = parseObject(request.object, catalog);
-  const verb = requestVerb(tree, request);
+  const serve = tree.children(request, 'serve').at(-1);
+  const { plural, namespace, name, subresource } = targetOf(request.object, catalog);
+  const isList = name === '' && plural !== '' && isRead(request);
+  const verb = requestVerb(tree, isList ? (serve ?? request) : request);
   const isOwn = actor.part === 'kubectl';
   const path = [namespace, plural.split('.')[0], request.verb === 'create' && subresource === '' && plural !== '' ? '' : name, subresource]
     .filter(Boolean)
     .join('/');
   const { revision: _revision, isFailed: _isFailed, ...message } = messageOf(tree, request);
-  const title = titleOf(request.object, catalog);
+  const title = isList ? collectionTitle(request.object, catalog) : titleOf(request.object, catalog);
   const rest = others.filter((other) => requestVerb(tree, other) !== 'evict' && other.object !== request.object);
   const objects = distinct(rest.map(({ object }) => object));
   const [write] = plural === 'nodes' ? tree.writes(request) : [];
-  const { before, after } = write ? tree.versions(write) : {};
-  const wish = after && storedValue(before, after) === 'unschedulable: true' ? `cordon ${name}` : `${verb} ${title}`;
-  const isSent = isOwn && (verb === 'create' || tree.get(request.cause)?.verb === 'apply');
+  const { before, after } = write ? tree.versions<KubeNode>(write) : {};
+  const [was, is] = [before, after].map((node) => node?.spec.unschedulable === true);
+  const cordon = before && after && was !== is ? (is ? 'cordon' : 'uncordon') : undefined;
+  const { access } = (serve && detailOf(tree, serve).question) ?? {};
+  const wish = cordon ? `${cordon} ${name}` : `${verb} ${title}`;
+  const asked = access ? `whether ${userText(access.user.name)} may ${accessText(access)}` : `to ${wish}`;
+  const isSent = isOwn && !access && (verb === 'create' || tree.get(request.cause)?.verb === 'apply');
   return {
     span: request.id,
     spans: [request.id, ...rest.filter((other) => other.code < 400).map(({ id }) => id)],
     atUs: request.startUs,
     actors: isOwn ? [actor, { part: 'you' }] : [actor],
     name: actorName(actor),
-    sentence: say`${subjectOf(actor)} ${isSent ? `sent your ${kindOf(request.object, catalog)} to the API server` : `asked the API server to ${wish}`}.`,
+    sentence: say`${subjectOf(actor)} ${isSent ? `sent your ${kindOf(request.object, catalog)} to the API server` : `asked the API server ${asked}`}.`,
     evidence: {
       cells: [
         file === undefined ? cell('Object', title) : cell(isCommand(file) ? 'Command' : 'File', brief(file, 40)),
@@ -92,8 +113,9 @@ function clientStep(tree: SpanTree, request: SpanRow, { file, others = [], unsen
       ],
     },
     note: objects.length === 0 ? undefined : otherRequests(objects.length, titleOfAll(objects, catalog)),
-    messages: [wish.startsWith('cordon') ? { ...message, labels: [wish, 'cordon'] } : message],
-    objects: [[plural, namespace, name].filter(Boolean).join('/')],
+    messages: [cordon || isList ? { ...message, labels: [wish, cordon ?? verb] } : message],
+    objects: name === '' ? [] : [[plural, namespace, name].filter(Boolean).join('/')],
+    ...(!access && { isRoutine: true }),
   };
 }
 
@@ -109,32 +131,81 @@ function gateStep(tree: SpanTree, request: SpanRow, serve: SpanRow): StepDraft {
   const kind = kindOf(request.object, tree.source.catalog);
   const what = request.component === 'kubectl' && write?.verb === 'create' ? `your ${kind}` : 'the request';
   const passed = gates.every(({ result }) => result === 'passed') ? `let ${what} through four gates` : 'checked the request and allowed it';
-  const [did, note] = write ? [passed, 'Any gate can refuse the request. Nothing is stored yet.'] : withoutWrite(serve, kind, passed);
+  const { did, note } = write
+    ? { did: undefined, note: 'Any gate can refuse the request. Nothing is stored yet.' }
+    : withoutWrite(tree, serve, kind);
+  const facts = gateFacts(tree, serve);
+  const [act] = detailOf(tree, serve).acts ?? [];
   const reached = gates.filter(({ result }) => result !== 'not reached').map(({ name }) => name);
-  const answer = serve.code >= 400 ? statusText(serve) : serve.code === 101 ? 'connected' : isRead(serve) ? 'OK' : 'nothing stored';
   return {
     span: serve.id,
     spans: [serve.id],
     atUs: serve.startUs,
     actors: [actorOf(tree, serve)],
     name: 'API server',
-    sentence: say`The ${strong('API server')} ${did}.`,
+    sentence: say`The ${strong('API server')} ${did ?? passed}.${furtherSentences(facts)}`,
     evidence: { cells },
-    note: (write && policyNote(tree, serve)) ?? note,
+    note: (act && actWords(act).note) ?? note,
+    ...(did === undefined && facts.length === 0 && { isRoutine: true }),
+    ...(tree.outcome(serve) === 'failed' && { isFailed: true }),
     gates,
-    messages: [messageOf(tree, serve, reached.join(', ') || 'check', 'check'), ...(write ? [] : [replyOf(tree, request, serve, answer)])],
+    messages: [messageOf(tree, serve, reached.join(', ') || 'check', 'check')],
     objects: write ? [write.object] : [],
   };
 }
 
-function withoutWrite(serve: SpanRow, kind: string, passed: string): readonly [did: string, note: string] {
-  if (serve.code === 101) return ['allowed it and connected to the kubelet', 'The session runs through the API server. Nothing is stored.'];
-  if (kind.endsWith('AccessReview'))
-    return ['answered a question about permissions', 'The gates only allowed the question. The answer itself can be yes or no.'];
-  if (serve.decided.includes('dry run')) return [passed, 'This was a dry run, so nothing is stored.'];
-  if (serve.wrote.startsWith('Nothing'))
-    return [`found that the ${kind} is unchanged`, 'Nothing is stored, so no controller has work to do.'];
-  return [passed, 'This request stores nothing in etcd.'];
+function withoutWrite(tree: SpanTree, serve: SpanRow, kind: string): { readonly did?: string; readonly note: string } {
+  const session = tree.facts(serve, sessionOpened);
+  if (session?.error !== undefined) return { did: 'allowed it, but the kubelet opened no session', note: brief(session.error, 140) };
+  if (session) {
+    const note = serve.object.endsWith('/portforward')
+      ? 'The tunnel runs through the API server and the kubelet to one pod. It uses no rule of kube-proxy.'
+      : 'The session runs through the API server. Nothing is stored.';
+    return { did: 'allowed it and connected to the kubelet', note };
+  }
+  if (detailOf(tree, serve).question) return { note: 'The gates only allowed the question. The answer itself can be yes or no.' };
+  const result = tree.facts(serve, objectWritten);
+  if (result === 'dryRun')
+    return {
+      did: 'accepted the request, but stored nothing, because it is a dry run',
+      note: 'A dry run passes the same gates as a real request.',
+    };
+  if (result === 'unchanged')
+    return { did: `found that the ${kind} is unchanged`, note: 'Nothing is stored, so no controller has work to do.' };
+  if (result === 'marked') {
+    const holder = holderOf(tree.source.objectAt(serve.object, serve.startUs));
+    return {
+      did: `found that the ${kind} is already marked for deletion${holder ? `, and ${holder}` : ''}`,
+      note: 'Deleting it again changes nothing.',
+    };
+  }
+  return { note: isRead(serve) ? 'A read needs only the first two gates.' : 'This request stores nothing in etcd.' };
+}
+
+/** A Namespace also has finalizers in its spec. */
+function finalizersOf(object: KubeObject | undefined): readonly string[] {
+  const inSpec =
+    object?.kind === 'Namespace' ? (object as { readonly spec?: { readonly finalizers?: readonly string[] } }).spec?.finalizers : [];
+  return [...(object?.metadata.finalizers ?? []), ...(inSpec ?? [])];
+}
+
+/** The clause that names what keeps a deleted object in etcd. */
+function holderOf(object: KubeObject | undefined): string | undefined {
+  const names = finalizersOf(object);
+  if (names.length === 0 || object?.metadata.deletionTimestamp === undefined) return undefined;
+  return names.length === 1 ? `the finalizer ${listed(names)} holds it` : `the finalizers ${listed(names)} hold it`;
+}
+
+/** The clause that says why a write removed its object, or did not. */
+function deletionFact(tree: SpanTree, write: Write): string | undefined {
+  const { before, after } = tree.versions<Pod>(write);
+  if (write.commit.verb !== 'delete') return holderOf(after);
+  if (tree.facts(write.serve, objectWritten) === 'released') {
+    const names = finalizersOf(before);
+    return `it was marked for deletion, and only ${names.length === 0 ? 'a finalizer' : `the finalizer${names.length > 1 ? 's' : ''} ${listed(names)}`} still held it`;
+  }
+  const isForced = before?.kind === 'Pod' && before.status.phase === 'Running';
+  return isForced ? 'with a grace period of 0, nothing waits for the kubelet to stop it' : undefined;
 }
 
 function etcdStep(tree: SpanTree, write: Write): StepDraft {
@@ -149,6 +220,7 @@ function etcdStep(tree: SpanTree, write: Write): StepDraft {
     update: `stored the changed ${kind}.`,
     delete: isRemoved ? `removed the ${kind}.` : `stored the ${kind}, now marked for deletion.`,
   }[verb];
+  const fact = deletionFact(tree, write);
   const word = isRemoved ? 'remove' : 'store';
   const value = isRemoved ? 'removed' : after ? code(storedValue(verb === 'create' ? undefined : before, after)) : 'compacted since';
   const next =
@@ -162,7 +234,8 @@ function etcdStep(tree: SpanTree, write: Write): StepDraft {
     atUs: commit.endUs,
     actors: [actorOf(tree, commit), ...copies.map((copy) => actorOf(tree, copy))],
     name: 'etcd',
-    sentence: say`${strong('etcd')} ${did}`,
+    sentence: say`${strong('etcd')} ${did}${furtherSentences([fact])}`,
+    ...(fact === undefined && copies.length === 0 && { isRoutine: true }),
     evidence: {
       cells: [
         cell('Key', code(commit.object)),

@@ -18,3 +18,13 @@ test('shows the group of a CRD, and no field of its schema', () => {
 test('skips the empty fields of a new object', () => {
   expect(storedValue(undefined, object('PersistentVolume', { hostPath: { type: '', path: '/data' } }))).toBe('path: /data, …');
 });
+
+test.each([
+  ['image', 'registry.example/team/shop:1.0', 'registry.example/team/shop:2.0', '…/shop:1.0 → …/shop:2.0'],
+  ['image', 'one.example/the-team/shop:1.0', 'two.example/the-team/shop:1.0', 'one.example/the-team/… → two.example/the-team/…'],
+  ['conf', 'server { root /srv/www; listen 80; }', 'server { root /srv/www; listen 90; }', '…ww; listen 80; } → …ww; listen 90; }'],
+  ['port', 80, '80', '80 → "80"'],
+  ['args', ['a', 'b'], ['b'], 'a → (removed)'],
+])('shows how %s differs between %j and %j', (field, old, value, shown) => {
+  expect(storedValue(object('Pod', { [field]: old }), object('Pod', { [field]: value }))).toBe(`${field}: ${shown}`);
+});

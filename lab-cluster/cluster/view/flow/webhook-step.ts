@@ -5,6 +5,7 @@ import type { StepDraft } from './card.ts';
 import { messageOf, webhookActor } from './messages.ts';
 import type { SpanTree } from './span-tree.ts';
 import { brief, cell, code, say, strong } from './wording.ts';
+import { plainMessage } from '../../../components/apiserver/refusal-words.ts';
 
 /** The step is about the call whose verdict comes first here. */
 const VERDICTS: Readonly<Record<WebhookDetail['verdict'], string>> = {
@@ -23,7 +24,7 @@ export function webhookStep(tree: SpanTree, serve: SpanRow): readonly StepDraft[
   const { webhook, type, verdict, message, patch, where, pod, service, url } = main.webhook;
   const isFailed = verdict === 'denied' || verdict === 'failed';
   const place = where === 'computer' ? 'this computer' : pod ? `pod ${pod}` : service ? `Service ${service}` : url;
-  const reason = brief(message.replace(/^failed to call webhook: (?:Post "[^"]*": )?/, ''));
+  const reason = brief(plainMessage({ message }));
   const result = patch ? cell('Patch', code(brief(patch))) : cell('Result', reason || verdict, isFailed || reason ? 'failed' : 'passed');
   const usual =
     calls.length > 1 ? `The API server made ${calls.length} webhook calls.` : 'The API server calls webhooks before it stores anything.';

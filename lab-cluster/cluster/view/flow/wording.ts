@@ -2,7 +2,7 @@
 import type { Catalog } from '../../../api/catalog.ts';
 import { counted } from '../../../base/text/phrases.ts';
 import type { EvidenceCell, Phrase } from '../../../clients/drawing/flow-types.ts';
-import { parseObject } from '../titles.ts';
+import { targetOf } from '../titles.ts';
 import { pluralOf } from './span-tree.ts';
 
 /** A template whose values may be phrases. */
@@ -67,8 +67,8 @@ export function kindOf(object: string, catalog: Catalog): string {
 /** `Deployment web`, or only the kind if the name is still to be generated. */
 export function titleOf(object: string, catalog: Catalog): string {
   if (catalog.kindOfCollection(pluralOf(object)) === undefined) return brief(object, 40);
-  const { plural, name } = parseObject(object, catalog);
-  return plural === '' || name.endsWith('*') ? kindOf(object, catalog) : `${kindOf(object, catalog)} ${nameOf(name)}`;
+  const { name } = targetOf(object, catalog);
+  return name === '' || name.endsWith('*') ? kindOf(object, catalog) : `${kindOf(object, catalog)} ${nameOf(name)}`;
 }
 
 /** `pod web`, `3 pods` or `5 objects`. */

@@ -35,6 +35,7 @@ export function admissionOf(call: ResourceCall, subject: AdmissionSubject, optio
     options: options ?? (() => writeOptions(operation, call.request.query)),
     warn: (text) => warn(call, text),
     annotate: (key, value) => call.detail.annotate(key, value),
+    detail: call.detail,
   };
 }
 
@@ -97,7 +98,10 @@ export function callPlugins(request: AdmissionRequest, env: AdmissionEnv, phase:
     const { handles, run, bit } = plugins[at] as PluginCall;
     if (!handles(request, env)) continue;
     const problem = run(request, env);
-    if (problem !== undefined) return problem;
+    if (problem !== undefined) {
+      request.detail.objection ??= { type: 'plugin', plugin: env.plugins.namesOf(bit) };
+      return problem;
+    }
     called |= bit;
   }
   return env.plugins.namesOf(called);

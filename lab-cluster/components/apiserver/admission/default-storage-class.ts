@@ -7,16 +7,19 @@ import { BETA_CLASS } from '../../../api/storage/storage-class-name.ts';
 import { writable } from '../../../api/shared/object/writable.ts';
 import { newestOf } from '../../../api/shared/object/newest.ts';
 import { type AdmissionPlugin, creates } from './plugin.ts';
+import { ruleSource } from './decisions.ts';
 
 export const defaultStorageClass: AdmissionPlugin<PersistentVolumeClaim> = {
   name: 'DefaultStorageClass',
   plurals: ['persistentvolumeclaims'],
   handles: (request) => creates(request, persistentVolumeClaims),
-  mutate: ({ object: claim }, { cache }) => {
+  mutate: ({ object: claim, detail }, { cache }) => {
     // An empty name counts as a class: such a claim asks for a volume without a class.
     if (claim.metadata.annotations?.[BETA_CLASS] !== undefined || claim.spec.storageClassName !== undefined) return undefined;
     const found = newestOf(cache.of(storageClasses).list(undefined, isDefaultClass));
-    if (found !== undefined) writable(claim.spec).storageClassName = found.metadata.name;
+    if (found === undefined) return undefined;
+    writable(claim.spec).storageClassName = found.metadata.name;
+    detail.noteAct({ type: 'class', by: ruleSource(found), kind: found.kind });
     return undefined;
   },
 };

@@ -12,6 +12,7 @@ import type { Status } from '../../../api/shared/errors/status.ts';
 import type { Editable } from '../../../api/shared/object/writable.ts';
 import { everything } from '../storage/matcher.ts';
 import { type AdmissionEnv, type AdmissionPlugin, type AdmissionRequest, creates, isAbout } from './plugin.ts';
+import { ruleSource } from './decisions.ts';
 
 export const limitRanger: AdmissionPlugin = {
   name: 'LimitRanger',
@@ -23,7 +24,7 @@ export const limitRanger: AdmissionPlugin = {
   mutate: (request, env) => {
     if (!isAbout(request, pods) || request.oldObject?.metadata.deletionTimestamp !== undefined) return undefined;
     const ranges = rangesOf(request, env);
-    if (request.operation === 'CREATE') for (const range of ranges) setLimitDefaults(request.object, range);
+    if (request.operation === 'CREATE') for (const range of ranges) completeNew(request, range);
     else if (ranges.length > 0 && request.object !== request.oldObject) completeResized(request.object, ranges);
     return undefined;
   },
@@ -31,7 +32,9 @@ export const limitRanger: AdmissionPlugin = {
     if (request.oldObject?.metadata.deletionTimestamp !== undefined) return undefined;
     for (const range of rangesOf(request, env)) {
       const problem = checkRange(request, range);
-      if (problem !== undefined) return problem;
+      if (problem === undefined) continue;
+      request.detail.objection = { type: 'limits', by: ruleSource(range) };
+      return problem;
     }
     return undefined;
   },
@@ -40,6 +43,20 @@ export const limitRanger: AdmissionPlugin = {
 function rangesOf(request: AdmissionRequest, { cache }: AdmissionEnv): readonly LimitRange[] {
   const ranges = cache.of(limitRanges);
   return ranges.size === 0 ? [] : ranges.list(request.namespace, everything);
+}
+
+function completeNew({ object: pod, detail }: AdmissionRequest<Pod>, range: LimitRange): void {
+  const containers = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])];
+  const before = containers.map(({ resources }) => resources);
+  setLimitDefaults(pod, range);
+  if (containers.every(({ resources }, index) => resources === before[index])) return;
+  const added = (part: 'requests' | 'limits'): Record<string, string> =>
+    Object.fromEntries(
+      containers.flatMap(({ resources }, index) =>
+        Object.entries(resources?.[part] ?? {}).filter(([name]) => before[index]?.[part]?.[name] === undefined),
+      ),
+    );
+  detail.noteAct({ type: 'limits', by: ruleSource(range), requests: added('requests'), limits: added('limits') });
 }
 
 /** A resize also sets missing defaults, but adds no annotation. The containers are copied, as the previous version may share them. */

@@ -7,7 +7,7 @@ export class PluginChain implements EnabledPlugins {
   readonly #all: readonly AdmissionPlugin[];
   readonly #byKind = new WeakMap<Kind, KindPlugins>();
   /** Texts for sets of plugins. They are cached, because most requests have one of a few sets. */
-  readonly #texts = new Map<number, string>([[0, 'no plugin handles this request']]);
+  readonly #texts = new Map<number, string>();
 
   constructor(all: readonly AdmissionPlugin[], release: Release) {
     this.#all = all.filter(({ needs }) => needs === undefined || release.has(needs));

@@ -8,6 +8,7 @@ import type { Context, Now, Rng, Task } from '../../../base/sim/sim.ts';
 import type { Authorizers } from '../authz/authorize.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
 import type { PodSecuritySettings } from './pod-security/configuration.ts';
+import type { ServeDetail } from '../serve-detail.ts';
 
 /** `T` is the type of the objects, for plugins that handle only one kind. */
 export interface AdmissionRequest<T extends KubeObject = KubeObject> {
@@ -33,6 +34,8 @@ export interface AdmissionRequest<T extends KubeObject = KubeObject> {
   warn(text: string): void;
   /** Adds an annotation to the audit log, for example `pod-security.kubernetes.io/enforce-policy`. */
   annotate(key: string, value: string): void;
+  /** Takes what the plugin decided, for the trace. */
+  readonly detail: Pick<ServeDetail, 'noteAct' | 'objection'>;
 }
 
 export interface AdmissionEnv extends Now {

@@ -93,10 +93,16 @@ function checkPod(
   if (enforce !== undefined) {
     request.annotate(annotationKey('enforce-policy'), printLevel(enforce));
     const broken = found(enforce);
-    if (broken !== '') return forbiddenStatus(request.kind, request.name, `violates PodSecurity "${printLevel(enforce)}": ${broken}`);
+    if (broken !== '') {
+      request.detail.objection = { type: 'podSecurity', level: enforce.level, namespace: request.namespace ?? '' };
+      return forbiddenStatus(request.kind, request.name, `violates PodSecurity "${printLevel(enforce)}": ${broken}`);
+    }
+    if (enforce.level !== 'privileged') request.detail.noteAct({ type: 'secure', level: enforce.level });
   }
   const warned = found(warn);
-  if (warned !== '') request.warn(`would violate PodSecurity "${printLevel(warn)}": ${warned}`);
+  if (warned === '') return undefined;
+  request.warn(`would violate PodSecurity "${printLevel(warn)}": ${warned}`);
+  request.detail.noteAct({ type: 'insecure', level: warn.level });
   return undefined;
 }
 

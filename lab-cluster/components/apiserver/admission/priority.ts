@@ -7,6 +7,7 @@ import type { Status } from '../../../api/shared/errors/status.ts';
 import { type Editable, writable } from '../../../api/shared/object/writable.ts';
 import { registryKey } from '../storage/registry-key.ts';
 import { type AdmissionEnv, type AdmissionPlugin, type AdmissionRequest, writes } from './plugin.ts';
+import { ruleSource } from './decisions.ts';
 
 export const priority: AdmissionPlugin = {
   name: 'Priority',
@@ -28,7 +29,7 @@ export const priority: AdmissionPlugin = {
   },
 };
 
-function resolve({ object: { spec }, kind: named, name }: AdmissionRequest<Pod>, env: AdmissionEnv): Status | undefined {
+function resolve({ object: { spec }, kind: named, name, detail }: AdmissionRequest<Pod>, env: AdmissionEnv): Status | undefined {
   const draft = writable(spec);
   const requested = spec.priorityClassName ?? '';
   const found = requested === '' ? globalDefault(env) : env.cache.get(priorityClasses, registryKey(priorityClasses, undefined, requested));
@@ -39,6 +40,8 @@ function resolve({ object: { spec }, kind: named, name }: AdmissionRequest<Pod>,
     const why = `the integer value of priority (${spec.priority}) must not be provided in pod spec; priority admission controller computed ${computed} from the given PriorityClass name`;
     return forbiddenStatus(named, name, why);
   }
+  if (found !== undefined && spec.priority !== computed)
+    detail.noteAct({ type: 'priority', by: ruleSource(found), value: computed, isDefault: requested === '' });
   draft.priority = computed;
   const policy = (found === undefined ? 'PreemptLowerPriority' : found.preemptionPolicy) as Pod['spec']['preemptionPolicy'];
   if (policy === undefined) return undefined;

@@ -16,6 +16,7 @@ import { Signal } from '../../../base/sim/task.ts';
 import { everything } from '../storage/matcher.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
 import type { AdmissionEnv, AdmissionPlugin, AdmissionRequest } from './plugin.ts';
+import { ruleSource } from './decisions.ts';
 
 /** How often the plugin tries to write a quota's status, which the quota controller also writes. */
 const ATTEMPTS = 4;
@@ -132,10 +133,14 @@ function checkRequest(
   const { object } = request;
   const refuse = (why: string): Result<never> => ({ ok: false, status: forbiddenStatus(request.kind, request.name, why) });
   const concerned = quotas.filter((quota) => quotaMatches(quota, quota.status.hard, evaluator, object));
-  for (const { metadata, status } of concerned) {
+  for (const quota of concerned) {
+    const { metadata, status } = quota;
     const limited = Object.keys(status.hard ?? {}).filter((name) => evaluator.counts(name));
     const objection = evaluator.objection?.(object, limited);
-    if (objection !== undefined) return refuse(`failed quota: ${metadata.name}: ${objection}`);
+    if (objection !== undefined) {
+      request.detail.objection = { type: 'quotaUncounted', by: ruleSource(quota) };
+      return refuse(`failed quota: ${metadata.name}: ${objection}`);
+    }
     if (limited.some((name) => status.used?.[name] === undefined)) {
       return refuse(`status unknown for quota: ${metadata.name}, resources: ${limited.sort().join(',')}`);
     }
@@ -155,10 +160,14 @@ function checkRequest(
     if (Object.keys(asked).length === 0) continue;
     const next = addLists(used, asked);
     const exceeded = new Set(Object.keys(asked).filter((name) => compareQuantities(next[name] ?? '0', hard[name] ?? '0') > 0));
+    const [resource = ''] = exceeded.size > 0 ? exceeded : Object.keys(asked);
+    const limit = { by: ruleSource(quota), resource, hard: hard[resource] ?? '0' };
     if (exceeded.size > 0) {
+      request.detail.objection = { type: 'quotaExceeded', ...limit, used: used[resource] ?? '0', asked: asked[resource] ?? '0' };
       const parts = [asked, used, hard].map((list) => printList(maskList(list, exceeded)));
       return refuse(`exceeded quota: ${quota.metadata.name}, requested: ${parts[0]}, used: ${parts[1]}, limited: ${parts[2]}`);
     }
+    if (!request.dryRun) request.detail.noteAct({ type: 'quota', ...limit, used: next[resource] ?? '0' });
     charged.push({ ...quota, status: { ...quota.status, used: next } });
   }
   return { ok: true, value: charged };

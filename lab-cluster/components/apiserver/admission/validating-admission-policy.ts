@@ -48,6 +48,8 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
       }
       for (const [key, texts] of notes) request.annotate(`${policy.metadata.name}/${key}`, texts.join(', '));
     }
+    const denying = broken.find(({ actions }) => actions.includes('Deny'));
+    if (denying) request.detail.objection = { type: 'policy', policy: denying.policy, phase: 'validate' };
     return report(request, broken);
   },
 };

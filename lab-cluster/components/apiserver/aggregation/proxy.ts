@@ -21,6 +21,7 @@ import { jsonObjectOf } from './remote-discovery.ts';
 import { apiVersionOf, isAvailable, notSimulatedText, type Remote } from './remotes.ts';
 import { endpointOf, headerName, sendTo } from './send.ts';
 import { timedOut } from '../request/request-timeout.ts';
+import { requestAggregated, serveEnd } from '../decisions.ts';
 
 type Reply = Extract<DialAnswer, { ok: true }>;
 
@@ -82,9 +83,8 @@ function* proxy(call: Call, server: Server, remote: Remote): Task<Answer> {
     return standInAnswer(call, remote);
   const passed = { ...passedBack(reply.headers), 'audit-id': auditId };
   if (reply.code >= 300 && reply.code < 400 && 'location' in passed) return plainAnswer(call, 502, REDIRECTED);
-  const where = endpoint.type === 'computer' ? `${place} on your computer` : endpoint.type === 'pod' ? `pod ${endpoint.pod}` : place;
-  const did = `passed the request on to ${where}, the server of APIService ${apiService.metadata.name}`;
-  const end = { did, code: reply.code, detail: call.detail };
+  const target = { place, pod: endpoint.type === 'pod' ? endpoint.pod : undefined, isOnComputer: endpoint.type === 'computer' };
+  const end = serveEnd(call, requestAggregated({ apiService: apiService.metadata.name, ...target }), reply.code);
   const { rest } = reply;
   if (rest?.type !== 'stream') return { response: responseOf(reply, passed), end };
   const isWatch = call.route.verb === 'watch' && headerOf({ headers: passed }, 'content-type').startsWith('application/json');

@@ -7,7 +7,7 @@ import type { PolicyRule } from '../../../api/rbac/rules-and-subjects.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { Access } from './access.ts';
-import { ALLOWED, type Authorizer, NO_OPINION, noOpinion, type Opinion } from './authorizer.ts';
+import { type Authorizer, NO_OPINION, noOpinion, type Opinion } from './authorizer.ts';
 import { NodeAuthorizer } from './node.ts';
 import { NodeGraph } from './node-graph.ts';
 import { RbacAuthorizer } from './rbac.ts';
@@ -15,9 +15,10 @@ import type { WatchCache } from '../storage/watch-cache.ts';
 
 export const MASTERS = 'system:masters';
 
+const AS_MASTER: Opinion = { decision: 'allow', reason: '', permission: { by: 'masters' } };
 const masters: Authorizer = {
   name: MASTERS,
-  authorize: ({ user }) => (user.groups.includes(MASTERS) ? ALLOWED : NO_OPINION),
+  authorize: ({ user }) => (user.groups.includes(MASTERS) ? AS_MASTER : NO_OPINION),
   // RBAC lists the rules of this group, because it is also bound to the role cluster-admin.
   rulesFor: () => ({ rules: [] }),
 };
@@ -26,7 +27,7 @@ const EVERYTHING: readonly PolicyRule[] = [
   { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },
   { verbs: ['*'], nonResourceURLs: ['*'] },
 ];
-const ALWAYS: Opinion = { decision: 'allow', reason: '' };
+const ALWAYS: Opinion = { decision: 'allow', reason: '', permission: { by: 'AlwaysAllow' } };
 const alwaysAllow: Authorizer = { name: 'AlwaysAllow', authorize: () => ALWAYS, rulesFor: () => ({ rules: EVERYTHING }) };
 const alwaysDeny: Authorizer = {
   name: 'AlwaysDeny',
@@ -72,13 +73,6 @@ export class Authorizers {
     const problems = answers.flatMap(({ problem }) => (problem === undefined ? [] : [problem]));
     return { rules: answers.flatMap(({ rules }) => rules), problems, isIncomplete: answers.some((answer) => answer.isIncomplete === true) };
   }
-}
-
-/** The reason for the trace. Upstream gives no reason in some cases, so this function supplies one. */
-export function allowedText(opinion: Opinion, user: UserInfo): string {
-  if (opinion.reason !== '') return opinion.reason;
-  if (opinion === ALWAYS) return 'AlwaysAllow: the server allows every request';
-  return user.groups.includes(MASTERS) ? `group ${MASTERS} may do everything` : 'Node: a kubelet may do this for its own node';
 }
 
 /** Models responsewriters.Forbidden. */

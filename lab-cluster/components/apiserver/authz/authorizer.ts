@@ -2,11 +2,14 @@
 import type { PolicyRule } from '../../../api/rbac/rules-and-subjects.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
 import type { Access } from './access.ts';
+import type { Permission } from './permission.ts';
 
 export interface Opinion {
   readonly decision: 'allow' | 'deny' | 'none';
   /** Upstream's wording, for audit annotations and for error messages. Often empty. */
   readonly reason: string;
+  /** What allows the request. */
+  readonly permission?: Permission;
 }
 
 export interface Authorizer {
@@ -25,7 +28,7 @@ export interface KnownRules {
 }
 
 export const NO_OPINION: Opinion = { decision: 'none', reason: '' };
-export const ALLOWED: Opinion = { decision: 'allow', reason: '' };
+export const ALLOWED: Opinion = { decision: 'allow', reason: '', permission: { by: 'Node' } };
 
 export function noOpinion(reason: string): Opinion {
   return { decision: 'none', reason };

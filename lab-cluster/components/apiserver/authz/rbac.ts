@@ -14,6 +14,7 @@ import type { Access } from './access.ts';
 import { type Authorizer, NO_OPINION, noOpinion, type Opinion } from './authorizer.ts';
 import { matchesExceptName, matchesName } from './rules.ts';
 import { type Binding, SubjectIndex, subjectId } from './subject-index.ts';
+import type { Permission } from './permission.ts';
 
 /** A rule that applies to a user, and the decision that names its binding. */
 interface Grant {
@@ -168,7 +169,18 @@ class UserGrants {
 }
 
 function opinionOf(grant: Grant, user: UserInfo): Opinion {
-  return (grant.opinion ??= { decision: 'allow', reason: `RBAC: allowed by ${describe(grant.binding, user)}` });
+  return (grant.opinion ??= {
+    decision: 'allow',
+    reason: `RBAC: allowed by ${describe(grant.binding, user)}`,
+    permission: permissionOf(grant.binding, user),
+  });
+}
+
+function permissionOf({ kind, metadata, roleRef, subjects }: Binding, user: UserInfo): Permission {
+  const { name, namespace, uid, resourceVersion } = metadata;
+  const subject = subjects?.find((each) => matchesUser(each, namespace, user));
+  const binding = { kind, name, uid, revision: Number(resourceVersion) };
+  return { by: 'RBAC', binding, role: roleRef, group: subject?.kind === 'Group' ? subject.name : undefined };
 }
 
 /** Models describeSubject and the functions beside it. */

@@ -9,6 +9,7 @@ import type { AccessReviewSpec, AccessReviewStatus, ResourceAttributes } from '.
 import type { Access } from '../authz/access.ts';
 import type { Server } from '../server-state.ts';
 import { readSelectors } from './selector-attributes.ts';
+import type { Call } from '../call.ts';
 
 export function validateAttributes(spec: AccessReviewSpec): FieldError[] {
   const { resourceAttributes, nonResourceAttributes } = spec;
@@ -42,6 +43,7 @@ export function subjectOf({ user, groups, uid, extra }: AccessReviewSpec): UserI
 }
 
 export function decide(
+  { detail }: Call,
   server: Server,
   user: UserInfo,
   { resourceAttributes, nonResourceAttributes }: AccessReviewSpec,
@@ -51,7 +53,8 @@ export function decide(
     resourceAttributes === undefined
       ? pathAccess(user, nonResourceAttributes?.path ?? '', nonResourceAttributes?.verb ?? '')
       : resourceAccess(user, resourceAttributes, fieldSelector);
-  const { decision, reason } = server.authorizers.authorize(access);
+  const { decision, reason, permission } = server.authorizers.authorize(access);
+  detail.question = { access, permission };
   return {
     allowed: decision === 'allow',
     ...(decision === 'deny' ? { denied: true } : {}),

@@ -12,6 +12,7 @@ import { type Answer, refusal } from '../rest/read.ts';
 import type { Server } from '../server-state.ts';
 import { negotiate, representList, representObject } from '../rest/tables.ts';
 import { defineComputed } from './computed.ts';
+import { objectsListed, serveEnd } from '../decisions.ts';
 
 const ETCD_PORT = 2379;
 const COMPONENTS = [
@@ -41,7 +42,10 @@ function* list(call: ResourceCall, server: Server): Task<Answer> {
   const items = (yield* allOf(server, call.ctx)).filter((object) => matches(object));
   const plain = { kind: `${kind.kind}List`, apiVersion: kind.apiVersion, metadata: { resourceVersion: '' }, items };
   const body = representList(kind, plain, form.value, server.sim.clock, server.release);
-  return { response: { code: 200, body }, end: { saw: `${items.length} ${kind.plural}.`, code: 200, detail: call.detail } };
+  return {
+    response: { code: 200, body },
+    end: serveEnd(call, objectsListed({ count: items.length, plural: kind.plural, areDeleted: false }), 200),
+  };
 }
 
 function* allOf({ sim, cache, etcd }: Server, ctx: Context): Task<readonly KubeObject[]> {

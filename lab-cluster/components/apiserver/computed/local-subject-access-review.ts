@@ -24,7 +24,7 @@ export const localSubjectAccessReview = defineComputed({
       if (nonResourceAttributes !== undefined) {
         errors.push(invalid('spec.nonResourceAttributes', nonResourceAttributes, 'disallowed on this kind of request'));
       }
-      return completeReview(call, review, errors, () => decide(server, subjectOf(spec), spec));
+      return completeReview(call, review, errors, () => decide(call, server, subjectOf(spec), spec));
     }),
   },
 });

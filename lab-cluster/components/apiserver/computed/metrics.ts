@@ -30,6 +30,7 @@ import type { Server } from '../server-state.ts';
 import { negotiate, representList, representObject } from '../rest/tables.ts';
 import { type ComputedResource, defineComputed } from './computed.ts';
 import { sumUsage, systemUsage, usageList, usageOf, windowOf } from './usage.ts';
+import { usageRead, serveEnd } from '../decisions.ts';
 
 /** Returns the metrics of one namespace, or of all. Undefined if no metrics server answers. */
 type Measure = (call: ResourceCall, server: Server) => Task<readonly KubeObject[] | undefined>;
@@ -69,7 +70,7 @@ function* readOne(call: ResourceCall, server: Server, measure: Measure): Task<An
     );
   }
   const body = representObject(kind, { ...found, apiVersion: kind.apiVersion }, form.value, server.sim.clock, server.release);
-  return { response: { code: 200, body }, end: { code: 200, detail: call.detail } };
+  return { response: { code: 200, body }, end: serveEnd(call, usageRead({ count: 1, plural: kind.plural }), 200) };
 }
 
 function* readAll(call: ResourceCall, server: Server, measure: Measure): Task<Answer> {
@@ -84,7 +85,7 @@ function* readAll(call: ResourceCall, server: Server, measure: Measure): Task<An
   const items = measured.filter((object) => matches(object)).map((object) => ({ ...object, apiVersion: kind.apiVersion }));
   const plain = { kind: `${kind.kind}List`, apiVersion: kind.apiVersion, metadata: { resourceVersion: '' }, items };
   const body = representList(kind, plain, form.value, server.sim.clock, server.release);
-  return { response: { code: 200, body }, end: { saw: `${items.length} ${kind.plural} measured.`, code: 200, detail: call.detail } };
+  return { response: { code: 200, body }, end: serveEnd(call, usageRead({ count: items.length, plural: kind.plural }), 200) };
 }
 
 function* measureNodes({ ctx }: ResourceCall, server: Server): Task<readonly KubeObject[] | undefined> {

@@ -17,6 +17,7 @@ import { type Answer, refusal } from '../rest/read.ts';
 import { negotiateWithoutTable, representObject } from '../rest/tables.ts';
 import type { Server } from '../server-state.ts';
 import { hasWebhooks, passPosted } from '../webhooks/other-requests.ts';
+import { reviewAnswered, serveEnd } from '../decisions.ts';
 
 /** Computes the answer to a decoded review. */
 type Reviewer<T extends KubeObject> = (call: ResourceCall, server: Server, review: T) => Result<KubeObject>;
@@ -51,7 +52,7 @@ function* answerReview<T extends KubeObject>(kind: Kind<T>, call: ResourceCall, 
   if (!completed.ok) return refusal(call, completed.status);
   return {
     response: { code: 201, body: representObject(kind, completed.value, form.value, server.sim.clock, server.release) },
-    end: { decided: 'Answered the question. Such a request stores nothing.', code: 201, detail: call.detail },
+    end: serveEnd(call, reviewAnswered({ kind: kind.kind }), 201),
   };
 }
 

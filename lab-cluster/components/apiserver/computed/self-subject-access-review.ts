@@ -11,7 +11,7 @@ export const selfSubjectAccessReview = defineComputed({
     create: reviewOperation(selfSubjectAccessReviews, (call, server, review) => {
       const { spec, metadata } = review;
       const errors = [...validateAttributes(spec), ...validateSelectors(spec.resourceAttributes), ...validateNoMetadata(metadata)];
-      return completeReview(call, review, errors, () => decide(server, call.user, spec));
+      return completeReview(call, review, errors, () => decide(call, server, call.user, spec));
     }),
   },
 });

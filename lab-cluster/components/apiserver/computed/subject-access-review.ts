@@ -16,7 +16,7 @@ export const subjectAccessReview = defineComputed({
         ...validateSelectors(spec.resourceAttributes),
         ...validateNoMetadata(metadata),
       ];
-      return completeReview(call, review, errors, () => decide(server, subjectOf(spec), spec));
+      return completeReview(call, review, errors, () => decide(call, server, subjectOf(spec), spec));
     }),
   },
 });

@@ -35,6 +35,7 @@ import { patchedObject } from './patched-object.ts';
 import { type Answer, refusal } from './read.ts';
 import { dropRepeatedOwners } from './repeated-owners.ts';
 import { negotiate, representObject } from './tables.ts';
+import { objectWritten, serveEnd } from '../decisions.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
@@ -59,14 +60,8 @@ export function* apply(call: ResourceCall, server: Server): Task<Answer> {
   const { object, revision, changed, created } = written.value;
   const code = created ? 201 : 200;
   const body = representObject(kind, object, form.value, server.sim.clock, server.release);
-  const wrote = query.value.dryRun
-    ? 'Nothing: this was a dry run.'
-    : created
-      ? 'A new object.'
-      : changed
-        ? 'A new version.'
-        : 'Nothing: the object did not change.';
-  return { response: { code, body }, end: { wrote, code, revision, detail: call.detail } };
+  const result = query.value.dryRun ? 'dryRun' : created ? 'created' : changed ? 'changed' : 'unchanged';
+  return { response: { code, body }, end: serveEnd(call, objectWritten(result), code, revision) };
 }
 
 /** Changes the object if it exists, and creates it otherwise. Tries again if this changes in the meantime. */

@@ -12,6 +12,7 @@ import { parseWriteQuery, type WriteQuery } from './options.ts';
 import { type Answer, refusal } from './read.ts';
 import { dropRepeatedOwners } from './repeated-owners.ts';
 import { negotiate, type Representation, representObject } from './tables.ts';
+import { objectWritten, serveEnd } from '../decisions.ts';
 
 export function* create(call: ResourceCall, server: Server): Task<Answer> {
   const { kind, namespace } = call.route;
@@ -33,10 +34,7 @@ export function* create(call: ResourceCall, server: Server): Task<Answer> {
 
 export function created(call: ResourceCall, server: Server, written: Written, query: WriteQuery, form: Representation): Answer {
   const { object, revision } = written;
-  const { detail } = call;
   const body = representObject(call.route.kind, object, form, server.sim.clock, server.release);
-  const end = query.dryRun
-    ? { decided: 'It would be accepted; this was a dry run.', code: 201, detail }
-    : { decided: 'Complete and valid.', wrote: 'A new object.', code: 201, revision, detail };
+  const end = query.dryRun ? serveEnd(call, objectWritten('dryRun'), 201) : serveEnd(call, objectWritten('created'), 201, revision);
   return { response: { code: 201, body }, end };
 }

@@ -22,6 +22,7 @@ import type { Server } from '../server-state.ts';
 import type { Attempt, Written } from '../storage/storage.ts';
 import { negotiate, representObject } from './tables.ts';
 import { isUnsafe, removeUnreadable } from './unsafe-deletion.ts';
+import { objectWritten, serveEnd } from '../decisions.ts';
 
 const ORPHAN = 'orphan';
 const FOREGROUND = 'foregroundDeletion';
@@ -38,16 +39,12 @@ export function* remove(call: ResourceCall, server: Server): Task<Answer> {
   const written = yield* (isUnread ? removeUnreadable : removeObject)(call, server, name, options.value);
   if (!written.ok) return refusal(call, written.status);
   const { object, revision, deleted } = written.value;
-  const wrote = options.value.dryRun
-    ? 'Nothing: this was a dry run.'
-    : deleted
-      ? 'The deletion.'
-      : 'A deletion time. The object stays until its finalizers and its grace period have ended.';
+  const result = options.value.dryRun ? 'dryRun' : deleted ? 'deleted' : 'marked';
   const shown = (): KubeObject => representObject(kind, object, form.value, server.sim.clock, server.release);
   const body = isUnread || (deleted && kind.showsDeleted !== true) ? deletedStatus(storedKindOf(kind), object) : shown();
   // With the deprecated option `orphanDependents: false`, the code tells that the deletion is not complete.
   const code = !deleted && options.value.deletesDependants ? 202 : 200;
-  return { response: { code, body }, end: { wrote, code, revision, detail: call.detail } };
+  return { response: { code, body }, end: serveEnd(call, objectWritten(result), code, revision) };
 }
 
 /** Deletes all selected objects one by one, and returns them as they were before. */
@@ -70,8 +67,7 @@ export function* removeCollection(call: ResourceCall, server: Server): Task<Answ
     const written = yield* removeObject(call, server, metadata.name, options.value);
     if (!written.ok && written.status.reason !== 'NotFound') return refusal(call, written.status);
   }
-  const { items } = selected.value;
-  return listAnswer(call, server, selected.value, { wrote: `The deletion of ${items.length} ${call.route.kind.plural}.` });
+  return listAnswer(call, server, selected.value);
 }
 
 function warnOfPropagation(call: ResourceCall, { propagationPolicy }: DeleteQuery): void {

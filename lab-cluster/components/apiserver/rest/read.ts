@@ -17,6 +17,8 @@ import type { Server } from '../server-state.ts';
 import { tooLargeVersion } from '../storage/storage.ts';
 import { selectorMismatch } from './selector-mismatch.ts';
 import { negotiate, type Representation, representList, representObject } from './tables.ts';
+import { objectsListed, requestRefused, serveEnd } from '../decisions.ts';
+import { withoutSecretValues } from '../../../api/shared/errors/secret-values.ts';
 
 /** The result of a request: the response, for a watch also its stream, and what the trace records. */
 export interface Answer {
@@ -45,11 +47,11 @@ export function refusal(call: Call, status: Status): Answer {
   const raw = isPlain ? { contentType: PLAIN_TEXT, text: `${status.message}\n` } : undefined;
   return {
     response: { code: status.code, body: status, ...(raw === undefined ? {} : { raw, headers: NO_SNIFFING }) },
-    end: {
-      decided: `Refused: ${status.message ?? ''}${selectorMismatch(call.request.body, status)}`,
-      code: status.code,
-      detail: call.detail,
-    },
+    end: serveEnd(
+      call,
+      requestRefused({ status: withoutSecretValues(status, call.request.path), mismatch: selectorMismatch(call.request.body, status) }),
+      status.code,
+    ),
   };
 }
 
@@ -80,7 +82,7 @@ function* findStored(call: ResourceCall, server: Server): Task<Result<KubeObject
   const late = yield* caughtUp(call, server, version.value);
   if (late !== undefined) return { ok: false, status: late };
   const object = server.cache.get(kind, registryKey(kind, namespace, name));
-  call.detail.pass('watch cache', object === undefined ? 'no such object' : 'found');
+  call.detail.noteRead('watch cache', object === undefined ? 'absent' : 'found');
   return object === undefined ? { ok: false, status: notFoundStatus(storedKindOf(kind), name) } : { ok: true, value: object };
 }
 
@@ -88,7 +90,7 @@ function* findInEtcd(call: ResourceCall, server: Server): Task<Result<KubeObject
   const { kind, namespace, name = '' } = call.route;
   const read = yield* server.storage.read(call.ctx, kind, registryKey(kind, namespace, name));
   if (!read.ok) return read;
-  call.detail.pass('storage', read.value === undefined ? 'no such object' : 'found');
+  call.detail.noteRead('storage', read.value === undefined ? 'absent' : 'found');
   return read.value === undefined ? { ok: false, status: notFoundStatus(storedKindOf(kind), name) } : { ok: true, value: read.value };
 }
 
@@ -105,7 +107,7 @@ export function* get(call: ResourceCall, server: Server): Task<Answer> {
 
 export function* list(call: ResourceCall, server: Server): Task<Answer> {
   const selected = yield* select(call, server);
-  return selected.ok ? listAnswer(call, server, selected.value, {}) : refusal(call, selected.status);
+  return selected.ok ? listAnswer(call, server, selected.value) : refusal(call, selected.status);
 }
 
 /** Finds the objects of a list, or of the deletion of a collection. */
@@ -141,7 +143,7 @@ export function* select(call: ResourceCall, server: Server): Task<Result<PageOfO
     if (!read.ok) return read;
     items = read.value.filter(matches);
   }
-  call.detail.pass('watch cache', 'the whole collection');
+  call.detail.noteRead('watch cache', 'collection');
   return { ok: true, value: { form: form.value, items, revision, next: undefined } };
 }
 
@@ -189,7 +191,7 @@ function* page(call: ResourceCall, server: Server, { query, selection, form }: P
     ? cutPage(kind, indexed(kind, selection, items.value, isFirst && revision === 0), selection, query.limit)
     : { items: items.value, remaining };
   const last = cut.items.at(-1);
-  call.detail.pass('storage', `${cut.items.length} objects at revision ${read.value.revision}, ${cut.remaining} more`);
+  call.detail.noteRead('storage', 'page');
   const next =
     cut.remaining === 0 || last === undefined
       ? undefined
@@ -228,7 +230,7 @@ export function outdatedPage(place: PagePlace): Status {
   return { ...status, metadata: { continue: restartedToken(place) } as never };
 }
 
-export function listAnswer(call: ResourceCall, server: Server, page: PageOfObjects, end: SpanEnd): Answer {
+export function listAnswer(call: ResourceCall, server: Server, page: PageOfObjects): Answer {
   const { form, items, revision, next } = page;
   const { kind } = call.route;
   const metadata = {
@@ -237,8 +239,8 @@ export function listAnswer(call: ResourceCall, server: Server, page: PageOfObjec
     ...(next === undefined || next.remaining === 0 ? {} : { remainingItemCount: next.remaining }),
   };
   const body = representList(kind, { metadata, items }, form, server.sim.clock, server.release);
-  const { detail } = call;
-  return { response: { code: 200, body }, end: { saw: `${items.length} ${kind.plural}.`, ...end, code: 200, revision, detail } };
+  const decision = objectsListed({ count: items.length, plural: kind.plural, areDeleted: call.route.verb === 'deletecollection' });
+  return { response: { code: 200, body }, end: serveEnd(call, decision, 200, revision) };
 }
 
 /** The key of an object, without the prefix of its collection. */

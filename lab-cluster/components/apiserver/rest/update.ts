@@ -24,6 +24,7 @@ import { type Answer, refusal } from './read.ts';
 import { renewalOf } from './renewal.ts';
 import { dropRepeatedOwners } from './repeated-owners.ts';
 import { negotiate, representObject } from './tables.ts';
+import { objectWritten, serveEnd } from '../decisions.ts';
 
 export function update(call: ResourceCall, server: Server): Task<Answer> {
   const { kind, namespace, name = '', subresource } = call.route;
@@ -95,12 +96,6 @@ export function* change(
   if (!written.ok) return refusal(call, written.status);
   const { object, revision, changed, deleted } = written.value;
   const body = representObject(call.route.kind, object, form.value, server.sim.clock, server.release);
-  const wrote = query.dryRun
-    ? 'Nothing: this was a dry run.'
-    : !changed
-      ? 'Nothing: the object did not change.'
-      : deleted
-        ? 'The deletion, because the last finalizer was removed.'
-        : 'A new version.';
-  return { response: { code: 200, body }, end: { wrote, code: 200, revision, detail: call.detail } };
+  const result = query.dryRun ? 'dryRun' : !changed ? 'unchanged' : deleted ? 'released' : 'changed';
+  return { response: { code: 200, body }, end: serveEnd(call, objectWritten(result), 200, revision) };
 }

@@ -17,6 +17,7 @@ import type { FrameSink } from '../storage/resource-cache.ts';
 import { type Answer, caughtUp, refusal } from './read.ts';
 import type { Server } from '../server-state.ts';
 import { negotiate, type Representation, representBookmark, representObject, wantsProtobuf } from './tables.ts';
+import { watchOpened, serveEnd } from '../decisions.ts';
 
 export function* watch(call: ResourceCall, server: Server): Task<Answer> {
   const { kind, namespace, name } = call.route;
@@ -49,7 +50,7 @@ export function* watch(call: ResourceCall, server: Server): Task<Answer> {
     announceInitialEnd: initial && bookmarks,
   };
   const isProtobuf = wantsProtobuf(call.request);
-  call.detail.pass('watch cache', after === undefined ? 'present objects first, then changes' : 'changes from a revision on');
+  call.detail.noteRead('watch cache', after === undefined ? 'everything' : 'changes');
   const stream = (sink: FrameSink): (() => void) => {
     const encoded = isProtobuf ? inProtobuf(sink) : sink;
     const shaped = form.value.as === 'object' && kind.storedAs === undefined ? encoded : converted(kind, encoded, form.value, server);
@@ -58,7 +59,7 @@ export function* watch(call: ResourceCall, server: Server): Task<Answer> {
     const close = openWatch(call.ctx, server, kind, options, custom, timeoutSeconds);
     return close;
   };
-  const end = { decided: 'A watch: changes will follow.', code: 200, revision: after ?? server.cache.revision, detail: call.detail };
+  const end = serveEnd(call, watchOpened({}), 200, after ?? server.cache.revision);
   return { response: opened(isProtobuf), stream, end };
 }
 
@@ -81,7 +82,7 @@ function failedWatch(call: ResourceCall, object: Status, server: Server): Answer
     sink.end(call.ctx);
     return () => {};
   };
-  const end = { decided: `A watch that fails: ${object.message ?? ''}`, code: 200, revision: server.cache.revision, detail: call.detail };
+  const end = serveEnd(call, watchOpened({ error: object.message ?? '' }), 200, server.cache.revision);
   return { response: opened(isProtobuf), stream, end };
 }
 

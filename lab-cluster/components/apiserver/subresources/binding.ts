@@ -22,6 +22,7 @@ import { admitPosted } from '../webhooks/other-requests.ts';
 import { readPosted } from './posted.ts';
 import { defineSubresource } from './subresource.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
+import { fieldWritten, serveEnd } from '../decisions.ts';
 
 export const binding = defineSubresource({
   name: 'binding',
@@ -61,12 +62,12 @@ export function* bind(call: ResourceCall, server: Server, original: ResourceCall
   const body: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 };
   return {
     response: { code: 201, body },
-    end: {
-      wrote: `spec.nodeName ${binding.target?.name} into Pod ${name}, revision ${revision}.`,
-      code: 201,
+    end: serveEnd(
+      call,
+      fieldWritten({ field: 'spec.nodeName', value: binding.target?.name ?? '', kind: 'Pod', name, revision }),
+      201,
       revision,
-      detail: call.detail,
-    },
+    ),
   };
 }
 

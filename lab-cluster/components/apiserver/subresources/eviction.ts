@@ -27,6 +27,7 @@ import type { Written } from '../storage/storage.ts';
 import { admitPosted } from '../webhooks/other-requests.ts';
 import { type Eviction, evictionKind, readPosted } from './posted.ts';
 import { defineSubresource } from './subresource.ts';
+import { objectWritten, serveEnd } from '../decisions.ts';
 
 export const eviction = defineSubresource({
   name: 'eviction',
@@ -84,7 +85,7 @@ function readOptions(call: ResourceCall, { metadata, deleteOptions = {} }: Evict
 
 function evicted(call: ResourceCall, { revision }: Written): Answer {
   const body: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 };
-  return { response: { code: 201, body }, end: { wrote: 'A deletion time for the pod.', code: 201, revision, detail: call.detail } };
+  return { response: { code: 201, body }, end: serveEnd(call, objectWritten('evicted'), 201, revision) };
 }
 
 /** Makes one attempt with the present state of the pod and its budgets. */

@@ -23,6 +23,7 @@ import type { FrameSink } from '../storage/resource-cache.ts';
 import { type Answer, refusal } from '../rest/read.ts';
 import type { Server } from '../server-state.ts';
 import { defineSubresource } from './subresource.ts';
+import { logRead, kubeletRefused, serveEnd } from '../decisions.ts';
 
 export const log = defineSubresource({
   name: 'log',
@@ -62,26 +63,27 @@ function* readLog(call: ResourceCall, server: Server): Task<Answer> {
   const kubelet = new Backend<KubeletLogAnswer, TextFrame>();
   const opened = yield* kubelet.open(server.sim.net, kubeletAddress(nodeName), request, call.ctx);
   if (typeof opened === 'string') return refusal(call, failure(500, unreachable(server, nodeName, request, opened)));
-  if (opened.code === 400) return refusal(call, badRequest(opened.text));
+  if (opened.code === 400)
+    return { ...refusal(call, badRequest(opened.text)), end: serveEnd(call, kubeletRefused({ node: nodeName, error: opened.text }), 400) };
   if (opened.code === 401)
     return refusal(call, {
       ...failure(401, `the server has asked for the client to provide credentials ( pods/log ${name})`),
       reason: 'Unauthorized',
     });
   if (opened.code === 403) return refusal(call, { ...failure(403, `${opened.text} ( pods/log ${name})`), reason: 'Forbidden' });
-  if (!query.value.follow) return whole(call, opened.text);
-  const end = { decided: 'A log that is followed: more output will come.', code: 200, detail: call.detail };
+  const { follow: isFollowed, previous: isPrevious } = query.value;
+  const end = serveEnd(
+    call,
+    logRead({ node: nodeName, container: container.value, characters: opened.text.length, isFollowed, isPrevious }),
+    200,
+  );
+  if (!isFollowed) return { response: { code: 200, body: undefined, raw: { contentType: PLAIN, text: opened.text } }, end };
   const stream = (sink: FrameSink): (() => void) => {
     if (opened.text !== '') sink.send({ text: opened.text }, call.ctx);
     kubelet.pass({ send: (frame, ctx) => sink.send(frame, ctx), end: () => sink.end({ span: call.ctx.span, background: true }) });
     return () => kubelet.cancel();
   };
   return { response: { code: 200, body: undefined, headers: { 'content-type': PLAIN } }, stream, end };
-}
-
-function whole(call: ResourceCall, text: string): Answer {
-  const response = { code: 200, body: undefined, raw: { contentType: PLAIN, text } };
-  return { response, end: { saw: `${text.length} characters of log.`, code: 200, detail: call.detail } };
 }
 
 /** Models validatePodLogOptions. */

@@ -22,6 +22,7 @@ import { chooseContainer } from './log.ts';
 import { defineSubresource, type ReadParameter, type Subresource } from './subresource.ts';
 import { reportsInSession, translated } from './translated-session.ts';
 import { accessOf } from '../authz/access.ts';
+import { kubeletRefused, sessionOpened, serveEnd } from '../decisions.ts';
 
 const STREAMS: readonly ReadParameter[] = [
   { name: 'container', type: 'string', description: 'The name of the container. Optional if the pod has only one.' },
@@ -107,7 +108,7 @@ function* connectAdmitted(call: ResourceCall, server: Server): Task<Answer> {
       kubelet.pass(client);
       return { send: (message, ctx) => kubelet.send(message, ctx), end: () => kubelet.cancel() };
     },
-    end: { decided: `Connected with the kubelet of ${nodeName}.`, code: 101, detail: call.detail },
+    end: serveEnd(call, sessionOpened({ node: nodeName }), 101),
   };
 }
 
@@ -153,7 +154,7 @@ function streamsOf({ request: { query } }: ResourceCall): StandardStreams {
 /** The kubelet's own answer. */
 function passOn(call: ResourceCall, { code, text }: KubeletSessionAnswer): Answer {
   const raw = { contentType: 'text/plain; charset=utf-8', text: `${text}\n` };
-  return { response: { code, body: undefined, raw }, end: { decided: `The kubelet refused: ${text}`, code, detail: call.detail } };
+  return { response: { code, body: undefined, raw }, end: serveEnd(call, kubeletRefused({ error: text }), code) };
 }
 
 const FAULTS: Readonly<Record<NetFault, string>> = { refused: 'connect: connection refused', reset: 'EOF', timeout: 'i/o timeout' };

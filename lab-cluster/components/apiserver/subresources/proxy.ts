@@ -19,6 +19,7 @@ import type { Headers, OutboundAnswer, RestOfAnswer } from './outbound.ts';
 import { proxiedLink, type ProxyPlace, withProxiedLinks } from './proxy-links.ts';
 import { findProxyTarget, type ProxyTarget, unreachable } from './proxy-target.ts';
 import { defineSubresource } from './subresource.ts';
+import { requestProxied, requestRedirected, serveEnd } from '../decisions.ts';
 
 export const proxy = defineSubresource({
   name: 'proxy',
@@ -56,13 +57,13 @@ function* passOn(call: ResourceCall, server: Server): Task<Answer> {
   const { rest } = answer;
   if (rest !== undefined) return openAnswer(call, answer, rest, place);
   const response = responseOf(answer, { host: place, prefix: resourcePath(request.path) });
-  const end = { did: `passed the request on to ${place}`, saw: `${answer.body.length} bytes from ${place}`, code: answer.code };
-  return { response, end: { ...end, detail: call.detail } };
+  const end = serveEnd(call, requestProxied({ place, bytes: answer.body.length }), answer.code);
+  return { response, end };
 }
 
 /** Connects the client with the server for the rest of the answer. */
 function openAnswer(call: ResourceCall, { code, headers }: Passed, rest: RestOfAnswer, place: string): Answer {
-  const end = { decided: `Connected with ${place}.`, code, detail: call.detail };
+  const end = serveEnd(call, requestProxied({ place }), code);
   const passed = passedBack(headers);
   if (rest.type === 'stream') {
     const type = { 'content-type': passed['content-type'] ?? 'text/plain; charset=utf-8' };
@@ -116,7 +117,7 @@ function placeOf(target: ProxyTarget): string {
 
 function redirect(call: ResourceCall, location: string): Answer {
   const response: ApiResponse = { code: 301, body: undefined, raw: { contentType: 'text/plain', text: '' }, headers: { location } };
-  return { response, end: { decided: `Redirected to ${location}`, code: 301, detail: call.detail } };
+  return { response, end: serveEnd(call, requestRedirected({ location }), 301) };
 }
 
 /** Simplified: the query is written again from its values, so its encoding may differ. */

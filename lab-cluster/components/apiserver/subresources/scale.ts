@@ -38,6 +38,7 @@ import { changeObject } from '../write/steps.ts';
 import type { Wanted } from '../write/write.ts';
 import { customScaleKind, customScaleOf, type Scalable, scaleKind, scaleOf } from './scale-object.ts';
 import { defineSubresource } from './subresource.ts';
+import { fieldWritten, serveEnd, objectWritten } from '../decisions.ts';
 
 export const scale = defineSubresource({
   name: 'scale',
@@ -136,9 +137,13 @@ function* writeScale(call: ResourceCall, server: Server): Task<Answer> {
   if (!written.ok) return refusal(call, withoutParent(kind, name, written.status));
   const { object, revision } = written.value;
   const { replicas = 0 } = (scaleFor(kind, object) as Scalable).spec;
-  const wrote = `${replicasPath.join('.')} ${replicas} into ${object.kind} ${object.metadata.name}, revision ${revision}.`;
+  const decision = query.value.dryRun
+    ? objectWritten('dryRun')
+    : written.value.changed
+      ? fieldWritten({ field: replicasPath.join('.'), value: replicas, kind: object.kind, name, revision })
+      : objectWritten('unchanged');
   const body = shownScale(call, server, object, form.value);
-  return { response: { code: 200, body }, end: { wrote, code: 200, revision, detail: call.detail } };
+  return { response: { code: 200, body }, end: serveEnd(call, decision, 200, revision) };
 }
 
 function replacing(call: ResourceCall, query: WriteQuery): Result<ChangeScale> {

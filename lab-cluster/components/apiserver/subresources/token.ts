@@ -21,6 +21,7 @@ import type { TokenSpec } from '../authn/tokens.ts';
 import { admitPosted } from '../webhooks/other-requests.ts';
 import { readPosted, type TokenRequest, tokenRequestKind } from './posted.ts';
 import { defineSubresource } from './subresource.ts';
+import { tokenIssued, serveEnd } from '../decisions.ts';
 
 export const token = defineSubresource({
   name: 'token',
@@ -85,7 +86,7 @@ function* issueToken(call: ResourceCall, server: Server): Task<Answer> {
   const subjectText = bound === undefined ? name : `${name}, bound to ${bound.kind} ${bound.name}`;
   return {
     response: { code: 201, body },
-    end: { decided: `A token for ${subjectText} until ${status.expirationTimestamp}; nothing is stored.`, code: 201, detail: call.detail },
+    end: serveEnd(call, tokenIssued({ user: subjectText, until: status.expirationTimestamp }), 201),
   };
 }
 

@@ -8,6 +8,7 @@ import type { Backend } from '../../../base/sim/backend.ts';
 import type { ResourceCall } from '../call.ts';
 import { headerOf } from '../encoding/negotiation.ts';
 import type { Answer } from '../rest/read.ts';
+import { sessionOpened, serveEnd } from '../decisions.ts';
 
 export function reportsInSession({ request, route }: ResourceCall): boolean {
   return route.subresource !== 'portforward' && headerOf(request, 'sec-websocket-protocol').split(/,\s*/).includes('v5.channel.k8s.io');
@@ -46,7 +47,7 @@ export function translated(
       });
       return { send: (message, ctx) => kubelet.send(message, ctx), end: () => kubelet.cancel() };
     },
-    end: { decided: why ?? 'Connected with the kubelet.', code: 101, detail: call.detail },
+    end: serveEnd(call, sessionOpened({ error: why }), 101),
   };
 }
 

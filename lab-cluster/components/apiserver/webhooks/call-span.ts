@@ -3,6 +3,7 @@ import type { WebhookDetail } from '../../../api/admissionregistration/webhook-d
 import type { ClientConfig } from '../../../api/admissionregistration/webhooks.ts';
 import type { Context, Sim } from '../../../base/sim/sim.ts';
 import type { Way } from './post-review.ts';
+import { webhookCalled } from '../decisions.ts';
 
 export type CallFacts = Pick<WebhookDetail, 'webhook' | 'configuration' | 'type' | 'verdict'> &
   Partial<Pick<WebhookDetail, 'message' | 'patch' | 'warnings' | 'isReinvocation'>>;
@@ -10,15 +11,6 @@ export type CallFacts = Pick<WebhookDetail, 'webhook' | 'configuration' | 'type'
 /** The trace keeps many spans, and an answer can have megabytes. */
 const MAX_CHARACTERS = 4_000;
 const MAX_WARNINGS = 10;
-
-const VERDICTS: Readonly<Record<WebhookDetail['verdict'], string>> = {
-  allowed: 'The webhook allowed the request',
-  patched: 'The webhook changed the object',
-  denied: 'The webhook denied the request',
-  failed: 'The call failed',
-  ignored: 'The call failed, and failurePolicy Ignore lets the request go on',
-  converted: 'The webhook converted the objects',
-};
 
 export function endCallSpan(sim: Sim, span: Context, { service }: ClientConfig, way: Way, facts: CallFacts): void {
   const { url, place, code, tookMs } = way;
@@ -32,14 +24,7 @@ export function endCallSpan(sim: Sim, span: Context, { service }: ClientConfig, 
     warnings: warnings.slice(0, MAX_WARNINGS).map(shortened),
     durationMs: Math.round(tookMs * 10) / 10,
   };
-  const where = place.type === 'pod' ? `in pod ${place.pod}` : place.type === 'computer' ? 'on this computer' : `at ${url}`;
-  sim.trace.end(span, {
-    did: `called the ${type} webhook ${webhook} ${where}${isReinvocation ? ' again' : ''}`,
-    saw: code === 0 ? `No answer from ${url}.` : `HTTP ${code} from ${url} after ${detail.durationMs} ms.`,
-    decided: `${VERDICTS[verdict]}${message === '' ? '.' : `: ${message}`}`,
-    code,
-    detail,
-  });
+  sim.trace.end(span, { ...webhookCalled({ call: detail, code }), code, detail });
 }
 
 /** Copies the characters, because a part of a text keeps the whole text in memory. */

@@ -53,8 +53,6 @@ interface Invocation {
 export interface PolicyRecord {
   /** The invocations with reinvocationPolicy IfNeeded that have run. After any change, even their own, they run once more. */
   readonly repeatable: Set<string>;
-  /** For the trace. */
-  readonly changes: Set<string>;
 }
 
 export class PolicyRound {
@@ -140,7 +138,7 @@ export class PolicyRound {
     const taken = yield* fromVersion(subject, seenAs, object);
     if (!taken.ok) return taken.status;
     for (const path of changedPaths(JSON.parse(before), patched.value, ''))
-      this.#record.changes.add(`policy ${policy.metadata.name} changed ${path}`);
+      subject.call.detail.noteAct({ type: 'policyChange', policy: policy.metadata.name, path });
     this.#subject = { ...subject, request: { ...subject.request, object: taken.value } };
     return undefined;
   }
@@ -151,11 +149,10 @@ export class PolicyRound {
   }
 
   #fail({ metadata: { name }, spec }: MutatingAdmissionPolicy, binding: string | undefined, problem: string): undefined {
-    if (spec.failurePolicy === 'Ignore') this.#record.changes.add(`policy ${name} failed and was ignored`);
-    else
-      this.#failures.push(
-        `policy ${binding === undefined ? `"${name}"` : `'${name}' with binding '${binding}'`} denied request: ${problem}`,
-      );
+    const { detail } = this.#subject.call;
+    if (spec.failurePolicy === 'Ignore') return void detail.noteAct({ type: 'policyIgnored', policy: name });
+    detail.objection ??= { type: 'policy', policy: name, phase: 'mutate' };
+    this.#failures.push(`policy ${binding === undefined ? `"${name}"` : `'${name}' with binding '${binding}'`} denied request: ${problem}`);
   }
 }
 

@@ -19,7 +19,7 @@ import { hasMutatingPolicies, type PolicyRecord, PolicyRound } from './mutating-
 export function* mutateByWebhooks(subject: Subject): Task<Result<KubeObject>> {
   const mutation = new Mutation(subject);
   const refused = (yield* mutation.round({ isReinvocation: false })) ?? (yield* mutation.reinvoke());
-  noteCalls(subject.call, 'mutating admission', mutation.called, refused, [...mutation.policies.changes]);
+  noteCalls(subject.call, 'mutating admission', mutation.called, refused);
   return refused === undefined ? { ok: true, value: mutation.subject.request.object } : { ok: false, status: refused };
 }
 
@@ -27,7 +27,7 @@ class Mutation {
   /** With the object as it is now. */
   subject: Subject;
   readonly called: Hook[] = [];
-  readonly policies: PolicyRecord = { repeatable: new Set(), changes: new Set() };
+  readonly policies: PolicyRecord = { repeatable: new Set() };
   readonly #hooks: readonly Hook[];
   /** Webhooks with reinvocationPolicy IfNeeded: those that were called since the last change, and those before it. */
   #upToDate: Webhook[] = [];

@@ -1,4 +1,4 @@
-// Adds the webhooks that were called, and what policies did, to the steps of a request in the trace.
+// Adds the webhooks that were called to the steps of a request in the trace.
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { Call } from '../call.ts';
 import { noteStep } from '../pipeline.ts';
@@ -10,11 +10,10 @@ export function noteCalls(
   step: 'mutating admission' | 'validating admission',
   hooks: readonly Hook[],
   refused: Status | undefined,
-  ofPolicies: readonly string[] = [],
 ): Status | undefined {
   if (refused !== undefined) return noteStep(call, step, refused);
-  if (hooks.length + ofPolicies.length === 0) return undefined;
-  const plugins = call.detail[step].replace(/^no plugin .*|^refused: .*|(?:^|, )(?:webhook|policy) .*/s, '');
-  const names = new Set(hooks.map(({ webhook }) => `webhook ${webhook.name}`));
-  return noteStep(call, step, [...(plugins === '' ? [] : [plugins]), ...ofPolicies, ...names].join(', '));
+  const { detail } = call;
+  if (hooks.length === 0 && detail.acts === undefined) return undefined;
+  detail.webhooks = { ...detail.webhooks, [step]: [...new Set(hooks.map(({ webhook }) => webhook.name))] };
+  return noteStep(call, step, detail[step] ?? '');
 }

@@ -43,7 +43,9 @@ function mayCreate({ operation, call, server }: Write): Status | undefined {
   if (operation !== 'CREATE' || call.route.verb === 'create') return undefined;
   const access = { ...accessOf(call.request, call.route, call.user), verb: 'create' };
   const { decision, reason } = server.authorizers.authorize(access);
-  return decision === 'allow' ? undefined : forbiddenFor(access, reason);
+  if (decision === 'allow') return undefined;
+  call.detail.denied = access;
+  return forbiddenFor(access, reason);
 }
 
 /** Reserves what the object needs of the namespace's quotas. */

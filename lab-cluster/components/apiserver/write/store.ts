@@ -9,6 +9,7 @@ import { registryKey } from '../storage/registry-key.ts';
 import type { Written } from '../storage/storage.ts';
 import { hooksOf } from './allocate.ts';
 import type { Change, Write } from './write.ts';
+import { noteStep } from '../pipeline.ts';
 
 export function* storeNew(write: Write): Task<Status | undefined> {
   const { call, server, storedKind: kind, object, claim } = write;
@@ -59,8 +60,9 @@ function isFinished(kind: Kind, next: KubeObject): boolean {
   return kind.emptiedFirst?.isHeld(next) !== true;
 }
 
-export function noteStorage({ detail }: Call, key: string, stored: Result<Written>): void {
-  if (!stored.ok) return detail.pass('storage', `refused: ${stored.status.message ?? ''}`);
+export function noteStorage(call: Call, key: string, stored: Result<Written>): void {
+  const { detail } = call;
+  if (!stored.ok) return void noteStep(call, 'storage', stored.status);
   detail.pass('storage', stored.value.key ?? key);
   if (stored.value.changed) detail.revision = stored.value.revision;
 }

@@ -14,7 +14,6 @@ import { etcdFailure } from '../storage/etcd-client.ts';
 import type { Write } from './write.ts';
 
 const STEP = 'schema and validation';
-const PASSED = 'no rule is broken';
 
 export function validate(write: Write): Status | undefined {
   const { call, env, storedKind, object, oldObject, subresource } = write;
@@ -26,12 +25,12 @@ export function validate(write: Write): Status | undefined {
   if (storedKind.validationWarnings !== undefined) for (const text of storedKind.validationWarnings(object, call.release)) warn(call, text);
   if (broken === undefined && call.request.ignoresWarnings !== true)
     for (const text of warningsOf(storedKind, object, oldObject, subresource, call.release)) warn(call, text);
-  return noteStep(call, STEP, broken ?? PASSED);
+  return noteStep(call, STEP, broken ?? '');
 }
 
 /** A later time breaks no rule. */
 export function validateRenewal(write: Write): Status | undefined {
-  return write.object === write.wanted.object ? noteStep(write.call, STEP, PASSED) : validate(write);
+  return write.object === write.wanted.object ? noteStep(write.call, STEP, '') : validate(write);
 }
 
 function checkRules(write: Write): Status | undefined {

@@ -95,6 +95,7 @@ export function newWrite<Old extends KubeObject | undefined>(
     options: () => writeOptions(operation, call.request.query),
     warn: (text) => warn(call, text),
     annotate: (key, value) => call.detail.annotate(key, value),
+    detail: call.detail,
     call,
     server,
     env,

@@ -1,7 +1,7 @@
 // A program in the user's SSH session writes to the API server. Only the server records such a request.
 import { actorName, actorOf, clientOf } from '../actors.ts';
 import { defineCard, writtenObjects } from '../card.ts';
-import { gatesOf, refusalText, statusText } from '../gates.ts';
+import { gatesOf, statusText, furtherSentences, gateFacts, refusalOf } from '../gates.ts';
 import { messageOf, requestVerb } from '../messages.ts';
 import { isRead } from '../span-tree.ts';
 import { kindOf, say, strong, titleOfAll } from '../wording.ts';
@@ -13,8 +13,10 @@ export const nodeRequest = defineCard({
     const client = actorName(clientOf(tree, span));
     const writes = tree.writes(span);
     // Installers such as kubeadm expect some refusals, and go on.
-    if (span.code >= 400) return client === 'kubectl' ? [{ span, topic: String(span.code), writes }] : [];
-    return writes.length > 0 ? [{ span, topic: `${client} ${requestVerb(tree, span)}`, writes }] : [];
+    if (span.code >= 400) return client === 'kubectl' ? [{ span, topic: `${span.code} ${refusalOf(tree, span).fact}`, writes }] : [];
+    return writes.length > 0
+      ? [{ span, topic: `${client} ${requestVerb(tree, span)} ${client === 'kubectl' ? gateFacts(tree, span).join() : ''}`, writes }]
+      : [];
   },
   describe(acts, tree) {
     const { catalog } = tree.source;
@@ -25,13 +27,15 @@ export const nodeRequest = defineCard({
     const verb = requestVerb(tree, span);
     const wish = `${verb} ${isFailed ? kindOf(span.object, catalog) : titleOfAll(writtenObjects(acts), catalog)}`;
     const { gates, cells } = gatesOf(tree, span);
+    const { fact, note } = isFailed ? refusalOf(tree, span) : { fact: undefined, note: 'etcd stored the change.' };
+    const facts = isFailed || client.name !== undefined ? [fact] : gateFacts(tree, span);
     const revision = writes.at(-1)?.commit.revision;
     return {
       actors: [actorOf(tree, span), client],
-      sentence: say`The ${strong('API server')} ${isFailed ? `answered ${sender} with ${statusText(span)}` : `let ${sender} ${wish}`}.`,
+      sentence: say`The ${strong('API server')} ${isFailed ? `answered ${sender} with ${statusText(span)}` : `let ${sender} ${wish}`}.${furtherSentences(facts)}`,
       evidence: { cells },
       gates,
-      note: isFailed ? refusalText(span) : 'etcd stored the change.',
+      note,
       messages: [{ ...messageOf(tree, span, wish, verb), from: client, ...(revision && { revision }) }],
       ...(isFailed && { isFailed }),
     };

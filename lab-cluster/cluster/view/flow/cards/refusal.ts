@@ -4,8 +4,10 @@ import { actorOf } from '../actors.ts';
 import { defineCard } from '../card.ts';
 import { messageOf, requestVerb } from '../messages.ts';
 import { refusalStep } from '../request-steps.ts';
-import { isRead, type SpanTree } from '../span-tree.ts';
+import { isRead, type SpanTree, pluralOf } from '../span-tree.ts';
 import { say, strong, titleOf } from '../wording.ts';
+import { furtherSentences, refusalOf } from '../gates.ts';
+import { requestRefused } from '../../../../components/apiserver/decisions.ts';
 
 /** Controllers expect conflicts and missing objects, and retry while the API server is down. */
 const LASTING: ReadonlySet<number> = new Set([400, 403, 422, 429, 500]);
@@ -19,9 +21,12 @@ export const refusal = defineCard({
     if (span.kind !== 'request' || span.code < 400 || isRead(span)) return undefined;
     const serve = tree.children(span, 'serve').at(-1);
     if (serve === undefined || !serve.component.startsWith('kube-apiserver')) return [];
-    const isRoutine = !LASTING.has(span.code) || /\/(?:status|token)$/.test(span.object) || span.saw.includes('being terminated');
+    const isEnding = tree.facts(serve, requestRefused)?.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating');
+    const isRoutine = !LASTING.has(span.code) || /\/(?:status|token)$/.test(span.object) || isEnding;
     if (isRoutine && span.component !== 'kubectl') return [];
-    return refusalsIn(tree).get(requestKey(span)) === span ? [{ span, topic: `${span.component} ${span.code}`, writes: [] }] : [];
+    return refusalsIn(tree).get(requestKey(span)) === span
+      ? [{ span, topic: `${span.component} ${span.verb} ${pluralOf(span.object)} ${span.code} ${refusalOf(tree, serve).fact}`, writes: [] }]
+      : [];
   },
   describe(acts, tree) {
     const [{ span }] = acts;
@@ -33,7 +38,7 @@ export const refusal = defineCard({
     return {
       ...step,
       actors: [step.actors[0], sender],
-      sentence: say`The ${strong('API server')} refused to ${what}.`,
+      sentence: say`The ${strong('API server')} refused to ${what}.${furtherSentences([refusalOf(tree, serve).fact])}`,
       messages: [messageOf(tree, span), ...tree.children(serve, 'webhook').map((call) => messageOf(tree, call)), ...step.messages],
     };
   },

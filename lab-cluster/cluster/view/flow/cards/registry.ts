@@ -1,5 +1,6 @@
 // Lists the cards. The first one that recognises a span gets it.
 import type { Card } from '../card.ts';
+import { admission } from './admission.ts';
 import { containerExit } from './container-exit.ts';
 import { cronRun } from './cron-run.ts';
 import { deployment } from './deployment.ts';
@@ -30,6 +31,7 @@ import { passingWait } from './passing-wait.ts';
 import { schedulerIdle } from './scheduler-idle.ts';
 
 export const cards: readonly Card[] = [
+  admission,
   nodeRequest,
   refusal,
   eviction,

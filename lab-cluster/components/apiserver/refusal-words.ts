@@ -1,0 +1,43 @@
+// Words for a refused request: the fact that decided, and Kubernetes' own message.
+import type { Status, StatusCause } from '../../api/shared/errors/status.ts';
+import { objectionWords } from './admission/decisions.ts';
+import { denialText } from './authz/permission.ts';
+import { mismatchText, type Refusal } from './decisions.ts';
+import type { ServeDetail } from './serve-detail.ts';
+
+/** A clause with its own subject. Undefined if only the server's message tells why. */
+export function refusalFact({ status, mismatch }: Refusal, { denied, objection, refusal }: Partial<ServeDetail>): string | undefined {
+  const { name, kind, causes = [] } = status.details ?? {};
+  if (status.code === 401 && refusal?.step === 'authenticate') return 'it does not accept this token or certificate';
+  if (denied) return denialText(denied);
+  if (objection && objection.type !== 'plugin') return objectionWords(objection).fact;
+  if (status.reason === 'NotFound' && name)
+    return kind === 'namespaces' ? `namespace ${name} does not exist` : `it found no ${kind} named ${name}`;
+  if (status.reason === 'AlreadyExists') return `the name ${name} is already taken`;
+  if (objection) return plainMessage(status);
+  const fixed = causes.find(isImmutable);
+  if (fixed) return fixed.field === 'spec' ? 'the changed part of spec is immutable' : `the field ${fixed.field} is immutable`;
+  if (mismatch) return mismatchText(mismatch);
+  const [{ reason, field, message } = { message: '' }] = causes;
+  if (reason === 'DisruptionBudget') return message;
+  if (reason === 'FieldManagerConflict') return `another manager owns the field ${field}`;
+  if (status.reason === 'Invalid' && field) return `the field ${field} is ${reason === 'FieldValueRequired' ? 'required' : 'invalid'}`;
+  return undefined;
+}
+
+/** Kubernetes has no reason code for this, only these wordings. */
+export function isImmutable({ message }: StatusCause): boolean {
+  return /immutable|updates .*are forbidden|may not change|cannot change roleRef/.test(message);
+}
+
+/** Kubernetes' message, without the parts that repeat the request. */
+export function plainMessage({ message = '' }: Pick<Status, 'message'>): string {
+  return message
+    .replace(/^Internal error occurred: /, '')
+    .replace(/^[\w.]+ (?:"[^"]*" )?is (?:invalid|forbidden): /, '')
+    .replace(/^(\w*[Pp]olicy '[^']*') with binding '[^']*' denied request: (?:expression '.*' resulted in error: )?/s, '$1: ')
+    .replace(/failed to call webhook: (?:Post "[^"]*": )?| in API group "[^"]*"/, '')
+    .replace(/(Invalid value: )\{.{60,}?\}(?=: [a-z`])/g, '$1{…}')
+    .replace(/ \((?:pod or )?containers? [^)]*\)/g, '')
+    .replace(/\n.*/s, '');
+}
