@@ -9,13 +9,17 @@ export interface Act {
   readonly span: SpanRow;
   /** Acts of one card with the same topic fold into one step. */
   readonly topic: string;
+  /** A repetition takes in an act only if the first round has one with the same value. Default: the topic. */
+  readonly round?: string;
   readonly writes: readonly Write[];
   /** When its result shows. Default: when its last write was stored, or the end of its span. */
   readonly atUs?: Micros;
   /** A flow with too many steps leaves it out. */
   readonly isMinor?: boolean;
-  /** It begins a repetition, although no earlier act is among its causes. */
+  /** It is a later round of an earlier act, even if that is not among its causes. */
   readonly isRepeated?: boolean;
+  /** A controller has stopped or given up. The failures that end the flow come first, because they explain that. */
+  readonly followsFailures?: boolean;
 }
 
 export type Acts = readonly [Act, ...Act[]];

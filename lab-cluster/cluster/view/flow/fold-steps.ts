@@ -103,12 +103,14 @@ function grouped(all: readonly Found[]): readonly Group[] {
   const groups = new Map<string, Group>();
   const groupOf = new Map<Found | undefined, Group>();
   const keyOf = ({ card, act }: Found): string => `${cards.indexOf(card)} ${act.topic}`;
+  const roundOf = (found: Found): string => found.act.round ?? keyOf(found);
   const hasRepeats = all.some(({ isRepeated }) => isRepeated);
-  const firstRound = new Set(all.filter(({ isRepeated }) => !isRepeated).map(keyOf));
+  const firstRound = new Set(all.filter(({ isRepeated }) => !isRepeated).map(roundOf));
   for (const found of all) {
     const { card, act } = found;
     const isSummary = hasRepeats && card.role === 'follower';
-    const isRepeat = found.isRepeated && !isSummary && card.role !== 'failure' && firstRound.has(keyOf(found));
+    const isRepeat =
+      found.isRepeated && !isSummary && card.role !== 'failure' && (act.isRepeated === true || firstRound.has(roundOf(found)));
     const key = isRepeat ? 'repetition' : isSummary ? `${cards.indexOf(card)}` : keyOf(found);
     const known = groups.get(key);
     const group = known ?? { card: isRepeat ? repetition : card, acts: [act], parent: groupOf.get(found.parent), orderUs: 0 };
@@ -143,6 +145,7 @@ function ordered(groups: readonly Group[]): readonly Group[] {
   const lists = groups.findLast(({ card }) => card === endpoints);
   const rules = groups.findLast(({ card }) => card === proxyRules);
   if (lists && rules && lists.acts[0].span.startUs < latestUs(rules.acts)) rules.orderUs = Math.max(rules.orderUs, lists.orderUs + 0.01);
-  const rank = ({ card }: Group): number => (card.role === 'failure' ? 1 : 0);
+  const hasFailure = groups.some(({ card }) => card.role === 'failure');
+  const rank = ({ card, acts }: Group): number => (card.role === 'failure' ? 1 : hasFailure && acts[0].followsFailures ? 2 : 0);
   return groups.toSorted((one, other) => rank(one) - rank(other) || one.orderUs - other.orderUs);
 }

@@ -89,7 +89,8 @@ function* createCurrent(pass: DeploymentPass, old: readonly ReplicaSet[], revisi
   let set: ReplicaSet;
   if (created.ok) {
     set = created.value;
-    const last = pass.deployment.metadata.annotations?.[revisionAnnotation];
+    // kubectl replace drops the annotation.
+    const last = pass.deployment.metadata.annotations?.[revisionAnnotation] ?? String(revision - 1n);
     const previous = old.find(({ metadata }) => metadata.annotations?.[revisionAnnotation] === last);
     pass.acts.push({
       type: 'create',

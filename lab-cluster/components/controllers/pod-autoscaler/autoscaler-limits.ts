@@ -45,20 +45,23 @@ export function limitReplicas(wish: Wish): Limited {
   const stable = stabilize(wish);
   const limit = spec.behavior === undefined ? limitByRules(wish, stable.replicas) : limitByPolicies(wish, stable.replicas);
   const isLimited = limit.replicas !== stable.replicas;
-  const rule = limit.why === tooMany ? 'maxReplicas' : limit.why === tooFew ? 'minReplicas' : 'rate';
   const steady = { reason: 'ReadyForNewScale', message: 'recommended size matches current size' };
   return {
     replicas: limit.replicas,
-    limit: isLimited
-      ? { rule, value: limit.replicas }
-      : stable.replicas === desired
-        ? undefined
-        : { rule: 'stabilizationWindowSeconds', value: stable.seconds },
+    limit: decidingLimit(wish, limit.replicas, isLimited ? undefined : stable.seconds),
     conditions: [
       { type: 'AbleToScale', status: 'True', ...(stable.replicas === desired ? steady : stable.why) },
       { type: 'ScalingLimited', status: isLimited ? 'True' : 'False', ...limit.why },
     ],
   };
+}
+
+/** A bound comes first, because it still holds when the window is over. */
+function decidingLimit({ spec, desired }: Wish, allowed: number, windowSeconds: number | undefined): ScaleLimit | undefined {
+  if (allowed === desired) return undefined;
+  if (desired < allowed && allowed === (spec.minReplicas ?? 1)) return { rule: 'minReplicas', value: allowed };
+  if (desired > allowed && allowed === spec.maxReplicas) return { rule: 'maxReplicas', value: allowed };
+  return windowSeconds === undefined ? { rule: 'rate', value: allowed } : { rule: 'stabilizationWindowSeconds', value: windowSeconds };
 }
 
 /** Notes a change of the number of pods, for the policies of `behavior`. */

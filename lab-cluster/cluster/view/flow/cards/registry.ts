@@ -2,8 +2,6 @@
 import type { Card } from '../card.ts';
 import { admission } from './admission.ts';
 import { containerExit } from './container-exit.ts';
-import { cronRun } from './cron-run.ts';
-import { deployment } from './deployment.ts';
 import { election } from './election.ts';
 import { endpoints } from './endpoints.ts';
 import { eviction } from './eviction.ts';
@@ -16,7 +14,6 @@ import { podStart } from './pod-start.ts';
 import { podStop } from './pod-stop.ts';
 import { proxyRules } from './proxy-rules.ts';
 import { refusal } from './refusal.ts';
-import { replicas } from './replicas.ts';
 import { preemption } from './preemption.ts';
 import { scheduling } from './scheduling.ts';
 import { session } from './session.ts';
@@ -29,6 +26,14 @@ import { unschedulable } from './unschedulable.ts';
 import { operatorWork } from './operator.ts';
 import { passingWait } from './passing-wait.ts';
 import { schedulerIdle } from './scheduler-idle.ts';
+import { cronJob } from './workloads/cron-job.ts';
+import { daemonSet } from './workloads/daemon-set.ts';
+import { deployment } from './workloads/deployment.ts';
+import { job } from './workloads/job.ts';
+import { keptClaims } from './workloads/kept-claims.ts';
+import { podAutoscaler } from './workloads/pod-autoscaler.ts';
+import { replicas } from './workloads/replicas.ts';
+import { statefulSet } from './workloads/stateful-set.ts';
 
 export const cards: readonly Card[] = [
   admission,
@@ -37,9 +42,14 @@ export const cards: readonly Card[] = [
   eviction,
   takeover,
   election,
-  cronRun,
   deployment,
   replicas,
+  statefulSet,
+  keptClaims,
+  daemonSet,
+  job,
+  cronJob,
+  podAutoscaler,
   scheduling,
   unschedulable,
   preemption,
