@@ -71,7 +71,7 @@ export const protectionKept = decisionType<Protected & { user?: NamedObject }>(
   'protection.keep',
   'waits',
   ({ kind, name, finalizer, user }) => {
-    const saw = `${user ? `${USERS[kind]} ${user.name}` : `a ${USERS[kind]}`} uses it`;
+    const saw = `${user?.name ? `${USERS[kind]} ${user.name}` : `a ${USERS[kind]}`} uses it`;
     return {
       did: `keeps the finalizer ${finalizer} on ${kind} ${name}`,
       because: saw,
