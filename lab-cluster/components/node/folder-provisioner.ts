@@ -19,6 +19,8 @@ import { createWorkQueue } from '../client/work-queue.ts';
 import { makeFolders } from './make-folders.ts';
 import { hostFiles } from './pod-volumes.ts';
 import { removeTree } from './saved-files.ts';
+import { nothingToDo } from '../client/routine-decisions.ts';
+import { folderCreated, folderDeleted } from './decisions.ts';
 
 export interface ProvisionerOptions {
   readonly client: Client;
@@ -64,11 +66,11 @@ function* provision(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   const { client, informers, recorder, provisioner, nodes } = tools;
   const claim = informers.informer(persistentVolumeClaims).get(key);
   if (claim?.metadata.annotations?.[STORAGE_PROVISIONER] !== provisioner || claim.spec.volumeName)
-    return done({ decided: 'no volume is needed' });
+    return done(nothingToDo);
   const { name, namespace = '', uid } = claim.metadata;
   const [volume, storageClassName, node = ''] = [`pvc-${uid}`, storageClassOf(claim), claim.metadata.annotations[SELECTED_NODE]];
-  if (informers.informer(persistentVolumes).get(volume) !== undefined) return done({ decided: 'nothing to do' });
-  const report = { saw: `claim ${key} asks for a volume`, decided: 'create a folder' };
+  if (informers.informer(persistentVolumes).get(volume) !== undefined) return done(nothingToDo);
+  const report = folderCreated({ namespace, claim: name });
   recorder.event(ctx, claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${key}"`);
   const [files, unsupported] = [filesOn(tools, node), unsupportedIn(tools, claim)];
   if (files === undefined || unsupported !== undefined) {
@@ -102,7 +104,7 @@ function* provision(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   });
   if (!created.ok && created.status.reason !== 'AlreadyExists') return retry(created.status, report);
   recorder.event(ctx, claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${volume}`);
-  return done({ ...report, did: `created a folder for claim ${name}`, wrote: `persistentvolumes/${volume}` });
+  return done(folderCreated({ namespace, claim: name, volume }));
 }
 
 function unsupportedIn({ provisioner, nodes }: Tools, { spec }: PersistentVolumeClaim): string | undefined {
@@ -117,13 +119,13 @@ function* reclaim(tools: Tools, ctx: Context, name: string): Task<Outcome> {
   const volume = tools.informers.informer(persistentVolumes).get(name);
   const isDue = volume?.status.phase === 'Released' && volume.spec.persistentVolumeReclaimPolicy === 'Delete';
   if (!isDue || volume.metadata.annotations?.[PROVISIONED_BY] !== tools.provisioner || volume.metadata.deletionTimestamp !== undefined)
-    return done({ decided: 'nothing to delete' });
+    return done(nothingToDo);
   const files = filesOn(tools, volume.metadata.annotations[NODE]);
   if (files !== undefined && volume.spec.hostPath !== undefined) removeTree(files, volume.spec.hostPath.path);
-  const report = { saw: `volume ${name} is released`, decided: 'delete its folder' };
+  const report = folderDeleted({ volume: name, isDone: false });
   const removed = yield* tools.client.delete(ctx, persistentVolumes, undefined, name);
   if (!removed.ok && removed.status.reason !== 'NotFound') return retry(removed.status, report);
-  return done({ ...report, did: `deleted the folder of ${name}`, wrote: `deleted persistentvolumes/${name}` });
+  return done(folderDeleted({ volume: name, isDone: true }));
 }
 
 function filesOn({ sim: { machine: own, clock }, nodes }: Tools, node: string | undefined): Files | undefined {

@@ -184,6 +184,10 @@ export class FilledVolume implements PodVolume {
     return this.#payload.get(path);
   }
 
+  holds(payload: Payload): boolean {
+    return hasSameFiles(this.#payload, payload);
+  }
+
   /** Replaces the files, all at once. */
   fill(payload: Payload): void {
     if (this.#volume !== undefined && !this.#hasFailed && hasSameFiles(this.#payload, payload)) return;

@@ -7,13 +7,13 @@ import type { Status } from '../../../api/shared/errors/status.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { hashText } from '../../../base/text/hash-text.ts';
-import { counted } from '../../../base/text/phrases.ts';
 import type { Client } from '../../client/client.ts';
 import { createInformer } from '../../client/informer.ts';
 import { done, retry, startReconcileLoop } from '../../client/reconcile-loop.ts';
 import { createWorkQueue } from '../../client/work-queue.ts';
 import type { ComponentContainer } from '../runtime/component-types.ts';
 import { registerDevicePlugin } from './plugin-registry.ts';
+import { devicesPublished } from '../decisions.ts';
 
 const REGISTRY = '/var/lib/kubelet/plugins_registry';
 const MAX_DEVICES = 128;
@@ -79,7 +79,7 @@ export function startExampleDriver(sim: Sim, client: Client, container: Componen
     *reconcile(ctx) {
       const failure = yield* publish(client, ctx, spec, fieldSelector);
       if (failure === undefined)
-        return done({ saw: `${nodeName} has ${counted(devices.length, 'GPU')}`, decided: 'keep its ResourceSlice up to date' });
+        return done(devicesPublished({ node: nodeName, count: devices.length }));
       container.print(`processing ResourceSlice objects: ${failure.message}`);
       return retry(failure);
     },

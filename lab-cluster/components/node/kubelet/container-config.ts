@@ -10,6 +10,7 @@ import { probedPorts } from './container-probes.ts';
 import { referenceExpander } from '../../../api/core/pod/expansion.ts';
 import type { StartAction } from './pod-actions.ts';
 import type { Editable } from '../../../api/shared/object/writable.ts';
+import type { StartFailure } from './pass-facts.ts';
 
 const NONE: readonly never[] = [];
 
@@ -124,7 +125,7 @@ export function assumedUser({ spec }: Pod, { securityContext }: Container, image
 }
 
 /** Returns an error if the container would run as root although its pod forbids it. Models verifyRunAsNonRoot. */
-export function rootProblem(pod: Pod, container: Container, image: CriImage): string | undefined {
+export function rootProblem(pod: Pod, container: Container, image: CriImage): Pick<StartFailure, 'message' | 'refusedUser'> | undefined {
   const { securityContext: own } = container;
   const { securityContext: common } = pod.spec;
   if ((own?.runAsNonRoot ?? common?.runAsNonRoot) !== true) return undefined;
@@ -134,5 +135,6 @@ export function rootProblem(pod: Pod, container: Container, image: CriImage): st
   const ofImage =
     image.userName === undefined ? 'will run as root' : `has non-numeric user (${image.userName}), cannot verify user is non-root`;
   const why = uid === 0 ? "container's runAsUser breaks non-root policy" : `container has runAsNonRoot and image ${ofImage}`;
-  return `${why} (pod: "${name}_${namespace}(${podUid})", container: ${container.name})`;
+  const refusedUser = uid === 0 ? 'runAsUser' : image.userName === undefined ? 'root' : 'name';
+  return { refusedUser, message: `${why} (pod: "${name}_${namespace}(${podUid})", container: ${container.name})` };
 }

@@ -7,8 +7,8 @@ import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Context, Sim, SpanId, Task, Timer } from '../../../base/sim/sim.ts';
 import type { CriContainer, ProbeAction, ProbeResult } from '../runtime/cri.ts';
 import type { RuntimeClient } from './runtime-client.ts';
-
-export type ProbeKind = 'startup' | 'readiness' | 'liveness';
+import { type ProbeKind, type ProbeRecord, recordInPod } from '../pod-records.ts';
+import type { ProbeVerdict } from './pass-facts.ts';
 
 export interface ProbeHooks {
   /** Whether the probe begins with a success, from before a restart of the kubelet. */
@@ -20,7 +20,7 @@ export interface ProbeHooks {
   /** A probe could not run, so its result does not count. */
   errored(kind: ProbeKind, error: string, ctx: Context): void;
   /** A probe reached its success or failure threshold, and its verdict changed. */
-  changed(kind: ProbeKind, success: boolean, ctx: Context): void;
+  changed(verdict: ProbeVerdict, ctx: Context): void;
 }
 
 interface ProbeState {
@@ -35,10 +35,14 @@ interface ProbeState {
   /** The pod's newest input at the last probe, and the one with which the result changed. For the trace only. */
   input?: SpanId | undefined;
   changedBy?: SpanId | undefined;
+  /** Only for observers: the latest equal results, and whether any verdict was a success. */
+  record: ProbeRecord | undefined;
+  hadPassed: boolean;
 }
 
 /** For this time, startup and readiness probes run in the foreground until their first success, because the user waits for it. */
 const FOREGROUND_US = 300_000_000;
+const MAX_OUTPUT_LENGTH = 200;
 
 export class ContainerProbes {
   readonly #sim: Sim;
@@ -119,8 +123,10 @@ export class ContainerProbes {
     if (!waits) {
       const answer = yield* this.#ask(probe, ctx);
       if (this.#stopped || (this.#onlyReadiness && kind !== 'readiness')) return;
-      if ('error' in answer) this.#hooks.errored(kind, answer.error, ctx);
-      else this.#take(state, answer, ctx);
+      if ('error' in answer) {
+ this.#record(state, 'errored', 0);
+ this.#hooks.errored(kind, answer.error, ctx);
+} else this.#take(state, answer, ctx);
       if (kind === 'startup' && state.verdict === true) return this.#probeReadinessNow();
       // The container will be stopped. A new container gets new probes.
       if (kind !== 'readiness' && state.verdict === false) return;
@@ -155,6 +161,18 @@ export class ContainerProbes {
     return { success: false, output: `command timed out: "${command.join(' ')}" timed out after ${timeoutSeconds}s` };
   }
 
+  #record(state: ProbeState, result: ProbeRecord['result'], threshold: number): ProbeRecord {
+    const atUs = this.#sim.clock.nowUs;
+    if (state.record?.result !== result) {
+      const { name, podUid } = this.#container;
+      state.record = { kind: 'probe', name, atUs, probe: state.kind, result, threshold, count: 0, lastUs: atUs, decidedUs: undefined };
+      recordInPod(this.#sim, podUid, state.record);
+    }
+    state.record.count += 1;
+    state.record.lastUs = atUs;
+    return state.record;
+  }
+
   #take(state: ProbeState, { success, output, isWarning }: ProbeResult, ctx: Context): void {
     const { kind, probe } = state;
     state.equalResults = state.lastResult === success ? state.equalResults + 1 : 1;
@@ -165,16 +183,29 @@ export class ContainerProbes {
     if (!success) this.#hooks.failed(kind, output, ctx);
     if (isWarning === true) this.#hooks.warned(kind, output, ctx);
     const needed = success ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3);
+    const record = this.#record(state, success ? 'passed' : 'failed', needed);
     if (state.equalResults < needed || state.verdict === success) return;
+    state.hadPassed ||= state.verdict === true;
     state.verdict = success;
+    record.decidedUs = record.lastUs;
+    const verdict: ProbeVerdict = {
+      name: record.name,
+      probe: kind,
+      spec: probe,
+      hasPassed: success,
+      hadPassed: state.hadPassed,
+      threshold: needed,
+      output: success ? '' : output.slice(0, MAX_OUTPUT_LENGTH),
+      ageUs: record.lastUs - this.#container.startedAtUs,
+    };
     // A new verdict changes the pod's status, so it continues in the foreground.
-    this.#hooks.changed(kind, success, alongWith({ span: ctx.span, background: false }, state.changedBy));
+    this.#hooks.changed(verdict, alongWith({ span: ctx.span, background: false }, state.changedBy));
   }
 }
 
 function stateOf(kind: ProbeKind, probe: Probe | undefined): ProbeState | undefined {
   if (probe === undefined) return undefined;
-  return { kind, probe, verdict: kind === 'liveness' ? true : undefined, equalResults: 0, lastResult: undefined, timer: undefined };
+  return { kind, probe, verdict: kind === 'liveness' ? true : undefined, equalResults: 0, lastResult: undefined, timer: undefined, record: undefined, hadPassed: false };
 }
 
 /** For a probe or lifecycle hook that connects to a port. */

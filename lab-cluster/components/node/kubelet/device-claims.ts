@@ -34,7 +34,7 @@ export function* prepareClaims(kubelet: Kubelet, worker: PodWorker, ctx: Context
     'FailedPrepareDynamicResources',
     `Failed to prepare dynamic resources: prepare dynamic resources: ${devices}`,
   );
-  return `The devices of the pod are not ready: ${devices}`;
+  return devices;
 }
 
 function* askDrivers({ sim, client }: Kubelet, { pod, key }: PodWorker, ctx: Context): Task<readonly PreparedDevice[] | string> {

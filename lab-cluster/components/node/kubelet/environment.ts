@@ -8,8 +8,9 @@ import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { referenceExpander } from '../../../api/core/pod/expansion.ts';
 import { variableFromFile } from './env-files.ts';
-import { type ObjectReader, type ReadKind, textData } from './object-reader.ts';
+import { addSource, type ObjectReader, type ReadKind, textData } from './object-reader.ts';
 import type { NodeResources } from './settings.ts';
+import type { SourceRead } from '../pod-records.ts';
 
 export type EnvironmentResult =
   | { readonly ok: true; readonly env: ReadonlyMap<string, string> }
@@ -28,7 +29,8 @@ interface EnvironmentInputs {
   readonly allocatable: NodeResources;
 }
 
-export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: EnvironmentInputs): Task<EnvironmentResult> {
+/** Adds what it reads to `sources`. */
+export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: EnvironmentInputs, sources: SourceRead[]): Task<EnvironmentResult> {
   const { container, services, podIP, hostIP } = inputs;
   if (container.env === undefined && container.envFrom === undefined) return { ok: true, env: services };
   const pod = { ...inputs.pod, status: { ...inputs.pod.status, podIP, hostIP } };
@@ -39,6 +41,7 @@ export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: Env
     const kind: ReadKind = configMapRef === undefined ? 'secret' : 'configmap';
     const { name = '', optional = false } = configMapRef ?? secretRef ?? {};
     const read = yield* reader.read(ctx, kind, namespace, name);
+    addSource(sources, kind, name, read);
     if (read.ok) for (const [key, value] of textData(read.object)) env.set(`${prefix}${key}`, value);
     else if (!optional) return read;
   }
@@ -64,6 +67,7 @@ export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: Env
     }
     const { kind, name, key, optional } = reference;
     const read = yield* reader.read(ctx, kind, namespace, name);
+    addSource(sources, kind, name, read);
     const value = read.ok ? textData(read.object).get(key) : undefined;
     if (value !== undefined) env.set(variable.name, value);
     else if (!optional)

@@ -14,6 +14,7 @@ import type { CriImage, PullRequest } from '../runtime/cri.ts';
 import { BackOff } from '../../client/back-off.ts';
 import type { WaitingReason } from './container-status.ts';
 import type { RuntimeClient } from './runtime-client.ts';
+import { recordInPod } from '../pod-records.ts';
 
 const FIRST_BACK_OFF_MS = 10_000;
 const MAX_BACK_OFF_MS = 300_000;
@@ -109,7 +110,9 @@ export class ImagePuller {
     const nowUs = this.#sim.clock.nowUs;
     if (!pulled.ok) {
       this.#backOff.next(key, nowUs, nowUs);
-      const atUs = nowUs + this.#backOff.delayMs(key) * 1000;
+      const delayMs = this.#backOff.delayMs(key);
+      recordInPod(this.#sim, request.pod.metadata.uid, { kind: 'back-off', name, atUs: nowUs, before: 'pull', delayMs });
+      const atUs = nowUs + delayMs * 1000;
       noteDeadline(this.#sim, { kind: 'retry', object: `pods/${keyOf(request.pod)}`, sinceUs: nowUs, atUs });
       this.#lastErrors.set(key, pulled.message);
       this.#recordEvent(ctx, request, 'Warning', 'Failed', `Failed to pull image "${name}": ${pulled.message}`);

@@ -15,12 +15,14 @@ import type { KubeletOptions } from './options.ts';
 import type { PodCache } from './pod-cache.ts';
 import type { PodNetworkState } from './pod-network.ts';
 import { emptyMap } from './rare-map.ts';
-import type { PendingResize, Refusal } from './refusals.ts';
+import type { Eviction, PendingResize, Refusal } from './refusals.ts';
 import type { RuntimeClient } from './runtime-client.ts';
 import type { ServiceVariables } from './service-variables.ts';
 import type { KubeletConfiguration, NodeResources } from './settings.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
 import { hasStorageLimit } from './eviction/victims.ts';
+import type { PassNotes } from './pass-facts.ts';
+import type { SourceRead } from '../pod-records.ts';
 
 export interface Kubelet {
   readonly sim: Sim;
@@ -81,7 +83,7 @@ export interface PodWorker {
   /** The containers do not have their new resources yet. */
   resizing: boolean;
   /** Why the node cannot run the pod any longer, and how long the pod may take to end. */
-  evicted: { readonly message: string; readonly graceMs: number } | undefined;
+  evicted: Eviction | undefined;
   admitted: boolean;
   mounted: boolean;
   mountFailures: number;
@@ -93,6 +95,9 @@ export interface PodWorker {
   unhealthy: ReadonlyMap<string, string>;
   /** The grace period of the stop in progress. */
   graceMs: number;
+  /** Only for the trace: the facts of the pass in progress, and what each container, volume and image last read. */
+  notes: PassNotes | undefined;
+  sources: ReadonlyMap<string, readonly SourceRead[]>;
 
   /** The cause of the next pass, if one is due. */
   due: Context | undefined;
@@ -141,6 +146,8 @@ export function newWorker(pod: Pod, ctx: Context): PodWorker {
     probes: emptyMap(),
     unhealthy: emptyMap(),
     graceMs: Number.POSITIVE_INFINITY,
+    notes: undefined,
+    sources: emptyMap(),
     due: undefined,
     busy: false,
     interruptible: false,

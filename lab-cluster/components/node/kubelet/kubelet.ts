@@ -43,6 +43,7 @@ import { recordWatched } from './status-manager.ts';
 import { volumesFollowPod } from './volume-refresh.ts';
 import { removeVolumes } from './volumes.ts';
 import { awaitedVolumes, reportVolumesInUse } from './volumes-in-use.ts';
+import { recordDeletion } from '../pod-records.ts';
 
 const RECONNECT_US = 1_000_000;
 /** The node becomes not ready after the runtime has been unreachable for this long. */
@@ -296,6 +297,7 @@ function* removeOrphans(kubelet: Kubelet, ctx: Context): Task<void> {
       kubelet.cache.removeSandbox(sandbox);
     }
     removeVolumes(kubelet.sim.machine, uid);
+    recordDeletion(kubelet.sim, uid);
   }
   const { machine } = kubelet.sim;
   const uids = [...podVolumes(machine).keys(), ...awaitedVolumes(machine).keys()].map((key) => key.slice(0, key.indexOf('/')));

@@ -8,6 +8,7 @@ import type { Context, Micros, Sim, Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
+import type { SourceRead } from '../pod-records.ts';
 
 export type ReadKind = 'configmap' | 'secret';
 
@@ -65,6 +66,13 @@ export class ObjectReader {
     const missing = got.status.reason === 'NotFound';
     return { ok: false, message: missing ? `${kind} "${name}" not found` : `failed to sync ${kind} cache: ${got.status.message ?? ''}` };
   }
+}
+
+/** Adds the version that a read has found to a list, unless the list has that object. */
+export function addSource(sources: SourceRead[], kind: ReadKind, name: string, read: ReadResult): void {
+  if (name === ROOT_CERTIFICATE || sources.some((known) => known.kind === kind && known.name === name)) return;
+  const metadata = read.ok ? read.object.metadata : undefined;
+  sources.push({ kind, name, uid: metadata?.uid, revision: Number(metadata?.resourceVersion ?? 0) });
 }
 
 /** The values as text, for variables. Values that are not text are left out. */

@@ -7,6 +7,7 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { CriContainer, CriSandbox } from '../runtime/cri.ts';
 import { newEphemeralContainers } from './ephemeral-containers.ts';
 import { newestContainer, newestSandbox, readySandbox, type RuntimePod } from './pod-cache.ts';
+import type { KillCause } from './pass-facts.ts';
 
 export interface PodActions {
   readonly sandbox: CriSandbox | undefined;
@@ -25,6 +26,7 @@ export interface StartAction {
 
 export interface KillAction {
   readonly container: CriContainer;
+  readonly cause: KillCause;
   /** The text of the event. */
   readonly message: string;
   /** Set if the pod's image changed. The new container starts at once, regardless of the restart policy. */
@@ -73,12 +75,12 @@ function killsOf({ pod, runtime, unhealthy, restartsToResize, isStarted }: Actio
     const message = unhealthy.get(container.id);
     const wanted = lastingContainers(pod).find((each) => each.name === container.name);
     if (message !== undefined) {
-      const probe = isStarted(container) ? wanted?.livenessProbe : wanted?.startupProbe;
-      kills.push({ container, message, graceSeconds: probe?.terminationGracePeriodSeconds });
+      const cause = isStarted(container) ? 'liveness' : 'startup';
+      kills.push({ container, cause, message, graceSeconds: wanted?.[`${cause}Probe`]?.terminationGracePeriodSeconds });
     } else if (wanted !== undefined && wanted.image !== container.userSpecifiedImage) {
-      kills.push({ container, message: `Container ${container.name} definition changed, will be restarted`, replacement: wanted });
+      kills.push({ container, cause: 'image', message: `Container ${container.name} definition changed, will be restarted`, replacement: wanted });
     } else if (wanted !== undefined && restartsToResize(wanted, container)) {
-      kills.push({ container, message: `Container ${container.name} resize requires restart`, replacement: wanted });
+      kills.push({ container, cause: 'resize', message: `Container ${container.name} resize requires restart`, replacement: wanted });
     }
   }
   return kills;

@@ -1,7 +1,7 @@
 // Starts one container of a pod: back-off, image, environment, create, start. Records an event for each step.
 // Models pkg/kubelet/kuberuntime/kuberuntime_container.go startContainer.
 import { isCorrected } from '../../../api/shared/releases/generations.ts';
-import { canRestartAll } from '../../../api/core/pod/spec/restart-rules.ts';
+import { canRestartAll, matchingRule, restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
 import { BackOff } from '../../client/back-off.ts';
 import { podVolumes } from '../pod-volumes.ts';
 import { withDeviceVariables } from './device-claims.ts';
@@ -11,24 +11,23 @@ import { takeRestartCount } from './restart-counts.ts';
 import { noteDeadline } from '../../../base/sim/deadlines.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { goDuration } from '../../../base/text/duration.ts';
-import type { CriSandbox } from '../runtime/cri.ts';
-import type { WaitingReason } from './container-status.ts';
+import type { CriContainer, CriSandbox } from '../runtime/cri.ts';
 import { assumedUser, containerConfig, containerResources, rootProblem } from './container-config.ts';
 import { makeEnvironment } from './environment.ts';
 import { processTarget } from './ephemeral-containers.ts';
 import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
-import { runHook } from './lifecycle-hooks.ts';
+import { runPostStart } from './lifecycle-hooks.ts';
 import type { StartAction } from './pod-actions.ts';
 import { oomScoreAdjust } from './oom-score.ts';
 import { newestContainer, previousContainer } from './pod-cache.ts';
 import { withoutEntry } from './rare-map.ts';
 import { capacityOf, type KubeletConfiguration, maxRestartPeriodMs } from './settings.ts';
 import { subPathProblem } from './sub-paths.ts';
+import { type ContainerRole, recordInPod, type Restart, type SourceRead, type StartRecord } from '../pod-records.ts';
+import type { StartFailure } from './pass-facts.ts';
+import { noteSources } from './pass-notes.ts';
 
-export type StartResult =
-  | { readonly ok: true; readonly text: string }
-  | ({ readonly ok: false; readonly backOffLeftMs?: number } & WaitingReason);
-
+const CONFIG_ERROR = 'CreateContainerConfigError';
 const CRASH_FIRST_MS = 10_000;
 const CRASH_EXPIRY_MS = 600_000;
 /** The number of earlier instances to keep, because the pod's status and `kubectl logs --previous` show them. */
@@ -46,37 +45,38 @@ export function* startContainer(
   { sandbox, unpulled }: { readonly sandbox: CriSandbox; readonly unpulled: UnpulledVolume | undefined },
   action: StartAction,
   ctx: Context,
-): Task<StartResult> {
+): Task<StartRecord | StartFailure> {
   const { init } = action;
   const { pod } = worker;
   const container = withPodLimits(action.container, pod.spec);
   const fieldPath = fieldPathOf(pod, container.name);
   const recordEvent = (type: 'Normal' | 'Warning', reason: string, message: string): void =>
     kubelet.recorder.event(ctx, pod, type, reason, message, { fieldPath });
+  const fail = (reason: string, message: string, event = message): StartFailure => {
+    recordEvent('Warning', 'Failed', `Error: ${event}`);
+    return failureOf(worker, action, reason, message);
+  };
 
   const waiting = crashBackOff(kubelet, worker, action, ctx);
   if (waiting !== undefined) return waiting;
 
   const wanted = { image: container.image ?? '', policy: container.imagePullPolicy, fieldPath };
   const image = unpulled?.failure ?? (yield* pullImage(kubelet, worker, wanted, ctx));
-  if (image === undefined) return { ok: false, reason: '', message: '' };
-  if (!image.ok) {
-    recordEvent('Warning', 'Failed', `Error: ${image.reason}`);
-    return image;
-  }
+  if (image === undefined) return failureOf(worker, action, '', '');
+  if (!image.ok) return { ...fail(image.reason, image.message, image.reason), image: (unpulled ?? wanted).image };
   const services = yield* kubelet.serviceVariables.of(pod);
   const { hostIp, sim, allocatable } = kubelet;
   const inputs = { pod, container: action.container, services, podIP: sandbox.ip, hostIP: hostIp, machine: sim.machine, allocatable };
-  const environment = yield* makeEnvironment(ctx, kubelet.reader, inputs);
+  const sources: SourceRead[] = [];
+  const environment = yield* makeEnvironment(ctx, kubelet.reader, inputs, sources);
+  noteSources(worker, fieldPath, sources);
+  if (!environment.ok) return fail(CONFIG_ERROR, environment.message);
   const target = processTarget(kubelet.cache.get(worker.uid), container);
   const cannotTarget = 'problem' in target ? target.problem : undefined;
-  const problem = environment.ok
-    ? (subPathProblem(container, environment.env) ?? rootProblem(pod, container, image.image) ?? cannotTarget)
-    : environment.message;
-  if (!environment.ok || problem !== undefined) {
-    recordEvent('Warning', 'Failed', `Error: ${problem}`);
-    return { ok: false, reason: 'CreateContainerConfigError', message: problem ?? '' };
-  }
+  const badPath = subPathProblem(container, environment.env);
+  const root = badPath === undefined ? rootProblem(pod, container, image.image) : undefined;
+  const problem = badPath ?? root?.message ?? cannotTarget;
+  if (problem !== undefined) return { ...fail(CONFIG_ERROR, problem), ...root };
   const previous = newestContainer(kubelet.cache.get(worker.uid), container.name);
   const attempt = previous === undefined ? attemptAfterReboot(kubelet, worker, action) : previous.attempt + 1;
   const groups = pod.spec.volumes?.flatMap(({ name }) => podVolumes(kubelet.sim.machine).get(`${worker.uid}/${name}`)?.gid ?? []);
@@ -86,35 +86,68 @@ export function* startContainer(
     { oomScoreAdjust: oomScoreAdjust(pod, container, capacityOf(kubelet.settings, kubelet.options.capacity).memory) },
   );
   const created = yield* kubelet.runtime.call(ctx, 'CreateContainer', { sandboxId: sandbox.id, config });
-  if (!created.ok) {
-    recordEvent('Warning', 'Failed', `Error: ${created.description}`);
-    return { ok: false, reason: 'CreateContainerError', message: created.description };
-  }
+  if (!created.ok) return fail('CreateContainerError', created.description);
   kubelet.cache.putContainer(created.value);
   const omitsName = kubelet.release.has('ContainerEventsOmitName');
   recordEvent('Normal', 'Created', omitsName ? 'Container created' : `Created container: ${container.name}`);
   const started = yield* kubelet.runtime.call(ctx, 'StartContainer', { containerId: created.value.id });
-  if (!started.ok) {
-    recordEvent('Warning', 'Failed', `Error: ${started.description}`);
-    return { ok: false, reason: 'RunContainerError', message: started.description };
-  }
+  if (!started.ok) return fail('RunContainerError', started.description);
   kubelet.cache.putContainer(started.value);
   recordEvent('Normal', 'Started', omitsName ? 'Container started' : `Started container ${container.name}`);
-  const { postStart } = container.lifecycle ?? {};
-  const hookError = postStart === undefined ? undefined : yield* runHook(kubelet, started.value, container, postStart, ctx);
+  const record = recordStart(kubelet, worker, action, { started: started.value, previous, sources });
+  const hookError = container.lifecycle && (yield* runPostStart(kubelet, worker, started.value, container, ctx));
   if (hookError !== undefined) {
     recordEvent('Warning', 'FailedPostStartHook', 'PostStartHook failed');
     recordEvent('Normal', 'Killing', 'FailedPostStartHook');
     const timeoutMs = (pod.spec.terminationGracePeriodSeconds ?? 30) * 1000;
     yield* kubelet.runtime.call(ctx, 'StopContainer', { containerId: started.value.id, timeoutMs });
-    return { ok: false, reason: 'PostStartHookError', message: hookError };
+    return failureOf(worker, action, 'PostStartHookError', hookError);
   }
   if (previous !== undefined) yield* removeOldInstances(kubelet, worker, container.name, ctx);
-  return { ok: true, text: `${init ? 'init container' : 'container'} ${container.name}` };
+  return record;
+}
+
+function recordStart(
+  { sim }: Kubelet,
+  worker: PodWorker,
+  action: StartAction,
+  { started, previous, sources }: { started: CriContainer; previous: CriContainer | undefined; sources: readonly SourceRead[] },
+): StartRecord {
+  return recordInPod(sim, worker.uid, {
+    kind: 'start',
+    name: started.name,
+    atUs: started.startedAtUs,
+    role: roleOf(worker, action),
+    attempt: started.attempt,
+    image: started.userSpecifiedImage,
+    pullPolicy: action.container.imagePullPolicy,
+    sources: sources.length > 0 ? sources.slice() : undefined,
+    restart: started.attempt > 0 ? whyRestart(worker, action, previous, started.sandboxId) : undefined,
+  });
+}
+
+function failureOf(worker: PodWorker, action: StartAction, reason: string, message: string): StartFailure {
+  const { name, image = '' } = action.container;
+  return { kind: 'failure', name, role: roleOf(worker, action), image, reason, message };
+}
+
+function roleOf({ pod }: PodWorker, { container, init }: StartAction): ContainerRole {
+  if (init) return container.restartPolicy === 'Always' ? 'sidecar' : 'init';
+  return pod.spec.ephemeralContainers?.some(({ name }) => name === container.name) ? 'ephemeral' : 'main';
+}
+
+function whyRestart(worker: PodWorker, { container }: StartAction, previous: CriContainer | undefined, sandboxId = previous?.sandboxId): Restart {
+  if (previous === undefined) return { cause: 'removed' };
+  if (previous.sandboxId !== sandboxId) return { cause: 'sandbox' };
+  if (worker.unhealthy.has(previous.id)) return { cause: 'probe' };
+  if (previous.userSpecifiedImage !== container.image) return { cause: 'image' };
+  if (worker.notes?.kills?.some(({ name, cause }) => name === container.name && cause === 'resize')) return { cause: 'resize' };
+  const { exitCode } = previous;
+  return { cause: 'exit', exitCode, policy: matchingRule(container, exitCode) ? 'rule' : restartPolicyOf(worker.pod.spec, container) };
 }
 
 /** Returns an error if the container must wait longer before its restart, counted from its last end. Models doBackOff. */
-function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, ctx: Context): StartResult | undefined {
+function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, ctx: Context): StartFailure | undefined {
   const { container } = action;
   const { pod } = worker;
   const runtime = kubelet.cache.get(worker.uid);
@@ -139,12 +172,11 @@ function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, 
   const delayMs = kubelet.crashBackOff.delayMs(key);
   const sinceUs = last.finishedAtUs;
   noteDeadline(kubelet.sim, { kind: 'retry', object: `pods/${namespace}/${name}`, sinceUs, atUs: sinceUs + delayMs * 1000 });
-  return {
-    ok: false,
-    backOffLeftMs: Math.ceil(delayMs - (nowUs - sinceUs) / 1000),
-    reason: 'CrashLoopBackOff',
-    message: `back-off ${goDuration(delayMs)} restarting failed container=${container.name} pod=${podName}`,
-  };
+  recordInPod(kubelet.sim, uid, { kind: 'back-off', name: container.name, atUs: sinceUs, before: 'restart', delayMs });
+  const message = `back-off ${goDuration(delayMs)} restarting failed container=${container.name} pod=${podName}`;
+  const leftMs = Math.ceil(delayMs - (nowUs - sinceUs) / 1000);
+  const backOff = { delayMs, leftMs, maxMs: maxRestartPeriodMs(kubelet.settings), restart: whyRestart(worker, action, newest) };
+  return { ...failureOf(worker, action, 'CrashLoopBackOff', message), backOff };
 }
 
 /** Continues the restart count from the pod's status, because the runtime no longer has the container. */

@@ -2,20 +2,22 @@
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
-import type { ContainerState, PodStatus } from '../../../api/core/pod/types.ts';
 import type { Context } from '../../../base/sim/sim.ts';
 import type { CriContainer } from '../runtime/cri.ts';
 import { runtimeOf } from '../runtime/products/registry.ts';
 import { deadlineExceeded, isPastDeadline } from './active-deadline.ts';
-import { ContainerProbes, type ProbeKind } from './container-probes.ts';
+import { ContainerProbes } from './container-probes.ts';
 import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
 import { generatePodStatus } from './pod-status.ts';
 import { setPodStatus } from './status-manager.ts';
 import { statusPatch } from './status-patch.ts';
 import { emptyMap, withEntry, withoutEntry } from './rare-map.ts';
+import type { ProbeKind } from '../pod-records.ts';
+import type { PodSummary } from './pass-facts.ts';
+import { note, summaryOfStatus } from './pass-notes.ts';
 
-/** Sends the status if it changed. Returns a description of it for the trace, or an empty text. */
-export function reportStatus(kubelet: Kubelet, worker: PodWorker, ctx: Context, terminal = false): string {
+/** Sends the status if it changed, and then returns its summary for the trace. */
+export function reportStatus(kubelet: Kubelet, worker: PodWorker, ctx: Context, terminal = false): PodSummary | undefined {
   const previous = worker.wanted ?? worker.reported;
   const status = generatePodStatus({
     pod: worker.pod,
@@ -32,14 +34,14 @@ export function reportStatus(kubelet: Kubelet, worker: PodWorker, ctx: Context, 
     runtimeName: runtimeOf(kubelet.sim.machine).name,
     now: kubelet.sim.clock,
   });
-  if (worker.gone) return '';
+  if (worker.gone) return undefined;
   if (isPastDeadline(worker.pod, previous, kubelet.sim.clock)) {
     kubelet.recorder.event(ctx, worker.pod, 'Normal', deadlineExceeded.reason, deadlineExceeded.message);
   }
   const patch = statusPatch(worker.mirrorUid ?? worker.uid, previous, status);
-  if (patch === undefined) return '';
+  if (patch === undefined) return undefined;
   setPodStatus(kubelet, worker, status, ctx, previous === worker.reported ? patch : undefined);
-  return `status ${status.phase ?? ''}: ${describeContainers(status)}`;
+  return summaryOfStatus(status);
 }
 
 /** Models OnPodSandboxReady. Simplified: only before a download. Other pods get the condition a moment later, with their next status. */
@@ -96,7 +98,9 @@ function startProbes(kubelet: Kubelet, worker: PodWorker, container: CriContaine
     failed: (kind, output, cause) => complain(cause, `${titles[kind]} probe failed: ${output}`),
     warned: (kind, output, cause) => complain(cause, `${titles[kind]} probe warning: ${output}`, 'ProbeWarning'),
     errored: (kind, error, cause) => complain(cause, `${titles[kind]} probe errored and resulted in unknown state: ${error}`),
-    changed: (kind, success, cause) => {
+    changed: (verdict, cause) => {
+      const { probe: kind, hasPassed: success } = verdict;
+      note(worker, 'probes', verdict);
       if (!success && kind !== 'readiness') {
         const outlook = restartPolicyOf(worker.pod.spec, spec) === 'Never' ? '' : ', will be restarted';
         worker.unhealthy = withEntry(worker.unhealthy, container.id, `Container ${spec.name} failed ${kind} probe${outlook}`);
@@ -123,17 +127,4 @@ const titles: Readonly<Record<ProbeKind, string>> = { startup: 'Startup', readin
 function specOf(worker: PodWorker, name: string): Container | undefined {
   const { containers, initContainers = [] } = worker.pod.spec;
   return containers.find((container) => container.name === name) ?? initContainers.find((container) => container.name === name);
-}
-
-function describeContainers(status: PodStatus): string {
-  const texts: string[] = [];
-  for (const { name, state, ready } of (status.initContainerStatuses ?? []).concat(status.containerStatuses ?? []))
-    texts.push(`${name} ${describeState(state)}${ready && state?.running !== undefined ? ' and ready' : ''}`);
-  return texts.join(', ');
-}
-
-function describeState(state: ContainerState | undefined): string {
-  if (state?.running !== undefined) return 'running';
-  if (state?.terminated !== undefined) return `ended (${state.terminated.reason ?? ''}, exit code ${state.terminated.exitCode})`;
-  return `waiting (${state?.waiting?.reason ?? ''})`;
 }

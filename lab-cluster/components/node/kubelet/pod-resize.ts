@@ -10,12 +10,14 @@ import type { ResourceRequirements } from '../../../api/shared/quantities/resour
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
-import type { CriContainer } from '../runtime/cri.ts';
+import type { ContainerResources, CriContainer } from '../runtime/cri.ts';
 import { resourcesShort } from './admission.ts';
 import { containerResources } from './container-config.ts';
 import type { Kubelet, PodWorker } from './kubelet-state.ts';
 import { withPodLimits } from './pod-level-resources.ts';
 import type { PendingResize } from './refusals.ts';
+import type { Resized } from './pass-facts.ts';
+import { note } from './pass-notes.ts';
 
 /** Returns the pod with the resources that the node gives it now. Records in the worker what is still pending. */
 export function allocate(kubelet: Kubelet, worker: PodWorker, wanted: Pod, ctx: Context): Pod {
@@ -33,6 +35,7 @@ export function allocate(kubelet: Kubelet, worker: PodWorker, wanted: Pod, ctx: 
     worker.resizing = true;
     return wanted;
   }
+  if (isNew) note(worker, 'pendingResizes', pending);
   worker.resize = { wanted, pending, sinceUs: before?.sinceUs ?? kubelet.sim.clock.nowUs };
   return withResources(wanted, resizableContainers(present, release), present.spec.resources);
 }
@@ -140,6 +143,7 @@ export function* resizeContainers(kubelet: Kubelet, worker: PodWorker, ctx: Cont
     }
     const resources = containerResources(container);
     const updated = yield* kubelet.runtime.call(ctx, 'UpdateContainerResources', { containerId: running.id, resources });
+    if (updated.ok && running.config) noteResize(worker, running.name, running.config, resources);
     if (updated.ok) kubelet.cache.replaceContainer(updated.value);
     else isComplete = false;
   }
@@ -148,6 +152,20 @@ export function* resizeContainers(kubelet: Kubelet, worker: PodWorker, ctx: Cont
   kubelet.recorder.event(ctx, worker.pod, 'Normal', 'ResizeCompleted', resizeMessage('completed', worker.pod, kubelet.release));
   kubelet.lifecycle.mark(worker.uid, ctx);
   retryResizes(kubelet, ctx);
+}
+
+const AMOUNTS: readonly (readonly [Resized['resource'], Resized['bound'], (resources: ContainerResources) => number])[] = [
+  ['cpu', 'request', ({ cpuShares }) => (cpuShares > 2 ? Math.ceil((cpuShares * 1000) / 1024) : 0)],
+  ['cpu', 'limit', ({ cpuLimit = 0 }) => Math.round(cpuLimit * 1000)],
+  ['memory', 'request', ({ memoryRequestBytes = 0 }) => Math.round(memoryRequestBytes * 1000)],
+  ['memory', 'limit', ({ memoryLimitBytes = 0 }) => Math.round(memoryLimitBytes * 1000)],
+];
+
+function noteResize(worker: PodWorker, name: string, before: ContainerResources, after: ContainerResources): void {
+  for (const [resource, bound, milliOf] of AMOUNTS) {
+    const [from, to] = [milliOf(before), milliOf(after)];
+    if (from !== to) note(worker, 'resized', { name, resource, bound, from, to });
+  }
 }
 
 function resizeMessage(state: string, { metadata: { generation }, spec }: Pod, release: Release, error?: string): string {

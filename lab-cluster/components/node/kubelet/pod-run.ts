@@ -4,7 +4,7 @@
 // Passes follow only changes, without the additional pass each minute.
 import { usesFeature } from '../../../api/core/pod/spec/used-features.ts';
 import { usesDevices } from '../../../api/resource/pod-claims.ts';
-import type { Context, SpanEnd, Task } from '../../../base/sim/sim.ts';
+import type { Context, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import { writeJournal } from '../journal.ts';
 import type { CriSandbox, CriContainer } from '../runtime/cri.ts';
@@ -30,6 +30,12 @@ import { periodMs } from './settings.ts';
 import { setPodStatus } from './status-manager.ts';
 import { keepVolumesFresh } from './volume-refresh.ts';
 import { mountVolumes } from './volumes.ts';
+import type { Decision } from '../../../base/sim/decision.ts';
+import type { StartRecord } from '../pod-records.ts';
+import { podRejected, podSynced } from './decisions.ts';
+import type { Plan, StartFailure } from './pass-facts.ts';
+import { note, noteSources, summaryOfRuntime, takeNotes } from './pass-notes.ts';
+import type { Refusal } from './refusals.ts';
 
 /** The time to detect and set up a pod's new volumes. */
 const MOUNT_MS = 100;
@@ -42,33 +48,43 @@ const RETRY_MS = 10_000;
 /** Removed containers have no back-off. Simplified: this pause lets a cluster be idle although a pod restarts all the time. */
 const RESTART_ALL_MS = 1_000;
 
-/** Returns the texts of the pass's span. */
-export function* runPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<SpanEnd> {
+const STEADY: Plan = { kind: 'steady' };
+const INTERRUPTED: Plan = { kind: 'interrupted' };
+
+export function* runPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Decision> {
   const refusal = admit(kubelet, worker, ctx);
-  if (refusal !== undefined) return refusal;
+  if (refusal !== undefined) return podRejected(refusal);
   updateProbes(kubelet, worker, ctx);
-  const saw = describe(kubelet, worker);
-  const wrote = reportStatus(kubelet, worker, ctx);
+  const seen = summaryOfRuntime(kubelet, worker);
+  const reported = reportStatus(kubelet, worker, ctx);
+  const probes = worker.notes?.probes;
+  const plan = yield* advance(kubelet, worker, ctx);
+  // The pass that stops the pod may have begun, and has notes of its own.
+  const notes = worker.stage === 'active' ? takeNotes(worker, probes) : undefined;
+  return podSynced({ key: worker.key, seen, reported, plan, notes });
+}
+
+function* advance(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Plan> {
   if (isPastDeadline(worker.pod, worker.wanted ?? worker.reported, kubelet.sim.clock)) {
     worker.ended = true;
     kubelet.lifecycle.mark(worker.uid, ctx);
-    return { saw, decided: 'The pod has run longer than activeDeadlineSeconds allows: stop it', wrote };
+    return { kind: 'deadline' };
   }
   watchDeadline(kubelet, worker, ctx);
   if (!kubelet.network.isReady && worker.pod.spec.hostNetwork !== true) {
     kubelet.recorder.event(ctx, worker.pod, 'Warning', 'NetworkNotReady', `network is not ready: ${networkNotReady}`);
-    return { saw, decided: 'The node has no addresses for pods yet: the pod waits for them', wrote };
+    return { kind: 'no-network' };
   }
   const epoch = worker.epoch;
   const isInterrupted = (): boolean => worker.epoch !== epoch || mustStop(worker);
 
   if (!worker.mounted) {
     const failed = yield* mount(kubelet, worker, ctx);
-    if (isInterrupted()) return { saw, decided: 'The pod must stop: start nothing more' };
-    if (failed !== undefined) return { saw, decided: failed, wrote };
+    if (isInterrupted()) return INTERRUPTED;
+    if (failed !== undefined) return failed;
   }
   const removed = containersToRemove(worker.pod, kubelet.cache.get(worker.uid), worker.wanted ?? worker.reported);
-  if (removed.length > 0) return { saw, ...(yield* restartAll(kubelet, worker, removed, ctx)) };
+  if (removed.length > 0) return yield* restartAll(kubelet, worker, removed, ctx);
   const actions = computePodActions({
     pod: worker.pod,
     runtime: kubelet.cache.get(worker.uid),
@@ -80,48 +96,37 @@ export function* runPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task
   if (actions.ended) {
     worker.ended = true;
     kubelet.lifecycle.mark(worker.uid, ctx);
-    return { saw, decided: 'All containers have ended and none will restart: the pod is complete', wrote };
+    return { kind: 'complete' };
   }
   if (actions.kill.length > 0) yield* killContainers(kubelet, worker, actions, ctx);
   if (worker.resizing && actions.kill.length === 0) yield* resizeContainers(kubelet, worker, ctx);
-  if (actions.start.length === 0) return { saw, decided: 'All containers that should run are running', wrote };
-  return yield* startContainers(kubelet, worker, actions, { saw, wrote, isInterrupted }, ctx);
+  if (actions.start.length === 0) return STEADY;
+  return yield* startContainers(kubelet, worker, actions, isInterrupted, ctx);
 }
 
-interface Pass {
-  readonly saw: string;
-  readonly wrote: string;
-  readonly isInterrupted: () => boolean;
-}
-
-function* startContainers(kubelet: Kubelet, worker: PodWorker, actions: PodActions, pass: Pass, ctx: Context): Task<SpanEnd> {
-  const { saw, wrote, isInterrupted } = pass;
+function* startContainers(kubelet: Kubelet, worker: PodWorker, actions: PodActions, isInterrupted: () => boolean, ctx: Context): Task<Plan> {
   const unprepared = usesDevices(worker.pod) ? yield* prepareClaims(kubelet, worker, ctx) : undefined;
-  const sandbox = unprepared ? undefined : (actions.sandbox ?? (yield* makeSandbox(kubelet, worker, actions, ctx)));
-  if (isInterrupted()) return { saw, decided: 'The pod must stop: start nothing more' };
-  if (sandbox === undefined) {
+  const sandbox = unprepared ?? actions.sandbox ?? (yield* makeSandbox(kubelet, worker, actions, ctx));
+  if (isInterrupted()) return INTERRUPTED;
+  if (typeof sandbox === 'string') {
     retry(kubelet, worker, RETRY_MS, ctx);
-    return { saw, decided: `${unprepared ?? 'Could not create a sandbox'}; retry in 10 to 15 s`, wrote };
+    return { kind: unprepared === undefined ? 'no-sandbox' : 'no-devices', message: sandbox };
   }
   const unpulled = usesFeature(worker.pod.spec, 'ImageVolume') ? yield* pullVolumeImages(kubelet, worker, ctx) : undefined;
-  if (isInterrupted()) return { saw, decided: 'The pod must stop: start nothing more' };
-  const done: string[] = [];
-  const problems: string[] = [];
-  const failures: string[] = [];
+  if (isInterrupted()) return INTERRUPTED;
+  // `push` would reserve room for 16 more, which the trace would keep.
+  let attempts: readonly (StartRecord | StartFailure)[] = [];
   let backOffMs = Infinity;
   for (const action of actions.start) {
     const volume = unpulled?.findLast(({ name }) => action.container.volumeMounts?.some((mount) => mount.name === name));
     const result = yield* startContainer(kubelet, worker, { sandbox, unpulled: volume }, action, ctx);
-    if (isInterrupted()) return { saw, decided: 'The pod must stop: start nothing more' };
-    if (result.ok) {
+    if (isInterrupted()) return INTERRUPTED;
+    attempts = attempts.concat(result);
+    if (result.kind === 'start') {
       worker.waiting = withoutEntry(worker.waiting, action.container.name);
-      done.push(`started ${result.text}`);
     } else {
       worker.waiting = withEntry(worker.waiting, action.container.name, { reason: result.reason, message: result.message });
-      problems.push(`${action.container.name}: ${result.reason}`);
-      backOffMs = Math.min(backOffMs, result.backOffLeftMs ?? Infinity);
-      const isPull = result.reason.includes('ImagePull');
-      failures.push(isPull ? `image ${(volume ?? action.container).image} cannot be pulled` : `${action.container.name}: ${result.reason}`);
+      backOffMs = Math.min(backOffMs, result.backOff?.leftMs ?? Infinity);
       if (action.init) break;
     }
   }
@@ -131,21 +136,12 @@ function* startContainers(kubelet: Kubelet, worker: PodWorker, actions: PodActio
   const wasKilled = ({ container }: StartAction): boolean =>
     worker.unhealthy.has(newestContainer(kubelet.cache.get(worker.uid), container.name)?.id ?? '');
   if (awaitsBackOff && actions.start.some(wasKilled)) reportStatus(kubelet, worker, ctx);
-  if (problems.length > 0) retry(kubelet, worker, retryMs, ctx);
-  const did =
-    problems.length > 0
-      ? `could not start ${worker.pod.metadata.name}: ${failures.join(', ')}`
-      : `started ${containers(done.length)} of ${worker.pod.metadata.name}`;
-  return {
-    did,
-    saw,
-    decided: decision(actions, problems, Math.ceil(retryMs / 1000)),
-    wrote: [...done, wrote].filter((text) => text !== '').join('; '),
-  };
+  if (attempts.some(({ kind }) => kind === 'failure')) retry(kubelet, worker, retryMs, ctx);
+  return { kind: 'start', hasNewSandbox: actions.sandbox === undefined, attempts, retryMs };
 }
 
 /** Removes the containers without a grace period. The next pass starts them again. */
-function* restartAll(kubelet: Kubelet, worker: PodWorker, all: readonly CriContainer[], ctx: Context): Task<SpanEnd> {
+function* restartAll(kubelet: Kubelet, worker: PodWorker, all: readonly CriContainer[], ctx: Context): Task<Plan> {
   stopProbes(worker);
   for (const container of all) {
     const { id: containerId, name, state } = container;
@@ -158,15 +154,14 @@ function* restartAll(kubelet: Kubelet, worker: PodWorker, all: readonly CriConta
   }
   worker.waiting = emptyMap();
   worker.unhealthy = emptyMap();
-  const wrote = reportStatus(kubelet, worker, ctx);
+  reportStatus(kubelet, worker, ctx);
   const isRepeated = all.some(({ attempt }) => attempt > 0);
   worker.interruptible = true;
   const { epoch } = worker;
   if (!mustStop(worker)) yield* sleep(kubelet.sim, RESTART_ALL_MS, ctx.background || isRepeated);
   if (worker.epoch === epoch) worker.interruptible = false;
   kubelet.lifecycle.mark(worker.uid, ctx);
-  const decided = 'A restart rule with the action RestartAllContainers matches: remove all containers, then start them again';
-  return { did: `removed all containers of ${worker.pod.metadata.name}`, decided, wrote };
+  return { kind: 'restart-all' };
 }
 
 /** The line of the kubelet's log that names each container which could not start. */
@@ -180,12 +175,8 @@ function logFailures({ sim }: Kubelet, { key, uid, waiting }: PodWorker): void {
   writeJournal(sim, 'kubelet', 'E', 'pod_workers.go:1324', message);
 }
 
-function containers(count: number): string {
-  return count === 1 ? 'the container' : `${count} containers`;
-}
-
 /** Rejects a pod that does not fit on the node. The rejection is final. */
-function admit(kubelet: Kubelet, worker: PodWorker, ctx: Context): SpanEnd | undefined {
+function admit(kubelet: Kubelet, worker: PodWorker, ctx: Context): Refusal | undefined {
   if (worker.admitted) return undefined;
   const refusal = checkAdmission(kubelet, worker);
   if (refusal === undefined) {
@@ -199,23 +190,24 @@ function admit(kubelet: Kubelet, worker: PodWorker, ctx: Context): SpanEnd | und
   writeJournal(kubelet.sim, 'kubelet', 'I', 'kubelet.go:2420', denial);
   kubelet.recorder.event(ctx, worker.pod, 'Warning', reason, message);
   setPodStatus(kubelet, worker, rejectedPodStatus(worker.pod, reason, message, kubelet.hostIp, kubelet.sim.clock), ctx);
-  return { saw: 'A new pod for this node', decided: `Rejected: ${message}`, wrote: `phase Failed, reason ${reason}` };
+  return refusal;
 }
 
-function* mount(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<string | undefined> {
+function* mount(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Plan | undefined> {
   if ((worker.pod.spec.volumes?.length ?? 0) > 0) {
     worker.interruptible = true;
     const epoch = worker.epoch;
     if (worker.mountFailures === 0) yield* sleep(kubelet.sim, MOUNT_MS, ctx.background);
-    const failures = yield* mountVolumes(ctx, kubelet, worker.pod);
+    const failures = yield* mountVolumes(ctx, kubelet, worker.pod, undefined, (volume, reads) => noteSources(worker, volume, reads));
     if (worker.epoch !== epoch) return undefined;
     worker.interruptible = false;
-    if (failures.length > 0 && !mustStop(worker)) {
+    const [failure] = failures;
+    if (failure !== undefined && !mustStop(worker)) {
       for (const { event } of failures) kubelet.recorder.event(ctx, worker.pod, 'Warning', 'FailedMount', event);
       const delayMs = Math.min(MOUNT_RETRY_FIRST_MS * 2 ** worker.mountFailures, MOUNT_RETRY_MAX_MS);
       worker.mountFailures += 1;
       retryLater(kubelet, worker, delayMs * 1000, worker.mountFailures > URGENT_MOUNTS, () => kubelet.sync(worker, ctx));
-      return `Volume ${failures[0]?.volume ?? ''} cannot be mounted: ${failures[0]?.message ?? ''}`;
+      return { kind: 'unmounted', volume: failure.volume, message: failure.message, failures: worker.mountFailures };
     }
   }
   worker.mounted = true;
@@ -223,7 +215,8 @@ function* mount(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<string 
   return undefined;
 }
 
-function* makeSandbox(kubelet: Kubelet, worker: PodWorker, actions: PodActions, ctx: Context): Task<CriSandbox | undefined> {
+/** Returns the sandbox, or the error. */
+function* makeSandbox(kubelet: Kubelet, worker: PodWorker, actions: PodActions, ctx: Context): Task<CriSandbox | string> {
   const earlier = newestSandbox(kubelet.cache.get(worker.uid));
   if (earlier !== undefined) {
     kubelet.recorder.event(ctx, worker.pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
@@ -232,7 +225,7 @@ function* makeSandbox(kubelet: Kubelet, worker: PodWorker, actions: PodActions, 
   const handler = yield* findHandler(kubelet, worker.pod, ctx);
   if (!handler.ok) {
     kubelet.recorder.event(ctx, worker.pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${handler.problem}`);
-    return undefined;
+    return handler.problem;
   }
   const config = sandboxConfig(
     worker.pod,
@@ -246,12 +239,13 @@ function* makeSandbox(kubelet: Kubelet, worker: PodWorker, actions: PodActions, 
     return made.value;
   }
   kubelet.recorder.event(ctx, worker.pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${made.message}`);
-  return undefined;
+  return made.message;
 }
 
 /** Kills containers. Those with a new image restart in this pass, the others in the pass after their end. */
 function* killContainers(kubelet: Kubelet, worker: PodWorker, actions: PodActions, ctx: Context): Task<void> {
-  for (const { container, message, graceSeconds } of actions.kill) {
+  for (const { container, cause, message, graceSeconds } of actions.kill) {
+    note(worker, 'kills', { name: container.name, cause });
     const graceMs = (graceSeconds ?? worker.pod.spec.terminationGracePeriodSeconds ?? 30) * 1000;
     kubelet.recorder.event(ctx, worker.pod, 'Normal', 'Killing', message, { fieldPath: fieldPathOf(worker.pod, container.name) });
     const timeoutMs = yield* runPreStop(kubelet, worker, container, graceMs, ctx);
@@ -264,25 +258,4 @@ function retry(kubelet: Kubelet, worker: PodWorker, afterMs: number, ctx: Contex
   logFailures(kubelet, worker);
   const delayUs = afterMs * (1000 + kubelet.sim.rng.below(500));
   retryLater(kubelet, worker, delayUs, true, () => kubelet.sync(worker, ctx));
-}
-
-function describe(kubelet: Kubelet, worker: PodWorker): string {
-  const runtime = kubelet.cache.get(worker.uid);
-  if (runtime.sandboxes.length === 0) return `Pod ${worker.key} is bound to this node and has no sandbox yet`;
-  // After `map`, V8 would optimise the whole pass a second time, because its optimised `map` returns another kind of list.
-  const texts = Array.from((worker.pod.spec.initContainers ?? []).concat(worker.pod.spec.containers), ({ name }) => {
-    const newest = newestContainer(runtime, name);
-    if (newest === undefined) return `${name} has not been started`;
-    if (newest.state === 'exited') return `${name} ended with exit code ${newest.exitCode}`;
-    return newest.state === 'running' ? `${name} runs` : `${name} is created`;
-  });
-  return `The runtime says: ${texts.join(', ')}`;
-}
-
-function decision(actions: PodActions, problems: readonly string[], retrySeconds: number): string {
-  const names = actions.start.map(({ container }) => container.name).join(', ');
-  const plan = actions.sandbox === undefined ? `Create a sandbox and start ${names}` : `Start ${names}`;
-  return problems.length === 0
-    ? plan
-    : `${plan}; that failed (${problems.join(', ')}), retry in ${retrySeconds} to ${Math.ceil(retrySeconds * 1.5)} s`;
 }

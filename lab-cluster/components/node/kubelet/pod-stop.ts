@@ -1,6 +1,6 @@
 // Stops a pod: SIGTERM, grace period, SIGKILL, then the sandbox. Reports the final status, and removes the object of a deleted pod.
 // Models pkg/kubelet/kubelet.go SyncTerminatingPod and SyncTerminatedPod.
-import type { Context, SpanEnd, Task } from '../../../base/sim/sim.ts';
+import type { Context, Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
 import type { CriContainer } from '../runtime/cri.ts';
 import { isPastDeadline } from './active-deadline.ts';
@@ -12,8 +12,13 @@ import { probeReadinessOnly, reportStatus, stopProbes } from './pod-report.ts';
 import { deletePod } from './status-manager.ts';
 import { releaseClaims } from './volumes-in-use.ts';
 import { removeVolumes } from './volumes.ts';
+import type { Decision } from '../../../base/sim/decision.ts';
+import { recordDeletion } from '../pod-records.ts';
+import { podCleanedUp, podStopped } from './decisions.ts';
+import type { StopFacts } from './pass-facts.ts';
+import { takeNotes } from './pass-notes.ts';
 
-export function* stopPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<SpanEnd> {
+export function* stopPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Decision> {
   worker.stage = 'stopping';
   worker.retry?.cancel();
   worker.deadline?.timer.cancel();
@@ -48,16 +53,21 @@ export function* stopPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Tas
   stopProbes(worker);
   unprepareClaims(kubelet, worker);
   worker.stage = 'stopped';
-  const wrote = reportStatus(kubelet, worker, ctx, true);
+  const reported = reportStatus(kubelet, worker, ctx, true);
   retryResizes(kubelet, ctx);
   // The cleanup follows after the next relist, which confirms that no container runs.
   kubelet.lifecycle.mark(worker.uid, ctx);
-  return {
-    did: `stopped ${worker.pod.metadata.name}`,
-    saw: whyStop(kubelet, worker),
-    decided: stopDecision(running, worker.graceMs),
-    wrote,
-  };
+  return podStopped({
+    key: worker.key,
+    cause: whyStop(kubelet, worker),
+    eviction: worker.evicted,
+    restartPolicy: worker.pod.spec.restartPolicy ?? 'Always',
+    graceMs: worker.graceMs,
+    running: running.map(({ name }) => name),
+    hasSidecars: running.some(({ name }) => sidecars.has(name)),
+    hooks: takeNotes(worker, undefined)?.hooks,
+    reported,
+  });
 }
 
 /** Asks the runtime for the exit codes if its events have not arrived, for example because it has just started again. */
@@ -68,20 +78,16 @@ function* seeEnds(kubelet: Kubelet, { uid }: PodWorker, ctx: Context): Task<void
 }
 
 /** Cleans up after a stopped pod: removes the object of a deleted pod, then the sandbox. */
-export function* finishPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<SpanEnd> {
+export function* finishPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Decision> {
   yield* releaseClaims(ctx, kubelet, worker.uid);
   if (!worker.gone && worker.pod.metadata.deletionTimestamp === undefined) {
     removeVolumes(kubelet.sim.machine, worker.uid);
-    return { saw: 'The pod has ended', decided: 'Keep its object until a client deletes it' };
+    return podCleanedUp({ key: worker.key, removed: 'volumes' });
   }
   if (!worker.gone) {
     if (!worker.removed) yield* deletePod(kubelet, worker, ctx);
     worker.removed = true;
-    return {
-      did: `removed ${worker.pod.metadata.name} from the API`,
-      saw: 'All containers of the deleted pod have ended',
-      wrote: `pod ${worker.key} removed from the API`,
-    };
+    return podCleanedUp({ key: worker.key, removed: 'object' });
   }
   for (const sandbox of kubelet.cache.get(worker.uid).sandboxes) {
     yield* kubelet.runtime.insist(ctx, 'RemovePodSandbox', { sandboxId: sandbox.id });
@@ -90,11 +96,8 @@ export function* finishPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): T
   removeVolumes(kubelet.sim.machine, worker.uid);
   kubelet.workers.delete(worker.uid);
   worker.due = undefined;
-  return {
-    saw: `Pod ${worker.key} is gone from the API`,
-    decided: 'Remove its sandbox',
-    wrote: 'sandbox removed from the container runtime',
-  };
+  recordDeletion(kubelet.sim, worker.uid);
+  return podCleanedUp({ key: worker.key, removed: 'sandbox' });
 }
 
 /** Passes a shorter grace period to the runtime while the pod is stopping. */
@@ -139,15 +142,9 @@ function graceMs(worker: PodWorker): number {
   return Math.max(worker.gone && !worker.isStatic ? 0 : requested, MIN_GRACE_MS);
 }
 
-function whyStop({ sim }: Kubelet, worker: PodWorker): string {
-  if (worker.gone) return `Pod ${worker.key} is gone from the API`;
-  if (worker.evicted !== undefined) return `Pod ${worker.key} is evicted. ${worker.evicted.message.trim()}`;
-  if (isPastDeadline(worker.pod, worker.reported, sim.clock)) return `Pod ${worker.key} has run longer than activeDeadlineSeconds allows`;
-  if (worker.ended) return `All containers of pod ${worker.key} have ended`;
-  return `Pod ${worker.key} is being deleted, with ${worker.pod.metadata.deletionGracePeriodSeconds ?? 0} s of grace`;
-}
-
-function stopDecision(running: readonly CriContainer[], grace: number): string {
-  if (running.length === 0) return 'No container runs: stop only the sandbox';
-  return `SIGTERM to ${running.map((container) => container.name).join(', ')}, SIGKILL after ${grace / 1000} s to what still runs`;
+function whyStop({ sim }: Kubelet, worker: PodWorker): StopFacts['cause'] {
+  if (worker.gone) return worker.isStatic ? 'manifest' : 'gone';
+  if (worker.evicted !== undefined) return 'evicted';
+  if (isPastDeadline(worker.pod, worker.reported, sim.clock)) return 'deadline';
+  return worker.ended ? 'finished' : 'deleted';
 }

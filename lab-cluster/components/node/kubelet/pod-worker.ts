@@ -1,10 +1,12 @@
 // Runs the passes of each pod one at a time, and chooses the next one: run, stop or finish.
 // Models pkg/kubelet/pod_workers.go.
 import { mergedIntoNewer } from '../../../base/sim/further-causes.ts';
-import type { Context, SpanEnd, Task } from '../../../base/sim/sim.ts';
+import type { Context, Task } from '../../../base/sim/sim.ts';
 import { type Kubelet, type PodWorker, mustStop, spanName } from './kubelet-state.ts';
 import { finishPod, shortenGrace, stopPod } from './pod-stop.ts';
 import { runPod } from './pod-run.ts';
+import type { Decision } from '../../../base/sim/decision.ts';
+import { podSynced } from './decisions.ts';
 
 /** Requests a pass. It follows the pass in progress. A stop interrupts a pass that only waits. */
 export function requestSync(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
@@ -26,8 +28,9 @@ function* work(kubelet: Kubelet, worker: PodWorker, epoch: number): Task<void> {
     worker.due = undefined;
     const { verb, pass } = nextPass(worker);
     const span = kubelet.sim.trace.start('sync', cause, { verb, object: spanName(worker) });
-    const end = yield* pass(kubelet, worker, span);
-    kubelet.sim.trace.end(span, withoutEmptyWrote(end));
+    const { rule, facts } = yield* pass(kubelet, worker, span);
+    const reads = podSynced.factsOf({ rule, facts })?.notes?.sources?.map(({ revision }) => revision);
+    kubelet.sim.trace.end(span, reads ? { rule, facts, uid: worker.uid, reads } : { rule, facts, uid: worker.uid });
     if (worker.epoch !== epoch) return;
     // A pass that was requested meanwhile runs after the next relist, with the current state of the runtime.
     if (worker.due !== undefined && nextPass(worker).pass === runPod) {
@@ -40,16 +43,10 @@ function* work(kubelet: Kubelet, worker: PodWorker, epoch: number): Task<void> {
 
 interface Pass {
   readonly verb: string;
-  readonly pass: (kubelet: Kubelet, worker: PodWorker, ctx: Context) => Task<SpanEnd>;
+  readonly pass: (kubelet: Kubelet, worker: PodWorker, ctx: Context) => Task<Decision>;
 }
 
 function nextPass(worker: PodWorker): Pass {
   if (worker.stage === 'stopped') return { verb: 'cleanup', pass: finishPod };
   return mustStop(worker) ? { verb: 'stop', pass: stopPod } : { verb: 'sync', pass: runPod };
-}
-
-function withoutEmptyWrote(end: SpanEnd): SpanEnd {
-  if (end.wrote !== '') return end;
-  const { wrote: _, ...rest } = end;
-  return rest;
 }

@@ -9,3 +9,10 @@ export interface PendingResize {
   readonly reason: 'Deferred' | 'Infeasible';
   readonly message: string;
 }
+
+export interface Eviction {
+  readonly message: string;
+  /** What the node lacks. Undefined if the pod has exceeded a storage limit of its own. */
+  readonly resource: 'memory' | 'ephemeral-storage' | 'pids' | undefined;
+  readonly graceMs: number;
+}

@@ -20,6 +20,7 @@ import { hexIdentifier } from '../runtime/identifier.ts';
 import { type Kubelet, newWorker, type PodWorker } from './kubelet-state.ts';
 import { referencedResource } from './static-pod-references.ts';
 import { recordWatched } from './status-manager.ts';
+import { manifestRead } from './decisions.ts';
 
 const HASH = 'kubernetes.io/config.hash';
 const NO_EXECUTE = { operator: 'Exists', effect: 'NoExecute' } as const;
@@ -87,11 +88,10 @@ export class StaticPods {
     const span = sim.trace.start('sync', this.#afterEdit(origin, ctx), { verb: 'read', object: origin });
     const found = podsOf(this.#kubelet, source, manifests);
     if (typeof found === 'string') {
-      sim.trace.end(span, { saw: `${origin} has no valid pod: ${found}`, decided: 'Ignore it', code: 422 });
+      sim.trace.end(span, { ...manifestRead({ origin, pods: [], error: found }), code: 422 });
       return { content, uids: [], problem: found };
     }
-    const names = found.map(({ metadata }) => metadata.name).join(', ');
-    sim.trace.end(span, { saw: `${origin} is new or has changed`, decided: names === '' ? 'Run no pod' : `Run pod ${names}` });
+    sim.trace.end(span, manifestRead({ origin, pods: found.map(({ metadata }) => metadata.name) }));
     for (const pod of found) {
       if (workers.get(pod.metadata.uid)?.gone === false) continue;
       const worker = newWorker(pod, span);

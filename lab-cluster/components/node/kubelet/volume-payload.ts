@@ -7,9 +7,10 @@ import { toBytes } from '../../../unix/bytes.ts';
 import type { PayloadFile } from '../../../unix/files/atomic-writer.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
 import { containerNamed, fieldText, resourceText } from './environment.ts';
-import { fileData, type ReadKind } from './object-reader.ts';
+import { addSource, fileData, type ReadKind } from './object-reader.ts';
 import { podCredential, trustAnchors } from './volume-certificates.ts';
 import type { VolumeReaders } from './volume-readers.ts';
+import type { SourceRead } from '../pod-records.ts';
 
 export type Files = Map<Bytes, PayloadFile>;
 
@@ -21,6 +22,8 @@ export interface PayloadSources {
   readonly maxAgeUs: number | undefined;
   /** The volume that is updated. Its tokens stay. */
   readonly keptFiles: { fileAt(path: Bytes): PayloadFile | undefined } | undefined;
+  /** Gets the ConfigMaps and Secrets that were read. */
+  readonly reads: SourceRead[];
   /** Returns a new token for the pod, or an error. */
   readonly token: (source: NonNullable<VolumeProjection['serviceAccountToken']>) => Task<TokenHolder | string>;
 }
@@ -148,12 +151,13 @@ function credentialFile(content: string, pod: Pod, mode: number): PayloadFile {
 
 function* addObject(
   ctx: Context,
-  { readers, pod, maxAgeUs }: PayloadSources,
+  { readers, pod, maxAgeUs, reads }: PayloadSources,
   files: Files,
   { kind, name, items, isOptional }: ObjectSource,
   mode: number,
 ): Task<string | undefined> {
   const read = yield* readers.reader.read(ctx, kind, pod.metadata.namespace ?? '', name, maxAgeUs);
+  addSource(reads, kind, name, read);
   if (!read.ok) return isOptional ? undefined : read.message;
   const data = fileData(read.object);
   if (items === undefined) for (const [key, content] of data) files.set(toBytes(key), { content, mode: mode });

@@ -19,9 +19,10 @@ import { certificateStates } from './volume-certificates.ts';
 import { findVolume, mountClaim } from './volume-claims.ts';
 import { growFileSystem } from './volume-growth.ts';
 import { nestedMountPoints } from './nested-mounts.ts';
-import { type TokenHolder, volumePayload } from './volume-payload.ts';
+import { type PayloadSources, type TokenHolder, volumePayload } from './volume-payload.ts';
 import type { MountFailure, VolumeReaders } from './volume-readers.ts';
 import { awaitedVolumes } from './volumes-in-use.ts';
+import { type MountRecord, recordInPod, type SourceRead } from '../pod-records.ts';
 
 type TokenSource = NonNullable<VolumeProjection['serviceAccountToken']>;
 
@@ -29,7 +30,7 @@ type TokenSource = NonNullable<VolumeProjection['serviceAccountToken']>;
  * Tries to make all volumes, and returns those that failed. With `maxAgeUs` it updates them: objects that were read longer ago are read
  * again, and tokens stay. Simplified: no token is renewed.
  */
-export function* mountVolumes(ctx: Context, readers: VolumeReaders, pod: Pod, maxAgeUs?: number): Task<readonly MountFailure[]> {
+export function* mountVolumes(ctx: Context, readers: VolumeReaders, pod: Pod, maxAgeUs?: number, onRead?: (volume: string, reads: readonly SourceRead[]) => void): Task<readonly MountFailure[]> {
   const failures: MountFailure[] = [];
   for (const volume of usedVolumes(pod)) {
     if (volume.image !== undefined) {
@@ -38,20 +39,27 @@ export function* mountVolumes(ctx: Context, readers: VolumeReaders, pod: Pod, ma
       continue;
     }
     const claimName = claimNameOf(pod, volume);
-    if (claimName !== undefined) {
-      const failure = yield* claimVolume(ctx, readers, pod, volume, claimName);
-      if (failure !== undefined) failures.push(failure);
-      continue;
-    }
-    const message = yield* mountVolume(ctx, readers, pod, volume, maxAgeUs);
-    if (message === undefined) continue;
-    failures.push({
-      volume: volume.name,
-      message,
-      event: `MountVolume.SetUp failed for volume ${JSON.stringify(volume.name)} : ${message}`,
-    });
+    const reads: SourceRead[] = [];
+    const failure =
+      claimName === undefined
+        ? setUpFailure(volume.name, yield* mountVolume(ctx, readers, pod, volume, { maxAgeUs, reads }))
+        : yield* claimVolume(ctx, readers, pod, volume, claimName);
+    if (failure !== undefined) failures.push(failure);
+    if (maxAgeUs === undefined) recordMount(ctx, readers.sim, pod, volume, { result: failure ? 'failed' : 'mounted', sources: reads });
+    onRead?.(volume.name, reads);
   }
   return failures;
+}
+
+/** Leaves out the token volume, which every pod has, unless it fails. */
+function recordMount(ctx: Context, sim: Sim, pod: Pod, { name }: Volume, { result, sources }: Pick<MountRecord, 'result' | 'sources'>): void {
+  if (result !== 'failed' && name.startsWith('kube-api-access-')) return;
+  recordInPod(sim, pod.metadata.uid, { kind: 'mount', name, atUs: sim.clock.nowUs, result, sources: sources?.slice(), cause: ctx.span });
+}
+
+function setUpFailure(volume: string, message: string | undefined): MountFailure | undefined {
+  if (message === undefined) return undefined;
+  return { volume, message, event: `MountVolume.SetUp failed for volume ${JSON.stringify(volume)} : ${message}` };
 }
 
 function unknownVolume(volume: string): MountFailure {
@@ -80,7 +88,7 @@ function* mountVolume(
   readers: VolumeReaders,
   pod: Pod,
   volume: Volume,
-  maxAgeUs: number | undefined,
+  { maxAgeUs, reads }: Pick<PayloadSources, 'maxAgeUs' | 'reads'>,
 ): Task<string | undefined> {
   const { sim, client } = readers;
   const { hostPath } = volume;
@@ -99,8 +107,9 @@ function* mountVolume(
   const known = volumes.get(key);
   const keptFiles = maxAgeUs !== undefined && known instanceof FilledVolume ? known : undefined;
   const token = (source: TokenSource): ReturnType<typeof requestToken> => requestToken(ctx, client, pod, source);
-  const payload = yield* volumePayload(ctx, { readers, pod, maxAgeUs, keptFiles, token }, volume);
+  const payload = yield* volumePayload(ctx, { readers, pod, maxAgeUs, keptFiles, reads, token }, volume);
   if (typeof payload === 'string') return payload;
+  if (payload && keptFiles?.holds(payload) === false) recordMount(ctx, sim, pod, volume, { result: 'updated', sources: reads });
   if (payload === undefined) {
     if (known === undefined) volumes.set(key, emptyDir(volume, pod));
   } else if (known instanceof FilledVolume) known.fill(payload);

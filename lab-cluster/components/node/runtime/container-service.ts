@@ -10,7 +10,7 @@ import { builtImageProblem, plannedEntry, withImageSettings } from './built-entr
 import { definitionFor, endComponent, startComponent } from './component-process.ts';
 import { createSystem, openSystem, systemsOf } from './container-systems.ts';
 import type { ContainerConfig, ContainerResources, CriReply, CriSandbox } from './cri.ts';
-import { aboutUs, type Daemon, emit, putContainer } from './daemon.ts';
+import { aboutUs, type Daemon, emit, endPodSpan, putContainer } from './daemon.ts';
 import { hexIdentifier } from './identifier.ts';
 import { definitionOnNode, imageStatus } from './image-service.ts';
 import { mountImages } from './image-volumes.ts';
@@ -24,6 +24,8 @@ import { entryAfterStart, isOwnProgram } from './start/start-entry.ts';
 import { hasStartScript, runStartScript } from './start/start-script.ts';
 import { withoutInterpreter } from './start/missing-interpreter.ts';
 import type { MissingInterpreter } from '../../../unix/system/executable.ts';
+import { recordInPod } from '../pod-records.ts';
+import { callFailed, containerCreated, containerExited, containerStarted, containerStopped } from './decisions.ts';
 
 const SIGKILL_EXIT_CODE = 137;
 /** A first run longer than this counts as a server, whose end runs in the background. */
@@ -98,11 +100,11 @@ export function createContainer(
       profileProblem(daemon, config) ??
       (daemon.product.findsCommandEarly ? commandProblem(daemon, container, sandbox) : undefined);
     if (problem !== undefined) {
-      sim.trace.end(span, { decided: problem, code: 1 });
+      endPodSpan(daemon, span, container.podUid, callFailed({ message: problem }), 1);
       return done({ ok: false, error: { code: 'Unknown', message: problem } }, span);
     }
     table.bySandbox.set(sandbox.id, (table.bySandbox.get(sandbox.id) ?? []).concat(id));
-    sim.trace.end(span, { wrote: `container ${config.name} (${id.slice(0, 12)}) from ${image.name}`, code: 0 });
+    endPodSpan(daemon, span, container.podUid, containerCreated({ name: config.name, id, image: image.name }));
     putContainer(daemon, container, span);
     done({ ok: true, value: container }, span);
   });
@@ -138,7 +140,7 @@ export function startContainer(
     const created = failure !== undefined && 'script' in failure ? withoutInterpreter(planned, failure) : planned;
     if (failure !== undefined && 'answer' in failure) {
       const { answer, ...end } = failure;
-      sim.trace.end(span, { decided: answer, code: end.exitCode });
+      endPodSpan(daemon, span, planned.podUid, callFailed({ message: answer }), end.exitCode);
       putContainer(daemon, { ...created, ...end, state: 'exited', finishedAtUs: nowUs, cause: span }, span);
       return done({ ok: false, error: { code: 'Unknown', message: answer } }, span);
     }
@@ -150,12 +152,8 @@ export function startContainer(
       cause: span,
       ...(durationUs === undefined ? {} : { endsAtUs: nowUs + durationUs, endsWith: naturalEnd(created) }),
     };
-    const runs = created.isProcess
-      ? `it runs ${created.argv[0]}`
-      : durationUs === undefined
-        ? 'it runs until it is stopped'
-        : `it runs for ${durationUs / 1e6} s`;
-    sim.trace.end(span, { wrote: `process of container ${created.name}: ${runs}`, code: 0 });
+    const program = created.isProcess ? created.argv[0] : undefined;
+    endPodSpan(daemon, span, created.podUid, containerStarted({ name: created.name, program, durationUs }));
     putContainer(daemon, running, span);
     startComponent(daemon, running, sandbox, span);
     scheduleEnd(daemon, running);
@@ -205,11 +203,15 @@ export function stopContainer(daemon: Daemon, containerId: string, timeoutMs: nu
   const callbacks = daemon.endCallbacks.get(containerId) ?? [];
   if (container.isProcess) recordChange(sim, 'stopped program', container.cause.span, span.span);
   const requestedAtUs = sim.clock.nowUs;
+  const recordSignal = (signal: 'SIGTERM' | 'SIGKILL', atUs: Micros): void =>
+    void recordInPod(sim, container.podUid, { kind: 'signal', name: container.name, atUs, signal, graceMs: timeoutMs });
+  if (timeoutMs > 0) recordSignal('SIGTERM', requestedAtUs);
   callbacks.push(() => {
     const { exitCode = 0, finishedAtUs = 0 } = table.containers.get(containerId) ?? {};
-    const obeyed = exitCode !== SIGKILL_EXIT_CODE || finishedAtUs < requestedAtUs + timeoutMs * 1000;
-    const how = obeyed ? 'It ended on SIGTERM' : `It did not end on SIGTERM, so SIGKILL came after ${timeoutMs / 1000} s`;
-    sim.trace.end(span, { decided: how, wrote: `exit code ${exitCode}`, code: 0 });
+    const dueUs = requestedAtUs + timeoutMs * 1000;
+    const wasKilled = exitCode === SIGKILL_EXIT_CODE && finishedAtUs >= dueUs;
+    if (wasKilled) recordSignal('SIGKILL', Math.round(dueUs));
+    endPodSpan(daemon, span, container.podUid, containerStopped({ wasKilled, graceMs: timeoutMs, exitCode }));
     done();
   });
   daemon.endCallbacks.set(containerId, callbacks);
@@ -289,9 +291,19 @@ function endContainer(daemon: Daemon, containerId: string): void {
   const object = sandbox === undefined ? container.name : nameOf(sandbox, container.name);
   const span = sim.trace.start('runtime', causeOfExit(daemon, container), { verb: 'exit', object });
   const { endsAtUs: _, ...rest } = container;
-  const { exitMessage: text } = container.program;
-  const exitMessage = container.stopRequested !== true && text !== undefined ? `: ${text}` : '';
-  sim.trace.end(span, { saw: `The process of container ${container.name} ended with exit code ${exitCode}${exitMessage}`, code: exitCode });
+  const wasStopped = container.stopRequested === true;
+  const record = recordInPod(sim, container.podUid, {
+    kind: 'exit',
+    name: container.name,
+    atUs: finishedAtUs,
+    ranUs: finishedAtUs - container.startedAtUs,
+    exitCode,
+    reason,
+    wasStopped,
+    memoryLimitBytes: container.config.memoryLimitBytes,
+    message: wasStopped ? undefined : container.program.exitMessage,
+  });
+  endPodSpan(daemon, span, container.podUid, containerExited(record), exitCode);
   putContainer(daemon, { ...rest, state: 'exited', finishedAtUs, exitCode, reason, message }, span);
   systemsOf(sim.machine).get(containerId)?.signalEntry('KILL');
   endComponent(daemon, container, span);

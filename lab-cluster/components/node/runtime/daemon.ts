@@ -9,6 +9,7 @@ import type { CriEvent, CriImage, CriSandbox } from './cri.ts';
 import type { ImageCatalogue } from '../images/image-catalogue.ts';
 import type { ContainerRecord, ContainerTable } from './container-table.ts';
 import type { RuntimeProduct } from './products/product.ts';
+import type { Decision } from '../../../base/sim/decision.ts';
 
 /** The network plugin. The runtime calls it to add pods to the network. `podKey` is `namespace/name/uid`. */
 export interface Cni {
@@ -76,4 +77,9 @@ export function putContainer(daemon: Daemon, container: ContainerRecord, ctx: Co
 /** A random duration close to `ms`, in microseconds, because the duration of real work varies. */
 export function aboutUs(sim: Sim, ms: number): number {
   return Math.round(ms * (850 + sim.rng.below(300)));
+}
+
+/** Ends a span of the work on a pod. The trace keeps the object, which a spread would make larger. */
+export function endPodSpan({ sim }: Daemon, span: Context, uid: string, { rule, facts }: Decision, code = 0): void {
+  sim.trace.end(span, { rule, facts, uid, code });
 }

@@ -14,6 +14,7 @@ import { aboutUs, type Daemon } from './daemon.ts';
 import { hexIdentifier } from './identifier.ts';
 import { shortImageName } from './products/image-names.ts';
 import type { RuntimeProduct } from './products/product.ts';
+import { imagePulled, pullFailed } from './decisions.ts';
 
 /** Simplified: every image has as many layers and records. */
 export const FLUSHES_OF_A_PULL = 20;
@@ -58,26 +59,20 @@ export function pullImage(
     const denied = accessRefusal(daemon, name, logins);
     const resolved = outage ?? denied ?? (lacksCredentials ? refusal(daemon, name) : undefined) ?? resolveImage(daemon, name);
     if (!resolved.ok) {
-      const saw =
-        outage === undefined
-          ? lacksCredentials || denied !== undefined
-            ? 'The registry gives no such image without credentials'
-            : 'The registry has no such image'
-          : 'The registry cannot be reached';
-      sim.trace.end(span, { saw, decided: resolved.error.message, code: 404 });
+      const cause = outage ? 'unreachable' : lacksCredentials || denied ? 'denied' : 'missing';
+      sim.trace.end(span, { ...pullFailed({ cause, message: resolved.error.message }), code: 404 });
       return done(resolved, span);
     }
     const image = resolved.value;
     if (daemon.images.get(image.name)?.ref === image.ref) {
-      sim.trace.end(span, { saw: 'The image on disk is the same as in the registry', code: 0 });
+      sim.trace.end(span, imagePulled({ image: image.name, downloadedBytes: undefined }));
       return done(resolved, span);
     }
     const slowDiskMs = (diskCondition(sim.machine).syncDelayUs / 1000) * FLUSHES_OF_A_PULL;
     const transferMs = (image.sizeBytes / times.bytesPerSecond) * 1000 + resolved.extraPullMs + slowDiskMs;
     sim.clock.after(aboutUs(sim, transferMs), ctx.background, () => {
       daemon.images.set(image.name, image);
-      const megabytes = (image.sizeBytes / 1e6).toFixed(1);
-      sim.trace.end(span, { saw: `The registry has the image: ${megabytes} MB`, wrote: `${image.name} to the node's disk`, code: 0 });
+      sim.trace.end(span, imagePulled({ image: image.name, downloadedBytes: image.sizeBytes }));
       done(resolved, span);
     });
   });

@@ -35,6 +35,7 @@ import { logMounts } from '../log-files.ts';
 import { systemdOf } from '../systemd/manager.ts';
 import type { FileHost } from '../../../unix/files/process-files.ts';
 import { DISK_BYTES, usedDiskBytes } from '../disk-use.ts';
+import { loginEnded } from './decisions.ts';
 
 /** These show AppArmor, which the /sys of a container lacks. */
 const NODE_SYS = ['/sys/kernel/security', '/sys/module'];
@@ -70,7 +71,7 @@ export function* serveLogin(server: Sim, exchange: SessionExchange, networkOf: (
   const end = yield* runForClient(sim, { system, command, client: span, product: runtimeOf(sim.machine) }, streams);
   system.signalEntry('KILL');
   const code = 'exitCode' in end ? end.exitCode : 126;
-  server.trace.end(span, { saw: `${login.command || 'The shell'} ended with exit code ${code}`, code });
+  server.trace.end(span, { ...loginEnded({ command: login.command, exitCode: code }), code });
   session.send({ type: 'exit', status: statusOf({ exitCode: code }, command, '') });
   session.end();
 }

@@ -8,6 +8,7 @@ import type { Launch } from '../systemd/launch.ts';
 import type { RuntimeProduct } from './products/product.ts';
 import { runtimeOf } from './products/registry.ts';
 import { loadTomlKeys } from './load-toml-keys.ts';
+import { daemonFailed } from '../decisions.ts';
 
 export const CRICTL_FILE = '/etc/crictl.yaml';
 
@@ -74,10 +75,10 @@ export function checkRuntimeStart(sim: Sim, { unit, argv, exit }: Launch): boole
   const text = content?.ok === true ? toText(content.value) : undefined;
   const keys = text === undefined ? new Map<string, string>() : name === 'docker' ? readJson(text) : loadTomlKeys()(text);
   if (typeof keys === 'string') {
-    const saw = `failed to load ${name === 'docker' ? 'JSON' : 'TOML'}: ${configurationFile}: ${keys}`;
-    printToJournal(sim, unit, () => `${service.program}: ${saw}`, service.program);
+    const error = `failed to load ${name === 'docker' ? 'JSON' : 'TOML'}: ${configurationFile}: ${keys}`;
+    printToJournal(sim, unit, () => `${service.program}: ${error}`, service.program);
     const span = sim.trace.start('life', sim.startedBy, { verb: 'start', object: sim.name });
-    sim.trace.end(span, { saw, decided: 'end', code: 1 });
+    sim.trace.end(span, { ...daemonFailed({ at: 'program', error }), code: 1 });
     exit(1, span);
     return false;
   }

@@ -5,11 +5,12 @@ import { ownSubnet, pluginProblem } from '../cni-files.ts';
 import { forgetComponents } from './component-process.ts';
 import { removeContainer, stopContainer } from './container-service.ts';
 import type { CriReply, CriSandbox, SandboxConfig } from './cri.ts';
-import { aboutUs, type Daemon, emit, podKeyOf } from './daemon.ts';
+import { aboutUs, type Daemon, emit, endPodSpan, podKeyOf } from './daemon.ts';
 import { hexIdentifier } from './identifier.ts';
 import { containersOf } from './container-table.ts';
 import { forgetPodProcesses } from './pod-processes.ts';
 import { memoryFailure } from './start-obstacles.ts';
+import { callFailed, sandboxMade } from './decisions.ts';
 
 export function runSandbox(
   daemon: Daemon,
@@ -23,13 +24,13 @@ export function runSandbox(
     const id = hexIdentifier(`sandbox ${config.podUid} ${config.attempt}`);
     if (config.handler !== undefined && !daemon.handlers.has(config.handler)) {
       const message = daemon.product.handlerError(id, config.handler);
-      sim.trace.end(span, { decided: message, code: 1 });
+      endPodSpan(daemon, span, config.podUid, callFailed({ message }), 1);
       return done({ ok: false, error: { code: 'Unknown', message } }, span);
     }
     const starved = memoryFailure(daemon.product, id, config.memoryLimitBytes);
     if (starved !== undefined) {
       const message = `failed to start sandbox "${id}": ${starved.answer}`;
-      sim.trace.end(span, { decided: message, code: 1 });
+      endPodSpan(daemon, span, config.podUid, callFailed({ message }), 1);
       return done({ ok: false, error: { code: 'Unknown', message } }, span);
     }
     const problem = config.hostNetwork ? undefined : pluginProblem(sim.machine);
@@ -46,18 +47,14 @@ export function runSandbox(
             );
     if (!network.ok) {
       const message = `failed to setup network for sandbox "${id}": ${network.message}`;
-      sim.trace.end(span, { decided: message, code: 1 });
+      endPodSpan(daemon, span, config.podUid, callFailed({ message }), 1);
       return done({ ok: false, error: { code: 'Unknown', message } }, span);
     }
     const sandbox: CriSandbox = { id, config, ip: network.address, state: 'ready', createdAtUs: sim.clock.nowUs };
     table.sandboxes.set(id, sandbox);
     table.bySandbox.set(id, []);
     if (!config.hostNetwork) table.byAddress.set(sandbox.ip, id);
-    sim.trace.end(span, {
-      decided: config.hostNetwork ? 'The pod uses the network of its node' : `The network plugin gave it the address ${sandbox.ip}`,
-      wrote: `pod sandbox ${id.slice(0, 12)}`,
-      code: 0,
-    });
+    endPodSpan(daemon, span, config.podUid, sandboxMade({ id, address: config.hostNetwork ? undefined : sandbox.ip }));
     emit(daemon, { type: 'sandbox', sandbox, removed: false }, span);
     done({ ok: true, value: sandbox }, span);
   });

@@ -12,6 +12,7 @@ import type { CriReply, CriSandbox, CriSessionRequest } from './cri.ts';
 import type { Daemon } from './daemon.ts';
 import { hexIdentifier } from './identifier.ts';
 import { type SessionExchange, SessionStreams } from './session-streams.ts';
+import { commandEnded, connectionEnded } from './decisions.ts';
 
 const SIGKILL_EXIT_CODE = 137;
 /** Open connections of one client. Further ones are refused. */
@@ -62,8 +63,7 @@ function* runCommand(daemon: Daemon, request: CommandRequest, exchange: SessionE
     );
   const command = request.op === 'Exec' ? request.command : [];
   const code = 'exitCode' in ended ? ended.exitCode : 126;
-  const saw = 'exitCode' in ended ? `${command.join(' ') || 'The process'} ended with exit code ${code}` : ended.startError;
-  sim.trace.end(span, { saw, code });
+  sim.trace.end(span, { ...commandEnded({ command, ...ended }), uid: container.podUid, code });
   session.send({ type: 'exit', status: statusOf(ended, command, hexIdentifier(`exec ${container.id} ${span.span}`)) });
   session.end();
 }
@@ -119,7 +119,7 @@ function* connectPort(daemon: Daemon, sandbox: CriSandbox, port: number, session
   const isOpen = yield* processes.connect(sandbox, port, stream, span);
   sim.trace.end(
     span,
-    isOpen ? { saw: `The connection to port ${port} has ended`, code: 0 } : { saw: `Nothing listens on port ${port}`, code: 1 },
+    { ...connectionEnded({ port, wasOpen: isOpen }), uid: sandbox.config.podUid, code: isOpen ? 0 : 1 },
   );
   if (!isOpen) return fail(session, stream, refusedText(sandbox, port));
   session.send({ type: 'end', stream: stream.number });

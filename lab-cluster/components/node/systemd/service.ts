@@ -7,6 +7,7 @@ import { expandCommand } from './command-line.ts';
 import { findProgram, folderErrorOf, type Launch, readEnvironment } from './launch.ts';
 import { type Unit, valueOf } from './unit-file.ts';
 import { parseDurationMs } from '../../../base/text/duration.ts';
+import { daemonFailed, type StartProblem } from '../decisions.ts';
 
 /** A program that is a process of the simulation, such as the kubelet. */
 export interface Daemon {
@@ -149,13 +150,13 @@ export class Service {
     this.#enter('start');
     this.#startsUs = [...this.#startsUs.slice(-MAX_BURST), this.#sim.clock.nowUs];
     if (unit.load !== 'loaded') {
-      this.#report(ctx, `its unit ${this.name}.service is ${LOAD_TEXTS[unit.load]}`);
+      this.#report(ctx, { at: 'unit', unit: this.name, load: unit.load });
       return this.#rest('dead', ctx);
     }
     const environment = readEnvironment(hostReader(this.#sim.machine), unit);
     if (typeof environment === 'string') {
       this.#log(ERROR, `${this.name}.service: Failed to load environment files: ${environment}`);
-      this.#report(ctx, `systemd cannot load its environment files: ${environment}`);
+      this.#report(ctx, { at: 'environment', error: environment });
       return this.#finish('resources', ctx);
     }
     this.#run(unit, [...(unit.values.get('ExecStartPre') ?? []), ...(unit.values.get('ExecStart') ?? [])], environment, ctx);
@@ -184,7 +185,7 @@ export class Service {
     const folderError = folderErrorOf(hostReader(sim.machine), valueOf(unit, 'WorkingDirectory'));
     if (folderError !== undefined) {
       this.#log(ERROR, `${name}.service: Failed at step CHDIR spawning ${command}: ${folderError}`);
-      return exit(CHDIR_FAILED, this.#report(ctx, `systemd cannot change to its working directory: ${folderError}`));
+      return exit(CHDIR_FAILED, this.#report(ctx, { at: 'folder', error: folderError }));
     }
     let found = findProgram(hostReader(sim.machine), command);
     if (daemon !== undefined && 'program' in found && found.program === daemon.program) return daemon.run(sim, launch);
@@ -197,7 +198,7 @@ export class Service {
     const source = `(${command.replace(/^.*\//, '').slice(-8)})[${main.pid}]`;
     this.#log(ERROR, `${name}.service: Failed to locate executable ${command}: ${found.error}`, undefined, source);
     this.#log(ERROR, `${name}.service: Failed at step EXEC spawning ${command}: ${found.error}`, undefined, source);
-    exit(EXEC_FAILED, this.#report(ctx, `systemd cannot run ${command}: ${found.error}`));
+    exit(EXEC_FAILED, this.#report(ctx, { at: 'command', command, error: found.error }));
   }
 
   #finish(result: ServiceResult, ctx: Context): void {
@@ -248,11 +249,11 @@ export class Service {
   }
 
   /** The step from which `why` learns that a daemon does not start. */
-  #report(ctx: Context, saw: string): Context {
+  #report(ctx: Context, problem: StartProblem): Context {
     if (this.daemon === undefined) return ctx;
     const { trace, name } = this.#sim;
     const span = trace.start('life', ctx, { verb: 'start', object: name });
-    trace.end(span, { saw, decided: 'end', code: 1 });
+    trace.end(span, { ...daemonFailed(problem), code: 1 });
     return span;
   }
 
@@ -267,8 +268,6 @@ export class Service {
 }
 
 const MAX_BURST = 100;
-const LOAD_TEXTS = { masked: 'masked', 'not-found': 'missing', 'bad-setting': 'invalid' } as const;
-
 function restartsAfter(rule: string, result: ServiceResult): boolean {
   if (rule === 'always') return true;
   if (result === 'success') return rule === 'on-success';

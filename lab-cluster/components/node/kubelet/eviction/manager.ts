@@ -10,7 +10,7 @@ import type { Context, Micros, Task } from '../../../../base/sim/sim.ts';
 import { sleep } from '../../../../base/sim/task.ts';
 import { nodeDiskBytes } from '../../disk-use.ts';
 import { systemsOf } from '../../runtime/container-systems.ts';
-import type { Refusal } from '../refusals.ts';
+import type { Eviction, Refusal } from '../refusals.ts';
 import type { Kubelet, PodWorker } from '../kubelet-state.ts';
 import { durationUs, unreserved } from '../settings.ts';
 import { ImageCollector } from './image-collector.ts';
@@ -126,7 +126,7 @@ export class EvictionManager {
     if (victim === undefined || worker === undefined) return undefined;
     const { sim } = this.#kubelet;
     const cause = resource === 'ephemeral-storage' ? alongWith(ctx, lastChange(sim, 'changed disk', sim.machine.name)) : ctx;
-    return this.#evict(worker, evictionMessage(victim, threshold, seen), cause, this.#graceMs(threshold, worker.pod));
+    return this.#evict(worker, { message: evictionMessage(victim, threshold, seen), resource, graceMs: this.#graceMs(threshold, worker.pod) }, cause);
   }
 
   /** Only a soft threshold leaves the pod time to end. */
@@ -145,15 +145,15 @@ export class EvictionManager {
     for (const [index, use] of useOfPods(machine, limited).entries()) {
       const worker = limited[index];
       const problem = worker && storageLimitProblem(use, (volume) => volumeBytes(machine, worker.uid, volume), this.#kubelet.release);
-      if (worker !== undefined && problem !== undefined && !isCritical(use.pod)) return this.#evict(worker, problem, ctx);
+      if (worker !== undefined && problem !== undefined && !isCritical(use.pod)) return this.#evict(worker, { message: problem, resource: undefined, graceMs: IMMEDIATE_MS }, ctx);
     }
     return undefined;
   }
 
-  #evict(worker: PodWorker, message: string, cause: Context, graceMs = IMMEDIATE_MS): PodWorker {
+  #evict(worker: PodWorker, eviction: Eviction, cause: Context): PodWorker {
     const ctx: Context = { ...cause, background: false };
-    this.#kubelet.recorder.event(ctx, worker.pod, 'Warning', 'Evicted', message);
-    worker.evicted = { message, graceMs };
+    this.#kubelet.recorder.event(ctx, worker.pod, 'Warning', 'Evicted', eviction.message);
+    worker.evicted = eviction;
     this.#kubelet.sync(worker, ctx);
     return worker;
   }

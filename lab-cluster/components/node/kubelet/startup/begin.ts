@@ -17,6 +17,7 @@ import { CLIENT_CA_FILE, installedSettings } from './installed-configuration.ts'
 import { KUBECONFIG, kubeletMachine } from './kubelet-machine.ts';
 import { type KubeletMachine, planStart, type StartPlan } from './start-plan.ts';
 import { requestCertificate } from './tls-bootstrap.ts';
+import { daemonFailed } from '../../decisions.ts';
 
 export interface Begun {
   /** The given options, with what the flags and files say. */
@@ -74,7 +75,7 @@ export function failStart(sim: Sim, { exit }: KubeletOptions, error: string, sta
   const code = error.startsWith('panic: ') ? 2 : 1;
   if (code === 2) printToJournal(sim, 'kubelet', () => error);
   else writeJournal(sim, 'kubelet', 'E', 'run.go:72', () => `"command failed" err=${logValue(error)}`);
-  sim.trace.end(start, { saw: error, decided: 'end', code: 1 });
+  sim.trace.end(start, { ...daemonFailed({ at: 'program', error }), code: 1 });
   exit(code, start);
 }
 

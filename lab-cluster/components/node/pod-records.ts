@@ -1,0 +1,145 @@
+// What happened inside each pod, by its UID: starts, exits, probes, hooks, signals, mounts and back-off.
+// Only observers read these records, so no decision may depend on them.
+import type { Container } from '../../api/core/pod/spec/container.ts';
+import type { RestartPolicy } from '../../api/core/pod/spec/pod-spec.ts';
+import { slot } from '../../base/sim/machine.ts';
+import type { Micros, Sim, SpanId } from '../../base/sim/sim.ts';
+
+export type ProbeKind = 'startup' | 'readiness' | 'liveness';
+export type ContainerRole = 'init' | 'sidecar' | 'main' | 'ephemeral';
+
+/** The version of a ConfigMap or Secret that the kubelet has read. */
+export interface SourceRead {
+  readonly kind: 'configmap' | 'secret';
+  readonly name: string;
+  /** Undefined, with revision 0, if the read failed. */
+  readonly uid: string | undefined;
+  readonly revision: number;
+}
+
+interface Entry<Kind> {
+  readonly kind: Kind;
+  /** The container, or the volume of a mount. */
+  readonly name: string;
+  readonly atUs: Micros;
+}
+
+/** Why a container starts again. `removed`: the runtime no longer has it, as after a reboot. */
+export type Restart =
+  | { readonly cause: 'probe' | 'image' | 'resize' | 'sandbox' | 'removed' }
+  | { readonly cause: 'exit'; readonly exitCode: number; readonly policy: RestartPolicy | 'rule' };
+
+export interface StartRecord extends Entry<'start'> {
+  readonly role: ContainerRole;
+  readonly attempt: number;
+  readonly image: string;
+  readonly pullPolicy: Container['imagePullPolicy'];
+  /** Where its variables came from. */
+  readonly sources: readonly SourceRead[] | undefined;
+  readonly restart: Restart | undefined;
+}
+
+export interface ExitRecord extends Entry<'exit'> {
+  readonly ranUs: Micros;
+  readonly exitCode: number;
+  readonly reason: string;
+  /** A client of the runtime had asked for the end. */
+  readonly wasStopped: boolean;
+  readonly memoryLimitBytes: number | undefined;
+  /** From the image's definition. */
+  readonly message: string | undefined;
+}
+
+/** Consecutive equal results of a probe. The record grows in place while they last. */
+export interface ProbeRecord extends Entry<'probe'> {
+  readonly probe: ProbeKind;
+  readonly result: 'passed' | 'failed' | 'errored';
+  /** This many equal results decide. 0 for errors, which never do. */
+  readonly threshold: number;
+  count: number;
+  lastUs: Micros;
+  /** When they changed the probe's verdict. */
+  decidedUs: Micros | undefined;
+}
+
+export interface HookRecord extends Entry<'hook'> {
+  readonly hook: 'postStart' | 'preStop';
+  /** Both are set once, when the kubelet stops waiting for the hook. */
+  result: 'running' | 'passed' | 'failed' | 'timeout';
+  tookUs: Micros;
+}
+
+interface SignalRecord extends Entry<'signal'> {
+  readonly signal: 'SIGTERM' | 'SIGKILL';
+  /** The time between the two. */
+  readonly graceMs: number;
+}
+
+export interface MountRecord extends Entry<'mount'> {
+  readonly result: 'mounted' | 'failed' | 'updated';
+  readonly sources: readonly SourceRead[] | undefined;
+  /** The pass that mounted the volume, or the watch event that led to an update. */
+  readonly cause: SpanId;
+}
+
+interface BackOffRecord extends Entry<'back-off'> {
+  /** For a pull, `name` is the image. */
+  readonly before: 'restart' | 'pull';
+  readonly delayMs: number;
+}
+
+export type PodRecord = StartRecord | ExitRecord | ProbeRecord | HookRecord | SignalRecord | MountRecord | BackOffRecord;
+
+/** A lane has the records of one kind and name. Each has its own limit, so that a crash loop leaves the init containers and mounts. */
+const MAX_IN_LANE = 10;
+const MAX_IN_POD = 200;
+const MAX_DELETED_PODS = 50;
+/** No kubelet reports the deletion of pods on a lost node. */
+const MAX_PODS = 10_000;
+
+type Place = Pick<Sim, 'surroundings'>;
+
+interface Book {
+  readonly pods: Map<string, readonly PodRecord[]>;
+  readonly deleted: Set<string>;
+}
+
+/** Oldest first. */
+export function podRecords(place: Place, uid: string): readonly PodRecord[] {
+  return bookOf(place).pods.get(uid)?.toSorted((one, other) => one.atUs - other.atUs) ?? [];
+}
+
+export function recordInPod<Added extends PodRecord>(place: Place, uid: string, record: Added): Added {
+  const { pods, deleted } = bookOf(place);
+  // A static pod comes back with the same UID.
+  if (record.kind === 'start') deleted.delete(uid);
+  const known = pods.get(uid);
+  if (known === undefined) {
+    if (pods.size >= MAX_PODS) pods.delete(pods.keys().next().value ?? '');
+    pods.set(uid, [record]);
+    return record;
+  }
+  const lane = known.filter((other) => isSameLane(record, other));
+  // Each pass during a back-off finds the same one.
+  if (record.kind === 'back-off' && lane.at(-1)?.atUs === record.atUs) return record;
+  const dropped = lane.length >= MAX_IN_LANE ? lane[0] : known.length >= MAX_IN_POD ? known[0] : undefined;
+  pods.set(uid, (dropped ? known.filter((other) => other !== dropped) : known).concat(record));
+  return record;
+}
+
+/** The records stay until newer deletions replace them. */
+export function recordDeletion(place: Place, uid: string): void {
+  const { pods, deleted } = bookOf(place);
+  if (deleted.add(uid).size <= MAX_DELETED_PODS) return;
+  const [oldest = ''] = deleted;
+  deleted.delete(oldest);
+  pods.delete(oldest);
+}
+
+function isSameLane(one: PodRecord, other: PodRecord): boolean {
+  return one.name === other.name && (one.kind === 'probe' && other.kind === 'probe' ? one.probe === other.probe : one.kind === other.kind);
+}
+
+function bookOf({ surroundings }: Place): Book {
+  return slot<Book>(surroundings, 'pod records', () => ({ pods: new Map(), deleted: new Set() }));
+}
