@@ -5,6 +5,7 @@ import type { Cluster } from '../cluster-types.ts';
 import type { FlowSource } from '../view/flow/flow-source.ts';
 import { LazyRow } from '../view/span-row.ts';
 import { objectOfKey } from './observe-store.ts';
+import { podRecords } from '../../components/node/pod-records.ts';
 
 export function flowSource(cluster: Cluster): FlowSource {
   const { store, kernel, application } = cluster.parts;
@@ -24,6 +25,7 @@ export function flowSource(cluster: Cluster): FlowSource {
     },
     application: (timeUs) => application.at(timeUs < cluster.nowUs ? timeUs : undefined),
     objectOfKey: (key) => objects.get(key) ?? objects.set(key, objectOfKey(key)?.object).get(key),
+    podRecords: (uid) => podRecords(kernel, uid),
     machineOf: (process) => kernel.processes().find(({ name }) => name === process)?.machine.name,
     versions: (object, revision) => store.versionsAround(object, revision),
     objectAt: <T extends KubeObject>(object: string, timeUs: number) => store.objectAt(object, timeUs) as T | undefined,

@@ -5,6 +5,7 @@ import type { Micros, SpanEnd, SpanId } from '../../../base/sim/sim.ts';
 import type { ExplainSource } from '../explain.ts';
 import type { SpanRow } from '../picture-types.ts';
 import type { Why } from '../why/why.ts';
+import type { PodRecord } from '../../../components/node/pod-records.ts';
 
 export interface FlowSource extends Pick<ExplainSource, 'catalog' | 'span' | 'detail' | 'versions' | 'schedulerTable'> {
   readonly nowUs: Micros;
@@ -15,6 +16,7 @@ export interface FlowSource extends Pick<ExplainSource, 'catalog' | 'span' | 'de
   spansFrom(fromUs: Micros, ring: 'foreground' | 'background'): Iterable<SpanRow>;
   /** `pods/default/web` for its key in etcd. */
   objectOfKey(key: string): string | undefined;
+  podRecords(uid: string): readonly PodRecord[];
   machineOf(process: string): string | undefined;
   objectAt<T extends KubeObject>(object: string, timeUs: Micros): T | undefined;
   listAt<T extends KubeObject>(plural: string, timeUs: Micros): readonly T[];

@@ -1,10 +1,55 @@
-// What the cards of the kubelet share: its calls of the runtime, and its reports about a pod.
-import { listed } from '../../../base/text/phrases.ts';
-import type { Actor, EvidenceCell, FlowStep } from '../../../clients/drawing/flow-types.ts';
+// What the cards of the kubelet share: its passes over one pod, and how equal acts on several pods fold.
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { counted, listed } from '../../../base/text/phrases.ts';
+import type { Actor, Phrase } from '../../../clients/drawing/flow-types.ts';
+import { podSynced } from '../../../components/node/kubelet/decisions.ts';
+import type { StartFailure } from '../../../components/node/kubelet/pass-facts.ts';
+import type { SourceRead, StartRecord } from '../../../components/node/pod-records.ts';
 import type { SpanRow } from '../picture-types.ts';
-import type { Acts } from './card.ts';
+import { subjectOf } from './actors.ts';
+import type { Act, Acts, Card } from './card.ts';
 import { endOf, type SpanTree } from './span-tree.ts';
-import { brief, cell, code, distinct, durationText, nameOf, say, strong } from './wording.ts';
+import { distinct, nameOf, say, strong } from './wording.ts';
+
+export type Description = ReturnType<Card['describe']>;
+
+/** One pass can do several things, so each act describes itself. */
+export interface PodAct extends Act {
+  /** Default: the pod and the machine of the span. */
+  readonly place?: { readonly pod: string; readonly host: string };
+  /** What the kubelets did to all pods of the step: `stopped`. */
+  readonly deed?: string;
+  /** Evidence in which acts with one sentence can differ. The step then claims only the deed for the other pods. */
+  readonly variant?: string;
+  describe(all: Acts): Description;
+}
+
+interface PodCard extends Pick<Card, 'role'> {
+  find(span: SpanRow, tree: SpanTree): readonly PodAct[] | undefined;
+  expected?(tree: SpanTree): readonly PodAct[];
+}
+
+export function definePodCard(card: PodCard): Card {
+  return { ...card, describe: (acts) => describeAll(acts as readonly [PodAct, ...PodAct[]]) };
+}
+
+function describeAll(acts: readonly [PodAct, ...PodAct[]]): Description {
+  const [first] = acts;
+  const described = first.describe(acts);
+  const places = acts.map(({ place, span }) => place ?? { pod: podOf(span), host: span.host });
+  const others = places.filter(({ pod }) => pod !== places[0]?.pod);
+  const count = distinct(others.map(({ pod }) => pod)).length;
+  if (count === 0) return described;
+  const nodes = distinct(others.map(({ host }) => host)).sort();
+  const kubelets = places.every(({ host }) => host === nodes[0]) ? 'kubelet' : 'kubelets';
+  const opening = acts.every(({ variant }) => variant === first.variant) ? 'The same happened to' : `The ${kubelets} also ${first.deed}`;
+  const rest = `${opening} ${counted(count, 'more pod')}, on ${nodes.length > 3 ? `${nodes.length} nodes` : listed(nodes)}.`;
+  return {
+    ...described,
+    ...(first.deed && { summary: say`The ${strong(kubelets)} ${first.deed} ${count + 1} pods.` }),
+    note: described.note ? `${described.note} ${rest}` : rest,
+  };
+}
 
 export function isPodSync({ kind, component, object }: SpanRow): boolean {
   return kind === 'sync' && component.startsWith('kubelet/') && object.startsWith('pods/');
@@ -13,6 +58,32 @@ export function isPodSync({ kind, component, object }: SpanRow): boolean {
 /** The pod of a kubelet's sync, or of the runtime's work on a container. */
 export function podOf({ object }: SpanRow): string {
   return object.split('/', 3).join('/');
+}
+
+export function podAt({ source }: SpanTree, span: SpanRow): Pod | undefined {
+  return source.objectAt<Pod>(podOf(span), span.startUs);
+}
+
+/** The kubelet's ended passes over the pod of a span, without those over another pod of that name. */
+export function passesOver(tree: SpanTree, span: SpanRow): readonly SpanRow[] {
+  const { uid } = tree.source.endOf(span.id);
+  return tree.workOn(podOf(span)).filter((each) => isPodSync(each) && tree.source.endOf(each.id).uid === uid);
+}
+
+/** The containers that a pass has tried to start. */
+export function attemptsOf(tree: SpanTree, pass: SpanRow): readonly (StartRecord | StartFailure)[] {
+  const plan = tree.facts(pass, podSynced)?.plan;
+  return plan?.kind === 'start' ? plan.attempts : [];
+}
+
+const firstSpans = new WeakMap<SpanTree, Map<string, SpanRow>>();
+
+/** What repeats in a pod, such as a crash, is a step only the first time. Cards see the spans in order. */
+export function isFirstInPod(tree: SpanTree, span: SpanRow, what: string): boolean {
+  const known = firstSpans.get(tree) ?? new Map<string, SpanRow>();
+  const key = `${tree.source.endOf(span.id).uid} ${what}`;
+  if (!known.has(key)) firstSpans.set(tree, known.set(key, span));
+  return known.get(key) === span;
 }
 
 /** Whether the simulation only assumes how the pods of a span's object behave. */
@@ -28,48 +99,21 @@ export function kubeletAndRuntime({ host }: SpanRow): readonly [Actor, Actor] {
   ];
 }
 
+/** `The kubelet on node-1 …, because ….` */
+export function kubeletSentence({ host }: SpanRow, did: string | Phrase, because?: string | false): Phrase {
+  return say`${subjectOf({ part: 'kubelet', machine: host })} ${did}${because ? `, because ${because}` : ''}.`;
+}
+
+export function hadRuntime(deed: string): Phrase {
+  return say`had the ${strong('runtime')} ${deed}`;
+}
+
+export function sourceTitle({ kind, name }: Pick<SourceRead, 'kind' | 'name'>): string {
+  return `${kind === 'secret' ? 'Secret' : 'ConfigMap'} ${nameOf(name)}`;
+}
+
 /** The picture shows what the runtime did only after the kubelet's next report. */
-export function reportedUs(tree: SpanTree, pod: string, span: SpanRow): number {
-  const next = tree.workOn(pod).find((each) => each !== span && each.startUs >= span.endUs && tree.writes(each).length > 0);
+export function reportedUs(tree: SpanTree, span: SpanRow): number {
+  const next = passesOver(tree, span).find((each) => each !== span && each.startUs >= span.endUs && tree.writes(each).length > 0);
   return endOf((next && tree.writes(next)[0]?.commit) ?? span);
-}
-
-/** Sandbox, address, pull and start, as far as the runtime got. */
-export function runtimeCells(calls: readonly SpanRow[]): readonly EvidenceCell[] {
-  const sandbox = calls.find(({ verb }) => verb === 'sandbox');
-  const pulls = calls.filter(({ verb }) => verb === 'pull');
-  const pull = pulls.find((each) => each.code > 0) ?? pulls[0];
-  const started = distinct(calls.filter((each) => each.verb === 'start' && each.code === 0).map(({ object }) => nameOf(object)));
-  const took = (span: SpanRow): string => durationText(endOf(span) - span.startUs);
-  const cells: EvidenceCell[] = [];
-  if (sandbox !== undefined) {
-    if (sandbox.code > 0) return [cell('Sandbox', 'not created', 'failed')];
-    const [, address] = /address (\S+)/.exec(sandbox.decided) ?? [];
-    cells.push(
-      cell('Sandbox', `made in ${took(sandbox)}`, 'passed'),
-      cell('IP address', address ? code(address) : 'same as the node', 'passed'),
-    );
-  }
-  if (pull !== undefined) {
-    const facts = pull.code > 0 ? [] : [/[\d.]+ MB/.exec(pull.saw)?.[0].replace('.0', ''), took(pull)];
-    cells.push(cell('Pull', [brief(nameOf(pull.object), 24), ...facts].filter(Boolean).join(', '), pull.code > 0 ? 'failed' : 'passed'));
-  } else if (started.length > 0) cells.push(cell('Pull', 'already on the node', 'skipped'));
-  if (started.length > 0)
-    cells.push(cell('Start', started.length === 1 ? `container ${started[0]}` : `${started.length} containers`, 'passed'));
-  return cells;
-}
-
-export function podsSummary(acts: Acts, did: string): Pick<FlowStep, 'summary'> {
-  const count = distinct(acts.map(({ span }) => podOf(span))).length;
-  const isOneNode = acts.every(({ span }) => span.host === acts[0].span.host);
-  return count > 1 ? { summary: say`The ${strong(isOneNode ? 'kubelet' : 'kubelets')} ${did} ${count} pods.` } : {};
-}
-
-/** A sentence about the pods of all acts but the first, or an empty text. */
-export function otherPods([first, ...rest]: Acts, opening = 'The same happened to'): string {
-  const others = rest.filter(({ span }) => podOf(span) !== podOf(first.span));
-  const count = distinct(others.map(({ span }) => podOf(span))).length;
-  const nodes = distinct(others.map(({ span }) => span.host)).sort();
-  if (count === 0) return '';
-  return `${opening} ${count} more ${count === 1 ? 'pod' : 'pods'}, on ${nodes.length > 3 ? `${nodes.length} nodes` : listed(nodes)}.`;
 }

@@ -11,10 +11,11 @@ import { variableFromFile } from './env-files.ts';
 import { addSource, type ObjectReader, type ReadKind, textData } from './object-reader.ts';
 import type { NodeResources } from './settings.ts';
 import type { SourceRead } from '../pod-records.ts';
+import type { Lack } from './pass-facts.ts';
 
 export type EnvironmentResult =
   | { readonly ok: true; readonly env: ReadonlyMap<string, string> }
-  | { readonly ok: false; readonly message: string };
+  | { readonly ok: false; readonly message: string; readonly lack?: Lack };
 
 interface EnvironmentInputs {
   readonly pod: Pod;
@@ -71,7 +72,7 @@ export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: Env
     const value = read.ok ? textData(read.object).get(key) : undefined;
     if (value !== undefined) env.set(variable.name, value);
     else if (!optional)
-      return read.ok ? { ok: false, message: `couldn't find key ${key} in ${kindName(kind)} ${namespace}/${name}` } : read;
+      return read.ok ? { ok: false, message: `couldn't find key ${key} in ${kindName(kind)} ${namespace}/${name}`, lack: { kind, name, key } } : read;
   }
   for (const [name, value] of services) if (!env.has(name)) env.set(name, value);
   return { ok: true, env };

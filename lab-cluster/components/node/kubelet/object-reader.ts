@@ -9,11 +9,12 @@ import { Promised } from '../../../base/sim/task.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
 import type { SourceRead } from '../pod-records.ts';
+import type { Lack } from './pass-facts.ts';
 
 export type ReadKind = 'configmap' | 'secret';
 
 /** The object, or why it could not be read. */
-export type ReadResult = { readonly ok: true; readonly object: ConfigMap | Secret } | { readonly ok: false; readonly message: string };
+export type ReadResult = { readonly ok: true; readonly object: ConfigMap | Secret } | { readonly ok: false; readonly message: string; readonly lack?: Lack };
 
 const CACHE_US = 1_000_000;
 /** Every pod has this ConfigMap, which does not change. */
@@ -63,8 +64,8 @@ export class ObjectReader {
         ? yield* this.#client.get(ctx, configMaps, namespace, name)
         : yield* this.#client.get(ctx, secrets, namespace, name);
     if (got.ok) return { ok: true, object: got.value };
-    const missing = got.status.reason === 'NotFound';
-    return { ok: false, message: missing ? `${kind} "${name}" not found` : `failed to sync ${kind} cache: ${got.status.message ?? ''}` };
+    if (got.status.reason === 'NotFound') return { ok: false, message: `${kind} "${name}" not found`, lack: { kind, name } };
+    return { ok: false, message: `failed to sync ${kind} cache: ${got.status.message ?? ''}` };
   }
 }
 

@@ -34,6 +34,11 @@ export interface ProbeVerdict {
 
 export type KillCause = 'startup' | 'liveness' | 'image' | 'resize';
 
+/** A ConfigMap or Secret that does not exist, or the key that it lacks. */
+export interface Lack extends Pick<SourceRead, 'kind' | 'name'> {
+  readonly key?: string;
+}
+
 export interface StartFailure {
   readonly kind: 'failure';
   readonly name: string;
@@ -44,13 +49,14 @@ export interface StartFailure {
   readonly message: string;
   /** The user that `runAsNonRoot` forbids: `runAsUser: 0`, the image's root, or a name that the kubelet cannot check. */
   readonly refusedUser?: 'runAsUser' | 'root' | 'name' | undefined;
+  readonly lack?: Lack | undefined;
   readonly backOff?: { readonly delayMs: number; readonly leftMs: number; readonly maxMs: number; readonly restart: Restart };
 }
 
 export type Plan =
   | { readonly kind: 'steady' | 'deadline' | 'no-network' | 'interrupted' | 'complete' | 'restart-all' }
   | { readonly kind: 'no-sandbox' | 'no-devices'; readonly message: string }
-  | { readonly kind: 'unmounted'; readonly volume: string; readonly message: string; readonly failures: number }
+  | { readonly kind: 'unmounted'; readonly volume: string; readonly message: string; readonly lack: Lack | undefined; readonly failures: number }
   | {
       readonly kind: 'start';
       readonly hasNewSandbox: boolean;

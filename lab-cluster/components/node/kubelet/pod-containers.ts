@@ -70,7 +70,7 @@ export function* startContainer(
   const sources: SourceRead[] = [];
   const environment = yield* makeEnvironment(ctx, kubelet.reader, inputs, sources);
   noteSources(worker, fieldPath, sources);
-  if (!environment.ok) return fail(CONFIG_ERROR, environment.message);
+  if (!environment.ok) return { ...fail(CONFIG_ERROR, environment.message), lack: environment.lack };
   const target = processTarget(kubelet.cache.get(worker.uid), container);
   const cannotTarget = 'problem' in target ? target.problem : undefined;
   const badPath = subPathProblem(container, environment.env);

@@ -6,6 +6,7 @@ import type { ImageRequest, ImageResult } from './image-puller.ts';
 import type { Kubelet, PodWorker } from './kubelet-state.ts';
 import { reportSandboxReady } from './pod-report.ts';
 import { pullCredentials } from './pull-secrets.ts';
+import { noteSources } from './pass-notes.ts';
 
 export interface UnpulledVolume {
   readonly name: string;
@@ -23,6 +24,7 @@ export function* pullImage(
   const { pod, epoch } = worker;
   worker.interruptible = true;
   const secrets = pod.spec.imagePullSecrets && (yield* pullCredentials(kubelet, pod, wanted.image, ctx));
+  if (secrets) noteSources(worker, `image ${wanted.image}`, secrets.sources);
   const warnsLate = kubelet.release.has('PullSecretEventOnlyAfterFailure');
   if (!warnsLate) secrets?.warnOfMissing();
   const onDownload = (): void => {

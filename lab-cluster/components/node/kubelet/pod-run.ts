@@ -207,7 +207,7 @@ function* mount(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Plan | 
       const delayMs = Math.min(MOUNT_RETRY_FIRST_MS * 2 ** worker.mountFailures, MOUNT_RETRY_MAX_MS);
       worker.mountFailures += 1;
       retryLater(kubelet, worker, delayMs * 1000, worker.mountFailures > URGENT_MOUNTS, () => kubelet.sync(worker, ctx));
-      return { kind: 'unmounted', volume: failure.volume, message: failure.message, failures: worker.mountFailures };
+      return { kind: 'unmounted', volume: failure.volume, message: failure.message, lack: failure.lack, failures: worker.mountFailures };
     }
   }
   worker.mounted = true;

@@ -8,11 +8,14 @@ import { isOnRegistry, loginsIn, parsed, type RegistryLogin } from '../images/bu
 import { parseImageReference } from '../images/image-reference.ts';
 import type { PullRequest } from '../runtime/cri.ts';
 import type { Kubelet } from './kubelet-state.ts';
+import type { SourceRead } from '../pod-records.ts';
+import { addSource } from './object-reader.ts';
 
 const CREDENTIAL_KEYS = ['.dockerconfigjson', '.dockercfg'];
 
 interface PullSecrets {
   readonly credentials: Omit<PullRequest, 'image'>;
+  readonly sources: readonly SourceRead[];
   /** Records an event if some Secrets do not exist. */
   warnOfMissing(): void;
 }
@@ -23,9 +26,11 @@ export function* pullCredentials({ reader, recorder }: Kubelet, pod: Pod, image:
   const logins: RegistryLogin[] = [];
   const names = (pod.spec.imagePullSecrets ?? []).flatMap(({ name }) => name || []);
   const missing: string[] = [];
+  const sources: SourceRead[] = [];
   let hasCredentials = false;
   for (const name of names) {
     const read = yield* reader.read(ctx, 'secret', pod.metadata.namespace ?? '', name);
+    addSource(sources, 'secret', name, read);
     if (!read.ok) missing.push(name);
     else hasCredentials ||= CREDENTIAL_KEYS.some((key) => read.object.data?.[key] !== undefined);
     if (read.ok && reference !== undefined && isOnRegistry(reference)) logins.push(...loginsIn(authsOf(read.object), reference));
@@ -33,6 +38,7 @@ export function* pullCredentials({ reader, recorder }: Kubelet, pod: Pod, image:
   const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
   return {
     credentials: { ...(names.length > 0 && !hasCredentials && { lacksCredentials: true }), ...(logins.length > 0 && { logins }) },
+    sources,
     warnOfMissing() {
       if (missing.length > 0) recorder.event(ctx, pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
     },

@@ -11,6 +11,7 @@ import { addSource, fileData, type ReadKind } from './object-reader.ts';
 import { podCredential, trustAnchors } from './volume-certificates.ts';
 import type { VolumeReaders } from './volume-readers.ts';
 import type { SourceRead } from '../pod-records.ts';
+import type { Lack } from './pass-facts.ts';
 
 export type Files = Map<Bytes, PayloadFile>;
 
@@ -22,8 +23,8 @@ export interface PayloadSources {
   readonly maxAgeUs: number | undefined;
   /** The volume that is updated. Its tokens stay. */
   readonly keptFiles: { fileAt(path: Bytes): PayloadFile | undefined } | undefined;
-  /** Gets the ConfigMaps and Secrets that were read. */
-  readonly reads: SourceRead[];
+  /** Gets the ConfigMaps and Secrets that were read, and what a required one lacks. */
+  readonly found: { readonly reads: SourceRead[]; lack?: Lack | undefined };
   /** Returns a new token for the pod, or an error. */
   readonly token: (source: NonNullable<VolumeProjection['serviceAccountToken']>) => Task<TokenHolder | string>;
 }
@@ -151,20 +152,24 @@ function credentialFile(content: string, pod: Pod, mode: number): PayloadFile {
 
 function* addObject(
   ctx: Context,
-  { readers, pod, maxAgeUs, reads }: PayloadSources,
+  { readers, pod, maxAgeUs, found }: PayloadSources,
   files: Files,
   { kind, name, items, isOptional }: ObjectSource,
   mode: number,
 ): Task<string | undefined> {
   const read = yield* readers.reader.read(ctx, kind, pod.metadata.namespace ?? '', name, maxAgeUs);
-  addSource(reads, kind, name, read);
+  addSource(found.reads, kind, name, read);
+  if (!read.ok && !isOptional) found.lack = read.lack;
   if (!read.ok) return isOptional ? undefined : read.message;
   const data = fileData(read.object);
   if (items === undefined) for (const [key, content] of data) files.set(toBytes(key), { content, mode: mode });
   for (const item of items ?? []) {
     const content = data.get(item.key);
     if (content !== undefined) files.set(toBytes(item.path), { content, mode: item.mode ?? mode });
-    else if (!isOptional) return `${kind} references non-existent ${kind === 'secret' ? 'secret' : 'config'} key: ${item.key}`;
+    else if (!isOptional) {
+found.lack = { kind, name, key: item.key };
+return `${kind} references non-existent ${kind === 'secret' ? 'secret' : 'config'} key: ${item.key}`;
+}
   }
   return undefined;
 }

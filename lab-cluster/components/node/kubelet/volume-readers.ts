@@ -6,6 +6,7 @@ import type { Sim } from '../../../base/sim/sim.ts';
 import type { ObjectReader } from './object-reader.ts';
 import type { KubeletOptions } from './options.ts';
 import type { NodeResources } from './settings.ts';
+import type { Lack } from './pass-facts.ts';
 
 export interface VolumeReaders {
   readonly sim: Sim;
@@ -23,4 +24,5 @@ export interface MountFailure {
   readonly message: string;
   /** The text of the event FailedMount. */
   readonly event: string;
+  readonly lack?: Lack | undefined;
 }

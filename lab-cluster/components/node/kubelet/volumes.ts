@@ -39,14 +39,14 @@ export function* mountVolumes(ctx: Context, readers: VolumeReaders, pod: Pod, ma
       continue;
     }
     const claimName = claimNameOf(pod, volume);
-    const reads: SourceRead[] = [];
+    const found: PayloadSources['found'] = { reads: [] };
     const failure =
       claimName === undefined
-        ? setUpFailure(volume.name, yield* mountVolume(ctx, readers, pod, volume, { maxAgeUs, reads }))
+        ? setUpFailure(volume.name, yield* mountVolume(ctx, readers, pod, volume, { maxAgeUs, found }))
         : yield* claimVolume(ctx, readers, pod, volume, claimName);
-    if (failure !== undefined) failures.push(failure);
-    if (maxAgeUs === undefined) recordMount(ctx, readers.sim, pod, volume, { result: failure ? 'failed' : 'mounted', sources: reads });
-    onRead?.(volume.name, reads);
+    if (failure !== undefined) failures.push({ ...failure, lack: found.lack });
+    if (maxAgeUs === undefined) recordMount(ctx, readers.sim, pod, volume, { result: failure ? 'failed' : 'mounted', sources: found.reads });
+    onRead?.(volume.name, found.reads);
   }
   return failures;
 }
@@ -88,7 +88,7 @@ function* mountVolume(
   readers: VolumeReaders,
   pod: Pod,
   volume: Volume,
-  { maxAgeUs, reads }: Pick<PayloadSources, 'maxAgeUs' | 'reads'>,
+  { maxAgeUs, found }: Pick<PayloadSources, 'maxAgeUs' | 'found'>,
 ): Task<string | undefined> {
   const { sim, client } = readers;
   const { hostPath } = volume;
@@ -107,9 +107,9 @@ function* mountVolume(
   const known = volumes.get(key);
   const keptFiles = maxAgeUs !== undefined && known instanceof FilledVolume ? known : undefined;
   const token = (source: TokenSource): ReturnType<typeof requestToken> => requestToken(ctx, client, pod, source);
-  const payload = yield* volumePayload(ctx, { readers, pod, maxAgeUs, keptFiles, reads, token }, volume);
+  const payload = yield* volumePayload(ctx, { readers, pod, maxAgeUs, keptFiles, found, token }, volume);
   if (typeof payload === 'string') return payload;
-  if (payload && keptFiles?.holds(payload) === false) recordMount(ctx, sim, pod, volume, { result: 'updated', sources: reads });
+  if (payload && keptFiles?.holds(payload) === false) recordMount(ctx, sim, pod, volume, { result: 'updated', sources: found.reads });
   if (payload === undefined) {
     if (known === undefined) volumes.set(key, emptyDir(volume, pod));
   } else if (known instanceof FilledVolume) known.fill(payload);

@@ -1,69 +1,92 @@
-// The kubelet has the runtime start the containers of a pod, for the first time or again.
+// The kubelet has the runtime start containers for the first time: init containers and sidecars in order, then the main ones.
 import type { Pod } from '../../../../api/core/pod/types.ts';
+import { podSynced, ROLE_NAMES } from '../../../../components/node/kubelet/decisions.ts';
+import type { ContainerRole, StartRecord } from '../../../../components/node/pod-records.ts';
 import type { SpanRow } from '../../picture-types.ts';
-import { subjectOf } from '../actors.ts';
-import { type Acts, defineCard, resultUs } from '../card.ts';
+import type { Acts } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
-import { isPodSync, kubeletAndRuntime, otherPods, podsSummary, reportedUs, runtimeCells } from '../pod-work.ts';
+import { startCells, suppliesText } from '../pod-evidence.ts';
+import { attemptsOf, definePodCard, hadRuntime, isPodSync, kubeletAndRuntime, kubeletSentence, passesOver, type PodAct, podAt, reportedUs, sourceTitle } from '../pod-work.ts';
 import type { SpanTree } from '../span-tree.ts';
-import { distinct, nameOf, say, strong } from '../wording.ts';
+import { distinct, nameOf } from '../wording.ts';
+import { changeActs } from './pod-change.ts';
 
-export const podStart = defineCard({
+const LESSONS: Readonly<Record<ContainerRole, string>> = {
+  init: 'The main containers wait until it exits with code 0.',
+  sidecar: 'It starts before the main containers, and keeps running beside them.',
+  ephemeral: 'It joins the running pod, and is never restarted.',
+  main: '',
+};
+/** A long flow leaves out the init containers after this many. */
+const MAX_INIT_STEPS = 2;
+
+export const podStart = definePodCard({
   find(span, tree) {
-    if (!isPodSync(span)) return undefined;
-    const start = tree.children(span, 'runtime').find(({ verb, code }) => verb === 'start' && code === 0);
-    if (start === undefined) return undefined;
-    const startsIt = (sync: SpanRow): boolean =>
-      tree.children(sync, 'runtime').some(({ verb, object }) => verb === 'start' && object === start.object);
-    const work = tree.workOn(span.object);
-    const first = work.find(startsIt);
-    // The first restart stands for all later ones.
-    if (span !== first && span !== work.find((sync) => sync !== first && startsIt(sync))) return [];
-    return [{ span, topic: span === first ? 'start' : 'restart', writes: [], atUs: reportedUs(tree, span.object, span) }];
-  },
-  describe(acts, tree) {
-    const [{ span, topic }] = acts;
-    const actors = kubeletAndRuntime(span);
-    const syncs = topic === 'restart' ? [span] : tree.workOn(span.object).filter(isPodSync);
-    const lastUs = acts.findLast((act) => act.span.object === span.object)?.span.endUs ?? 0;
-    const calls = syncs.flatMap((sync) => tree.children(sync, 'runtime')).filter(({ code, startUs }) => code === 0 && startUs <= lastUs);
-    const verbs = distinct(calls.map(({ verb }) => verb)).filter((verb) => verb !== 'create');
-    const pod = tree.source.objectAt<Pod>(span.object, span.endUs);
-    const started = calls.filter(({ verb }) => verb === 'start').map(({ object }) => object);
-    const isOnlyInit =
-      pod?.spec.containers.every(({ name }) => !started.includes(`${span.object}/${name}`)) === true &&
-      pod.spec.initContainers?.some(({ name }) => started.includes(`${span.object}/${name}`)) === true;
-    const deed =
-      topic === 'start'
-        ? `start ${isOnlyInit ? 'an init container of ' : ''}pod ${nameOf(span.object)}`
-        : `restart container ${nameOf(started[0] ?? '')}`;
-    const others = isOnlyInit ? otherPods(acts, 'Containers also started in') || 'The main containers wait for it.' : otherPods(acts);
-    const assumed = assumption(acts, tree);
-    // A saved sequence diagram has no cards, so the arrow says it too.
-    const marked = (label: string): string => (assumed === '' ? label : `${label} (assumed)`);
-    const [first = span] = syncs;
-    // The kubelet stops a container whose probe fails, so no crash comes before that restart.
-    const isKilled = topic === 'restart' && tree.get(tree.get(span.cause)?.cause ?? 0)?.verb === 'stop';
-    const why = isKilled ? tree.source.why(span.object, resultUs(acts[0])) : undefined;
-    const [field] = why?.cause?.field ?? [];
-    const probe = field === 'livenessProbe' ? 'liveness probe' : field === 'startupProbe' ? 'startup probe' : undefined;
-    const isFailed = probe !== undefined;
-    const labels = tree.get(first.cause)?.verb === 'added' ? [`pod bound to ${span.host}`, 'new pod'] : [];
-    return {
-      actors,
-      sentence: say`${subjectOf(actors[0])} had the ${strong('runtime')} ${deed}${deed.endsWith('…') ? '' : '.'}`,
-      ...podsSummary(acts, `${topic}ed containers in`),
-      evidence: { cells: runtimeCells(calls) },
-      ...(isFailed && { isFailed }),
-      note: isFailed ? `Its ${probe} failed, so the kubelet had stopped it.` : others,
-      ...(assumed !== '' && !isFailed && { caveat: assumed, isAssumed: true }),
-      messages: [
-        ...watchBefore(tree, first, ...labels),
-        messageOf(tree, calls[0] ?? span, ...[verbs.join(', ').replace('sandbox', 'sandbox, IP'), 'start'].map(marked), 'start'),
-      ],
-    };
+    const starts = isPodSync(span) ? startActs(tree, span) : [];
+    return starts.length > 0 ? [...starts, ...changeActs(tree, span)] : undefined;
   },
 });
+
+export function startActs(tree: SpanTree, span: SpanRow): readonly PodAct[] {
+  const starts = attemptsOf(tree, span).filter((each) => each.kind === 'start').filter(({ attempt }) => attempt === 0);
+  const [main, ...more] = starts.filter(({ role }) => role === 'main');
+  const others = starts.filter(({ role }) => role !== 'main').map((start) => startAct(tree, span, [start]));
+  return main ? [...others, startAct(tree, span, [main, ...more])] : others;
+}
+
+function startAct(tree: SpanTree, span: SpanRow, starts: readonly [StartRecord, ...StartRecord[]]): PodAct {
+  const [{ role, name }] = starts;
+  const pod = podAt(tree, span);
+  const { initContainers = [], containers = starts } = pod?.spec ?? {};
+  const index = initContainers.findIndex((each) => each.name === name);
+  const order = index >= 0 && initContainers.length > 1 ? ` (${index + 1} of ${initContainers.length})` : '';
+  const passes = preparations(tree, span);
+  const calls = passes.flatMap((pass) => tree.children(pass, 'runtime')).filter(({ code }) => code === 0);
+  const source = passes.flatMap((pass) => tree.facts(pass, podSynced)?.notes?.sources ?? []).at(-1);
+  const because = source ? `${sourceTitle(source)} ${source.wasMissing ? 'now exists' : 'has changed'}` : role === 'main' && afterInit(pod);
+  const isWhole = role === 'main' && starts.length === containers.length && initContainers.length === 0;
+  const verbs = distinct(calls.map(({ verb }) => verb)).filter((verb) => verb !== 'create');
+  const supplies = suppliesText(pod, starts);
+  return {
+    span,
+    topic: `start ${role}${order} ${isWhole || starts.length} ${because}`,
+    writes: [],
+    atUs: reportedUs(tree, span),
+    isMinor: index >= MAX_INIT_STEPS,
+    deed: `started ${ROLE_NAMES[role]}s in`,
+    variant: `${verbs.join()} ${starts.map(({ image }) => image).join()} ${supplies}`,
+    describe(acts) {
+      const part = starts.length === 1 ? `${ROLE_NAMES[role]} ${name}${order}` : `${starts.length} containers`;
+      const assumed = assumption(acts, tree);
+      // A saved sequence diagram has no cards, so the arrow says it too.
+      const marked = (label: string): string => (assumed === '' ? label : `${label} (assumed)`);
+      const [first = span] = passes;
+      const watched = tree.get(first.cause)?.verb === 'added' ? [`pod bound to ${span.host}`, 'new pod'] : [];
+      const all = verbs.join(', ').replace('sandbox', 'sandbox, IP');
+      const labels = role === 'main' ? [all, 'start'] : [`${all} ${role} ${name}`, `start ${role} ${name}`, role];
+      return {
+        actors: kubeletAndRuntime(span),
+        sentence: kubeletSentence(span, hadRuntime(`start ${isWhole ? '' : `${part} in `}pod ${nameOf(span.object)}`), because),
+        evidence: { cells: startCells(tree, calls, starts) },
+        note: `${LESSONS[role]} ${supplies}`.trim(),
+        ...(assumed !== '' && { caveat: assumed, isAssumed: true }),
+        messages: [...watchBefore(tree, first, ...watched), messageOf(tree, calls[0] ?? span, ...labels.map(marked), labels.at(-1) ?? '')],
+      };
+    },
+  };
+}
+
+/** A pass, with the failed ones before it. They may have made the sandbox, or pulled the image. */
+function preparations(tree: SpanTree, span: SpanRow): readonly SpanRow[] {
+  const passes = passesOver(tree, span);
+  const earlier = passes.slice(0, passes.indexOf(span));
+  return [...earlier.slice(earlier.findLastIndex((pass) => attemptsOf(tree, pass).some(({ kind }) => kind === 'start')) + 1), span];
+}
+
+function afterInit(pod: Pod | undefined): string | false {
+  const { length } = pod?.spec.initContainers?.filter(({ restartPolicy }) => restartPolicy !== 'Always') ?? [];
+  return length > 0 && `its init ${length === 1 ? 'container has' : 'containers have'} finished`;
+}
 
 function assumption(acts: Acts, { source }: SpanTree): string {
   const pods = [...new Map(acts.map(({ span }) => [span.object, span.endUs]))].flatMap(([name, atUs]) => source.objectAt(name, atUs) ?? []);

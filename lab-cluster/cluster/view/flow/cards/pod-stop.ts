@@ -1,82 +1,109 @@
 // The kubelet stops a pod, or finds that its containers have finished. It then removes the object of a deleted pod.
-import type { Pod } from '../../../../api/core/pod/types.ts';
+import type { Phrase } from '../../../../clients/drawing/flow-types.ts';
+import { podStopped } from '../../../../components/node/kubelet/decisions.ts';
+import type { StopFacts } from '../../../../components/node/kubelet/pass-facts.ts';
+import type { HookRecord } from '../../../../components/node/pod-records.ts';
+import { containerStopped } from '../../../../components/node/runtime/decisions.ts';
 import type { SpanRow } from '../../picture-types.ts';
-import { subjectOf } from '../actors.ts';
-import { defineCard } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
-import { isAssumedAt, isPodSync, kubeletAndRuntime, otherPods, podsSummary } from '../pod-work.ts';
-import { endOf, type SpanTree } from '../span-tree.ts';
-import { brief, cell, durationText, nameOf, say, strong } from '../wording.ts';
+import { hookCell, secondsText, signalCell, slowestStop } from '../pod-evidence.ts';
+import { definePodCard, hadRuntime, isAssumedAt, isPodSync, kubeletAndRuntime, kubeletSentence, passesOver, type PodAct } from '../pod-work.ts';
+import type { SpanTree } from '../span-tree.ts';
+import { brief, cell, durationText, nameOf, say } from '../wording.ts';
 
-export const podStop = defineCard({
+const SCARCE = { memory: 'memory', 'ephemeral-storage': 'disk space', pids: 'process IDs' };
+
+export const podStop = definePodCard({
   find(span, tree) {
-    if (!isPodSync(span) || (span.verb !== 'stop' && span.verb !== 'cleanup')) return undefined;
-    if (span.verb === 'cleanup') return [];
-    const removal = tree
-      .workOn(span.object)
-      .flatMap((sync) => (sync.verb === 'cleanup' ? tree.writes(sync) : []))
-      .filter(({ verb }) => verb === 'delete');
-    return [
-      {
-        span,
-        topic: span.saw.startsWith('All containers') ? 'finished' : 'stop',
-        writes: removal.length > 0 ? removal : tree.writes(span),
-      },
-    ];
-  },
-  describe(acts, tree) {
-    const killed = acts.filter((act) => isKill(slowestStop(tree, act.span))).length;
-    const [{ span, topic, writes }] = acts;
-    const actors = kubeletAndRuntime(span);
-    const pod = nameOf(span.object);
-    const write = writes.at(-1);
-    if (topic === 'finished') {
-      const phase = (write && tree.versions<Pod>(write).after?.status.phase) ?? 'ended';
-      const isAssumed = phase === 'Succeeded' && isAssumedAt(tree, span);
-      return {
-        sentence: say`${subjectOf(actors[0])} reported that the pod has ${phase.toLowerCase()}${isAssumed ? ' (assumed)' : ''}.`,
-        evidence: {
-          cells: [
-            cell('Pod', pod),
-            cell('Containers', 'all have ended'),
-            cell('Phase', phase, phase === 'Failed' ? 'failed' : isAssumed ? undefined : 'passed'),
-          ],
-        },
-        note: otherPods(acts),
-        messages: [messageOf(tree, write?.request ?? span, `pod has ${phase.toLowerCase()}`, 'status')],
-        ...(phase === 'Failed' && { isFailed: true }),
-      };
-    }
-    const stop = slowestStop(tree, span);
-    const removal = write?.verb === 'delete' ? [messageOf(tree, write.request, 'remove the stopped pod', 'remove')] : [];
-    const signal = stop
-      ? [
-          cell('Signal', isKill(stop) ? 'SIGTERM, then SIGKILL' : brief(stop.decided, 48)),
-          cell('Took', durationText(endOf(stop) - stop.startUs)),
-        ]
-      : [cell('Containers', 'none was running')];
-    const others =
-      killed > 0 && killed < acts.length
-        ? `${killed} of the ${acts.length} pods did not exit on SIGTERM, and got SIGKILL.`
-        : otherPods(acts);
-    const labels = span.saw.includes('being deleted') ? ['pod is Terminating', 'watch'] : [];
-    return {
-      actors,
-      sentence: say`${subjectOf(actors[0])} had the ${strong('runtime')} stop pod ${pod}.`,
-      ...podsSummary(acts, 'stopped'),
-      evidence: { cells: [...signal, ...removal.map(() => cell('Pod object', 'removed'))] },
-      note: `${/is evicted\. ([^.]*\.)/.exec(span.saw)?.[1] ?? ''} ${others}`.trim(),
-      messages: [...watchBefore(tree, span, ...labels), messageOf(tree, stop ?? span, 'stop the containers', 'stop'), ...removal],
-    };
+    const facts = isPodSync(span) ? tree.facts(span, podStopped) : undefined;
+    return facts && [facts.cause === 'finished' ? finishAct(tree, span, facts) : stopAct(tree, span, facts)];
   },
 });
 
-/** A pod has stopped when its last container has. */
-function slowestStop(tree: SpanTree, sync: SpanRow): SpanRow | undefined {
-  const stops = tree.children(sync, 'runtime').filter(({ verb }) => verb === 'stop');
-  return stops.sort((one, other) => endOf(other) - other.startUs - (endOf(one) - one.startUs))[0];
+function finishAct(tree: SpanTree, span: SpanRow, { reported, restartPolicy, running, hasSidecars }: StopFacts): PodAct {
+  const { phase = 'Ended', containers = [] } = reported ?? {};
+  const exitCode = containers.find((each) => each.exitCode !== 0 && !running.includes(each.name))?.exitCode ?? 0;
+  const isFailed = phase === 'Failed';
+  const writes = tree.writes(span);
+  return {
+    span,
+    topic: `finished ${phase} ${exitCode} ${restartPolicy} ${hasSidecars}`,
+    writes,
+    describe() {
+      const isAssumed = !isFailed && isAssumedAt(tree, span);
+      const result = `pod has ${phase.toLowerCase()}`;
+      const did = `reported that the ${result}${isAssumed ? ' (assumed)' : isFailed ? '' : ` with exit code ${exitCode}`}`;
+      return {
+        sentence: kubeletSentence(span, did, isFailed && restartPolicy === 'Never' && 'restartPolicy Never allows no restart'),
+        evidence: {
+          cells: [
+            cell('Pod', nameOf(span.object)),
+            cell('Exit code', String(exitCode)),
+            cell('restartPolicy', restartPolicy),
+            cell('Phase', phase, isFailed ? 'failed' : isAssumed ? undefined : 'passed'),
+          ],
+        },
+        note: hasSidecars ? 'Sidecars do not keep a pod running, so the kubelet stopped them.' : undefined,
+        messages: [messageOf(tree, writes.at(-1)?.request ?? span, result, 'status')],
+        ...(isFailed && { isFailed }),
+      };
+    },
+  };
 }
 
-function isKill(stop: SpanRow | undefined): boolean {
-  return stop?.decided.includes('SIGKILL') === true;
+function stopAct(tree: SpanTree, span: SpanRow, facts: StopFacts): PodAct {
+  const { cause, eviction, graceMs, hasSidecars } = facts;
+  const removals = passesOver(tree, span).flatMap((pass) => (pass.verb === 'cleanup' ? tree.writes(pass) : [])).filter(({ verb }) => verb === 'delete');
+  const stop = slowestStop(tree, span);
+  const wasKilled = stop !== undefined && tree.facts(stop, containerStopped)?.wasKilled === true;
+  const [hook] = (facts.hooks ?? []).filter((each) => each.hook === 'preStop').sort((one, other) => other.tookUs - one.tookUs);
+  const isOverdue = cause === 'deleted' && wasKilled;
+  const because = isOverdue ? `it still ran after its grace period of ${secondsText(graceMs)}` : stopReason(facts);
+  return {
+    span,
+    topic: `stop ${because} ${hook?.result}`,
+    writes: removals.length > 0 ? removals : tree.writes(span),
+    deed: eviction ? 'evicted' : 'stopped',
+    variant: `${stop && wasKilled} ${hasSidecars}`,
+    describe() {
+      const pod = `pod ${nameOf(span.object)}`;
+      const signals = stop ? [signalCell(tree, stop), cell('Took', durationText(span.endUs - span.startUs))] : [cell('Containers', 'none was running')];
+      const removal = removals.slice(-1);
+      const notes = [
+        eviction && brief(eviction.message.trim(), 200),
+        hook ? 'The hook runs before SIGTERM, and counts against the grace period.' : isOverdue && 'Process 1 ignores SIGTERM unless it has a handler.',
+        hasSidecars && 'Sidecars stop last, in reverse order.',
+      ];
+      return {
+        actors: kubeletAndRuntime(span),
+        sentence: kubeletSentence(span, eviction ? `evicted ${pod}` : isOverdue ? hadRuntime(`stop ${pod} with SIGKILL`) : stopDeed(pod, hook), because),
+        evidence: { cells: [...(hook ? [hookCell(hook)] : []), ...signals, ...removal.map(() => cell('Pod object', 'removed'))] },
+        note: notes.filter(Boolean).join(' '),
+        messages: [
+          ...watchBefore(tree, span, ...(cause === 'deleted' ? ['pod is Terminating', 'watch'] : [])),
+          ...(hook ? [{ ...messageOf(tree, span, 'preStop hook', 'hook'), timeUs: Math.max(hook.atUs, span.startUs) }] : []),
+          messageOf(tree, stop ?? span, wasKilled ? 'SIGTERM, then SIGKILL' : 'stop the containers', 'stop'),
+          ...removal.map(({ request }) => messageOf(tree, request, 'remove the stopped pod', 'remove')),
+        ],
+      };
+    },
+  };
+}
+
+function stopDeed(pod: string, hook: HookRecord | undefined): Phrase {
+  const stop = hadRuntime(`stop ${pod}`);
+  if (hook === undefined) return stop;
+  if (hook.result === 'failed') return say`${stop}, although its preStop hook failed`;
+  return say`ran the preStop hook ${hook.result === 'timeout' ? 'until the grace period ended' : `for ${durationText(hook.tookUs)}`}, and then ${stop}`;
+}
+
+function stopReason({ cause, eviction }: StopFacts): string | undefined {
+  return {
+    evicted: eviction?.resource ? `the node was low on ${SCARCE[eviction.resource]}` : 'it exceeded its limit for local storage',
+    deadline: 'it ran longer than activeDeadlineSeconds',
+    gone: 'its object is already gone',
+    manifest: 'its manifest has changed or is gone',
+    deleted: undefined,
+    finished: undefined,
+  }[cause];
 }

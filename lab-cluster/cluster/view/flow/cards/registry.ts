@@ -1,6 +1,7 @@
 // Lists the cards. The first one that recognises a span gets it.
 import type { Card } from '../card.ts';
 import { admission } from './admission.ts';
+import { configChange } from './config-change.ts';
 import { containerExit } from './container-exit.ts';
 import { election } from './election.ts';
 import { endpoints } from './endpoints.ts';
@@ -9,6 +10,7 @@ import { dependents, namespaceSweep } from './garbage.ts';
 import { loadBalancer } from './load-balancer.ts';
 import { nodeRequest } from './node-request.ts';
 import { observed } from './observed.ts';
+import { podChange } from './pod-change.ts';
 import { podRejection } from './pod-rejection.ts';
 import { podStart } from './pod-start.ts';
 import { podStop } from './pod-stop.ts';
@@ -61,6 +63,8 @@ export const cards: readonly Card[] = [
   startFailure,
   podStart,
   podStop,
+  podChange,
+  configChange,
   containerExit,
   session,
   loadBalancer,

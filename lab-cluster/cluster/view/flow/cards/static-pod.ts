@@ -1,6 +1,7 @@
 // The kubelet reads the manifest of a static pod, and keeps a mirror pod for it in the API.
 import { MIRROR } from '../../../../api/core/pod/validate/annotations.ts';
 import { counted } from '../../../../base/text/phrases.ts';
+import { manifestRead } from '../../../../components/node/kubelet/decisions.ts';
 import { actorOf, subjectOf } from '../actors.ts';
 import { defineCard, writtenObjects } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
@@ -16,7 +17,8 @@ export const staticManifest = defineCard({
     const isFailed = span.code > 0;
     const { length } = distinct(acts.map((act) => act.span.object));
     const files = length === 1 ? nameOf(span.object) : counted(length, 'manifest');
-    const result = isFailed ? cell('Reason', brief(span.saw.replace(/^.*?: /, ''), 100), 'failed') : cell('Decided', brief(span.decided));
+    const { error = '' } = tree.facts(span, manifestRead) ?? {};
+    const result = isFailed ? cell('Reason', brief(error, 100), 'failed') : cell('Decided', tree.words(span).decided ?? '');
     return {
       sentence: say`${subjectOf(actorOf(tree, span))} ${isFailed ? 'found no valid pod in' : 'read'} ${files}.`,
       evidence: { cells: [cell('Manifest', code(brief(span.object))), result] },
