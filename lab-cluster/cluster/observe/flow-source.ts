@@ -1,11 +1,11 @@
 // Gives the request flow its view of a cluster.
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { podRecords } from '../../components/node/pod-records.ts';
 import { explainDecision } from '../../components/scheduler/explain.ts';
 import type { Cluster } from '../cluster-types.ts';
 import type { FlowSource } from '../view/flow/flow-source.ts';
 import { LazyRow } from '../view/span-row.ts';
 import { objectOfKey } from './observe-store.ts';
-import { podRecords } from '../../components/node/pod-records.ts';
 
 export function flowSource(cluster: Cluster): FlowSource {
   const { store, kernel, application } = cluster.parts;

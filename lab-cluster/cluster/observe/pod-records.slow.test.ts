@@ -7,7 +7,7 @@ const SLEEPER = 'image: busybox, command: [sleep, "99999"]';
 const PROBE = 'Probe: {exec: {command: ["false"]}, periodSeconds: 1}';
 
 function play(setup: string, action: string) {
-  const { cluster } = playScenario({ setup, action, options: { nodes: 1 } }, sampleFiles());
+  const { cluster } = playScenario({ setup, action }, sampleFiles());
   const { kernel } = cluster.parts;
   const pass = [...kernel.trace.newestFirst()].find(({ kind, object }) => kind === 'sync' && object === 'pods/default/app');
   return { cluster, records: () => podRecords(kernel, pass?.end.uid ?? '') };
@@ -16,7 +16,10 @@ function play(setup: string, action: string) {
 test('the records of a deleted pod have its whole life, in order', () => {
   const container = `${SLEEPER}, readiness${PROBE}, lifecycle: {preStop: {sleep: {seconds: 5}}}, envFrom: [{configMapRef: {name: conf}}], volumeMounts: [{name: c, mountPath: /c}]`;
   const rest = 'initContainers: [{name: first, image: busybox, command: ["true"]}], volumes: [{name: c, configMap: {name: conf}}]';
-  const { cluster, records } = play(`kubectl create cm conf --from-literal=a=b\n${apply(pod('app', container, rest))}`, 'kubectl delete pod app');
+  const { cluster, records } = play(
+    `kubectl create cm conf --from-literal=a=b\n${apply(pod('app', container, rest))}`,
+    'kubectl delete pod app',
+  );
   const { uid, resourceVersion } = cluster.parts.store.objectAt('configmaps/default/conf', cluster.nowUs)?.metadata ?? {};
   const sources = [{ kind: 'configmap', name: 'conf', uid, revision: Number(resourceVersion) }];
   expect(records()).toMatchObject([
@@ -33,10 +36,13 @@ test('the records of a deleted pod have its whole life, in order', () => {
 });
 
 test('the records of a crash loop stop growing within an hour, and keep the init container', () => {
-  const { cluster, records } = play('', apply(pod('app', `${SLEEPER}, liveness${PROBE}`, 'initContainers: [{name: first, image: busybox}]')));
-  cluster.runFor(3_600_000);
+  const { cluster, records } = play(
+    '',
+    apply(pod('app', `${SLEEPER}, liveness${PROBE}`, 'initContainers: [{name: first, image: busybox}]')),
+  );
+  cluster.runUntil(cluster.nowUs + 3_600_000_000);
   const early = records();
-  cluster.runFor(3_600_000);
+  cluster.runUntil(cluster.nowUs + 3_600_000_000);
   expect(records()).toHaveLength(early.length);
   expect(records()).not.toEqual(early);
   expect(records()[0]).toMatchObject({ kind: 'start', role: 'init' });

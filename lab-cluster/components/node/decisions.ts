@@ -55,6 +55,10 @@ export const folderDeleted = defineDecision<{ readonly volume: string; readonly 
   words: ({ volume, isDone }) => ({
     saw: `volume ${volume} is released`,
     decided: 'delete its folder',
-    ...(isDone && { did: `deleted the folder of ${volume}`, because: 'its reclaim policy is Delete', wrote: `deleted persistentvolumes/${volume}` }),
+    ...(isDone && {
+      did: `deleted the folder of ${volume}`,
+      because: 'its reclaim policy is Delete',
+      wrote: `deleted persistentvolumes/${volume}`,
+    }),
   }),
 });

@@ -15,12 +15,12 @@ import type { Client } from '../client/client.ts';
 import { createEventRecorder, type EventRecorder } from '../client/event-recorder.ts';
 import { createInformerFactory, type InformerFactory } from '../client/informer-factory.ts';
 import { done, type Outcome, retry, startReconcileLoop } from '../client/reconcile-loop.ts';
+import { nothingToDo } from '../client/routine-decisions.ts';
 import { createWorkQueue } from '../client/work-queue.ts';
+import { folderCreated, folderDeleted } from './decisions.ts';
 import { makeFolders } from './make-folders.ts';
 import { hostFiles } from './pod-volumes.ts';
 import { removeTree } from './saved-files.ts';
-import { nothingToDo } from '../client/routine-decisions.ts';
-import { folderCreated, folderDeleted } from './decisions.ts';
 
 export interface ProvisionerOptions {
   readonly client: Client;
@@ -65,8 +65,7 @@ export function* runFolderProvisioner(sim: Sim, options: ProvisionerOptions): Ta
 function* provision(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   const { client, informers, recorder, provisioner, nodes } = tools;
   const claim = informers.informer(persistentVolumeClaims).get(key);
-  if (claim?.metadata.annotations?.[STORAGE_PROVISIONER] !== provisioner || claim.spec.volumeName)
-    return done(nothingToDo);
+  if (claim?.metadata.annotations?.[STORAGE_PROVISIONER] !== provisioner || claim.spec.volumeName) return done(nothingToDo);
   const { name, namespace = '', uid } = claim.metadata;
   const [volume, storageClassName, node = ''] = [`pvc-${uid}`, storageClassOf(claim), claim.metadata.annotations[SELECTED_NODE]];
   if (informers.informer(persistentVolumes).get(volume) !== undefined) return done(nothingToDo);

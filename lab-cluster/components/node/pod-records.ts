@@ -106,7 +106,11 @@ interface Book {
 
 /** Oldest first. */
 export function podRecords(place: Place, uid: string): readonly PodRecord[] {
-  return bookOf(place).pods.get(uid)?.toSorted((one, other) => one.atUs - other.atUs) ?? [];
+  return (
+    bookOf(place)
+      .pods.get(uid)
+      ?.toSorted((one, other) => one.atUs - other.atUs) ?? []
+  );
 }
 
 export function recordInPod<Added extends PodRecord>(place: Place, uid: string, record: Added): Added {

@@ -4,6 +4,7 @@ import type { PacketEnds } from '../../../components/network/packet-spans.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { SpanRecord } from '../../../base/sim/span-ring.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
+import { pullFailed } from '../../../components/node/runtime/decisions.ts';
 import { rootMessage } from '../../view/why/words.ts';
 import type { Observation, Sign, Window, World } from '../fault.ts';
 
@@ -48,9 +49,16 @@ export function spansOf({ kernel: { trace } }: World, fromUs: Micros, toUs: Micr
   return all.filter(({ endUs }) => endUs >= 0).sort((a, b) => a.startUs - b.startUs);
 }
 
-function failureOf({ kind, verb, object, component: name, end: { code, saw, decided, detail } }: SpanRecord): Failure | undefined {
+function failureOf({ kind, verb, object, component: name, end }: SpanRecord): Failure | undefined {
+  const { code, saw, decided, detail } = end;
   if (kind === 'runtime' && verb === 'pull' && (code ?? 0) > 0)
-    return { sign: 'pullFailed', noun: 'image pull', words: 'failed', name: object, error: rootMessage(decided ?? '') };
+    return {
+      sign: 'pullFailed',
+      noun: 'image pull',
+      words: 'failed',
+      name: object,
+      error: rootMessage(pullFailed.factsOf(end)?.message ?? ''),
+    };
   if (kind === 'packet' && verb === 'send') {
     const ends = detail as PacketEnds | undefined;
     if (ends === undefined || ends.outcome === 'answered') return undefined;

@@ -18,7 +18,9 @@ export interface ConfigUses {
 
 export function configUses({ spec, status }: Pod, source: ConfigKeys): ConfigUses {
   const statuses = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
-  const running = spec.containers.concat(spec.initContainers ?? []).filter(({ name }) => statuses.some((each) => each.name === name && each.state?.running));
+  const running = spec.containers
+    .concat(spec.initContainers ?? [])
+    .filter(({ name }) => statuses.some((each) => each.name === name && each.state?.running));
   const [files, frozen] = [new Set<string>(), new Set<string>()];
   for (const { name, mountPath, subPath, subPathExpr } of running.flatMap(({ volumeMounts = [] }) => volumeMounts)) {
     const volume = spec.volumes?.find((each) => each.name === name);

@@ -2,10 +2,10 @@
 import type { Application } from '../../../clients/application/application.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Micros, SpanEnd, SpanId } from '../../../base/sim/sim.ts';
+import type { PodRecord } from '../../../components/node/pod-records.ts';
 import type { ExplainSource } from '../explain.ts';
 import type { SpanRow } from '../picture-types.ts';
 import type { Why } from '../why/why.ts';
-import type { PodRecord } from '../../../components/node/pod-records.ts';
 
 export interface FlowSource extends Pick<ExplainSource, 'catalog' | 'span' | 'detail' | 'versions' | 'schedulerTable'> {
   readonly nowUs: Micros;

@@ -44,7 +44,7 @@ export function inputStep(tree: SpanTree, input: SpanRow): StepDraft {
 }
 
 function login(session: SpanRow): Pick<StepDraft, 'sentence' | 'evidence' | 'isFailed'> {
-  const command = commandOf(session);
+  const command = commandOf(tree, session);
   const isFailed = command !== undefined && session.code !== 0;
   const cells = command
     ? [cell('Command', code(brief(command))), cell('Exit code', String(session.code), isFailed ? 'failed' : undefined)]

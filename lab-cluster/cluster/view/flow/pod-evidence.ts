@@ -25,9 +25,19 @@ export function sandboxCells(tree: SpanTree, calls: readonly SpanRow[]): readonl
   ];
 }
 
-export function startCells(tree: SpanTree, calls: readonly SpanRow[], starts: readonly [StartRecord, ...StartRecord[]]): readonly EvidenceCell[] {
+export function startCells(
+  tree: SpanTree,
+  calls: readonly SpanRow[],
+  starts: readonly [StartRecord, ...StartRecord[]],
+): readonly EvidenceCell[] {
   const [{ role, name }] = starts;
-  const started = starts.length === 1 ? `${ROLE_NAMES[role]} ${name}` : `containers ${listed(starts.map((each) => each.name), 3)}`;
+  const started =
+    starts.length === 1
+      ? `${ROLE_NAMES[role]} ${name}`
+      : `containers ${listed(
+          starts.map((each) => each.name),
+          3,
+        )}`;
   return [...sandboxCells(tree, calls), pullCell(tree, calls, starts), cell('Start', started, 'passed')];
 }
 

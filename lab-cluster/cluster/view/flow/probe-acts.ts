@@ -5,7 +5,16 @@ import type { ProbeVerdict } from '../../../components/node/kubelet/pass-facts.t
 import type { SpanRow } from '../picture-types.ts';
 import { messageOf } from './messages.ts';
 import { hookCell, signalCell } from './pod-evidence.ts';
-import { type Description, hadRuntime, isAssumedAt, isFirstInPod, kubeletAndRuntime, kubeletSentence, passesOver, type PodAct } from './pod-work.ts';
+import {
+  type Description,
+  hadRuntime,
+  isAssumedAt,
+  isFirstInPod,
+  kubeletAndRuntime,
+  kubeletSentence,
+  passesOver,
+  type PodAct,
+} from './pod-work.ts';
 import type { SpanTree } from './span-tree.ts';
 import { brief, cell, code, durationText, nameOf, say } from './wording.ts';
 
@@ -73,7 +82,9 @@ function probeCells({ spec, hasPassed, hadPassed, output, ageUs }: ProbeVerdict,
   const passed = hadPassed ? 'passed' : `passed ${durationText(ageUs)} after the start`;
   return [
     cell('Probe', say`${code(brief(checkText(spec), 40))} every ${spec.periodSeconds ?? 10} s`),
-    hasPassed ? cell('Result', passed, isAssumed ? undefined : 'passed') : cell('Result', brief(output.replace(/\s+/g, ' ').trim(), 110) || 'failed', 'failed'),
+    hasPassed
+      ? cell('Result', passed, isAssumed ? undefined : 'passed')
+      : cell('Result', brief(output.replace(/\s+/g, ' ').trim(), 110) || 'failed', 'failed'),
   ];
 }
 

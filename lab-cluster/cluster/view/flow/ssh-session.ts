@@ -1,8 +1,10 @@
 // What the trace says about the user's SSH session on a machine.
+import { loginEnded } from '../../../components/node/runtime/decisions.ts';
 import type { SpanRow } from '../picture-types.ts';
+import type { SpanTree } from './span-tree.ts';
 
 /** Undefined for a shell, and while the command runs. */
-export function commandOf({ saw }: SpanRow): string | undefined {
-  const [, command] = /^(.*) ended with exit code \d+$/s.exec(saw) ?? [];
-  return command === undefined || /^(?:The \w+|(?:sudo )?-?(?:ba)?sh|sudo -i)$/.test(command) ? undefined : command;
+export function commandOf(tree: SpanTree, session: SpanRow): string | undefined {
+  const { command } = tree.facts(session, loginEnded) ?? {};
+  return !command || /^(?:(?:sudo )?-?(?:ba)?sh|sudo -i)$/.test(command) ? undefined : command;
 }

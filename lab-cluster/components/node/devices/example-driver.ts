@@ -11,9 +11,9 @@ import type { Client } from '../../client/client.ts';
 import { createInformer } from '../../client/informer.ts';
 import { done, retry, startReconcileLoop } from '../../client/reconcile-loop.ts';
 import { createWorkQueue } from '../../client/work-queue.ts';
+import { devicesPublished } from '../decisions.ts';
 import type { ComponentContainer } from '../runtime/component-types.ts';
 import { registerDevicePlugin } from './plugin-registry.ts';
-import { devicesPublished } from '../decisions.ts';
 
 const REGISTRY = '/var/lib/kubelet/plugins_registry';
 const MAX_DEVICES = 128;
@@ -78,8 +78,7 @@ export function startExampleDriver(sim: Sim, client: Client, container: Componen
     nameOf: () => `nodes/${nodeName}`,
     *reconcile(ctx) {
       const failure = yield* publish(client, ctx, spec, fieldSelector);
-      if (failure === undefined)
-        return done(devicesPublished({ node: nodeName, count: devices.length }));
+      if (failure === undefined) return done(devicesPublished({ node: nodeName, count: devices.length }));
       container.print(`processing ResourceSlice objects: ${failure.message}`);
       return retry(failure);
     },

@@ -8,9 +8,9 @@ import type { ContainerConfig, ContainerResources, CriImage, CriMount, CriUser }
 import { containerSecurity } from './container-security.ts';
 import { probedPorts } from './container-probes.ts';
 import { referenceExpander } from '../../../api/core/pod/expansion.ts';
+import type { StartFailure } from './pass-facts.ts';
 import type { StartAction } from './pod-actions.ts';
 import type { Editable } from '../../../api/shared/object/writable.ts';
-import type { StartFailure } from './pass-facts.ts';
 
 const NONE: readonly never[] = [];
 

@@ -5,10 +5,10 @@ import { alongWith } from '../../../base/sim/further-causes.ts';
 import type { Container, Probe } from '../../../api/core/pod/spec/container.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Context, Sim, SpanId, Task, Timer } from '../../../base/sim/sim.ts';
-import type { CriContainer, ProbeAction, ProbeResult } from '../runtime/cri.ts';
-import type { RuntimeClient } from './runtime-client.ts';
 import { type ProbeKind, type ProbeRecord, recordInPod } from '../pod-records.ts';
+import type { CriContainer, ProbeAction, ProbeResult } from '../runtime/cri.ts';
 import type { ProbeVerdict } from './pass-facts.ts';
+import type { RuntimeClient } from './runtime-client.ts';
 
 export interface ProbeHooks {
   /** Whether the probe begins with a success, from before a restart of the kubelet. */
@@ -124,9 +124,9 @@ export class ContainerProbes {
       const answer = yield* this.#ask(probe, ctx);
       if (this.#stopped || (this.#onlyReadiness && kind !== 'readiness')) return;
       if ('error' in answer) {
- this.#record(state, 'errored', 0);
- this.#hooks.errored(kind, answer.error, ctx);
-} else this.#take(state, answer, ctx);
+        this.#record(state, 'errored', 0);
+        this.#hooks.errored(kind, answer.error, ctx);
+      } else this.#take(state, answer, ctx);
       if (kind === 'startup' && state.verdict === true) return this.#probeReadinessNow();
       // The container will be stopped. A new container gets new probes.
       if (kind !== 'readiness' && state.verdict === false) return;
@@ -205,7 +205,16 @@ export class ContainerProbes {
 
 function stateOf(kind: ProbeKind, probe: Probe | undefined): ProbeState | undefined {
   if (probe === undefined) return undefined;
-  return { kind, probe, verdict: kind === 'liveness' ? true : undefined, equalResults: 0, lastResult: undefined, timer: undefined, record: undefined, hadPassed: false };
+  return {
+    kind,
+    probe,
+    verdict: kind === 'liveness' ? true : undefined,
+    equalResults: 0,
+    lastResult: undefined,
+    timer: undefined,
+    record: undefined,
+    hadPassed: false,
+  };
 }
 
 /** For a probe or lifecycle hook that connects to a port. */

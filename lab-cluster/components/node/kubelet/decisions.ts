@@ -42,7 +42,9 @@ export const podSynced = defineDecision<SyncFacts>({
     const words = planWords(facts, podName(key));
     return {
       ...words,
-      saw: seen ? `The runtime says: ${seen.containers.map(seenText).join(', ')}` : `Pod ${key} is bound to this node and has no sandbox yet`,
+      saw: seen
+        ? `The runtime says: ${seen.containers.map(seenText).join(', ')}`
+        : `Pod ${key} is bound to this node and has no sandbox yet`,
       wrote: [words.wrote, statusText(reported)].filter(Boolean).join('; '),
     };
   },
@@ -119,7 +121,11 @@ export function isPullFailure(reason: string): boolean {
 export const podRejected = defineDecision<Refusal>({
   name: 'kubelet.reject',
   outcome: () => 'failed',
-  words: ({ reason, message }) => ({ saw: 'A new pod for this node', decided: `Rejected: ${message}`, wrote: `phase Failed, reason ${reason}` }),
+  words: ({ reason, message }) => ({
+    saw: 'A new pod for this node',
+    decided: `Rejected: ${message}`,
+    wrote: `phase Failed, reason ${reason}`,
+  }),
 });
 
 export const podStopped = defineDecision<StopFacts>({
@@ -154,7 +160,11 @@ export const podCleanedUp = defineDecision<{ readonly key: string; readonly remo
         saw: 'All containers of the deleted pod have ended',
         wrote: `pod ${key} removed from the API`,
       },
-      sandbox: { saw: `Pod ${key} is gone from the API`, decided: 'Remove its sandbox', wrote: 'sandbox removed from the container runtime' },
+      sandbox: {
+        saw: `Pod ${key} is gone from the API`,
+        decided: 'Remove its sandbox',
+        wrote: 'sandbox removed from the container runtime',
+      },
     })[removed],
 });
 

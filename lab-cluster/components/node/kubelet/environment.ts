@@ -7,11 +7,11 @@ import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { referenceExpander } from '../../../api/core/pod/expansion.ts';
+import type { SourceRead } from '../pod-records.ts';
 import { variableFromFile } from './env-files.ts';
 import { addSource, type ObjectReader, type ReadKind, textData } from './object-reader.ts';
-import type { NodeResources } from './settings.ts';
-import type { SourceRead } from '../pod-records.ts';
 import type { Lack } from './pass-facts.ts';
+import type { NodeResources } from './settings.ts';
 
 export type EnvironmentResult =
   | { readonly ok: true; readonly env: ReadonlyMap<string, string> }
@@ -31,7 +31,12 @@ interface EnvironmentInputs {
 }
 
 /** Adds what it reads to `sources`. */
-export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: EnvironmentInputs, sources: SourceRead[]): Task<EnvironmentResult> {
+export function* makeEnvironment(
+  ctx: Context,
+  reader: ObjectReader,
+  inputs: EnvironmentInputs,
+  sources: SourceRead[],
+): Task<EnvironmentResult> {
   const { container, services, podIP, hostIP } = inputs;
   if (container.env === undefined && container.envFrom === undefined) return { ok: true, env: services };
   const pod = { ...inputs.pod, status: { ...inputs.pod.status, podIP, hostIP } };
@@ -72,7 +77,9 @@ export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: Env
     const value = read.ok ? textData(read.object).get(key) : undefined;
     if (value !== undefined) env.set(variable.name, value);
     else if (!optional)
-      return read.ok ? { ok: false, message: `couldn't find key ${key} in ${kindName(kind)} ${namespace}/${name}`, lack: { kind, name, key } } : read;
+      return read.ok
+        ? { ok: false, message: `couldn't find key ${key} in ${kindName(kind)} ${namespace}/${name}`, lack: { kind, name, key } }
+        : read;
   }
   for (const [name, value] of services) if (!env.has(name)) env.set(name, value);
   return { ok: true, env };

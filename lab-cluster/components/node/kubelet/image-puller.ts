@@ -10,11 +10,11 @@ import { slot } from '../../../base/sim/machine.ts';
 import { goDuration } from '../../../base/text/duration.ts';
 import type { EventRecorder } from '../../client/event-recorder.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
+import { recordInPod } from '../pod-records.ts';
 import type { CriImage, PullRequest } from '../runtime/cri.ts';
 import { BackOff } from '../../client/back-off.ts';
 import type { WaitingReason } from './container-status.ts';
 import type { RuntimeClient } from './runtime-client.ts';
-import { recordInPod } from '../pod-records.ts';
 
 const FIRST_BACK_OFF_MS = 10_000;
 const MAX_BACK_OFF_MS = 300_000;

@@ -6,12 +6,14 @@ import type { Client } from '../../client/client.ts';
 import type { EventRecorder } from '../../client/event-recorder.ts';
 import type { Context, Micros, Sim, Timer } from '../../../base/sim/sim.ts';
 import type { BackOff } from '../../client/back-off.ts';
+import type { SourceRead } from '../pod-records.ts';
 import type { WaitingReason } from './container-status.ts';
 import type { ContainerProbes } from './container-probes.ts';
 import type { ImagePuller } from './image-puller.ts';
 import type { LifecycleEvents } from './lifecycle-events.ts';
 import type { ObjectReader } from './object-reader.ts';
 import type { KubeletOptions } from './options.ts';
+import type { PassNotes } from './pass-facts.ts';
 import type { PodCache } from './pod-cache.ts';
 import type { PodNetworkState } from './pod-network.ts';
 import { emptyMap } from './rare-map.ts';
@@ -21,8 +23,6 @@ import type { ServiceVariables } from './service-variables.ts';
 import type { KubeletConfiguration, NodeResources } from './settings.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
 import { hasStorageLimit } from './eviction/victims.ts';
-import type { PassNotes } from './pass-facts.ts';
-import type { SourceRead } from '../pod-records.ts';
 
 export interface Kubelet {
   readonly sim: Sim;

@@ -13,6 +13,7 @@ import { createInformer } from '../../client/informer.ts';
 import { createClient } from '../../client/rest-client.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { writeJournal } from '../journal.ts';
+import { recordDeletion } from '../pod-records.ts';
 import { podVolumes } from '../pod-volumes.ts';
 import type { CriEvent } from '../runtime/cri.ts';
 import { registerDrivers } from './csi-node.ts';
@@ -43,7 +44,6 @@ import { recordWatched } from './status-manager.ts';
 import { volumesFollowPod } from './volume-refresh.ts';
 import { removeVolumes } from './volumes.ts';
 import { awaitedVolumes, reportVolumesInUse } from './volumes-in-use.ts';
-import { recordDeletion } from '../pod-records.ts';
 
 const RECONNECT_US = 1_000_000;
 /** The node becomes not ready after the runtime has been unreachable for this long. */

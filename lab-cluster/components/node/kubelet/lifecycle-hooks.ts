@@ -3,17 +3,23 @@
 import type { Container, LifecycleHandler } from '../../../api/core/pod/spec/container.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { Promised, sleep } from '../../../base/sim/task.ts';
+import { type HookRecord, recordInPod } from '../pod-records.ts';
 import type { CriContainer } from '../runtime/cri.ts';
 import { actionOf } from './container-probes.ts';
 import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
-import { type HookRecord, recordInPod } from '../pod-records.ts';
 import { note } from './pass-notes.ts';
 
 /** The shortest time between SIGTERM and SIGKILL, even with `--force` or after a long hook. */
 export const MIN_GRACE_MS = 2_000;
 
 /** Returns why the hook has failed, or undefined. */
-export function* runPostStart(kubelet: Kubelet, worker: PodWorker, container: CriContainer, spec: Container, ctx: Context): Task<string | undefined> {
+export function* runPostStart(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  container: CriContainer,
+  spec: Container,
+  ctx: Context,
+): Task<string | undefined> {
   const handler = spec.lifecycle?.postStart;
   if (handler === undefined) return undefined;
   const end = recordHook(kubelet, worker, spec.name, 'postStart');
@@ -24,7 +30,14 @@ export function* runPostStart(kubelet: Kubelet, worker: PodWorker, container: Cr
 
 /** Returns the function that records the hook's end. */
 function recordHook({ sim }: Kubelet, worker: PodWorker, name: string, hook: HookRecord['hook']): (result: HookRecord['result']) => void {
-  const record = recordInPod<HookRecord>(sim, worker.uid, { kind: 'hook', name, atUs: sim.clock.nowUs, hook, result: 'running', tookUs: 0 });
+  const record = recordInPod<HookRecord>(sim, worker.uid, {
+    kind: 'hook',
+    name,
+    atUs: sim.clock.nowUs,
+    hook,
+    result: 'running',
+    tookUs: 0,
+  });
   return (result) => {
     record.result = result;
     record.tookUs = sim.clock.nowUs - record.atUs;

@@ -56,7 +56,13 @@ export interface StartFailure {
 export type Plan =
   | { readonly kind: 'steady' | 'deadline' | 'no-network' | 'interrupted' | 'complete' | 'restart-all' }
   | { readonly kind: 'no-sandbox' | 'no-devices'; readonly message: string }
-  | { readonly kind: 'unmounted'; readonly volume: string; readonly message: string; readonly lack: Lack | undefined; readonly failures: number }
+  | {
+      readonly kind: 'unmounted';
+      readonly volume: string;
+      readonly message: string;
+      readonly lack: Lack | undefined;
+      readonly failures: number;
+    }
   | {
       readonly kind: 'start';
       readonly hasNewSandbox: boolean;

@@ -46,7 +46,8 @@ export function summaryOfRuntime({ cache }: Kubelet, { uid, pod: { spec } }: Pod
 
 export function summaryOfStatus({ phase, initContainerStatuses, containerStatuses = [] }: PodStatus): PodSummary {
   const containers: ContainerSummary[] = [];
-  for (const { name, ready, state: { running, terminated, waiting } = {} } of initContainerStatuses?.concat(containerStatuses) ?? containerStatuses) {
+  for (const { name, ready, state: { running, terminated, waiting } = {} } of initContainerStatuses?.concat(containerStatuses) ??
+    containerStatuses) {
     const state = running ? (ready ? 'ready' : 'running') : terminated ? 'exited' : 'waiting';
     containers.push({ name, state, reason: (terminated ?? waiting)?.reason ?? '', exitCode: terminated?.exitCode ?? 0 });
   }

@@ -6,8 +6,8 @@ import { restartPolicyOf, restartsAfter } from '../../../api/core/pod/spec/resta
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { CriContainer, CriSandbox } from '../runtime/cri.ts';
 import { newEphemeralContainers } from './ephemeral-containers.ts';
-import { newestContainer, newestSandbox, readySandbox, type RuntimePod } from './pod-cache.ts';
 import type { KillCause } from './pass-facts.ts';
+import { newestContainer, newestSandbox, readySandbox, type RuntimePod } from './pod-cache.ts';
 
 export interface PodActions {
   readonly sandbox: CriSandbox | undefined;
@@ -78,7 +78,12 @@ function killsOf({ pod, runtime, unhealthy, restartsToResize, isStarted }: Actio
       const cause = isStarted(container) ? 'liveness' : 'startup';
       kills.push({ container, cause, message, graceSeconds: wanted?.[`${cause}Probe`]?.terminationGracePeriodSeconds });
     } else if (wanted !== undefined && wanted.image !== container.userSpecifiedImage) {
-      kills.push({ container, cause: 'image', message: `Container ${container.name} definition changed, will be restarted`, replacement: wanted });
+      kills.push({
+        container,
+        cause: 'image',
+        message: `Container ${container.name} definition changed, will be restarted`,
+        replacement: wanted,
+      });
     } else if (wanted !== undefined && restartsToResize(wanted, container)) {
       kills.push({ container, cause: 'resize', message: `Container ${container.name} resize requires restart`, replacement: wanted });
     }

@@ -3,8 +3,11 @@
 import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { canRestartAll, matchingRule, restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
 import { BackOff } from '../../client/back-off.ts';
+import { type ContainerRole, recordInPod, type Restart, type SourceRead, type StartRecord } from '../pod-records.ts';
 import { podVolumes } from '../pod-volumes.ts';
 import { withDeviceVariables } from './device-claims.ts';
+import type { StartFailure } from './pass-facts.ts';
+import { noteSources } from './pass-notes.ts';
 import { pullImage, type UnpulledVolume } from './pod-images.ts';
 import { withPodLimits } from './pod-level-resources.ts';
 import { takeRestartCount } from './restart-counts.ts';
@@ -23,9 +26,6 @@ import { newestContainer, previousContainer } from './pod-cache.ts';
 import { withoutEntry } from './rare-map.ts';
 import { capacityOf, type KubeletConfiguration, maxRestartPeriodMs } from './settings.ts';
 import { subPathProblem } from './sub-paths.ts';
-import { type ContainerRole, recordInPod, type Restart, type SourceRead, type StartRecord } from '../pod-records.ts';
-import type { StartFailure } from './pass-facts.ts';
-import { noteSources } from './pass-notes.ts';
 
 const CONFIG_ERROR = 'CreateContainerConfigError';
 const CRASH_FIRST_MS = 10_000;
@@ -136,7 +136,12 @@ function roleOf({ pod }: PodWorker, { container, init }: StartAction): Container
   return pod.spec.ephemeralContainers?.some(({ name }) => name === container.name) ? 'ephemeral' : 'main';
 }
 
-function whyRestart(worker: PodWorker, { container }: StartAction, previous: CriContainer | undefined, sandboxId = previous?.sandboxId): Restart {
+function whyRestart(
+  worker: PodWorker,
+  { container }: StartAction,
+  previous: CriContainer | undefined,
+  sandboxId = previous?.sandboxId,
+): Restart {
   if (previous === undefined) return { cause: 'removed' };
   if (previous.sandboxId !== sandboxId) return { cause: 'sandbox' };
   if (worker.unhealthy.has(previous.id)) return { cause: 'probe' };

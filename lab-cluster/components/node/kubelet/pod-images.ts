@@ -4,9 +4,9 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import type { WaitingReason } from './container-status.ts';
 import type { ImageRequest, ImageResult } from './image-puller.ts';
 import type { Kubelet, PodWorker } from './kubelet-state.ts';
+import { noteSources } from './pass-notes.ts';
 import { reportSandboxReady } from './pod-report.ts';
 import { pullCredentials } from './pull-secrets.ts';
-import { noteSources } from './pass-notes.ts';
 
 export interface UnpulledVolume {
   readonly name: string;

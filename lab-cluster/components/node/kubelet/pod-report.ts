@@ -3,18 +3,18 @@ import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
 import type { Context } from '../../../base/sim/sim.ts';
+import type { ProbeKind } from '../pod-records.ts';
 import type { CriContainer } from '../runtime/cri.ts';
 import { runtimeOf } from '../runtime/products/registry.ts';
 import { deadlineExceeded, isPastDeadline } from './active-deadline.ts';
 import { ContainerProbes } from './container-probes.ts';
 import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
+import type { PodSummary } from './pass-facts.ts';
+import { note, summaryOfStatus } from './pass-notes.ts';
 import { generatePodStatus } from './pod-status.ts';
 import { setPodStatus } from './status-manager.ts';
 import { statusPatch } from './status-patch.ts';
 import { emptyMap, withEntry, withoutEntry } from './rare-map.ts';
-import type { ProbeKind } from '../pod-records.ts';
-import type { PodSummary } from './pass-facts.ts';
-import { note, summaryOfStatus } from './pass-notes.ts';
 
 /** Sends the status if it changed, and then returns its summary for the trace. */
 export function reportStatus(kubelet: Kubelet, worker: PodWorker, ctx: Context, terminal = false): PodSummary | undefined {

@@ -14,10 +14,10 @@ import type { ContainerResources, CriContainer } from '../runtime/cri.ts';
 import { resourcesShort } from './admission.ts';
 import { containerResources } from './container-config.ts';
 import type { Kubelet, PodWorker } from './kubelet-state.ts';
-import { withPodLimits } from './pod-level-resources.ts';
-import type { PendingResize } from './refusals.ts';
 import type { Resized } from './pass-facts.ts';
 import { note } from './pass-notes.ts';
+import { withPodLimits } from './pod-level-resources.ts';
+import type { PendingResize } from './refusals.ts';
 
 /** Returns the pod with the resources that the node gives it now. Records in the worker what is still pending. */
 export function allocate(kubelet: Kubelet, worker: PodWorker, wanted: Pod, ctx: Context): Pod {

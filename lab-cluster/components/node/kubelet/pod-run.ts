@@ -4,16 +4,21 @@
 // Passes follow only changes, without the additional pass each minute.
 import { usesFeature } from '../../../api/core/pod/spec/used-features.ts';
 import { usesDevices } from '../../../api/resource/pod-claims.ts';
+import type { Decision } from '../../../base/sim/decision.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import { writeJournal } from '../journal.ts';
+import type { StartRecord } from '../pod-records.ts';
 import type { CriSandbox, CriContainer } from '../runtime/cri.ts';
 import { isPastDeadline, watchDeadline } from './active-deadline.ts';
 import { checkAdmission } from './admission.ts';
+import { podRejected, podSynced } from './decisions.ts';
 import { prepareClaims } from './device-claims.ts';
 import { fieldPathOf, type Kubelet, type PodWorker, mustStop, retryLater } from './kubelet-state.ts';
 import { runPreStop } from './lifecycle-hooks.ts';
 import { networkNotReady } from './node-status.ts';
+import type { Plan, StartFailure } from './pass-facts.ts';
+import { note, noteSources, summaryOfRuntime, takeNotes } from './pass-notes.ts';
 import { computePodActions, type PodActions, type StartAction } from './pod-actions.ts';
 import { newestContainer, newestSandbox } from './pod-cache.ts';
 import { startContainer } from './pod-containers.ts';
@@ -23,6 +28,7 @@ import { isStarted, reportStatus, updateProbes, stopProbes } from './pod-report.
 import { resizeContainers, resizeOf } from './pod-resize.ts';
 import { rejectedPodStatus } from './pod-status.ts';
 import { withEntry, withoutEntry, emptyMap } from './rare-map.ts';
+import type { Refusal } from './refusals.ts';
 import { containersToRemove } from './restart-all.ts';
 import { findHandler } from './runtime-handler.ts';
 import { sandboxConfig } from './sandbox-config.ts';
@@ -30,12 +36,6 @@ import { periodMs } from './settings.ts';
 import { setPodStatus } from './status-manager.ts';
 import { keepVolumesFresh } from './volume-refresh.ts';
 import { mountVolumes } from './volumes.ts';
-import type { Decision } from '../../../base/sim/decision.ts';
-import type { StartRecord } from '../pod-records.ts';
-import { podRejected, podSynced } from './decisions.ts';
-import type { Plan, StartFailure } from './pass-facts.ts';
-import { note, noteSources, summaryOfRuntime, takeNotes } from './pass-notes.ts';
-import type { Refusal } from './refusals.ts';
 
 /** The time to detect and set up a pod's new volumes. */
 const MOUNT_MS = 100;
@@ -104,7 +104,13 @@ function* advance(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Plan>
   return yield* startContainers(kubelet, worker, actions, isInterrupted, ctx);
 }
 
-function* startContainers(kubelet: Kubelet, worker: PodWorker, actions: PodActions, isInterrupted: () => boolean, ctx: Context): Task<Plan> {
+function* startContainers(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  actions: PodActions,
+  isInterrupted: () => boolean,
+  ctx: Context,
+): Task<Plan> {
   const unprepared = usesDevices(worker.pod) ? yield* prepareClaims(kubelet, worker, ctx) : undefined;
   const sandbox = unprepared ?? actions.sandbox ?? (yield* makeSandbox(kubelet, worker, actions, ctx));
   if (isInterrupted()) return INTERRUPTED;

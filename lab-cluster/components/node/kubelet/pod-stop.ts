@@ -1,22 +1,22 @@
 // Stops a pod: SIGTERM, grace period, SIGKILL, then the sandbox. Reports the final status, and removes the object of a deleted pod.
 // Models pkg/kubelet/kubelet.go SyncTerminatingPod and SyncTerminatedPod.
+import type { Decision } from '../../../base/sim/decision.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
+import { recordDeletion } from '../pod-records.ts';
 import type { CriContainer } from '../runtime/cri.ts';
 import { isPastDeadline } from './active-deadline.ts';
+import { podCleanedUp, podStopped } from './decisions.ts';
 import { unprepareClaims } from './device-claims.ts';
 import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
 import { MIN_GRACE_MS, runPreStop } from './lifecycle-hooks.ts';
+import type { StopFacts } from './pass-facts.ts';
+import { takeNotes } from './pass-notes.ts';
 import { retryResizes } from './pod-resize.ts';
 import { probeReadinessOnly, reportStatus, stopProbes } from './pod-report.ts';
 import { deletePod } from './status-manager.ts';
 import { releaseClaims } from './volumes-in-use.ts';
 import { removeVolumes } from './volumes.ts';
-import type { Decision } from '../../../base/sim/decision.ts';
-import { recordDeletion } from '../pod-records.ts';
-import { podCleanedUp, podStopped } from './decisions.ts';
-import type { StopFacts } from './pass-facts.ts';
-import { takeNotes } from './pass-notes.ts';
 
 export function* stopPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Decision> {
   worker.stage = 'stopping';

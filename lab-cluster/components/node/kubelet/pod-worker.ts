@@ -1,12 +1,12 @@
 // Runs the passes of each pod one at a time, and chooses the next one: run, stop or finish.
 // Models pkg/kubelet/pod_workers.go.
+import type { Decision } from '../../../base/sim/decision.ts';
 import { mergedIntoNewer } from '../../../base/sim/further-causes.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
+import { podSynced } from './decisions.ts';
 import { type Kubelet, type PodWorker, mustStop, spanName } from './kubelet-state.ts';
 import { finishPod, shortenGrace, stopPod } from './pod-stop.ts';
 import { runPod } from './pod-run.ts';
-import type { Decision } from '../../../base/sim/decision.ts';
-import { podSynced } from './decisions.ts';
 
 /** Requests a pass. It follows the pass in progress. A stop interrupts a pass that only waits. */
 export function requestSync(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {

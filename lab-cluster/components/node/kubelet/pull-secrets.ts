@@ -6,9 +6,9 @@ import { latinOfBase64 } from '../../../base/text/base64.ts';
 import { toText } from '../../../unix/bytes.ts';
 import { isOnRegistry, loginsIn, parsed, type RegistryLogin } from '../images/built/image-registry.ts';
 import { parseImageReference } from '../images/image-reference.ts';
+import type { SourceRead } from '../pod-records.ts';
 import type { PullRequest } from '../runtime/cri.ts';
 import type { Kubelet } from './kubelet-state.ts';
-import type { SourceRead } from '../pod-records.ts';
 import { addSource } from './object-reader.ts';
 
 const CREDENTIAL_KEYS = ['.dockerconfigjson', '.dockercfg'];

@@ -17,10 +17,10 @@ import { decodeText } from '../../../base/text/file-text.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
 import { writeJournal } from '../journal.ts';
 import { hexIdentifier } from '../runtime/identifier.ts';
+import { manifestRead } from './decisions.ts';
 import { type Kubelet, newWorker, type PodWorker } from './kubelet-state.ts';
 import { referencedResource } from './static-pod-references.ts';
 import { recordWatched } from './status-manager.ts';
-import { manifestRead } from './decisions.ts';
 
 const HASH = 'kubernetes.io/config.hash';
 const NO_EXECUTE = { operator: 'Exists', effect: 'NoExecute' } as const;

@@ -6,12 +6,12 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import type { PayloadFile } from '../../../unix/files/atomic-writer.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
+import type { SourceRead } from '../pod-records.ts';
 import { containerNamed, fieldText, resourceText } from './environment.ts';
 import { addSource, fileData, type ReadKind } from './object-reader.ts';
+import type { Lack } from './pass-facts.ts';
 import { podCredential, trustAnchors } from './volume-certificates.ts';
 import type { VolumeReaders } from './volume-readers.ts';
-import type { SourceRead } from '../pod-records.ts';
-import type { Lack } from './pass-facts.ts';
 
 export type Files = Map<Bytes, PayloadFile>;
 
@@ -167,9 +167,9 @@ function* addObject(
     const content = data.get(item.key);
     if (content !== undefined) files.set(toBytes(item.path), { content, mode: item.mode ?? mode });
     else if (!isOptional) {
-found.lack = { kind, name, key: item.key };
-return `${kind} references non-existent ${kind === 'secret' ? 'secret' : 'config'} key: ${item.key}`;
-}
+      found.lack = { kind, name, key: item.key };
+      return `${kind} references non-existent ${kind === 'secret' ? 'secret' : 'config'} key: ${item.key}`;
+    }
   }
   return undefined;
 }

@@ -5,8 +5,8 @@ import type { EventRecorder } from '../../client/event-recorder.ts';
 import type { Sim } from '../../../base/sim/sim.ts';
 import type { ObjectReader } from './object-reader.ts';
 import type { KubeletOptions } from './options.ts';
-import type { NodeResources } from './settings.ts';
 import type { Lack } from './pass-facts.ts';
+import type { NodeResources } from './settings.ts';
 
 export interface VolumeReaders {
   readonly sim: Sim;

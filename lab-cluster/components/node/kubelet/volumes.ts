@@ -13,6 +13,7 @@ import type { Client } from '../../client/client.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
+import { type MountRecord, recordInPod, type SourceRead } from '../pod-records.ts';
 import { EmptyDir, FilledVolume, hostFiles, podVolumes } from '../pod-volumes.ts';
 import { preparePath } from './host-path.ts';
 import { certificateStates } from './volume-certificates.ts';
@@ -22,7 +23,6 @@ import { nestedMountPoints } from './nested-mounts.ts';
 import { type PayloadSources, type TokenHolder, volumePayload } from './volume-payload.ts';
 import type { MountFailure, VolumeReaders } from './volume-readers.ts';
 import { awaitedVolumes } from './volumes-in-use.ts';
-import { type MountRecord, recordInPod, type SourceRead } from '../pod-records.ts';
 
 type TokenSource = NonNullable<VolumeProjection['serviceAccountToken']>;
 
@@ -30,7 +30,13 @@ type TokenSource = NonNullable<VolumeProjection['serviceAccountToken']>;
  * Tries to make all volumes, and returns those that failed. With `maxAgeUs` it updates them: objects that were read longer ago are read
  * again, and tokens stay. Simplified: no token is renewed.
  */
-export function* mountVolumes(ctx: Context, readers: VolumeReaders, pod: Pod, maxAgeUs?: number, onRead?: (volume: string, reads: readonly SourceRead[]) => void): Task<readonly MountFailure[]> {
+export function* mountVolumes(
+  ctx: Context,
+  readers: VolumeReaders,
+  pod: Pod,
+  maxAgeUs?: number,
+  onRead?: (volume: string, reads: readonly SourceRead[]) => void,
+): Task<readonly MountFailure[]> {
   const failures: MountFailure[] = [];
   for (const volume of usedVolumes(pod)) {
     if (volume.image !== undefined) {
@@ -45,14 +51,21 @@ export function* mountVolumes(ctx: Context, readers: VolumeReaders, pod: Pod, ma
         ? setUpFailure(volume.name, yield* mountVolume(ctx, readers, pod, volume, { maxAgeUs, found }))
         : yield* claimVolume(ctx, readers, pod, volume, claimName);
     if (failure !== undefined) failures.push({ ...failure, lack: found.lack });
-    if (maxAgeUs === undefined) recordMount(ctx, readers.sim, pod, volume, { result: failure ? 'failed' : 'mounted', sources: found.reads });
+    if (maxAgeUs === undefined)
+      recordMount(ctx, readers.sim, pod, volume, { result: failure ? 'failed' : 'mounted', sources: found.reads });
     onRead?.(volume.name, found.reads);
   }
   return failures;
 }
 
 /** Leaves out the token volume, which every pod has, unless it fails. */
-function recordMount(ctx: Context, sim: Sim, pod: Pod, { name }: Volume, { result, sources }: Pick<MountRecord, 'result' | 'sources'>): void {
+function recordMount(
+  ctx: Context,
+  sim: Sim,
+  pod: Pod,
+  { name }: Volume,
+  { result, sources }: Pick<MountRecord, 'result' | 'sources'>,
+): void {
   if (result !== 'failed' && name.startsWith('kube-api-access-')) return;
   recordInPod(sim, pod.metadata.uid, { kind: 'mount', name, atUs: sim.clock.nowUs, result, sources: sources?.slice(), cause: ctx.span });
 }

@@ -5,12 +5,14 @@ import { alongWith } from '../../../base/sim/further-causes.ts';
 import type { Context, Micros } from '../../../base/sim/sim.ts';
 import { ownOptions } from '../images/conditions/start-paths.ts';
 import type { ImageDefinition } from '../images/image-definition.ts';
+import { recordInPod } from '../pod-records.ts';
 import { freezeSubPaths } from '../pod-volumes.ts';
 import { builtImageProblem, plannedEntry, withImageSettings } from './built-entry.ts';
 import { definitionFor, endComponent, startComponent } from './component-process.ts';
 import { createSystem, openSystem, systemsOf } from './container-systems.ts';
 import type { ContainerConfig, ContainerResources, CriReply, CriSandbox } from './cri.ts';
 import { aboutUs, type Daemon, emit, endPodSpan, putContainer } from './daemon.ts';
+import { callFailed, containerCreated, containerExited, containerStarted, containerStopped } from './decisions.ts';
 import { hexIdentifier } from './identifier.ts';
 import { definitionOnNode, imageStatus } from './image-service.ts';
 import { mountImages } from './image-volumes.ts';
@@ -24,8 +26,6 @@ import { entryAfterStart, isOwnProgram } from './start/start-entry.ts';
 import { hasStartScript, runStartScript } from './start/start-script.ts';
 import { withoutInterpreter } from './start/missing-interpreter.ts';
 import type { MissingInterpreter } from '../../../unix/system/executable.ts';
-import { recordInPod } from '../pod-records.ts';
-import { callFailed, containerCreated, containerExited, containerStarted, containerStopped } from './decisions.ts';
 
 const SIGKILL_EXIT_CODE = 137;
 /** A first run longer than this counts as a server, whose end runs in the background. */

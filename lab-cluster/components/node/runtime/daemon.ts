@@ -1,5 +1,6 @@
 // The state of the running containerd process: event listeners and timers. It is lost when the process is killed.
 import type { HostPort } from '../../../api/core/pod/host-ports.ts';
+import type { Decision } from '../../../base/sim/decision.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Exchange, Sim, Timer } from '../../../base/sim/sim.ts';
 import type { Network } from '../../../unix/network.ts';
@@ -9,7 +10,6 @@ import type { CriEvent, CriImage, CriSandbox } from './cri.ts';
 import type { ImageCatalogue } from '../images/image-catalogue.ts';
 import type { ContainerRecord, ContainerTable } from './container-table.ts';
 import type { RuntimeProduct } from './products/product.ts';
-import type { Decision } from '../../../base/sim/decision.ts';
 
 /** The network plugin. The runtime calls it to add pods to the network. `podKey` is `namespace/name/uid`. */
 export interface Cni {

@@ -29,7 +29,11 @@ export const imagePulled = defineDecision<{ readonly image: string; readonly dow
       : { saw: `The registry has the image: ${(downloadedBytes / 1e6).toFixed(1)} MB`, wrote: `${image} to the node's disk` },
 });
 
-const REGISTRY_ANSWERS = { missing: 'has no such image', denied: 'gives no such image without credentials', unreachable: 'cannot be reached' };
+const REGISTRY_ANSWERS = {
+  missing: 'has no such image',
+  denied: 'gives no such image without credentials',
+  unreachable: 'cannot be reached',
+};
 
 export const pullFailed = defineDecision<{ readonly cause: keyof typeof REGISTRY_ANSWERS; readonly message: string }>({
   name: 'runtime.pull-failed',
@@ -83,7 +87,9 @@ export const commandEnded = defineDecision<
 >({
   name: 'runtime.command',
   outcome: (end) => ('exitCode' in end && end.exitCode === 0 ? 'acted' : 'failed'),
-  words: (end) => ({ saw: 'exitCode' in end ? `${end.command.join(' ') || 'The process'} ended with exit code ${end.exitCode}` : end.startError }),
+  words: (end) => ({
+    saw: 'exitCode' in end ? `${end.command.join(' ') || 'The process'} ended with exit code ${end.exitCode}` : end.startError,
+  }),
 });
 
 export const loginEnded = defineDecision<{ readonly command: string; readonly exitCode: number }>({

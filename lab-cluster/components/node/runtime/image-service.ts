@@ -11,10 +11,10 @@ import { type ImageReference, parseImageReference } from '../images/image-refere
 import { isOnPrivateRegistry } from '../images/registries.ts';
 import type { CriImage, CriReply, PullRequest } from './cri.ts';
 import { aboutUs, type Daemon } from './daemon.ts';
+import { imagePulled, pullFailed } from './decisions.ts';
 import { hexIdentifier } from './identifier.ts';
 import { shortImageName } from './products/image-names.ts';
 import type { RuntimeProduct } from './products/product.ts';
-import { imagePulled, pullFailed } from './decisions.ts';
 
 /** Simplified: every image has as many layers and records. */
 export const FLUSHES_OF_A_PULL = 20;

@@ -15,6 +15,7 @@ import { helm, kubectl } from '../commands/kubectl.ts';
 import { nodeCommands } from '../commands/node-commands.ts';
 import { hostFiles } from '../pod-volumes.ts';
 import { withTerminal } from './container-setup.ts';
+import { loginEnded } from './decisions.ts';
 import { commonPrograms, DEFAULT_PATH } from './image-files.ts';
 import { showProfiles } from './isolation/app-armor.ts';
 import { installNodeSystem } from './node-system.ts';
@@ -35,7 +36,6 @@ import { logMounts } from '../log-files.ts';
 import { systemdOf } from '../systemd/manager.ts';
 import type { FileHost } from '../../../unix/files/process-files.ts';
 import { DISK_BYTES, usedDiskBytes } from '../disk-use.ts';
-import { loginEnded } from './decisions.ts';
 
 /** These show AppArmor, which the /sys of a container lacks. */
 const NODE_SYS = ['/sys/kernel/security', '/sys/module'];

@@ -1,6 +1,7 @@
 // The configuration files of a node's container runtime, and what the runtime makes of them and of its flags when it starts.
 import type { Sim } from '../../../base/sim/sim.ts';
 import { toText } from '../../../unix/bytes.ts';
+import { daemonFailed } from '../decisions.ts';
 import { isAsInstalled, readHostFile } from '../host-reader.ts';
 import type { InstalledFiles } from '../installed-files.ts';
 import { printToJournal } from '../journal.ts';
@@ -8,7 +9,6 @@ import type { Launch } from '../systemd/launch.ts';
 import type { RuntimeProduct } from './products/product.ts';
 import { runtimeOf } from './products/registry.ts';
 import { loadTomlKeys } from './load-toml-keys.ts';
-import { daemonFailed } from '../decisions.ts';
 
 export const CRICTL_FILE = '/etc/crictl.yaml';
 

@@ -6,11 +6,11 @@ import { forgetComponents } from './component-process.ts';
 import { removeContainer, stopContainer } from './container-service.ts';
 import type { CriReply, CriSandbox, SandboxConfig } from './cri.ts';
 import { aboutUs, type Daemon, emit, endPodSpan, podKeyOf } from './daemon.ts';
+import { callFailed, sandboxMade } from './decisions.ts';
 import { hexIdentifier } from './identifier.ts';
 import { containersOf } from './container-table.ts';
 import { forgetPodProcesses } from './pod-processes.ts';
 import { memoryFailure } from './start-obstacles.ts';
-import { callFailed, sandboxMade } from './decisions.ts';
 
 export function runSandbox(
   daemon: Daemon,

@@ -10,9 +10,9 @@ import { Promised } from '../../../base/sim/task.ts';
 import type { CommandEnd, ProcessStreams } from './container-processes.ts';
 import type { CriReply, CriSandbox, CriSessionRequest } from './cri.ts';
 import type { Daemon } from './daemon.ts';
+import { commandEnded, connectionEnded } from './decisions.ts';
 import { hexIdentifier } from './identifier.ts';
 import { type SessionExchange, SessionStreams } from './session-streams.ts';
-import { commandEnded, connectionEnded } from './decisions.ts';
 
 const SIGKILL_EXIT_CODE = 137;
 /** Open connections of one client. Further ones are refused. */
@@ -117,10 +117,7 @@ function* connectPort(daemon: Daemon, sandbox: CriSandbox, port: number, session
   const { namespace, podName } = sandbox.config;
   const span: Context = sim.trace.start('runtime', session.ctx, { verb: 'connect', object: `pods/${namespace}/${podName}:${port}` });
   const isOpen = yield* processes.connect(sandbox, port, stream, span);
-  sim.trace.end(
-    span,
-    { ...connectionEnded({ port, wasOpen: isOpen }), uid: sandbox.config.podUid, code: isOpen ? 0 : 1 },
-  );
+  sim.trace.end(span, { ...connectionEnded({ port, wasOpen: isOpen }), uid: sandbox.config.podUid, code: isOpen ? 0 : 1 });
   if (!isOpen) return fail(session, stream, refusedText(sandbox, port));
   session.send({ type: 'end', stream: stream.number });
   session.remove(stream);

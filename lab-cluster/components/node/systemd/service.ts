@@ -1,5 +1,6 @@
 // One service of systemd: runs the commands of its unit, records how they end, and starts them again. Models src/core/service.c.
 import type { Context, Micros, Sim, Timer } from '../../../base/sim/sim.ts';
+import { daemonFailed, type StartProblem } from '../decisions.ts';
 import { hostReader } from '../host-reader.ts';
 import { addToJournal, INFORMATION, mainPids } from '../journal.ts';
 import { nextPid } from '../kernel/pids.ts';
@@ -7,7 +8,6 @@ import { expandCommand } from './command-line.ts';
 import { findProgram, folderErrorOf, type Launch, readEnvironment } from './launch.ts';
 import { type Unit, valueOf } from './unit-file.ts';
 import { parseDurationMs } from '../../../base/text/duration.ts';
-import { daemonFailed, type StartProblem } from '../decisions.ts';
 
 /** A program that is a process of the simulation, such as the kubelet. */
 export interface Daemon {

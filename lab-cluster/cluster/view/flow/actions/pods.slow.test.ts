@@ -38,12 +38,19 @@ testActions({
     says: ['has succeeded with exit code 0', 'crashed with exit code 3', 'has failed, because restartPolicy Never'],
   },
   'an OOM kill names the limit': {
-    action: apply(pod('hog', 'image: polinux/stress, command: [stress, --vm, "1", --vm-bytes, 250M], resources: {limits: {memory: 100Mi}}')),
+    action: apply(
+      pod('hog', 'image: polinux/stress, command: [stress, --vm, "1", --vm-bytes, 250M], resources: {limits: {memory: 100Mi}}'),
+    ),
     says: ['ran out of memory at its limit of 100Mi'],
     has: ['checked (Always), no download'],
   },
   'a liveness probe that fails later restarts the container': {
-    action: apply(pod('live', `${shell('touch /tmp/ok; sleep 30; rm /tmp/ok; sleep 600')}, livenessProbe: {exec: {command: [cat, /tmp/ok]}, periodSeconds: 5}`)),
+    action: apply(
+      pod(
+        'live',
+        `${shell('touch /tmp/ok; sleep 30; rm /tmp/ok; sleep 600')}, livenessProbe: {exec: {command: [cat, /tmp/ok]}, periodSeconds: 5}`,
+      ),
+    ),
     seconds: 100,
     says: [/stop container main, because its liveness probe failed 3 times in a row.*restart container main/s],
     has: ['cat /tmp/ok', 'SIGKILL after 30 s'],
@@ -53,18 +60,29 @@ testActions({
     says: ['its startup probe failed 5 times in a row'],
   },
   'a readiness probe changes readiness without a restart': {
-    action: apply(pod('app', `${shell('touch /ok; sleep 5; rm /ok; sleep 5; touch /ok; sleep 999')}, readinessProbe: {exec: {command: [cat, /ok]}, periodSeconds: 1}`)),
+    action: apply(
+      pod(
+        'app',
+        `${shell('touch /ok; sleep 5; rm /ok; sleep 5; touch /ok; sleep 999')}, readinessProbe: {exec: {command: [cat, /ok]}, periodSeconds: 1}`,
+      ),
+    ),
     says: [/not ready, because its readiness probe failed 3 times.*ready again/s],
     lacks: ['restart container'],
   },
-  'a missing Secret keeps a container from starting': { action: SECRET, says: ['could not start container main, because Secret creds does not exist'] },
+  'a missing Secret keeps a container from starting': {
+    action: SECRET,
+    says: ['could not start container main, because Secret creds does not exist'],
+  },
   'the missing Secret lets the pod start': {
     setup: SECRET,
     action: 'kubectl create secret generic creds --from-literal=A=hunter2',
     says: ['start pod app, because Secret creds now exists'],
     lacks: ['hunter2'],
   },
-  'a missing ConfigMap keeps a volume from being mounted': { action: app(MOUNT, VOLUME), says: [/mount volume c.*ConfigMap conf does not exist/] },
+  'a missing ConfigMap keeps a volume from being mounted': {
+    action: app(MOUNT, VOLUME),
+    says: [/mount volume c.*ConfigMap conf does not exist/],
+  },
   'the missing ConfigMap lets the kubelet mount the volume': {
     setup: app(MOUNT, VOLUME),
     action: CONF,
@@ -103,7 +121,10 @@ testActions({
     says: ['ran the preStop hook for 15 s'],
     has: ['Took: 15 s'],
   },
-  'a postStart hook has its time': { action: app('lifecycle: {postStart: {exec: {command: [sleep, "4"]}}}'), says: [/postStart hook.*4\.0 s/] },
+  'a postStart hook has its time': {
+    action: app('lifecycle: {postStart: {exec: {command: [sleep, "4"]}}}'),
+    says: [/postStart hook.*4\.0 s/],
+  },
   'runAsNonRoot and the pull policy Never are different refusals': {
     action: apply(pod('root', 'image: nginx, securityContext: {runAsNonRoot: true}'), pod('local', 'image: redis, imagePullPolicy: Never')),
     says: ['runAsNonRoot is set and the image runs as root', 'imagePullPolicy is Never'],
@@ -120,7 +141,13 @@ testActions({
     says: ['start ephemeral container debugger in pod app'],
   },
   'a pod that overfills its emptyDir is evicted': {
-    action: apply(pod('app', `${shell('head -c 90000 /dev/zero > /conf/big; sleep 999')}, ${MOUNT}`, 'volumes: [{name: c, emptyDir: {sizeLimit: 10Ki}}]')),
+    action: apply(
+      pod(
+        'app',
+        `${shell('head -c 90000 /dev/zero > /conf/big; sleep 999')}, ${MOUNT}`,
+        'volumes: [{name: c, emptyDir: {sizeLimit: 10Ki}}]',
+      ),
+    ),
     seconds: 40,
     says: ['evicted pod app, because it exceeded its limit for local storage'],
   },

@@ -31,7 +31,10 @@ export const configChange = definePodCard({
 
 function changedKeys(tree: SpanTree, write: Write): readonly string[] {
   const { before, after } = tree.versions<ConfigMap>(write);
-  const [old, next] = [{ ...before?.data, ...before?.binaryData }, { ...after?.data, ...after?.binaryData }];
+  const [old, next] = [
+    { ...before?.data, ...before?.binaryData },
+    { ...after?.data, ...after?.binaryData },
+  ];
   return distinct([...Object.keys(old), ...Object.keys(next)]).filter((key) => old[key] !== next[key]);
 }
 
@@ -64,7 +67,8 @@ function configActs(tree: SpanTree, write: Write, source: ConfigKeys, pod: Pod):
       : files.length > 0
         ? 'The kubelet refreshes mounted files at its periodic sync. The program must read them again itself.'
         : `A change to ${sourceTitle(source)} restarts no pod.`,
-    messages: typeof update === 'number' ? [{ span: serve.id, timeUs: atUs, kind: 'reply', from: actorOf(tree, serve), to: kubelet, labels }] : [],
+    messages:
+      typeof update === 'number' ? [{ span: serve.id, timeUs: atUs, kind: 'reply', from: actorOf(tree, serve), to: kubelet, labels }] : [],
     objects: [place.pod],
   });
   return [{ span: commit, topic: `${write.object} ${textOf('')}`, writes: [], atUs, place, describe }];
@@ -76,7 +80,9 @@ function fileUpdate(tree: SpanTree, { commit, verb }: Write, { kind, name }: Con
     sources.filter((each) => each.kind === kind && each.name === name).map(({ revision }) => ({ atUs, revision })),
   );
   if (!reads.some(({ atUs }) => atUs <= commit.endUs)) return undefined;
-  const update = reads.find(({ atUs, revision }) => atUs > commit.endUs && (verb === 'delete' ? revision === 0 : revision >= commit.revision));
+  const update = reads.find(
+    ({ atUs, revision }) => atUs > commit.endUs && (verb === 'delete' ? revision === 0 : revision >= commit.revision),
+  );
   const now = tree.source.objectAt<Pod>(`pods/${keyOf(pod)}`, tree.source.nowUs);
   return update?.atUs ?? (now?.metadata.uid === pod.metadata.uid && now.status.phase === 'Running' ? 'pending' : undefined);
 }
@@ -86,7 +92,8 @@ function effectText({ files, frozen, variables }: ConfigUses, update: ReturnType
   return [
     update !== undefined && (update === 'pending' ? `${subject} ${has} not changed yet.` : `${subject} changed after ${delay}.`),
     frozen.length > 0 && 'A file that is mounted with subPath gets no updates.',
-    variables.length > 0 && `The ${variables.length === 1 ? 'variable keeps its value' : 'variables keep their values'} until the pod restarts.`,
+    variables.length > 0 &&
+      `The ${variables.length === 1 ? 'variable keeps its value' : 'variables keep their values'} until the pod restarts.`,
   ]
     .filter(Boolean)
     .join(' ');

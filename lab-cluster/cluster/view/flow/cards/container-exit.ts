@@ -7,7 +7,18 @@ import { containerExited } from '../../../../components/node/runtime/decisions.t
 import type { SpanRow } from '../../picture-types.ts';
 import { subjectOf } from '../actors.ts';
 import { messageOf } from '../messages.ts';
-import { definePodCard, isAssumedAt, isFirstInPod, isPodSync, kubeletAndRuntime, passesOver, type PodAct, podAt, podOf, reportedUs } from '../pod-work.ts';
+import {
+  definePodCard,
+  isAssumedAt,
+  isFirstInPod,
+  isPodSync,
+  kubeletAndRuntime,
+  passesOver,
+  type PodAct,
+  podAt,
+  podOf,
+  reportedUs,
+} from '../pod-work.ts';
 import type { SpanTree } from '../span-tree.ts';
 import { cell, durationText, nameOf, say } from '../wording.ts';
 
@@ -69,5 +80,7 @@ function endWords({ exitCode, reason, wasStopped, memoryLimitBytes }: ExitRecord
     return [`ran out of memory${limit}`, 'The kernel killed it with SIGKILL. Its status says OOMKilled.'];
   }
   if (wasStopped) return [`was stopped, with exit code ${exitCode}`];
-  return exitCode === 0 ? ['ended with exit code 0', 'A container runs only as long as its main process.'] : [`crashed with exit code ${exitCode}`];
+  return exitCode === 0
+    ? ['ended with exit code 0', 'A container runs only as long as its main process.']
+    : [`crashed with exit code ${exitCode}`];
 }

@@ -7,7 +7,18 @@ import type { HookRecord, Restart, StartRecord } from '../../../../components/no
 import type { SpanRow } from '../../picture-types.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import { hookCell, startCells } from '../pod-evidence.ts';
-import { attemptsOf, definePodCard, hadRuntime, isFirstInPod, isPodSync, kubeletAndRuntime, kubeletSentence, type PodAct, reportedUs, sourceTitle } from '../pod-work.ts';
+import {
+  attemptsOf,
+  definePodCard,
+  hadRuntime,
+  isFirstInPod,
+  isPodSync,
+  kubeletAndRuntime,
+  kubeletSentence,
+  type PodAct,
+  reportedUs,
+  sourceTitle,
+} from '../pod-work.ts';
 import { probeActs } from '../probe-acts.ts';
 import type { SpanTree } from '../span-tree.ts';
 import { brief, cell, distinct, durationText, nameOf } from '../wording.ts';

@@ -13,7 +13,10 @@ export const podRejection = definePodCard({
       sentence: kubeletSentence(span, `rejected pod ${nameOf(span.object)} with the reason ${refusal.reason}`),
       evidence: { cells: [cell('Reason', brief(refusal.message.trim(), 140), 'failed')] },
       note: 'A rejected pod fails, and is never scheduled again.',
-      messages: [...watchBefore(tree, span), { ...messageOf(tree, writes[0]?.request ?? span, 'pod has failed', 'status'), isFailed: true }],
+      messages: [
+        ...watchBefore(tree, span),
+        { ...messageOf(tree, writes[0]?.request ?? span, 'pod has failed', 'status'), isFailed: true },
+      ],
       isFailed: true,
     });
     return [{ span, topic: refusal.reason, writes, deed: 'rejected', variant: refusal.message, describe }];

@@ -6,7 +6,19 @@ import type { SpanRow } from '../../picture-types.ts';
 import type { Acts } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import { startCells, suppliesText } from '../pod-evidence.ts';
-import { attemptsOf, definePodCard, hadRuntime, isPodSync, kubeletAndRuntime, kubeletSentence, passesOver, type PodAct, podAt, reportedUs, sourceTitle } from '../pod-work.ts';
+import {
+  attemptsOf,
+  definePodCard,
+  hadRuntime,
+  isPodSync,
+  kubeletAndRuntime,
+  kubeletSentence,
+  passesOver,
+  type PodAct,
+  podAt,
+  reportedUs,
+  sourceTitle,
+} from '../pod-work.ts';
 import type { SpanTree } from '../span-tree.ts';
 import { distinct, nameOf } from '../wording.ts';
 import { changeActs } from './pod-change.ts';
@@ -28,7 +40,9 @@ export const podStart = definePodCard({
 });
 
 export function startActs(tree: SpanTree, span: SpanRow): readonly PodAct[] {
-  const starts = attemptsOf(tree, span).filter((each) => each.kind === 'start').filter(({ attempt }) => attempt === 0);
+  const starts = attemptsOf(tree, span)
+    .filter((each) => each.kind === 'start')
+    .filter(({ attempt }) => attempt === 0);
   const [main, ...more] = starts.filter(({ role }) => role === 'main');
   const others = starts.filter(({ role }) => role !== 'main').map((start) => startAct(tree, span, [start]));
   return main ? [...others, startAct(tree, span, [main, ...more])] : others;

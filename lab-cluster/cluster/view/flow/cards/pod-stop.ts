@@ -7,7 +7,16 @@ import { containerStopped } from '../../../../components/node/runtime/decisions.
 import type { SpanRow } from '../../picture-types.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import { hookCell, secondsText, signalCell, slowestStop } from '../pod-evidence.ts';
-import { definePodCard, hadRuntime, isAssumedAt, isPodSync, kubeletAndRuntime, kubeletSentence, passesOver, type PodAct } from '../pod-work.ts';
+import {
+  definePodCard,
+  hadRuntime,
+  isAssumedAt,
+  isPodSync,
+  kubeletAndRuntime,
+  kubeletSentence,
+  passesOver,
+  type PodAct,
+} from '../pod-work.ts';
 import type { SpanTree } from '../span-tree.ts';
 import { brief, cell, durationText, nameOf, say } from '../wording.ts';
 
@@ -53,7 +62,9 @@ function finishAct(tree: SpanTree, span: SpanRow, { reported, restartPolicy, run
 
 function stopAct(tree: SpanTree, span: SpanRow, facts: StopFacts): PodAct {
   const { cause, eviction, graceMs, hasSidecars } = facts;
-  const removals = passesOver(tree, span).flatMap((pass) => (pass.verb === 'cleanup' ? tree.writes(pass) : [])).filter(({ verb }) => verb === 'delete');
+  const removals = passesOver(tree, span)
+    .flatMap((pass) => (pass.verb === 'cleanup' ? tree.writes(pass) : []))
+    .filter(({ verb }) => verb === 'delete');
   const stop = slowestStop(tree, span);
   const wasKilled = stop !== undefined && tree.facts(stop, containerStopped)?.wasKilled === true;
   const [hook] = (facts.hooks ?? []).filter((each) => each.hook === 'preStop').sort((one, other) => other.tookUs - one.tookUs);
@@ -67,16 +78,24 @@ function stopAct(tree: SpanTree, span: SpanRow, facts: StopFacts): PodAct {
     variant: `${stop && wasKilled} ${hasSidecars}`,
     describe() {
       const pod = `pod ${nameOf(span.object)}`;
-      const signals = stop ? [signalCell(tree, stop), cell('Took', durationText(span.endUs - span.startUs))] : [cell('Containers', 'none was running')];
+      const signals = stop
+        ? [signalCell(tree, stop), cell('Took', durationText(span.endUs - span.startUs))]
+        : [cell('Containers', 'none was running')];
       const removal = removals.slice(-1);
       const notes = [
         eviction && brief(eviction.message.trim(), 200),
-        hook ? 'The hook runs before SIGTERM, and counts against the grace period.' : isOverdue && 'Process 1 ignores SIGTERM unless it has a handler.',
+        hook
+          ? 'The hook runs before SIGTERM, and counts against the grace period.'
+          : isOverdue && 'Process 1 ignores SIGTERM unless it has a handler.',
         hasSidecars && 'Sidecars stop last, in reverse order.',
       ];
       return {
         actors: kubeletAndRuntime(span),
-        sentence: kubeletSentence(span, eviction ? `evicted ${pod}` : isOverdue ? hadRuntime(`stop ${pod} with SIGKILL`) : stopDeed(pod, hook), because),
+        sentence: kubeletSentence(
+          span,
+          eviction ? `evicted ${pod}` : isOverdue ? hadRuntime(`stop ${pod} with SIGKILL`) : stopDeed(pod, hook),
+          because,
+        ),
         evidence: { cells: [...(hook ? [hookCell(hook)] : []), ...signals, ...removal.map(() => cell('Pod object', 'removed'))] },
         note: notes.filter(Boolean).join(' '),
         messages: [

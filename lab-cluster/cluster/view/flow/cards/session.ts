@@ -4,7 +4,7 @@ import { defineCard } from '../card.ts';
 import { messageOf } from '../messages.ts';
 import { kubeletAndRuntime } from '../pod-work.ts';
 import { nameOf, say } from '../wording.ts';
-import { observedCells } from './observed.ts';
+import { decisionCells } from './observed.ts';
 
 const DEEDS: Readonly<Record<string, string>> = { exec: 'ran your command in', attach: 'attached you to', connect: 'connected you to' };
 
@@ -23,7 +23,7 @@ export const session = defineCard({
       ...(isFailed && { isFailed }),
       actors: [runtime, kubelet],
       sentence: say`${subjectOf(runtime)} ${isFailed ? failure : (DEEDS[span.verb] ?? '')} pod ${nameOf(pod)}.`,
-      evidence: { cells: observedCells(span, span.wrote) },
+      evidence: { cells: decisionCells(tree, span) },
       messages: [
         { ...call, span: span.cause, from: { part: 'api' }, to: kubelet },
         { ...call, ...(isFailed && { isFailed }) },

@@ -6,7 +6,20 @@ import type { SpanRow } from '../../picture-types.ts';
 import { subjectOf } from '../actors.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import { sandboxCells, secondsText } from '../pod-evidence.ts';
-import { attemptsOf, definePodCard, type Description, isFirstInPod, isPodSync, kubeletAndRuntime, kubeletSentence, passesOver, type PodAct, podAt, reportedUs, sourceTitle } from '../pod-work.ts';
+import {
+  attemptsOf,
+  definePodCard,
+  type Description,
+  isFirstInPod,
+  isPodSync,
+  kubeletAndRuntime,
+  kubeletSentence,
+  passesOver,
+  type PodAct,
+  podAt,
+  reportedUs,
+  sourceTitle,
+} from '../pod-work.ts';
 import type { SpanTree } from '../span-tree.ts';
 import { brief, cell, code, nameOf, say } from '../wording.ts';
 import { changeActs } from './pod-change.ts';
@@ -35,7 +48,9 @@ export const startFailure = definePodCard({
     const plan = isPodSync(span) ? tree.facts(span, podSynced)?.plan : undefined;
     if (plan === undefined) return undefined;
     const acts =
-      plan.kind === 'start' ? plan.attempts.flatMap((each) => (each.kind === 'failure' ? containerActs(tree, span, each) : [])) : podActs(tree, span, plan);
+      plan.kind === 'start'
+        ? plan.attempts.flatMap((each) => (each.kind === 'failure' ? containerActs(tree, span, each) : []))
+        : podActs(tree, span, plan);
     return acts.length > 0 ? [...startActs(tree, span), ...changeActs(tree, span), ...acts] : undefined;
   },
 });
@@ -64,13 +79,20 @@ function containerActs(tree: SpanTree, span: SpanRow, failure: StartFailure): re
   const { name, role, reason, image, backOff, refusedUser, lack } = failure;
   const pull = tree.children(span, 'runtime').find((call) => call.verb === 'pull' && call.code > 0 && call.object === image);
   if (isPullFailure(reason) && pull === undefined) return [];
-  const because = pull ? tree.words(pull).because : backOff ? loopText(backOff) : refusedUser ? REFUSED_USERS[refusedUser] : (lackText(lack) ?? REASONS[reason]);
+  const because = pull
+    ? tree.words(pull).because
+    : backOff
+      ? loopText(backOff)
+      : refusedUser
+        ? REFUSED_USERS[refusedUser]
+        : (lackText(lack) ?? REASONS[reason]);
   const topic = `${reason} ${pull ? image : role} ${because}`;
   if (!isFirstInPod(tree, span, `${topic} ${name}`) || isOvercome(tree, span, failure)) return [];
   const container = `${ROLE_NAMES[role]} ${name}`;
   const cells = [cell('Pod', nameOf(span.object)), cell('Reason', reason, 'failed')];
   if (backOff) {
-    const most = backOff.maxMs >= 120_000 && backOff.maxMs % 60_000 === 0 ? `${backOff.maxMs / 60_000} minutes` : secondsText(backOff.maxMs);
+    const most =
+      backOff.maxMs >= 120_000 && backOff.maxMs % 60_000 === 0 ? `${backOff.maxMs / 60_000} minutes` : secondsText(backOff.maxMs);
     const describe = (): Description => ({
       ...failedCall(tree, span, reason),
       sentence: kubeletSentence(span, 'now waits before each restart', `${container} ${because}`),
@@ -93,7 +115,9 @@ function containerActs(tree: SpanTree, span: SpanRow, failure: StartFailure): re
 }
 
 function isOvercome(tree: SpanTree, span: SpanRow, { name, backOff }: StartFailure): boolean {
-  const last = passesOver(tree, span).flatMap((pass) => attemptsOf(tree, pass)).findLast((each) => each.name === name);
+  const last = passesOver(tree, span)
+    .flatMap((pass) => attemptsOf(tree, pass))
+    .findLast((each) => each.name === name);
   return last?.kind === 'start' && (backOff === undefined || tree.source.nowUs - last.atUs > STABLE_US);
 }
 
@@ -118,7 +142,11 @@ function failedCall(tree: SpanTree, span: SpanRow, label: string): Pick<Descript
 }
 
 function loopText({ restart }: NonNullable<StartFailure['backOff']>): string {
-  return restart.cause === 'exit' ? `keeps ending with exit code ${restart.exitCode}` : restart.cause === 'probe' ? 'keeps failing its probe' : 'keeps ending';
+  return restart.cause === 'exit'
+    ? `keeps ending with exit code ${restart.exitCode}`
+    : restart.cause === 'probe'
+      ? 'keeps failing its probe'
+      : 'keeps ending';
 }
 
 function lackText(lack: StartFailure['lack']): string | undefined {

@@ -126,7 +126,11 @@ export class EvictionManager {
     if (victim === undefined || worker === undefined) return undefined;
     const { sim } = this.#kubelet;
     const cause = resource === 'ephemeral-storage' ? alongWith(ctx, lastChange(sim, 'changed disk', sim.machine.name)) : ctx;
-    return this.#evict(worker, { message: evictionMessage(victim, threshold, seen), resource, graceMs: this.#graceMs(threshold, worker.pod) }, cause);
+    return this.#evict(
+      worker,
+      { message: evictionMessage(victim, threshold, seen), resource, graceMs: this.#graceMs(threshold, worker.pod) },
+      cause,
+    );
   }
 
   /** Only a soft threshold leaves the pod time to end. */
@@ -145,7 +149,8 @@ export class EvictionManager {
     for (const [index, use] of useOfPods(machine, limited).entries()) {
       const worker = limited[index];
       const problem = worker && storageLimitProblem(use, (volume) => volumeBytes(machine, worker.uid, volume), this.#kubelet.release);
-      if (worker !== undefined && problem !== undefined && !isCritical(use.pod)) return this.#evict(worker, { message: problem, resource: undefined, graceMs: IMMEDIATE_MS }, ctx);
+      if (worker !== undefined && problem !== undefined && !isCritical(use.pod))
+        return this.#evict(worker, { message: problem, resource: undefined, graceMs: IMMEDIATE_MS }, ctx);
     }
     return undefined;
   }

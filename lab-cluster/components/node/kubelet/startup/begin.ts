@@ -7,6 +7,7 @@ import { gateNotes } from '../../../client/settings/feature-gates.ts';
 import { reportNotSimulated } from '../../../client/settings/not-simulated.ts';
 import { ApiConnection } from '../../api-connection.ts';
 import { logValue } from '../../component-configuration.ts';
+import { daemonFailed } from '../../decisions.ts';
 import { printToJournal, writeJournal } from '../../journal.ts';
 import { CONFIGURATION_FILE } from '../../pod-volumes.ts';
 import { pauseFlags } from '../../systemd/installed-units.ts';
@@ -17,7 +18,6 @@ import { CLIENT_CA_FILE, installedSettings } from './installed-configuration.ts'
 import { KUBECONFIG, kubeletMachine } from './kubelet-machine.ts';
 import { type KubeletMachine, planStart, type StartPlan } from './start-plan.ts';
 import { requestCertificate } from './tls-bootstrap.ts';
-import { daemonFailed } from '../../decisions.ts';
 
 export interface Begun {
   /** The given options, with what the flags and files say. */
