@@ -18,6 +18,8 @@ type Changed =
   | 'changed name'
   /** The UID of a pod whose programs have read a changed file, or got an answer that they lacked before. */
   | 'new input'
+  /** The UID of a pod whose latest write to a file came from a user's command. */
+  | 'written file'
   /** A container in which a user's command sent a signal. */
   | 'sent signal'
   /** The address of a pod that gets many connections. */

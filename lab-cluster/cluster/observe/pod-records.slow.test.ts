@@ -9,7 +9,7 @@ const PROBE = 'Probe: {exec: {command: ["false"]}, periodSeconds: 1}';
 function play(setup: string, action: string) {
   const { cluster } = playScenario({ setup, action }, sampleFiles());
   const { kernel } = cluster.parts;
-  const pass = [...kernel.trace.newestFirst()].find(({ kind, object }) => kind === 'sync' && object === 'pods/default/app');
+  const pass = [...kernel.trace.newestFirst()].findLast(({ kind, object }) => kind === 'sync' && object === 'pods/default/app');
   return { cluster, records: () => podRecords(kernel, pass?.end.uid ?? '') };
 }
 

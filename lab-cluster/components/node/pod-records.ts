@@ -82,20 +82,30 @@ export interface MountRecord extends Entry<'mount'> {
   readonly cause: SpanId;
 }
 
+/** The file system of the claim `name` has grown. */
+interface GrowthRecord extends Entry<'growth'> {
+  readonly capacity: string;
+  /** The version of the claim that asked for it. */
+  readonly revision: number;
+}
+
 interface BackOffRecord extends Entry<'back-off'> {
   /** For a pull, `name` is the image. */
   readonly before: 'restart' | 'pull';
   readonly delayMs: number;
 }
 
-export type PodRecord = StartRecord | ExitRecord | ProbeRecord | HookRecord | SignalRecord | MountRecord | BackOffRecord;
+export type PodRecord = StartRecord | ExitRecord | ProbeRecord | HookRecord | SignalRecord | MountRecord | GrowthRecord | BackOffRecord;
 
 /** A lane has the records of one kind and name. Each has its own limit, so that a crash loop leaves the init containers and mounts. */
-const MAX_IN_LANE = 10;
+const MAX_IN_LANE = 8;
 const MAX_IN_POD = 200;
 const MAX_DELETED_PODS = 50;
 /** No kubelet reports the deletion of pods on a lost node. */
 const MAX_PODS = 10_000;
+
+/** Within one instant. The runtime can record an exit before the kubelet has heard of the start. */
+const ORDER = { growth: 0, mount: 0, start: 1, probe: 2, hook: 2, signal: 3, exit: 4, 'back-off': 5 };
 
 type Place = Pick<Sim, 'surroundings'>;
 
@@ -109,7 +119,7 @@ export function podRecords(place: Place, uid: string): readonly PodRecord[] {
   return (
     bookOf(place)
       .pods.get(uid)
-      ?.toSorted((one, other) => one.atUs - other.atUs) ?? []
+      ?.toSorted((one, other) => one.atUs - other.atUs || ORDER[one.kind] - ORDER[other.kind]) ?? []
   );
 }
 

@@ -40,10 +40,10 @@ export function inputStep(tree: SpanTree, input: SpanRow): StepDraft {
     objects: input.object.startsWith('nodes/') ? [input.object] : [],
   };
   const session = tree.children(input, 'runtime').find(({ component }) => component === 'sshd');
-  return session ? { ...step, ...login(session) } : step;
+  return session ? { ...step, ...login(tree, session) } : step;
 }
 
-function login(session: SpanRow): Pick<StepDraft, 'sentence' | 'evidence' | 'isFailed'> {
+function login(tree: SpanTree, session: SpanRow): Pick<StepDraft, 'sentence' | 'evidence' | 'isFailed'> {
   const command = commandOf(tree, session);
   const isFailed = command !== undefined && session.code !== 0;
   const cells = command

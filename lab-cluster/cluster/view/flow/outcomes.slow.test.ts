@@ -22,7 +22,7 @@ function tell(scenario: FlowScenario): string {
 
 test('a pod whose init container keeps running is waiting, and is not red', () => {
   const text = tell({ action: apply(pod('web', 'nginx', init('sleep 600'))), seconds: 35 });
-  expect(text).toMatch(/start an init container of pod web.*\d\. Pod web is not ready yet.*init container wait is still running/s);
+  expect(text).toMatch(/start init container wait in pod web.*\d\. Pod web is not ready yet.*init container wait is still running/s);
 });
 
 test('a pod whose init container waits for a missing Service is red', () => {

@@ -87,7 +87,7 @@ export function isFirstInPod(tree: SpanTree, span: SpanRow, what: string): boole
 }
 
 /** Whether the simulation only assumes how the pods of a span's object behave. */
-export function isAssumedAt({ source }: SpanTree, { object, startUs }: SpanRow): boolean {
+export function isAssumedAt({ source }: SpanTree, { object, startUs }: Pick<SpanRow, 'object' | 'startUs'>): boolean {
   const stored = source.objectAt(object, startUs);
   return stored !== undefined && source.isAssumed(stored);
 }
@@ -100,7 +100,7 @@ export function kubeletAndRuntime({ host }: SpanRow): readonly [Actor, Actor] {
 }
 
 /** `The kubelet on node-1 …, because ….` */
-export function kubeletSentence({ host }: SpanRow, did: string | Phrase, because?: string | false): Phrase {
+export function kubeletSentence({ host }: Pick<SpanRow, 'host'>, did: string | Phrase, because?: string | false): Phrase {
   return say`${subjectOf({ part: 'kubelet', machine: host })} ${did}${because ? `, because ${because}` : ''}.`;
 }
 

@@ -6,6 +6,7 @@ import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
+import { recordInPod } from '../pod-records.ts';
 import { diskFiles } from '../pod-volumes.ts';
 import type { VolumeReaders } from './volume-readers.ts';
 
@@ -26,6 +27,8 @@ export function* growFileSystem(
   const next = { capacity: spec.capacity ?? {}, conditions: operationConditions(status), allocatedResourceStatuses: null };
   const written = yield* client.patch(ctx, persistentVolumeClaims, metadata.namespace, metadata.name, { status: next }, 'merge', 'status');
   if (!written.ok) return;
+  const [capacity = '', revision] = [next.capacity['storage'], Number(metadata.resourceVersion)];
+  recordInPod(sim, pod.metadata.uid, { kind: 'growth', name: metadata.name, atUs: sim.clock.nowUs, capacity, revision });
   const message = `MountVolume.NodeExpandVolume succeeded for volume ${JSON.stringify(name)} ${options.nodeName}`;
   for (const object of [pod, written.value]) recorder.event(ctx, object, 'Normal', 'FileSystemResizeSuccessful', message);
 }

@@ -213,6 +213,7 @@ export class ContainerUnix extends ContainerSystem {
     if ((access === 'look' && !this.#edits?.size) || this.current === undefined || path.startsWith('/dev/')) return;
     const { client } = this;
     if (access === 'change') {
+      if (client ?? this.#edits) recordChange(this.sim, 'written file', this.options.sandbox.config.podUid, client?.span);
       if (client === undefined) this.#edits?.delete(cleanPath(path));
       else if ((this.#edits ??= new Map()).size < MAX_EDITS) this.#edits.set(cleanPath(path), client.span);
     } else if (client === undefined) {

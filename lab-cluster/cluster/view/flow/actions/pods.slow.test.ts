@@ -151,6 +151,17 @@ testActions({
     seconds: 40,
     says: ['evicted pod app, because it exceeded its limit for local storage'],
   },
+  'a command that overfills an emptyDir leads to the eviction': {
+    setup: app(MOUNT, 'volumes: [{name: c, emptyDir: {sizeLimit: 10Ki}}]'),
+    action: `kubectl exec app -- sh -c 'head -c 90000 /dev/zero > /conf/big'`,
+    says: ['evicted pod app'],
+  },
+  'the kubelet grows the file system of an expanded claim': {
+    setup: DATABASE,
+    action: `kubectl patch pvc data-db-0 -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'`,
+    seconds: 100,
+    says: ['grew the file system of claim data-db-0 to 2Gi'],
+  },
   'a deleted pod of a StatefulSet comes back with its name and its claim': {
     setup: DATABASE,
     action: 'kubectl delete pod db-1',

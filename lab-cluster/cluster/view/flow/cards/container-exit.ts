@@ -58,7 +58,7 @@ function exitAct(tree: SpanTree, span: SpanRow, exit: ExitRecord, { noun, isExpe
     isMinor: isExpected,
     describe() {
       const [kubelet, runtime] = kubeletAndRuntime(span);
-      const isAssumed = isExpected && isAssumedAt(tree, { ...span, object: podOf(span) });
+      const isAssumed = isExpected && isAssumedAt(tree, { startUs: span.startUs, object: podOf(span) });
       const code = cell('Exit code', String(exitCode), failure ? 'failed' : isExpected && !isAssumed ? 'passed' : undefined);
       return {
         actors: [runtime, kubelet],

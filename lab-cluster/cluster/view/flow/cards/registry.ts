@@ -19,7 +19,7 @@ import { refusal } from './refusal.ts';
 import { preemption } from './preemption.ts';
 import { scheduling } from './scheduling.ts';
 import { session } from './session.ts';
-import { startFailure } from './start-failure.ts';
+import { pastStartFailure, startFailure } from './start-failure.ts';
 import { invalidManifest, mirrorPod, staticManifest } from './static-pod.ts';
 import { budgetStatus, quotaStatus } from './status-result.ts';
 import { nodeTaint, taintEviction } from './taints.ts';
@@ -28,6 +28,7 @@ import { unschedulable } from './unschedulable.ts';
 import { operatorWork } from './operator.ts';
 import { passingWait } from './passing-wait.ts';
 import { schedulerIdle } from './scheduler-idle.ts';
+import { volumeGrowth } from './volume-growth.ts';
 import { cronJob } from './workloads/cron-job.ts';
 import { daemonSet } from './workloads/daemon-set.ts';
 import { deployment } from './workloads/deployment.ts';
@@ -61,10 +62,12 @@ export const cards: readonly Card[] = [
   mirrorPod,
   podRejection,
   startFailure,
+  pastStartFailure,
   podStart,
   podStop,
   podChange,
   configChange,
+  volumeGrowth,
   containerExit,
   session,
   loadBalancer,

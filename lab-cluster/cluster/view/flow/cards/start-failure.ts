@@ -45,21 +45,29 @@ const REASONS: Readonly<Record<string, string>> = {
 export const startFailure = definePodCard({
   role: 'failure',
   find(span, tree) {
-    const plan = isPodSync(span) ? tree.facts(span, podSynced)?.plan : undefined;
-    if (plan === undefined) return undefined;
-    const acts =
-      plan.kind === 'start'
-        ? plan.attempts.flatMap((each) => (each.kind === 'failure' ? containerActs(tree, span, each) : []))
-        : podActs(tree, span, plan);
-    return acts.length > 0 ? [...startActs(tree, span), ...changeActs(tree, span), ...acts] : undefined;
+    const acts = failureActs(span, tree);
+    return acts && passesOver(tree, span).every(({ verb }) => verb !== 'stop') ? acts : undefined;
   },
 });
+
+/** The failure of a pod that has stopped since does not end the flow. */
+export const pastStartFailure = definePodCard({ find: failureActs });
+
+function failureActs(span: SpanRow, tree: SpanTree): readonly PodAct[] | undefined {
+  const plan = isPodSync(span) ? tree.facts(span, podSynced)?.plan : undefined;
+  if (plan === undefined) return undefined;
+  const acts =
+    plan.kind === 'start'
+      ? plan.attempts.flatMap((each) => (each.kind === 'failure' ? containerActs(tree, span, each) : []))
+      : podActs(tree, span, plan);
+  return acts.length > 0 ? [...startActs(tree, span), ...changeActs(tree, span), ...acts] : undefined;
+}
 
 function podActs(tree: SpanTree, span: SpanRow, plan: Plan): readonly PodAct[] {
   if (!('message' in plan) || (plan.kind === 'unmounted' && plan.failures < MIN_MOUNT_FAILURES)) return [];
   const name = plan.kind === 'unmounted' ? plan.volume : '';
   if (!isFirstInPod(tree, span, `${plan.kind} ${name}`)) return [];
-  const last = tree.facts(passesOver(tree, span).at(-1) ?? span, podSynced)?.plan;
+  const last = tree.facts(passesOver(tree, span).findLast(({ verb }) => verb === 'sync') ?? span, podSynced)?.plan;
   const pod = podAt(tree, span);
   const volume = pod?.spec.volumes?.find((each) => each.name === name);
   // Attaching a disk takes its time. The verdict tells whether it is stuck.
@@ -118,7 +126,8 @@ function isOvercome(tree: SpanTree, span: SpanRow, { name, backOff }: StartFailu
   const last = passesOver(tree, span)
     .flatMap((pass) => attemptsOf(tree, pass))
     .findLast((each) => each.name === name);
-  return last?.kind === 'start' && (backOff === undefined || tree.source.nowUs - last.atUs > STABLE_US);
+  const untilUs = passesOver(tree, span).find(({ verb }) => verb === 'stop')?.startUs ?? tree.source.nowUs;
+  return last?.kind === 'start' && (backOff === undefined || untilUs - last.atUs > STABLE_US);
 }
 
 function describePull(tree: SpanTree, span: SpanRow, pull: SpanRow): Description {

@@ -150,13 +150,18 @@ export class EvictionManager {
       const worker = limited[index];
       const problem = worker && storageLimitProblem(use, (volume) => volumeBytes(machine, worker.uid, volume), this.#kubelet.release);
       if (worker !== undefined && problem !== undefined && !isCritical(use.pod))
-        return this.#evict(worker, { message: problem, resource: undefined, graceMs: IMMEDIATE_MS }, ctx);
+        return this.#evict(
+          worker,
+          { message: problem, resource: undefined, graceMs: IMMEDIATE_MS },
+          alongWith(ctx, lastChange(this.#kubelet.sim, 'written file', worker.uid)),
+        );
     }
     return undefined;
   }
 
   #evict(worker: PodWorker, eviction: Eviction, cause: Context): PodWorker {
-    const ctx: Context = { ...cause, background: false };
+    // Without a command or a fault behind it, the eviction continues the pod's own history.
+    const ctx: Context = { ...(cause.causes ? cause : alongWith(cause, worker.wantedCtx.span)), background: false };
     this.#kubelet.recorder.event(ctx, worker.pod, 'Warning', 'Evicted', eviction.message);
     worker.evicted = eviction;
     this.#kubelet.sync(worker, ctx);
