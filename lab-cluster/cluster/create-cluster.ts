@@ -85,7 +85,12 @@ function assemble(options: ClusterOptions): Cluster {
   const hasPeers = machines.loadBalancer !== undefined || machines.isBare;
   const contest = hasPeers || options.standby === true ? 'rivals' : machines.etcd.length > 1 ? 'outages' : 'none';
   const addons = options.addons === false ? [] : preset.addons(release);
-  const packets: PacketLog = { listener: undefined, requests: new RequestLog(), walks: new NewestEntries(200) };
+  const packets: PacketLog = {
+    listener: undefined,
+    requests: new RequestLog(),
+    walks: new NewestEntries(200),
+    queries: new NewestEntries(200),
+  };
   const sources: NetworkSources = { kernel, machines, packets };
   setUpPki(sources, signing);
   const computerCalls = new ComputerCalls(kernel);

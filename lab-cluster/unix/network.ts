@@ -95,6 +95,21 @@ export interface ProxyChoice {
    * itself, for example with a redirect.
    */
   readonly backend?: string | { readonly rule: number; readonly index: number } | undefined;
+  readonly asked?: { readonly host: string; readonly path: string };
+  /** What the rule demands. Absent for a default backend. */
+  readonly match?:
+    | {
+        readonly path: string;
+        readonly method?: string | undefined;
+        readonly values?: readonly { readonly name: string; readonly value: string }[];
+      }
+    | undefined;
+  /** The path for the backend, after a rewrite. */
+  readonly sentPath?: string;
+  /** The backend's weight, if it shares the requests of its rule. */
+  readonly weight?: { readonly own: number; readonly total: number } | undefined;
+  /** A header or cookie has chosen between an Ingress and its canary. */
+  readonly isPinned?: boolean;
 }
 
 /** The programs that print rules: `iptables-save`, `ipvsadm -Ln`, `nft list ruleset`. */

@@ -7,7 +7,7 @@ import { CONNECTION_STREAM } from '../../api/shared/requests/session.ts';
 import { awaitingReply, watchReplies, withoutConnection } from '../../components/network/client-reply.ts';
 import { siteAt } from '../../components/network/internet/sites.ts';
 import { sendRecorded } from '../../components/network/packet-spans.ts';
-import type { PacketWalk } from '../../components/network/packet-walk-types.ts';
+import type { PacketWalk, PacketTarget } from '../../components/network/packet-walk-types.ts';
 import { RequestWatch } from '../../components/network/request-watch.ts';
 import { type Delivery, routePacket } from '../../components/network/walk.ts';
 import { joinStreams } from '../../components/node/runtime/pod-ports.ts';
@@ -20,6 +20,7 @@ import { clusterNetwork, type NetworkSources, reportPacket, reportReply } from '
 import { openSessionAt } from './kubectl-process.ts';
 import type { StoreObserver } from '../observe/observe-store.ts';
 import type { SessionHandlers } from './session-handlers.ts';
+import { targetText } from '../../components/network/walk-words.ts';
 
 /** Where a program connects to. */
 export interface Visit {
@@ -45,12 +46,12 @@ const ADDRESS = 'laptop:services';
 
 /** For the list of waiting inputs. */
 export function describeVisit(visit: AnyVisit): string {
-  return `a request to ${targetOf(visit)} from A program on this computer`;
+  return `a request to ${targetText(targetOf(visit))} from A program on this computer`;
 }
 
 /** The `object` of its input in the trace. */
 export function objectOfVisit(visit: AnyVisit): string {
-  return 'service' in visit ? `services/${visit.service}` : targetOf(visit);
+  return 'service' in visit ? `services/${visit.service}` : targetOf(visit).name;
 }
 
 /** Adds the Service that has this address or node port, if there is one. */
@@ -66,8 +67,8 @@ export function withService(store: StoreObserver, visit: AnyVisit): AnyVisit {
   return visit;
 }
 
-function targetOf(visit: AnyVisit): string {
-  return 'service' in visit ? `Service ${visit.service}` : `${visit.to.address}:${visit.to.port}`;
+function targetOf(visit: AnyVisit): PacketTarget {
+  return 'service' in visit ? { kind: 'Service', name: visit.service } : { kind: 'host', name: `${visit.to.address}:${visit.to.port}` };
 }
 
 export function openVisit(sim: Sim, ctx: Context, visit: AnyVisit, handlers: SessionHandlers): Stream {
@@ -84,9 +85,10 @@ function* connect(sim: Sim, sources: NetworkSources, exchange: SessionExchange):
   const visit = exchange.request as AnyVisit;
   const { to } = visit;
   if (siteAt(to.address) !== undefined) return yield* visitSite(sim, sources, exchange, to);
-  const title = `Request to ${targetOf(visit)} from ${to.from ?? 'this computer'}`;
+  const target = targetOf(visit);
+  const title = `Request to ${targetText(target)} from ${to.from ?? 'this computer'}`;
   const from = to.from === undefined ? ({ kind: 'internet' } as const) : ({ kind: 'node', node: to.from } as const);
-  const request = { title, from, to: to.address, via: to.via, port: to.port, protocol: 'tcp' } as const;
+  const request = { title, target, from, to: to.address, via: to.via, port: to.port, protocol: 'tcp' } as const;
   const network = clusterNetwork(sources);
   const { walk, delivery } = routePacket(network, request, sim.rng);
   const sent = yield* sendRecorded(

@@ -17,7 +17,10 @@ interface FlowOptions {
 export function flowOf(cluster: Cluster, root: SpanId, { everyMessage, file, hasEnded }: FlowOptions = {}): Flow {
   const { packets, kernel } = cluster.parts;
   const walk = [...packets.walks.newestFirst()].find(({ span }) => span === root || kernel.trace.get(span)?.cause === root);
-  const ofPacket = walk && kernel.trace.get(walk.span)?.kind === 'packet' ? completeWalk(cluster, walk).flow : undefined;
+  const ofPacket =
+    walk && (kernel.trace.get(walk.span)?.kind === 'packet' || (walk.span === root && walk.lookup))
+      ? completeWalk(cluster, walk).flow
+      : undefined;
   const flow = ofPacket ?? actionFlow(flowSource(cluster), root, { file: file ?? cluster.sentFile(root), everyMessage, hasEnded });
   return { ...flow, title: cluster.parts.ownWork.titleOf(root) ?? flow.title };
 }

@@ -40,7 +40,13 @@ export function justLostWalk(cluster: Cluster): CompleteWalk | undefined {
   if (lost?.request.result?.endUs !== cluster.nowUs) return undefined;
   const { status } = lost.request.result;
   const reply = { result: 'failed', text: status === '' ? 'sent no answer' : `answered ${status}` } as const;
-  const walk = { ...lost.walk, title: `Request to Service ${lost.request.service}`, ...(lost.walk.outcome === 'answered' && { reply }) };
+  const target = { kind: 'Service', name: lost.request.service } as const;
+  const walk = {
+    ...lost.walk,
+    target,
+    title: `Request to Service ${lost.request.service}`,
+    ...(lost.walk.outcome === 'answered' && { reply }),
+  };
   // An ending pod has given up its address, but its object still names it.
   const ending = cluster.parts.store.listAt<Pod>('pods').find((pod) => lost.request.endpoint.startsWith(`${pod.status?.podIP}:`));
   return withRequest(cluster, walk, { ...lost.request, pod: lost.request.pod || (ending === undefined ? '' : keyOf(ending)) });
@@ -69,5 +75,5 @@ function withRequest(cluster: Cluster, walk: PacketWalk, request: LoggedRequest)
     ...(walk.reply?.result === 'failed' && lost !== undefined && { reply: { ...walk.reply, behind: endOf(lost) } }),
     ...(assumed.texts.length > 0 && { assumed }),
   };
-  return { ...complete, flow: packetFlow(flowSource(cluster), complete, request) };
+  return { ...complete, flow: packetFlow(flowSource(cluster), complete, request, ends.backendOf(request)) };
 }

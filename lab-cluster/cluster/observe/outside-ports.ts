@@ -8,6 +8,7 @@ import type { PacketSender } from '../../components/network/walk-types.ts';
 import type { PacketOrder } from '../../components/network/packet-walk-types.ts';
 import type { ClusterParts } from '../cluster-types.ts';
 import type { Visit } from '../inputs/visits.ts';
+import { endingIn } from '../../components/network/walk-notes.ts';
 
 type Parts = Pick<ClusterParts, 'store' | 'machines'>;
 
@@ -15,8 +16,8 @@ export function planOrder(parts: Parts, sent: PacketOrder): Planned {
   const [plural, key] = sent.service === undefined ? ['pods', sent.toPod ?? ''] : ['services', sent.service];
   const object = parts.store.objectAt(`${plural}/${key}`);
   if (object === undefined) {
-    const verdict = `${plural} "${key}" not found`;
-    return { ok: false, walk: { span: 0, title: `Request to ${key}`, outcome: 'unroutable', verdict, hops: [], namedBy: [] } };
+    const facts = { target: { kind: 'host', name: key }, ...endingIn({ type: 'noTarget', plural, key }) } as const;
+    return { ok: false, walk: { span: 0, title: `Request to ${key}`, outcome: 'unroutable', ...facts, hops: [], namedBy: [] } };
   }
   const options = { from: senderOf(parts, sent), ...(sent.port === undefined ? {} : { port: sent.port }) };
   return plural === 'pods'

@@ -1,7 +1,6 @@
 // Builds the inspector's explanation of a step, an object or a component.
 import type { Catalog } from '../../api/catalog.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
-import type { Chain } from '../../base/sim/netfilter.ts';
 import type { SpanId } from '../../base/sim/sim.ts';
 import { downComponentOf } from './down-component.ts';
 import { actorTitle, objectTitle, parseObject } from './titles.ts';
@@ -19,6 +18,7 @@ import { assumedTexts } from './verdict-rows.ts';
 import type { WhySource } from './why/question.ts';
 import { type Why, whyOf } from './why/why.ts';
 import { hasFinding } from './why/why-types.ts';
+import type { ServiceChange } from '../../components/node/kube-proxy/decisions.ts';
 
 /** The data for explanations: the trace, and the stored objects with their history. */
 export interface ExplainSource {
@@ -183,11 +183,11 @@ function plainObject(object: string, catalog: Catalog): string {
   return [plural, namespace, name].filter((part) => part !== '').join('/');
 }
 
-/** The span of a sync has the chain before and after it (components/node/kube-proxy/sync-texts.ts). */
+/** The span of a sync has the chain before and after it (components/node/kube-proxy/decisions.ts). */
 function chainOf(detail: unknown): Explanation['chain'] {
   if (typeof detail !== 'object' || detail === null || !('kind' in detail) || detail.kind !== 'service-chain') return undefined;
-  const { service, before, after } = detail as unknown as { service: string; before?: Chain; after?: Chain };
-  return changedChainTable(service, before, after);
+  const { service, before, after, scheduler } = detail as ServiceChange;
+  return changedChainTable(service, before, after, scheduler);
 }
 
 /** A `serve` span has the stages of the request in the API server (components/apiserver/handler.ts). */

@@ -106,7 +106,7 @@ export function collectionTitle(object: string, catalog = builtInCatalog): strin
   const { plural, namespace } = targetOf(object, catalog);
   const kind = catalog.kindOfCollection(plural);
   const scope = namespace === '' ? (kind?.namespaced ? ' in all namespaces' : '') : ` in namespace ${namespace}`;
-  return `${kind?.group === 'metrics.k8s.io' ? 'the metrics of ' : ''}${kind?.plural ?? plural}${scope}`;
+  return `${kind?.plural ?? plural}${scope}`;
 }
 
 /** `Pod web-x2kqp`, or `Pod in default` for an object without a name yet. Custom objects need the catalog of their cluster. */

@@ -7,7 +7,7 @@ import type { Machine } from '../../base/sim/machine.ts';
 import { isOut } from '../../base/sim/outages.ts';
 import { idlePortAt, isListeningAt, isLoopbackOnlyAt } from '../../unix/sockets/machine-sockets.ts';
 import type { NewestEntries } from '../newest-entries.ts';
-import type { PacketWalk } from '../../components/network/packet-walk-types.ts';
+import type { PacketWalk, UserQuery } from '../../components/network/packet-walk-types.ts';
 import type { RequestLog } from '../../components/network/request-log.ts';
 import { instanceName, type Machines } from './machines.ts';
 import { forwardsPackets } from '../../components/node/kernel/linux.ts';
@@ -27,6 +27,7 @@ export interface PacketLog {
   readonly requests: RequestLog;
   /** The user's newest packets, for replays. */
   readonly walks: NewestEntries<PacketWalk>;
+  readonly queries: NewestEntries<UserQuery>;
 }
 
 export function reportPacket(log: PacketLog, walk: PacketWalk): void {

@@ -37,6 +37,7 @@ export function podNetwork(
     causes: new TrafficCauses(sim, config.podUid, startOfServer),
     requests: sources.packets.requests,
     onClientPacket: (walk) => reportPacket(sources.packets, walk),
+    onClientQuery: (query) => sources.packets.queries.push(query),
     onClientReply: (walk) => reportReply(sources.packets, walk),
     cause: () => {
       const container = containersOf(containerTable(sim.machine), id).at(-1);

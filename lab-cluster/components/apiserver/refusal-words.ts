@@ -21,7 +21,8 @@ export function refusalFact({ status, mismatch }: Refusal, { denied, objection, 
   const [{ reason, field, message } = { message: '' }] = causes;
   if (reason === 'DisruptionBudget') return message;
   if (reason === 'FieldManagerConflict') return `another manager owns the field ${field}`;
-  if (status.reason === 'Invalid' && field) return `the field ${field} is ${reason === 'FieldValueRequired' ? 'required' : 'invalid'}`;
+  if (status.reason === 'Invalid' && field && field !== 'patch')
+    return `the field ${field} is ${reason === 'FieldValueRequired' ? 'required' : 'invalid'}`;
   return undefined;
 }
 
@@ -34,10 +35,10 @@ export function isImmutable({ message }: StatusCause): boolean {
 export function plainMessage({ message = '' }: Pick<Status, 'message'>): string {
   return message
     .replace(/^Internal error occurred: /, '')
-    .replace(/^[\w.]+ (?:"[^"]*" )?is (?:invalid|forbidden): /, '')
+    .replace(/^[\w.]* (?:"[^"]*" )?is (?:invalid|forbidden): /, '')
     .replace(/^(\w*[Pp]olicy '[^']*') with binding '[^']*' denied request: (?:expression '.*' resulted in error: )?/s, '$1: ')
     .replace(/failed to call webhook: (?:Post "[^"]*": )?| in API group "[^"]*"/, '')
-    .replace(/(Invalid value: )\{.{60,}?\}(?=: [a-z`])/g, '$1{…}')
+    .replace(/(Invalid value: )\{(?:(?!\}: ).){60,}\}(?=: )/g, '$1{…}')
     .replace(/ \((?:pod or )?containers? [^)]*\)/g, '')
     .replace(/\n.*/s, '');
 }

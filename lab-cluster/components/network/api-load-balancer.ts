@@ -2,8 +2,9 @@
 // If none is healthy it uses all that answer, as the load balancers of providers do. So clients see the errors of etcd.
 import type { ApiRequest, ApiResponse } from '../../api/shared/requests/request.ts';
 import type { Machine } from '../../base/sim/machine.ts';
-import type { Context, Exchange, Sim, Stream, Task } from '../../base/sim/sim.ts';
+import type { Context, Exchange, Sim, Stream, Task, NetFault } from '../../base/sim/sim.ts';
 import { sleep } from '../../base/sim/task.ts';
+import { backendChecked } from './decisions.ts';
 
 /** The name of its process. */
 export const LOAD_BALANCER = 'api-load-balancer';
@@ -133,7 +134,7 @@ class LoadBalancer {
       const isDown = backend.failures >= FAILURES_UNTIL_DOWN;
       if (isReady ? !backend.isHealthy : isDown && backend.isHealthy) {
         backend.isHealthy = isReady;
-        this.#noteChange(backend, answer.ok ? `/readyz answered ${answer.value.code}` : `/readyz gave no answer (${answer.fault})`);
+        this.#noteChange(backend, answer.ok ? answer.value.code : answer.fault);
       }
       if (isDown && this.#hasBetter(backend)) this.#disconnect(backend);
       else forgetIdleClients(backend);
@@ -156,11 +157,10 @@ class LoadBalancer {
     backend.clients.clear();
   }
 
-  #noteChange({ process, isHealthy }: Backend, saw: string): void {
+  #noteChange({ process, isHealthy }: Backend, answer: number | NetFault): void {
     const { trace } = this.#sim;
     const span = trace.start('sync', trace.endOf(process) ?? this.#routine, { verb: 'check', object: process });
-    const did = isHealthy ? `sends connections to ${process}, because it is ready` : `took ${process} out, because it failed its checks`;
-    trace.end(span, { did, saw });
+    trace.end(span, backendChecked({ process, isHealthy, answer }));
   }
 }
 

@@ -2,6 +2,7 @@
 import type { Connection } from '../../unix/network.ts';
 import type { Bytes } from '../../unix/open-file.ts';
 import type { PacketWalk, Reply } from './packet-walk-types.ts';
+import { withText } from './walk-notes.ts';
 
 export const REQUEST_LINE = /^[A-Z]+ \S+ HTTP\//;
 export const STATUS_LINE = /^HTTP\/[\d.]+ ([1-5]\d\d)( [ -~]{1,40})?/;
@@ -45,7 +46,7 @@ export function watchReplies(connection: Connection, walk: PacketWalk, nowUs: ()
       if (bytes === '') return end({ result: 'failed', text: 'closed the connection without an answer' });
       const [line, code, reason = ''] = STATUS_LINE.exec(bytes) ?? [];
       if (line === undefined) return end({ result: 'received', text: 'answered' });
-      end({ result: Number(code) >= 400 ? 'failed' : 'received', text: `answered ${code}${reason}` }, true);
+      end({ result: Number(code) >= 400 ? 'failed' : 'received', text: `answered ${code}${reason}`, status: `${code}${reason}` }, true);
     },
     onEnd() {
       // A client that asks nothing only tests the port.
@@ -60,12 +61,9 @@ export function watchReplies(connection: Connection, walk: PacketWalk, nowUs: ()
 function withReply(walk: PacketWalk, reply: Reply): PacketWalk {
   const server = walk.hops.findLast(({ direction }) => direction === 'out');
   const name = server === undefined ? 'The server' : server.place.includes('/') ? `Pod ${server.place} on ${server.node}` : server.title;
-  const hops = walk.hops.map((hop, index) =>
-    hop === server
-      ? { ...hop, text: hop.text.replace(/^answers on/, 'accepts the connection on') }
-      : index === walk.hops.length - 1
-        ? { ...hop, text: hop.text.replace(/^gets the answer from/, 'gets packets back from') }
-        : hop,
-  );
+  const hops = walk.hops.map((hop) => {
+    if (hop.act?.type === 'answers') return withText({ ...hop, act: { ...hop.act, onlyAccepts: true } });
+    return hop.act?.type === 'arrives' ? withText({ ...hop, act: { ...hop.act, what: 'packets' } }) : hop;
+  });
   return { ...walk, hops: reply.result === 'failed' ? hops : walk.hops, reply, verdict: `${name} ${reply.text}.` };
 }

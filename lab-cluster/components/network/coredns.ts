@@ -13,7 +13,7 @@ import { readFlags } from '../client/settings/read-flags.ts';
 import { readCorefile } from './corefile.ts';
 import { coreDnsFlags, loopingZone, notSimulatedIn } from './corefile-rules.ts';
 import type { ServerBlock } from './corefile-types.ts';
-import { CLUSTER_DOMAIN, type DnsAnswer } from './dns.ts';
+import { CLUSTER_DOMAIN } from './dns.ts';
 import { answerWith, type OwnAnswer, serverFor } from './dns-plugins.ts';
 import { type DnsQuery, type DnsResponse, isOutsideName, type WholeZone } from './dns-records.ts';
 import { nameServersOf, queryAddress } from './name-servers.ts';
@@ -82,7 +82,7 @@ export function startCoreDns(sim: Sim, transport: Transport, host: CoreDnsHost):
     resolve: (name) => {
       reload();
       const query = { name, type: 'A' };
-      return addressesIn(name, finish(query, ownAnswer(query)));
+      return finish(query, ownAnswer(query));
     },
   });
   sim.net.listen(queryAddress(address), (exchange) => {
@@ -158,13 +158,6 @@ function balanced(response: DnsResponse, rng: Rng): DnsResponse {
 /** Models the plugin log. Simplified: sizes and times are not measured. */
 function logLine({ name, type, client = '127.0.0.1' }: DnsQuery, { code }: DnsResponse): string {
   return `[INFO] ${client}:53000 - 1 "${type} IN ${name.replace(/\.?$/, '.')} udp 64 false 512" ${code} qr,aa,rd 128 0.0001s`;
-}
-
-function addressesIn(name: string, { code, records }: DnsResponse): DnsAnswer {
-  const addresses = records.filter(({ type }) => type === 'A').map(({ data }) => data);
-  const alias = records.find(({ type }) => type === 'CNAME');
-  if (addresses.length > 0 || alias === undefined) return code === 'NOERROR' ? { code, name, addresses } : { code: 'NXDOMAIN', name };
-  return { code: 'CNAME', name, target: alias.data.replace(/\.$/, '') };
 }
 
 /** The objects from which names are resolved. */

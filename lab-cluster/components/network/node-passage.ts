@@ -11,12 +11,13 @@ import type { Rng } from '../../base/sim/sim.ts';
 import { chainTable } from './chain-table.ts';
 import { gatewayOf, podCidrOf, podNetworkOf } from './cni.ts';
 import { CLUSTER_RANGE, masqueradeRules } from './masquerade.ts';
-import { POLICY_SLOT } from './policy/policy-rules.ts';
+import { POLICY_SLOT, isolations } from './policy/policy-rules.ts';
 import { mappedDestination } from './port-map.ts';
 import { recentSenders } from './recent-senders.ts';
 import { describeRule } from './rule-words.ts';
 import type { WalkNotes } from './walk-notes.ts';
 import type { ClusterNetwork } from './walk-types.ts';
+import type { HopAct, WalkEnd } from './walk-words.ts';
 
 /** The packet before and after a node. Connection tracking needs both to route the reply. */
 export type NodePassage = {
@@ -29,7 +30,7 @@ type Route =
   | { readonly to: 'host' }
   | { readonly to: 'pod'; readonly outgoing: string }
   | { readonly to: 'node' | 'internet'; readonly machine: Machine; readonly outgoing: string }
-  | { readonly to: 'nowhere'; readonly why: string };
+  | { readonly to: 'nowhere'; readonly why: WalkEnd };
 
 /** What a whole walk has in common. */
 export interface Passing {
@@ -77,7 +78,7 @@ export function passNode({ network, rng, notes }: Passing, at: Machine, before: 
   // The bridge passes a packet between two of its pods without routing it.
   const isBridged = route.to === 'pod' && routed.destination === before.destination && podNetworkOf(at).has(before.source);
   if (!isOwn && !isBridged && route.to !== 'host' && network.forwards?.(at) === false) {
-    notes.end('dropped', `${at.name} drops the packet without a reply: net.ipv4.ip_forward is 0 there.`);
+    notes.end('dropped', { type: 'noForwarding', node: at.name });
     return { at, before, packet: routed, next: 'ended' };
   }
   const filtered = filter(routed, route.to === 'host');
@@ -94,15 +95,15 @@ export function passNode({ network, rng, notes }: Passing, at: Machine, before: 
   if (route.to === 'pod') return { at, before, packet: proxied, next: 'delivered' };
   const { packet } = run(masqueradeRules(at), 'nat', 'POSTROUTING', proxied, route.outgoing);
   if (route.to === 'internet') {
-    const text = `${packet.destination} is outside the cluster: sent to the router`;
-    notes.hop(at.name, at.name, 'default route', text, packet, { assignedBy: 'the machines’ network' });
+    const act: HopAct = { type: 'leaves', address: packet.destination };
+    notes.hop(at.name, at.name, 'default route', act, packet, { assignedBy: 'the machines’ network' });
     return { at, before, packet, next: 'internet', machine: route.machine };
   }
   const range = podCidrOf(route.machine);
-  const text = isInRange(packet.destination, range)
-    ? `${range} is the range of ${route.machine.name}: the overlay carries it there, inside a VXLAN packet from ${at.address} to ${route.machine.address}`
-    : `sent to ${route.machine.name} at ${route.machine.address}`;
-  notes.hop(at.name, at.name, `route to ${route.machine.name}`, text, packet, { assignedBy: 'kube-controller-manager (node IPAM)' });
+  const act: HopAct = isInRange(packet.destination, range)
+    ? { type: 'overlay', range, node: route.machine.name, from: at.address, address: route.machine.address }
+    : { type: 'toNode', node: route.machine.name, address: route.machine.address };
+  notes.hop(at.name, at.name, `route to ${route.machine.name}`, act, packet, { assignedBy: 'kube-controller-manager (node IPAM)' });
   notes.name(range, `range of pods on ${route.machine.name}`, 'kube-controller-manager (node IPAM)');
   return { at, before, packet, next: 'other-node', machine: route.machine };
 }
@@ -117,8 +118,8 @@ function forwardHostPort(at: Machine, packet: Packet, notes: WalkNotes): Packet 
   // The pod's reply to 127.0.0.1 or to its own address would never leave it.
   const isMasked = packet.source.startsWith('127.') || packet.source === mapped.destination;
   const next = { ...packet, ...mapped, source: isMasked ? gatewayOf(at) : packet.source };
-  const text = `forwards host port ${packet.destinationPort} to ${mapped.destination}:${mapped.destinationPort}`;
-  notes.hop(at.name, at.name, 'host port', text, next, { assignedBy: `CNI on ${at.name}` });
+  const act: HopAct = { type: 'hostPort', hostPort: packet.destinationPort, address: mapped.destination, port: mapped.destinationPort };
+  notes.hop(at.name, at.name, 'host port', act, next, { assignedBy: `CNI on ${at.name}` });
   return next;
 }
 
@@ -126,19 +127,24 @@ function forwardHostPort(at: Machine, packet: Packet, notes: WalkNotes): Packet 
 function balance(at: Machine, virtual: VirtualServer, packet: Packet, nowUs: number, notes: WalkNotes): Packet | undefined {
   const server = chooseServer(at, virtual, packet.source, nowUs);
   if (server === undefined) {
-    notes.end('refused', `${at.name} refuses the connection: ${virtual.service} has no endpoints that this node may use.`);
+    notes.end('refused', { type: 'noRealServer', node: at.name, service: virtual.service });
     return undefined;
   }
   const next = { ...packet, destination: server.address, destinationPort: server.port };
   const chosen = `${server.address}:${server.port}`;
   const share = 1 / virtual.servers.length;
-  const choice = virtual.scheduler === 'rr' ? 'the next' : `by the scheduler ${virtual.scheduler} one`;
-  const among = virtual.servers.length === 1 ? 'the only endpoint' : `${choice} of ${virtual.servers.length} endpoints`;
-  const text = `forwards to ${chosen}, ${among} of Service ${virtual.service}`;
-  notes.hop(at.name, at.name, 'IPVS', text, next, { rule: virtualText(virtual), assignedBy: 'CNI, published in the EndpointSlice' });
+  const act: HopAct = {
+    type: 'ipvs',
+    endpoint: chosen,
+    count: virtual.servers.length,
+    scheduler: virtual.scheduler,
+    service: virtual.service,
+  };
+  notes.hop(at.name, at.name, 'IPVS', act, next, { rule: virtualText(virtual), assignedBy: 'CNI, published in the EndpointSlice' });
   notes.choice({
     service: virtual.service.split(':')[0] ?? '',
     chain: 'IPVS',
+    scheduler: virtual.scheduler,
     rows: virtual.servers.map(({ address, port }) => {
       const endpoint = `${address}:${port}`;
       return { endpoint, probability: share, share, chosen: endpoint === chosen };
@@ -152,7 +158,7 @@ function routeOf(network: ClusterNetwork, at: Machine, destination: string): Rou
   // Simplified: pods from a subnet of the plugin's own share the node's bridge, and replies find them. Other nodes have no route to them.
   if (podNetworkOf(at).has(destination)) return { to: 'pod', outgoing: gatewayOf(at) };
   if (isInRange(destination, podCidrOf(at))) {
-    return { to: 'nowhere', why: `No pod on ${at.name} has ${destination} any more: the rules are older than the pods.` };
+    return { to: 'nowhere', why: { type: 'staleRule', node: at.name, address: destination } };
   }
   const { machines, internet } = network;
   const machine = machines.find(
@@ -161,7 +167,7 @@ function routeOf(network: ClusterNetwork, at: Machine, destination: string): Rou
   if (machine !== undefined) return { to: 'node', machine, outgoing: at.address };
   const isOutside = !isInRange(destination, CLUSTER_RANGE) && !destination.startsWith('127.');
   if (internet !== undefined && isOutside) return { to: 'internet', machine: internet, outgoing: at.address };
-  return { to: 'nowhere', why: `${at.name} has no rule and no route for ${destination}.` };
+  return { to: 'nowhere', why: { type: 'noRule', node: at.name, address: destination } };
 }
 
 /** REJECT answers the sender at once; DROP sends no reply. */
@@ -169,21 +175,13 @@ function endByRule(at: Machine, { verdict, tried, packet }: TableVerdict, notes:
   const last = tried.at(-1);
   // A rule without a comment was reached through one that says why.
   const reason = tried.findLast((each) => each.matched && wordsOf(each) !== '');
-  const comment = reason === undefined ? 'no Service has this port' : wordsOf(reason);
-  if (last?.chain.startsWith('KUBE-POD') === true) {
-    const { protocol, source, destination, destinationPort } = packet;
-    const what = `${protocol.toUpperCase()} from ${source} to ${destination}:${destinationPort}`;
-    const side = last.chain.startsWith('KUBE-PODIN') ? 'ingress' : 'egress';
-    const policyDrop = {
-      side,
-      podIP: side === 'ingress' ? destination : source,
-      protocol: protocol.toUpperCase(),
-      port: destinationPort,
-    } as const;
-    return notes.end('dropped', `${at.name} dropped ${what}: ${comment}.`, { policyDrop });
-  }
-  if (verdict === 'reject') notes.end('refused', `${at.name} refuses the connection: ${comment}.`);
-  else notes.end('dropped', `${at.name} drops the packet without a reply: ${comment}.`);
+  const comment = reason && wordsOf(reason);
+  const isolation = last && isolations.get(last.rule);
+  const { protocol, source, destination: address, destinationPort: port } = packet;
+  const isRefused = verdict === 'reject';
+  if (isolation)
+    notes.end('dropped', { type: 'policy', ...isolation, node: at.name, protocol, source, address, port, comment: comment ?? '' });
+  else notes.end(isRefused ? 'refused' : 'dropped', { type: 'rule', node: at.name, isRefused, comment });
 }
 
 function wordsOf({ verdict, rule }: TriedRule): string {
@@ -198,7 +196,7 @@ function noteRules(at: Machine, ruleset: Ruleset, entering: Packet, { packet, tr
     if (words === undefined) return;
     // Only the last matching rule of a table changes addresses.
     const leaving = index === matched.length - 1 ? packet : entering;
-    notes.hop(at.name, at.name, each.chain, words.text, leaving, { rule: textOf(ruleset, each), assignedBy: words.assignedBy });
+    notes.hop(at.name, at.name, each.chain, words.act, leaving, { rule: textOf(ruleset, each), assignedBy: words.assignedBy });
     if (words.named !== undefined) notes.name(entering.destination, words.named.what, words.named.by);
     if (words.isChoice) noteChoice(ruleset, each, tried, notes);
     if (each.rule.target?.kind === 'masquerade') nameMasquerade(at, packet.source, notes);

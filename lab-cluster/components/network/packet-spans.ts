@@ -3,6 +3,7 @@ import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import { sleep } from '../../base/sim/task.ts';
 import type { PacketHop, PacketWalk, PolicyDrop } from './packet-walk-types.ts';
 import { DNS_PORT } from './name-servers.ts';
+import { packetPassed, packetSent, type Passage } from './decisions.ts';
 
 /** Time between two places, in ms. Simplified: it is constant and does not depend on the size of the data. */
 const INTERNET_MS = 12;
@@ -51,15 +52,12 @@ export function* sendRecorded(sim: Sim, cause: Context, walk: PacketWalk): Task<
       object: first.destination,
     });
     yield* sleep(sim, isServer(first) ? SERVER_MS : KERNEL_MS, cause.background);
-    placeSim.trace.end(span, {
-      did: didText(group, groups[index + 1]?.[0], walk),
-      saw: `${first.source} → ${first.destination}`,
-      decided: group.map(({ title, text }) => `${title}: ${text}`).join('; '),
-    });
+    const { source, destination } = first;
+    const hops = group.flatMap(({ title, act }) => (act ? { title, act } : []));
+    placeSim.trace.end(span, packetPassed({ passage: passageOf(group, groups[index + 1]?.[0], walk), source, destination, hops }));
     previous = span;
   }
-  const request = walk.title.replace(/^R/, 'r').replace(/ from .*$/, '');
-  lane.trace.end(root, { did: `sent a ${request}`, decided: walk.verdict, detail: endsOf(walk) });
+  lane.trace.end(root, { ...packetSent({ outcome: walk.outcome, target: walk.target, end: walk.end }), detail: endsOf(walk) });
   return { ...walk, span: root.span };
 }
 
@@ -90,20 +88,19 @@ function endsOf({ sent, outcome, hops, policyDrop }: PacketWalk): PacketEnds {
   };
 }
 
-/** What one place did with the packet, for `did` of its span. */
-function didText(group: readonly PacketHop[], next: PacketHop | undefined, { chain, hops, outcome }: PacketWalk): string {
+/** What one place did with the packet. */
+function passageOf(group: readonly PacketHop[], next: PacketHop | undefined, { chain, hops, outcome }: PacketWalk): Passage {
   const [first] = group;
-  if (first === undefined) return '';
-  if (first.direction === 'back') return next === undefined ? '' : `passes the answer on to the ${laneOf(next)}`;
-  if (first.place === 'coredns') return `answers the lookup: ${first.text}`;
-  if (isServer(first)) return outcome === 'answered' ? 'answers the request' : first.text;
+  if (first === undefined) return { type: 'arrives' };
+  if (first.direction === 'back') return next === undefined ? { type: 'arrives' } : { type: 'returns', to: laneOf(next) };
+  if (first.place === 'coredns') return { type: 'lookup' };
+  if (isServer(first)) return { type: outcome === 'answered' ? 'answers' : 'ends' };
   // The sender may be a pod too, so only later hops count.
   const server = hops.slice(hops.indexOf(first)).findLast((hop) => hop.direction === 'out' && isServer(hop));
   if (server !== undefined && chain !== undefined && group.some(({ title }) => title === chain.chain)) {
-    const among = chain.rows.length === 1 ? 'the only ready pod' : `one of ${chain.rows.length} ready pods`;
-    return `picks ${server.place}, ${among} of Service ${chain.service}`;
+    return { type: 'picks', pod: server.place, count: chain.rows.length, service: chain.service };
   }
-  return next === undefined ? first.text : `passes the packet on to ${next.node === '' ? `the ${next.place}` : next.node}`;
+  return next === undefined ? { type: 'ends' } : { type: 'forwards', node: next.node, place: next.place };
 }
 
 function wayMs(from: PacketHop, to: PacketHop): number {

@@ -1,10 +1,13 @@
 // The way of a packet through the cluster. Plain data, because the worker sends it to the cluster view.
 import type { SpanId } from '../../base/sim/sim.ts';
+import type { Allowance, HopAct, WalkEnd } from './walk-words.ts';
 
 /** The rows of one KUBE-SVC chain, in the order in which the kernel tries them. */
 export interface ChainTable {
   readonly service: string;
   readonly chain: string;
+  /** Set for IPVS, which has a scheduler instead of a chain. */
+  readonly scheduler?: string;
   readonly rows: readonly {
     readonly endpoint: string;
     readonly probability: number;
@@ -23,7 +26,8 @@ export interface PacketHop {
   readonly node: string;
   /** Short title: chain, device or process. */
   readonly title: string;
-  /** One sentence: what happened here. */
+  readonly act?: HopAct;
+  /** The words of `act`, for the views. */
   readonly text: string;
   /** iptables rule that matched, in iptables-save form, or empty. */
   readonly rule: string;
@@ -39,6 +43,9 @@ export interface PacketWalk {
   readonly title: string;
   readonly outcome: 'answered' | 'refused' | 'dropped' | 'unroutable';
   readonly policyDrop?: PolicyDrop;
+  readonly target?: PacketTarget | undefined;
+  readonly lookup?: DnsLookup | undefined;
+  readonly end?: WalkEnd | undefined;
   /** One sentence about the outcome. */
   readonly verdict: string;
   readonly hops: readonly PacketHop[];
@@ -57,6 +64,8 @@ export interface Reply {
   readonly result: 'pending' | 'received' | 'failed';
   /** What the server did, to follow its name: `answered 502 Bad Gateway`. */
   readonly text: string;
+  /** `200 OK`, of an HTTP answer. */
+  readonly status?: string;
   /** Where a request ended that the server itself sent meanwhile, if that failed. A sentence. */
   readonly behind?: string;
 }
@@ -80,4 +89,41 @@ export interface PolicyDrop {
   readonly podIP: string;
   readonly protocol: string;
   readonly port: number;
+}
+
+export interface PacketTarget {
+  readonly kind: 'Service' | 'pod' | 'host';
+  /** `namespace/name`, a host name, or `address:port`. */
+  readonly name: string;
+  readonly isDatagram?: true;
+}
+
+/** One DNS query with its result. */
+export interface AskedName {
+  readonly name: string;
+  readonly code: 'NOERROR' | 'NXDOMAIN' | 'SERVFAIL' | 'REFUSED' | 'timeout';
+  readonly answers: readonly string[];
+  /** The target of a CNAME record. */
+  readonly alias: string | undefined;
+  /** `address:port` */
+  readonly server: string;
+  /** Why the query reached no server. */
+  readonly loss: WalkEnd | undefined;
+  readonly allowance: Allowance | undefined;
+}
+
+/** The queries for one name: one for each search domain, until one had an answer. */
+export interface DnsLookup {
+  /** As the client wrote it. Undefined if the program sent its own queries, as nslookup does. */
+  readonly asked: string | undefined;
+  /** `namespace/name` */
+  readonly pod: string | undefined;
+  readonly timeUs: number;
+  readonly queries: readonly AskedName[];
+}
+
+/** A query of a command that the user runs in a pod. `span` is the command's. */
+export interface UserQuery extends Pick<DnsLookup, 'pod' | 'timeUs'> {
+  readonly span: SpanId;
+  readonly query: AskedName;
 }

@@ -19,7 +19,7 @@ import type {
 import type { Attempt, Bytes, Errno } from '../../unix/open-file.ts';
 import { awaken, socketsAt } from '../../unix/sockets/machine-sockets.ts';
 import type { NetworkNamespace } from '../../unix/sockets/network-namespace.ts';
-import type { PacketWalk } from './packet-walk-types.ts';
+import type { PacketWalk, AskedName, DnsLookup, PacketTarget, UserQuery } from './packet-walk-types.ts';
 import { awaitingReply, watchReplies, withoutConnection } from './client-reply.ts';
 import { gatewayOf, podNetworkOf } from './cni.ts';
 import { CLUSTER_DOMAIN } from './dns.ts';
@@ -35,6 +35,9 @@ import { ROUTER_ADDRESS } from './router.ts';
 import { routePacket } from './walk.ts';
 import type { ClusterNetwork, PacketSender } from './walk-types.ts';
 import { machineLayout } from './machine-layout.ts';
+import { askedName } from './dns-lookup.ts';
+import { endingIn } from './walk-notes.ts';
+import { targetText } from './walk-words.ts';
 
 export interface PodNetworkOptions {
   /** A process of the pod's machine. */
@@ -53,6 +56,8 @@ export interface PodNetworkOptions {
   readonly onClientPacket?: (walk: PacketWalk) => void;
   /** Called with that path again when the command has got its answer, or none. */
   readonly onClientReply?: (walk: PacketWalk) => void;
+  /** Called with each DNS query of a user's command. */
+  readonly onClientQuery?: (query: UserQuery) => void;
   /** Absent for a process of the machine itself, whose probes and calls are no traffic of an application. */
   readonly requests?: RequestLog;
   readonly causes?: TrafficCauses;
@@ -60,6 +65,7 @@ export interface PodNetworkOptions {
   readonly showSockets?: (opened: readonly SocketFacts[]) => readonly SocketFacts[];
 }
 
+const MAX_QUERIES = 16;
 const FIRST_NODE_PORT = 30_000;
 const SERVICE_RANGE = '10.96.0.0/16';
 
@@ -75,6 +81,9 @@ export class PodNetwork implements Network {
   readonly #options: PodNetworkOptions;
   /** The last name that was resolved, to say in the trace what an address means. */
   #resolved: { readonly address: Bytes; readonly name: Bytes; readonly asked?: Bytes } = { address: '', name: '' };
+  /** The newest queries of users' commands that belong to no finished lookup. */
+  #queries: readonly UserQuery[] = [];
+  #lookup: DnsLookup | undefined;
 
   constructor(options: PodNetworkOptions) {
     this.#options = options;
@@ -107,14 +116,16 @@ export class PodNetwork implements Network {
     const cause = this.#cause;
     const causes = type === 'A' && this.#options.client?.() === undefined ? this.#options.causes : undefined;
     causes?.asks(name);
+    const isClients = this.#options.client?.() !== undefined;
     const query: DnsQuery = { name, type, client: this.#options.address };
     const way = { title: 'DNS query', from: this.#sender, to: server, port: DNS_PORT, protocol: 'udp' } as const;
     const { walk, delivery } = routePacket(this.#options.cluster(), way, sim.rng);
     const address = delivery && queryAddress(delivery.packet.destination);
     const reply = address === undefined ? undefined : yield* sim.net.call<DnsResponse>(address, query, cause, DNS_MS);
+    if (isClients && type !== 'AAAA') this.#noteQuery(cause, askedName(name, walk, reply?.ok ? reply.value : undefined));
     if (reply?.ok !== true) {
       if (delivery === undefined)
-        yield* sendRecorded(sim, cause, { ...walk, verdict: `The DNS query for ${name} got no answer. ${walk.verdict}` });
+        yield* sendRecorded(sim, cause, { ...walk, ...endingIn({ ...(walk.end ?? { type: 'lost' }), query: { name } }) });
       const isRefused = walk.outcome === 'refused' || reply?.fault === 'refused';
       if (!isRefused && reply?.fault !== 'timeout') yield* sleep(sim, DNS_MS, cause.background);
       return { code: 'timeout', records: [] };
@@ -123,6 +134,21 @@ export class PodNetwork implements Network {
     if (found !== undefined) causes?.resolved(name);
     if (found !== undefined) this.#resolved = { address: found, name };
     return reply.value;
+  }
+
+  #noteQuery({ span }: Context, query: AskedName): void {
+    const { pod, sim, onClientQuery } = this.#options;
+    const noted = { span, pod, timeUs: sim.clock.nowUs, query };
+    this.#queries = [...this.#queries.filter((each) => each.span === span && each.query.name !== query.name), noted].slice(-MAX_QUERIES);
+    onClientQuery?.(noted);
+  }
+
+  #finishLookup(host: Bytes): DnsLookup | undefined {
+    const asked = host.toLowerCase().replace(/\.$/, '');
+    const own = this.#queries.filter(({ query }) => `${query.name}.`.startsWith(`${asked}.`));
+    this.#queries = [];
+    const last = own.at(-1);
+    return last && { asked, pod: last.pod, timeUs: last.timeUs, queries: own.map(({ query }) => query) };
   }
 
   *connect(address: Bytes, port: number, protocol: Protocol = 'tcp', purpose: Purpose = {}): Task<Attempt<Connection>> {
@@ -143,11 +169,13 @@ export class PodNetwork implements Network {
       if (opened.ok || !isNodes || port < FIRST_NODE_PORT) return opened;
       refused = opened;
     }
-    const title = `Request to ${this.#describe(address, port)} from ${pod === undefined ? sim.machine.name : `pod ${pod}`}`;
+    const target = this.#targetAt(address, port);
+    const lookup = isClients && this.#lookup?.queries.at(-1)?.answers.includes(address) ? this.#lookup : undefined;
+    const title = `Request to ${targetText(target)} from ${pod === undefined ? sim.machine.name : `pod ${pod}`}`;
     const route = (): ReturnType<typeof routePacket> =>
-      routePacket(this.#options.cluster(), { title, from, to: address, port, protocol: 'tcp' }, sim.rng);
+      routePacket(this.#options.cluster(), { title, target, from, to: address, port, protocol: 'tcp' }, sim.rng);
     const watch = this.#watch(this.#hostOf(address), purpose);
-    const send = (way: PacketWalk): Task<PacketWalk> => (isSteady ? sendQuietly(sim, way) : sendRecorded(sim, cause, way));
+    const send = (way: PacketWalk): Task<PacketWalk> => (isSteady ? sendQuietly(sim, way) : sendRecorded(sim, cause, { ...way, lookup }));
     if (!isClients) this.#options.causes?.asks(to);
     let { walk, delivery } = route();
     let sent = yield* send(walk);
@@ -193,18 +221,20 @@ export class PodNetwork implements Network {
   }
 
   onResolved(asked: Bytes, address: Bytes): void {
+    if (this.#options.client?.() !== undefined) this.#lookup = this.#finishLookup(asked);
     if (this.#resolved.address === address) this.#resolved = { ...this.#resolved, asked };
   }
 
   onUnresolved(host: Bytes, why: 'unknown' | 'try-again', purpose: Purpose): void {
     const { pod, onClientReply } = this.#options;
-    const verdict = why === 'unknown' ? `The name ${host} does not resolve.` : `No DNS server answered the query for ${host}.`;
+    const { end, verdict } = endingIn({ type: why === 'unknown' ? 'unknownName' : 'noNameServer', name: host });
     const watch = this.#watch(host, purpose);
     const isClients = this.#originOf(purpose) === 'user';
     const span = isClients ? this.#cause.span : 0;
     watch?.unresolved(why === 'unknown' ? 'unknown host' : 'DNS timed out', verdict, span);
-    if (isClients)
-      onClientReply?.({ span, title: `Request to ${host} from pod ${pod}`, outcome: 'unroutable', verdict, hops: [], namedBy: [] });
+    if (!isClients) return;
+    const heading = { title: `Request to ${host} from pod ${pod}`, target: { kind: 'host', name: host } } as const;
+    onClientReply?.({ span, ...heading, lookup: this.#finishLookup(host), outcome: 'unroutable', end, verdict, hops: [], namedBy: [] });
   }
 
   #watch(host: Bytes, purpose: Purpose): RequestWatch | undefined {
@@ -233,10 +263,11 @@ export class PodNetwork implements Network {
     const to = `${address}:${port}`;
     if (this.#staysInside(address, port, 'udp')) return own.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
     const isClients = client?.() !== undefined;
-    const title = `Datagram to ${this.#describe(address, port)} from pod ${pod}`;
+    const target = { ...this.#targetAt(address, port), isDatagram: true } as const;
+    const title = `Datagram to ${targetText(target)} from pod ${pod}`;
     const { walk, delivery } = routePacket(
       this.#options.cluster(),
-      { title, from: this.#sender, to: address, port, protocol: 'udp' },
+      { title, target, from: this.#sender, to: address, port, protocol: 'udp' },
       sim.rng,
     );
     const sent = yield* sendRecorded(sim, this.#cause, walk);
@@ -283,9 +314,11 @@ export class PodNetwork implements Network {
     return this.#options.client?.() ?? this.#options.cause();
   }
 
-  #describe(address: Bytes, port: number): string {
+  #targetAt(address: Bytes, port: number): PacketTarget {
     const [service, namespace, ...rest] = this.#hostOf(address).split('.');
-    return rest.join('.') === `svc.${CLUSTER_DOMAIN}` ? `Service ${namespace}/${service}` : `${address}:${port}`;
+    return rest.join('.') === `svc.${CLUSTER_DOMAIN}`
+      ? { kind: 'Service', name: `${namespace}/${service}` }
+      : { kind: 'host', name: `${address}:${port}` };
   }
 
   /** Waits as long as Linux until it reports the error. */

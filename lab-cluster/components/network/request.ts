@@ -9,6 +9,8 @@ import type { PacketWalk } from './packet-walk-types.ts';
 import { CLUSTER_DOMAIN } from './dns.ts';
 import { INTERNET_CLIENT } from './walk.ts';
 import type { PacketRequest, PacketSender } from './walk-types.ts';
+import type { WalkEnd } from './walk-words.ts';
+import { endingIn } from './walk-notes.ts';
 
 export interface RequestOptions {
   /** One of the Service's ports. Default: its first port. */
@@ -22,35 +24,37 @@ export interface RequestOptions {
 /** The request, or, when a client could not send it, a walk without hops that gives the reason. */
 export type Planned = { readonly ok: true; readonly request: PacketRequest } | { readonly ok: false; readonly walk: PacketWalk };
 
+type Heading = Pick<PacketRequest, 'title' | 'target'>;
+
 const internet: PacketSender = { kind: 'internet' };
 
 export function planRequest(service: Service, { port: wanted, from = internet, nodeAddresses }: RequestOptions): Planned {
   const key = keyOf(service);
   const ports = service.spec.ports ?? [];
   const port = wanted === undefined ? ports[0] : ports.find((each) => each.port === wanted);
-  const title = `Request to Service ${key} from ${senderText(from)}`;
-  if (port === undefined) return cannot(title, `Service ${key} has no port${wanted === undefined ? '' : ` ${wanted}`}.`);
+  const heading: Heading = { title: `Request to Service ${key} from ${senderText(from)}`, target: { kind: 'Service', name: key } };
+  if (port === undefined) return cannot(heading, { type: 'noPort', service: key, port: wanted });
   const protocol = (port.protocol ?? 'TCP').toLowerCase() as Protocol;
-  if (from.kind === 'internet') return fromInternet(service, port, { title, protocol, nodeAddresses });
+  if (from.kind === 'internet') return fromInternet(service, port, { heading, protocol, nodeAddresses });
   if (from.kind === 'pod') {
     const to = `${service.metadata.name}.${service.metadata.namespace}.svc.${CLUSTER_DOMAIN}`;
-    return { ok: true, request: { title, from, to, port: podPort(service, port), protocol } };
+    return { ok: true, request: { ...heading, from, to, port: podPort(service, port), protocol } };
   }
   const { clusterIP = 'None' } = service.spec;
   // Programs of a node ask its own DNS server, which does not know the names of Services.
-  if (clusterIP === 'None') return cannot(title, `Service ${key} has no cluster IP, and a node does not use the cluster's DNS.`);
-  return { ok: true, request: { title, from, to: clusterIP, port: port.port, protocol } };
+  if (clusterIP === 'None') return cannot(heading, { type: 'noClusterIp', service: key });
+  return { ok: true, request: { ...heading, from, to: clusterIP, port: port.port, protocol } };
 }
 
 /** A request to the address of a pod. Default port: the first one that its containers declare, otherwise 80. */
 export function planPodRequest(pod: Pod, { port, from = internet }: Omit<RequestOptions, 'nodeAddresses'>): Planned {
   const key = keyOf(pod);
-  const title = `Request to pod ${key} from ${senderText(from)}`;
+  const heading: Heading = { title: `Request to pod ${key} from ${senderText(from)}`, target: { kind: 'pod', name: key } };
   const to = pod.status.podIP;
-  if (to === undefined || isPodTerminal(pod)) return cannot(title, `Pod ${key} has no address: its containers do not run.`);
+  if (to === undefined || isPodTerminal(pod)) return cannot(heading, { type: 'notRunning', pod: key });
   const [declared] = pod.spec.containers.flatMap(({ ports = [] }) => ports);
   const protocol = (port === undefined ? (declared?.protocol ?? 'TCP') : 'TCP').toLowerCase() as Protocol;
-  return { ok: true, request: { title, from, to, port: port ?? declared?.containerPort ?? 80, protocol } };
+  return { ok: true, request: { ...heading, from, to, port: port ?? declared?.containerPort ?? 80, protocol } };
 }
 
 function senderText(from: PacketSender): string {
@@ -66,27 +70,27 @@ function podPort(service: Service, port: ServicePort): number {
 function fromInternet(
   service: Service,
   port: ServicePort,
-  known: { readonly title: string; readonly protocol: Protocol; readonly nodeAddresses: readonly string[] },
+  known: { readonly heading: Heading; readonly protocol: Protocol; readonly nodeAddresses: readonly string[] },
 ): Planned {
-  const { title, protocol, nodeAddresses } = known;
+  const { heading, protocol, nodeAddresses } = known;
   const key = keyOf(service);
   const { type } = service.spec;
   const from = { kind: 'internet' } as const;
   const ingress = service.status.loadBalancer.ingress?.[0]?.ip;
   if (type === 'LoadBalancer' && ingress !== undefined)
-    return { ok: true, request: { title, from, to: ingress, port: port.port, protocol } };
+    return { ok: true, request: { ...heading, from, to: ingress, port: port.port, protocol } };
   if (type === 'LoadBalancer') {
-    return cannot(title, `The load balancer of ${key} is still pending: nothing has given it an address yet.`);
+    return cannot(heading, { type: 'pending', service: key });
   }
   const [node] = nodeAddresses;
   if (type === 'NodePort' && port.nodePort !== undefined && node !== undefined) {
-    return { ok: true, request: { title, from, to: node, port: port.nodePort, protocol } };
+    return { ok: true, request: { ...heading, from, to: node, port: port.nodePort, protocol } };
   }
-  if (type === 'NodePort') return cannot(title, `The cluster has no node to which a request to port ${port.nodePort ?? ''} can be sent.`);
-  return cannot(title, `Service ${key} is of type ${type}: its address ${service.spec.clusterIP} can be reached only inside the cluster.`);
+  if (type === 'NodePort') return cannot(heading, { type: 'noNodes', port: port.nodePort });
+  return cannot(heading, { type: 'internal', service: key, serviceType: type, address: service.spec.clusterIP });
 }
 
-function cannot(title: string, verdict: string): Planned {
+function cannot(heading: Heading, end: WalkEnd): Planned {
   const client = { address: INTERNET_CLIENT, what: 'the client, outside the cluster', by: 'its own network' };
-  return { ok: false, walk: { span: 0, title, outcome: 'unroutable', verdict, hops: [], namedBy: [client] } };
+  return { ok: false, walk: { span: 0, ...heading, outcome: 'unroutable', ...endingIn(end), hops: [], namedBy: [client] } };
 }

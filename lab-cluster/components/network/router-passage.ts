@@ -6,6 +6,7 @@ import { arpAnswers } from './arp.ts';
 import type { Passing } from './node-passage.ts';
 import { LOCAL_RANGE, neighboursOf, ROUTER_ADDRESS } from './router.ts';
 import type { ClusterNetwork } from './walk-types.ts';
+import type { HopAct } from './walk-words.ts';
 
 /** Undefined in a cluster of a cloud provider. */
 export function routerOf({ machines }: ClusterNetwork): Machine | undefined {
@@ -15,9 +16,9 @@ export function routerOf({ machines }: ClusterNetwork): Machine | undefined {
 /** Returns the machine to which the router sends the packet. Undefined if it has no way. */
 export function passRouter({ network, rng, notes }: Passing, router: Machine, packet: Packet): Machine | undefined {
   const { destination } = packet;
-  const hop = (text: string, assignedBy = 'the machines’ network'): void => notes.hop('router', '', 'Router', text, packet, { assignedBy });
+  const hop = (act: HopAct, assignedBy = 'the machines’ network'): void => notes.hop('router', '', 'Router', act, packet, { assignedBy });
   if (network.isRunning?.('router') === false) {
-    notes.end('dropped', 'The router is down, so nothing from outside reaches the cluster.');
+    notes.end('dropped', { type: 'routerDown' });
     return undefined;
   }
   const learned = [...neighboursOf(router)].filter(({ prefixes }) => prefixes.some((prefix) => isInRange(destination, prefix)));
@@ -25,24 +26,23 @@ export function passRouter({ network, rng, notes }: Passing, router: Machine, pa
   const next = network.machines.find(({ address }) => address === neighbour?.address);
   if (next !== undefined) {
     notes.name(destination, 'address of a Service', 'MetalLB, from its pool');
-    const routes = learned.length === 1 ? 'has one route' : `has ${learned.length} equal routes`;
-    hop(`${routes} to ${destination}, learned over BGP: picks the one through ${next.name}`, 'MetalLB’s speaker');
+    hop({ type: 'bgp', address: destination, count: learned.length, node: next.name }, 'MetalLB’s speaker');
     return next;
   }
   if (!isInRange(destination, LOCAL_RANGE)) {
-    hop(`has no route to ${destination}`);
-    notes.end('unroutable', `The router has no route to ${destination}: it is outside ${LOCAL_RANGE}, and no node announces it over BGP.`);
+    hop({ type: 'noRoute', address: destination });
+    notes.end('unroutable', { type: 'unannounced', address: destination, range: LOCAL_RANGE });
     return undefined;
   }
   const owner = network.machines.find((machine) => network.isUp(machine) && answersArp(network, machine, destination));
   if (owner === undefined) {
-    hop(`asks its network who has ${destination}: no machine answers`);
-    notes.end('unroutable', `No machine answers the router's ARP request for ${destination}.`);
+    hop({ type: 'arp', address: destination });
+    notes.end('unroutable', { type: 'noArp', address: destination });
     return undefined;
   }
   const isService = owner.address !== destination;
   if (isService) notes.name(destination, 'address of a Service', 'MetalLB, from its pool');
-  hop(`asks its network who has ${destination}: ${owner.name} answers`, isService ? 'MetalLB’s speaker' : undefined);
+  hop({ type: 'arp', address: destination, node: owner.name, isService }, isService ? 'MetalLB’s speaker' : undefined);
   return owner;
 }
 

@@ -1,6 +1,7 @@
 // Collects the result of a packet walk: its hops, what the addresses belong to, the chain that chose an endpoint, and the outcome.
-import type { ChainTable, PacketHop, PacketWalk } from './packet-walk-types.ts';
+import type { ChainTable, PacketHop, PacketWalk, DnsLookup } from './packet-walk-types.ts';
 import type { Packet } from '../../base/sim/netfilter-walk.ts';
+import { type HopAct, hopText, verdictText, type WalkEnd } from './walk-words.ts';
 
 export type Outcome = PacketWalk['outcome'];
 
@@ -11,26 +12,27 @@ export interface HopOptions {
 }
 
 export class WalkNotes {
+  lookup: DnsLookup | undefined;
   readonly #hops: PacketHop[] = [];
   readonly #names = new Map<string, { readonly address: string; readonly what: string; readonly by: string }>();
   #chain: ChainTable | undefined;
-  #end: Pick<PacketWalk, 'outcome' | 'verdict' | 'policyDrop'> | undefined;
+  #end: { readonly outcome: Outcome; readonly end: WalkEnd } | undefined;
 
   get outcome(): Outcome | undefined {
     return this.#end?.outcome;
   }
 
   /** Adds a hop. `packet` is the packet after this hop. */
-  hop(place: string, node: string, title: string, text: string, packet: Packet, options: HopOptions = {}): void {
+  hop(place: string, node: string, title: string, act: HopAct, packet: Packet, options: HopOptions = {}): void {
     const source = `${packet.source}:${packet.sourcePort}`;
     const destination = `${packet.destination}:${packet.destinationPort}`;
     const { rule = '', assignedBy = '', direction = 'out' } = options;
-    this.#hops.push({ place, node, title, text, source, destination, rule, assignedBy, direction });
+    this.#hops.push(withText({ place, node, title, act, source, destination, rule, assignedBy, direction }));
   }
 
   /** Adds a hop that is not a packet of this connection, for example a DNS lookup. */
-  say(place: string, title: string, text: string, ends: { readonly source: string; readonly destination: string }): void {
-    this.#hops.push({ place, node: '', title, text, ...ends, rule: '', assignedBy: '', direction: 'out' });
+  say(place: string, title: string, act: HopAct, ends: { readonly source: string; readonly destination: string }): void {
+    this.#hops.push(withText({ place, node: '', title, act, ...ends, rule: '', assignedBy: '', direction: 'out' }));
   }
 
   /** Records what an address belongs to and which component assigned it. The first record of an address counts. */
@@ -44,19 +46,42 @@ export class WalkNotes {
   }
 
   /** Records the outcome. The first record counts. */
-  end(outcome: Outcome, verdict: string, { policyDrop }: Pick<PacketWalk, 'policyDrop'> = {}): void {
-    this.#end ??= { outcome, verdict, ...(policyDrop && { policyDrop }) };
+  end(outcome: Outcome, end: WalkEnd): void {
+    this.#end ??= { outcome, end };
   }
 
-  result(title: string): PacketWalk {
-    const end = this.#end ?? { outcome: 'dropped' as const, verdict: 'The packet was lost.' };
+  result({ title, target }: Pick<PacketWalk, 'title' | 'target'>): PacketWalk {
+    const { outcome, end } = this.#end ?? { outcome: 'dropped', end: { type: 'lost' } };
     return {
       span: 0,
       title,
-      ...end,
+      target,
+      outcome,
+      ...endingIn(end),
+      lookup: this.lookup,
       hops: this.#hops,
       ...(this.#chain === undefined ? {} : { chain: this.#chain }),
       namedBy: [...this.#names.values()],
     };
   }
+}
+
+export function endingIn(end: WalkEnd): Pick<PacketWalk, 'end' | 'verdict' | 'policyDrop'> {
+  const verdict = verdictText(end);
+  if (end.type !== 'policy') return { end, verdict };
+  const { side, address, source, protocol, port } = end;
+  return { end, verdict, policyDrop: { side, podIP: side === 'ingress' ? address : source, protocol: protocol.toUpperCase(), port } };
+}
+
+/** Enumerable, so that a copy for a view has the text. */
+const TEXT = {
+  enumerable: true,
+  get(this: { readonly act: HopAct }): string {
+    return hopText(this.act);
+  },
+};
+
+/** Few hops are ever shown, so the text is made when it is read. */
+export function withText(hop: Omit<PacketHop, 'text'> & { readonly act: HopAct }): PacketHop {
+  return Object.defineProperty(hop, 'text', TEXT) as PacketHop;
 }

@@ -3,6 +3,7 @@ import type { Machine } from '../../base/sim/machine.ts';
 import type { PacketProtocol } from '../../base/sim/netfilter.ts';
 import type { Outage } from '../../base/sim/outages.ts';
 import type { Rng } from '../../base/sim/sim.ts';
+import type { PacketTarget } from './packet-walk-types.ts';
 
 /** Slot in the kernel state of the machine `cloud` that holds all load balancers. */
 export const LOAD_BALANCERS_SLOT = 'load-balancers';
@@ -74,6 +75,7 @@ export interface PacketRequest {
   /** The address of the node through which a client outside the cluster has a route, as with `minikube tunnel`. */
   readonly via?: string | undefined;
   readonly title: string;
+  readonly target?: PacketTarget;
   readonly from: PacketSender;
   /** An address, or, for pods, a name that is resolved first. */
   readonly to: string;

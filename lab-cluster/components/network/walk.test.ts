@@ -84,7 +84,9 @@ function lab(downUs: () => number = () => 0): Setup {
   const dnsIp = dnsPod.ok ? dnsPod.address : '';
   nameServersOf(first).set(dnsIp, {
     resolve: (name) =>
-      name === 'web.default.svc.cluster.local' ? { code: 'NOERROR', name, addresses: ['10.96.0.20'] } : { code: 'NXDOMAIN', name },
+      name === 'web.default.svc.cluster.local'
+        ? { code: 'NOERROR', records: [{ name, type: 'A', ttl: 30, data: '10.96.0.20' }] }
+        : { code: 'NXDOMAIN', records: [] },
   });
   const dnsSlice = slice([{ ip: dnsIp, node: first.name }], { name: 'dns', port: DNS_PORT, protocol: 'UDP' });
   const listening = new Set([...pods.map(({ ip }) => `${ip}:8080`), `${dnsIp}:${DNS_PORT}`]);

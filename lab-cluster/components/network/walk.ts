@@ -16,6 +16,8 @@ import type { Packet } from '../../base/sim/netfilter-walk.ts';
 import type { Rng } from '../../base/sim/sim.ts';
 import { isLoopbackOnlyAt } from '../../unix/sockets/machine-sockets.ts';
 import type { PacketWalk } from './packet-walk-types.ts';
+import type { HopAct, WalkEnd } from './walk-words.ts';
+import { askedName } from './dns-lookup.ts';
 
 export const INTERNET_CLIENT = '203.0.113.7';
 
@@ -46,7 +48,7 @@ export function routePacket(
 ): { readonly walk: PacketWalk; readonly delivery?: Delivery } {
   const walk = new Walk(network, request, rng);
   walk.run();
-  const result = walk.notes.result(request.title);
+  const result = walk.notes.result(request);
   return { walk: result, ...(walk.delivery === undefined ? {} : { delivery: walk.delivery }) };
 }
 
@@ -79,7 +81,7 @@ class Walk {
   #fromInternet(packet: Packet): void {
     const { notes } = this;
     notes.name(INTERNET_CLIENT, 'the client, outside the cluster', 'its own network');
-    notes.hop('client', '', 'Client', `connects to ${packet.destination}:${packet.destinationPort}`, packet);
+    notes.hop('client', '', 'Client', { type: 'connects', address: packet.destination, port: packet.destinationPort }, packet);
     const balancers = loadBalancersOf(this.#network.machines);
     const balancer = balancers.find(({ ip }) => ip === packet.destination);
     if (balancer !== undefined) return this.#throughBalancer(balancer, packet);
@@ -91,7 +93,7 @@ class Walk {
       notes.name(node.address, `machine ${node.name}`, 'the machines’ network');
       return this.#atNode(node, packet, undefined);
     }
-    notes.end('unroutable', `No router outside the cluster has a route to ${packet.destination}: the address exists only on the nodes.`);
+    notes.end('unroutable', { type: 'privateAddress', address: packet.destination });
   }
 
   #throughRouter(router: Machine, packet: Packet): void {
@@ -110,25 +112,31 @@ class Walk {
       ({ port, protocol }) => port === packet.destinationPort && protocol.toLowerCase() === packet.protocol,
     );
     if (entry === undefined) {
-      notes.hop('load balancer', '', 'Load balancer', `has no listener on port ${packet.destinationPort}`, packet, { assignedBy });
-      return notes.end('refused', `The load balancer has no listener on port ${packet.destinationPort}; it serves ${portsOf(balancer)}.`);
+      notes.hop('load balancer', '', 'Load balancer', { type: 'noListener', port: packet.destinationPort }, packet, { assignedBy });
+      return notes.end('refused', { type: 'noListener', port: packet.destinationPort, ports: balancer.ports.map(({ port }) => port) });
     }
     const { sourceRanges } = balancer;
     if (sourceRanges?.some((range) => isInRange(packet.source, range)) === false) {
-      notes.hop('load balancer', '', 'Load balancer', `accepts only clients in ${sourceRanges.join(', ')}`, packet, { assignedBy });
-      return notes.end('dropped', `The load balancer drops packets from ${packet.source}: loadBalancerSourceRanges allows others.`);
+      notes.hop('load balancer', '', 'Load balancer', { type: 'sourceRanges', ranges: sourceRanges }, packet, { assignedBy });
+      return notes.end('dropped', { type: 'sourceRanges', source: packet.source });
     }
     const nodes = this.#healthyNodes(balancer);
     const node = nodes[this.#rng.below(Math.max(1, nodes.length))];
     const machine = node === undefined ? undefined : this.#machineAt(node);
     if (node === undefined || machine === undefined) {
-      notes.hop('load balancer', '', 'Load balancer', 'has no node to send to', packet, { assignedBy });
-      return notes.end('dropped', 'The load balancer has no node of the cluster to send to, so the packet is lost.');
+      notes.hop('load balancer', '', 'Load balancer', { type: 'noNode' }, packet, { assignedBy });
+      return notes.end('dropped', { type: 'noHealthyNode' });
     }
     const onward: Packet = { ...packet, destination: node, destinationPort: entry.nodePort };
     this.#balancer = { balancer, before: packet };
-    const text = `picks ${machine.name}, ${nodes.length === 1 ? 'the only node' : `one of ${nodes.length} nodes`}, and sends to its port ${entry.nodePort}`;
-    notes.hop('load balancer', '', 'Load balancer', text, onward, { assignedBy });
+    const act: HopAct = {
+      type: 'picksNode',
+      node: machine.name,
+      count: nodes.length,
+      port: entry.nodePort,
+      isLocal: balancer.healthCheckPort !== undefined,
+    };
+    notes.hop('load balancer', '', 'Load balancer', act, onward, { assignedBy });
     notes.name(node, `machine ${machine.name}`, 'the machines’ network');
     notes.name(`:${entry.nodePort}`, 'node port of the Service', 'kube-apiserver');
     this.#atNode(machine, onward, undefined);
@@ -152,13 +160,13 @@ class Walk {
   #fromPod(pod: string, start: Packet): void {
     const { notes } = this;
     const home = this.#homeOf(pod);
-    if (home === undefined) return notes.end('unroutable', `Pod ${pod} has no address, so it cannot send.`);
+    if (home === undefined) return notes.end('unroutable', { type: 'noSender', pod });
     notes.name(home.address, `pod ${pod}`, addressOrigin(home.machine, home.address));
     const destination = this.#lookUp({ kind: 'pod', pod }, start.destination, home.address);
     if (destination === undefined) return;
     const packet: Packet = { ...start, source: home.address, destination };
-    const text = `connects to ${destination}:${packet.destinationPort}`;
-    notes.hop(pod, home.machine.name, podName(pod), text, packet, { assignedBy: `CNI on ${home.machine.name}` });
+    const act: HopAct = { type: 'connects', address: destination, port: packet.destinationPort };
+    notes.hop(pod, home.machine.name, podName(pod), act, packet, { assignedBy: `CNI on ${home.machine.name}` });
     this.#atNode(home.machine, packet, pod);
   }
 
@@ -166,7 +174,7 @@ class Walk {
     const { notes } = this;
     const { node, pod } = from;
     const machine = this.#network.machines.find(({ name }) => name === node);
-    if (machine === undefined) return notes.end('unroutable', `No machine has the name ${node}.`);
+    if (machine === undefined) return notes.end('unroutable', { type: 'noMachine', node });
     notes.name(machine.address, `machine ${node}`, 'the machines’ network');
     const destination = this.#lookUp(from, start.destination, machine.address);
     if (destination === undefined) return;
@@ -175,7 +183,7 @@ class Walk {
     const source = destination.startsWith('127.') ? '127.0.0.1' : own;
     const packet: Packet = { ...start, source, destination };
     const title = pod === undefined ? `process on ${node}` : podName(pod);
-    notes.hop(pod ?? node, node, title, `connects to ${destination}:${packet.destinationPort}`, packet, {
+    notes.hop(pod ?? node, node, title, { type: 'connects', address: destination, port: packet.destinationPort }, packet, {
       assignedBy: 'the machines’ network',
     });
     this.#atNode(machine, packet, pod, true);
@@ -190,33 +198,29 @@ class Walk {
     const { walk, delivery } = routePacket(this.#network, query, this.#rng);
     const server = delivery && nameServersOf(delivery.machine).get(delivery.packet.destination);
     const ends = { source, destination: `${CLUSTER_DNS}:${DNS_PORT}` };
+    const asked = askedName(to, walk, server?.resolve(to));
+    notes.lookup = { asked: to, pod: from.kind === 'internet' ? undefined : from.pod, timeUs: this.#network.nowUs, queries: [asked] };
     if (server === undefined) {
-      notes.say('coredns', 'DNS lookup', `no DNS server answers the query for ${to}`, ends);
-      notes.end('dropped', `${sender} cannot resolve ${to}. ${walk.verdict}`, walk);
+      notes.say('coredns', 'DNS lookup', { type: 'unanswered', name: to }, ends);
+      notes.end('dropped', { ...(walk.end ?? { type: 'lost' }), query: { name: to, sender } });
       return undefined;
     }
-    const answer = server.resolve(to);
-    const [first] = answer.code === 'NOERROR' ? answer.addresses : [];
+    const [first] = asked.code === 'NOERROR' ? asked.answers : [];
     if (first === undefined) {
-      const why =
-        answer.code === 'CNAME'
-          ? `it is an alias of ${answer.target}, which is outside the cluster`
-          : 'no such name, or no ready pod behind it';
-      notes.say('coredns', 'DNS lookup', `${to}: ${why}`, ends);
-      notes.end('unroutable', `The name ${to} resolves to no address in the cluster: ${why}.`);
+      notes.say('coredns', 'DNS lookup', { type: 'unresolved', name: to, alias: asked.alias }, ends);
+      notes.end('unroutable', { type: 'noAddress', name: to, alias: asked.alias });
       return undefined;
     }
-    notes.say('coredns', 'DNS lookup', `${to} is ${first}`, ends);
+    notes.say('coredns', 'DNS lookup', { type: 'resolved', name: to, address: first }, ends);
     return first;
   }
 
   /** `pod` is the sender if the packet starts on this node. `isOwn`: a process of the machine itself sends it. */
   #atNode(machine: Machine, packet: Packet, pod: string | undefined, isOwn = false): void {
     const { notes } = this;
-    if (!this.#network.isUp(machine))
-      return notes.end('unroutable', `${machine.name} is down: nothing at ${machine.address} receives the packet.`);
+    if (!this.#network.isUp(machine)) return notes.end('unroutable', { type: 'nodeDown', node: machine.name, address: machine.address });
     if (this.#isLostOnTheWayTo(machine)) return;
-    if (this.#passages.length >= MAX_NODES) return notes.end('dropped', 'The packet was sent in circles until its time to live expired.');
+    if (this.#passages.length >= MAX_NODES) return notes.end('dropped', { type: 'loop' });
     const passage = passNode({ network: this.#network, rng: this.#rng, notes }, machine, { ...packet, mark: 0 }, isOwn);
     this.#passages.push(passage);
     switch (passage.next) {
@@ -238,8 +242,7 @@ class Walk {
     const link = from && this.#network.link?.(from, machine);
     if (link === undefined) return false;
     const isLost = link.isCut || (link.loss > 0 && this.#rng.unit() >= (1 - link.loss) ** 2);
-    const state = link.isCut ? 'is cut' : `loses ${Math.round(link.loss * 100)}% of its packets`;
-    if (isLost) this.notes.end('dropped', `The link between ${from?.name} and ${machine.name} ${state}, so the packet is lost.`);
+    if (isLost) this.notes.end('dropped', { type: 'link', from: from?.name ?? '', to: machine.name, isCut: link.isCut, loss: link.loss });
     return isLost;
   }
 
@@ -250,16 +253,16 @@ class Walk {
     const { protocol, destination, destinationPort } = packet;
     if (this.#isLostOnTheWayTo(machine)) return;
     if (destinationPort === DNS_PORT && this.#network.isOut?.('upstream DNS') === true)
-      return notes.end('dropped', `The DNS server at ${destination} does not answer.`);
+      return notes.end('dropped', { type: 'upstreamDown', address: destination });
     const site = this.#network.isUp(machine) ? siteAt(destination) : undefined;
-    if (site === undefined) return notes.end('dropped', `No site of the simulated internet has the address ${destination}.`);
-    const port = protocol === 'icmp' ? 'ICMP' : `${protocol.toUpperCase()} port ${destinationPort}`;
-    if (!hasService(site, protocol, destinationPort)) return notes.end('dropped', `${site.name} does not answer on ${port}.`);
+    if (site === undefined) return notes.end('dropped', { type: 'noSite', address: destination });
+    if (!hasService(site, protocol, destinationPort))
+      return notes.end('dropped', { type: 'siteClosed', site: site.name, protocol, port: destinationPort });
     const assignedBy = 'the simulated internet';
     this.delivery = { machine, packet };
     notes.name(destination, site.name, assignedBy);
-    notes.hop('internet', '', site.name, `answers on ${port}`, packet, { assignedBy });
-    notes.end('answered', `${site.name} answered, which is a site of the simulated internet.`);
+    notes.hop('internet', '', site.name, { type: 'answers', protocol, port: destinationPort }, packet, { assignedBy });
+    notes.end('answered', { type: 'siteAnswered', site: site.name });
     this.#back(passage, site.name);
   }
 
@@ -275,19 +278,20 @@ class Walk {
     const { destination: ip, destinationPort: port, protocol } = packet;
     const question = { ip, port, protocol, path: this.#request.path ?? '/', client: packet.source };
     if (port === DNS_PORT && nameServersOf(machine).has(ip) && this.#network.isOut?.('cluster DNS') === true)
-      return notes.end('dropped', `CoreDNS in pod ${key} does not answer.`);
+      return notes.end('dropped', { type: 'coreDnsDown', pod: key });
     const answer = this.#network.answers(machine, question);
     if (answer.kind === 'open') {
       this.delivery = { machine, packet };
-      const itself = key !== undefined && key === sender ? ', calling itself through its Service' : '';
-      notes.hop(place, machine.name, title, `answers on port ${packet.destinationPort}${itself}`, packet, { assignedBy });
-      notes.end('answered', `${key === undefined ? title : `Pod ${key} on ${machine.name}`} answered${quoted(answer.page)}.`);
+      notes.hop(place, machine.name, title, { type: 'answers', port, isItself: key !== undefined && key === sender }, packet, {
+        assignedBy,
+      });
+      notes.end('answered', { type: 'answered', pod: key, node: machine.name, page: headline(answer.page) });
     } else if (answer.kind === 'closed' || key === undefined) {
-      notes.hop(place, machine.name, title, `no process listens on port ${packet.destinationPort}`, packet, { assignedBy });
+      notes.hop(place, machine.name, title, { type: 'closed', port }, packet, { assignedBy });
       notes.end('refused', refusedBecause(machine, key, packet));
     } else {
-      notes.hop(place, machine.name, title, 'has the address, but its network no longer exists', packet, { assignedBy });
-      return notes.end('dropped', `Pod ${key} has ${packet.destination}, but its sandbox no longer runs.`);
+      notes.hop(place, machine.name, title, { type: 'noSandbox' }, packet, { assignedBy });
+      return notes.end('dropped', { type: 'noSandbox', pod: key, address: ip });
     }
     this.#back(passage, title);
   }
@@ -300,29 +304,30 @@ class Walk {
     for (const [index, passage] of this.#passages.toReversed().entries()) {
       const restored = reversed(passage.before);
       if (!isSameFlow(reply, restored)) {
-        const text = `connection tracking restores ${restored.source}:${restored.sourcePort} as the sender`;
-        notes.hop(passage.at.name, passage.at.name, 'conntrack', text, restored, { direction: 'back' });
+        const act: HopAct = { type: 'restores', address: restored.source, port: restored.sourcePort };
+        notes.hop(passage.at.name, passage.at.name, 'conntrack', act, restored, { direction: 'back' });
         reply = restored;
       }
       const earlier = this.#passages[this.#passages.length - 2 - index];
       if (earlier === undefined) continue;
-      const text = `sends it to ${earlier.at.name}, through which ${reply.destination} is reached`;
-      notes.hop(passage.at.name, passage.at.name, `route to ${earlier.at.name}`, text, reply, { direction: 'back' });
+      const act: HopAct = { type: 'returns', node: earlier.at.name, address: reply.destination };
+      notes.hop(passage.at.name, passage.at.name, `route to ${earlier.at.name}`, act, reply, { direction: 'back' });
     }
     if (this.#balancer !== undefined) {
       reply = reversed(this.#balancer.before);
       const assignedBy = 'cloud-controller-manager';
-      notes.hop('load balancer', '', 'Load balancer', 'forwards it with its own address as the sender', reply, {
+      notes.hop('load balancer', '', 'Load balancer', { type: 'balancerReturns' }, reply, {
         direction: 'back',
         assignedBy,
       });
     }
-    if (this.#isRouted) notes.hop('router', '', 'Router', `sends it on to ${reply.destination}`, reply, { direction: 'back' });
+    if (this.#isRouted)
+      notes.hop('router', '', 'Router', { type: 'routerReturns', address: reply.destination }, reply, { direction: 'back' });
     const { from } = this.#request;
-    const what = notes.outcome === 'answered' ? 'the answer' : 'a refusal';
-    const text = `gets ${what} from ${reply.source}:${reply.sourcePort}, to which it connected`;
+    const what = notes.outcome === 'answered' ? 'answer' : 'refusal';
+    const act: HopAct = { type: 'arrives', what, address: reply.source, port: reply.sourcePort };
     const [place, title] = senderOf(from);
-    notes.hop(place, this.#nodeOf(from), title, text, reply, { direction: 'back' });
+    notes.hop(place, this.#nodeOf(from), title, act, reply, { direction: 'back' });
   }
 
   #nodeOf(from: PacketRequest['from']): string {
@@ -368,19 +373,20 @@ function podName(key: string): string {
   return key.slice(key.indexOf('/') + 1);
 }
 
-function portsOf(balancer: LoadBalancer): string {
-  return balancer.ports.map(({ port }) => port).join(', ') || 'none';
-}
-
-function quoted(page: string | undefined): string {
+function headline(page: string | undefined): string {
   const line = /<title>([^<]+)/i.exec(page ?? '')?.[1] ?? page?.split('\n')[0]?.trim() ?? '';
-  return line === '' ? '' : `: “${line.slice(0, 60)}”`;
+  return line.slice(0, 60);
 }
 
-function refusedBecause(machine: Machine, pod: string | undefined, { destination, destinationPort, protocol }: Packet): string {
+function refusedBecause(machine: Machine, pod: string | undefined, { destination, destinationPort, protocol }: Packet): WalkEnd {
   if (pod !== undefined && isLoopbackOnlyAt(machine, destination, destinationPort, protocol))
-    return `Pod ${pod} listens on port ${destinationPort} only at 127.0.0.1: make its program listen at 0.0.0.0.`;
-  if (pod !== undefined) return `Nothing in pod ${pod} listens on port ${destinationPort}: check targetPort against the container.`;
-  const proxied = machine.kernel.has(NETFILTER_SLOT) ? '' : '; kube-proxy has written no rules there';
-  return `No rule on ${machine.name} forwards ${destination}:${destinationPort}, and no process there listens on it${proxied}.`;
+    return { type: 'loopback', pod, port: destinationPort };
+  if (pod !== undefined) return { type: 'podClosed', pod, port: destinationPort };
+  return {
+    type: 'nodeClosed',
+    node: machine.name,
+    address: destination,
+    port: destinationPort,
+    hasRules: machine.kernel.has(NETFILTER_SLOT),
+  };
 }

@@ -52,8 +52,8 @@ export function refusalOf(tree: SpanTree, serve: SpanRow): { readonly fact?: str
     : refusalFact(refusal, detailOf(tree, serve));
   const message = plainMessage(refusal.status);
   if (fact === undefined || fact === message) return { fact: `it says: ${brief(message, 140).replace(/\.$/, '')}` };
-  const advice = refusal.status.details?.causes?.some(isImmutable) ? '. To change it, delete the object and create it again.' : '';
-  return { fact, note: serve.code === 401 ? undefined : `${brief(message, 140)}${advice}` };
+  if (refusal.status.details?.causes?.some(isImmutable)) return { fact, note: 'To change it, delete the object and create it again.' };
+  return { fact, note: serve.code === 401 ? undefined : brief(message, 140) };
 }
 
 /** What the gates decided about a request that passed, as clauses. Empty if they only did the usual. */
@@ -71,7 +71,8 @@ export function gatesOf(tree: SpanTree, serve: SpanRow): { readonly gates: reado
     refusal && steps.includes(refusal.step) ? 'refused' : steps.some((step) => detail[step] !== undefined) ? 'passed' : 'not reached';
   const isAccepted = serve.code < 400;
   const who = tree.get(serve.cause)?.component === 'kubectl' ? 'You' : 'It';
-  const wish = serve.verb === 'list' ? 'list them' : `${requestVerb(tree, serve).replace(' every', '')} it`;
+  const wish =
+    serve.verb === 'list' ? 'list them' : `${requestVerb(tree, serve).replace(' every', '')} it`.replace('the log of it', 'its log');
   const admission = objection && !isAccepted ? 'refused' : resultOf('mutating admission', 'validating admission');
   // An apply that creates the object is authorised a second time, during admission.
   const admit = denied ? 'not reached' : isAccepted && serve.verb.startsWith('delete') ? 'passed' : admission;

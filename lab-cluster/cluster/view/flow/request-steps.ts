@@ -13,7 +13,7 @@ import { storedValue } from './stored-value.ts';
 import { webhookStep } from './webhook-step.ts';
 import { brief, cell, code, distinct, kindOf, say, strong, titleOf, titleOfAll } from './wording.ts';
 import { answerReceived, requestFailed } from '../../../components/client/request-decisions.ts';
-import { kubeletRefused, objectWritten, sessionOpened } from '../../../components/apiserver/decisions.ts';
+import { kubeletRefused, objectWritten, sessionOpened, usageRead } from '../../../components/apiserver/decisions.ts';
 import { actWords } from '../../../components/apiserver/admission/decisions.ts';
 import { accessText, userText } from '../../../components/apiserver/authz/permission.ts';
 import { readStep } from './read-step.ts';
@@ -87,7 +87,8 @@ function clientStep(tree: SpanTree, request: SpanRow, { file, others = [], unsen
     .filter(Boolean)
     .join('/');
   const { revision: _revision, isFailed: _isFailed, ...message } = messageOf(tree, request);
-  const title = isList ? collectionTitle(request.object, catalog) : titleOf(request.object, catalog);
+  const part = serve && tree.facts(serve, usageRead) ? 'the metrics of ' : '';
+  const title = part + (isList ? collectionTitle(request.object, catalog) : titleOf(request.object, catalog));
   const rest = others.filter((other) => requestVerb(tree, other) !== 'evict' && other.object !== request.object);
   const objects = distinct(rest.map(({ object }) => object));
   const [write] = plural === 'nodes' ? tree.writes(request) : [];

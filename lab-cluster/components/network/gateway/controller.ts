@@ -19,6 +19,9 @@ import { gatewayClasses, gateways, httpRoutes, type Known, referenceGrants } fro
 import { makePlan, type Plan } from './plan.ts';
 import { MANAGED_BY } from './proxy-objects.ts';
 import { missingSteps, type Steps, type Writer } from './steps.ts';
+import { routesSent } from './decisions.ts';
+import { nothingToDo } from '../../client/routine-decisions.ts';
+import { outcomeOf } from '../../../base/sim/decision.ts';
 
 export interface ControllerOptions extends Omit<Writer, 'known'> {
   readonly network: () => ClusterNetwork;
@@ -141,10 +144,10 @@ export class GatewayController {
 
   *#reconcile(ctx: Context, key: string): Task<Outcome> {
     const step = this.#steps.get(key);
-    if (step === undefined) return done({ decided: 'nothing is left to do' });
+    if (step === undefined) return done(nothingToDo);
     const outcome = yield* step(ctx);
     // A pass during the write did not know its result, so its step could repeat the write.
-    if (outcome.report.did !== undefined && this.#steps.get(key) !== step && this.#steps.delete(key)) this.#schedulePass(ctx);
+    if (outcomeOf(outcome.report) === 'acted' && this.#steps.get(key) !== step && this.#steps.delete(key)) this.#schedulePass(ctx);
     return outcome;
   }
 
@@ -157,8 +160,6 @@ export class GatewayController {
       const isQuick = sent.attempts++ < QUICK_ATTEMPTS && !isTaken;
       this.#queue.addAfter(`pods/${key}`, isQuick ? 250 : 5000, ctx, isQuick ? 'foreground' : 'background');
     }
-    if (!isTaken) return done({ saw: `the proxy ${key} does not answer`, decided: 'try again soon' });
-    const saw = `the proxy ${key} has ${isNews ? 'an old routing table, or none' : 'its routing table, and is not ready yet'}`;
-    return done({ saw, ...(isNews && { did: `sent the routes to the proxy ${key.split('/')[1]}` }) });
+    return done(routesSent({ key, isTaken, isNews }));
   }
 }

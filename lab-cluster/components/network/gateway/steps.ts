@@ -7,13 +7,14 @@ import type { Result } from '../../../api/shared/errors/status.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { type Condition, type KubeObject, keyOf } from '../../../api/shared/object/object.ts';
 import type { Client } from '../../client/client.ts';
-import { done, type Outcome, type PassReport, retry } from '../../client/reconcile-loop.ts';
+import { done, type Outcome, retry } from '../../client/reconcile-loop.ts';
 import { nameOf } from '../../client/rest-client.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { gatewayClasses, gateways, httpRoutes, type Known } from './kinds.ts';
 import type { Plan } from './plan.ts';
 import type { Product } from './products.ts';
 import { CONTROLLER, hasFields, type Wanted } from './proxy-objects.ts';
+import { type GatewayWrite, gatewayWords, gatewayWritten } from './decisions.ts';
 
 /** By the object that the step changes, as the trace names it. */
 export type Steps = Map<string, (ctx: Context) => Task<Outcome>>;
@@ -33,10 +34,7 @@ export function missingSteps(writer: Writer, plan: Plan): Steps {
   const wantStatus = (kind: Kind, next: WithStatus, present: WithStatus | undefined, conditions: readonly Condition[] = []): void => {
     if (deepEqual(present?.status, next.status)) return;
     const { namespace, name } = next.metadata;
-    const summary = conditions.map(({ type, status, reason }) => `${type}=${status}${status === 'True' ? '' : ` (${reason})`}`).join(', ');
-    const decided = conditions.find(({ status }) => status !== 'True')?.message ?? 'it is valid';
-    const did = summary === '' ? `removed its status from ${kind.kind} ${name}` : `marked ${kind.kind} ${name} as ${summary}`;
-    const report = { did, saw: `the status of ${kind.kind} ${keyOf(next)} is out of date`, decided, wrote: `status of ${keyOf(next)}` };
+    const report: GatewayWrite = { type: 'status', kind: kind.kind, key: keyOf(next), conditions };
     steps.set(nameOf(kind, namespace, name), (ctx) => finish(writer, writer.client.updateStatus(ctx, kind, next), report));
   };
   for (const each of plan.classes) wantStatus(gatewayClasses, each, known.classes.get(keyOf(each)), each.status?.conditions);
@@ -81,7 +79,7 @@ function wantObjects(
   for (const { metadata } of objects.list()) {
     const { namespace, name, uid, annotations, deletionTimestamp } = metadata;
     if (annotations?.[CONTROLLER] !== product.controllerName || deletionTimestamp !== undefined || keys.has(keyOf({ metadata }))) continue;
-    const report = { did: `deleted ${kind.kind} ${name}`, saw: `Gateway ${annotations[PROXY_OF]} needs no proxy any more` };
+    const report: GatewayWrite = { type: 'deleted', kind: kind.kind, key: keyOf({ metadata }), gateway: annotations[PROXY_OF] ?? '' };
     const options = { preconditions: { uid }, propagationPolicy: 'Background' } as const;
     steps.set(nameOf(kind, namespace, name), (ctx) => finish(writer, client.delete(ctx, kind, namespace, name, options), report));
   }
@@ -89,11 +87,7 @@ function wantObjects(
     const { namespace, name } = object.metadata;
     const present = objects.get(keyOf(object));
     if (present !== undefined && (present.metadata.annotations?.[PROXY_OF] !== keyOf(gateway) || hasFields(present, object))) continue;
-    const report = {
-      did: `${present === undefined ? 'created' : 'changed'} ${kind.kind} ${name} for the proxy of Gateway ${gateway.metadata.name}`,
-      saw: `${kind.kind} ${keyOf(object)} ${present === undefined ? 'does not exist' : 'differs from what its Gateway needs'}`,
-      wrote: `${kind.singular} ${keyOf(object)}`,
-    };
+    const report: GatewayWrite = { type: present ? 'changed' : 'created', kind: kind.kind, key: keyOf(object), gateway: keyOf(gateway) };
     steps.set(nameOf(kind, namespace, name), (ctx) => finish(writer, write(writer, ctx, kind, object, present), report));
   }
 }
@@ -113,15 +107,14 @@ function write({ client, product }: Writer, ctx: Context, kind: Kind, wanted: Wa
   return client.update(ctx, kind, next);
 }
 
-function* finish({ log }: Writer, request: Task<Result<KubeObject>>, report: PassReport): Task<Outcome> {
+function* finish({ log }: Writer, request: Task<Result<KubeObject>>, report: GatewayWrite): Task<Outcome> {
   const result = yield* request;
   if (result.ok) {
-    log('INFO', report.did ?? '');
-    return done(report);
+    log('INFO', gatewayWords(report).did);
+    return done(gatewayWritten({ write: report, result: 'stored' }));
   }
-  const { did: _, wrote: __, ...seen } = report;
   // The informer reports the change that caused the conflict, and that starts another pass.
-  if (result.status.reason === 'Conflict') return done({ ...seen, decided: 'the object has changed meanwhile' });
+  if (result.status.reason === 'Conflict') return done(gatewayWritten({ write: report, result: 'conflict' }));
   log('ERROR', result.status.message ?? `code ${result.status.code}`);
-  return retry(result.status, seen);
+  return retry(result.status, gatewayWritten({ write: report, result: 'refused' }));
 }

@@ -11,6 +11,8 @@ import type { MetalLbConfig } from './config.ts';
 import { type ConfigReader, followConfig } from './follow-config.ts';
 import { createMemberSecret } from './member-secret.ts';
 import { createTools, type MetalLbOptions, type MetalLbTools } from './program.ts';
+import { addressAssigned, type Assignment } from './decisions.ts';
+import { objectGone } from '../../client/routine-decisions.ts';
 
 interface State extends MetalLbTools {
   readonly allocator: Allocator;
@@ -68,43 +70,38 @@ function keepAddresses({ allocator, informers }: State): void {
 function* assignAddress(state: State, ctx: Context, key: string): Task<Outcome> {
   const { allocator, informers, recorder } = state;
   const service = informers.informer(services).get(key);
-  if (service === undefined) return done({ saw: `service ${key} is gone`, decided: 'nothing to do' });
-  if (!state.isConfigured) return done({ saw: 'there is no valid configuration', decided: 'wait for one' });
+  if (service === undefined) return done(objectGone({ kind: 'service', key }));
+  if (!state.isConfigured)
+    return done(
+      addressAssigned({ type: 'unconfigured', key, isWanted: service.spec.type === 'LoadBalancer' && addressOf(service) === undefined }),
+    );
   if (service.spec.type !== 'LoadBalancer') {
-    const report = { saw: `service ${key} is of type ${service.spec.type ?? 'ClusterIP'}`, decided: 'it needs no address' };
-    return allocator.release(key) && addressOf(service) !== undefined ? yield* write(state, ctx, service, undefined, report) : done(report);
+    const report: Assignment = { type: 'unneeded', key, serviceType: service.spec.type ?? 'ClusterIP' };
+    return allocator.release(key) && addressOf(service) !== undefined
+      ? yield* write(state, ctx, service, undefined, report)
+      : done(addressAssigned(report));
   }
   const present = addressOf(service);
-  const saw = `service ${key} of type LoadBalancer`;
-  if (present !== undefined && isStillRight(allocator, service, present)) return done({ saw, decided: `it keeps ${present}` });
+  if (present !== undefined && isStillRight(allocator, service, present)) return done(addressAssigned({ type: 'kept', key, ip: present }));
   allocator.release(key);
   const given = allocate(allocator, service);
   if (!given.ok) {
     state.log('error', { op: 'allocateIPs', error: given.problem, service: key, msg: 'IP allocation failed' });
     recorder.event(ctx, service, 'Warning', 'AllocationFailed', `Failed to allocate IP for "${key}": ${given.problem}`);
-    const report = { saw, decided: given.problem };
-    return present === undefined ? done(report) : yield* write(state, ctx, service, undefined, report);
+    const report: Assignment = { type: 'failed', key, error: given.problem };
+    return present === undefined ? done(addressAssigned(report)) : yield* write(state, ctx, service, undefined, report);
   }
   const { ip } = given;
   state.log('info', { event: 'ipAllocated', ip: [ip], service: key, msg: 'IP address assigned by controller' });
   recorder.event(ctx, service, 'Normal', 'IPAllocated', `Assigned IP ["${ip}"]`);
   const pool = allocator.poolOf(ip)?.name ?? '';
-  const did = `gave Service ${service.metadata.name} the address ${ip}`;
-  return yield* write(state, ctx, service, ip, { did, saw, decided: `${ip} is free in pool ${pool}` });
+  return yield* write(state, ctx, service, ip, { type: 'given', key, ip, pool });
 }
 
-function* write(
-  { client }: State,
-  ctx: Context,
-  service: Service,
-  ip: string | undefined,
-  report: { readonly did?: string; readonly saw: string; readonly decided: string },
-): Task<Outcome> {
+function* write({ client }: State, ctx: Context, service: Service, ip: string | undefined, report: Assignment): Task<Outcome> {
   const loadBalancer = ip === undefined ? {} : { ingress: [{ ip }] };
   const written = yield* client.updateStatus(ctx, services, { ...service, status: { ...service.status, loadBalancer } });
-  return written.ok
-    ? done({ ...report, wrote: `status of service ${keyOf(service)}: ingress ${ip ?? 'none'}` })
-    : retry(written.status, report);
+  return written.ok ? done(addressAssigned({ ...report, isWritten: true })) : retry(written.status, addressAssigned(report));
 }
 
 /** The configuration or the wishes of the Service may have changed. */

@@ -2,6 +2,7 @@
 // Models hashicorp/memberlist. Simplified: each speaker watches only the next one in the order of the names, and tells all others itself.
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
+import { speakerLost } from './decisions.ts';
 
 type Message =
   | { readonly say: 'alive'; readonly node: string }
@@ -72,7 +73,7 @@ export class Members {
   *#bury(node: string, ctx: Context): Task<void> {
     const { trace } = this.#sim;
     const span = trace.start('sync', { span: ctx.span, background: false }, { verb: 'miss', object: `nodes/${node}` });
-    trace.end(span, { saw: `the speaker on ${node} has not answered for ${SUSPICION_MS / 1000} s`, decided: 'do without it' });
+    trace.end(span, speakerLost({ node, seconds: SUSPICION_MS / 1000 }));
     this.#hear({ say: 'dead', node }, span);
     for (const other of this.#alive) if (other !== this.#node) yield* this.#tell(other, { say: 'dead', node }, span);
   }

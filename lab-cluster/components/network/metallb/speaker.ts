@@ -18,6 +18,7 @@ import { type MetalLbConfig, poolOf, type Pool } from './config.ts';
 import { followConfig } from './follow-config.ts';
 import { Members } from './members.ts';
 import { createTools, type MetalLbOptions, type MetalLbTools } from './program.ts';
+import { addressAnnounced, notAnnounced, type Silence, silenceText } from './decisions.ts';
 
 const LABELS = 'app=metallb,component=speaker';
 const SERVICE_NAME = 'kubernetes.io/service-name';
@@ -80,12 +81,18 @@ function* announce(state: State, ctx: Context, key: string): Task<Outcome> {
   const service = state.informers.informer(services).get(key);
   const wanted = service && wantedFor(state, service);
   const present = state.announced.get(key);
-  if (wanted === undefined || service === undefined || typeof wanted === 'string') {
-    const saw = typeof wanted === 'string' ? wanted : `service ${key} is gone`;
-    if (present === undefined) return done({ saw, decided: 'nothing to announce' });
+  if (wanted === undefined || service === undefined || 'reason' in wanted) {
+    const silence: Silence = wanted && 'reason' in wanted ? wanted : { reason: 'gone', name: key };
+    if (present === undefined) return done(notAnnounced(silence));
     withdraw(state, ctx, key, present);
-    state.log('info', { event: 'serviceWithdrawn', ip: [present.ip], service: key, reason: saw, msg: 'withdrawing service announcement' });
-    return done({ did: `stopped announcing ${present.ip}, because ${saw}`, saw, decided: `withdraw ${present.ip}` });
+    state.log('info', {
+      event: 'serviceWithdrawn',
+      ip: [present.ip],
+      service: key,
+      reason: silenceText(silence),
+      msg: 'withdrawing service announcement',
+    });
+    return done(notAnnounced({ ...silence, withdrawn: present.ip }));
   }
   if (present !== undefined && present.ip !== wanted.ip) withdraw(state, ctx, key, present);
   state.announced.set(key, wanted);
@@ -93,28 +100,23 @@ function* announce(state: State, ctx: Context, key: string): Task<Outcome> {
   const { ip, protocol } = wanted;
   state.log('info', { event: 'serviceAnnounced', ips: [ip], protocol, service: key, msg: 'service has IP, announcing' });
   state.recorder.event(ctx, service, 'Normal', 'nodeAssigned', `announcing from node "${state.node}"`);
-  const how = protocol === 'bgp' ? 'tells its routers a route to' : 'answers ARP requests for';
-  return done({
-    did: `${how} ${ip} of Service ${service.metadata.name}`,
-    saw: `service ${key} has the address ${ip}`,
-    decided: `${how} it`,
-  });
+  return done(addressAnnounced({ key, ip, protocol }));
 }
 
 /** What this node announces for the Service, or why it does not. */
-function wantedFor(state: State, service: Service): Announcement | string {
+function wantedFor(state: State, service: Service): Announcement | Silence {
   const ip = service.status.loadBalancer.ingress?.[0]?.ip;
-  if (service.spec.type !== 'LoadBalancer' || ip === undefined) return 'it has no address of a load balancer';
+  if (service.spec.type !== 'LoadBalancer' || ip === undefined) return { reason: 'noAddress' };
   const pool = state.config && poolOf(state.config.pools, ip);
-  if (pool === undefined) return `no pool has ${ip}`;
-  if (pool.nodes?.includes(state.node) === false) return `no advertisement of pool ${pool.name} selects this node`;
+  if (pool === undefined) return { reason: 'noPool', name: ip };
+  if (pool.nodes?.includes(state.node) === false) return { reason: 'unselected', name: pool.name };
   const ready = readyNodes(state, service);
-  if (ready.length === 0) return 'it has no ready pods';
+  if (ready.length === 0) return { reason: 'noPods' };
   const isLocal = service.spec.externalTrafficPolicy === 'Local';
-  if (pool.protocol === 'bgp') return isLocal && !ready.includes(state.node) ? 'this node has none of its pods' : { ip, protocol: 'bgp' };
+  if (pool.protocol === 'bgp') return isLocal && !ready.includes(state.node) ? { reason: 'noLocalPods' } : { ip, protocol: 'bgp' };
   const candidates = state.members.nodes.filter((node) => (!isLocal || ready.includes(node)) && pool.nodes?.includes(node) !== false);
   const speaker = elect(candidates, ip);
-  return speaker === state.node ? { ip, protocol: 'layer2' } : `${speaker ?? 'no node'} announces it`;
+  return speaker === state.node ? { ip, protocol: 'layer2' } : { reason: 'otherNode', name: speaker };
 }
 
 /** The nodes of its ready pods. */

@@ -16,6 +16,7 @@ import type { Machine } from '../../../base/sim/machine.ts';
 import { podNetworkOf, podNetworkVersion } from '../cni.ts';
 import { type LocalAddresses, POLICY_SLOT, PolicyRuleset } from './policy-rules.ts';
 import { policyPodOf, type PolicyState } from './policy-state.ts';
+import { policiesSynced } from '../decisions.ts';
 
 /** Changes within this time are written together. */
 const SYNC_DELAY_US = 20_000;
@@ -111,20 +112,10 @@ class PolicyAgent {
     const state = this.#state();
     const count = state.policies.length;
     const span = trace.start('sync', ctx, { object: 'networkpolicies', verb: 'sync' });
-    if (!this.#isEnforcing()) {
-      machine.kernel.delete(POLICY_SLOT);
-      return trace.end(span, {
-        saw: `The network plugin of ${this.#nodeName} ignores network policies.`,
-        decided: 'Let every packet pass.',
-      });
-    }
-    if (count === 0) machine.kernel.delete(POLICY_SLOT);
+    const isEnforcing = this.#isEnforcing();
+    if (!isEnforcing || count === 0) machine.kernel.delete(POLICY_SLOT);
     else machine.kernel.set(POLICY_SLOT, new PolicyRuleset(state, localAddresses(machine)));
-    trace.end(span, {
-      saw: `${count} network ${count === 1 ? 'policy' : 'policies'}.`,
-      decided: count === 0 ? 'Let every packet pass.' : `Filter the packets of the pods on ${this.#nodeName} that the policies select.`,
-      wrote: `rules of policies in ${this.#nodeName}'s filter table, nothing in the API.`,
-    });
+    trace.end(span, policiesSynced({ node: this.#nodeName, count, isEnforcing }));
   }
 
   #state(): PolicyState {

@@ -6,6 +6,7 @@ import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { Chain, Rule, Ruleset, Target } from '../../../base/sim/netfilter.ts';
 import { peerConditions, portConditions, shortHash } from './peer-matches.ts';
 import type { PolicyPod, PolicyState } from './policy-state.ts';
+import type { Allowance, Isolation } from '../walk-words.ts';
 
 /** Slot in a machine's kernel state with the rules of policies. Absent without policies. The kernel applies them before kube-proxy's. */
 export const POLICY_SLOT = 'network-policies';
@@ -16,6 +17,10 @@ const ALLOWED = 0x10000;
 const MAX_NAMES = 3;
 
 type Direction = 'ingress' | 'egress';
+
+/** What the rules that drop or allow a packet stand for. Only explanations read them. */
+export const isolations = new WeakMap<Rule, Isolation>();
+export const allowances = new WeakMap<Target, Allowance>();
 
 const setMark = (value: number): Target => ({ kind: 'mark', value, mask: ALLOWED });
 const jump = (chain: string): Target => ({ kind: 'jump', chain });
@@ -97,6 +102,8 @@ function isolates({ metadata, spec }: NetworkPolicy, direction: Direction, pod: 
 function podChain(pod: PolicyPod, direction: Direction, policies: readonly NetworkPolicy[]): Chain {
   const itself = { source: { range: pod.address }, destination: { range: pod.address } };
   const traffic = `traffic ${direction === 'ingress' ? 'to' : 'from'} pod ${pod.key}`;
+  const drop: Rule = { matches: [comment(`no rule of ${namesOf(policies)} allows ${traffic}`)], target: { kind: 'drop' } };
+  isolations.set(drop, { side: direction, pod: pod.key, policies: policies.map((policy) => keyOf(policy)) });
   return {
     name: `KUBE-POD${direction === 'ingress' ? 'IN' : 'OUT'}-${shortHash(pod.key)}`,
     rules: [
@@ -107,7 +114,7 @@ function podChain(pod: PolicyPod, direction: Direction, policies: readonly Netwo
         target: jump(policyChainName(policy, direction)),
       })),
       { matches: [{ kind: 'mark', value: ALLOWED, mask: ALLOWED }], target: { kind: 'return' } },
-      { matches: [comment(`no rule of ${namesOf(policies)} allows ${traffic}`)], target: { kind: 'drop' } },
+      drop,
     ],
   };
 }
@@ -128,10 +135,11 @@ function policyRules(state: PolicyState, policy: NetworkPolicy, direction: Direc
   const rules: Rule[] = [];
   for (const [index, { peers, ports }] of partsOf(policy, direction).entries()) {
     const name = comment(`${direction} rule ${index + 1} of NetworkPolicy ${keyOf(policy)}`);
+    const target = setMark(ALLOWED);
+    allowances.set(target, { type: 'allowed', side: direction, rule: index + 1, policy: keyOf(policy), uid: policy.metadata.uid });
     const froms = peers.length === 0 ? [{ matches: [] }] : peers.map((peer) => peerConditions(state, namespace, direction, peer));
     const tos = ports.length === 0 ? [{ matches: [] }] : ports.map((port) => portConditions(state, port));
-    for (const from of froms)
-      for (const to of tos) rules.push({ ...from, ...to, matches: [name, ...from.matches, ...to.matches], target: setMark(ALLOWED) });
+    for (const from of froms) for (const to of tos) rules.push({ ...from, ...to, matches: [name, ...from.matches, ...to.matches], target });
   }
   return rules;
 }

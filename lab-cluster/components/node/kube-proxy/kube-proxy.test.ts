@@ -11,6 +11,7 @@ import { type Kernel, createKernel } from '../../../base/sim/kernel.ts';
 import { NETFILTER_SLOT, type Ruleset, saveText } from '../../../base/sim/netfilter.ts';
 import type { Exchange } from '../../../base/sim/sim.ts';
 import { startKubeProxy } from './kube-proxy.ts';
+import { wordsOf } from '../../../base/sim/decision.ts';
 
 const meta = { uid: 'u', creationTimestamp: '2026-01-01T00:00:00Z', namespace: 'default' };
 
@@ -94,7 +95,7 @@ function startProxies(nodes: readonly string[]): ProxyTest {
     syncs: () =>
       [...kernel.trace.between(0, kernel.nowUs, false)]
         .filter(({ kind }) => kind === 'sync')
-        .map(({ startUs, end }) => ({ atMs: startUs / 1000, saw: end.saw ?? '', detail: end.detail })),
+        .map(({ startUs, end }) => ({ atMs: startUs / 1000, saw: wordsOf(end).saw ?? '', detail: end.detail })),
   };
 }
 

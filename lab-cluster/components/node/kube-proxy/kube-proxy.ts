@@ -25,7 +25,7 @@ import { ProxyRuleset } from './proxy-ruleset.ts';
 import { serviceMatters, sliceMatters } from './relevance.ts';
 import { type ServiceBlock, blockOf, isProxied, isSameList } from './service-block.ts';
 import type { RuleSite } from './service-rules.ts';
-import { syncTexts } from './sync-texts.ts';
+import { syncEnd } from './decisions.ts';
 
 export interface KubeProxyOptions {
   readonly nodeName: string;
@@ -187,7 +187,7 @@ class Proxier {
         const before = rulesIn(machine.kernel.get(NETFILTER_SLOT));
         machine.kernel.set(NETFILTER_SLOT, next);
         this.#health.update(next.blocks);
-        trace.end(span, syncTexts(this.#site.nodeName, before, next, changedKeys(before, next)));
+        trace.end(span, syncEnd(this.#site.nodeName, this.#settings, before, next, changedKeys(before, next)));
       });
       this.#syncing = false;
       if (this.#dirty.size > 0) this.#schedule();

@@ -44,7 +44,8 @@ export class Forwarder {
 
   *#handle(request: HttpRequest, asked: Asked, worker: Process, serverName: string | undefined): Task<Handled> {
     const { error } = this.#flavour;
-    request.carried?.onRouted({});
+    const unmatched = { asked: { host: asked.host, path: asked.path } };
+    request.carried?.onRouted(unmatched);
     const listener = listenerFor(this.table, request.port, asked.host);
     if (listener === undefined) return { response: error(404) };
     if (serverName !== undefined && listenerFor(this.table, request.port, serverName) !== listener) return { response: error(421) };
@@ -54,19 +55,25 @@ export class Forwarder {
     const filters = [...entry.filters, ...(backend?.filters ?? [])];
     const route = entry.name;
     const [, namespace, name, , rule] = route.split('/');
-    const chosen = { route: { kind: 'HTTPRoute', key: `${namespace}/${name}` } } as const;
+    const { path, method, headers = [], queryParams = [] } = entry.match;
+    const match = { path: path?.value ?? '/', method, values: [...headers, ...queryParams] };
+    const chosen = { ...unmatched, match, route: { kind: 'HTTPRoute', key: `${namespace}/${name}` } } as const;
     request.carried?.onRouted(chosen);
     // A filter that the proxy does not know must not be skipped.
     if (filters.some(({ type }) => type === 'ExtensionRef' || type === 'ExternalAuth')) return { response: error(500), route };
     const own = ownAnswer(asked, filters, entry.match, listener);
     if (own !== undefined) return { response: filteredResponse(own, filters, asked), route };
-    request.carried?.onRouted({ ...chosen, backend: backend && { rule: Number(rule), index: entry.backends.indexOf(backend) } });
+    const total = entry.backends.reduce((sum, each) => sum + each.weight, 0);
+    const weight = backend && entry.backends.length > 1 ? { own: backend.weight, total } : undefined;
+    const routed = { ...chosen, weight, backend: backend && { rule: Number(rule), index: entry.backends.indexOf(backend) } };
+    request.carried?.onRouted(routed);
     if (backend?.endpoints === undefined) return { response: error(500), route };
     const turn = this.#turns.get(backend) ?? 0;
     this.#turns.set(backend, turn + 1);
     const endpoint = backend.endpoints[turn % backend.endpoints.length];
     if (endpoint === undefined) return { response: error(503), route };
     const sent = filteredRequest({ ...asked, headers: withForwarded(request, listener) }, filters, entry.match);
+    request.carried?.onRouted({ ...routed, sentPath: sent.path });
     mirror(worker, request, sent, entry);
     const answer = yield* send(worker, request, sent, endpoint, entry.timeoutMs);
     return { response: answer.body === undefined ? error(answer.status) : filteredResponse(answer, filters, asked), route, endpoint };

@@ -5,17 +5,33 @@ import { digestOf } from '../../../base/text/digest.ts';
 import { headerOf, type Headers } from '../../http/message.ts';
 import type { HttpRequest } from '../../http/server.ts';
 import { type Annotations, annotationOf, flagOf } from './rules/annotations.ts';
+import type { ProxyChoice } from '../../network.ts';
 
 /** A header decides before a cookie, and a cookie before the weight. */
 export function goesToCanary(canary: Annotations, request: HttpRequest, rng: Rng): boolean {
+  const { own, total } = canaryWeight(canary);
+  return pinnedChoice(canary, request) ?? rng.below(total) < own;
+}
+
+/** Why a request went to the canary, or past it. */
+export function canaryFacts(canary: Annotations, request: HttpRequest, isChosen: boolean): Pick<ProxyChoice, 'weight' | 'isPinned'> {
+  if (pinnedChoice(canary, request) !== undefined) return { isPinned: true };
+  const { own, total } = canaryWeight(canary);
+  return own > 0 ? { weight: { own: isChosen ? own : total - own, total } } : {};
+}
+
+function pinnedChoice(canary: Annotations, request: HttpRequest): boolean | undefined {
   const header = headerOf(request.headers, (annotationOf(canary, 'canary-by-header') ?? '').toLowerCase());
   const wanted = annotationOf(canary, 'canary-by-header-value');
   if (wanted !== undefined && header === wanted) return true;
   const choices = [wanted === undefined ? header : undefined, cookieOf(request, annotationOf(canary, 'canary-by-cookie'))];
   const choice = choices.find((value) => value === 'always' || value === 'never');
-  if (choice !== undefined) return choice === 'always';
+  return choice === undefined ? undefined : choice === 'always';
+}
+
+function canaryWeight(canary: Annotations): NonNullable<ProxyChoice['weight']> {
   const total = Math.min(Math.max(100, Number(annotationOf(canary, 'canary-weight-total') ?? 100)), 2 ** 30);
-  return rng.below(total) < Number(annotationOf(canary, 'canary-weight') ?? 0);
+  return { own: Number(annotationOf(canary, 'canary-weight') ?? 0), total };
 }
 
 /** The endpoint that the client's cookie names, if it is still ready. */

@@ -15,7 +15,7 @@ import { optionValue } from '../option-values.ts';
 import { type Certificate, certificateDate } from '../../sockets/certificate.ts';
 import { readReview, refusalOf, reviewAnswer } from './admission.ts';
 import { ApiClient } from './api-client.ts';
-import { goesToCanary, stickyHeaders, stickyTarget } from './balancing.ts';
+import { goesToCanary, stickyHeaders, stickyTarget, canaryFacts } from './balancing.ts';
 import { certificateFor, fakeCertificate } from './certificates.ts';
 import { corsHeaders } from './cors.ts';
 import { errorPage } from './error-page.ts';
@@ -117,7 +117,7 @@ class Controller {
     const visit = { request, host, isPlain: request.port === PLAIN_PORT };
     const state = this.#state;
     const found = findRoute(state.ingresses, host, request.path);
-    request.carried?.onRouted(found === undefined ? {} : { route: routeOf(found) });
+    request.carried?.onRouted(choiceOf(visit, found));
     if (found === undefined) return yield* logged(worker, request, 'upstream-default-backend', '', errorPage(404));
     const route = { ...found, ingress: withDefaults(found.ingress, state) };
     const own = ownAnswer(state, route.ingress, visit);
@@ -136,12 +136,13 @@ class Controller {
     const targetsOf = ({ ingress, backend }: Backend): readonly string[] =>
       endpointsOf(this.#state, ingress.metadata.namespace, backend) ?? [];
     const { canary } = route;
-    const isCanary =
-      canary !== undefined && targetsOf(canary).length > 0 && goesToCanary(canary.ingress.metadata.annotations, request, worker.system.rng);
+    const hasCanary = canary !== undefined && targetsOf(canary).length > 0;
+    const isCanary = hasCanary && goesToCanary(canary.ingress.metadata.annotations, request, worker.system.rng);
     const chosen = isCanary ? canary : route;
     const targets = targetsOf(chosen);
     const service = chosen.backend.service && `${chosen.ingress.metadata.namespace}/${chosen.backend.service.name}`;
-    request.carried?.onRouted({ route: routeOf(chosen), backend: service });
+    const split = hasCanary && canaryFacts(canary.ingress.metadata.annotations, request, isCanary);
+    request.carried?.onRouted({ ...choiceOf(visit, route), route: routeOf(chosen), backend: service, sentPath: route.path, ...split });
     const headers = targets.length === 0 ? [] : forwarded(visit, annotations, worker);
     for (let tries = 1; ; tries++) {
       const sticky = tries === 1 ? stickyTarget(annotations, request, targets) : undefined;
@@ -213,6 +214,12 @@ class Controller {
 }
 
 type Backend = Pick<Route, 'ingress' | 'backend'>;
+
+function choiceOf({ host, request: { path } }: Visit, route: Route | undefined): ProxyChoice {
+  if (route === undefined) return { asked: { host, path } };
+  const match = route.backend === route.ingress.spec.defaultBackend ? undefined : { path: route.rulePath };
+  return { asked: { host, path }, route: routeOf(route), match };
+}
 
 function routeOf({ ingress }: Backend): NonNullable<ProxyChoice['route']> {
   return { kind: 'Ingress', key: keyOf(ingress) };

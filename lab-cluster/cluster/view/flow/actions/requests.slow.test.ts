@@ -54,6 +54,9 @@ testActions({
     action: 'kubectl auth can-i create cm --as=jo -n kube-system',
     says: ['no, because no role allows jo to create configmaps in namespace kube-system'],
   },
+  'says what a new binding grants': { action: ROLE, says: ['gives User jo the Role writer, in namespace default only'] },
+  'says that a role alone grants nothing': { action: ROLE, title: /Role writer/, says: ['no binding refers to it'] },
+  'says that a new LimitRange leaves existing pods alone': { action: LIMITS, says: ['Existing pods keep their resources'] },
   'names an immutable field': {
     setup: WEB,
     action: `kubectl patch deploy web -p '{"spec":{"selector":{"matchLabels":{"app":"new"}}}}'`,

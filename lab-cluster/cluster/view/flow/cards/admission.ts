@@ -8,7 +8,6 @@ import { endOf, pluralOf, type SpanTree } from '../span-tree.ts';
 import { say, strong, titleOfAll } from '../wording.ts';
 
 export const admission = defineCard({
-  role: 'aside',
   find(span, tree) {
     const request = span.kind === 'serve' ? tree.get(span.cause) : undefined;
     const facts = request?.kind === 'request' ? changesOf(tree, span).map((act) => actWords(act).fact) : [];

@@ -8,6 +8,7 @@ import { actorName, subjectOf } from '../actors.ts';
 import type { StepDraft } from '../card.ts';
 import type { FlowSource } from '../flow-source.ts';
 import { nameOf, say, strong } from '../wording.ts';
+import type { HopAct } from '../../../../components/network/walk-words.ts';
 
 export interface Stop {
   readonly actor: Actor;
@@ -18,6 +19,7 @@ export interface Stop {
 }
 
 export interface Journey {
+  readonly source: FlowSource;
   readonly walk: PacketWalk;
   readonly request: LoggedRequest | undefined;
   readonly pods: readonly Pod[];
@@ -42,7 +44,7 @@ export const CORE_DNS: Actor = { part: 'pod', name: 'CoreDNS' };
 
 export function journeyOf(source: FlowSource, walk: PacketWalk, request: LoggedRequest | undefined): Journey {
   const root = source.span(walk.span);
-  const startUs = root?.startUs ?? request?.startUs ?? source.nowUs;
+  const startUs = (walk.hops.length === 0 ? walk.lookup?.timeUs : undefined) ?? root?.startUs ?? request?.startUs ?? source.nowUs;
   const spans: SpanRow[] = [];
   for (const span of root ? source.spansFrom(startUs, root.background ? 'background' : 'foreground') : []) {
     if (span.startUs > (root?.endUs ?? 0)) break;
@@ -63,7 +65,7 @@ export function journeyOf(source: FlowSource, walk: PacketWalk, request: LoggedR
     }
   }
   const pods = source.listAt<Pod>('pods', startUs);
-  const fromPod = walk.sent?.fromPod ?? /from pod (\S+)$/.exec(walk.title)?.[1];
+  const fromPod = walk.sent?.fromPod ?? walk.lookup?.pod;
   const unsent: Stop = { actor: fromPod ? podActor(pods, fromPod) : { part: 'client' }, span: walk.span, timeUs: startUs, hops: [] };
   const going = (direction: PacketHop['direction']): Stop[] =>
     stops.filter(({ actor, hops }) => actor !== CORE_DNS && hops[0]?.direction === direction);
@@ -74,7 +76,7 @@ export function journeyOf(source: FlowSource, walk: PacketWalk, request: LoggedR
     passed.every(({ hops }) => hops.every(({ destination }) => destination === sender.hops[0]?.destination));
   const routers = isDirect ? passed.slice(0, -1).filter(({ actor }) => actor.part === 'proxy') : [];
   const out = passed.filter((stop) => !routers.includes(stop));
-  return { walk, request, pods, sender, lookup: stops.find(({ actor }) => actor === CORE_DNS), out, routers, back: going('back') };
+  return { source, walk, request, pods, sender, lookup: stops.find(({ actor }) => actor === CORE_DNS), out, routers, back: going('back') };
 }
 
 function actorAt({ place, node }: PacketHop): Actor {
@@ -103,4 +105,8 @@ export function traffic(from: Stop, to: Stop, ...labels: readonly string[]): Mes
 export function stepAt({ actor, span, timeUs }: Stop): Omit<StepDraft, 'sentence' | 'evidence'> {
   const name = actor.part === 'proxy' ? 'Node' : actorName(actor);
   return { span, spans: [span], atUs: timeUs, actors: [actor], name, messages: [], objects: actor.pod ? [actor.pod] : [] };
+}
+
+export function actAt<Type extends HopAct['type']>({ hops }: Stop, type: Type): Extract<HopAct, { type: Type }> | undefined {
+  return hops.map(({ act }) => act).find((act): act is Extract<HopAct, { type: Type }> => act?.type === type);
 }

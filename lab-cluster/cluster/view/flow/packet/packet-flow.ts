@@ -7,19 +7,23 @@ import type { FlowSource } from '../flow-source.ts';
 import { nameOf } from '../wording.ts';
 import { answerSteps, lossStep } from './answer-steps.ts';
 import { journeyOf } from './journey.ts';
-import { lookupStep, wayOut } from './way-out.ts';
+import { wayOut } from './way-out.ts';
+import { lookupSteps } from './lookup-steps.ts';
 
-export function packetFlow(source: FlowSource, walk: PacketWalk, request: LoggedRequest | undefined): Flow {
+/** `backend`: the Service that a proxy chose. */
+export function packetFlow(source: FlowSource, walk: PacketWalk, request: LoggedRequest | undefined, backend?: string): Flow {
   const journey = journeyOf(source, walk, request);
-  const end = walk.outcome === 'answered' ? answerSteps(journey) : [lossStep(journey)];
-  const steps = numbered([...lookupStep(journey), ...wayOut(journey), ...end]);
+  const { sender } = journey;
+  const lookup = walk.lookup ? lookupSteps(source, walk.lookup, sender, journey.lookup) : [];
+  const end = walk.outcome === 'answered' ? answerSteps(journey, backend) : lookup.at(-1)?.isFailed ? [] : [lossStep(journey)];
+  const steps = numbered([...lookup, ...wayOut(journey), ...end]);
   const cause = source.span(source.span(walk.span)?.cause ?? 0);
-  const [, target] = /^Request to (?:Service |pod )?(\S+)/.exec(walk.title) ?? [];
+  const target = walk.target?.name;
   return {
     kind: 'packet',
     root: cause?.kind === 'input' ? cause.id : walk.span,
     title: target === undefined ? 'a request' : `a request to ${nameOf(request?.choice?.route?.key ?? target)}`,
-    startUs: (journey.lookup ?? journey.sender).timeUs,
+    startUs: (journey.lookup ?? sender).timeUs,
     steps,
     everyMessage: steps.flatMap(({ number, messages }) => messages.map((message) => ({ ...message, step: number }))),
     isTruncated: false,

@@ -1,35 +1,17 @@
-// The steps that bring a packet to its server: the DNS lookup, the sender, the load balancer, and the rules of a node.
+// The steps that bring a packet to its server: the sender, the load balancer, and the rules and policies of a node.
 import type { StepDraft } from '../card.ts';
-import { podAt, ruleTable } from '../rule-table.ts';
+import { podAt, ruleTable, modeOf, RULE_NAMES } from '../rule-table.ts';
 import { brief, cell, code, nameOf, say, strong } from '../wording.ts';
-import { CORE_DNS, type Journey, placeName, type Stop, stepAt, traffic } from './journey.ts';
-
-export function lookupStep({ sender, lookup, request }: Journey): readonly StepDraft[] {
-  // A program resolves the name before it connects, and that query has no span of its own.
-  const isResolved = request?.from.kind === 'pod' && request.host.includes('.svc.') && request.address !== '';
-  const [, name, address] = isResolved ? ['', request.host, request.address] : (/^(\S+) is (\S+)$/.exec(lookup?.hops[0]?.text ?? '') ?? []);
-  if (name === undefined || address === undefined) return [];
-  const server = lookup ?? { ...sender, actor: CORE_DNS };
-  return [
-    {
-      ...stepAt(server),
-      actors: [CORE_DNS, sender.actor],
-      sentence: say`${strong('CoreDNS')} told the ${sender.actor.pod ? 'pod' : 'node'} the address of ${name.split('.')[0] ?? name}.`,
-      evidence: { cells: [cell('Name', code(name)), cell('Address', code(address))] },
-      note: 'CoreDNS only resolves the name. The request does not pass through it.',
-      messages: [
-        traffic(sender, server, `look up ${name}`, 'look up'),
-        { ...traffic(server, { ...server, actor: sender.actor }, address), kind: 'reply' },
-      ],
-    },
-  ];
-}
+import { type Journey, placeName, type Stop, stepAt, traffic, actAt } from './journey.ts';
+import { allowanceStep } from './policy-steps.ts';
 
 export function wayOut(journey: Journey): readonly StepDraft[] {
   const { walk, sender, out, routers, pods } = journey;
   const [sent] = sender.hops;
   if (sent === undefined) return [];
-  const [, service] = /^Request to Service (\S+)/.exec(walk.title) ?? [];
+  // A headless or ExternalName Service is only a name, and no packet goes to it.
+  const isOnlyName = walk.lookup !== undefined && !walk.chain && walk.outcome === 'answered';
+  const service = walk.target?.kind === 'Service' && !isOnlyName ? walk.target.name : undefined;
   const route = routers.slice(0, 1).map(({ actor, hops }) => cell(`Route on ${actor.machine}`, brief(hops.at(-1)?.text ?? '', 72)));
   const steps: StepDraft[] = [
     {
@@ -39,30 +21,58 @@ export function wayOut(journey: Journey): readonly StepDraft[] {
       note: route.length > 0 ? 'The node only routes it. No kube-proxy rule applies to this address.' : undefined,
       messages: out.slice(0, 1).map((next) => traffic(sender, next, `request to ${sent.destination}`, 'request')),
     },
+    ...routers.flatMap((stop) => allowanceStep(stop) ?? []),
   ];
   const chooser = walk.chain && out.findLast(({ hops }) => hops.some(({ title }) => title === walk.chain?.chain || title === 'IPVS'));
   for (const [index, stop] of out.entries()) {
     const next = out[index + 1];
     const messages = next ? [traffic(stop, next, `forward to ${stop.hops.at(-1)?.destination}`, 'forward')] : [];
+    const allowed = allowanceStep(stop);
     if (walk.chain && stop === chooser) {
       const endpoint = walk.chain.rows.find(({ chosen }) => chosen)?.endpoint ?? '';
       const node = podAt(pods, endpoint)?.spec.nodeName;
       const choice = node === undefined ? endpoint : `a pod on ${node === stop.actor.machine ? 'the same node' : node}`;
-      const sentence = say`${strong('kube-proxy’s rules')} on ${stop.actor.machine ?? ''} picked ${choice}.`;
-      steps.push({ ...stepAt(stop), name: 'Rules', sentence, evidence: ruleTable(walk.chain, pods), messages });
-    } else if (next !== undefined) steps.push({ ...forwardStep(stop, next), messages });
+      const masked = actAt(stop, 'masquerades');
+      const masking =
+        masked && `The node puts its own address ${masked.source} as the sender (SNAT), so that the reply returns through it.`;
+      const sentence = say`${strong(`kube-proxy’s ${RULE_NAMES[modeOf(walk.chain)]}`)} on ${stop.actor.machine ?? ''} picked ${choice}${choiceReason(stop, index === 0)}.`;
+      steps.push({
+        ...stepAt(stop),
+        name: 'Rules',
+        sentence,
+        evidence: ruleTable(walk.chain, pods),
+        note: masking,
+        messages: allowed ? [] : messages,
+      });
+    } else if (next && !allowed) steps.push({ ...forwardStep(stop, next), messages });
+    if (allowed) steps.push({ ...allowed, messages });
   }
   return steps;
 }
 
+function choiceReason(stop: Stop, isFirstStop: boolean): string {
+  if (actAt(stop, 'affinity')) return ', because sessionAffinity keeps this client on its pod';
+  if (actAt(stop, 'staysLocal')) return ', because externalTrafficPolicy is Local';
+  return isFirstStop && actAt(stop, 'nodePort') ? '. A node port is open on every node, wherever the pods run' : '';
+}
+
+function forwardReason(stop: Stop): string {
+  if (actAt(stop, 'picksNode')?.isLocal) return ', which has a ready pod, as externalTrafficPolicy Local demands';
+  if (actAt(stop, 'bgp')) return ', which announces the address over BGP';
+  if (actAt(stop, 'arp')?.isService) return ', whose MetalLB speaker answers ARP for the address';
+  const mapped = actAt(stop, 'hostPort');
+  return mapped ? `, which has hostPort ${mapped.hostPort}` : '';
+}
+
 function forwardStep(stop: Stop, { actor }: Stop): StepDraft {
   const { text = '', destination = '' } = stop.hops.at(-1) ?? {};
-  const [choice] = /one of \d+ [\w ]+/.exec(text) ?? [];
+  const { count = 0 } = actAt(stop, 'picksNode') ?? {};
+  const choice = count > 1 && `one of ${count} nodes`;
   const place =
     actor.machine === undefined ? 'out of the cluster' : actor.machine === stop.actor.machine ? 'to the pod' : `to ${actor.machine}`;
   return {
     ...stepAt(stop),
-    sentence: say`${placeName(stop.actor)} forwarded it ${place}.`,
+    sentence: say`${placeName(stop.actor)} forwarded it ${place}${forwardReason(stop)}.`,
     evidence: {
       cells: [choice ? cell('Picked', `${actor.machine}, ${choice}`) : cell('How', brief(text, 90)), cell('Sends to', code(destination))],
     },
