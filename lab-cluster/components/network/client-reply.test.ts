@@ -5,6 +5,7 @@ import { connectEnds } from '../../unix/sockets/connection.ts';
 import { TLS_HELLO } from '../../unix/sockets/tls.ts';
 import { awaitingReply, watchReplies } from './client-reply.ts';
 import type { PacketWalk } from './packet-walk-types.ts';
+import { withText } from './walk-notes.ts';
 
 const hop = { node: 'node-1', rule: '', source: '', destination: '', assignedBy: '' };
 const walk: PacketWalk = {
@@ -14,8 +15,14 @@ const walk: PacketWalk = {
   verdict: 'Pod shop/web on node-1 answered.',
   namedBy: [],
   hops: [
-    { ...hop, place: 'shop/web', title: 'web', text: 'answers on port 80', direction: 'out' },
-    { ...hop, place: 'client', title: 'Client', text: 'gets the answer from 10.0.0.1:80', direction: 'back' },
+    withText({ ...hop, place: 'shop/web', title: 'web', act: { type: 'answers', port: 80 }, direction: 'out' }),
+    withText({
+      ...hop,
+      place: 'client',
+      title: 'Client',
+      act: { type: 'arrives', what: 'answer', address: '10.0.0.1', port: 80 },
+      direction: 'back',
+    }),
   ],
 };
 
@@ -80,7 +87,7 @@ test('neither the verdict nor a hop says "answer" for a request that has none', 
   expect(awaitingReply(walk).verdict).toBe('Pod shop/web on node-1 accepted the connection.');
   expect(reported([GET, 3, 'client closes'])[0]?.hops.map(({ text }) => text)).toEqual([
     'accepts the connection on port 80',
-    'gets packets back from 10.0.0.1:80',
+    'gets packets back from 10.0.0.1:80, to which it connected',
   ]);
   const refused = { ...walk, outcome: 'refused' } as const;
   expect(awaitingReply(refused)).toBe(refused);

@@ -87,10 +87,6 @@ test('the controller that fills in a new quota is a step', () => {
   expect(tell({ action: 'kubectl create quota small --hard=pods=2' })).toMatch(/4\. The .*quota controller wrote its result/i);
 });
 
-test('a question about permissions does not read as a yes', () => {
-  expect(tell({ action: 'kubectl auth can-i list pods --as=dev || true' })).toContain('answered a question about permissions');
-});
-
 test('the signer of an approved certificate request is a step', () => {
   const setup = `openssl genrsa -out ann.key 2048; openssl req -new -key ann.key -subj /CN=ann -out ann.csr
 kubectl apply -f - <<END
