@@ -30,6 +30,10 @@ const PROCESSES: Readonly<Record<string, string>> = {
   outside: 'You',
   'root-ca-cert-publisher': 'Root CA publisher',
   'generic-garbage-collector': 'Garbage collector',
+  'pod-garbage-collector': 'Pod garbage collector',
+  csrapproving: 'CSR approver',
+  csrsigning: 'CSR signer',
+  'token-cleaner': 'Token cleaner',
   'horizontal-pod-autoscaler': 'Pod autoscaler',
 };
 
@@ -55,7 +59,9 @@ const CONTROLLERS: Readonly<Record<string, string>> = {
   'pv-protection': 'PV protection',
   'node-ipam': 'Node IPAM',
   'service-account': 'ServiceAccount',
-  'service-account-token': 'ServiceAccount token',
+  resourcequota: 'ResourceQuota',
+  'clusterrole-aggregation': 'ClusterRole aggregation',
+  'serviceaccount-token': 'ServiceAccount token',
 };
 
 /** The title of a process, or of a controller inside a process. */

@@ -12,6 +12,14 @@ const MANUAL = 'storageClassName: manual';
 const VOLUME = `apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: disk}
 spec: {accessModes: [ReadWriteOnce], capacity: {storage: 5Gi}, hostPath: {path: /data}, ${MANUAL}}`;
 const USED_CLAIM = `${apply(claim('data', '1Gi'), pod('app', `${NGINX}, volumeMounts: [{name: d, mountPath: /d}]`, 'volumes: [{name: d, persistentVolumeClaim: {claimName: data}}]'))}sleep 20\n`;
+const REQUEST = `openssl genrsa -out jane.key 2048; openssl req -new -key jane.key -subj /CN=jane -out jane.csr
+kubectl apply -f - <<END
+apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata: {name: jane}
+spec: {signerName: kubernetes.io/kube-apiserver-client, usages: [client auth], request: $(base64 -w0 jane.csr)}
+END
+`;
 const tolerant = (name: string, rest = ''): string =>
   pod(
     name,
@@ -41,9 +49,15 @@ testActions({
     action: apply(
       ON_SSD,
       pod('huge', `${NGINX}, resources: {requests: {cpu: 64}}`),
+      pod('lost', NGINX, 'volumes: [{name: d, persistentVolumeClaim: {claimName: data}}]'),
       pod('gated', NGINX, 'schedulingGates: [{name: example.com/go}]'),
     ),
-    says: [/pod fast, because .*disk=ssd/, /pod huge, because .*CPU for its request of 64/, /skipped pod gated, .*example.com\/go/],
+    says: [
+      /pod fast, because .*disk=ssd/,
+      /pod huge, because .*CPU for its request of 64/,
+      'its claim data does not exist',
+      /skipped pod gated, .*example.com\/go/,
+    ],
   },
   'a placement names its toleration, preference, spread or nodeName': {
     setup: 'kubectl taint node node-1 repair=yes:NoExecute; kubectl label node node-3 disk=ssd',
@@ -96,6 +110,15 @@ testActions({
     action: 'kubectl create deploy web --image=nginx --replicas=2; kubectl expose deploy web --port=80',
     says: ['listed 2 ready pods with app=web'],
     lacks: ['scheduler', 'listed no pods'],
+  },
+  'a Service whose selector matches nothing says so': {
+    action: 'kubectl create service clusterip wbe --tcp=80',
+    says: ['because no running pod matches app=wbe'],
+  },
+  'a certificate request waits for its approval': {
+    action: REQUEST,
+    says: ['CSR approver left request jane Pending'],
+    has: ['kubectl certificate approve'],
   },
   'an orphaning deletion keeps the dependents': {
     setup: WEB,

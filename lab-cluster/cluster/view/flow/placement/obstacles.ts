@@ -47,6 +47,8 @@ const FILTERS: Readonly<Record<string, (refused: Refused) => Obstacle | undefine
     reason.includes('ReadWriteOncePod') ? ofPod('another pod uses its ReadWriteOncePod claim', 'claim in use') : undefined,
   VolumeZone: () => phrase('is', 'outside the zone of its volume', 'wrong zone'),
   VolumeBinding({ reason }) {
+    const [, missing] = /^persistentvolumeclaim "(.*)" not found$/.exec(reason) ?? [];
+    if (missing) return ofPod(`its claim ${missing} does not exist`, 'no such claim');
     if (reason.includes('node affinity')) return phrase('cannot', 'reach its volume (nodeAffinity)', 'cannot reach the volume');
     if (reason.includes('volumes to bind')) return phrase('has', 'no free volume for its claim', 'no volume');
     return reason.includes('unbound immediate') ? ofPod('its claim is not bound to a volume', 'claim not bound') : undefined;
@@ -90,7 +92,7 @@ export function obstacleOf({ plugin, reason = '' }: PluginVerdict, info: PodInfo
   const text = reason.replace('node(s) ', '');
   return (
     FILTERS[plugin]?.({ info, node, reason }) ??
-    (text === reason ? ofPod(`of this: ${text}`, text) : { one: text, many: text, short: text })
+    (text === reason ? ofPod(`${plugin} reports: ${text}`, text) : { one: text, many: text, short: text })
   );
 }
 
