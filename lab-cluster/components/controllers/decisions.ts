@@ -24,7 +24,7 @@ export const rulesAggregated = decisionType<{ name: string; had: number; has: nu
   }),
 );
 
-export interface BudgetCount {
+interface BudgetCount {
   readonly key: string;
   readonly healthy: number;
   readonly expected: number;

@@ -50,7 +50,7 @@ export const nothingSelected = decisionType<{ service: string; externalName: str
   }),
 );
 
-export interface SliceSync {
+interface SliceSync {
   readonly key: string;
   readonly service: string;
   readonly selector: Labels;

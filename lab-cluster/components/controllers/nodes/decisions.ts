@@ -103,7 +103,7 @@ export const taintsChanged = decisionType<NodeHealth & { added: readonly Taint[]
   },
 );
 
-export interface TaintVerdict {
+interface TaintVerdict {
   readonly pod: string;
   readonly node: string;
   /** The NoExecute taints that decide. */
