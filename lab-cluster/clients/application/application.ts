@@ -22,7 +22,16 @@ export interface Application {
 }
 
 export function createApplication(input: ApplicationInput): Application {
-  const around = new Surroundings(input);
+  return modelOf(new Surroundings(input, (objects) => faultsOf(modelOf(new Surroundings({ ...input, objects })))));
+}
+
+/** In files, a link to an absent object is only unknown. Such links add less than 1, so they decide a tie. */
+function faultsOf({ around: { objects }, linksOf, mistakesOf }: Application): number {
+  const loose = objects.flatMap(linksOf).filter(({ state, targets }) => state === 'unknown' && targets.length === 0);
+  return objects.flatMap(mistakesOf).length + loose.length / (loose.length + 1);
+}
+
+function modelOf(around: Surroundings): Application {
   const linksOf = resultsOf(linkRules, around);
   const hazardsOf = resultsOf(hazardRules, around);
   const standIns: Rule<Assumption> = { find: (object) => standInAssumptions(object, (each) => linksOf(each).found, around) };

@@ -19,6 +19,8 @@ export interface Missing {
   readonly is: 'missing';
   /** An object of the same namespace that was probably meant. */
   readonly near?: NearName | undefined;
+  /** Other names with the same likeness. */
+  readonly further?: readonly NearName[];
   /** Another namespace that has an object with this name. */
   readonly elsewhere?: string | undefined;
 }
@@ -34,8 +36,9 @@ export function lookUp<T extends KubeObject>(wants: ObjectName, around: Surround
   const maker = kind === 'Secret' ? around.index(secretMakers).get(name)?.[0] : undefined;
   if (maker !== undefined) return { is: 'unknown', why: `the operator of ${maker.kind} ${maker.metadata.name} creates Secret ${name}` };
   if (isUnreadable(wants, around)) return { is: 'unknown', why: `the manifest of ${kind} ${name} cannot be read` };
-  const near = nearObject(wants, around, fits) ?? generatedElsewhere(wants, around);
-  const missing = { is: 'missing', near, elsewhere: otherNamespace(wants, around) } as const;
+  const [near = generatedElsewhere(wants, around), ...others] = nearObjects(wants, around, fits);
+  const further = others.filter(({ likeness }) => likeness === near?.likeness);
+  const missing = { is: 'missing', near, further, elsewhere: otherNamespace(wants, around) } as const;
   if (around.scope === 'cluster' || missing.near !== undefined || missing.elsewhere !== undefined) return missing;
   return { is: 'unknown', why: `${kind} ${name} is not in these files` };
 }
@@ -75,10 +78,10 @@ export function hintOf({ near, elsewhere }: Missing): string {
 }
 
 /** For keys and ports: `; port exists` for a near miss, or else `; it has a and b`. */
-export function alternativesOf(written: string, names: readonly string[]): string {
+export function alternativesOf(written: string, names: readonly string[], meant?: string): string {
   // `username` contains `name`, and means something else.
   const comparable = names.filter(({ length }) => length < 2 * written.length);
-  const near = nearMisses(written, names)[0]?.name ?? nearestName(written, comparable);
+  const near = meant ?? nearMisses(written, names)[0]?.name ?? nearestName(written, comparable);
   return near !== undefined ? `; ${near} exists` : names.length === 0 ? '' : `; it has ${listed(names)}`;
 }
 
@@ -111,7 +114,7 @@ function nameIndexes(): Map<string, ReadonlyMap<string, NameIndex>> {
 }
 
 /** In files, an object with more or fewer words has its own purpose if something uses it by its right name. */
-function nearObject({ kind, namespace, name }: ObjectName, around: Surroundings, fits: Fit = () => true): NearName | undefined {
+function nearObjects({ kind, namespace, name }: ObjectName, around: Surroundings, fits: Fit = () => true): readonly NearName[] {
   const indexes = namesAround(kind, namespace, around);
   const isFit = (near: NearName): boolean => {
     const objects = around.named({ kind, namespace, name: near.name });
@@ -120,7 +123,7 @@ function nearObject({ kind, namespace, name }: ObjectName, around: Surroundings,
   const all = indexes.flatMap((index) => index.near(name)).filter(isFit);
   const isUnused = (other: string): boolean => !around.index(namesInUse).has(`${kind}/${other}`);
   if (around.scope === 'cluster') {
-    if (all.length > 0) return all[0];
+    if (all.length > 0) return all;
     // The object is missing in any case, so a looser likeness is a good hint.
     const loose = nearestName(
       name,
@@ -128,10 +131,10 @@ function nearObject({ kind, namespace, name }: ObjectName, around: Surroundings,
         .flatMap((index) => index.candidates(name))
         .filter((other) => other[0] === name[0] && isUnused(other) && isFit({ name: other, likeness: 'affix' })),
     );
-    return loose === undefined ? undefined : { name: loose, likeness: 'affix' };
+    return loose === undefined ? [] : [{ name: loose, likeness: 'affix' }];
   }
   // Classes, issuers and Flux's sources belong to the cluster, and are seldom in the files of an application.
-  return all.find((near) => near.likeness !== 'affix' || (!/Class$|\./.test(kind) && isUnused(near.name)));
+  return all.filter((near) => near.likeness !== 'affix' || (!/Class$|\./.test(kind) && isUnused(near.name)));
 }
 
 /** Kustomize adds its suffix only to the references in the generator's namespace, so nothing uses the generated object. */

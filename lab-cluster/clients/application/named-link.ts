@@ -10,6 +10,7 @@ import { stemOf } from './near-miss.ts';
 import { rows } from './note-rows.ts';
 import { namesInUse } from './references.ts';
 import type { Surroundings } from './surroundings.ts';
+import { nameRepair } from './repairs/name-repairs.ts';
 
 export type Need = Omit<LinkEnds, 'targets'>;
 
@@ -41,17 +42,18 @@ export function namedLink(need: Need, absence: Absence | 'optional', around: Sur
   const { because = (hint) => `${kind} ${name} does not exist${hint}`, name: mistake, outcome, state, stopsPod } = absence;
   // Files show only a sign of the mistake, and more words in a name are a weak one.
   const isGuess = around.scope === 'files' && outcome === 'fails' && found.near?.likeness === 'affix';
-  const repair = repairOf(need, found, absence);
+  const { advice = safe(`Create the ${kind}, or correct the name`), prefix = '', suffix = '' } = absence;
+  const { near, repair = advice } = nameRepair(need, found, (meant) => `${prefix}${meant}${suffix}`, around) ?? {};
   return brokenLink(need, {
     name: mistake,
     outcome: isGuess ? 'may-fail' : outcome,
     state,
     stopsPod,
     about: [kind, need.wants.namespace, name],
-    because: because(hintOf(found)),
+    because: because(hintOf({ ...found, near })),
     repair,
-    note: absenceNote({ ...need.wants, kind }, found),
-    other: found.near && around.named({ ...need.wants, name: found.near.name })[0],
+    note: absenceNote({ ...need.wants, kind }, { ...found, near }),
+    other: near && around.named({ ...need.wants, name: near.name })[0],
   });
 }
 
@@ -158,18 +160,4 @@ export function neededAtStart(link: Link): Link {
 /** The repair that writes another value into a field. */
 export function replacement({ path }: Pick<Need, 'path'>, value: string | number, advice: Advice): Repair {
   return { ...advice, edits: [{ op: 'set', path, value }] };
-}
-
-function repairOf(need: Need, { near, elsewhere }: Missing, { advice, prefix = '', suffix = '' }: Absence): Repair {
-  const { namespace } = need.wants;
-  const kind = plainKind(need.wants.kind);
-  if (near?.likeness === 'hash')
-    return safe(`Generate the ${kind} in the same kustomization and namespace as this object, so that kustomize adds the suffix here too`);
-  if (elsewhere !== undefined && near?.likeness !== 'typo') {
-    const otherwise = namespace === need.from.metadata.namespace ? 'move this object to' : 'name the namespace';
-    const first = near === undefined ? 'Create' : `Correct the name to ${near.name}, create`;
-    return safe(`${first} the ${kind} in the namespace ${namespace}, or ${otherwise} ${elsewhere}`);
-  }
-  if (near !== undefined) return replacement(need, `${prefix}${near.name}${suffix}`, safe(`Correct the name to ${near.name}`));
-  return advice ?? safe(`Create the ${kind}, or correct the name`);
 }

@@ -54,7 +54,8 @@ export function unseenPods({ metadata }: KubeObject, selector: Labels, around: S
   return maker && `the operator of ${maker.kind} ${maker.metadata.name} may create its pods`;
 }
 
-export function nearWorkload(user: KubeObject, selector: Labels, around: Surroundings): NearWorkload | undefined {
+/** The most probable one comes first. */
+export function nearWorkloads(user: KubeObject, selector: Labels, around: Surroundings): readonly NearWorkload[] {
   const all = candidatesFor(user, selector, around).flatMap((workload): NearWorkload[] => {
     const { labels, object } = workload;
     const differing = Object.keys(selector).filter((key) => labels[key] !== selector[key]);
@@ -73,7 +74,8 @@ export function nearWorkload(user: KubeObject, selector: Labels, around: Surroun
     const isUsed = user.kind === 'Service' && around.index(servedWorkloads).has(object);
     return isUsed || isUnreadable({ kind: 'Pod', name: '' }, around) ? [] : [{ workload, isTypo: false, differing }];
   });
-  return all.sort((a, b) => Number(b.isTypo) - Number(a.isTypo) || a.differing.length - b.differing.length)[0];
+  const typos = all.filter(({ isTypo }) => isTypo);
+  return (typos.length > 0 ? typos : all).sort((a, b) => a.differing.length - b.differing.length);
 }
 
 /** Changes the selector at `path` so that it matches the near workload. */

@@ -47,12 +47,18 @@ export class Surroundings {
   readonly unreadable: readonly ObjectName[];
   readonly calls: readonly SeenCall[];
   readonly objects: readonly KubeObject[];
+  /** Counts what would be wrong with other objects. Absent in the model that does this count. */
+  readonly faultsIn: ((objects: readonly KubeObject[]) => number) | undefined;
   readonly #byKind: ReadonlyMap<string, readonly KubeObject[]>;
   readonly #byName = new Map<string, ReadonlyMap<string, readonly KubeObject[]>>();
   readonly #indexes = new Map<unknown, unknown>();
   readonly #topOwners = new Map<KubeObject, KubeObject>();
 
-  constructor({ objects, scope, unreadable = [], calls = [], images = builtInImages, release = BASE_RELEASE }: ApplicationInput) {
+  constructor(
+    { objects, scope, unreadable = [], calls = [], images = builtInImages, release = BASE_RELEASE }: ApplicationInput,
+    faultsIn?: Surroundings['faultsIn'],
+  ) {
+    this.faultsIn = faultsIn;
     this.scope = scope;
     this.release = release;
     this.images = images;

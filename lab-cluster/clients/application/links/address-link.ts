@@ -15,6 +15,7 @@ import { kindsWithPods, type Workload, workloadOf } from '../workload.ts';
 import { type ServiceHost, serviceHostOf } from './service-host.ts';
 import { portsOf } from './service-port-fault.ts';
 import { rows } from '../note-rows.ts';
+import { bestRepair } from '../repairs/best-repair.ts';
 
 /** Servers that variables are named after, with their ports. */
 const SERVERS: readonly (readonly [RegExp, readonly number[]])[] = [
@@ -207,7 +208,18 @@ function absentLink(
   if (name === 'kubernetes') return apiServerLink(need, workload, address);
   if (use === 'mention' && !host.includes('.svc')) return undefined;
   const isExplained = isUnreadable(wants, around) || workload.spec.dnsConfig?.searches !== undefined || use === 'mention';
-  const meant = isExplained ? undefined : meantService(workload, address, wants, around);
+  const hostOf = ({ metadata }: Service): string => {
+    const at = (isOfPod ? 1 : 0) + (metadata.name === name ? 1 : 0);
+    return host
+      .split('.')
+      .toSpliced(at, 1, metadata.name === name ? (metadata.namespace ?? '') : metadata.name)
+      .join('.');
+  };
+  const meant = bestRepair(
+    isExplained ? [] : meantServices(workload, address, wants, around),
+    (service) => [{ object: need.from, edits: rewritten(need, address, host, hostOf(service)).edits ?? [] }],
+    around,
+  );
   const where = namespace === undefined ? '' : ` in the namespace ${namespace}`;
   // The name in a link is shown, so a secret one makes no link.
   if (meant === undefined && (use !== 'start' || around.scope === 'files' || isExplained))
@@ -225,17 +237,14 @@ function absentLink(
           note: hostNote(address, 'Exists'),
         });
   const { name: right, namespace: space } = meant.metadata;
-  const labels = host.split('.');
-  const at = isOfPod ? 1 : 0;
-  labels.splice(at + (right === name ? 1 : 0), 1, right === name ? (space ?? '') : right);
   const hint = right === name ? `the namespace ${space} has Service ${right}` : `${right} exists`;
-  const repair = setting.isSecret ? safe(`Correct the host in the Secret`) : rewritten(need, address, host, labels.join('.'));
+  const repair = setting.isSecret ? safe(`Correct the host in the Secret`) : rewritten(need, address, host, hostOf(meant));
   const shown = setting.isSecret ? { ...need, wants: { kind: 'Service', namespace: space, name: right } } : need;
   return faulty(shown, address, {
     name: 'missing-service',
     because: `${because}; ${hint}`,
     repair,
-    note: { ...hostNote(address, 'Exists', labels.join('.')), ...(right === name && { title: 'The Service is in another namespace.' }) },
+    note: { ...hostNote(address, 'Exists', hostOf(meant)), ...(right === name && { title: 'The Service is in another namespace.' }) },
   });
 }
 
@@ -254,7 +263,7 @@ function apiServerLink(need: Need, { spec }: Workload, address: Address): Link |
   });
 }
 
-function meantService(workload: Workload, address: Address, wants: Need['wants'], around: Surroundings): Service | undefined {
+function meantServices(workload: Workload, address: Address, wants: Need['wants'], around: Surroundings): readonly Service[] {
   const { port, isUsualPort, use } = address;
   const hasPort = (service: Service): boolean =>
     port === undefined || isUsualPort === true || portsOf([service]).some((each) => each.port === port || each.targetPort === port);
@@ -266,8 +275,8 @@ function meantService(workload: Workload, address: Address, wants: Need['wants']
     !matchesLabels(service.spec.selector, workload.labels) &&
     (use === 'start' || !around.index(calledNames).has(service.metadata.name));
   const namesakes = around.named<Service>({ kind: 'Service', name: wants.name }).slice(0, MAX_CANDIDATES);
-  const own = namesakes.find(({ metadata }) => metadata.namespace === workload.object.metadata.namespace);
-  return named('typo')[0] ?? own ?? namesakes.find(hasPort) ?? named('affix').find(isSpare);
+  const own = namesakes.filter(({ metadata }) => metadata.namespace === workload.object.metadata.namespace);
+  return [named('typo'), own, namesakes.filter(hasPort)].find(({ length }) => length > 0) ?? named('affix').filter(isSpare);
 }
 
 /** The first labels of all hosts in settings. */

@@ -10,6 +10,7 @@ import { nearMisses } from '../near-miss.ts';
 import { nearestOrAll, rows } from '../note-rows.ts';
 import { dataOf } from '../object-data.ts';
 import { isInNamespace, type Surroundings } from '../surroundings.ts';
+import { bestName } from '../repairs/best-repair.ts';
 
 /** Breaks a whole link if no version of its target has the key. `path` is the field with the key, if the user chooses it. */
 export function withKey(
@@ -30,13 +31,17 @@ export function withKey(
   if (isUnreadable(wants, around)) return unknownLink(ends, `a manifest of ${named} cannot be read`, targets);
   if (around.scope === 'files' && keys.length === 0) return unknownLink(ends, `${named} is empty, so a program may fill it`, targets);
   // A key with further words may hold something else, so a quick fix would only guess.
-  const near = nearMisses(key, keys).find(({ likeness }) => likeness === 'typo')?.name;
-  const because = `it needs the key ${key}, which ${named} does not have${keys.length === 0 ? '; it is empty' : alternativesOf(key, keys)}`;
+  const typos = nearMisses(key, keys).flatMap(({ name, likeness }) => (likeness === 'typo' ? [name] : []));
+  const near = path && bestName({ from: link.from, path }, key, typos, around);
+  const because = `it needs the key ${key}, which ${named} does not have${keys.length === 0 ? '; it is empty' : alternativesOf(key, keys, near)}`;
   const repair =
     near === undefined || path === undefined
       ? safe(`Add the key to the ${wants.kind}${path === undefined ? '' : ', or correct it here'}`)
       : replacement({ path }, near, safe(`Correct the key to ${near}`));
-  const note = { title: `${named} lacks this key.`, ...rows(['Wants', key], ['Has', nearestOrAll(key, keys)]) };
+  const note = {
+    title: `${named} lacks this key.`,
+    ...rows(['Wants', key], ['Has', near === undefined ? nearestOrAll(key, keys) : [near]]),
+  };
   const about = [wants.kind, wants.namespace, wants.name, key];
   return brokenLink(ends, { name: 'missing-key', about, ...effect, path: path ?? link.path, because, repair, note }, targets);
 }

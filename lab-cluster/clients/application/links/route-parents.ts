@@ -7,7 +7,7 @@ import { safe } from '../../../base/text/repair-harm.ts';
 import { alternativesOf, isUnreadable, lookUp } from '../look-up.ts';
 import type { Link } from '../model-types.ts';
 import { absenceNote, brokenLink, type Fault, namedLink, type Need, replacement } from '../named-link.ts';
-import { nearMisses } from '../near-miss.ts';
+import { bestName } from '../repairs/best-repair.ts';
 import { rows } from '../note-rows.ts';
 import { defineRule } from '../rule.ts';
 import type { Surroundings } from '../surroundings.ts';
@@ -60,13 +60,14 @@ function refusalOf(gateway: Gateway, route: HttpRoute, index: number, parent: Pa
   if (sectionName !== undefined && named.length === 0) {
     const names = listeners.map(({ name }) => name);
     const path = ['spec', 'parentRefs', index, 'sectionName'];
-    const meant = nearMisses(sectionName, names)[0]?.name ?? (names.length === 1 ? names[0] : undefined);
+    const near = bestName({ from: route, path }, sectionName, names, around);
+    const meant = near ?? (names.length === 1 ? names[0] : undefined);
     const repair = meant
       ? replacement({ path }, meant, safe(`Set sectionName to ${meant}`))
       : safe('Correct sectionName in spec.parentRefs');
     return {
       path,
-      because: `${title} has no listener named ${sectionName}${alternativesOf(sectionName, names)}`,
+      because: `${title} has no listener named ${sectionName}${alternativesOf(sectionName, names, near)}`,
       repair,
       note: rows(['sectionName', sectionName], ['Listeners', names]),
     };

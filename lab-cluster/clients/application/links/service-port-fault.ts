@@ -5,7 +5,7 @@ import { safe } from '../../../base/text/repair-harm.ts';
 import { isUnreadable } from '../look-up.ts';
 import type { Link, Mistake } from '../model-types.ts';
 import { brokenLink, replacement, unknownLink } from '../named-link.ts';
-import { nearMisses } from '../near-miss.ts';
+import { bestName } from '../repairs/best-repair.ts';
 import { rows } from '../note-rows.ts';
 import type { Surroundings } from '../surroundings.ts';
 
@@ -25,10 +25,8 @@ export function withServicePort(
   const isName = typeof port === 'string';
   const textOf = (each: ServicePort): string => (isName && each.name ? `${each.name} (${each.port})` : String(each.port));
   const because = `Service ${name} has no port ${port}; it has ${listed([...new Set(ports.map(textOf))]) || 'none'}`;
-  const near = nearMisses(
-    String(port),
-    ports.flatMap((each) => each.name ?? []),
-  )[0]?.name;
+  const names = ports.flatMap((each) => each.name ?? []);
+  const near = bestName({ from: link.from, path: effect.path }, String(port), names, around);
   const ofContainer = ports.find(({ targetPort }) => targetPort === port);
   const meant =
     ofContainer ?? ports.find((each) => near !== undefined && each.name === near) ?? (ports.length === 1 ? ports[0] : undefined);

@@ -12,7 +12,7 @@ import { loneDatabaseOf } from '../lone-database.ts';
 import { alternativesOf, isUnreadable } from '../look-up.ts';
 import type { Link } from '../model-types.ts';
 import { brokenLink, type Fault, type Need, replacement, unknownLink, wholeLink } from '../named-link.ts';
-import { nearMisses, stemOf } from '../near-miss.ts';
+import { stemOf } from '../near-miss.ts';
 import { rows } from '../note-rows.ts';
 import { defineRule } from '../rule.ts';
 import { selectionOf } from '../selection.ts';
@@ -20,6 +20,7 @@ import type { Surroundings } from '../surroundings.ts';
 import type { Workload } from '../workload.ts';
 import { portsOf } from './service-port-fault.ts';
 import { selectorNeed } from './service-selector.ts';
+import { bestName } from '../repairs/best-repair.ts';
 
 /** What one sort of pod does with the requests to one port of the Service. */
 interface Reply {
@@ -141,7 +142,7 @@ function protocolFault(need: Need, port: ServicePort, workload: Workload, number
 
 function faultOf(need: Need, port: ServicePort, { workload, number, answer }: Reply, around: Surroundings): Fault | undefined {
   const state = 'reaches no server';
-  if (answer.is === 'unnamed') return unnamedFault(need, port, workload);
+  if (answer.is === 'unnamed') return unnamedFault(need, port, workload, around);
   if (answer.is === 'otherProtocol') return protocolFault(need, port, workload, number);
   if (answer.is === 'loopback') {
     const { address, isSure, advice = `Write 0.0.0.0 instead of ${address}` } = answer.loopback;
@@ -227,12 +228,13 @@ function hasUnseenConfiguration({ object, spec }: Workload, around: Surroundings
   );
 }
 
-function unnamedFault(need: Need, port: ServicePort, workload: Workload): Fault {
+function unnamedFault(need: Need, port: ServicePort, workload: Workload, around: Surroundings): Fault {
   const declared = declaredBy(workload);
   const names = declared.flatMap(({ name }) => name ?? []);
   const [only] = declared.length === 1 ? declared : [];
-  const meant = nearMisses(need.part ?? '', names)[0]?.name ?? only?.name ?? only?.containerPort;
-  const others = names.length === 0 ? '; its ports have no names' : alternativesOf(need.part ?? '', names);
+  const near = bestName(need, need.part ?? '', names, around);
+  const meant = near ?? only?.name ?? only?.containerPort;
+  const others = names.length === 0 ? '; its ports have no names' : alternativesOf(need.part ?? '', names, near);
   return {
     name: 'missing-port-name',
     outcome: 'fails',

@@ -4,7 +4,7 @@ import { fileSourcesOf, placeOf } from '../container-settings.ts';
 import { alternativesOf, isUnreadable } from '../look-up.ts';
 import type { Link } from '../model-types.ts';
 import { brokenLink, replacement, unknownLink, whileActive, wholeLink } from '../named-link.ts';
-import { nearMisses } from '../near-miss.ts';
+import { bestName } from '../repairs/best-repair.ts';
 import { dataOf } from '../object-data.ts';
 import { defineRule } from '../rule.ts';
 import { kindsWithPods, workloadOf } from '../workload.ts';
@@ -43,15 +43,16 @@ export const subPaths = defineRule<Link>({
         if (fitting !== undefined) yield wholeLink(need, objects);
         else if (source.isOptional || mayChange) yield unknownLink(need, `${kind} ${name} has no file ${subPath}`, objects);
         else {
-          const meant = nearMisses(subPath, files)[0]?.name ?? (files.length === 1 ? files[0] : undefined);
+          const near = bestName(need, subPath, files, around);
+          const meant = near ?? (files.length === 1 ? files[0] : undefined);
           const fault = {
             name: 'sub-path-not-a-key',
             outcome: meant === undefined ? 'may-fail' : 'fails',
             state: `gets an empty folder at ${mountPath}`,
-            because: `its subPath is ${subPath}, and the volume of ${kind} ${name} has no such file${alternativesOf(subPath, files)}`,
+            because: `its subPath is ${subPath}, and the volume of ${kind} ${name} has no such file${alternativesOf(subPath, files, near)}`,
             repair:
               meant === undefined ? safe('Set subPath to a file of the volume') : replacement(need, meant, safe(`Set subPath to ${meant}`)),
-            note: rows(['subPath', subPath], ['Has', nearestOrAll(subPath, files)]),
+            note: rows(['subPath', subPath], ['Has', near === undefined ? nearestOrAll(subPath, files) : [near]]),
           } as const;
           yield whileActive(brokenLink(need, fault, objects));
         }

@@ -8,8 +8,9 @@ import { hasMistypedNamespace } from '../look-up.ts';
 import type { Link, Mistake, Repair } from '../model-types.ts';
 import { brokenLink, type Need, unknownLink } from '../named-link.ts';
 import { differingLabels } from '../nearest-labels.ts';
-import { namesInUse } from '../references.ts';
-import { candidatesFor, nearWorkload, selectionOf, selectorRepair, servedWorkloads, unseenPods } from '../selection.ts';
+import { bestRepair, moving } from '../repairs/best-repair.ts';
+import { canMove, usersOf } from '../repairs/name-repairs.ts';
+import { candidatesFor, nearWorkloads, selectionOf, selectorRepair, servedWorkloads, unseenPods } from '../selection.ts';
 import type { Surroundings } from '../surroundings.ts';
 import type { Workload } from '../workload.ts';
 
@@ -20,7 +21,11 @@ export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Mistake
   const { from } = need;
   const { namespace } = from.metadata;
   const path = need.path.map(String);
-  const near = nearWorkload(from, selector, around);
+  const near = bestRepair(
+    nearWorkloads(from, selector, around),
+    (each) => [{ object: from, edits: selectorRepair(path, selector, each).edits ?? [] }],
+    around,
+  );
   const unseen = near?.isTypo === true ? undefined : unseenPods(from, selector, around);
   if (unseen !== undefined) return unknownLink(need, unseen);
   const broken = (because: string, repair: Repair, more?: Pick<Mistake, 'other' | 'note'>): Link =>
@@ -58,21 +63,21 @@ export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Mistake
   return broken(differingLabels(selector, labels, 'pod'), repair, selectorNote(need, selector, meant));
 }
 
-/** A Service that moves alone is cut off from its routes. A workload that moves loses its volumes, settings and other Services. */
-function namespaceRepair({ kind, metadata: { name, namespace } }: KubeObject, owner: KubeObject, around: Surroundings): Repair {
-  const text = `Create the ${kind} in ${owner.metadata.namespace}`;
-  if (!around.index(namesInUse).has(`${kind}/${name}/${namespace}`)) return safe(text);
-  const isBeside = (used: string): boolean => {
-    const [usedKind = '', usedName = ''] = used.split('/');
-    return around.named({ kind: usedKind, name: usedName }).some(({ metadata }) => metadata.namespace === owner.metadata.namespace);
+function namespaceRepair(from: KubeObject, owner: KubeObject, around: Surroundings): Repair {
+  const [here, there] = [from.metadata.namespace, owner.metadata.namespace];
+  const text = `Create the ${from.kind} in ${there}`;
+  const users = usersOf({ kind: from.kind, ...from.metadata }, around);
+  const ofOwner = { text: `Create ${owner.kind} ${owner.metadata.name} in the namespace ${here}`, changes: [moving(owner, here)] };
+  const ofAll = {
+    text: `${text}, together with the objects that refer to it`,
+    changes: [from, ...users].map((each) => moving(each, there)),
   };
-  const isTied =
-    owner.kind === 'StatefulSet' || around.index(servedWorkloads).has(owner) || [...namesInUse({ objects: [owner] })].some(isBeside);
-  return safe(
-    isTied
-      ? `${text}, together with the objects that refer to it`
-      : `Create ${owner.kind} ${owner.metadata.name} in the namespace ${namespace}`,
-  );
+  const candidates = [
+    { text, changes: [moving(from, there)] },
+    ...(canMove(owner) ? [ofOwner] : []),
+    ...(users.length > 0 && users.every(canMove) ? [ofAll] : []),
+  ];
+  return safe(bestRepair(candidates, ({ changes }) => changes, around)?.text ?? text);
 }
 
 /** The labels of the selector that the meant pods lack, above those that they have instead. */

@@ -11,6 +11,8 @@ import { defineRule } from '../../rule.ts';
 import type { Surroundings } from '../../surroundings.ts';
 import type { Hazard } from '../reading/pod-rule.ts';
 import { provisionerOf, volumesFor } from './claim-facts.ts';
+import { bestRepair, writing } from '../../repairs/best-repair.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
 
 /** Provisioners of disks and of folders on one node. */
 const ONE_NODE = /aws-ebs|ebs\.csi|gce-pd|pd\.csi|azure-disk|disk\.csi\.azure|dobs\.csi|csi\.hetzner|cinder|rbd\.csi|local-path/;
@@ -25,13 +27,14 @@ export const unbindableClaim = defineRule<Mistake>({
     for (const [index, claim] of claims.entries()) {
       if (claim.spec === undefined || (claim.status?.phase ?? 'Pending') !== 'Pending') continue;
       const at = isSet ? ['spec', 'volumeClaimTemplates', index, 'spec'] : ['spec'];
-      const obstacle = obstacleOf({ ...claim, metadata: { ...claim.metadata } }, at, around);
+      const obstacle = obstacleOf(object, { ...claim, metadata: { ...claim.metadata } }, at, around);
       if (obstacle !== undefined) yield { name: 'claim-cannot-bind', outcome: 'may-fail', object, state: 'gets no volume', ...obstacle };
     }
   },
 });
 
 function obstacleOf(
+  from: KubeObject,
   claim: PersistentVolumeClaim,
   at: Path,
   around: Surroundings,
@@ -73,10 +76,20 @@ function obstacleOf(
   const index = accessModes.indexOf('ReadWriteMany');
   if (index < 0 || volumeMode === 'Block' || !ONE_NODE.test(provisioner)) return undefined;
   const mode = { path: [...at, 'accessModes', index] };
+  const once = {
+    repair: replacement(mode, 'ReadWriteOnce', safe('Write ReadWriteOnce, or choose a class with shared storage')),
+    change: writing({ from, ...mode }, 'ReadWriteOnce'),
+  };
+  const [storageClass] = around.named({ kind: 'StorageClass', name: storageClassOf(claim) });
+  // Any provisioner or class that is not known to serve one node stands for the user's choice.
+  const shared = {
+    repair: safe('Choose a class with shared storage'),
+    change: writing(storageClass ? { from: storageClass, path: ['provisioner'] } : { from, path }, 'shared'),
+  };
   return {
     ...mode,
     isOfCluster: true,
     because: `the provisioner ${provisioner} of class ${storageClassOf(claim)} makes volumes for one node, and rejects ReadWriteMany`,
-    repair: replacement(mode, 'ReadWriteOnce', safe('Write ReadWriteOnce, or choose a class with shared storage')),
+    repair: (bestRepair([once, shared], ({ change }) => [change], around) ?? once).repair,
   };
 }
