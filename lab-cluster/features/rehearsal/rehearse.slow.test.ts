@@ -89,3 +89,8 @@ test('a request that was refused during the start does not make a Service broken
     .replace(/lifecycle.*/, `$&\n        - { name: early, image: busybox, command: [sh, -c, '${script}'] }`);
   expect((await reportOf(text, { only: ['start'] })).findings).toEqual([]);
 });
+
+test('blames the liveness probe, and not the preStop hook, for a pod that is killed while it is replaced', async () => {
+  const { findings } = await reportOf(weakApplication('liveness-at-missing-path').weak, { only: ['rollout', 'drain'] });
+  expect(findings.map(({ cause }) => cause)).toEqual(['keeps-restarting']);
+});

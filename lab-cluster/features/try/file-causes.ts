@@ -38,7 +38,7 @@ export function fileCauses(trial: Trial): readonly TryCause[] {
 }
 
 function errorsIn({ request, model }: Written, { source }: ReleasePart): readonly TryCause[] {
-  const cause = (problem: Problem, path: string, text: string): readonly TryCause[] => {
+  const cause = (problem: Problem, path: string, text: string): readonly Found[] => {
     const { severity, outcome, message, explanation = message, start } = problem;
     // The model of all files gives the warnings about the application.
     if (outcome !== undefined || severity === 'information' || source.vendored?.includes(path)) return [];
@@ -50,6 +50,7 @@ function errorsIn({ request, model }: Written, { source }: ReleasePart): readonl
       {
         type,
         name,
+        identity: message,
         text: shortened(explanation),
         advice: '',
         places,
@@ -91,16 +92,24 @@ export function withoutFilledLines({ request: { project, showPath } }: Written, 
 
 function rejectionCause(written: Written, { manifest, field, message }: Rejection): Found {
   const cause = { name: 'rejected', advice: '', places: [], objects: [] };
-  if (!isNamed(manifest)) return { ...cause, type: 'mistake', text: `A manifest is rejected: ${message}` };
+  if (!isNamed(manifest)) return { ...cause, type: 'mistake', identity: message, text: `A manifest is rejected: ${message}` };
   const object: ObjectName = { ...objectNameOf(manifest), namespace: manifest.metadata.namespace ?? written.release.namespace };
   const places = linesOfField(written, manifest, field);
-  if (isSops(manifest)) return { ...cause, places, type: 'warning', text: 'SOPS has encrypted this manifest, so it was not applied.' };
+  if (isSops(manifest))
+    return { ...cause, places, type: 'warning', identity: 'encrypted', text: 'SOPS has encrypted this manifest, so it was not applied.' };
   const type =
     message.includes('conversion webhook') || hasPlaceholder(String(object.kind === 'Namespace' ? object.name : object.namespace))
       ? 'limit'
       : 'mistake';
-  const reason = message.includes('provided port is not in the valid range')
-    ? NODE_PORTS
-    : message.replace(/^\S+ "[^"]*" is (?:invalid|forbidden): /, '');
-  return { ...cause, type, text: `${object.kind} ${object.name} is rejected: ${reason}`, reason, places, objects: [object] };
+  const isNodePort = message.includes('provided port is not in the valid range');
+  const error = message.replace(/^\S+ "[^"]*" is (?:invalid|forbidden): /, '');
+  const reason = isNodePort ? NODE_PORTS : error;
+  return {
+    ...cause,
+    type,
+    text: `${object.kind} ${object.name} is rejected: ${reason}`,
+    identity: isNodePort ? 'node-port' : error,
+    places,
+    objects: [object],
+  };
 }

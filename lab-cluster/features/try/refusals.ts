@@ -72,10 +72,9 @@ export function toolRefusal(
 }
 
 export function takenName(written: Written, object: KubeObject): Found {
-  const reason = 'the simulated cluster needs its own object of that name';
-  const text = `${object.kind} ${object.metadata.name} was not applied, because ${reason}.`;
+  const text = `${object.kind} ${object.metadata.name} was not applied, because the simulated cluster needs its own object of that name.`;
   const places = linesOfField(written, object, []);
-  return { type: 'warning', name: 'outside-simulation', text, reason, advice: '', places, objects: [objectNameOf(object)] };
+  return { type: 'warning', name: 'outside-simulation', text, identity: 'name-taken', advice: '', places, objects: [objectNameOf(object)] };
 }
 
 function rejection({ release, request: { ignored } }: Written, field: Path, cause: Omit<TryCause, 'name'>): readonly TryCause[] {

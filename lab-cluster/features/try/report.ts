@@ -7,7 +7,6 @@ import { grouped, kindKeyOf } from '../../clients/application/surroundings.ts';
 import { kindsWithPods, workloadOf } from '../../clients/application/workload.ts';
 import { matchText } from '../../clients/project/images/match-text.ts';
 import { needText } from '../../clients/project/needs/need-text.ts';
-import { demandOf } from '../../clients/project/needs/room.ts';
 import { mayHaveMore } from '../../clients/project/needs/survey.ts';
 import { projectNotes } from '../../clients/project/project-notes.ts';
 import { isNamed } from '../../clients/project/release.ts';
@@ -17,9 +16,11 @@ import { hidingSecrets } from './hidden-secrets.ts';
 import { orderCauses, stageOf } from './order.ts';
 import { sendRequests } from './requests.ts';
 import { type Answer, answersOf, runCauses } from './run-causes.ts';
-import { workloadState } from './settle.ts';
+import { workloadState } from '../../cluster/view/why/settled/workload-state.ts';
 import { type Found, isDelivered, nameKey, objectNameOf, type Trial } from './trial.ts';
 import type { TryCause, TryReport, WorkloadResult } from './try-types.ts';
+import { workloadResult } from '../../cluster/view/why/settled/results.ts';
+import { demandOf } from '../../clients/project/needs/room.ts';
 
 /** The report has these in fields of their own. */
 const LISTED: readonly AssumptionName[] = [
@@ -84,9 +85,11 @@ function assumes({ why }: Answer, wanted: AssumptionName): boolean {
 }
 
 function mergedCauses(causes: readonly Found[]): readonly TryCause[] {
-  const groups = grouped(causes, ({ type, name, text, reason = text }) => [`${type} ${name} ${reason}`]);
+  const groups = grouped(causes, ({ type, name, identity, places, objects }) => [
+    JSON.stringify([type, name, identity ?? [places, objects]]),
+  ]);
   return [...groups.values()]
-    .map((same) => same.map(({ reason: _, ...cause }) => cause))
+    .map((same) => same.map(({ identity: _, ...cause }) => cause))
     .map((same) => ({
       ...(same[0] as TryCause),
       places: [...new Map(same.flatMap(({ places }) => places).map((place) => [`${place.file}:${place.line}`, place])).values()],
@@ -102,29 +105,30 @@ function workloadResults(trial: Trial, answers: readonly Answer[], causes: reado
   const hasMadeUpValues = (name: ObjectName): boolean =>
     filled.length > 0 && model.around.named(name).some((object) => objectsBehind(object, model).some(isFilled));
   const byKey = new Map(answers.map((answer) => [answer.key, answer]));
-  const resultOf = (object: ObjectName, state: string, usual: WorkloadResult['result']): WorkloadResult => {
-    const types = (causesOf.get(nameKey(object)) ?? []).map(({ type }) => type);
-    const warned = usual === 'works' && (types.length > 0 || hasMadeUpValues(object)) ? 'assumed' : usual;
-    return { ...object, state, result: types.includes('mistake') ? 'broken' : warned };
+  const resultOf = (name: ObjectName, state: string, object?: KubeObject, answer?: Answer): WorkloadResult => {
+    const types = (causesOf.get(nameKey(name)) ?? []).map(({ type }) => type);
+    const given = {
+      hasMistake: types.includes('mistake'),
+      hasWarning: types.length > 0,
+      hasMadeUpValues: hasMadeUpValues(name),
+      needsLargeNode: object !== undefined && needsLargeNode(object),
+    };
+    return { ...name, state, result: workloadResult(object, answer?.why, given) };
   };
   const created = [...trial.applied].flatMap(([key, object]) => {
     if (workloadOf(object) === undefined) return [];
     const answer = byKey.get(key);
     // ttlSecondsAfterFinished has removed the Job.
-    const { isUp, isOff, text } = workloadState(
-      answer?.object ?? trial.cluster.parts.store.versionsOf(key).findLast(({ value }) => value)?.value ?? object,
-    );
-    const { verdict, standing, assumed } = answer?.why ?? {};
-    const isProven = (verdict === 'works' || (standing === 'idle' && assumed?.length === 0)) && !isOff && !needsLargeNode(object);
-    const state = answer !== undefined && assumes(answer, 'not-run') ? 'not run' : text;
-    return [resultOf(objectNameOf(object), state, isUp ? (isProven ? 'works' : 'assumed') : 'not-judged')];
+    const last = answer?.object ?? trial.cluster.parts.store.versionsOf(key).findLast(({ value }) => value)?.value ?? object;
+    const state = answer !== undefined && assumes(answer, 'not-run') ? 'not run' : workloadState(last).text;
+    return [resultOf(objectNameOf(object), state, last, answer)];
   });
   const rejected = trial.rejected.flatMap(({ manifest }) =>
     isNamed(manifest) && kindsWithPods.includes(manifest.kind) ? [objectNameOf(manifest)] : [],
   );
   return [
     ...created,
-    ...rejected.map((each) => resultOf({ ...each, namespace: each.namespace ?? trial.release.namespace }, 'not created', 'not-judged')),
+    ...rejected.map((each) => resultOf({ ...each, namespace: each.namespace ?? trial.release.namespace }, 'not created')),
   ];
 }
 

@@ -1,14 +1,12 @@
 // Sends one request to each entry of the application: its routes, its open Services, or else all its Services.
 import type { Service } from '../../api/core/service/types.ts';
 import { type KubeObject, keyOf } from '../../api/shared/object/object.ts';
-import { INVENTED } from '../../api/shared/object/stand-in.ts';
 import type { Application } from '../../clients/application/application.ts';
 import { kindKeyOf } from '../../clients/application/surroundings.ts';
 import { workloadOf } from '../../clients/application/workload.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { sendOne } from '../../cluster/traffic/outside-sender.ts';
 import { planTraffic, type TrafficPlan } from '../../cluster/traffic/traffic-plan.ts';
-import { chainOf } from '../../cluster/view/why/cause.ts';
 import { objectsBehind, runsStandIn } from '../../cluster/view/why/uncertainty.ts';
 import type { LoggedRequest } from '../../components/network/request-log.ts';
 import { steadyUrlText } from '../../unix/http/steady-request.ts';
@@ -16,6 +14,7 @@ import type { Answer } from './run-causes.ts';
 import { linesOfField, nameKey, objectNameOf, type Trial } from './trial.ts';
 import type { RequestResult, TryCause } from './try-types.ts';
 import { hasFinding } from '../../cluster/view/why/why-types.ts';
+import { answeredResult, failedResult } from '../../cluster/view/why/settled/results.ts';
 
 /** The warnings that explain a failed request. */
 const ABOUT_REQUESTS = /port|service|selector|protocol|loopback|^ingress-|^broken$/;
@@ -43,14 +42,13 @@ export function sendRequests(
       const sent = send(cluster, key, plan, index);
       const { status = '', failure = 'timed out' } = sent?.result ?? {};
       const result = { entry, url, answer: status || failure || 'connected' };
-      if (failure === '') return { ...result, result: why.verdict === 'works' && !hasFinding(why) ? 'works' : 'assumed' };
-      // Only the real program knows its paths and users.
-      if (failure.startsWith('status 4') && !hasFinding(why)) return { ...result, result: 'assumed' };
+      const answered = answeredResult(why, failure);
+      if (answered !== undefined) return { ...result, result: answered };
       const related = [...known, ...causes].filter(
         ({ type, name, objects }) => (type !== 'warning' || ABOUT_REQUESTS.test(name)) && objects.some((each) => names.has(nameKey(each))),
       );
       if (related.length === 0) {
-        related.push(failureCause(trial, answer, behind, `The request to ${url} fails (${result.answer})`, sent));
+        related.push(failedRequest(trial, answer, `The request to ${url} fails (${result.answer})`, sent));
         causes.push(...related);
       }
       return { ...result, result: related.some(({ type }) => type === 'mistake') ? 'broken' : 'not-judged' };
@@ -99,26 +97,12 @@ function send(cluster: Cluster, target: string, plan: TrafficPlan, index: number
   return logged();
 }
 
-/** The real client or proxy has another address than the simulated one, so a NetworkPolicy may let it pass. */
-function failureCause(
-  trial: Trial,
-  { key, object }: Answer,
-  behind: readonly KubeObject[],
-  what: string,
-  sent: LoggedRequest | undefined,
-): TryCause {
+function failedRequest(trial: Trial, { key, object }: Answer, what: string, sent: LoggedRequest | undefined): TryCause {
   let last = sent;
   while (last?.calls?.length) last = last.calls.at(-1);
   const why = trial.cluster.why(key);
   const reason = why?.because || last?.verdict.replace(/\.$/, '') || '';
-  const isUncertain =
-    chainOf(why?.cause).some(({ name, mistake }) => name === 'policy-drops-request' || mistake?.name === 'policy-blocks-call') ||
-    behind.some((each) => each.metadata.annotations?.[INVENTED] !== undefined) ||
-    trial.cluster.parts.application
-      .at()
-      .assumptionsOf(object)
-      .some(({ about }) => about === 'image');
-  const isMistake = why !== undefined && hasFinding(why) && !isUncertain;
+  const isMistake = why !== undefined && failedResult(object, why, trial.cluster.parts.application.at()) === 'broken';
   return {
     type: isMistake ? 'mistake' : 'limit',
     name: isMistake ? 'broken' : 'outside-simulation',

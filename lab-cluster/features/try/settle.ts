@@ -1,13 +1,11 @@
 // Runs the cluster until the workloads are up or have stopped making progress.
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
-import type { KubeObject } from '../../api/shared/object/object.ts';
 import { imageOf } from '../../clients/application/hazards/reading/image-facts.ts';
 import { workloadOf } from '../../clients/application/workload.ts';
-import { textsAt } from '../../clients/project/needs/survey.ts';
 import { probeWaits } from '../../cluster/observe/probe-watch.ts';
-import { workloadCounts } from '../../cluster/view/workload-counts.ts';
 import { liveObjects, type Trial } from './trial.ts';
+import { type WorkloadState, workloadState } from '../../cluster/view/why/settled/workload-state.ts';
 
 const STEP_SECONDS = 5;
 /** Enough for a pull, a disk, and the first restarts of a pod that waits for another. */
@@ -16,27 +14,6 @@ const MAX_WATCH_SECONDS = 240;
 /** A Job shows no progress while it works, or while its script retries. */
 const MAX_JOB_SECONDS = 300;
 const MAX_SECONDS = 600;
-
-export interface WorkloadState {
-  readonly isUp: boolean;
-  /** It is up only because it wants no pod. */
-  readonly isOff?: boolean;
-  readonly text: string;
-}
-
-export function workloadState(object: KubeObject): WorkloadState {
-  if (object.kind === 'CronJob') return { isUp: true, text: 'scheduled' };
-  const marks = [...textsAt(object, 'status.phase'), ...textsAt(object, 'status.conditions.*.type')];
-  if (marks.includes('Succeeded') || marks.includes('Complete')) return { isUp: true, text: 'completed' };
-  if (marks.includes('Suspended')) return { isUp: true, isOff: true, text: 'suspended' };
-  if (object.kind === 'Job') return { isUp: false, text: marks.includes('Failed') ? 'failed' : 'not completed' };
-  const { ready, wanted } = object.kind === 'Pod' ? { ready: Number(isPodReady(object as Pod)), wanted: 1 } : workloadCounts(object);
-  return { isUp: ready >= wanted, isOff: wanted === 0, text: `${ready}/${wanted} ready` };
-}
-
-export function isDown(object: KubeObject): boolean {
-  return workloadOf(object) !== undefined && !workloadState(object).isUp;
-}
 
 export class Settler {
   /** The condition of the request has held at some instant. */

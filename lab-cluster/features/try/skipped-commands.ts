@@ -11,7 +11,7 @@ import { sentence } from '../../cluster/view/why/words.ts';
 import { installStage } from './install.ts';
 import { stageOf } from './order.ts';
 import { type Answer, answersOf, runCauses } from './run-causes.ts';
-import { isDown } from './settle.ts';
+import { isDown } from '../../cluster/view/why/settled/workload-state.ts';
 import { type Found, liveObjects, nameKey, objectNameOf, type Trial } from './trial.ts';
 
 const OWN_COMMANDS = ['command', 'args', 'lifecycle', 'startupProbe', 'readinessProbe', 'livenessProbe'];
@@ -40,7 +40,7 @@ export async function skipUnjudgedCommands(trial: Trial, api: KubeApi, manifests
     await api.request({ method: 'DELETE', path, query: { propagationPolicy: 'Background', gracePeriodSeconds: '0' } });
     await installStage(trial, api, [changed], stageOf(changed));
     const reason = `was tried without ${skip.what}, which kubelab cannot judge: ${answer.why.short?.because}`;
-    warnings.push({ ...cause, type: 'warning', text: sentence(`${object.kind} ${object.metadata.name} ${reason}`), reason, objects });
+    warnings.push({ ...cause, type: 'warning', text: sentence(`${object.kind} ${object.metadata.name} ${reason}`), objects });
   }
   return warnings;
 }

@@ -27,8 +27,8 @@ export interface Trial extends Written {
 }
 
 export interface Found extends TryCause {
-  /** `text` without the name of its object. The report shows causes with the same reason as one. */
-  readonly reason?: string | undefined;
+  /** The facts that identify it. The report shows causes with equal ones as one. Default: its lines and objects. */
+  readonly identity?: string | undefined;
 }
 
 export interface Rejection {

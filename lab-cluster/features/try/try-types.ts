@@ -4,6 +4,7 @@ import type { ObjectName } from '../../clients/application/model-types.ts';
 import type { Room } from '../../clients/project/needs/room.ts';
 import type { Project } from '../../clients/project/project-types.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
+import type { Result } from '../../cluster/view/why/settled/results.ts';
 
 export interface TryRequest {
   readonly project: Project;
@@ -56,7 +57,7 @@ export interface TryReport {
   readonly until?: { readonly condition: string; readonly isMet: boolean };
 }
 
-export type Result = 'works' | 'assumed' | 'broken' | 'not-judged';
+export type { Result };
 
 export interface WorkloadResult extends ObjectName {
   readonly result: Result;

@@ -21,6 +21,7 @@ const PHRASES = {
   'host-path-missing': /hostPath type check failed/,
   'host-port-taken': /free ports/,
   'image-sub-path': /image subpath "([^"]*)"/,
+  'killed-by-liveness': / (\S+) failed liveness probe/,
   'killed-by-probe': /failed (?:liveness|startup) probe/,
   'no-free-volume': /available persistent volumes/,
   'no-metrics-server': /unable to fetch metrics from resource metrics API/,
@@ -29,6 +30,7 @@ const PHRASES = {
   'pod-affinity': /pod affinity/,
   'pod-limit': /kubelab simulates at most/,
   'pod-security': /violates PodSecurity/,
+  'probe-timed-out': /timed out|deadline exceeded/,
   'pull-failed': /Failed to pull/,
   'quota-exceeded': /exceeded quota/,
   'quota-needs-resources': /failed quota/,
@@ -114,6 +116,11 @@ const REPORTS: readonly (readonly [RegExp, ...MistakeName[]])[] = [
 /** The mistakes that can lead to this message. */
 export function mistakesReportedIn(message: string): readonly MistakeName[] {
   return REPORTS.flatMap(([pattern, ...names]) => (pattern.test(message) ? names : []));
+}
+
+export function exceededQuotaIn(message: string): Readonly<Record<'name' | 'resource' | 'amounts', string>> | undefined {
+  const [, name, resource = '', amounts = ''] = /exceeded quota: ([^,]+), requested: ([^=]+).*(used: .*)/.exec(message) ?? [];
+  return name === undefined ? undefined : { name, resource, amounts };
 }
 
 export function lackingResourceIn(message: string): string | undefined {

@@ -18,6 +18,8 @@ export interface Cause {
 
 export interface Explanation {
   readonly because: string;
+  /** Tells it from other cases of its cause in the same field. */
+  readonly facts?: readonly unknown[];
   /** Default: the object of the symptom. */
   readonly object?: KubeObject | undefined;
   readonly field?: Path | undefined;

@@ -6,12 +6,12 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { Mistake } from '../../../clients/application/model-types.ts';
 import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
-import { isCausedBy, isSameMistake, mistakeIdentityOf } from '../../../cluster/view/why/cause.ts';
 import type { Run } from '../run/run.ts';
 import { lastingStatuses } from '../run/workloads.ts';
 import type { Explanation } from './cause.ts';
-
-const NEEDS_UPDATE: readonly Mistake['name'][] = ['disk-blocks-update', 'no-room-for-update', 'release-label-is-immutable'];
+import { type Ruled, rulingOn } from '../../../cluster/view/why/settled/ruling.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { adviceForFiles } from '../../../cluster/view/why/short-answer.ts';
 
 /** Undefined if the container has no preStop hook that sleeps. */
 export function preStopSeconds({ lifecycle }: Container): number | undefined {
@@ -50,24 +50,27 @@ export function mistakesOf({ application }: Run, object: KubeObject): readonly M
   return all.toSorted((a, b) => Number(b.outcome === 'fails') - Number(a.outcome === 'fails'));
 }
 
-/** The mistake that `why` has found in the state of the cluster. */
-export function shownMistake(run: Run, object: KubeObject): Mistake | undefined {
-  const why = run.cluster.why(run.keyOf(object));
-  const isRemarked = (mistake: Mistake): boolean => (why?.remarked ?? []).some((each) => isSameMistake(each, mistakeIdentityOf(mistake)));
-  const mistakes = mistakesOf(run, object).filter((mistake) => fitsState(run, object, mistake));
-  return (
-    mistakes.find((mistake) => isCausedBy(why?.cause, mistake) || isRemarked(mistake)) ??
-    mistakes.find(({ outcome }) => outcome === 'fails')
-  );
+/** What the judge says about the object now. Undefined if it is gone. */
+export function answerAbout(run: Run, asked: KubeObject): Ruled | undefined {
+  const key = run.keyOf(asked);
+  const [object, why] = [run.cluster.objectAt(key), run.cluster.why(key)];
+  return object && why && { object, why, ruling: rulingOn(object, why, run.application) };
 }
 
-/** `why` also remarks on risks for later. They explain neither a crash nor a failure outside the event that they need. */
-function fitsState(run: Run, object: KubeObject, { name, outcome }: Mistake): boolean {
-  if (name === 'data-outside-volume') return outcome === 'fails';
-  if (outcome !== 'can-hang') return true;
-  if (NEEDS_UPDATE.includes(name) && run.disturbance !== 'update') return false;
-  const pods = run.podsOf({ object });
-  return pods.length === 0 || !pods.every((pod) => lastingStatuses(pod).some(({ restartCount }) => restartCount > 0));
+/** In the middle of a scenario, the answer about the workload would be about any pod that is starting. */
+export function restartedPods(run: Run, object: KubeObject): readonly (Ruled & { readonly object: Pod })[] {
+  return (workloadOf(object) === undefined ? [] : run.podsOf({ object })).flatMap((pod) => {
+    const hasEnded = lastingStatuses(pod).some(({ restartCount, state }) => restartCount > 0 || state?.terminated !== undefined);
+    const answer = hasEnded ? answerAbout(run, pod) : undefined;
+    return answer === undefined ? [] : [{ ...answer, object: pod }];
+  });
+}
+
+/** The answer is about the object or one of its pods. */
+export function fromAnswer(object: KubeObject, { why, ruling: { mistake } }: Ruled): Explanation {
+  if (mistake !== undefined) return fromMistake(mistake);
+  const field = why.place?.object.uid === object.metadata.uid ? why.place.path : [];
+  return { object, field, because: why.because || why.short?.because || why.text, advice: adviceForFiles(why) };
 }
 
 export function fromMistake(mistake: Mistake): Explanation {

@@ -1,6 +1,7 @@
 // A ResourceQuota rejects the pod that a workload needs next.
 import { defineCause } from './cause.ts';
 import { eventsOf } from './evidence.ts';
+import { exceededQuotaIn } from '../../../cluster/view/why/kubernetes-messages.ts';
 
 export const fullQuota = defineCause({
   name: 'full-quota',
@@ -9,8 +10,7 @@ export const fullQuota = defineCause({
     if (symptom.type !== 'stuck') return undefined;
     const { object } = symptom;
     const owners = [object, ...run.store.listAt('replicasets').filter((set) => run.ownerOf(set) === run.keyOf(object))];
-    const [, name, resource = '', amounts] =
-      /exceeded quota: ([^,]+), requested: ([^=]+).*(used: .*)/.exec(eventsOf(run, owners, 'FailedCreate').join('\n')) ?? [];
+    const { name, resource = '', amounts } = exceededQuotaIn(eventsOf(run, owners, 'FailedCreate').join('\n')) ?? {};
     const quota = run.store.objectAt(`resourcequotas/${object.metadata.namespace}/${name}`);
     return (
       quota && {

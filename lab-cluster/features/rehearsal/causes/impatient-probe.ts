@@ -2,7 +2,7 @@
 import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
 import { defineCause } from './cause.ts';
-import { eventsOf } from './evidence.ts';
+import { restartedPods } from './evidence.ts';
 
 export const impatientProbe = defineCause({
   name: 'impatient-probe',
@@ -10,13 +10,13 @@ export const impatientProbe = defineCause({
   explain(symptom, run) {
     const workload = symptom.type === 'stuck' ? workloadOf(symptom.object) : undefined;
     if (workload === undefined) return undefined;
-    const kills = eventsOf(run, run.podsOf(workload), 'Killing');
+    const ends = restartedPods(run, workload.object).flatMap(({ why }) => why.cause ?? []);
     for (const { container, path } of workload.containers) {
       const kind = container.startupProbe === undefined ? 'liveness' : 'startup';
       const { initialDelaySeconds = 0, periodSeconds = 0, failureThreshold = 0 } = container[`${kind}Probe`] ?? {};
       const { traits, definition } = imageOf(container, run.application.around);
       const [allowed, needed] = [initialDelaySeconds + periodSeconds * (failureThreshold - 1), (traits?.startMs ?? 0) / 1000];
-      if (allowed > needed || !kills.some((text) => text.includes(`${container.name} failed ${kind} probe`))) continue;
+      if (allowed > needed || !ends.some((end) => end.container === container.name && end.field[0] === `${kind}Probe`)) continue;
       const because = `the ${kind} probe of container ${container.name} can give up after ${allowed} s, and the program ${definition ? 'needs' : 'may need'} ${needed} s to start`;
       return { field: [...path, `${kind}Probe`], because };
     }

@@ -5,8 +5,12 @@ export const leftOut = defineCause({
   name: 'left-out',
   verdict: 'not-judged',
   canBeIgnored: true,
-  explain(symptom) {
+  explain(symptom, run) {
     if (symptom.type !== 'left-out') return undefined;
-    return { because: symptom.because, advice: 'To judge only the rest, ignore left-out' };
+    return {
+      facts: [run.setup.leftOut?.findIndex((part) => part === symptom.part)],
+      because: `a part of it is missing. ${symptom.part.text}`,
+      advice: 'To judge only the rest, ignore left-out',
+    };
   },
 });

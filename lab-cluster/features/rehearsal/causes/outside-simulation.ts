@@ -1,6 +1,5 @@
 // Pods do not start for a reason that lies in the simulated cluster: its nodes, its storage or its programs.
 import { defineCause } from './cause.ts';
-import { shownMistake } from './evidence.ts';
 
 export const outsideSimulation = defineCause({
   name: 'outside-simulation',
@@ -11,8 +10,7 @@ export const outsideSimulation = defineCause({
     if (why?.isUnserved) return { because: `the simulated cluster does not serve it: ${why.because}` };
     const origin = why?.cause?.origin;
     // A rehearsal sizes its cluster for the application, so any other lack of room is a finding.
-    const isUncertain =
-      why?.isUncertain && origin !== 'cluster' && run.disturbance === 'none' && shownMistake(run, symptom.object) === undefined;
+    const isUncertain = why?.isUncertain && origin !== 'cluster' && run.disturbance === 'none';
     return origin === 'gap' || isUncertain ? { because: `it does not run here. ${why?.text}` } : undefined;
   },
 });

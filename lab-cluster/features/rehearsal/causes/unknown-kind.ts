@@ -2,6 +2,7 @@
 import { isServedGroup } from '../../../api/registry.ts';
 import { hasStandInDefinition, missingKind } from '../run/custom-kinds.ts';
 import { defineCause } from './cause.ts';
+import { obstacleFacts, obstacleText } from '../run/obstacles.ts';
 
 const ADVICE = 'Add the files of their operator, or leave this manifest out';
 
@@ -10,10 +11,11 @@ export const unknownKind = defineCause({
   verdict: 'not-judged',
   explain(symptom, run) {
     if (symptom.type === 'untried' && symptom.object !== undefined && hasStandInDefinition(run, symptom.object))
-      return { because: symptom.because, advice: ADVICE };
+      return { facts: obstacleFacts(symptom.obstacle), because: obstacleText(symptom.obstacle), advice: ADVICE };
     const { group = '', definition } = (symptom.type === 'rejected' ? missingKind(run, symptom.message) : undefined) ?? {};
     if (!group.includes('.') || isServedGroup(group) || definition !== undefined) return undefined;
     return {
+      facts: [group],
       because: `the cluster does not know the kinds of ${group}`,
       advice: ADVICE,
     };

@@ -8,56 +8,64 @@ import { kindKeyOf } from '../../../clients/application/surroundings.ts';
 import { chainOf } from '../../../cluster/view/why/cause.ts';
 import type { Run } from './run.ts';
 import { wantedPods } from './workloads.ts';
-import { hasFinding } from '../../../cluster/view/why/why-types.ts';
+import { hasFinding, type Why } from '../../../cluster/view/why/why-types.ts';
+import { rootCauses } from '../../../cluster/observe/root-causes.ts';
+
+interface Answer {
+  readonly key: string;
+  readonly object: KubeObject;
+  readonly why: Why;
+}
 
 /** Load balancers, proxies and the first metrics come later than the pods. */
 const LATE_PARTS_SECONDS = 90;
 const LOOK_SECONDS = 5;
 
 export function inspect(run: Run): void {
-  const broken = (): readonly KubeObject[] => run.objects.filter((object) => isBroken(run, object));
   const isStarting = (pod: Pod): boolean => !run.failed.has(run.ownerOf(pod)) && !isPodReady(pod) && pod.status?.phase !== 'Succeeded';
-  let found = broken();
+  let found = newFailures(run);
   for (
     let waited = 0;
     waited < LATE_PARTS_SECONDS && (found.length > 0 || run.store.listAt<Pod>('pods').some(isStarting));
     waited += LOOK_SECONDS
   ) {
     run.wait(LOOK_SECONDS);
-    found = broken();
+    found = newFailures(run);
   }
-  const keys = new Set(found.map((object) => run.keyOf(object)));
-  for (const object of found) if (!followsFromFailure(run, object, keys)) run.fail(object);
+  for (const object of found) run.fail(object);
   leaveOutFollowers(run);
   for (const { object } of run.workloads.filter((workload) => wantedPods(workload) === 0))
-    run.report({ type: 'untried', object, because: 'no simulated node fits its pods' });
+    run.report({ type: 'untried', object, obstacle: { name: 'no-node' } });
   noteAssumptions(run);
 }
 
 /** Leaves out the objects that would only repeat the finding of a failed one. */
 export function leaveOutFollowers(run: Run): void {
-  for (const object of run.objects) if (followsFromFailure(run, object)) run.failed.add(run.keyOf(object));
+  if (run.failed.size === 0) return;
+  for (const group of groupsByCause(run, ({ why }) => why.standing !== undefined))
+    if (group.some(({ key }) => run.failed.has(key))) for (const { key } of group) run.failed.add(key);
 }
 
-/** The scenarios `drain` and `restart` judge budgets and data. */
-function isBroken(run: Run, object: KubeObject): boolean {
-  if (object.kind === 'PodDisruptionBudget' || followsFromFailure(run, object)) return false;
-  const why = run.cluster.why(run.keyOf(object));
-  if (why?.isProblem !== true || why.standing === 'past' || why.standing === 'idle') return false;
+/** One object for each cause that has no finding yet. */
+function newFailures(run: Run): readonly KubeObject[] {
+  const groups = groupsByCause(run, failsAtStart).filter((group) => !group.some(({ key }) => run.failed.has(key)));
+  return groups.map(([root]) => root.object);
+}
+
+/** The scenarios `drain` and `restart` show what budgets and volumes do. */
+function failsAtStart({ object, why }: Answer): boolean {
+  if (object.kind === 'PodDisruptionBudget' || !why.isProblem) return false;
   return !chainOf(why.cause).some(({ mistake }) => mistake?.name === 'data-outside-volume');
 }
 
-/** A Service before a failed workload, or a claim that waits for it, would only repeat its finding. */
-function followsFromFailure(run: Run, object: KubeObject, failed: ReadonlySet<string> = run.failed): boolean {
-  if (failed.size === 0) return false;
-  if (object.kind === 'PersistentVolumeClaim') return run.failed.size > 0;
-  return run.application
-    .linksOf(object)
-    .some(
-      ({ role, targets }) =>
-        ['routes', 'selects', 'governs'].includes(role) &&
-        targets.some((target) => failed.has(run.keyOf(target)) || (role === 'routes' && followsFromFailure(run, target, failed))),
-    );
+/** Groups the failed and the wanted objects. The one with the cause comes first. */
+function groupsByCause(run: Run, isWanted: (answer: Answer) => boolean): readonly (readonly [Answer, ...Answer[]])[] {
+  const answers = [...run.applied].flatMap((key) => {
+    const [object, why] = [run.cluster.objectAt(key), run.cluster.why(key)];
+    return object && why ? [{ key, object, why }] : [];
+  });
+  const troubled = answers.filter((answer) => run.failed.has(answer.key) || isWanted(answer));
+  return rootCauses(troubled, run.application).map(({ root, affected }) => [root, ...affected]);
 }
 
 function noteAssumptions(run: Run): void {
@@ -82,9 +90,10 @@ function noteAssumptions(run: Run): void {
       run.assumptions.add(`${object.kind} ${object.metadata.name} failed at first and then recovered, which is not a finding.`);
     const own = application.assumptionsOf(object).filter((each) => each.object.metadata.uid === object.metadata.uid);
     const isCustom = kindKeyOf(object) !== object.kind;
-    for (const { about, name, text } of own) {
+    for (const assumption of own) {
+      const { about, name, text } = assumption;
       if (run.assumptions.has(`${text}.`)) continue;
-      if (about === 'operator' && isCustom) run.report({ type: 'untried', object, because: text });
+      if (about === 'operator' && isCustom) run.report({ type: 'untried', object, obstacle: { name: 'assumed', assumption } });
       else if (name !== 'unknown-image') run.assumptions.add(`${object.kind} ${object.metadata.name}: ${text}.`);
     }
     const ownsPods =
@@ -93,7 +102,6 @@ function noteAssumptions(run: Run): void {
         ({ kind, metadata }) =>
           /^(?:Pod|Deployment|\w+Set)$/.test(kind) && metadata.ownerReferences?.some(({ uid }) => uid === object.metadata.uid),
       );
-    if (ownsPods)
-      run.report({ type: 'untried', object, because: 'an operator manages its pods, and the scenarios act only on built-in workloads' });
+    if (ownsPods) run.report({ type: 'untried', object, obstacle: { name: 'operator-pods' } });
   }
 }

@@ -126,8 +126,8 @@ export class LossReader {
 
   /** A proxy that the rehearsal has supplied may die with its machine. At other times, its failure leaves the routes without a result. */
   #lossOfStandIn({ result }: LoggedRequest): undefined {
-    const because = `requests to its routes fail before they reach a Service: ${result?.failure ?? 'timed out'}`;
-    if (this.#run.deadNodes.size === 0) this.#run.report({ type: 'untried', object: undefined, because });
+    const obstacle = { name: 'proxy-fails', error: result?.failure ?? 'timed out' } as const;
+    if (this.#run.deadNodes.size === 0) this.#run.report({ type: 'untried', object: undefined, obstacle });
     return undefined;
   }
 

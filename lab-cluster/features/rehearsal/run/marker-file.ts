@@ -6,6 +6,7 @@ import { ADMIN } from '../../../cluster/inputs/kubectl-process.ts';
 import { isOnClaim } from './data-folders.ts';
 import type { Run } from './run.ts';
 import type { DataFolder } from './symptom.ts';
+import { obstacleText } from './obstacles.ts';
 
 const WRITE = 'mkdir -p "$0" && echo kept > "$0/$1"';
 const READ = 'test -s "$0/$1"';
@@ -15,10 +16,12 @@ export function writeMarker(run: Run, workload: Workload, pod: Pod, data: DataFo
   const marker = `.kubelab-rehearsal-${run.cluster.inputs.length}`;
   if (succeeds(run, pod, data, WRITE, marker)) return marker;
   const { object } = workload;
-  const because = `a shell in container ${data.placed.container.name} cannot write a file to ${data.folder}`;
+  const obstacle = { name: 'unwritable', container: data.placed.container.name, folder: data.folder } as const;
   if (isOnClaim(data, workload))
-    run.assumptions.add(`The claim of ${object.kind} ${object.metadata.name} keeps its data. That was not tried, because ${because}.`);
-  else run.report({ type: 'untried', object, because });
+    run.assumptions.add(
+      `The claim of ${object.kind} ${object.metadata.name} keeps its data. That was not tried, because ${obstacleText(obstacle)}.`,
+    );
+  else run.report({ type: 'untried', object, obstacle });
   return undefined;
 }
 

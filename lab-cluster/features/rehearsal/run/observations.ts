@@ -92,10 +92,10 @@ export class Observations {
 
   #entryFor(symptom: Symptom, run: Run): Entry {
     const [{ name: cause, verdict, canBeIgnored = verdict === 'finding' }, explanation] = explain(symptom, run);
-    const { object = symptom.object, field = [], because, advice, isOpenEnded = false } = explanation;
-    const detail = 'because' in symptom || object === undefined ? because : isOpenEnded;
+    const { object = symptom.object, field = [], facts = [], because, advice, isOpenEnded = false } = explanation;
+    const detail = symptom.type === 'rejected' && object === undefined ? symptom.message : isOpenEnded;
     const place = 'place' in symptom ? symptom.place : undefined;
-    const key = [cause, object?.kind, object ? run.keyOf(object) : `${place?.path}:${place?.line}`, ...field, detail].join(' ');
+    const key = [cause, object?.kind, object ? run.keyOf(object) : `${place?.path}:${place?.line}`, ...field, ...facts, detail].join(' ');
     const known = this.#entries.get(key);
     if (known !== undefined) return known;
     const name = symptom.object === undefined ? 'The application' : titleOf(symptom.object, run);

@@ -13,6 +13,7 @@ import { type Observation, Observations } from './observations.ts';
 import { Run, type Setup } from './run.ts';
 import { installStandIns } from './stand-ins.ts';
 import { underTraffic } from './traffic.ts';
+import type { Obstacle } from './obstacles.ts';
 
 /** Orders and their results are plain data, so another thread can play them. */
 export interface RunOrder {
@@ -105,14 +106,12 @@ async function play({ run, observations, problems, events }: Started, scenario: 
   const [problem] = problems;
   observations.begin(scenario.name);
   run.disturbance = 'none';
-  const untried = (because: string): void => run.report({ type: 'untried', object: undefined, because });
-  if (problem === undefined && run.workloads.length === 0) untried('it has no workload whose pods keep running');
-  else if (problem !== undefined && scenario.startsWithPrevious) untried(`in the previous version, ${problem.what}: ${problem.because}`);
-  else if (problem !== undefined && scenario.name !== 'start')
-    untried('these scenarios leave out the parts that do not start or cannot be judged');
-  for (const { type, text, place } of run.setup.leftOut ?? [])
-    if (type !== 'value' && type !== 'placeholder')
-      run.report({ type: 'left-out', object: undefined, because: `a part of it is missing. ${text}`, place });
+  const untried = (obstacle: Obstacle): void => run.report({ type: 'untried', object: undefined, obstacle });
+  if (problem === undefined && run.workloads.length === 0) untried({ name: 'no-workload' });
+  else if (problem !== undefined && scenario.startsWithPrevious) untried({ name: 'previous-fails', problem });
+  else if (problem !== undefined && scenario.name !== 'start') untried({ name: 'failed-parts' });
+  for (const part of run.setup.leftOut ?? [])
+    if (part.type !== 'value' && part.type !== 'placeholder') run.report({ type: 'left-out', object: undefined, part, place: part.place });
   if (scenario.name === 'start') reportLateNamespaces(run);
   const isSkipped = run.workloads.length === 0 || (await scenario.play(run)) === 'skipped';
   if (!isSkipped) reportGaps(run);

@@ -178,7 +178,7 @@ export class Run {
   }
 
   #giveUp(): void {
-    this.report({ type: 'untried', object: undefined, because: 'one step of the scenario takes more than a virtual hour' });
+    this.report({ type: 'untried', object: undefined, obstacle: { name: 'too-slow' } });
     for (const key of this.applied) this.failed.add(key);
   }
 
@@ -187,7 +187,7 @@ export class Run {
       this.report({
         type: 'untried',
         object,
-        because: `the API server rejects the scenario's request: ${String(valueAt(body, ['message']))}`,
+        obstacle: { name: 'request-rejected', error: String(valueAt(body, ['message'])) },
       });
   }
 }

@@ -7,6 +7,7 @@ import type { Micros } from '../../../base/sim/sim.ts';
 import type { Link } from '../../../clients/application/model-types.ts';
 import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
 import type { FilePlace } from '../rehearsal-types.ts';
+import type { Obstacle } from './obstacles.ts';
 
 /** What a scenario does to pods. */
 export type Disturbance = 'none' | 'update' | 'eviction' | 'power-loss' | 'scaling' | 'deletion';
@@ -29,7 +30,16 @@ export type Symptom =
   /** `keptClaim`: the old and the new pod both had the data folder at the same place of this claim. */
   | { readonly type: 'data-lost'; readonly object: KubeObject; readonly data: DataFolder; readonly keptClaim: string | undefined }
   /** After an upgrade, a path no longer leads to the same folder of a writable claim. No marker has shown a loss. */
-  | { readonly type: 'mount-changed'; readonly object: KubeObject; readonly because: string }
+  | {
+      readonly type: 'mount-changed';
+      readonly object: KubeObject;
+      readonly container: string;
+      readonly claim: string | undefined;
+      readonly path: string;
+      /** The workload that runs the container now, and whether that is another one. */
+      readonly next: KubeObject | undefined;
+      readonly isReplaced: boolean;
+    }
   /** No pod listens at a further port of a Service. */
   | { readonly type: 'closed-port'; readonly object: KubeObject; readonly link: Exclude<Link, { readonly state: 'whole' }> }
   /** A workload got no requests at this port. Without a port, no part of the application got any. */
@@ -37,9 +47,14 @@ export type Symptom =
   /** A preStop hook has run a command that the real image may lack. */
   | { readonly type: 'assumed-hook'; readonly object: KubeObject; readonly placed: PlacedContainer }
   /** The reader of the project could not supply a part. */
-  | { readonly type: 'left-out'; readonly object: undefined; readonly because: string; readonly place: FilePlace | undefined }
+  | {
+      readonly type: 'left-out';
+      readonly object: undefined;
+      readonly part: { readonly text: string };
+      readonly place: FilePlace | undefined;
+    }
   /** The rehearsal could not try something. */
-  | { readonly type: 'untried'; readonly object: KubeObject | undefined; readonly because: string };
+  | { readonly type: 'untried'; readonly object: KubeObject | undefined; readonly obstacle: Obstacle };
 
 /** A request has failed. */
 export interface Loss {

@@ -36,7 +36,7 @@ export async function underTraffic(run: Run, disturbance: Disturbance, act: () =
       ...(morePorts.length > 0 && { morePorts }),
     } as const;
     cluster.act(trafficAction(order), ({ isRejected, lines }) => {
-      if (isRejected) run.report({ type: 'untried', object, because: `it got no requests: ${lines.join(' ')}` });
+      if (isRejected) run.report({ type: 'untried', object, obstacle: { name: 'no-traffic', error: lines.join(' ') } });
     });
   }
   run.hasSentRequests ||= targets.some(isService);

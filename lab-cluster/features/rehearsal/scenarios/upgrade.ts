@@ -97,11 +97,15 @@ function hasLostMarker(run: Run, old: MarkedContainer, next: RunningContainer, p
 }
 
 function reportChange(run: Run, old: RunningContainer, next: RunningContainer | undefined, path: string): void {
-  const had = `its container ${old.placed.container.name} had the claim ${mountAt(path, old.mounts)?.claim} in ${path}`;
-  const { kind, metadata } = (next ?? old).workload.object;
-  const version = next && isReplaced(run, old, next) ? `has ${kind} ${metadata.name} instead, which ` : '';
-  const now = next ? `${version}does not mount the same data there for writing` : 'has no running container that clearly replaces it';
-  run.report({ type: 'mount-changed', object: old.workload.object, because: `${had}, and this version ${now}` });
+  run.report({
+    type: 'mount-changed',
+    object: old.workload.object,
+    container: old.placed.container.name,
+    claim: mountAt(path, old.mounts)?.claim,
+    path,
+    next: next?.workload.object,
+    isReplaced: next !== undefined && isReplaced(run, old, next),
+  });
 }
 
 function isReplaced(run: Run, old: RunningContainer, next: RunningContainer): boolean {
