@@ -26,12 +26,21 @@ const TEXTS = [
   'reason',
   'limit',
   'verdict',
+  'did',
+  'saw',
+  'decided',
+  'wrote',
+  'note',
+  'caveat',
+  'arrow',
 ];
-const LISTS = ['steps', 'assumed', 'assumptions', 'faults', 'leftOut'];
+const LISTS = ['steps', 'assumed', 'assumptions', 'faults', 'leftOut', 'sentence'];
 const WRITERS = [
   /\/base\/text\/(repair-harm|further-assumptions)/,
   /\/cluster\/(view\/(why\/|verdict)|observe\/(root-causes|observe-verdicts))/,
-  /\/cluster\/view\/picture-types\.ts (Problem|Assum|Verdict)/,
+  /\/cluster\/view\/picture-types\.ts (Problem|Assum|Verdict|SpanRow)/,
+  /\/base\/sim\/(decision|span-texts)\.ts /,
+  /\/clients\/drawing\/flow-types\.ts FlowStep|\/flow\/card\.ts /,
   /\/features\/(try|rehearsal)\//,
   // In the model's other types, `text` is a word or a file of the user.
   /\/clients\/application\/(model-types|.*\.(?!text)\w+$)/,
@@ -47,6 +56,7 @@ const FORMATTERS = [
   'lab-cluster/clients/application/diagram/future.ts inFuture',
   'lab-cluster/cluster/view/flow/wording.ts shortNames',
   'lab-cluster/cluster/view/flow/wording.ts brief',
+  'lab-cluster/cluster/view/flow/wording.ts shapeOf',
   'lab-cluster/cluster/view/why/words.ts asClause',
   'lab-cluster/cluster/view/why/words.ts lowerFirst',
   'lab-cluster/features/try/hidden-secrets.ts hidingSecrets',
@@ -57,8 +67,14 @@ const FORMATTERS = [
 
 const PLANTED = 'lab-cluster/planted.ts';
 const PLANTED_HEAD = `import type { Mistake } from './clients/application/model-types.ts'; import type { Why } from './cluster/view/why/why.ts';
+import type { Words } from './base/sim/decision.ts'; import type { SpanRow } from './cluster/view/picture-types.ts';
+import type { FlowStep } from './clients/drawing/flow-types.ts'; declare const said: Words, row: SpanRow, told: FlowStep;
 declare const answer: Why, mistake: Mistake, line: { text: string };`;
 const SEARCHING = [
+  "said.did?.startsWith('marked')",
+  '/lost/.test(row.saw)',
+  "told.note?.includes('lost')",
+  "told.sentence.join().includes('lost')",
   "answer.text.includes('lost')",
   '/lost/.test(mistake.repair.text)',
   "const { because: clause } = mistake; const lower = `${clause}.`.toLowerCase(); lower.split(';')",
@@ -76,7 +92,7 @@ const SHOWING = [
   "const { text } = answer; [line.text].filter((text) => text.includes('lost'))",
 ];
 
-test('no code searches, cuts or compares the sentences of answers, mistakes and reports, and planted searches are found', () => {
+test('no code searches, cuts or compares the sentences of answers, mistakes, decisions and steps, and planted searches are found', () => {
   const planted = [...[...SEARCHING, ...SHOWING].map((code) => `{ ${code} }`), PLANTED_HEAD].join('\n');
   const sources = typescriptSources().filter(({ file, isTest }) => !isTest && !file.endsWith('/testing.ts'));
   const texts = new Map(sources.map(({ file, text }) => [file, text])).set(PLANTED, planted);
@@ -124,5 +140,5 @@ function isSentence({ checker, program }: Project, { file, offset, field, isUnpa
   const type = declarations.some((each) => WRITERS.some((writer) => writer.test(each)))
     ? symbol && checker.getTypeOfSymbol(symbol)
     : undefined;
-  return type !== undefined && /^(readonly )?string\b/.test(checker.typeToString(type));
+  return type !== undefined && /^((readonly )?string|Phrase)\b/.test(checker.typeToString(type));
 }

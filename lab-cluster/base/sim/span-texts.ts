@@ -2,7 +2,14 @@
 import { wordsOf } from './decision.ts';
 import type { SpanEnd } from './sim.ts';
 
-export function spanTexts(end: SpanEnd): Readonly<Record<'did' | 'saw' | 'decided' | 'wrote', string>> {
+interface SpanTexts {
+  readonly did: string;
+  readonly saw: string;
+  readonly decided: string;
+  readonly wrote: string;
+}
+
+export function spanTexts(end: SpanEnd): SpanTexts {
   const { did = '', because, saw = '', decided = '', wrote = '' } = wordsOf(end);
   return {
     did: did && because ? `${did}, because ${because}` : did,

@@ -35,6 +35,7 @@ export function spansOfAction(source: FlowSource, first: SpanRow, roots: readonl
     const isOwn = isChild && (isShared || causes.every((id) => !later.has(id) || source.span(id)?.kind === 'watch'));
     if ((isOwn || link !== undefined) && !later.hasChanged(span.object)) {
       tree.add(link === undefined ? span : source.withCause(span, link));
+      if (tree.get(link ?? 0)?.kind === 'runtime') tree.sequel.add(span.id);
       links.note(span, causes);
     } else later.note(span, rival);
   }

@@ -1,4 +1,5 @@
 // Tests the request flow on whole clusters: the text of each scenario, and the rules that hold for every flow.
+import { flowUntruths } from '../../../testing/fixtures/flow-truth.ts';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { Flow } from '../../../clients/drawing/flow-types.ts';
@@ -17,8 +18,9 @@ const sentences = ({ steps }: Flow): string[] => steps.map(({ sentence }) => phr
 test.each(Object.entries(FLOW_SCENARIOS))('tells the scenario %s', async (name, scenario) => {
   const { cluster, root, walk } = playScenario(scenario);
   const flow = (walk && completeWalk(cluster, walk).flow) ?? flowOf(cluster, root, { everyMessage: true });
-  expect(flowProblems(cluster, flow)).toEqual([]);
-  expect(flow.steps.length).toBeLessThanOrEqual(13);
+  expect.soft([...flowProblems(cluster, flow), ...flowUntruths(cluster, flow)]).toEqual([]);
+  expect.soft(flow.kind === 'packet' || flow.steps.at(-1)?.isVerdict).toBe(true);
+  expect.soft(flow.steps.filter(({ isVerdict }) => !isVerdict).length).toBeLessThanOrEqual(13);
   expect(flowOf(cluster, flow.root).steps).toEqual(flow.steps);
   await expect(flowText(flow)).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata', `${name}.txt`));
 });
@@ -28,7 +30,7 @@ test('a nominated pod that waits for its claim does not count as bound', () => {
   expect(flowText(flowOf(cluster, root))).toContain('It binds the pod to the node once the claim is ready.');
 });
 
-test('an apply during the boot has its ten steps, and is never red while it runs', () => {
+test('an apply during the boot has its ten steps and its verdict, and is never red while it runs', () => {
   const cluster = bootedCluster({ addons: true });
   const afterStep = (): void => {
     if (cluster.newestEpisode === 0 || cluster.eventCount % 20 !== 0) return;
@@ -36,15 +38,15 @@ test('an apply during the boot has its ten steps, and is never red while it runs
     expect(flowProblems(cluster, partial)).toEqual([]);
     expect(flowText(partial)).not.toMatch(/\. ✗|kube-system|kube-dns|coredns/);
   };
-  new ScriptRunner(cluster, { files: sampleFiles(), afterStep }).run(`${APPLY}; sleep 10`);
+  new ScriptRunner(cluster, { files: sampleFiles(), afterStep }).run(`${APPLY}; sleep 12`);
   const { steps } = flowOf(cluster, cluster.newestEpisode);
   expect(steps.map(({ name }) => name).join()).toBe(
-    'kubectl,API server,etcd,Deployment,ReplicaSet,Scheduler,kubelet,Cloud,Endpoints,kube-proxy',
+    'kubectl,API server,etcd,Deployment,ReplicaSet,Scheduler,kubelet,Cloud,Endpoints,kube-proxy,Result',
   );
   expect(steps.flatMap(({ caveat }) => caveat ?? [])).toEqual([]);
   const pods = steps.map(({ atUs }) => cluster.picture(atUs).pods.filter(({ name }) => name.startsWith('web-')));
-  expect(pods.map(({ length }) => length)).toEqual([0, 0, 0, 0, 3, 3, 3, 3, 3, 3]);
-  expect(pods.map((all) => all.filter(({ health }) => health === 'ready').length)).toEqual([0, 0, 0, 0, 0, 0, 3, 3, 3, 3]);
+  expect(pods.map(({ length }) => length)).toEqual([0, 0, 0, 0, 3, 3, 3, 3, 3, 3, 3]);
+  expect(pods.map((all) => all.filter(({ health }) => health === 'ready').length)).toEqual([0, 0, 0, 0, 0, 0, 3, 3, 3, 3, 3]);
 });
 
 test('later actions do not change a flow, and leave the history as it is', () => {

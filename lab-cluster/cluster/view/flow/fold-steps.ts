@@ -34,10 +34,16 @@ interface Group {
 
 /** `told` are the spans of earlier steps. Minor steps are left out while there are more than `room`. */
 export function foldSteps(tree: SpanTree, told: ReadonlySet<SpanId>, room: number): readonly StepDraft[] {
-  const groups = ordered(grouped(withoutSystem(findActs(tree, told), tree)));
+  const groups = foldActs(tree, told);
   const minor = groups.filter(({ acts }) => acts.every(({ isMinor }) => isMinor));
   const omitted = new Set(minor.slice(0, Math.max(0, groups.length - room)));
   return groups.filter((group) => !omitted.has(group)).map(({ card, acts }) => stepOf(tree, card, acts));
+}
+
+/** What the action's own pods do to others, such as their load, is a second story. It follows the first, and does not fold with it. */
+export function foldActs(tree: SpanTree, told: ReadonlySet<SpanId>): readonly Pick<Group, 'card' | 'acts'>[] {
+  const all = withoutSystem(findActs(tree, told), tree);
+  return [false, true].flatMap((isSequel) => ordered(grouped(all.filter(({ act }) => tree.sequel.has(act.span.id) === isSequel))));
 }
 
 export function stepOf(tree: SpanTree, card: Pick<Card, 'describe'>, acts: Acts): StepDraft {

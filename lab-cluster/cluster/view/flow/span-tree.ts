@@ -28,6 +28,8 @@ export class SpanTree {
   readonly spans: SpanRow[] = [];
   /** Oldest first. */
   readonly laterActions: LaterAction[] = [];
+  /** The spans that follow from what a program did: its load, its answer, or a file that it wrote. */
+  readonly sequel = new Set<SpanId>();
   readonly #byId = new Map<SpanId, SpanRow>();
   readonly #children = new Map<SpanId, SpanRow[]>();
   readonly #work = new Map<string, SpanRow[]>();
@@ -42,6 +44,7 @@ export class SpanTree {
   add(span: SpanRow): void {
     this.spans.push(span);
     this.#byId.set(span.id, span);
+    if (this.sequel.has(span.cause)) this.sequel.add(span.id);
     addTo(this.#children, span.cause, span);
     if (span.kind === 'input') this.#inputs.push(span);
     if (span.kind === 'commit' && span.verb === 'delete') this.#removed.add(this.source.objectOfKey(span.object));

@@ -16,7 +16,7 @@ testActions({
   'a new Service ends the wait of an init container': {
     setup: waitsFor('nslookup db.default.svc.cluster.local'),
     action: 'kubectl create service clusterip db --tcp=80',
-    says: [/init container wait/i, /start.* app/],
+    says: ['CoreDNS now resolves the name db', /init container wait/i, /start.* app/],
   },
   'a new server ends the wait of an init container': {
     setup: `kubectl create service clusterip db --tcp=80; ${waitsFor('nc -z db 80')}`,

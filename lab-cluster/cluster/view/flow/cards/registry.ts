@@ -8,6 +8,7 @@ import { endpoints } from './endpoints.ts';
 import { eviction } from './eviction.ts';
 import { dependents, namespaceSweep } from './garbage.ts';
 import { loadBalancer } from './load-balancer.ts';
+import { nameAnswer } from './name-answer.ts';
 import { nodeRequest } from './node-request.ts';
 import { observed } from './observed.ts';
 import { podChange } from './pod-change.ts';
@@ -50,6 +51,7 @@ export const cards: readonly Card[] = [
   refusal,
   eviction,
   takeover,
+  nameAnswer,
   election,
   deployment,
   replicas,

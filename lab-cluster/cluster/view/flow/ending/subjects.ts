@@ -38,7 +38,8 @@ export function subjectsOf(tree: SpanTree, steps: readonly StepDraft[]): readonl
   const isSystem = (object: string): boolean => object.includes('/kube-system/');
   const affected = [...touched, ...users, ...hosted].filter((object) => !isSystem(object) || written.some(isSystem));
   const all = distinct([...written, ...(written.length + affected.length > 0 ? affected : touched), ...nodes]);
-  return [...all.filter(isWorkload), ...all.filter((object) => !isWorkload(object))].slice(0, MAX_SUBJECTS);
+  const rank = (object: string): number => (object.startsWith('pods/') ? 1 : isWorkload(object) ? 0 : 2);
+  return all.sort((one, other) => rank(one) - rank(other)).slice(0, MAX_SUBJECTS);
 }
 
 /** The instant before the first action after `fromUs` that changes a subject, something that it links to, or a component. */

@@ -35,7 +35,7 @@ export function verdictOn(tree: SpanTree, steps: readonly StepDraft[], worst: Ju
   const isStuck = why?.verdict === 'broken';
   const parts = [isIncomplete ? say`A part of your action was refused.` : goneSentence(tree), sentenceOn(source, worst)];
   const reasons = why?.isProblem && why.short ? reasonCells(why.short, isStuck) : [];
-  const shown = (reasons.length > 0 ? others.filter((each) => each.why?.isProblem) : all).slice(0, MAX_CELLS - reasons.length);
+  const shown = (reasons.length > 0 ? others : all).slice(0, MAX_CELLS - reasons.length);
   const rest = others.filter((each) => !shown.includes(each));
   const failing = rest.filter((each) => each.why?.verdict === 'broken').length;
   const caveat = caveatOn(why, steps);
