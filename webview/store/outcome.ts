@@ -123,7 +123,9 @@ function outcomeOf({ picture, flow }: ViewData, episode: Episode): Answer | unde
   if (outcome !== undefined) {
     return outcome;
   }
-  const last = flow?.root === episode.root ? flow.steps.at(-1) : undefined;
+  const steps = flow?.root === episode.root ? flow.steps : [];
+  // The step before a plain result says more, such as why a request was refused.
+  const last = steps.findLast(({ isVerdict, name }) => !isVerdict || name !== 'Result');
   // The user's own step, such as a login, is not a result. "Repeated this" needs the steps before it.
   if (last === undefined || (last.isFailed !== true && (last.actors[0].part === 'you' || last.name === 'Repeat'))) {
     return undefined;
@@ -134,7 +136,7 @@ function outcomeOf({ picture, flow }: ViewData, episode: Episode): Answer | unde
   );
   const unfailed = isStarting || last.name === 'Waiting' ? ({ icon: 'clock' } as const) : ({ icon: 'check', tone: 'ok' } as const);
   const look = last.isFailed === true || episode.spans.some(isFailedCommand) ? ({ icon: 'terminal', tone: 'bad' } as const) : unfailed;
-  return { ...plainAnswer, ...look, text: markedText(last.summary ?? last.sentence), caveat: last.caveat };
+  return { ...plainAnswer, ...look, text: markedText(last.summary ?? last.sentence), caveat: steps.at(-1)?.caveat ?? last.caveat };
 }
 
 function withoutScale(object: string): string {

@@ -272,8 +272,9 @@ function applyFlow(state: ViewState, flow: Flow): ViewState {
   if (scene.kind !== 'step' || scene.walk !== undefined) return { ...state, flow };
   // The user has opened another replay since the view asked.
   if (state.flow !== undefined && state.flow.root !== flow.root) return state;
-  const span = state.flow?.steps[scene.number - 1]?.span;
-  const step = flow.steps.find((each) => each.span === span) ?? flow.steps[scene.number - 1] ?? flow.steps.at(-1);
+  const { span, isVerdict } = state.flow?.steps[scene.number - 1] ?? {};
+  const step =
+    flow.steps.find((each) => each.span === span && each.isVerdict === isVerdict) ?? flow.steps[scene.number - 1] ?? flow.steps.at(-1);
   return withScene(
     { ...state, flow },
     step === undefined ? { kind: 'cluster-past', timeUs: scene.timeUs } : { ...scene, number: step.number, timeUs: step.atUs },

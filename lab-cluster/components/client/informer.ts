@@ -189,7 +189,7 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
     this.#lostBy = undefined;
     // The changes in a list count as foreground, even if the list itself was a background retry.
     this.#lastListed = { span: span.span, background: this.#options.background === true };
-    this.#replace(listed.value.items, this.#lastListed);
+    this.#replace(listed.value.items, afterRepair(this.#sim, this.#lastListed));
     const revision = Number(this.#revision);
     const { rule, facts } = listRead({ count: listed.value.items.length, plural: kind.plural, revision });
     trace.end(span, { rule, facts, revision });

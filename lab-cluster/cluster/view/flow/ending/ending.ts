@@ -7,8 +7,10 @@ import { closedUs, subjectsOf } from './subjects.ts';
 import { type Judged, verdictOn } from './verdict.ts';
 
 /** The state is judged between these times after the last step. Before the first one, the flow is still running. */
-const EARLIEST_US = 3_000_000;
+const EARLIEST_US = 1_200_000;
 const LATEST_US = 60_000_000;
+/** The next step may still end a problem. */
+const PROBLEM_US = 3_000_000;
 /** A state that passes by itself is worth a step after this long. */
 const SLOW_US = 10_000_000;
 
@@ -40,7 +42,7 @@ export function withEnding(
   if (quietUs < (isBusy ? SLOW_US : EARLIEST_US)) return steps;
   const [worst, ...others] = settled(tree, subjects, Math.min(untilUs, lastUs + LATEST_US), untilUs);
   if (worst === undefined) return [...steps, { ...base, ...plainEnding(tree, steps, isAnswered) }];
-  if (isPassing(worst) && quietUs < SLOW_US) return steps;
+  if (worst.why?.isProblem && quietUs < (isPassing(worst) ? SLOW_US : PROBLEM_US)) return steps;
   return [...steps, { ...base, ...verdictOn(tree, steps, worst, others) }];
 }
 
