@@ -39,7 +39,7 @@ test('a claim that cannot be provisioned is red, even behind a pod that is only 
 test('a Service that selects no pod is red at once in a run that has ended', () => {
   const { cluster, root } = playScenario({ action: apply(pod('web', 'nginx'), service('wbe')), seconds: 4 });
   expect(flowText(flowOf(cluster, root))).not.toContain('✗');
-  expect(flowText(flowOf(cluster, root, { hasEnded: true }))).toContain('✗ Service wbe is stored, but does not work yet');
+  expect(flowText(flowOf(cluster, root, { hasEnded: true }))).toContain('✗ Service wbe has no endpoints');
   expect(flowOf(cluster, root, { hasEnded: true }).steps.at(-1)?.actors).toEqual([{ part: 'you' }]);
 });
 

@@ -41,7 +41,9 @@ export function withEnding(
   const isBusy = tree.spans.some((span) => span.endUs < 0 && isWork(span));
   if (quietUs < (isBusy ? SLOW_US : EARLIEST_US)) return steps;
   const [worst, ...others] = settled(tree, subjects, Math.min(untilUs, lastUs + LATEST_US), untilUs);
-  if (worst === undefined) return [...steps, { ...base, ...plainEnding(tree, steps, isAnswered) }];
+  // A healthy node says nothing about what failed on it.
+  const isBeside = last.isFailed && worst?.stored.kind === 'Node' && !worst.why?.isProblem;
+  if (worst === undefined || isBeside) return [...steps, { ...base, ...plainEnding(tree, steps, isAnswered) }];
   if (worst.why?.isProblem && quietUs < (isPassing(worst) ? SLOW_US : PROBLEM_US)) return steps;
   return [...steps, { ...base, ...verdictOn(tree, steps, worst, others) }];
 }

@@ -14,7 +14,7 @@ export function plainEnding(tree: SpanTree, steps: readonly StepDraft[], isAnswe
   const gone = goneSentence(tree);
   if (gone.length > 0) return { sentence: gone, evidence: { cells: [countCell('Removed', removed.size, 'object')] } };
   if (!isAnswered) {
-    const sentence = removed.size > 0 ? isGone(tree, [...removed]) : say`No workload has changed because of this.`;
+    const sentence = removed.size > 0 ? isGone(tree, [...removed]) : say`${isFailed ? 'The action failed, and no' : 'No'} workload has changed.`;
     const writes = tree.spans.filter(({ kind, revision, code }) => kind === 'commit' && revision > 0 && code < 400);
     return { sentence, evidence: { cells: [countCell('Stored', writes.length, 'write')] }, ...(isFailed && { isFailed }) };
   }

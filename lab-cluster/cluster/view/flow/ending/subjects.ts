@@ -12,7 +12,7 @@ const MAX_OWNERS = 5;
 const WORKLOADS = /^(?:pods|deployments|replicasets|replicationcontrollers|statefulsets|daemonsets|jobs|cronjobs)\//;
 const USERS = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job', 'Pod', 'Ingress', 'HTTPRoute'];
 
-function isWorkload(object: string): boolean {
+export function isWorkload(object: string): boolean {
   return WORKLOADS.test(object);
 }
 
@@ -36,8 +36,8 @@ export function subjectsOf(tree: SpanTree, steps: readonly StepDraft[]): readonl
     .map((pod) => topOwner(source, `pods/${keyOf(pod)}`, pod, startUs));
   const users = written.some(isWorkload) ? [] : usersOf(source, written, startUs);
   const isSystem = (object: string): boolean => object.includes('/kube-system/');
-  const affected = [...touched, ...users, ...hosted].filter((object) => !isSystem(object) || written.some(isSystem));
-  const all = distinct([...written, ...(written.length + affected.length > 0 ? affected : touched), ...nodes]);
+  const affected = [...written, ...touched, ...users, ...hosted].filter((object) => !isSystem(object) || isSystem(written[0] ?? ''));
+  const all = distinct([...(affected.length > 0 ? affected : touched), ...nodes]);
   const rank = (object: string): number => (object.startsWith('pods/') ? 1 : isWorkload(object) ? 0 : 2);
   return all.sort((one, other) => rank(one) - rank(other)).slice(0, MAX_SUBJECTS);
 }

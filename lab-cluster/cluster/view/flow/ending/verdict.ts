@@ -10,6 +10,7 @@ import type { StepDraft } from '../card.ts';
 import type { FlowSource } from '../flow-source.ts';
 import type { SpanTree } from '../span-tree.ts';
 import { brief, cell, say, shortNames, strong, titleOf } from '../wording.ts';
+import { isWorkload } from './subjects.ts';
 import { type Ending, goneSentence } from './plain-ending.ts';
 
 export interface Judged {
@@ -33,7 +34,7 @@ export function verdictOn(tree: SpanTree, steps: readonly StepDraft[], worst: Ju
   );
   const isIncomplete = refused.length > 0 && steps.at(-1)?.isFailed === true;
   const isStuck = why?.verdict === 'broken';
-  const parts = [isIncomplete ? say`A part of your action was refused.` : goneSentence(tree), sentenceOn(source, worst)];
+  const parts = [isIncomplete ? say`A part of your action was refused.` : goneSentence(tree), sentenceOn(source, worst), otherWorkloads(all)];
   const reasons = why?.isProblem && why.short ? reasonCells(why.short, isStuck) : [];
   const shown = (reasons.length > 0 ? others : all).slice(0, MAX_CELLS - reasons.length);
   const rest = others.filter((each) => !shown.includes(each));
@@ -57,7 +58,7 @@ function sentenceOn(source: FlowSource, { object, why }: Judged): Phrase {
   const title = strong(upperFirst(titleOf(object, source.catalog)));
   if (why === undefined) return say`This is the state of ${title} afterwards.`;
   const outcome = why.outcome === undefined ? '' : ` ${why.outcome}`;
-  if (why.short !== undefined) return say`${title} ${shortNames(`${why.short.ownState}: ${why.short.headline}`)}.${outcome}`;
+  if (why.short !== undefined) return say`${title}${shortNames(`${outcome ? '' : ` ${why.short.ownState}`}: ${why.short.headline}`)}.${outcome}`;
   return why.verdict === 'assumed' && !why.hasRisk ? say`${title} is only assumed to work.` : say`${shortNames(why.text)}${outcome}`;
 }
 
@@ -70,11 +71,22 @@ function reasonCells({ symptom, cause }: NonNullable<Why['short']>, isStuck: boo
 
 function stateCell({ catalog }: FlowSource, { object, stored, why }: Judged): EvidenceCell {
   const mark = why?.verdict === 'broken' ? 'failed' : why?.verdict === 'works' && !why.short && !why.hasRisk ? 'passed' : undefined;
-  return cell(upperFirst(titleOf(object, catalog)), brief(why?.short?.ownState ?? objectTexts(stored).state, 80), mark);
+  return cell(upperFirst(titleOf(object, catalog)), brief(why === undefined ? objectTexts(stored).state : (why.short?.ownState ?? plainState(why)), 80), mark);
+}
+
+function plainState({ verdict, isProblem, hasRisk }: Why): string {
+  return isProblem ? 'has a problem' : hasRisk ? 'has a risk' : verdict === 'assumed' ? 'assumed to work' : 'no known problem';
+}
+
+/** Empty unless all workloads are well. */
+function otherWorkloads(all: readonly Judged[]): Phrase {
+  const count = all.filter(({ object }) => isWorkload(object)).length - 1;
+  if (count < 1 || all.some(({ why }) => why?.verdict !== 'works' || why.hasRisk)) return [];
+  return say`The other ${count === 1 ? 'workload has' : `${count} workloads have`} no known problem.`;
 }
 
 function caveatOn(why: Why | undefined, steps: readonly StepDraft[]): string | undefined {
-  if (why?.short?.limit || why?.isUncertain) return 'This may be a limit of the simulation, so a real cluster can differ.';
+  if (why?.short?.limit) return 'This may be a limit of the simulation, so a real cluster can differ.';
   if (why?.isProblem) return undefined;
   if (steps.some(({ isAssumed }) => isAssumed)) return 'The simulation only assumes that the app works.';
   const assumed = why?.assumptions?.find(({ isStated }) => !isStated || !(why.short ?? why.hasRisk));
