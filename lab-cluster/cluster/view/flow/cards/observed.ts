@@ -7,7 +7,7 @@ import { actorOf, subjectOf } from '../actors.ts';
 import { type Acts, type Card, defineCard, writtenObjects } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import { isWork, pluralOf, type SpanTree, type Write } from '../span-tree.ts';
-import { brief, cell, distinct, kindOf, say, shapeOf, shortNames, titleOf, titleOfAll } from '../wording.ts';
+import { cell, distinct, kindOf, say, shapeOf, shortNames, titleOf, titleOfAll } from '../wording.ts';
 
 const PAST = { create: 'created', update: 'updated', delete: 'deleted' } as const;
 /** Controllers keep these for themselves, or for older clients. */
@@ -103,17 +103,6 @@ function effectInVain(tree: SpanTree, span: SpanRow, { did, note }: Words): stri
 
 function isLastReport(tree: SpanTree, span: SpanRow): boolean {
   return span.object === tree.spans[0]?.object && tree.workOn(span.object, span).findLast((each) => tree.words(each).did) === span;
-}
-
-export function observedCells({ saw, decided, host }: SpanRow, wrote: string): readonly EvidenceCell[] {
-  const texts = {
-    Observed: saw.replace(/^\S+\/\S+: /, ''),
-    Decided: decided.replace(/; try again.*|^(?:keep its|follow the rules) .*/, ''),
-    Wrote: wrote,
-  };
-  const firstSentence = (text: string): string => brief(text.replaceAll('node.kubernetes.io/', '').replace(/\.(?: .*|$)/, ''));
-  const cells = Object.entries(texts).flatMap(([title, text]) => (text === '' ? [] : [cell(title, firstSentence(text))]));
-  return cells.length > 0 ? cells : [cell('Runs on', host)];
 }
 
 function removesLastFinalizer({ serve, commit }: Write): boolean {
