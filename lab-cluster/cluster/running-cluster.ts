@@ -27,6 +27,7 @@ import { bootSteps } from './observe/observe-boot.ts';
 import { answerRead, frozenRead, isReadOfTheStore } from './observe/observe-read.ts';
 import { storyOf } from './observe/observe-story.ts';
 import { OwnWork } from './observe/own-work.ts';
+import { withRefusals } from './observe/refusals.ts';
 import { verdictsAt } from './observe/observe-verdicts.ts';
 import { explain } from './observe/observe-why.ts';
 import { type KubectlProcess, actionOf, describeRequest, objectOf } from './inputs/kubectl-process.ts';
@@ -382,7 +383,7 @@ export class RunningCluster implements Cluster {
     const record = this.#kernel.trace.get(root);
     if (record === undefined) return { root, title: 'no longer in the trace', startUs: 0, spans: [], truncated: true };
     const step = spanRow(record);
-    const later = this.eachSpan(record.startUs, this.nowUs, step.background);
+    const later = withRefusals(this.#kernel.trace, this.eachSpan(record.startUs, this.nowUs, step.background));
     const file = this.#roots.fileAt(root);
     if (file !== undefined) return collectFileEpisode(file, step, later, limit, this.#store.catalog);
     if (step.kind === 'input') return collectEpisode(step, later, limit, this.#store.catalog);

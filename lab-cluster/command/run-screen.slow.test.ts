@@ -93,7 +93,7 @@ test.each([200, undefined])('with %s columns, a run reports a liveness probe tha
     pod('till', `image: busybox, command: [sh, -c, "touch /tmp/beat; sleep 20; rm /tmp/beat; sleep 900"], ${probe}`),
     columns,
   );
-  expect(text).toMatch(/liveness/);
+  expect(text).toMatch(columns === undefined ? /liveness/ : /─ .*liveness/);
   expect(text).not.toContain('no known problem');
 });
 

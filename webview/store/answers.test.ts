@@ -328,3 +328,22 @@ test('a result with a caveat shows it, and has no tick', () => {
   expect(outcomeAnswer(after(episode))).toMatchObject({ icon: 'check', tone: 'ok' });
   expect(outcomeAnswer({ ...after(episode), flow: { ...flow, steps } })).toMatchObject({ icon: 'half', tone: '', caveat });
 });
+
+test('a flow that recovered from a failed step shows its verdict, and has no tick', () => {
+  const episode = request(
+    'apply',
+    ['pods/default/live'],
+    span(5, 1, 'serve', 'kube-apiserver', 'create', 'pods/default/live', 1, 9, { did: 'stored it' }),
+  );
+  const flow = lastStepOf(episode);
+  const steps = flow.steps.flatMap((step) => [
+    { ...step, isFailed: true } as const,
+    step,
+    { ...step, sentence: ['It runs again.'], isVerdict: true } as const,
+  ]);
+  expect(outcomeAnswer({ ...after(episode), flow: { ...flow, steps } })).toMatchObject({
+    icon: 'warning',
+    tone: '',
+    text: 'It runs again.',
+  });
+});

@@ -14,8 +14,10 @@ function episodeOf(code: number, served = true) {
   const object = 'deployments/shop/web';
   const spans = [
     span(1, 0, 'input', 'outside', 'apply', object, 0, 0),
-    span(2, 1, 'request', 'kubectl', 'patch', object, 0, 2, { code, saw: `the server refused (${code}): ${why}` }),
-    ...(served ? [span(3, 2, 'serve', 'kube-apiserver', 'patch', object, 0.2, 1.4, { code, decided: `Refused: ${why}` })] : []),
+    span(2, 1, 'request', 'kubectl', 'patch', object, 0, 2, { code, saw: `the server refused (${code}): ${why}`, refusal: why }),
+    ...(served
+      ? [span(3, 2, 'serve', 'kube-apiserver', 'patch', object, 0.2, 1.4, { code, refusal: why, decided: `Refused: ${why}` })]
+      : []),
   ];
   return { root: 1, title: 'apply Deployment web', startUs: origin, spans, truncated: false };
 }

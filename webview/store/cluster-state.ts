@@ -83,7 +83,7 @@ export function lastRefusal({ episode, lab }: Pick<ViewData, 'episode' | 'lab'>)
   return {
     title: episode.writes?.find(({ root }) => root === request.cause)?.title ?? episode.title,
     by: refusing === undefined ? '' : placeOf(refusing.component).title,
-    why: (refusing?.decided || request.saw).replace(/^(Refused|the server refused \(\d+\)): /, ''),
+    why: refusing?.refusal ?? (refusing?.decided || request.refusal) ?? request.saw,
     code: request.code,
     atUs: request.endUs,
     span: (refusing ?? request).id,

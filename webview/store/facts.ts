@@ -23,8 +23,6 @@ export function rejection(text: string): string {
       'a field is unknown, in the wrong place or of the wrong type'
     );
   return text
-    .replace(/^(?:Refused|Rejected): /, '')
-    .replace(/^The server refused \((\d+)\): /i, '')
     .replace(/^[\w.]+ "[^"]*" is (?:invalid|forbidden): /, '')
     .replace(/^\[(.*)\]$/, '$1')
     .replace(/^\[(?=\w+\.\S+: )/, '')

@@ -119,7 +119,8 @@ function outcomeOf({ picture, flow }: ViewData, episode: Episode): Answer | unde
   const outcome =
     workloadOutcome(picture, episode, withoutScale(object)) ??
     serviceOutcome(picture, object) ??
-    replacementOutcome(picture, episode, object);
+    replacementOutcome(picture, episode, object) ??
+    recoveredOutcome(flow, episode);
   if (outcome !== undefined) {
     return outcome;
   }
@@ -171,6 +172,14 @@ function delayText({ spans, startUs, truncated }: Episode, { namespace, name }: 
     .filter(({ kind, background }) => !background && kind !== 'watch')
     .flatMap(({ object, endUs }) => (object.startsWith(`pods/${namespace}/${name}-`) && endUs >= 0 ? [endUs] : []));
   return ends.length === 0 ? '' : `, ${span(Math.max(...ends) - startUs)} after your request`;
+}
+
+/** A step failed on the way, such as a probe, so the verdict gets no tick. */
+function recoveredOutcome(flow: ViewData['flow'], episode: Episode): Answer | undefined {
+  const steps = flow?.root === episode.root ? flow.steps : [];
+  const verdict = steps.find(({ isVerdict, isFailed }) => isVerdict && !isFailed);
+  if (verdict === undefined || steps.at(-2)?.isFailed || !steps.some(({ isFailed }) => isFailed)) return undefined;
+  return { ...plainAnswer, icon: 'warning', text: markedText(verdict.sentence), caveat: verdict.caveat };
 }
 
 /** After the user deleted a pod, its controller creates another one. */

@@ -39,7 +39,7 @@ export const step = defineScene<StepSubject>({
       step: { number, of: flow.steps.length, kind: flow.kind },
       evidence: shown.evidence,
       note: shown.note,
-      caveat: shown.caveat,
+      caveat: [shown.caveat, shown.pictureCaveat].filter(Boolean).join(' ') || undefined,
     };
   },
   explanation: ({ walk }, view, context) =>

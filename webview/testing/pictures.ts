@@ -142,8 +142,13 @@ export const scaling = ordinary.episode ?? episodeOf('', []);
 export function rejected(why: string, code = 422, title = 'apply Deployment web'): Episode {
   return episodeOf(title, [
     span(1, 0, 'input', 'outside', 'apply', WEB, 0, 0.1),
-    span(2, 1, 'request', 'kubectl', 'create', WEB, 0, 8, { code, saw: `the server refused (${code}): ${why}` }),
-    span(3, 2, 'serve', 'kube-apiserver', 'create', WEB, 2, 6, { code, decided: `Refused: ${why}`, did: `rejected the request: ${why}` }),
+    span(2, 1, 'request', 'kubectl', 'create', WEB, 0, 8, { code, saw: `the server refused (${code}): ${why}`, refusal: why }),
+    span(3, 2, 'serve', 'kube-apiserver', 'create', WEB, 2, 6, {
+      code,
+      refusal: why,
+      decided: `Refused: ${why}`,
+      did: `rejected the request: ${why}`,
+    }),
   ]);
 }
 

@@ -87,8 +87,10 @@ export interface FlowStep {
   readonly summary?: Phrase;
   readonly evidence: Evidence;
   readonly note?: string;
-  /** What is assumed, inferred or drawn inexactly. Unlike the note, it stays on a card that is short of room. */
+  /** What is assumed or inferred. Unlike the note, it stays on a card that is short of room. */
   readonly caveat?: string;
+  /** What the picture draws ahead of this step. Only a card beside the picture shows it. */
+  readonly pictureCaveat?: string;
   /** In the order of time. Steps that ran in parallel overlap. */
   readonly messages: readonly Message[];
   /** As `plural/namespace/name`, the most important first. */

@@ -28,5 +28,7 @@ export function chosenFlow(cluster: Cluster, { root, isList }: FlowChoice): Chos
   const actions = cluster.actions(MAX_LISTED);
   const answer = { actions, nowUs: cluster.nowUs, isBusy: !cluster.idle };
   const action = root === undefined ? latestAction(actions) : cluster.actions(Infinity).find((each) => each.root === root);
-  return action === undefined || isList === true ? answer : { ...answer, chosen: { action, flow: flowOf(cluster, action.root) } };
+  return action === undefined || isList === true
+    ? answer
+    : { ...answer, chosen: { action, flow: flowOf(cluster, action.root, { hasEnded: true }) } };
 }

@@ -6,7 +6,7 @@ import type { Cluster } from '../cluster-types.ts';
 import { actionFlow } from '../view/flow/action-flow.ts';
 import type { FlowSource } from '../view/flow/flow-source.ts';
 import type { Reason, SpanRow } from '../view/picture-types.ts';
-import { spanRow } from '../view/span-row.ts';
+import { LazyRow } from '../view/span-row.ts';
 import { flowSource } from './flow-source.ts';
 
 const MAX_CAUSES = 2000;
@@ -25,7 +25,7 @@ export function storyOf(cluster: Cluster, object: string, newest: SpanRow, timeU
     for (const span of trace.between(first.startUs, untilUs, ring === 'background')) {
       if (!ids.has(span.id) && !(ids.has(span.cause) && (PARTS_OF_WORK.has(span.kind) || span.object === object))) continue;
       ids.add(span.id);
-      rows[ring].push(spanRow(span));
+      rows[ring].push(new LazyRow(span, span.end));
     }
   }
   const source: FlowSource = {

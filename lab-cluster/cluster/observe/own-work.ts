@@ -4,9 +4,11 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Micros, SpanId } from '../../base/sim/sim.ts';
 import type { SpanRecord } from '../../base/sim/span-ring.ts';
+import { podChangeOf } from '../../components/node/kubelet/decisions.ts';
 import type { TraceReader } from '../view/span-row.ts';
 import type { StoredChange, StoreObserver } from './observe-store.ts';
 
+const MAX_CAUSES = 3;
 const MAX_ENTRIES = 100;
 /** One look reads only so many of the newest writes. */
 const MAX_WRITES = 20_000;
@@ -39,7 +41,7 @@ export class OwnWork {
   newestFirst(changesUs: readonly Micros[]): readonly Readonly<Entry>[] {
     for (const change of this.#store.changesSince(Math.max(this.#revision, this.#store.revision - MAX_WRITES))) {
       const found = this.#recognise(change);
-      const work = found && this.#workBehind(change.span);
+      const work = found && this.#decisive(this.#workBehind(change.span));
       if (found === undefined || work === undefined || work.kind === 'input') continue;
       const same = this.#entries.findLast(({ topic }) => topic === found.topic);
       const isRepeat = same && this.#trace.get(same.root) && !changesUs.some((us) => us > same.startUs && us <= work.startUs);
@@ -81,6 +83,15 @@ export class OwnWork {
     if (!holds(before, 'Ready') || pod.status?.containerStatuses?.some(({ state }) => state?.running === undefined)) return undefined;
     this.#unready.add(object);
     return 'unready';
+  }
+
+  /** A kubelet reports a restart in the pass after the one that began it. */
+  #decisive(work: SpanRecord | undefined): SpanRecord | undefined {
+    if (work?.kind !== 'sync') return work;
+    let span: SpanRecord | undefined = work;
+    for (let left = MAX_CAUSES; span !== undefined && left > 0; left--, span = this.#trace.get(span.cause))
+      if (span.object === work.object && podChangeOf(span.end) !== undefined) return span;
+    return work;
   }
 
   #workBehind(commit: SpanId): SpanRecord | undefined {

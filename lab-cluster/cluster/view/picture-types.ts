@@ -274,6 +274,8 @@ export interface SpanRow extends Omit<SpanRecord, 'end'> {
   readonly saw: string;
   readonly decided: string;
   readonly wrote: string;
+  /** Only in an episode: the message with which the API server refused the request. */
+  readonly refusal?: string;
   /** Only in a call of a webhook that has ended. */
   readonly webhook?: WebhookDetail;
 }

@@ -165,6 +165,6 @@ function targetTitle(object: string, catalog: Catalog): string {
 }
 
 /** The API server's reason, without the object's name, which the sentence already contains. */
-function refusalIn({ decided }: SpanRow): string {
-  return decided.replace(/^(?:Refused|Rejected): /, '').replace(/^[\w.]+ "[^"]*" is (?:invalid|forbidden): /, '');
+function refusalIn({ refusal, decided }: SpanRow): string {
+  return refusal?.replace(/^[\w.]+ "[^"]*" is (?:invalid|forbidden): /, '') ?? decided;
 }

@@ -19,7 +19,8 @@ test('the sample passes each component in order, and leaves room for the address
     /─ kubectl .*API server .*etcd .*Deployment controller .*ReplicaSet controller .*scheduler .*kubelets .*kube-proxy .*Pod web-\S+ answered 200 OK/s,
   );
   expect(lines.filter((line) => line.length >= 80)).toEqual([]);
-  expect(lines.length).toBeLessThanOrEqual(19);
+  // Of 24 rows, two have the address and a hint, and one has the cursor.
+  expect(lines.length).toBeLessThanOrEqual(21);
 });
 
 test('the steps follow the manifest', async () => {

@@ -66,8 +66,8 @@ test.each([
   ['autoscaler', /^(?:autoscale Deployment busy to \d 1,?)+$/, /autoscaler/i],
   ['crash-loop', /^restart Pod crash-\S+ [2-9]$/, /kubelet/],
   ['cron-job', /^run CronJob hello [23]$/, /CronJob controller/],
-  ['full-disk', /evict Pod web-/, /kubelet/],
-  ['flapping', /^ready Pod app 1,unready Pod app 1$/, /kubelet/],
+  ['full-disk', /evict Pod web-/, /evict/],
+  ['flapping', /^ready Pod app 1,unready Pod app 1$/, /ready/i],
   ['drain', /^$/, /^/],
 ])('lists what the cluster does by itself in the scenario %s', (name, listed, told) => {
   const { cluster, root } = playScenario(FLOW_SCENARIOS[name] ?? { action: apply(pod('app', FLAPPING)), seconds: 40 });

@@ -66,7 +66,13 @@ export function layOutSequence(flow: Flow, { width, height, measure, showsEveryM
   const times = messages.map(({ timeUs }) => elapsedText(timeUs - flow.startUs));
   const revisions = messages.filter(isStored).map(({ revision }) => `rev ${revision}`);
   const timeRight = 31 + widest(times, 'strong');
-  const lanes = placeLanes(flow.kind, messages, { left: timeRight + 9, width, revisionWidth: widest(revisions, 'regular') + 11, measure });
+  const drawn = plain.flatMap((group) => group.messages);
+  const lanes = placeLanes(flow.kind, drawn.length > 0 ? drawn : messages, {
+    left: timeRight + 9,
+    width,
+    revisionWidth: widest(revisions, 'regular') + 11,
+    measure,
+  });
   const groups = plain.map((group) => {
     const { step } = group;
     if (step === undefined || !(showsSentences || step.isVerdict || step.messages.length === 0)) return { ...group, lines: [] };
@@ -97,7 +103,7 @@ export function linesHeight({ length }: Band['lines']): number {
   return length === 0 ? 0 : length * LINE_HEIGHT + 6;
 }
 
-/** A step without messages still needs room for its time, and a lane for its actor. */
+/** A step without messages still needs room for its time, and a diagram needs one lane. */
 function messagesOf({ messages, span, atUs, actors: [actor] }: FlowStep): readonly Message[] {
   return messages.length > 0 ? messages : [{ span, timeUs: atUs, kind: 'request', from: actor, to: actor, labels: [] }];
 }

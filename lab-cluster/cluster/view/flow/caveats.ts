@@ -1,4 +1,4 @@
-// Says on a step what the user cannot take at face value: a picture that is ahead, or an assumed result.
+// Says on a step that its picture is ahead.
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { Act, StepDraft } from './card.ts';
 
@@ -7,12 +7,8 @@ export function withCaveats(steps: readonly StepDraft[]): readonly StepDraft[] {
   return steps.map((step, index) => {
     pictureUs = Math.max(pictureUs, step.atUs);
     const ahead = steps.flatMap(({ shownUs = Infinity }, later) => (later > index && shownUs <= pictureUs ? [later + 1] : []));
-    const texts = [
-      step.caveat,
-      ahead.length > 0 && `The picture already shows work from ${ahead.length === 1 ? `step ${ahead[0]}` : 'later steps'}.`,
-    ];
-    const caveat = texts.filter(Boolean).join(' ');
-    return caveat === '' ? step : { ...step, caveat };
+    if (ahead.length === 0) return step;
+    return { ...step, pictureCaveat: `The picture already shows work from ${ahead.length === 1 ? `step ${ahead[0]}` : 'later steps'}.` };
   });
 }
 

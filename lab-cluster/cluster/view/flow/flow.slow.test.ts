@@ -43,7 +43,7 @@ test('an apply during the boot has its ten steps and its verdict, and is never r
   expect(steps.map(({ name }) => name).join()).toBe(
     'kubectl,API server,etcd,Deployment,ReplicaSet,Scheduler,kubelet,Cloud,Endpoints,kube-proxy,Result',
   );
-  expect(steps.flatMap(({ caveat }) => caveat ?? [])).toEqual([]);
+  expect(steps.flatMap(({ caveat, pictureCaveat }) => caveat ?? pictureCaveat ?? [])).toEqual([]);
   const pods = steps.map(({ atUs }) => cluster.picture(atUs).pods.filter(({ name }) => name.startsWith('web-')));
   expect(pods.map(({ length }) => length)).toEqual([0, 0, 0, 0, 3, 3, 3, 3, 3, 3, 3]);
   expect(pods.map((all) => all.filter(({ health }) => health === 'ready').length)).toEqual([0, 0, 0, 0, 0, 0, 3, 3, 3, 3, 3]);

@@ -41,7 +41,10 @@ export const budgetStatus = defineCard({
   find(span, tree) {
     if (!tree.facts(span, budgetCounted)?.isNew) return undefined;
     const isLast = tree.workOn(span.object).findLast((each) => tree.facts(each, budgetCounted)?.isNew) === span;
-    return isLast && isOwn(tree, span) ? [{ span, topic: span.object, writes: tree.writes(span), isMinor: true }] : [];
+    if (!isLast || !isOwn(tree, span)) return [];
+    // A budget has no part in starting the pods of its file, so it is a step there only if it blocks evictions.
+    const isAside = tree.facts(span, budgetCounted)?.allowed !== 0 && tree.spans.some(({ kind }) => kind === 'runtime');
+    return isAside ? [] : [{ span, topic: span.object, writes: tree.writes(span), isMinor: true }];
   },
   describe(acts, tree) {
     const {
