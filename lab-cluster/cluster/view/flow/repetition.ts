@@ -39,7 +39,12 @@ export const repetition: Pick<Card, 'describe'> = {
           cell('Time', durationText(latestUs(acts) - span.startUs)),
         ],
       },
-      note: helpers.length === 0 ? undefined : `Each round went through ${listed(helpers)} again.`,
+      note:
+        plural === 'jobs/'
+          ? 'It goes on at each time of its schedule. A replay has only the first runs.'
+          : helpers.length === 0
+            ? undefined
+            : `Each round went through ${listed(helpers)} again.`,
       messages: [
         ...writes.filter(({ object }) => !object.startsWith(plural)).map(({ request }) => messageOf(tree, request)),
         ...requests.map(({ request, verb }) => messageOf(tree, request, `${verb} ${counted(count(verb), noun)}`, verb)),

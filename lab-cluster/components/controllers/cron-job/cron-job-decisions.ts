@@ -30,6 +30,8 @@ export interface CronFacts {
   readonly key: string;
   readonly schedule: string;
   readonly timeZone: string | undefined;
+  readonly keptSuccessful: number;
+  readonly keptFailed: number;
   readonly jobs: number;
   readonly active: number;
   readonly verdict: CronVerdict;

@@ -88,6 +88,8 @@ function* reconcile(tools: Tools<CronMemory>, ctx: Context, key: string): Task<O
     key,
     schedule: cronJob.spec.schedule,
     timeZone: cronJob.spec.timeZone,
+    keptSuccessful: cronJob.spec.successfulJobsHistoryLimit ?? 3,
+    keptFailed: cronJob.spec.failedJobsHistoryLimit ?? 1,
     jobs: children.length,
     active: cronJob.status.active?.length ?? 0,
     verdict: pass.verdict,

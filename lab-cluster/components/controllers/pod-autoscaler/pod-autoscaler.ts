@@ -43,6 +43,8 @@ interface Pass {
   status: AutoscalerStatus;
   finding: Finding;
   scaled: AutoscalerFacts['scaled'];
+  /** The workload's revision, if another client has changed its size since the last pass. */
+  reads?: readonly number[];
 }
 
 export const podAutoscaler = defineController<Memory>({
@@ -91,7 +93,8 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   yield* writeStatus(pass);
   for (const { reason, message } of scaled.later) tools.recorder.event(ctx, stored, 'Warning', reason, message);
   tools.queue.addAfter(key, PERIOD_MS, tools.memory.causes.get(key) ?? ctx, 'background');
-  return done(autoscalerSynced({ kind, name, current: pass.status.currentReplicas ?? 0, finding: pass.finding, scaled: pass.scaled }));
+  const decision = autoscalerSynced({ kind, name, current: pass.status.currentReplicas ?? 0, finding: pass.finding, scaled: pass.scaled });
+  return done({ ...decision, reads: pass.reads });
 }
 
 /** Events that follow the status. */
@@ -119,6 +122,9 @@ function* scaleTarget(pass: Pass): Task<Scaled> {
   }
   setCondition(pass, 'AbleToScale', 'True', 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
   const current = found.scale.spec.replicas ?? 0;
+  const { conditions, currentReplicas = 0, desiredReplicas } = stored.status;
+  const isResized = conditions !== undefined && current !== currentReplicas && current !== desiredReplicas;
+  if (isResized) pass.reads = [Number(found.scale.metadata.resourceVersion)];
   const history = historyOf(pass, current);
   if (current === 0 && !mayScaleFromZero(stored, releaseOf(tools.sim))) {
     dropDisabledCondition(pass);

@@ -226,6 +226,11 @@ testActions({
     seconds: 40,
     says: ['a container has no CPU request'],
   },
+  'an autoscaler overrides a manual size above its maximum': {
+    setup: `${WEB}kubectl autoscale deploy web --max=4 --cpu-percent=50`,
+    action: 'kubectl scale deploy web --replicas=8',
+    says: ['from 8 to 4, because maxReplicas is 4'],
+  },
   'an autoscaler enforces its minimum': {
     setup: WEB,
     action: 'kubectl autoscale deploy web --min=4 --max=5 --cpu-percent=50',

@@ -33,6 +33,7 @@ export const cronJob = defineWorkloadCard({
 });
 
 function deedOfAct(pass: Pass<CronFacts>, act: CronAct): Deed {
+  const { keptSuccessful, keptFailed } = pass.facts;
   const object = sibling(pass, 'jobs', act.job.name);
   const writes = pass.writes.filter((write) => write.object === object);
   if (act.type === 'create')
@@ -42,7 +43,7 @@ function deedOfAct(pass: Pass<CronFacts>, act: CronAct): Deed {
       did: `created Job ${act.job.name}`,
       because: dueText(act.date),
       cells: [scheduleCell(pass.facts), countCell('Running', act.running, 'Job'), countCell('So it creates', 1, 'Job')],
-      note: 'Each run is a new Job, made from the jobTemplate.',
+      note: `Each run is a new Job. Its history keeps up to ${keptSuccessful} successful and ${keptFailed} failed.`,
       labels: [`create Job ${act.job.name}`, 'create Job', 'create'],
       pace: act.running > 0 ? 'with overlaps, because concurrencyPolicy is Allow' : undefined,
     };

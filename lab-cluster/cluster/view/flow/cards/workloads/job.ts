@@ -9,7 +9,7 @@ import {
   jobSynced,
 } from '../../../../../components/controllers/job/job-decisions.ts';
 import { isAssumedAt } from '../../pod-work.ts';
-import { cell, countCell, nameOf } from '../../wording.ts';
+import { cell, code, countCell, nameOf } from '../../wording.ts';
 import { atATime, ownerDeed, podDeed, podWrites } from './pod-deeds.ts';
 import { type Deed, defineWorkloadCard, type Pass, statusWrites } from './workload-card.ts';
 
@@ -46,7 +46,7 @@ function deedOfAct(pass: JobPass, act: JobAct): Deed | undefined {
         rule: 'back-off',
         did: 'backed off before the next try',
         because: facts.failed === 0 ? 'a pod failed' : `${counted(facts.failed, 'pod')} failed and ${limitText(facts)}`,
-        cells: [...progressCells(facts), cell('Wait left', `${act.seconds} s`)],
+        cells: [...progressCells(facts), cell('Wait left', code(`${act.seconds} s`))],
         note: 'The back-off starts at 10 s after a failure, and doubles each time.',
         labels: [`back off for ${act.seconds} s`, 'wait'],
       };

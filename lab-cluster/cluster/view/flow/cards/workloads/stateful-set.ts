@@ -39,7 +39,7 @@ function creations(pass: StatefulPass): readonly Deed[] {
   const newClaims = claims.length === 0 ? '' : ` and ${isOne ? 'its' : 'their'} ${claims.length === 1 ? 'claim' : 'claims'}`;
   const notes = [
     !first.isUpdated && partition > 0 && `It gets the old template, because its ordinal is below the partition of ${partition}.`,
-    isOnDelete && outdated > 0 && 'It gets the new template. With OnDelete, the other pods keep theirs.',
+    isOnDelete && outdated > 0 && 'With OnDelete, the other pods keep the old template until you delete them.',
     isOrdered && isPartial && 'This StatefulSet creates one pod at a time, and waits until it is ready.',
   ];
   return [
@@ -47,7 +47,7 @@ function creations(pass: StatefulPass): readonly Deed[] {
       ...deed,
       rule: `create ${isAgain} ${kept !== undefined} ${claims.length > 0}`,
       did: isAgain
-        ? `${deed.did} again, with the same name${kept ? ` and its claim ${kept.name}` : ''}`
+        ? `${deed.did} again, with the same name${kept ? ` and its claim ${kept.name}` : ''}${isOnDelete && outdated > 0 ? ', from the new template' : ''}`
         : `${deed.did}${kept ? ` with its existing claim ${kept.name}` : newClaims}${isOne ? '' : ' at once'}`,
       because: isOne
         ? isOrdered && isPartial && !isAgain

@@ -17,7 +17,7 @@ export interface Description {
   /** It follows the controller's name. Apart from names, all that it states must also be in the rule or in another field. */
   readonly did: string;
   readonly because?: string | undefined;
-  /** Names are code, and may differ between deeds that fold. */
+  /** Names and measurements are code, and may differ between deeds that fold. */
   readonly cells: readonly EvidenceCell[];
   readonly note?: string | undefined;
   readonly caveat?: string | undefined;
