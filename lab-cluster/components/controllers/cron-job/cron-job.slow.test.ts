@@ -54,9 +54,9 @@ describe('a CronJob', () => {
     const { reasons } = lab.cluster.explain({ object: `pods/default/${pod?.metadata.name}` });
     const texts = reasons.map(({ text }) => text.replace(/(good|bad)-\d+/, 'NAME'));
     expect(texts.slice(-3)).toEqual([
-      'Job controller created 1 pod, because 1 was missing',
-      'CronJob controller created Job NAME, because it was due at 00:03 UTC',
-      expect.stringMatching(/^You created CronJob (good|bad)$/),
+      expect.stringMatching(/^The Job controller created pod NAME-\w+$/),
+      'The CronJob controller created Job NAME, because it was due at 00:03 UTC',
+      'kubectl sent your CronJob to the API server',
     ]);
 
     // It takes its Jobs with it when it is deleted.

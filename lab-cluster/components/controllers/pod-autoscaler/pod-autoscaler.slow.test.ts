@@ -114,7 +114,7 @@ test('an autoscaler adds pods while clients use much CPU, and removes them five 
   const [pod] = lab.list('/api/v1/namespaces/default/pods').toSorted((one, other) => (born(one) < born(other) ? 1 : -1));
   const { reasons } = lab.cluster.explain({ object: `pods/default/${pod?.metadata.name}` });
   expect(reasons.map(({ text }) => text).join('\n')).toMatch(
-    /Pod autoscaler scaled php-apache from \d to \d: cpu resource utilization .* above target/,
+    /pod autoscaler scaled php-apache from \d to \d, because CPU is at \d+% and the target is 50%/,
   );
 
   lab.ask('DELETE', '/api/v1/namespaces/default/pods/load-generator');

@@ -61,11 +61,11 @@ interface Definition<Facts> {
 }
 
 interface DeedAct extends Act {
-  readonly deed: Deed;
+  readonly workloadDeed: Deed;
 }
 
 export function deedOf(act: Act): Deed | undefined {
-  return (act as Partial<DeedAct>).deed;
+  return (act as Partial<DeedAct>).workloadDeed;
 }
 
 export function defineWorkloadCard<Facts>(definition: Definition<Facts>): Card {
@@ -80,7 +80,7 @@ export function defineWorkloadCard<Facts>(definition: Definition<Facts>): Card {
       return known.get(span.id);
     },
     describe(acts, tree) {
-      const { span, deed, writes } = acts[0] as DeedAct;
+      const { span, workloadDeed: deed, writes } = acts[0] as DeedAct;
       const sum = acts.length > 1 ? deed.sum?.(acts) : undefined;
       const { did, because, cells, note, caveat, labels } = sum ?? deed;
       const others = sum ? [] : distinct(acts.map((act) => act.span.object)).slice(1);
@@ -120,7 +120,7 @@ function* actsOfWorkload<Facts>(
         const followsFailures = isStuck && !passes.slice(index + 1).some((later) => tree.outcome(later.span) === 'acted');
         return {
           span,
-          deed,
+          workloadDeed: deed,
           topic,
           round,
           isRepeated,
