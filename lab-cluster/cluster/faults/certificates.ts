@@ -35,7 +35,7 @@ function dateText(us: number): string {
 /** The API server checks a client's certificate for each request. It tells the client no reason. */
 export function rejectedClient(error: string | undefined): Obstacle | undefined {
   if (error === undefined) return undefined;
-  return { problem: { of: 'client', error }, response: { code: 401, body: unauthorized() } };
+  return { problem: certificateRejected({ of: 'client', error }), response: { code: 401, body: unauthorized() } };
 }
 
 export function failedHandshake(error: string | undefined): Obstacle | undefined {
@@ -51,7 +51,7 @@ export function failedHandshake(error: string | undefined): Obstacle | undefined
     code: 0,
   } as const;
   return {
-    problem: { of: 'server', error: message },
+    problem: certificateRejected({ of: 'server', error: message }),
     response: { code: TLS_FAILURE, body, raw: { contentType: 'text/plain; charset=utf-8', text: `${message}\n` } },
   };
 }

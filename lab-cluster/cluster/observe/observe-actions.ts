@@ -4,8 +4,10 @@ import type { ClusterParts } from '../cluster-types.ts';
 import type { EpisodeList } from '../inputs/episode-list.ts';
 import { episodeTitle } from '../view/episode.ts';
 import { fileTitle, type SentFile } from '../view/file-episode.ts';
-import type { ActionRow } from '../view/picture-types.ts';
+import type { ActionRow, SpanRow } from '../view/picture-types.ts';
 import { storedRow } from '../view/span-row.ts';
+import { isTestCommand } from '../wiring/test-pod.ts';
+import type { Pod } from '../../api/core/pod/types.ts';
 
 interface Known {
   readonly file?: SentFile | undefined;
@@ -26,7 +28,14 @@ export function listActions(
     if (span === undefined || span.startUs < list.sinceUs) return;
     counts[kind]++;
     const named = title ?? (file ? fileTitle(span, file) : episodeTitle(span, store.catalog));
-    rows.set(root, { root, kind, title: named, startUs: span.startUs, ...(times > 1 && { times }) });
+    rows.set(root, {
+      root,
+      kind,
+      title: named,
+      startUs: span.startUs,
+      ...(times > 1 && { times }),
+      ...(kind === 'change' && isIncidental(span, store) && { isIncidental: true }),
+    });
   };
   for (const { span, title } of packets.walks.newestFirst()) {
     const cause = trace.get(trace.get(span)?.cause ?? 0);
@@ -41,5 +50,11 @@ export function listActions(
 
 /** What the cluster does by itself never takes the place of the user's action. */
 export function latestAction(actions: readonly ActionRow[]): ActionRow | undefined {
-  return actions.find(({ kind }) => kind !== 'cluster');
+  return actions.find((row) => row.kind !== 'cluster' && !row.isIncidental);
+}
+
+function isIncidental({ verb, object, startUs }: SpanRow, store: ClusterParts['store']): boolean {
+  if (!object.startsWith('pods/') || (verb !== 'delete' && !object.endsWith('/attach'))) return false;
+  const pod = store.objectAt(object.split('/', 3).join('/'), startUs) as Pod | undefined;
+  return pod?.spec.containers.some((container) => isTestCommand(container.command ?? container.args ?? [], container)) === true;
 }

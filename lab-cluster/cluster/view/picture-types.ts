@@ -327,6 +327,8 @@ export interface ActionRow {
   readonly title: string;
   /** How often the cluster did this, if more than once. The flow tells the first time. */
   readonly times?: number;
+  /** kubectl did it for a test pod, whose request is the real action. */
+  readonly isIncidental?: true;
   readonly startUs: Micros;
 }
 

@@ -7,6 +7,7 @@ import type { CriSandbox } from '../../components/node/runtime/cri.ts';
 import type { Context, Sim, SpanId } from '../../base/sim/sim.ts';
 import { clusterNetwork, type NetworkSources, reportPacket, reportReply } from './cluster-network.ts';
 import { withListeners } from '../../components/node/kernel/listeners.ts';
+import { isTestCommand } from './test-pod.ts';
 
 const FOREGROUND_US = 60_000_000;
 
@@ -37,6 +38,12 @@ export function podNetwork(
     causes: new TrafficCauses(sim, config.podUid, startOfServer),
     requests: sources.packets.requests,
     onClientPacket: (walk) => reportPacket(sources.packets, walk),
+    testObserver: () => {
+      const container = containersOf(containerTable(sim.machine), id).at(-1);
+      return container?.attempt === 0 && isTestCommand(container.argv, container.config)
+        ? (walk) => sources.packets.walks.push(walk)
+        : undefined;
+    },
     onClientQuery: (query) => sources.packets.queries.push(query),
     onClientReply: (walk) => reportReply(sources.packets, walk),
     cause: () => {

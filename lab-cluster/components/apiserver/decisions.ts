@@ -35,7 +35,7 @@ export const requestRefused = defineDecision<Refusal>({
 });
 
 /** `error` is that of Go's TLS library. */
-export interface CertificateProblem {
+interface CertificateProblem {
   readonly of: 'client' | 'server';
   readonly error: string;
 }
@@ -46,6 +46,12 @@ export const certificateRejected = defineDecision<CertificateProblem>({
   words: ({ of, error }) => ({
     decided: `${of === 'client' ? 'Unable to authenticate the request' : 'The client ended the handshake'}: ${error}`,
   }),
+});
+
+export const levelFull = defineDecision<{ readonly level: string; readonly flowSchema: string | undefined }>({
+  name: 'apiserver.overload',
+  outcome: () => 'failed',
+  words: ({ level, flowSchema }) => ({ decided: `The priority level ${level} is full (FlowSchema ${flowSchema})` }),
 });
 
 const WRITES = {
@@ -152,10 +158,16 @@ export const requestRedirected = defineDecision<{ readonly location: string }>({
   words: ({ location }) => ({ decided: `Redirected to ${location}` }),
 });
 
-export const tokenIssued = defineDecision<{ readonly user: string; readonly until: string }>({
+export const tokenIssued = defineDecision<{
+  readonly account: string;
+  readonly boundTo: { readonly kind?: string; readonly name?: string } | undefined;
+  readonly until: string;
+}>({
   name: 'apiserver.token',
   outcome: () => 'acted',
-  words: ({ user, until }) => ({ decided: `A token for ${user} until ${until}; nothing is stored.` }),
+  words: ({ account, boundTo, until }) => ({
+    decided: `A token for ${account}${boundTo ? `, bound to ${boundTo.kind} ${boundTo.name}` : ''} until ${until}; nothing is stored.`,
+  }),
 });
 
 export const healthReported = defineDecision<{ readonly body: string }>({

@@ -8,7 +8,8 @@ import { type Access, accessOf } from './authz/access.ts';
 import type { Call } from './call.ts';
 import type { Answer } from './rest/read.ts';
 import type { Server } from './server-state.ts';
-import { type CertificateProblem, certificateRejected, serveEnd } from './decisions.ts';
+import { certificateRejected, serveEnd } from './decisions.ts';
+import type { Decision } from '../../base/sim/decision.ts';
 
 interface Arriving {
   /** The client's process. */
@@ -22,7 +23,7 @@ interface Arriving {
 
 export interface Obstacle {
   /** For the trace. */
-  readonly problem: CertificateProblem;
+  readonly problem: Decision;
   readonly waitUs?: Micros;
   readonly response?: ApiResponse;
 }
@@ -56,9 +57,9 @@ export function* passHindrances(call: Call, server: Server, from: string): Task<
     const { problem, waitUs, response } = hindrance(arriving) ?? {};
     if (waitUs !== undefined) yield* sleep(server.sim, waitUs / 1000, ctx.background);
     if (problem === undefined || response === undefined) continue;
-    if (response.code === 429) detail.user = (call.user = user).name;
-    detail.refusal = { step: 'authenticate', status: { message: problem.error } };
-    return { response, end: serveEnd(call, certificateRejected(problem), response.code) };
+    if (response.code === 429) detail.authenticate = detail.user = (call.user = user).name;
+    else detail.refusal = { step: 'authenticate', status: { message: certificateRejected.factsOf(problem)?.error ?? '' } };
+    return { response, end: serveEnd(call, problem, response.code) };
   }
   return undefined;
 }

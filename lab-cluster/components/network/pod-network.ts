@@ -56,6 +56,8 @@ export interface PodNetworkOptions {
   readonly onClientPacket?: (walk: PacketWalk) => void;
   /** Called with that path again when the command has got its answer, or none. */
   readonly onClientReply?: (walk: PacketWalk) => void;
+  /** Set while the pod runs a test command of the user. It takes the paths of that command's requests. */
+  readonly testObserver?: () => ((walk: PacketWalk) => void) | undefined;
   /** Called with each DNS query of a user's command. */
   readonly onClientQuery?: (query: UserQuery) => void;
   /** Absent for a process of the machine itself, whose probes and calls are no traffic of an application. */
@@ -116,13 +118,13 @@ export class PodNetwork implements Network {
     const cause = this.#cause;
     const causes = type === 'A' && this.#options.client?.() === undefined ? this.#options.causes : undefined;
     causes?.asks(name);
-    const isClients = this.#options.client?.() !== undefined;
+    const isShown = this.#isShown;
     const query: DnsQuery = { name, type, client: this.#options.address };
     const way = { title: 'DNS query', from: this.#sender, to: server, port: DNS_PORT, protocol: 'udp' } as const;
     const { walk, delivery } = routePacket(this.#options.cluster(), way, sim.rng);
     const address = delivery && queryAddress(delivery.packet.destination);
     const reply = address === undefined ? undefined : yield* sim.net.call<DnsResponse>(address, query, cause, DNS_MS);
-    if (isClients && type !== 'AAAA') this.#noteQuery(cause, askedName(name, walk, reply?.ok ? reply.value : undefined));
+    if (isShown && type !== 'AAAA') this.#noteQuery(cause, askedName(name, walk, reply?.ok ? reply.value : undefined));
     if (reply?.ok !== true) {
       if (delivery === undefined)
         yield* sendRecorded(sim, cause, { ...walk, ...endingIn({ ...(walk.end ?? { type: 'lost' }), query: { name } }) });
@@ -157,6 +159,7 @@ export class PodNetwork implements Network {
     const from = this.#sender;
     const isSteady = purpose.isSteady === true;
     const isClients = !isSteady && client?.() !== undefined;
+    const onReply = isClients ? onClientReply : isSteady ? undefined : this.#options.testObserver?.();
     const cause = isSteady ? { span: 0, background: true } : this.#cause;
     const own = this.#own;
     const to = `${address}:${port}`;
@@ -170,7 +173,7 @@ export class PodNetwork implements Network {
       refused = opened;
     }
     const target = this.#targetAt(address, port);
-    const lookup = isClients && this.#lookup?.queries.at(-1)?.answers.includes(address) ? this.#lookup : undefined;
+    const lookup = !isSteady && this.#isShown && this.#lookup?.queries.at(-1)?.answers.includes(address) ? this.#lookup : undefined;
     const title = `Request to ${targetText(target)} from ${pod === undefined ? sim.machine.name : `pod ${pod}`}`;
     const route = (): ReturnType<typeof routePacket> =>
       routePacket(this.#options.cluster(), { title, target, from, to: address, port, protocol: 'tcp' }, sim.rng);
@@ -180,7 +183,7 @@ export class PodNetwork implements Network {
     let { walk, delivery } = route();
     let sent = yield* send(walk);
     watch?.sent(sent, this.#options.cluster());
-    if (isClients) onClientPacket?.(awaitingReply(sent));
+    (isClients ? onClientPacket : onReply)?.(awaitingReply(sent));
     // Linux sends the first packet again, after 1 s, 2 s, 4 s and so on. So a connection succeeds once a policy allows it.
     for (let waitMs = 1000; walk.outcome === 'dropped' && waitMs < CONNECT_MS / 2; waitMs *= 2) {
       yield* sleep(sim, waitMs, cause.background);
@@ -205,9 +208,9 @@ export class PodNetwork implements Network {
     if (opened.ok) this.#options.causes?.connected(to, machine, packet.destination, cause.span);
     if (opened.ok) opened.value.gate = gate;
     else watch?.end('refused');
-    if (isClients && onClientReply !== undefined) {
-      if (opened.ok) watchReplies(opened.value, sent, () => sim.clock.nowUs, onClientReply);
-      else onClientReply(withoutConnection(sent));
+    if (onReply !== undefined) {
+      if (opened.ok) watchReplies(opened.value, sent, () => sim.clock.nowUs, onReply);
+      else onReply(withoutConnection(sent));
     }
     if (opened.ok) watch?.observe(opened.value);
     return opened;
@@ -221,7 +224,7 @@ export class PodNetwork implements Network {
   }
 
   onResolved(asked: Bytes, address: Bytes): void {
-    if (this.#options.client?.() !== undefined) this.#lookup = this.#finishLookup(asked);
+    if (this.#isShown) this.#lookup = this.#finishLookup(asked);
     if (this.#resolved.address === address) this.#resolved = { ...this.#resolved, asked };
   }
 
@@ -232,9 +235,19 @@ export class PodNetwork implements Network {
     const isClients = this.#originOf(purpose) === 'user';
     const span = isClients ? this.#cause.span : 0;
     watch?.unresolved(why === 'unknown' ? 'unknown host' : 'DNS timed out', verdict, span);
-    if (!isClients) return;
+    const report = isClients ? onClientReply : this.#options.testObserver?.();
+    if (report === undefined) return;
     const heading = { title: `Request to ${host} from pod ${pod}`, target: { kind: 'host', name: host } } as const;
-    onClientReply?.({ span, ...heading, lookup: this.#finishLookup(host), outcome: 'unroutable', end, verdict, hops: [], namedBy: [] });
+    report({
+      span: this.#cause.span,
+      ...heading,
+      lookup: this.#finishLookup(host),
+      outcome: 'unroutable',
+      end,
+      verdict,
+      hops: [],
+      namedBy: [],
+    });
   }
 
   #watch(host: Bytes, purpose: Purpose): RequestWatch | undefined {
@@ -301,6 +314,10 @@ export class PodNetwork implements Network {
   rules(format: RuleFormat): Bytes {
     const { sim, address } = this.#options;
     return address === sim.machine.address ? toBytes(kernelRules(sim.machine, format)) : '';
+  }
+
+  get #isShown(): boolean {
+    return (this.#options.client?.() ?? this.#options.testObserver?.()) !== undefined;
   }
 
   get #sender(): PacketSender {

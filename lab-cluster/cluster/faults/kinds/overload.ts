@@ -7,6 +7,7 @@ import { listed } from '../../../base/text/phrases.ts';
 import { hinder } from '../certificates.ts';
 import { defineFault, type Prediction, type World } from '../fault.ts';
 import { duration, millisOf, percentage, shareOf } from '../parameters.ts';
+import { levelFull } from '../../../components/apiserver/decisions.ts';
 
 /** The levels of leader election and heartbeats have seats of their own, which other requests cannot take. */
 const PROTECTED = ['leader-election', 'node-high'];
@@ -46,8 +47,8 @@ export const overload = defineFault({
           const schema = classify(world.store.listAt('flowschemas'), access);
           const name = schema?.spec.priorityLevelConfiguration?.name ?? '';
           if (!isFull(name) || !limitedLevels(world).includes(name)) return undefined;
-          const because = `The priority level ${name} is full (FlowSchema ${schema?.metadata.name})`;
-          if (server.rng.unit() >= share) return { because, waitUs };
+          const problem = levelFull({ level: name, flowSchema: schema?.metadata.name });
+          if (server.rng.unit() >= share) return { problem, waitUs };
           const body = {
             apiVersion: 'v1',
             kind: 'Status',
@@ -59,7 +60,7 @@ export const overload = defineFault({
           } as const;
           const raw = { contentType: 'text/plain; charset=utf-8', text: `${MESSAGE}\n` };
           const headers = { 'retry-after': '1', 'x-kubernetes-pf-flowschema-uid': schema?.metadata.uid ?? '' };
-          return { because, response: { code: 429, body, raw, headers } };
+          return { problem, response: { code: 429, body, raw, headers } };
         }),
     };
   },

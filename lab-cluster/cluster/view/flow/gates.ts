@@ -45,7 +45,7 @@ export function refusalOf(tree: SpanTree, serve: SpanRow): { readonly fact?: str
   const refusal = tree.facts(serve, requestRefused);
   const kubelet = tree.facts(serve, kubeletRefused);
   if (kubelet) return { fact: `the kubelet${kubelet.node ? ` on ${kubelet.node}` : ''} answered: ${brief(kubelet.error, 140)}` };
-  if (refusal === undefined) return { note: tree.words(serve).decided };
+  if (refusal === undefined) return { fact: tree.words(serve).decided };
   const hook = refusingWebhook(tree, serve);
   const fact = hook
     ? `the webhook ${hook.webhook} ${hook.verdict === 'denied' ? 'denied it' : 'failed'}`

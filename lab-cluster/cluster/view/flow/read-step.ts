@@ -79,7 +79,7 @@ function aboutUser(tree: SpanTree, serve: SpanRow): Answer | undefined {
   const token = tree.facts(serve, tokenIssued);
   if (token) {
     const note = 'The token is not stored. The API server recognises it by its signature.';
-    return { did: `signed a token for ${userText(token.user)}`, cells: [cell('Expires', token.until)], note };
+    return { did: `signed a token for ServiceAccount ${token.account}`, cells: [cell('Expires', token.until)], note };
   }
   const { kind } = tree.facts(serve, reviewAnswered) ?? {};
   const cells = [cell('User', userText(user))];
@@ -101,7 +101,7 @@ function fromStore(tree: SpanTree, serve: SpanRow): Answer | undefined {
       cells: [revision],
       note: 'Controllers learn about changes in the same way.',
     };
-  const note = 'A read changes nothing and asks no node. A status is what a component last reported.';
+  const note = 'The API server asks no node. A status is what a component last reported.';
   const list = tree.facts(serve, objectsListed);
   if (list === undefined) return { did: `returned ${title}, as it is stored in etcd`, cells: [cell('Object', title)], note };
   return {

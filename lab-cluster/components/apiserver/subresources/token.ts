@@ -83,10 +83,13 @@ function* issueToken(call: ResourceCall, server: Server): Task<Answer> {
     spec: { audiences, expirationSeconds, ...boundObjectRef },
     status,
   } as unknown as KubeObject;
-  const subjectText = bound === undefined ? name : `${name}, bound to ${bound.kind} ${bound.name}`;
   return {
     response: { code: 201, body },
-    end: serveEnd(call, tokenIssued({ user: subjectText, until: status.expirationTimestamp }), 201),
+    end: serveEnd(
+      call,
+      tokenIssued({ account: name, boundTo: bound && { kind: bound.kind, name: bound.name }, until: status.expirationTimestamp }),
+      201,
+    ),
   };
 }
 

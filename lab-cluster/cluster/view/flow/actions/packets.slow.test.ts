@@ -15,6 +15,7 @@ kubectl -n kube-system delete pods -l k8s-app=kube-proxy; kubectl create deploym
 const VISIT =
   "curl -s -H 'Host: shop.example' $(kubectl get svc -n ingress-nginx ingress-nginx-controller -o jsonpath={.status.loadBalancer.ingress[0].ip})/app";
 const BLOCKED = /NetworkPolicy fence dropped the DNS query, because no egress rule .* UDP port 53/;
+const TEST_POD = 'kubectl run test --rm -i --restart=Never --image=busybox:1.28 --';
 const EXPOSE = 'kubectl expose deployment web --port=80';
 
 testActions({
@@ -58,6 +59,8 @@ testActions({
     has: ['SNAT'],
   },
   'names a port that the Service lacks': { setup: WEB + CLIENT, action: get('web:8080'), says: ['Service web has no port 8080, only 80'] },
+  'follows the request of a test pod': { setup: WEB, action: `${TEST_POD} wget -qO- web`, says: ['resolved web', 'Pod test got 200 OK'] },
+  'shows the lookup of a test pod': { setup: WEB, action: `${TEST_POD} nslookup web`, says: ['to the Service’s cluster IP'] },
   'names a wrong targetPort': {
     setup: `${CLIENT}kubectl create deploy web --image=nginx; ${EXPOSE} --target-port=8080`,
     action: get('web'),

@@ -23,6 +23,7 @@ export const admission = defineCard({
     const { gates, cells } = gatesOf(tree, span);
     return {
       name: 'Admission',
+      shownUs: Infinity,
       sentence: say`The ${strong('API server')} admitted ${titleOfAll(writtenObjects(acts), tree.source.catalog)}.${furtherSentences(words.map(({ fact }) => fact))}`,
       evidence: { cells },
       gates,

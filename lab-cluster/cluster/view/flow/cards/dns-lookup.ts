@@ -17,8 +17,8 @@ export const dnsLookup = defineCard({
     const [first] = lastQueries(tree);
     // The step of the command itself tells how it ended, so the lookup comes before it.
     const command = first && tree.get(first.span);
-    const span = command && (tree.get(command.cause) ?? command);
-    return span ? [{ span, topic: '', writes: [], atUs: first.timeUs }] : [];
+    const span = command?.verb === 'exec' ? (tree.get(command.cause) ?? command) : command;
+    return first && span ? [{ span, topic: '', writes: [], atUs: first.timeUs }] : [];
   },
   describe([{ span, atUs: timeUs = 0 }], tree) {
     const queries = lastQueries(tree);
@@ -30,7 +30,7 @@ export const dnsLookup = defineCard({
       sender,
     ).at(-1);
     invariant(step !== undefined, () => 'a query has no step');
-    return step;
+    return { ...step, shownUs: Infinity };
   },
 });
 
