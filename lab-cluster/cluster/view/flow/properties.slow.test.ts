@@ -68,7 +68,7 @@ function untold({ steps }: Flow, without: ReadonlyMap<string, State>, after: Rea
 /** The unrelated action uses up random numbers, so generated names differ. */
 function endingOf({ steps }: Flow): string | undefined {
   const last = steps.at(-1);
-  return last?.isVerdict && `${last.name}: ${shapeOf(phraseText(last.sentence).replace(/\S*…\S*/g, '#'), [])}`;
+  return last?.isVerdict && `${last.name}: ${shapeOf(phraseText(last.sentence).replace(/[\w-]*…[\w-]*/g, '#'), [])}`;
 }
 
 for (const release of ['1.34', 'latest']) {
