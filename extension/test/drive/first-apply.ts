@@ -17,7 +17,7 @@ export const firstApply: readonly Step[] = [
     },
   },
   {
-    name: 'the first Apply starts a cluster and plays its eleven steps in the Architecture tab, until a click ends the replay',
+    name: 'the first Apply starts a cluster and plays its twelve steps in the Architecture tab, until a click ends the replay',
     async act({ page, shoot }) {
       await runCommand(page, 'Open a Sample Manifest');
       await editorTab(page, 'first-app.yaml').waitFor();
@@ -29,7 +29,7 @@ export const firstApply: readonly Step[] = [
       await clickLens(page, 'Apply file (3 objects)');
       await editorTab(page, 'Cluster').waitFor();
       const frame = await clusterView(page);
-      await frame.locator('.step-track[data-steps="11"]').waitFor();
+      await frame.locator('.step-track[data-steps="12"]').waitFor();
       await frame.getByRole('tab', { name: 'Architecture', selected: true }).waitFor();
       await frame.getByText('Replay: apply first-app.yaml').waitFor();
       await until(

@@ -117,7 +117,7 @@ function grouped(all: readonly Found[]): readonly Group[] {
     const isSummary = hasRepeats && card.role === 'follower';
     const isRepeat =
       found.isRepeated && !isSummary && card.role !== 'failure' && (act.isRepeated === true || firstRound.has(roundOf(found)));
-    const key = isRepeat ? 'repetition' : isSummary ? `${cards.indexOf(card)}` : keyOf(found);
+    const key = isRepeat ? 'repetition' : isSummary ? `${cards.indexOf(card)}` : keyOf(found) + orderOf(found);
     const known = groups.get(key);
     const group = known ?? { card: isRepeat ? repetition : card, acts: [act], parent: groupOf.get(found.parent), orderUs: 0 };
     known?.acts.push(act);
@@ -125,6 +125,12 @@ function grouped(all: readonly Found[]): readonly Group[] {
     groupOf.set(found, group);
   }
   return [...groups.values()];
+}
+
+/** Two different orders of an owner, such as a scaling and a rollout, have separate results. Their sum never happened at once. */
+function orderOf({ act, parent }: Found): string {
+  const isOrdered = parent !== undefined && act.span.object.startsWith('replicasets/') && parent.act.span.object.startsWith('deployments/');
+  return isOrdered ? ` ${parent.act.topic}` : '';
 }
 
 /** A step never comes before the one that caused it. A fraction of a microsecond puts a step right beside another. */

@@ -22,18 +22,18 @@ function tell(scenario: FlowScenario): string {
 
 test('a pod whose init container keeps running is waiting, and is not red', () => {
   const text = tell({ action: apply(pod('web', 'nginx', init('sleep 600'))), seconds: 35 });
-  expect(text).toMatch(/start init container wait in pod web.*\d\. Pod web is not ready yet.*init container wait is still running/s);
+  expect(text).toMatch(/start init container wait in pod web.*\d\. Pod web does not start.*init container wait is still running/s);
 });
 
 test('a pod whose init container waits for a missing Service is red', () => {
   const action = apply(pod('web', 'nginx', init('until nslookup db; do sleep 2; done')));
-  expect(tell({ action, seconds: 35 })).toContain('✗ Pod web is not ready.');
+  expect(tell({ action, seconds: 35 })).toContain('✗ Pod web does not start: db');
 });
 
 test('a claim that cannot be provisioned is red, even behind a pod that is only slow', () => {
   const volumes = 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]';
   const text = tell({ action: apply(pod('slow', 'nginx', init('sleep 600')), claim('ReadWriteMany'), pod('web', 'nginx', volumes)) });
-  expect(text).toMatch(/✗ Pod web still has no node.*its claim data is pending/s);
+  expect(text).toMatch(/✗ Pod web is pending.*its claim data is pending/s);
 });
 
 test('a Service that selects no pod is red at once in a run that has ended', () => {
@@ -45,7 +45,7 @@ test('a Service that selects no pod is red at once in a run that has ended', () 
 
 test('a new Service lists the pod of an earlier action that becomes ready later', () => {
   const text = tell({ setup: apply(pod('web', 'nginx', init('sleep 22'))), action: apply(service('web')) });
-  expect(text).toContain('listed 1 ready pod');
+  expect(text).toContain('added pod web to Service web');
   expect(text).not.toMatch(/Reject|✗/);
 });
 

@@ -14,9 +14,7 @@ export const repetition: Pick<Card, 'describe'> = {
     const workloads = distinct(leading.map((act) => act.span.object));
     const controllers = distinct(leading.map((act) => act.span.component));
     const [plural, noun] = controllers.join() === 'cronjob-controller' ? ['jobs/', 'more Job'] : ['pods/', 'more pod'];
-    const counting = acts
-      .flatMap((act) => (act.span.kind === 'reconcile' && deedOf(act) ? act.writes : []))
-      .filter(({ object }) => object.startsWith(plural));
+    const counting = acts.flatMap((act) => (deedOf(act) ? act.writes : [])).filter(({ object }) => object.startsWith(plural));
     // An autoscaler repeats itself through the controller of its workload.
     const isAutoscaled = controllers[0] === 'horizontal-pod-autoscaler';
     const paces = distinct(

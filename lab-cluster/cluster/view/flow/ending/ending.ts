@@ -81,5 +81,7 @@ function rankOf(subject: Judged | undefined): number {
   const { object, why } = subject;
   // The user takes a node out on purpose, and wants to know what became of the workloads.
   if (object.startsWith('nodes/')) return 9;
+  // A workload only repeats what its autoscaler waits for.
+  if (object.startsWith('horizontalpodautoscalers/') && isPassing(subject)) return 0.5;
   return [why?.verdict === 'broken', isPassing(subject), why?.hasRisk, why?.verdict === 'assumed', true].indexOf(true);
 }

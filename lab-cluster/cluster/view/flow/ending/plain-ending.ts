@@ -14,7 +14,8 @@ export function plainEnding(tree: SpanTree, steps: readonly StepDraft[], isAnswe
   const gone = goneSentence(tree);
   if (gone.length > 0) return { sentence: gone, evidence: { cells: [countCell('Removed', removed.size, 'object')] } };
   if (!isAnswered) {
-    const sentence = removed.size > 0 ? isGone(tree, [...removed]) : say`${isFailed ? 'The action failed, and no' : 'No'} workload has changed.`;
+    const sentence =
+      removed.size > 0 ? isGone(tree, [...removed]) : say`${isFailed ? 'The action failed, and no' : 'No'} workload has changed.`;
     const writes = tree.spans.filter(({ kind, revision, code }) => kind === 'commit' && revision > 0 && code < 400);
     return { sentence, evidence: { cells: [countCell('Stored', writes.length, 'write')] }, ...(isFailed && { isFailed }) };
   }
@@ -33,10 +34,19 @@ export function plainEnding(tree: SpanTree, steps: readonly StepDraft[], isAnswe
   };
 }
 
-/** Names the user's objects that etcd has removed, unless a namesake has replaced them. Empty without any. */
+/** Names what the user deleted, or else the lost pods that no controller replaces. Empty without any. */
 export function goneSentence(tree: SpanTree): Phrase {
   const removed = removedObjects(tree);
-  const gone = distinct(tree.userWrites().map(({ object }) => object)).filter((object) => removed.has(object));
+  const startUs = tree.spans[0]?.startUs ?? 0;
+  const deleted = tree
+    .userWrites()
+    .map(({ object }) => object)
+    .filter((object) => removed.has(object));
+  const isBarePod = (object: string): boolean => {
+    const pod = object.startsWith('pods/') ? tree.source.objectAt(object, startUs) : undefined;
+    return pod !== undefined && !pod.metadata.ownerReferences?.length;
+  };
+  const gone = deleted.length > 0 ? distinct(deleted) : [...removed].filter(isBarePod);
   return gone.length === 0 ? [] : isGone(tree, gone);
 }
 

@@ -34,9 +34,13 @@ export function verdictOn(tree: SpanTree, steps: readonly StepDraft[], worst: Ju
   );
   const isIncomplete = refused.length > 0 && steps.at(-1)?.isFailed === true;
   const isStuck = why?.verdict === 'broken';
-  const parts = [isIncomplete ? say`A part of your action was refused.` : goneSentence(tree), sentenceOn(source, worst), otherWorkloads(all)];
+  const parts = [
+    isIncomplete ? say`A part of your action was refused.` : goneSentence(tree),
+    sentenceOn(source, worst),
+    otherWorkloads(all),
+  ];
   const reasons = why?.isProblem && why.short ? reasonCells(why.short, isStuck) : [];
-  const shown = (reasons.length > 0 ? others : all).slice(0, MAX_CELLS - reasons.length);
+  const shown = (reasons.length > 0 ? others : all).slice(0, MAX_CELLS - (reasons.length > 0 ? reasons.length + 1 : 0));
   const rest = others.filter((each) => !shown.includes(each));
   const failing = rest.filter((each) => each.why?.verdict === 'broken').length;
   const caveat = caveatOn(why, steps);
@@ -58,20 +62,25 @@ function sentenceOn(source: FlowSource, { object, why }: Judged): Phrase {
   const title = strong(upperFirst(titleOf(object, source.catalog)));
   if (why === undefined) return say`This is the state of ${title} afterwards.`;
   const outcome = why.outcome === undefined ? '' : ` ${why.outcome}`;
-  if (why.short !== undefined) return say`${title}${shortNames(`${outcome ? '' : ` ${why.short.ownState}`}: ${why.short.headline}`)}.${outcome}`;
+  if (why.short !== undefined)
+    return say`${title}${shortNames(`${outcome ? '' : ` ${why.short.ownState}`}: ${why.short.headline}`)}.${outcome}`;
   return why.verdict === 'assumed' && !why.hasRisk ? say`${title} is only assumed to work.` : say`${shortNames(why.text)}${outcome}`;
 }
 
 function reasonCells({ symptom, cause }: NonNullable<Why['short']>, isStuck: boolean): readonly EvidenceCell[] {
   return [
-    cell('Reason', brief(symptom, cause ? 64 : 140), isStuck ? 'failed' : undefined),
-    ...(cause ? [cell('Cause', brief(cause, 80))] : []),
+    cell('Reason', brief(symptom, cause ? 110 : 160), isStuck ? 'failed' : undefined),
+    ...(cause ? [cell('Cause', brief(cause, 110))] : []),
   ];
 }
 
 function stateCell({ catalog }: FlowSource, { object, stored, why }: Judged): EvidenceCell {
   const mark = why?.verdict === 'broken' ? 'failed' : why?.verdict === 'works' && !why.short && !why.hasRisk ? 'passed' : undefined;
-  return cell(upperFirst(titleOf(object, catalog)), brief(why === undefined ? objectTexts(stored).state : (why.short?.ownState ?? plainState(why)), 80), mark);
+  return cell(
+    upperFirst(titleOf(object, catalog)),
+    brief(why === undefined ? objectTexts(stored).state : (why.short?.ownState ?? plainState(why)), 80),
+    mark,
+  );
 }
 
 function plainState({ verdict, isProblem, hasRisk }: Why): string {
