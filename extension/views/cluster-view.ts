@@ -418,11 +418,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         this.#columns.noteWindowWidth(message.widthPx);
         return;
       case 'call':
-        await this.#call(message.id, message.method, message.params);
-        return;
+        return this.#call(message.id, message.method, message.params);
       case 'openYaml':
-        await this.#openYaml(message.object, message.timeUs);
-        return;
+        return this.#openYaml(message.object, message.timeUs);
       case 'enter':
         if (objectCommands.has(message.command))
           await vscode.commands.executeCommand(`kubelab.${message.command}`, parseRef(message.object));
@@ -441,8 +439,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         await this.#previewOwner?.openFile(message.file, message.line).catch((error: unknown) => void showError(textOf(error)));
         return;
       case 'applyPreview':
-        await this.#previewOwner?.apply();
-        return;
+        return this.#previewOwner?.apply();
       case 'closePreview':
         this.endPreview();
         return;
