@@ -61,9 +61,11 @@ function startAct(tree: SpanTree, span: SpanRow, starts: readonly [StartRecord, 
   const isWhole = role === 'main' && starts.length === containers.length && initContainers.length === 0;
   const verbs = distinct(calls.map(({ verb }) => verb)).filter((verb) => verb !== 'create');
   const supplies = suppliesText(pod, starts);
+  const round = `start ${role}${order} ${isWhole || starts.length} ${because}`;
   return {
     span,
-    topic: `start ${role}${order} ${isWhole || starts.length} ${because}`,
+    round,
+    topic: `${round} ${followsOtherStart(tree, span)}`,
     writes: [],
     atUs: reportedUs(tree, span),
     isMinor: index >= MAX_INIT_STEPS,
@@ -88,6 +90,13 @@ function startAct(tree: SpanTree, span: SpanRow, starts: readonly [StartRecord, 
       };
     },
   };
+}
+
+/** Pods that start because of another pod, such as a load generator, are a later step. */
+function followsOtherStart(tree: SpanTree, span: SpanRow): boolean {
+  for (let cause = tree.get(span.cause); cause; cause = tree.get(cause.cause))
+    if (isPodSync(cause) && cause.object !== span.object && attemptsOf(tree, cause).length > 0) return true;
+  return false;
 }
 
 /** A pass, with the failed ones before it. They may have made the sandbox, or pulled the image. */
