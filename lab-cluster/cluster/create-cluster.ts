@@ -15,13 +15,11 @@ import { controllers } from '../components/controllers/registry.ts';
 import { createMachines, type Machines } from './wiring/machines.ts';
 import { LOAD_BALANCER } from '../components/network/api-load-balancer.ts';
 import { startInternet } from '../components/network/internet/internet.ts';
-import { NewestEntries } from './newest-entries.ts';
-import { RequestLog } from '../components/network/request-log.ts';
 import { startRouter } from '../components/network/router.ts';
 import { ImageCatalogue } from '../components/node/images/image-catalogue.ts';
 import { copyFiles } from '../components/node/saved-files.ts';
 import { DEFAULT_RUNTIME, installRuntime } from '../components/node/runtime/products/registry.ts';
-import type { NetworkSources, PacketLog } from './wiring/cluster-network.ts';
+import { type NetworkSources, emptyPacketLog } from './wiring/cluster-network.ts';
 import { type ClusterKeys, keysOf } from './wiring/cluster-keys.ts';
 import { ComputerCalls } from './inputs/computer-calls.ts';
 import {
@@ -85,12 +83,7 @@ function assemble(options: ClusterOptions): Cluster {
   const hasPeers = machines.loadBalancer !== undefined || machines.isBare;
   const contest = hasPeers || options.standby === true ? 'rivals' : machines.etcd.length > 1 ? 'outages' : 'none';
   const addons = options.addons === false ? [] : preset.addons(release);
-  const packets: PacketLog = {
-    listener: undefined,
-    requests: new RequestLog(),
-    walks: new NewestEntries(200),
-    queries: new NewestEntries(200),
-  };
+  const packets = emptyPacketLog();
   const sources: NetworkSources = { kernel, machines, packets };
   setUpPki(sources, signing);
   const computerCalls = new ComputerCalls(kernel);

@@ -6,9 +6,9 @@ import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import { isOut } from '../../base/sim/outages.ts';
 import { idlePortAt, isListeningAt, isLoopbackOnlyAt } from '../../unix/sockets/machine-sockets.ts';
-import type { NewestEntries } from '../newest-entries.ts';
+import { NewestEntries } from '../newest-entries.ts';
 import type { PacketWalk, UserQuery } from '../../components/network/packet-walk-types.ts';
-import type { RequestLog } from '../../components/network/request-log.ts';
+import { RequestLog } from '../../components/network/request-log.ts';
 import { instanceName, type Machines } from './machines.ts';
 import { forwardsPackets } from '../../components/node/kernel/linux.ts';
 
@@ -28,6 +28,10 @@ export interface PacketLog {
   /** The user's newest packets, for replays. */
   readonly walks: NewestEntries<PacketWalk>;
   readonly queries: NewestEntries<UserQuery>;
+}
+
+export function emptyPacketLog(): PacketLog {
+  return { listener: undefined, requests: new RequestLog(), walks: new NewestEntries(200), queries: new NewestEntries(200) };
 }
 
 export function reportPacket(log: PacketLog, walk: PacketWalk): void {

@@ -102,7 +102,10 @@ export function passRequestStages(call: Call, server: Server): Status | undefine
 
 /** Records the outcome of a step in the trace: a name, or the error that ends the request. Returns the error. */
 export function noteStep(call: Call, step: StepName, outcome: string | Status): Status | undefined {
-  if (typeof outcome === 'string') return void call.detail.pass(step, outcome);
+  if (typeof outcome === 'string') {
+    call.detail.pass(step, outcome);
+    return undefined;
+  }
   call.detail.refusal = { step, status: withoutSecretValues(outcome, call.request.path) };
   return outcome;
 }

@@ -150,7 +150,10 @@ export class PolicyRound {
 
   #fail({ metadata: { name }, spec }: MutatingAdmissionPolicy, binding: string | undefined, problem: string): undefined {
     const { detail } = this.#subject.call;
-    if (spec.failurePolicy === 'Ignore') return void detail.noteAct({ type: 'policyIgnored', policy: name });
+    if (spec.failurePolicy === 'Ignore') {
+      detail.noteAct({ type: 'policyIgnored', policy: name });
+      return undefined;
+    }
     detail.objection ??= { type: 'policy', policy: name, phase: 'mutate' };
     this.#failures.push(`policy ${binding === undefined ? `"${name}"` : `'${name}' with binding '${binding}'`} denied request: ${problem}`);
   }
