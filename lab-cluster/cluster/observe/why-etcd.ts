@@ -6,11 +6,12 @@ import type { Machine } from '../../base/sim/machine.ts';
 import type { Why } from '../view/why/why.ts';
 import { type EtcdParts, viewEtcd } from './observe-etcd.ts';
 import { problemsOn } from '../../components/client/settings/component-problems.ts';
+import { type Advice, harmful, NO_ADVICE, safe } from '../../base/text/repair-harm.ts';
 
 interface Trouble {
   /** Follows the member's name: `is down`. */
   readonly text: string;
-  readonly next: string;
+  readonly next: Advice;
 }
 
 const LAST_LINES = 5;
@@ -21,15 +22,15 @@ export function whyEtcd(parts: EtcdParts): Why {
   const { members, quorum, voters, reachable, leader, alarms } = view;
   const troubles = members.map((member) => troubleOf(parts, view, member));
   const steps = members.map((member, at) => `${member.name} ${troubles[at]?.text ?? stateOf(member)}.`);
-  const next = troubles.find((trouble) => trouble !== undefined)?.next ?? '';
-  const problem = (state: string, because: string, effect: string, repair: string): Why => ({
+  const next = troubles.find((trouble) => trouble !== undefined)?.next ?? NO_ADVICE;
+  const problem = (state: string, because: string, effect: string, repair: Advice): Why => ({
     verdict: 'broken',
     assumed: [],
     isProblem: true,
     text: `etcd ${state}: ${because}.`,
     because,
     steps: [...steps, effect],
-    next: repair,
+    ...advising(repair),
   });
   if (!view.hasQuorum && voters === 1) return problem('does not answer', 'its only voting member is not running', WITHOUT_QUORUM, next);
   if (!view.hasQuorum) {
@@ -38,16 +39,21 @@ export function whyEtcd(parts: EtcdParts): Why {
   }
   if (leader === undefined || troubles[members.findIndex(({ name }) => name === leader)]?.next === RECONNECT) {
     const effect = 'Requests wait for the new leader, for up to 7 s.';
-    return problem('has no leader', 'the members have not finished an election', effect, 'Let the cluster run. An election takes 1 to 2 s');
+    return problem(
+      'has no leader',
+      'the members have not finished an election',
+      effect,
+      safe('Let the cluster run. An election takes 1 to 2 s'),
+    );
   }
   if (alarms.length > 0) {
     const repair = `${alarms.includes('NOSPACE') ? 'Run etcdctl compact and etcdctl defrag, then' : 'Run'} etcdctl alarm disarm`;
-    return problem('rejects writes', `the alarm ${alarms.join(' and ')} is active`, 'Reads still work.', repair);
+    return problem('rejects writes', `the alarm ${alarms.join(' and ')} is active`, 'Reads still work.', safe(repair));
   }
   const spare = reachable - quorum;
   const margin = spare === 0 ? 'It cannot lose another member.' : `It can lose ${spare} ${spare === 1 ? 'member' : 'members'}.`;
   const text = `etcd works: ${leader} leads, and ${reachable} of ${voters} voting members ${reachable === 1 ? 'is' : 'are'} available.`;
-  return { verdict: 'works', assumed: [], isProblem: false, text, because: '', steps: [...steps, margin], next };
+  return { verdict: 'works', assumed: [], isProblem: false, text, because: '', steps: [...steps, margin], ...advising(next) };
 }
 
 /** With the last lines of the member's log. Undefined if etcd has no such member, and no machine runs one. */
@@ -57,7 +63,7 @@ export function whyMember(parts: EtcdParts, name: string): Why | undefined {
   const machine = member === undefined ? parts.kernel.processes().find((each) => each.name === name)?.machine : machineOf(parts, member);
   const steps = (machine && journalOf(machine))?.lines.slice(-LAST_LINES) ?? [];
   if (member === undefined && machine === undefined) return undefined;
-  const removed = { text: 'is not a member of the cluster', next: `${addAgain(name)}, then start it again` };
+  const removed = { text: 'is not a member of the cluster', next: safe(`${addAgain(name)}, then start it again`) };
   const trouble = member === undefined ? removed : troubleOf(parts, view, member);
   const text = trouble?.text ?? stateOf(member as MemberView);
   const verdict = trouble === undefined ? 'works' : 'broken';
@@ -68,7 +74,7 @@ export function whyMember(parts: EtcdParts, name: string): Why | undefined {
     text: `${name} ${text}.`,
     because: trouble?.text ?? '',
     steps,
-    next: trouble?.next ?? '',
+    ...advising(trouble?.next),
   };
 }
 
@@ -79,12 +85,16 @@ export function withEtcdProblem(parts: EtcdParts, why: Why): Why {
   return {
     ...why,
     steps: [`${etcd.text} Until that is fixed, the stored state of this object cannot change.`, ...why.steps],
-    next: etcd.next,
+    ...advising(etcd.repair),
   };
 }
 
-const FORM_NEW_CLUSTER = 'kubelab fault backup now; kubelab fault apply restore-backup now';
-const RECONNECT = 'Restore its links, or resume its process';
+function advising(repair = NO_ADVICE): Pick<Why, 'next' | 'repair'> {
+  return { next: repair.text, ...(repair !== NO_ADVICE && { repair }) };
+}
+
+const FORM_NEW_CLUSTER = safe('', 'kubelab fault backup now; kubelab fault apply restore-backup now');
+const RECONNECT = safe('Restore its links, or resume its process');
 
 function troubleOf(parts: EtcdParts, view: EtcdView, member: MemberView): Trouble | undefined {
   const { kernel } = parts;
@@ -93,23 +103,29 @@ function troubleOf(parts: EtcdParts, view: EtcdView, member: MemberView): Troubl
   if (machine === undefined) {
     // A removal needs a quorum. A restore forms a new cluster of the members that have machines.
     const canHaveQuorum = 2 * view.members.filter((each) => each.isVoter && machineOf(parts, each) !== undefined).length > view.voters;
-    return { text: 'was added, but no machine runs it', next: canHaveQuorum ? `etcdctl member remove ${member.id}` : FORM_NEW_CLUSTER };
+    return {
+      text: 'was added, but no machine runs it',
+      next: canHaveQuorum ? safe('', `etcdctl member remove ${member.id}`) : FORM_NEW_CLUSTER,
+    };
   }
   if (!kernel.isOn(machine))
-    return { text: `is down, because ${machine.name} is switched off`, next: `kubelab machine ${machine.name} on` };
+    return { text: `is down, because ${machine.name} is switched off`, next: safe('', `kubelab machine ${machine.name} on`) };
   const { isFull, syncDelayUs } = diskCondition(machine);
   if (role === 'down' && failure !== undefined) {
-    const replace = view.voters === 1 ? 'Restore a backup' : `Replace it: etcdctl member remove ${member.id}, then ${addAgain(name)}`;
-    return { text: `has exited: ${failure}`, next: isFull ? `Free up disk space on ${machine.name}` : replace };
+    const replace =
+      view.voters === 1
+        ? harmful('deletes-data', 'Restore a backup, which loses all later writes')
+        : safe(`Replace it: etcdctl member remove ${member.id}, then ${addAgain(name)}`);
+    return { text: `has exited: ${failure}`, next: isFull ? safe(`Free up disk space on ${machine.name}`) : replace };
   }
   const process = kernel.processes().find((each) => each.name === name);
-  if (role === 'down' && process?.up === true) return { text: 'is starting', next: '' };
+  if (role === 'down' && process?.up === true) return { text: 'is starting', next: NO_ADVICE };
   if (role === 'down') {
     const byKubelet = `Check its static pod: /etc/kubernetes/manifests/etcd.yaml on ${machine.name}`;
     const refused = problemsOn(machine).get(name);
     return {
       text: refused === undefined ? 'is down' : `does not start: ${refused.problem}`,
-      next: process?.isSupervised === false ? `kubelab component ${name} start` : byKubelet,
+      next: process?.isSupervised === false ? safe('', `kubelab component ${name} start`) : safe(byKubelet),
     };
   }
   if (process?.isPaused === true) return { text: 'is paused', next: RECONNECT };
@@ -120,7 +136,7 @@ function troubleOf(parts: EtcdParts, view: EtcdView, member: MemberView): Troubl
   if (syncDelayUs === 0) return undefined;
   return {
     text: `${stateOf(member)}, but each write to its disk takes ${syncDelayUs / 1000} ms longer`,
-    next: `Repair the disk of ${machine.name}`,
+    next: safe(`Repair the disk of ${machine.name}`),
   };
 }
 

@@ -1,5 +1,6 @@
-// Properties of the verdicts over the drills and the faults: commands and screens agree, words change nothing, and a ✓ lasts.
-import { expect, test } from 'vitest';
+// Properties of the verdicts over the drills and the faults: commands and screens agree, words change nothing, a ✓ lasts,
+// and a safe repair removes its cause and keeps all files.
+import { afterAll, expect, test } from 'vitest';
 import { BASE_RELEASE, NEWEST_RELEASE } from '../../api/shared/releases/release.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { faultKinds } from '../../cluster/faults/registry.ts';
@@ -11,6 +12,8 @@ import { yamlOf } from '../fixtures/rule-pairs.ts';
 import { sliceOf } from '../slice.ts';
 import { answersIn, brokenLater, disagreements, verdictsOf } from './answers.ts';
 import { disguiseOf } from './chance-words.ts';
+import { carryOutRepairs, type RepairForm, START_LEDGER } from './repairs.ts';
+import { Markers } from './marker-files.ts';
 
 /** Kubernetes needs 50 s to notice a lost node. */
 const NOTICE_US = 70_000_000;
@@ -26,43 +29,95 @@ const RANDOM_FAULT = 'lose-packets';
 const onBothReleases = (names: readonly string[]) =>
   names.flatMap((name) => [BASE_RELEASE, NEWEST_RELEASE].map(({ minor }) => [name, minor] as const));
 
-test.each(sliceOf('verdicts of drills', onBothReleases(courseNames(['drills'])), 80))('%s on %s', (name, kubernetes) => {
+const drills = onBothReleases(courseNames(['drills']));
+const faults = onBothReleases(faultKinds.map(({ name }) => name));
+
+type Change = (text: string) => string;
+const unchanged: Change = (text) => text;
+
+test.each(sliceOf('verdicts of drills', drills, 80))('%s on %s', (name, kubernetes) => {
   const lesson = courseLesson(name);
   const written = [lesson.start, ...Object.values(lesson.setup), ...Object.values(lesson.files)].join('\n');
   const names = [...written.matchAll(/(?:kind: Deployment\nmetadata:[\s{]+name:|create deployment) ([\w-]+)/g)].map(
     ([, each = '']) => each,
   );
-  expectProperties(name, names, (change) => {
-    const changed = (files: typeof lesson.files) => Object.fromEntries(Object.entries(files).map(([path, text]) => [path, change(text)]));
-    const parts = { start: change(lesson.start), setup: changed(lesson.setup), files: changed(lesson.files) };
-    return startHeadless({ ...lesson, ...parts, cluster: { ...lesson.cluster, kubernetes } }, parts.files, {}).progress.cluster;
-  });
+  expectProperties(name, names, (change) => startDrill(name, kubernetes, change));
 });
 
-test.each(sliceOf('verdicts of faults', onBothReleases(faultKinds.map(({ name }) => name)), 42))(
-  'the fault %s on %s',
-  (name, kubernetes) => {
-    const kind = faultKinds.find((each) => each.name === name);
-    expectProperties(name, ['web', 'caller'], (change) => {
-      const isOfEtcd = kind?.target === 'member' || kind?.target === 'etcd';
-      const cluster = bootedCluster({ addons: true, kubernetes, ...(isOfEtcd && { etcdMembers: 3 }) });
-      const runner = new ScriptRunner(cluster, { files: { 'app.yaml': change(APPLICATION) } });
-      runner.run('kubectl apply -f app.yaml; sleep 40; kubelab fault backup');
-      const targets = kind?.targets(cluster.faults.world) ?? [];
-      const { exitCode, output } = runner.run(
-        `kubelab fault apply ${name} ${targets.find((each) => /^(?:kubelet\/)?node-1$/.test(each)) ?? targets[0]}`,
-      );
-      expect(exitCode, output).toBe(0);
-      return cluster;
-    });
-  },
-);
+test.each(sliceOf('verdicts of faults', faults, 42))('the fault %s on %s', (name, kubernetes) => {
+  expectProperties(name, ['web', 'caller'], (change) => noticed(withFault(name, startApplication(name, kubernetes, change))));
+});
 
-function expectProperties(title: string, names: readonly string[], start: (change: (text: string) => string) => Cluster): void {
+test.each(sliceOf('repairs of drills', drills, 40))('safe repairs work and keep all files in %s on %s', (name, kubernetes) => {
+  expect(repaired(startDrill(name, kubernetes, unchanged, START_LEDGER))).toEqual([]);
+});
+
+test.each(sliceOf('repairs of faults', faults, 42))('safe repairs work and keep all files after %s on %s', (name, kubernetes) => {
+  const cluster = startApplication(name, kubernetes, unchanged, START_LEDGER);
+  // A fault can evict the pod, and unmount its volume.
+  const markers = new Markers(cluster);
+  // Some faults hurt only new pods.
+  new ScriptRunner(withFault(name, cluster)).run('kubectl create deployment late --image=redis:7');
+  expect(repaired(noticed(cluster), markers)).toEqual([]);
+});
+
+test('the markers show a repair that deletes a claim', () => {
+  const cluster = bootedCluster({ addons: true });
+  const runner = new ScriptRunner(cluster);
+  runner.run(START_LEDGER);
+  const markers = new Markers(cluster);
+  runner.run('kubectl delete -n ledger pod --all; sleep 60');
+  expect(markers.lost()).toEqual([]);
+  expect(runner.run(`kubectl delete namespace ledger; ${START_LEDGER}`).exitCode).toBe(0);
+  expect(markers.lost()).toEqual(['ledger files-ledger-0 /data']);
+});
+
+const counts = new Map<RepairForm | 'no advice', number>();
+
+afterAll(() => {
+  if (process.env['KUBELAB_SLICE'] === undefined)
+    process.stdout.write(`Repairs: ${[...counts].map((count) => count.join(' ')).join(', ')}\n`);
+});
+
+function repaired(cluster: Cluster, markers = new Markers(cluster)): readonly string[] {
+  const { forms, failures } = carryOutRepairs(cluster, markers);
+  for (const form of forms.length === 0 ? (['no advice'] as const) : forms) counts.set(form, (counts.get(form) ?? 0) + 1);
+  return failures;
+}
+
+function startDrill(name: string, kubernetes: string, change: Change, prelude = ''): Cluster {
+  const lesson = courseLesson(name);
+  const changed = (files: typeof lesson.files) => Object.fromEntries(Object.entries(files).map(([path, text]) => [path, change(text)]));
+  const parts = { start: prelude + change(lesson.start), setup: changed(lesson.setup), files: changed(lesson.files) };
+  return noticed(startHeadless({ ...lesson, ...parts, cluster: { ...lesson.cluster, kubernetes } }, parts.files, {}).progress.cluster);
+}
+
+function startApplication(name: string, kubernetes: string, change: Change, prelude = ''): Cluster {
+  const kind = faultKinds.find((each) => each.name === name);
+  const isOfEtcd = kind?.target === 'member' || kind?.target === 'etcd';
+  const cluster = bootedCluster({ addons: true, kubernetes, ...(isOfEtcd && { etcdMembers: 3 }) });
+  const runner = new ScriptRunner(cluster, { files: { 'app.yaml': change(APPLICATION) } });
+  runner.run(`${prelude}kubectl apply -f app.yaml; sleep 40; kubelab fault backup`);
+  return cluster;
+}
+
+function withFault(name: string, cluster: Cluster): Cluster {
+  const targets = faultKinds.find((each) => each.name === name)?.targets(cluster.faults.world) ?? [];
+  const target = targets.find((each) => /^(?:kubelet\/)?node-1$/.test(each)) ?? targets[0];
+  const { exitCode, output } = new ScriptRunner(cluster).run(`kubelab fault apply ${name} ${target}`);
+  expect(exitCode, output).toBe(0);
+  return cluster;
+}
+
+function noticed(cluster: Cluster): Cluster {
+  cluster.runUntil(cluster.nowUs + NOTICE_US);
+  [cluster.faults.hidesCauses, cluster.faults.hiddenUpTo] = [false, 0];
+  return cluster;
+}
+
+function expectProperties(title: string, names: readonly string[], start: (change: Change) => Cluster): void {
   const disguise = disguiseOf(title, names);
-  const [cluster, disguised] = [start((text) => text), start(disguise.apply)];
-  for (const each of [cluster, disguised]) each.runUntil(each.nowUs + NOTICE_US);
-  for (const { faults } of [cluster, disguised]) [faults.hidesCauses, faults.hiddenUpTo] = [false, 0];
+  const [cluster, disguised] = [start(unchanged), start(disguise.apply)];
   const answers = answersIn(cluster);
   expect.soft([...disagreements(cluster, answers)], 'same cause').toEqual([]);
   if (title === RANDOM_FAULT) return;
