@@ -64,18 +64,18 @@ test('kube-proxy comes after the EndpointSlice controller if a headless Service 
 test('a pod stops with its slowest container', () => {
   const containers = 'containers: [{name: a, image: nginx}, {name: b, image: busybox, command: [sleep, "600"]}]';
   const text = tell({ setup: apply(core('Pod', 'web', containers)), action: 'kubectl delete pod web --grace-period=5' });
-  expect(text).toContain('Signal: SIGTERM, then SIGKILL | Took: 5.0 s');
+  expect(text).toMatch(/with SIGKILL, because it still ran after its grace period of 5 s.*SIGTERM/s);
 });
 
 test('a controller that removes a finalizer is not said to delete the object', () => {
   expect(tell({ setup: apply(claim('ReadWriteOnce')), action: 'kubectl delete pvc data' })).toContain(
-    'The PVC protection controller removed its finalizer from PersistentVolumeClaim data.',
+    'The PVC protection controller removed the finalizer kubernetes.io/pvc-protection from claim data',
   );
 });
 
 test('a container that exceeds its memory limit ran out of memory', () => {
   const hungry = 'polinux/stress, command: [stress, --vm, "1", --vm-bytes, 250M], resources: {limits: {memory: 50Mi}}';
-  expect(tell({ action: apply(pod('hungry', hungry)) })).toContain('the container ran out of memory');
+  expect(tell({ action: apply(pod('hungry', hungry)) })).toContain('container main ran out of memory');
 });
 
 test('the success of a Job with an unknown image is only assumed', () => {
@@ -84,7 +84,7 @@ test('the success of a Job with an unknown image is only assumed', () => {
 });
 
 test('the controller that fills in a new quota is a step', () => {
-  expect(tell({ action: 'kubectl create quota small --hard=pods=2' })).toMatch(/4\. The .*quota controller wrote its result/i);
+  expect(tell({ action: 'kubectl create quota small --hard=pods=2' })).toMatch(/4\. The .*quota controller counted 0 of 2 pods/i);
 });
 
 test('the signer of an approved certificate request is a step', () => {
@@ -164,19 +164,19 @@ test('a pod that hangs is named beside another pod that failed', () => {
       ),
     ),
   });
-  expect(text).toMatch(/✗ .*could not pull.*✗ Pod web is not ready.*Secret key/s);
+  expect(text).toMatch(/✗ .*could not pull.*✗ .*of pod web, because Secret key.*✗ Pod typo.*✗ Pod web/s);
 });
 
 test('a deleted volume that its claim holds is still Terminating', () => {
   const spec = 'storageClassName: standard, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /data}';
   const setup = apply(core('PersistentVolume', 'disk', `${spec}, claimRef: {namespace: default, name: data}`), claim('ReadWriteOnce'));
   expect(tell({ setup, action: 'kubectl delete pv disk --wait=false', seconds: 35 })).toContain(
-    'PersistentVolume disk is still Terminating',
+    'PersistentVolume disk is being deleted: its claim still uses it.',
   );
 });
 
 test('a claim that waits for its first pod says so', () => {
-  expect(tell({ action: apply(claim('ReadWriteOnce')) })).toContain('! PersistentVolumeClaim data is pending: no pod uses it yet.');
+  expect(tell({ action: apply(claim('ReadWriteOnce')) })).toContain('PersistentVolumeClaim data is pending: no pod uses it yet.');
 });
 
 test('a change that breaks a working Service is red', () => {

@@ -44,7 +44,7 @@ testActions({
     says: [/autoscaler.*php/i, 'ReplicaSet controller deleted', 'Pod load is gone.'],
   },
   'a repaired link brings the pods of its node back': {
-    setup: `${WEB}kubelab fault apply cut-link node-1; sleep 50`,
+    setup: `${WEB}sleep 10; kubelab fault apply cut-link node-1; sleep 50`,
     action: 'kubelab fault repair all',
     seconds: 60,
     says: ['EndpointSlice', 'Deployment web has 3 of 3 pods ready.'],

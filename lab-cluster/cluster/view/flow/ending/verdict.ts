@@ -40,7 +40,7 @@ export function verdictOn(tree: SpanTree, steps: readonly StepDraft[], worst: Ju
     otherWorkloads(all),
   ];
   const reasons = why?.isProblem && why.short ? reasonCells(why.short, isStuck) : [];
-  const shown = (reasons.length > 0 ? others : all).slice(0, MAX_CELLS - (reasons.length > 0 ? reasons.length + 1 : 0));
+  const shown = (reasons.length > 0 ? others : all).slice(0, reasons.length > 0 ? 1 : MAX_CELLS);
   const rest = others.filter((each) => !shown.includes(each));
   const failing = rest.filter((each) => each.why?.verdict === 'broken').length;
   const caveat = caveatOn(why, steps);
