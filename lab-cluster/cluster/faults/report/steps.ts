@@ -1,4 +1,7 @@
 // Finds the consequences of a fault in the trace: failed and slow requests, lost packets, failed pulls and started processes.
+import { wordsOf } from '../../../base/sim/decision.ts';
+import { answerReceived, requestFailed } from '../../../components/client/request-decisions.ts';
+import { asClause } from '../../view/why/words.ts';
 import { TLS_FAILURE } from '../../../api/shared/requests/request.ts';
 import type { PacketEnds } from '../../../components/network/packet-spans.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
@@ -50,7 +53,7 @@ export function spansOf({ kernel: { trace } }: World, fromUs: Micros, toUs: Micr
 }
 
 function failureOf({ kind, verb, object, component: name, end }: SpanRecord): Failure | undefined {
-  const { code, saw, decided, detail } = end;
+  const { code, detail } = end;
   if (kind === 'runtime' && verb === 'pull' && (code ?? 0) > 0)
     return {
       sign: 'pullFailed',
@@ -62,12 +65,12 @@ function failureOf({ kind, verb, object, component: name, end }: SpanRecord): Fa
   if (kind === 'packet' && verb === 'send') {
     const ends = detail as PacketEnds | undefined;
     if (ends === undefined || ends.outcome === 'answered') return undefined;
-    const lost = { words: 'failed', name: ends.sender, error: decided?.replace(/\.$/, '') };
+    const lost = { words: 'failed', name: ends.sender, error: asClause(wordsOf(end).decided ?? '') };
     return ends.isLookUp ? { sign: 'lookupsFailed', noun: 'DNS lookup', ...lost } : { sign: 'packetsLost', noun: 'connection', ...lost };
   }
   if (kind !== 'request' || code === undefined) return undefined;
   const noun = 'request';
-  const error = saw?.replace(/^the server refused \(\d+\): /, '');
+  const error = (answerReceived.factsOf(end) ?? requestFailed.factsOf(end))?.message ?? wordsOf(end).saw;
   if (code === 429) return { sign: 'throttled', noun, words: 'got 429 Too Many Requests', name };
   if (code === 401) return { sign: 'certificateRejected', noun, words: 'got 401 Unauthorized', name };
   if (code === TLS_FAILURE) return { sign: 'certificateRejected', noun, words: 'failed in the TLS handshake', name, error };

@@ -14,7 +14,7 @@ export const nodeTaint = defineCard({
       facts && [
         {
           span,
-          topic: `${facts.added.map(({ key }) => key).join()} ${facts.added.length === 0 && facts.removed[0]?.key}`,
+          topic: `${facts.added.map(({ key }) => key).join()} ${facts.added.length === 0 && taintList(facts.removed)}`,
           writes: tree.writes(span).filter(({ object }) => object === span.object),
           isMinor: facts.added.length === 0,
         },
