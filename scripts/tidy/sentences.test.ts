@@ -48,8 +48,17 @@ const WRITERS = [
 /** The other folders cannot import those types. */
 const READERS = /^(extension|webview|lab-cluster\/(clients\/(?!kubectl|helm|docker|go-template)|cluster|features|host|command))/;
 
-/** These escape, link, mask or inflect any text, and decide nothing. Their results count as sentences again. */
+/** These escape, link, mask, inflect or fold any text, and decide nothing. Their results count as sentences again. */
 const FORMATTERS = [
+  'lab-cluster/base/sim/decision.ts readsAlike',
+  'lab-cluster/clients/drawing/flow-lines.ts piecesOf',
+  'lab-cluster/clients/drawing/sequence/texts.ts sentenceText',
+  'lab-cluster/cluster/faults/report/steps.ts withoutStop',
+  'lab-cluster/cluster/view/run-output.ts withoutCounts',
+  'webview/store/facts.ts withoutDefault',
+  'webview/store/steps.ts plainText',
+  'webview/store/steps.ts markedText',
+
   'extension/notifications.ts withoutLinks',
   'lab-cluster/base/text/manual-reference.ts referencesIn',
   'lab-cluster/base/text/manual-reference.ts splitAtReferences',

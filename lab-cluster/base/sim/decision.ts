@@ -55,3 +55,8 @@ export function outcomeOf({ rule, facts }: Partial<Decision>): DecisionOutcome |
 export function wordsOf(decision: Partial<Decision> & Words): Words {
   return decision.rule?.words(decision.facts) ?? decision;
 }
+
+/** For showing a text only once. Nothing else may depend on words. */
+export function readsAlike(one: string | undefined, other: string | undefined): boolean {
+  return one === other;
+}

@@ -109,9 +109,11 @@ function keyOf(span: SpanRow): string {
 
 /** Equal for steps about the same object that differ only in their counts. */
 function countKeyOf(span: SpanRow): string {
-  return `${span.component} ${span.object} ${textOf(span)
-    .replace(/(?<![\w-])\d+(?![\w-])/g, '*')
-    .replace(/s\b/g, '')}`;
+  return `${span.component} ${span.object} ${withoutCounts(textOf(span))}`;
+}
+
+function withoutCounts(text: string): string {
+  return text.replace(/(?<![\w-])\d+(?![\w-])/g, '*').replace(/s\b/g, '');
 }
 
 /** `    1.204 s  Scheduler                pod web-x2kqp has no node → node-2 scores best → bound it to node-2`. */

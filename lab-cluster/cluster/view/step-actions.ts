@@ -80,7 +80,7 @@ export function withActions({ root, spans, truncated }: Steps, catalog: Catalog)
       (span.kind === 'serve'
         ? serverAction(root, named(span), { commit: write, truncated }, catalog)
         : actionOf(root, span, write, catalog));
-    return did === span.did ? span : { ...span, did };
+    return span.did !== '' || did === '' ? span : { ...span, did };
   });
 }
 

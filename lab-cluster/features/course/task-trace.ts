@@ -1,4 +1,5 @@
 // The causal trace that explains a task: the steps that led to the newest change of its objects.
+import { readsAlike } from '../../base/sim/decision.ts';
 import type { Catalog } from '../../api/catalog.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { registryKey } from '../../components/apiserver/storage/registry-key.ts';
@@ -79,7 +80,7 @@ function stepsTo(write: SpanRow, trace: TraceReader, catalog: Catalog, userOf: (
   for (let row = storedRow(trace, write.cause); row !== undefined; row = row.cause === 0 ? undefined : storedRow(trace, row.cause)) {
     if (row.kind === 'request') request = row;
     const text = textOf(row, catalog, userOf(row), steps.length === 0 ? { request } : undefined);
-    if (text === '' || text === steps[0]?.text) continue;
+    if (text === '' || readsAlike(text, steps[0]?.text)) continue;
     // A component that reports on its own deed takes no second step.
     if (steps.length === 1 && row.component === reporter) steps.pop();
     reporter = row.did === '' ? row.component : undefined;

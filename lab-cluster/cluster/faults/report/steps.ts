@@ -1,7 +1,6 @@
 // Finds the consequences of a fault in the trace: failed and slow requests, lost packets, failed pulls and started processes.
 import { wordsOf } from '../../../base/sim/decision.ts';
 import { answerReceived, requestFailed } from '../../../components/client/request-decisions.ts';
-import { asClause } from '../../view/why/words.ts';
 import { TLS_FAILURE } from '../../../api/shared/requests/request.ts';
 import type { PacketEnds } from '../../../components/network/packet-spans.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
@@ -65,7 +64,7 @@ function failureOf({ kind, verb, object, component: name, end }: SpanRecord): Fa
   if (kind === 'packet' && verb === 'send') {
     const ends = detail as PacketEnds | undefined;
     if (ends === undefined || ends.outcome === 'answered') return undefined;
-    const lost = { words: 'failed', name: ends.sender, error: asClause(wordsOf(end).decided ?? '') };
+    const lost = { words: 'failed', name: ends.sender, error: withoutStop(wordsOf(end).decided) };
     return ends.isLookUp ? { sign: 'lookupsFailed', noun: 'DNS lookup', ...lost } : { sign: 'packetsLost', noun: 'connection', ...lost };
   }
   if (kind !== 'request' || code === undefined) return undefined;
@@ -105,4 +104,8 @@ function starts({ kernel }: World, { beganUs, untilUs }: Window): readonly Obser
     group.names.push(name);
   }
   return [...bySecond.values()].map(({ atUs, names }) => ({ sign: 'processStarted', atUs, names, text: `${listed(names)} started` }));
+}
+
+function withoutStop(text: string | undefined): string | undefined {
+  return text?.replace(/\.$/, '');
 }

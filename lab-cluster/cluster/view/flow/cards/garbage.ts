@@ -1,4 +1,5 @@
 // The garbage collector deletes the dependents of an owner, and the namespace controller the contents of a namespace.
+import { readsAlike } from '../../../../base/sim/decision.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { type Act, defineCard, writtenObjects } from '../card.ts';
 import { describeDecision } from './observed.ts';
@@ -41,7 +42,8 @@ export const namespaceSweep = defineCard({
     const passes = tree.workOn(span.object).filter(({ component, endUs }) => component === span.component && endUs >= 0);
     const { did, because } = tree.words(span);
     const isLasting =
-      passes.every((each) => !tree.facts(each, namespaceEmptied)) && passes.find((each) => tree.words(each).because === because) === span;
+      passes.every((each) => !tree.facts(each, namespaceEmptied)) &&
+      passes.find((each) => readsAlike(tree.words(each).because, because)) === span;
     if (did && (tree.outcome(span) === 'acted' || isLasting))
       acts.push({ span, topic: `${because}`, writes: all.filter(({ object }) => object === span.object).slice(-1) });
     return acts;

@@ -1,4 +1,5 @@
 // A controller waits, for example for a volume or for a time to live. A wait that ends within the flow is no step.
+import { readsAlike } from '../../../../base/sim/decision.ts';
 import type { DecisionType } from '../../../../base/sim/decision.ts';
 import { defineCard } from '../card.ts';
 import { describeDecision, observed } from './observed.ts';
@@ -22,7 +23,7 @@ export const passingWait = defineCard({
     const passes = tree.workOn(span.object, span).filter(({ component }) => component === span.component);
     const hasEnded = passes.slice(passes.indexOf(span)).some((each) => tree.outcome(each) === 'acted');
     const { because } = tree.words(span);
-    return hasEnded || passes.find((each) => tree.words(each).because === because) !== span ? [] : observed.find(span, tree);
+    return hasEnded || passes.find((each) => readsAlike(tree.words(each).because, because)) !== span ? [] : observed.find(span, tree);
   },
   describe: (acts, tree) => describeDecision(acts, tree),
 });

@@ -1,4 +1,5 @@
 // The scheduler chooses a node for a pod. Of pods with the same rules, the step shows the one that had the least choice.
+import { readsAlike } from '../../../../base/sim/decision.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { type Act, type Acts, defineCard } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
@@ -58,5 +59,5 @@ function exampleOf(acts: Acts, tree: SpanTree) {
   if (acts.length === 1) return first;
   const choices = ({ span }: Act): number => tree.facts(span, podPlaced)?.feasible ?? 0;
   const later = explained(acts.slice(1).reduce((least, act) => (choices(act) < choices(least) ? act : least)));
-  return later.because === undefined || later.because === first.because ? first : later;
+  return later.because === undefined || readsAlike(later.because, first.because) ? first : later;
 }
