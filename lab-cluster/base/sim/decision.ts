@@ -52,8 +52,8 @@ export function outcomeOf({ rule, facts }: Partial<Decision>): DecisionOutcome |
   return rule?.outcome(facts);
 }
 
-export function wordsOf(decision: Partial<Decision> & Words): Words {
-  return decision.rule?.words(decision.facts) ?? decision;
+export function wordsOf({ rule, facts }: Partial<Decision>): Words {
+  return rule?.words(facts) ?? {};
 }
 
 /** For showing a text only once. Nothing else may depend on words. */

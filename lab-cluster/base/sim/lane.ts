@@ -9,7 +9,7 @@ export interface Activity {
   readonly verb: string;
   /** Of the component and the verb. */
   readonly hash: number;
-  /** How its last span with texts ended. The next one often has the same texts. */
+  /** How its last span with a decision ended. The next one often decides the same. */
   lastEnd: SpanEnd | undefined;
 }
 

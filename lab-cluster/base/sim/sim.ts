@@ -149,11 +149,6 @@ export interface SpanStart {
 
 /** What a component reports about its step. Fields that do not apply are left out. */
 export interface SpanEnd extends Partial<Decision> {
-  /** What the component did and why. The view prints it after the component's name: `created 3 pods, because 3 were missing`. */
-  readonly did?: string;
-  readonly saw?: string;
-  readonly decided?: string;
-  readonly wrote?: string;
   /** The UID of the span's object. Two objects can have one name, one after the other. */
   readonly uid?: string | undefined;
   /** The revisions of the inputs that decided. They link the step to the actions that wrote them. */

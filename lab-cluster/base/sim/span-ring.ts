@@ -130,9 +130,8 @@ export class SpanRing {
   }
 }
 
-function saysMore({ did, saw, decided, wrote, detail, rule, uid, reads, causes, retryReason }: SpanEnd): boolean {
-  if ((rule ?? uid ?? reads ?? causes ?? retryReason) !== undefined) return true;
-  return did !== undefined || saw !== undefined || decided !== undefined || wrote !== undefined || detail !== undefined;
+function saysMore({ detail, rule, uid, reads, causes, retryReason }: SpanEnd): boolean {
+  return (rule ?? detail ?? uid ?? reads ?? causes ?? retryReason) !== undefined;
 }
 
 /** Returns the last end of the activity if only its revision differs, which has its own column. Otherwise `end` itself. */
@@ -146,8 +145,7 @@ function sharedEnd(activity: Activity, end: SpanEnd): SpanEnd {
 
 function isAlike(one: SpanEnd, other: SpanEnd): boolean {
   if (one.rule !== other.rule || one.uid !== other.uid || !hasSameFields(one.facts, other.facts)) return false;
-  const hasSameTexts = one.wrote === other.wrote && one.saw === other.saw && one.decided === other.decided && one.did === other.did;
-  return hasSameTexts && one.code === other.code && typeof one.revision === typeof other.revision;
+  return one.code === other.code && typeof one.revision === typeof other.revision;
 }
 
 function hasSameFields(one: unknown, other: unknown): boolean {
