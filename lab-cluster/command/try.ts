@@ -12,6 +12,7 @@ import { parseCondition } from './condition.ts';
 import { commandDownload } from './downloads.ts';
 import { requestOf } from './project-request.ts';
 import { attempt, clusterOptionsOf, failNode, prepareRun, traceText, writeOutput } from './run-flags.ts';
+import { flowsOfRun } from './run-flows.ts';
 import { RunScreen } from './run-screen.ts';
 import { sequenceOfRun } from './run-sequence.ts';
 
@@ -52,7 +53,9 @@ export async function runTry(args: TryArguments, output: Output): Promise<number
   const failure = args.fail === undefined ? [] : failNode(cluster, args.fail, () => undefined);
   for (const line of failure) (args.format === 'text' ? output.out : output.err)(line);
   const drawn = (): string =>
-    sequenceOfRun(cluster, { files: args.files, roots, hasErrors: report.outcome === 'failed', hasFailedNode: failure.length > 0 });
+    sequenceOfRun(
+      flowsOfRun(cluster, { files: args.files, roots, hasErrors: report.outcome === 'failed', hasFailedNode: failure.length > 0 }),
+    );
   const written = [writeOutput(output, prepared.trace, () => traceText(cluster)), writeOutput(output, prepared.sequence, drawn)];
   return written.every(Boolean) ? EXIT_CODES[report.outcome] : 1;
 }

@@ -1,5 +1,6 @@
 // Tests how the trace finds spans by time and number, and that spans which share their texts stay distinct.
 import { expect, test } from 'vitest';
+import { defineDecision } from './decision.ts';
 import { Lane } from './lane.ts';
 import type { SpanEnd } from './sim.ts';
 import { TraceStore } from './trace-store.ts';
@@ -30,15 +31,26 @@ test('a range of time has the spans of one ring only', () => {
 test('spans of one activity keep ends that differ in a single field', () => {
   const trace = new TraceStore(1, 1);
   const shared = lane();
-  const base = { wrote: 'w', revision: 1 };
-  const changes = [{ revision: 2 }, { wrote: 'x' }, { saw: 's' }, { decided: 'd' }, { did: 'd' }, { code: 3 }, { detail: 1 }];
+  const typeOf = (name: string) => defineDecision<object>({ name, outcome: () => 'acted', words: () => ({}) });
+  const scaled = typeOf('scaled');
+  const base = { ...scaled({ to: 1 }), revision: 1 };
+  const fields = [
+    scaled({ to: 2 }),
+    scaled({ to: 1, from: 0 }),
+    typeOf('kept')({ to: 1 }),
+    { uid: 'u' },
+    { reads: [1] },
+    { causes: [2] },
+    { retryReason: 'Conflict' },
+    { detail: 1 },
+  ];
+  const changes = [{ revision: 2 }, { code: 3 }, ...fields];
   const ends: readonly SpanEnd[] = [
     ...changes.flatMap((change) => [base, { ...base, ...change }]),
-    { wrote: 'w' },
+    scaled({ to: 1 }),
     {},
     { code: 0, revision: 5 },
-    ...changes.slice(1, 5),
-    { detail: 1 },
+    ...fields,
   ];
   const spans = ends.map((end) => {
     const span = start(trace, 0, false, shared);

@@ -11,7 +11,7 @@ test('returns spans as recorded after the ring has grown and dropped the oldest'
   const begun = Array.from({ length: 12_000 }, (_, number) => {
     const span = trace.start(number, LANE, 'sync', CAUSE, { verb: 'sync', object: `pods/default/web-${number % 5000}` });
     if (number % 3 === 0) trace.end(number + 1, span, { code: 200, revision: number });
-    else if (number % 3 === 1) trace.end(number + 1, span, { saw: `pass ${number}`, code: 7 });
+    else if (number % 3 === 1) trace.end(number + 1, span, { detail: `pass ${number}`, code: 7 });
     return span.span;
   });
   expect(trace.get(begun[0] as number)).toBeUndefined();
@@ -26,7 +26,7 @@ test('returns spans as recorded after the ring has grown and dropped the oldest'
       endUs: number + 1,
     });
     expect(figures?.end).toEqual({ code: 200, revision: number });
-    expect(trace.get(begun[number + 1] as number)?.end).toEqual({ saw: `pass ${number + 1}`, code: 7 });
+    expect(trace.get(begun[number + 1] as number)?.end).toEqual({ detail: `pass ${number + 1}`, code: 7 });
     expect(trace.get(begun[number + 2] as number)).toMatchObject({ endUs: -1, end: {} });
   }
 });
@@ -42,7 +42,7 @@ test('the hash covers spans that were dropped', () => {
   expect(run('one')).not.toBe(run('other'));
 });
 
-function hashOfPull({ explanations = 0, atUs = 5, verb = 'pull', code = 0, did = '', input = 'apply', hashesAllSpans = false }): string {
+function hashOfPull({ explanations = 0, atUs = 5, verb = 'pull', code = 0, facts = {}, input = 'apply', hashesAllSpans = false }): string {
   const trace = Object.assign(new TraceStore(4096, 4096), { hashesAllSpans });
   let cause = trace.start(0, LANE, 'input', CAUSE, { verb: input });
   const explain = (): void => {
@@ -51,11 +51,11 @@ function hashOfPull({ explanations = 0, atUs = 5, verb = 'pull', code = 0, did =
   explain();
   const pull = trace.start(atUs, LANE, 'runtime', cause, { verb, object: 'nginx' });
   explain();
-  trace.end(9, pull, { code, did });
+  trace.end(9, pull, { code, facts });
   return trace.hash;
 }
 
-test.each([{ explanations: 1 }, { explanations: 9000 }, { did: 'pulled it' }, { input: 'send' }])('the hash ignores %o', (change) => {
+test.each([{ explanations: 1 }, { explanations: 9000 }, { facts: { bytes: 1 } }, { input: 'send' }])('the hash ignores %o', (change) => {
   expect(hashOfPull(change)).toBe(hashOfPull({}));
 });
 

@@ -5,6 +5,7 @@ import { createKernel } from '../../base/sim/kernel.ts';
 import type { Context, Sim } from '../../base/sim/sim.ts';
 import { sleep } from '../../base/sim/task.ts';
 import { done, type Outcome, requeueAfter, retry, startReconcileLoop } from './reconcile-loop.ts';
+import { nothingToDo } from './routine-decisions.ts';
 import { createWorkQueue, type RetryDelays, type WorkQueue } from './work-queue.ts';
 
 const ctx: Context = { span: 0, background: false };
@@ -112,19 +113,19 @@ test('thousands of keys leave the queue once each, in their order', () => {
 test('the trace has the report of each pass, and says why a failed one is repeated', () => {
   const status = { apiVersion: 'v1', kind: 'Status', metadata: {}, status: 'Failure', code: 409 } as const;
   const outcomes = [
-    retry({ ...status, reason: 'Conflict', message: 'it changed' }, { decided: 'write' }),
+    retry({ ...status, reason: 'Conflict', message: 'it changed' }, nothingToDo),
     retry({ ...status, reason: 'Conflict' }),
     retry(status),
   ];
-  const { kernel, queue, run } = started((pass) => outcomes[pass - 1] ?? done({ decided: 'rest' }));
+  const { kernel, queue, run } = started((pass) => outcomes[pass - 1] ?? done(nothingToDo));
   queue.add('a', ctx);
   run(1);
   const passes = [...kernel.trace.between(0, kernel.nowUs, false)].filter(({ kind }) => kind === 'reconcile');
   expect(passes.map(({ object, end }) => `${object}: ${spanTexts(end).decided}`)).toEqual([
-    'things/a: write; try again, because it changed',
+    'things/a: nothing to do; try again, because it changed',
     'things/a: try again, because Conflict',
     'things/a: try again, because code 409',
-    'things/a: rest',
+    'things/a: nothing to do',
   ]);
 });
 
