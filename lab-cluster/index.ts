@@ -120,6 +120,8 @@ export type { Micros, NetFault, SpanId, SpanKind } from './base/sim/sim.ts';
 export { createPictureDiffer } from './cluster/view/delta.ts';
 export { spanLines } from './cluster/view/run-output.ts';
 export { type FailedProbe, failedProbeOf } from './cluster/view/failed-probe.ts';
+export { brokenStates } from './cluster/view/judged-picture.ts';
+export { etcdCause, memberCause, processCause } from './cluster/view/why/machinery.ts';
 export { type PodHealth, podHealth } from './cluster/view/pod-health.ts';
 export type * from './cluster/view/etcd-types.ts';
 export type * from './cluster/view/picture-types.ts';

@@ -1,5 +1,5 @@
 // Keeps the problems and assumptions of the running cluster for the tree, the CodeLenses and the list of problems.
-import type { AssumptionRow, ProblemRow, Verdicts } from '../../lab-cluster/index.ts';
+import { type AssumptionRow, type ProblemRow, type Verdicts, brokenStates } from '../../lab-cluster/index.ts';
 import { Emitter, type Subscription } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import type { Health } from './summary.ts';
@@ -17,12 +17,14 @@ export interface VerdictSource {
   readonly problems: readonly ProblemRow[];
   /** Also those that follow from the problem of another object. */
   problemsOf(object: string): readonly ProblemRow[];
+  /** Undefined unless it is broken. The pods of a workload have this too, but no problem of their own. */
+  brokenState(object: string): string | undefined;
   assumptionOf(object: string): AssumptionRow | undefined;
 }
 
 /** Only a verdict makes an object red. A drill has no verdicts, so there the status decides. */
-export function shownHealth(status: Health, problem: ProblemRow | undefined, { hidesCauses }: Pick<Drill, 'hidesCauses'>): Health {
-  if (problem !== undefined) return 'bad';
+export function shownHealth(status: Health, isBroken: boolean, { hidesCauses }: Pick<Drill, 'hidesCauses'>): Health {
+  if (isBroken) return 'bad';
   return status === 'bad' && !hidesCauses ? 'busy' : status;
 }
 
@@ -33,6 +35,7 @@ export class ClusterVerdicts implements VerdictSource {
   readonly #changes = new Emitter<ReadonlySet<string>>();
   readonly #subscriptions: readonly Subscription[];
   #received = none;
+  #broken: ReadonlyMap<string, string> = new Map();
   #problems: readonly ProblemRow[] = [];
   #byObject = new Map<string, ProblemRow[]>();
   #assumptions: ReadonlyMap<string, AssumptionRow> = new Map();
@@ -67,6 +70,10 @@ export class ClusterVerdicts implements VerdictSource {
     return this.#assumptions.get(object);
   }
 
+  brokenState(object: string): string | undefined {
+    return this.#broken.get(object);
+  }
+
   get hidesCauses(): boolean {
     return this.#drill.hidesCauses;
   }
@@ -82,7 +89,8 @@ export class ClusterVerdicts implements VerdictSource {
     this.#assumptions = new Map(verdicts.assumptions.map((row) => [row.object, row]));
     this.#byObject = new Map();
     for (const row of lasting) this.#byObject.set(row.object, [...this.problemsOf(row.object), row]);
-    const texts = new Map<string, string>();
+    this.#broken = brokenStates(this.hidesCauses ? none : verdicts);
+    const texts = new Map(this.#broken);
     for (const row of [...lasting, ...verdicts.assumptions]) texts.set(row.object, `${texts.get(row.object) ?? ''}${JSON.stringify(row)}`);
     const before = this.#texts;
     this.#texts = texts;

@@ -134,7 +134,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const { store, verdicts } = this.#app;
     const object = store.get(ref.plural, keyText(ref));
     const status = object === undefined ? 'plain' : summarize(object, store.surroundingsOf(object)).health;
-    return shownHealth(status, verdicts.problemsOf(refText(ref))[0], verdicts);
+    return shownHealth(status, verdicts.brokenState(refText(ref)) !== undefined, verdicts);
   }
 
   /** A release is "deployed" even if its pods fail, so the mark comes from its objects. */

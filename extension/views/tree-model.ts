@@ -97,7 +97,13 @@ export function treeSource(
   };
 }
 
-const noVerdicts: VerdictSource = { hidesCauses: true, problems: [], problemsOf: () => [], assumptionOf: () => undefined };
+const noVerdicts: VerdictSource = {
+  hidesCauses: true,
+  problems: [],
+  problemsOf: () => [],
+  brokenState: () => undefined,
+  assumptionOf: () => undefined,
+};
 
 export class TreeModel {
   /** That of the API server. */
@@ -226,7 +232,9 @@ export class TreeModel {
 
   /** Returns the rows to refresh after the verdicts of these objects have changed. VS Code also refreshes the rows below them. */
   affectedByVerdicts(objects: ReadonlySet<string>): ReadonlySet<string> {
-    const namespaces = [...objects].map((object) => parseRef(object)?.namespace);
+    const namespaces = [...objects]
+      .map((object) => parseRef(object))
+      .flatMap((ref) => (ref?.plural === 'namespaces' ? [undefined, ref.name] : [ref?.namespace]));
     return new Set([nodesId, ...namespaces.map((name) => (name === undefined ? clusterWideId : namespaceId(name)))]);
   }
 
@@ -241,14 +249,15 @@ export class TreeModel {
     if (row === undefined || object === undefined) return row;
     const owners = ownersOf(object, this.#source);
     const assumptions = [ref, ...owners].flatMap((each) => this.#verdicts.assumptionOf(refText(each)) ?? []);
-    const inherited = owners.flatMap((owner) => this.#verdicts.problemsOf(refText(owner)));
-    // A workload's problem marks the rows below it that show the failure.
-    const shared = inherited.filter(({ cause }) => row.health === 'bad' || cause?.object.uid === object.metadata.uid);
-    const problems = [...this.#verdicts.problemsOf(refText(ref)), ...shared];
-    // These record a past failure, so they have no verdict.
-    const isRecord = ref.plural === 'events' || (object as Pod).status?.phase === 'Failed' || (ref.plural === 'jobs' && owners.length > 0);
-    const health = isRecord && row.health === 'bad' ? row.health : shownHealth(row.health, problems[0], this.#verdicts);
-    const judged = { ...withVerdict(row, problems, assumptions[0]), health };
+    const problems = this.#verdicts.problemsOf(refText(ref));
+    const state = this.#verdicts.brokenState(refText(ref));
+    // An event has no verdict.
+    const health = ref.plural === 'events' ? row.health : shownHealth(row.health, state !== undefined, this.#verdicts);
+    const judged = {
+      ...withVerdict(row, problems, assumptions[0]),
+      health,
+      ...(state !== undefined && row.health === 'ok' && { description: state }),
+    };
     const isRepeated = owners.some((owner) => this.#verdicts.assumptionOf(refText(owner)) !== undefined);
     return assumptions.length === 0 || isRepeated ? judged : markedAsAssumed(judged);
   }
@@ -370,7 +379,10 @@ export class TreeModel {
     if (section === 'control-plane') return controlPlaneRow(this.#controlPlane(), this.version);
     if (section === 'cluster-wide')
       return this.#counted(clusterWideRow, ({ plural, namespace }) => namespace === undefined && plural !== 'nodes');
-    return nodesRow(this.#source.list('nodes'));
+    const nodes = this.#source.list('nodes');
+    const row = nodesRow(nodes);
+    const isBroken = nodes.some(({ metadata }) => this.#verdicts.brokenState(`nodes/${metadata.name}`) !== undefined);
+    return { ...row, health: shownHealth(row.health, isBroken, this.#verdicts) };
   }
 
   #componentRow(name: string): TreeNode | undefined {
@@ -380,7 +392,8 @@ export class TreeModel {
 
   #nodeRow(name: string): TreeNode | undefined {
     const node = this.#source.get('nodes', name);
-    return node && withFaults(nodeRow(node, this.#source.onNode(name).length), name, this.#faults());
+    const row = this.#judged(node && nodeRow(node, this.#source.onNode(name).length), { plural: 'nodes', name });
+    return row && withFaults(row, name, this.#faults());
   }
 
   #namespaceRow(name: string): TreeNode | undefined {
@@ -388,7 +401,7 @@ export class TreeModel {
     if (namespace === undefined) return undefined;
     const isEmpty = [...mainGroups, ...folders].every((group) => this.#sizeOfGroup(name, group) === 0);
     const row = namespaceRow(namespace, isEmpty ? 'none' : isSystemNamespace(name) ? 'closed' : 'open');
-    return this.#counted(row, (ref) => ref.namespace === name);
+    return this.#counted(row, (ref) => (ref.plural === 'namespaces' ? ref.name : ref.namespace) === name);
   }
 
   #objectRow(ref: ObjectRef, below: string): TreeNode | undefined {

@@ -7,6 +7,7 @@ import {
   controllerOf,
   type FaultMark,
   type KubeObject,
+  processCause,
 } from '../../lab-cluster/index.ts';
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
@@ -52,13 +53,22 @@ export function kindRow(plural: string, count: number): TreeNode {
   return { ...plainRow, label, description: String(count), icon: icons[plural] ?? 'symbol-object', open: 'closed', context: 'group' };
 }
 
+function isBrokenComponent(component: TreeComponent): boolean {
+  return processCause(component) !== undefined || component.member?.takesPart === false;
+}
+
 export function controlPlaneRow(components: readonly TreeComponent[], version = ''): TreeNode {
   const down = components.filter((component) => !component.up).length;
   const problems = [
     ...(components.some(({ member }) => member?.hasQuorum === false) ? ['no quorum'] : []),
     ...(down === 0 ? [] : [`${countOf(down, 'component')} down`]),
   ];
-  const state = { ...plainRow, description: problems.join(', ') || version, ...(problems.length > 0 && { health: 'bad' as const }) };
+  const isBroken = problems.length > 0 || components.some(isBrokenComponent);
+  const state = {
+    ...plainRow,
+    description: problems.join(', ') || (isBroken ? 'failing' : version),
+    ...(isBroken && { health: 'bad' as const }),
+  };
   const context = components.some(({ name }) => name === 'api-load-balancer') ? 'section.replicated' : 'section';
   return { ...state, label: 'Control plane', icon: 'circuit-board', open: 'closed', context };
 }
@@ -79,7 +89,7 @@ export function faultRow({ id, title, repair }: FaultMark): TreeNode {
   };
 }
 
-/** The row of a machine or process begins with its faults. */
+/** The row of a machine or process begins with its faults. Only the judge makes it red. */
 export function withFaults(row: TreeNode, name: string, faults: readonly FaultMark[]): TreeNode {
   // The row of a killed process says that it is down.
   const own = faults.filter(({ fault, machines, processes }) => fault !== 'kill' && [...machines, ...processes].includes(name));
@@ -87,7 +97,7 @@ export function withFaults(row: TreeNode, name: string, faults: readonly FaultMa
   return {
     ...row,
     description: [...own.map(({ badge }) => badge), row.description].filter((part) => part !== '').join(', '),
-    health: 'bad',
+    health: row.health === 'bad' ? 'bad' : 'busy',
   };
 }
 
@@ -137,7 +147,7 @@ export function componentRow(component: TreeComponent): TreeNode {
     description: [isInstance(component) ? host : '', standing ?? member?.text ?? '', state].filter((text) => text !== '').join(', '),
     tooltip: `${name} on ${host}${watches.length > 0 ? `\nwatches ${watches.join(', ')}` : ''}`,
     icon: up ? 'pulse' : 'debug-disconnect',
-    health: up && problem === undefined && standing !== 'not ready' && member?.takesPart !== false ? 'ok' : 'bad',
+    health: isBrokenComponent(component) ? 'bad' : 'ok',
     // The kubelet starts a static pod again.
     context: up ? 'component.up' : problem !== undefined ? '' : 'component.down',
     component: name,

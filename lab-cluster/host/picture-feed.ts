@@ -1,6 +1,6 @@
 // Sends the changes of the picture to the cluster view while it is open, at a limited rate.
 import { withoutCauses } from '../cluster/view/symptoms.ts';
-import { withJudgedLoops, withJudgedPods, withVerdicts } from '../cluster/view/verdict-rows.ts';
+import { withVerdicts } from '../cluster/view/verdict-rows.ts';
 import { type Cluster, createPictureDiffer, etcdSignature, type Micros, type Verdicts } from '../index.ts';
 import type { Platform } from './pace.ts';
 import type { Cursor, LabMessage } from './lab-messages.ts';
@@ -8,6 +8,7 @@ import { Backlog } from './backlog.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
 import { VerdictFeed } from './verdict-feed.ts';
+import { judgedPicture } from '../cluster/view/judged-picture.ts';
 
 /** The instant of a cursor, at most the present. Undefined means now. */
 export function instantOf(cursor: Cursor, nowUs: Micros): Micros | undefined {
@@ -77,9 +78,7 @@ export class PictureFeed implements LabFeature {
     this.#lastMs = this.#platform.nowMs();
     const whole = withVerdicts(cluster.picture(timeUs), verdicts);
     this.#isLarge = whole.pods.length > MANY_PODS;
-    const picture = cluster.faults.hidesCauses
-      ? withoutCauses(whole)
-      : { ...whole, loops: withJudgedLoops(whole.loops, verdicts.problems), pods: withJudgedPods(whole.pods, verdicts.problems) };
+    const picture = cluster.faults.hidesCauses ? withoutCauses(whole) : judgedPicture(whole, verdicts);
     this.#post({ event: 'picture', delta: this.#differ.next(picture), cursor: this.#cursor });
   }
 

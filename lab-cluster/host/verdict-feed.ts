@@ -70,7 +70,7 @@ export class VerdictFeed implements LabFeature {
     const isSettling = (): boolean => timeUs === undefined && kept.verdicts.problems.some(({ isNew }) => isNew);
     const instant = (): string =>
       timeUs === undefined
-        ? `${cluster.revision} ${cluster.parts.application.callsVersion} ${isSettling() ? cluster.nowUs : ''}`
+        ? `${cluster.revision} ${cluster.lifeCount} ${cluster.parts.application.callsVersion} ${isSettling() ? cluster.nowUs : ''}`
         : `${timeUs}`;
     const signature = (): string => `${instant()} ${cluster.faults.hidesCauses}`;
     if (signature() === kept.signature) return kept.verdicts;

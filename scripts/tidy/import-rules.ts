@@ -249,6 +249,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   webview: {
     ours: lab(
       'clients/drawing',
+      'cluster/view/why/machinery.ts',
       'features/paths',
       'features/hand-in/class',
       'base/text/file-text.ts',

@@ -8,6 +8,7 @@ import { loopObject, ownLook } from '../store/loops.ts';
 import { compareNames, type Picture, podsOn } from '../store/picture.ts';
 import { type PodChoice, podsToShow } from './shown-pods.ts';
 import { Processes } from './shown-processes.ts';
+import { isNodeBroken } from '../../lab-cluster/cluster/view/why/machinery.ts';
 
 /** The number of faint nodes before a cluster exists. */
 const PLANNED_WORKERS = 3;
@@ -127,7 +128,7 @@ function machineOf(
       main === undefined
         ? []
         : [whole, main, ...(main.length > 10 ? [badge ? 'fault' : main.endsWith('Pressure') ? 'pressure' : (states[0] ?? '')] : [])],
-    tone: outage === 'off' || outage === 'cut' || isLost ? 'bad' : hasWarning ? 'warn' : node ? 'ok' : 'absent',
+    tone: outage === 'off' || outage === 'cut' || (node && isNodeBroken(node)) ? 'bad' : hasWarning ? 'warn' : node ? 'ok' : 'absent',
     outage,
     isIsolated: outage === 'off' || faults.some(({ fault, machines }) => LINK_FAULTS[fault] === 'cut' && machines.length === 1),
     kubelet: outage === 'off' ? { ...kubelet, trouble: 'silent' } : kubelet,

@@ -10,6 +10,7 @@ import { actingRow, instancesText, isStaticInstance } from '../store/instances.t
 import { partOf, placeOf } from '../store/places.ts';
 import { plainText } from '../store/steps.ts';
 import { nowOf, type ViewData } from '../store/view-data.ts';
+import { processCause } from '../../lab-cluster/cluster/view/why/machinery.ts';
 
 export function componentAnswer(view: ViewData, name: string, explanation: Explanation | undefined): Answer {
   const { components, etcd } = view.picture;
@@ -18,12 +19,13 @@ export function componentAnswer(view: ViewData, name: string, explanation: Expla
   const plain = explanation?.tellings?.plain ?? '';
   const role = firstSentence(plain);
   const [fault] = faultsAt(view.picture, row?.name ?? name);
+  const isBroken = row !== undefined && processCause(row) !== undefined;
   const answer: Answer = {
     ...plainAnswer,
     icon: 'gear',
     badge: partOf(name),
-    tone: row?.up === false ? 'bad' : '',
-    text: row?.up === false ? `**${title}** ${sentence(row.problem ?? 'is down')}` : withBoldName(role, title),
+    tone: isBroken ? 'bad' : '',
+    text: isBroken ? `**${title}** ${sentence(row.problem ?? (row.up ? 'is not ready' : 'is down'))}` : withBoldName(role, title),
     evidence: { cells: [...analogyCells(view, explanation), ...(kind === 'etcd' ? keyCells(view) : lastCells(view, name, explanation))] },
     note: sentence(
       fault?.title ??

@@ -7,6 +7,7 @@ import { podLook, podObject, podWords } from './pods.ts';
 import { count, nameOf, plural } from './format.ts';
 import { shownProblems, lastingProblems, ownAssumptions } from './verdicts.ts';
 import type { ViewData } from './view-data.ts';
+import { processCause } from '../../lab-cluster/cluster/view/why/machinery.ts';
 
 export interface Attention {
   /** Empty for a process. */
@@ -28,14 +29,19 @@ export function needsAttention(picture: Picture): readonly Attention[] {
     found.push({ object: '', process: 'etcd', name: 'etcd', text: verdict });
   }
   for (const node of picture.nodes) {
-    if (node.ready !== 'True') {
+    if (node.isBroken === true || node.ready !== 'True') {
       found.push({ object: `nodes/${node.name}`, process: '', name: node.name, text: node.state });
     }
   }
   for (const row of picture.components) {
-    if (!row.up) {
+    if (processCause(row) !== undefined) {
       const { kind, title } = placeOf(row.name);
-      found.push({ object: '', process: row.name, name: hasMembers && kind === 'etcd' ? row.name : title, text: 'down' });
+      found.push({
+        object: '',
+        process: row.name,
+        name: hasMembers && kind === 'etcd' ? row.name : title,
+        text: row.up ? 'failing' : 'down',
+      });
     }
   }
   for (const { object, title, state, note } of lastingProblems(picture)) {

@@ -2,11 +2,12 @@
 import type { EtcdMemberRow } from '../../lab-cluster/index.ts';
 import { count, plural } from './format.ts';
 import type { Picture } from './picture.ts';
+import { etcdCause } from '../../lab-cluster/cluster/view/why/machinery.ts';
 
 type Etcd = Pick<Picture, 'etcd' | 'etcdStatus'>;
 
-export function hasLostQuorum({ etcdStatus }: Etcd): boolean {
-  return etcdStatus.available < etcdStatus.quorum;
+export function hasLostQuorum(picture: Etcd): boolean {
+  return etcdCause(picture) === 'no-quorum';
 }
 
 /** A leader that is cut off keeps its role for a moment, but leads no majority. */
@@ -16,10 +17,10 @@ export function leaderOf({ etcd }: Etcd): EtcdMemberRow | undefined {
 
 /** Why etcd stores nothing, in one or two words. Empty while it works. */
 export function etcdVerdict(picture: Etcd): string {
-  if (hasLostQuorum(picture)) {
-    return 'no quorum';
-  }
-  return picture.etcd.length > 1 && leaderOf(picture) === undefined ? 'no leader' : (picture.etcdStatus.alarms[0] ?? '');
+  const cause = etcdCause(picture);
+  return cause === undefined
+    ? ''
+    : { 'no-quorum': 'no quorum', 'no-leader': 'no leader', alarm: picture.etcdStatus.alarms[0] ?? '' }[cause];
 }
 
 /** `follower, term 2, revision 421`. */

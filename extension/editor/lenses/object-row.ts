@@ -115,7 +115,7 @@ function stateOf(presence: Exclude<Presence, 'none'>, context: RowContext): Stat
 function storedState(stored: Stored, { hidesCauses }: RowContext): State {
   const { ref, object, problem, assumption, brokenPod } = stored;
   const { reason, health: status, text: summary } = summarize(object, stored);
-  const health = shownHealth(status, problem, { hidesCauses });
+  const health = shownHealth(status, problem !== undefined, { hidesCauses });
   const counts = summary.replace(/^\d+\/\d+/, object.kind === 'Job' ? '$& succeeded' : '$& ready');
   const text = (withPods.has(ref.plural) ? counts : withoutServiceType(summary)) || 'in the cluster';
   const why = { command: 'kubelab.why', arguments: [ref] };

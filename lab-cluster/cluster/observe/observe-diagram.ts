@@ -13,13 +13,13 @@ import type { PictureMaker } from './collect-picture.ts';
 import { diagramProblems, type FoundProblems } from './diagram-problems.ts';
 import type { LookBook } from './look-book.ts';
 import type { WhyParts } from './why-source.ts';
+import { type BrokenStates, brokenStates, judgedWorkloads } from '../view/judged-picture.ts';
 
 /** The costly part of a diagram. */
 export interface DiagramBasis extends FoundProblems, Pick<Observed, 'assumed'> {
   readonly application: Application;
   readonly hidesCauses: boolean;
-  /** The objects with a problem that has lasted. */
-  readonly broken: ReadonlySet<string>;
+  readonly broken: BrokenStates;
 }
 
 export class DiagramObserver {
@@ -44,7 +44,7 @@ export class DiagramObserver {
     const found = hidesCauses
       ? { problems: [], dependsOnTime: false }
       : diagramProblems({ parts, sketch, verdicts, earlier: earlier?.problems ?? [] }, timeUs);
-    const broken = new Set(verdicts.problems.flatMap(({ object, isNew }) => (isNew ? [] : [object, sketch.hosts.get(object) ?? object])));
+    const broken = brokenStates(verdicts);
     return {
       ...found,
       application,
@@ -57,7 +57,7 @@ export class DiagramObserver {
   /** The basis may be a little older than the instant. */
   at(timeUs: Micros | undefined, { application, problems, assumed, broken, hidesCauses }: DiagramBasis): Diagram {
     const { store } = this.#parts;
-    const running = this.#running(timeUs, application);
+    const running = this.#running(timeUs, application, hidesCauses ? undefined : broken);
     const slices = grouped(store.listAt<EndpointSlice>('endpointslices', timeUs), ({ metadata }) => [
       `services/${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`,
     ]);
@@ -65,8 +65,7 @@ export class DiagramObserver {
       problems,
       assumed,
       workload(key, object) {
-        const facts = runningFacts(store.objectAt(key, timeUs) ?? object, running(key), { hidesCauses }, application.around);
-        return hidesCauses ? facts : { ...facts, isFailing: facts.isFailing && broken.has(key) };
+        return runningFacts(store.objectAt(key, timeUs) ?? object, running(key), { hidesCauses }, application.around);
       },
       endpoints(service, workload) {
         const ready = new Set(slices.get(service)?.flatMap(readyPods));
@@ -76,9 +75,13 @@ export class DiagramObserver {
     return diagramOf(application, { observed, hidesCauses, looks: this.looks.all });
   }
 
-  #running(timeUs: Micros | undefined, application: Application): (key: string) => RunningWorkload {
+  #running(timeUs: Micros | undefined, application: Application, broken: BrokenStates | undefined): (key: string) => RunningWorkload {
     const { picture, pods } = this.#pictures.workloadsAt(timeUs);
-    return runningWorkloads(picture, pods, wiringOf(application, 'default').hosts);
+    return runningWorkloads(
+      broken === undefined ? picture : judgedWorkloads(picture, broken),
+      pods,
+      wiringOf(application, 'default').hosts,
+    );
   }
 }
 

@@ -18,7 +18,7 @@ export const SETTLE_US = 2_000_000;
 /** A denied request or an error in a log changes no object, so kept rows expire. */
 const KEEP_US = 15_000_000;
 
-const rowsOfModel = new WeakMap<Application, { readonly rows: JudgedRows; readonly atUs: Micros }>();
+const rowsOfModel = new WeakMap<Application, { readonly rows: JudgedRows; readonly atUs: Micros; readonly outages: string }>();
 
 export function verdictsAt(parts: WhyParts, timeUs?: Micros, settled: ReadonlySet<string> = new Set()): Verdicts {
   const model = parts.application.at(timeUs);
@@ -26,10 +26,15 @@ export function verdictsAt(parts: WhyParts, timeUs?: Micros, settled: ReadonlySe
   if (parts.faults.hidesCauses) return { problems: [], assumptions: verdictRows(model, parts.store.catalogAt(timeUs)).assumptions };
   const source = createWhySource(parts, timeUs);
   const [kept, atUs] = [rowsOfModel.get(model), timeUs ?? parts.kernel.nowUs];
-  const isKept = kept !== undefined && Math.abs(atUs - kept.atUs) < KEEP_US;
+  // A process or a machine can fail without a change of any object.
+  const outages = String([
+    ...parts.kernel.processes().flatMap(({ name, up }) => (up ? [] : [name])),
+    ...parts.faults.causes(timeUs).map(({ id }) => id),
+  ]);
+  const isKept = kept?.outages === outages && Math.abs(atUs - kept.atUs) < KEEP_US;
   const rows = isKept ? kept.rows : verdictRows(model, parts.store.catalogAt(timeUs), source);
   // Without a change of any object, a program can recover, and a wait can become a failure.
-  if (!isKept && rows.findings.every(({ why }) => why.cause?.name === 'mistake')) rowsOfModel.set(model, { rows, atUs });
+  if (!isKept && rows.findings.every(({ why }) => why.cause?.name === 'mistake')) rowsOfModel.set(model, { rows, atUs, outages });
   const earlierUs = Math.max(0, atUs - SETTLE_US);
   const earlier = createWhySource(parts, earlierUs);
   const hasLasted = (row: ProblemRow): boolean => {
@@ -52,7 +57,7 @@ export function verdictsAt(parts: WhyParts, timeUs?: Micros, settled: ReadonlySe
     const follows = row.note && leaders.get(row.object);
     return { ...row, isNew: young.has(row) || !shown.has(follows ?? row.object), ...(follows !== undefined && { follows }) };
   });
-  return { problems, assumptions: rows.assumptions };
+  return { problems, assumptions: rows.assumptions, parts: rows.parts };
 }
 
 /** For each object that only repeats a problem, the object with the root cause. */

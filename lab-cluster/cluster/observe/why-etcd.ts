@@ -7,6 +7,7 @@ import type { Why } from '../view/why/why.ts';
 import { type EtcdParts, viewEtcd } from './observe-etcd.ts';
 import { problemsOn } from '../../components/client/settings/component-problems.ts';
 import { type Advice, harmful, NO_ADVICE, safe } from '../../base/text/repair-harm.ts';
+import { etcdCause, memberCause } from '../view/why/machinery.ts';
 
 interface Trouble {
   /** Follows the member's name: `is down`. */
@@ -32,12 +33,14 @@ export function whyEtcd(parts: EtcdParts): Why {
     steps: [...steps, effect],
     ...advising(repair),
   });
-  if (!view.hasQuorum && voters === 1) return problem('does not answer', 'its only voting member is not running', WITHOUT_QUORUM, next);
-  if (!view.hasQuorum) {
+  const cause = etcdCause({ etcd: members, etcdStatus: { voters, quorum, available: reachable, alarms } });
+  if (cause === 'no-quorum' && voters === 1)
+    return problem('does not answer', 'its only voting member is not running', WITHOUT_QUORUM, next);
+  if (cause === 'no-quorum') {
     const available = reachable === 0 ? 'none is' : `only ${reachable} ${reachable === 1 ? 'is' : 'are'}`;
     return problem('has no quorum', `a write needs ${quorum} of its ${voters} members, but ${available} available`, WITHOUT_QUORUM, next);
   }
-  if (leader === undefined || troubles[members.findIndex(({ name }) => name === leader)]?.next === RECONNECT) {
+  if (cause === 'no-leader') {
     const effect = 'Requests wait for the new leader, for up to 7 s.';
     return problem(
       'has no leader',
@@ -46,7 +49,7 @@ export function whyEtcd(parts: EtcdParts): Why {
       safe('Let the cluster run. An election takes 1 to 2 s'),
     );
   }
-  if (alarms.length > 0) {
+  if (cause === 'alarm') {
     const repair = `${alarms.includes('NOSPACE') ? 'Run etcdctl compact and etcdctl defrag, then' : 'Run'} etcdctl alarm disarm`;
     return problem('rejects writes', `the alarm ${alarms.join(' and ')} is active`, 'Reads still work.', safe(repair));
   }
@@ -54,6 +57,8 @@ export function whyEtcd(parts: EtcdParts): Why {
   const margin = spare === 0 ? 'It cannot lose another member.' : `It can lose ${spare} ${spare === 1 ? 'member' : 'members'}.`;
   const text = `etcd works: ${leader} leads, and ${reachable} of ${voters} voting members ${reachable === 1 ? 'is' : 'are'} available.`;
   return { verdict: 'works', assumed: [], isProblem: false, text, because: '', steps: [...steps, margin], ...advising(next) };
+  const text = `etcd works: ${leader ?? members[0]?.name} leads, and ${reachable} of ${voters} voting members ${reachable === 1 ? 'is' : 'are'} available.`;
+  return { verdict: 'works', assumed: [], isProblem: false, text, because: '', steps: [...steps, margin], next };
 }
 
 /** With the last lines of the member's log. Undefined if etcd has no such member, and no machine runs one. */
@@ -66,11 +71,12 @@ export function whyMember(parts: EtcdParts, name: string): Why | undefined {
   const removed = { text: 'is not a member of the cluster', next: safe(`${addAgain(name)}, then start it again`) };
   const trouble = member === undefined ? removed : troubleOf(parts, view, member);
   const text = trouble?.text ?? stateOf(member as MemberView);
-  const verdict = trouble === undefined ? 'works' : 'broken';
+  const isProblem = member === undefined || memberCause(member) !== undefined;
   return {
-    verdict,
+    verdict: isProblem ? 'broken' : 'works',
     assumed: [],
-    isProblem: trouble !== undefined,
+    isProblem,
+    ...(!isProblem && trouble !== undefined && { hasRisk: true }),
     text: `${name} ${text}.`,
     because: trouble?.text ?? '',
     steps,

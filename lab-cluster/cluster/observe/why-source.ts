@@ -48,6 +48,8 @@ export function createWhySource({ kernel, store, application, isUp, faults }: Wh
   const containers = new Map<KubeObject, readonly RunningContainer[]>();
   let troubles: readonly ComponentTrouble[] | undefined;
   const systemPods = (): readonly Pod[] => listAll('pods').filter(({ metadata }) => metadata.namespace === 'kube-system') as Pod[];
+  let down: readonly string[] | undefined;
+  let newest: ReadonlyMap<string, SpanRecord> | undefined;
   let model: Application | undefined;
   const recent = (): Iterable<SpanRecord> => recentSpans(kernel, timeUs);
   const requests = (): readonly SpanRecord[] => requestSpans(kernel, timeUs);
@@ -65,13 +67,16 @@ export function createWhySource({ kernel, store, application, isUp, faults }: Wh
     listening: (pod) => (timeUs === undefined ? openPortsOf(kernel, pod) : undefined),
     dateMs: kernel.calendar.dateUs(timeUs ?? kernel.nowUs) / 1000,
     activeFaults: () => faults.causes(timeUs),
-    isStopped: (process) => isUp(process, timeUs) === false,
+    isStopped(process) {
+      // The screens ask about every node, and few processes are down.
+      down ??= kernel.processes().flatMap(({ name, up }) => (up ? [] : [name]));
+      return (timeUs !== undefined || down.some((name) => name.startsWith(process))) && isUp(process, timeUs) === false;
+    },
     startError(process) {
-      for (const span of recent()) {
-        if (span.component !== process) continue;
-        return span.kind === 'life' && span.end.code === 1 ? wordsOf(span.end).saw : undefined;
-      }
-      return undefined;
+      newest ??= new Map([...recent()].reverse().map((each) => [each.component, each]));
+      const span = newest.get(process);
+      if (span === undefined) return undefined;
+      return span.kind === 'life' && span.end.code === 1 ? wordsOf(span.end).saw : undefined;
     },
     kubeletTrouble(node) {
       const machine = kernel.machines.find(({ name }) => name === node);

@@ -40,6 +40,8 @@ export interface NodeRow {
   readonly ready: 'True' | 'False' | 'Unknown';
   /** It is not ready only because no network plugin is installed. Its kubelet and its pods on the host's network work. */
   readonly lacksNetwork?: true;
+  /** The verdict of the judge. A drill has none. */
+  readonly isBroken?: boolean;
   /** Word for the header: Ready, NotReady, "Ready, cordoned", "Ready, DiskPressure". */
   readonly state: string;
   readonly cpuMilli: { readonly requested: number; readonly allocatable: number };
@@ -171,10 +173,16 @@ export interface AssumptionRow {
   readonly next: string;
 }
 
+/** A broken pod, ReplicaSet or Job of a workload. Screens colour it, and list only the problem of its owner. */
+export interface PartRow extends Pick<ProblemRow, 'object' | 'state'> {
+  readonly owner: string;
+}
+
 /** The objects that are broken or assumed. */
 export interface Verdicts {
   readonly problems: readonly ProblemRow[];
   readonly assumptions: readonly AssumptionRow[];
+  readonly parts?: readonly PartRow[] | undefined;
 }
 
 /** An active fault, and where it is. One without machines and processes is outside the cluster. */

@@ -5,8 +5,9 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { createApplication } from '../../clients/application/application.ts';
 import { applicationOf } from '../../clients/application/testing.ts';
 import type { ClusterPicture, LoopRow, PodRow, ProblemRow, Verdicts } from './picture-types.ts';
-import { keepUnchanged, verdictRows, withJudgedLoops, withVerdicts, withJudgedPods } from './verdict-rows.ts';
+import { keepUnchanged, verdictRows, withVerdicts } from './verdict-rows.ts';
 import type { WhySource } from './why/question.ts';
+import { brokenStates, judgedWorkloads } from './judged-picture.ts';
 
 const template = "{ metadata: { labels: { app: shop } }, spec: { containers: [{ name: c, image: 'example/shop:1' }] } }";
 const workload = (kind: string, metadata: string): string =>
@@ -38,17 +39,22 @@ test('a workload in the picture is broken exactly if it has a problem that has l
   const problems = [{ object: '1' }, { object: '2' }, { object: '3', isNew: true }].map(
     (row) => ({ ...row, state: 'fails' }) as ProblemRow,
   );
-  const judged = withJudgedLoops(loops, problems);
+  const judged = judgedWorkloads({ loops, pods: [] }, brokenStates({ problems, assumptions: [] })).loops;
   expect(judged.map(({ health }) => health)).toEqual(['waiting', 'broken', 'broken', 'ready']);
-  expect(withJudgedLoops(loops, problems).every((row, index) => row === judged[index])).toBe(true);
+  expect(
+    judgedWorkloads({ loops, pods: [] }, brokenStates({ problems, assumptions: [] })).loops.every((row, index) => row === judged[index]),
+  ).toBe(true);
 });
 
 test('a ready pod is broken in the picture if it has a problem that has lasted', () => {
   const pods = ['a', 'b', 'c'].map((name) => ({ namespace: 'shop', name, health: 'ready' }) as PodRow);
-  const problems = [{ object: 'pods/shop/a' }, { object: 'pods/shop/b', isNew: true }] as ProblemRow[];
-  const judged = withJudgedPods(pods, problems);
+  const problems = [
+    { object: 'pods/shop/a', state: 'fails' },
+    { object: 'pods/shop/b', state: 'fails', isNew: true },
+  ] as ProblemRow[];
+  const judged = judgedWorkloads({ loops: [], pods }, brokenStates({ problems, assumptions: [] })).pods;
   expect(judged.map(({ health }) => health)).toEqual(['broken', 'ready', 'ready']);
-  expect(withJudgedPods(pods, problems)[0]).toBe(judged[0]);
+  expect(judgedWorkloads({ loops: [], pods }, brokenStates({ problems, assumptions: [] })).pods[0]).toBe(judged[0]);
 });
 
 test.each(['web', 'default'])('a Service has no problem while %s is being deleted', (name) => {

@@ -4,7 +4,8 @@ import { type KubeObject, keyOf as nameKeyOf } from '../../api/shared/object/obj
 import type { Application } from '../../clients/application/application.ts';
 import type { Assumption } from '../../clients/application/model-types.ts';
 import { askedObjects } from './asked-objects.ts';
-import type { AssumptionRow, ClusterPicture, LoopRow, PodRow, ProblemRow, Verdicts } from './picture-types.ts';
+import { brokenParts } from './broken-parts.ts';
+import type { AssumptionRow, ClusterPicture, PartRow, ProblemRow, Verdicts } from './picture-types.ts';
 import { problemRows } from './problem-rows.ts';
 import type { WhySource } from './why/question.ts';
 import { type Why, whyOf } from './why/why.ts';
@@ -15,14 +16,20 @@ export interface JudgedRows extends Verdicts {
   readonly findings: readonly { readonly key: string; readonly object: KubeObject; readonly why: Why }[];
 }
 
+const NOT_EXAMINED = {
+  texts: ['This cluster is large, so kubelab has checked only the manifest of this object.'],
+  next: 'Choose "Why?" to examine it',
+};
+
 /** Only objects that users write get rows: a Deployment stands for its ReplicaSets and pods. No problem is new yet, or follows another. */
 export function verdictRows(application: Application, catalog: Catalog, source?: WhySource): JudgedRows {
   const { around } = application;
   const leaving = new Set(around.ofKind('Namespace').flatMap((space) => (isLeaving(space) ? [space.metadata.name] : [])));
   const written = around.objects.filter((each) => !leaving.has(each.metadata.namespace ?? '') && around.topOwner(each) === each);
-  const asked = source && askedObjects(written, application);
+  const { asked, skipped } = source === undefined ? {} : askedObjects(written, application);
   const keyOf = (each: KubeObject): string => `${catalog.kindOf(each.apiVersion, each.kind)?.collection ?? ''}/${nameKeyOf(each)}`;
   const problems: ProblemRow[] = [];
+  const parts: PartRow[] = [];
   const assumptions: AssumptionRow[] = [];
   const findings: JudgedRows['findings'][number][] = [];
   for (const object of written) {
@@ -31,11 +38,13 @@ export function verdictRows(application: Application, catalog: Catalog, source?:
     const rows = problemRows(object, why, { application, keyOf, source });
     // The mistakes of a deleted object no longer matter, but its deletion can hang.
     problems.push(...(isLeaving(object) ? rows.filter(({ note }) => note !== undefined) : rows));
-    const assumed = assumedTexts(application.assumptionsOf(object), why);
+    for (const [part, state] of source && why ? brokenParts(object, why, source) : [])
+      parts.push({ object: keyOf(part), owner: keyOf(object), state });
+    const assumed = skipped?.has(object) ? NOT_EXAMINED : assumedTexts(application.assumptionsOf(object), why);
     if (assumed.texts.length > 0 && !isLeaving(object))
       assumptions.push({ object: keyOf(object), title: `${object.kind} ${object.metadata.name}`, ...assumed });
   }
-  return { problems, assumptions, findings };
+  return { problems, assumptions, findings, parts: parts.length === 0 ? undefined : parts };
 }
 
 /** The sentences are those of `why`, if it was asked. */
@@ -53,11 +62,14 @@ export function problemKey({ object, mistake, path }: Pick<ProblemRow, 'object' 
 export function keepUnchanged(before: Verdicts, next: Verdicts): Verdicts {
   const problems = keepRows(before.problems, next.problems);
   const assumptions = keepRows(before.assumptions, next.assumptions);
-  return problems === before.problems && assumptions === before.assumptions ? before : { problems, assumptions };
+  const parts = next.parts && keepRows(before.parts ?? [], next.parts);
+  return problems === before.problems && assumptions === before.assumptions && parts === before.parts
+    ? before
+    : { problems, assumptions, parts };
 }
 
 /** Simplified: a pod has the mark of its workload, also while it runs an earlier template. */
-export function withVerdicts(picture: ClusterPicture, verdicts: Verdicts): ClusterPicture {
+export function withVerdicts(picture: ClusterPicture, { parts: _parts, ...verdicts }: Verdicts): ClusterPicture {
   const assumed = new Set(verdicts.assumptions.map(({ object }) => object));
   if (assumed.size === 0) return { ...picture, ...verdicts };
   const hasPods = verdicts.assumptions.some(({ object }) => object.startsWith('pods/'));
@@ -72,38 +84,7 @@ export function withVerdicts(picture: ClusterPicture, verdicts: Verdicts): Clust
   };
 }
 
-/** A workload is broken exactly if it has a problem that has lasted. Its status stays as the reason. */
-export function withJudgedLoops(loops: readonly LoopRow[], problems: readonly ProblemRow[]): readonly LoopRow[] {
-  const states = new Map(problems.flatMap(({ object, state, isNew }) => (isNew ? [] : [[object, state] as const])).reverse());
-  return loops.map((loop) => {
-    const state = states.get(loop.key);
-    if ((state !== undefined) === (loop.health === 'broken')) return loop;
-    const known = judgedLoops.get(loop) ?? new Map<string | undefined, LoopRow>();
-    const judged = known.get(state) ?? {
-      ...loop,
-      health: state === undefined ? 'waiting' : 'broken',
-      healthReason: state ?? loop.healthReason,
-    };
-    judgedLoops.set(loop, known.set(state, judged));
-    return judged;
-  });
-}
-
-/** A pod without a workload has no other mark in the picture. Between two crashes, its status shows nothing. */
-export function withJudgedPods(pods: readonly PodRow[], problems: readonly ProblemRow[]): readonly PodRow[] {
-  const broken = new Set(problems.flatMap(({ object, isNew }) => (!isNew && object.startsWith('pods/') ? [object] : [])));
-  if (broken.size === 0) return pods;
-  return pods.map((pod) => {
-    if (pod.health !== 'ready' || !broken.has(`pods/${pod.namespace}/${pod.name}`)) return pod;
-    const judged = judgedPods.get(pod) ?? { ...pod, health: 'broken' };
-    judgedPods.set(pod, judged);
-    return judged;
-  });
-}
-
 /** A delta compares rows by identity. */
-const judgedPods = new WeakMap<PodRow, PodRow>();
-const judgedLoops = new WeakMap<LoopRow, Map<string | undefined, LoopRow>>();
 const markedRows = new WeakMap<object, object>();
 
 function marked<Row extends { readonly isAssumed?: true }>(row: Row): Row {

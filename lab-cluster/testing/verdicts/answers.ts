@@ -4,6 +4,7 @@ import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { Cause } from '../../cluster/view/why/cause.ts';
 import type { Why } from '../../cluster/view/why/why.ts';
 import { verdictLines } from '../../command/verdict-lines.ts';
+import { brokenStates } from '../../cluster/view/judged-picture.ts';
 
 export interface Answer {
   readonly key: string;
@@ -67,6 +68,13 @@ export function* disagreements(cluster: Cluster, answers: readonly Answer[]): Ge
     for (const { sentence } of drawn)
       if (!answers.some(({ object, why }) => why.hasRisk && sentence.startsWith(`${object.kind} ${object.metadata.name} `)))
         yield `only the picture shows: ${sentence}`;
+  const red = brokenStates(verdicts);
+  for (const { namespace, name } of cluster.picture().pods) {
+    const key = `pods/${namespace}/${name}`;
+    const why = cluster.why(key);
+    const isSettled = verdicts.problems.every(({ isNew }) => !isNew);
+    if (isSettled && red.has(key) !== (why?.verdict === 'broken')) yield `a pod has another colour: ${why?.text}`;
+  }
   for (const { key, why } of answers)
     if (why.verdict !== 'broken' && verdicts.problems.some(({ object, isNew }) => object === key && !isNew))
       yield `only the screens show a problem: ${why.text}`;

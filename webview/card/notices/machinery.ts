@@ -1,11 +1,13 @@
-// The notices about machines, processes and etcd. They state what is down, which a drill shows too.
-import type { NodeRow } from '../../../lab-cluster/index.ts';
+// Shows the causes that the judge finds in machines, processes and etcd. They state what is down, which a drill shows too.
+import type { NodeRow, ProblemRow } from '../../../lab-cluster/index.ts';
 import { availableText, etcdText, hasLostQuorum } from '../../store/etcd.ts';
 import { sentence, someOrNo } from '../../store/format.ts';
 import { apiLoadBalancer, isComponentDown, isStaticInstance } from '../../store/instances.ts';
 import type { Picture } from '../../store/picture.ts';
 import { type Place, type PlaceKind, placeOf } from '../../store/places.ts';
 import { blankNotice, type Notice } from './notice.ts';
+import { brokenProcesses, etcdCause, memberCause, type NodeCause, nodeCause } from '../../../lab-cluster/cluster/view/why/machinery.ts';
+import { problemText } from '../../store/verdicts.ts';
 
 export function machineryNotices(picture: Picture): readonly Notice[] {
   return [...nodeNotices(picture), ...memberNotices(picture), ...processNotices(picture)];
@@ -18,7 +20,7 @@ export function etcdNotices(picture: Picture): readonly Notice[] {
   if (!hasLostQuorum(picture)) {
     const saw = `The ${etcdStatus.alarms.length === 1 ? 'alarm' : 'alarms'} ${etcdStatus.alarms.join(' and ')}`;
     const decided = 'Reject writes until the alarm is disarmed';
-    return etcdStatus.alarms.length === 0 ? [] : [{ ...problem, saw, decided, wrote: 'Reads still work' }];
+    return etcdCause(picture) !== 'alarm' ? [] : [{ ...problem, saw, decided, wrote: 'Reads still work' }];
   }
   const saw = etcd.flatMap(({ name, role, absence }) => (role === 'down' || absence ? [`${name} is ${absence ?? role}`] : [])).join(', ');
   const facts = { saw: saw || availableText(picture), decided: 'Commit writes only with a majority', wrote: 'Pods keep running' };
@@ -30,7 +32,7 @@ function memberNotices(picture: Picture): readonly Notice[] {
   const isLost = hasLostQuorum(picture);
   const effect = isLost ? 'etcd has no quorum' : `etcd keeps its quorum: ${availableText(picture)}`;
   return etcd
-    .filter(({ role, absence }) => (role === 'down' && etcd.length > 1) || absence !== undefined)
+    .filter((member) => memberCause(member) !== undefined && (etcd.length > 1 || memberCause(member) !== 'down'))
     .map(({ name, absence }) => ({
       ...blankNotice,
       object: name,
@@ -48,56 +50,41 @@ const nodeDecisions: Readonly<Record<NodeRow['ready'], string>> = {
   False: '',
 };
 
-function nodeNotices({ nodes, podsByNode, components }: Picture): readonly Notice[] {
-  const isDown = (process: string) => components.some(({ name, up }) => name === process && !up);
-  return nodes
-    .filter((node) => node.ready !== 'True' || isOff(node.name, components))
-    .map((node) => ({
-      ...blankNotice,
-      object: `nodes/${node.name}`,
-      text: `${isOff(node.name, components) ? offText(node) : nodeText(node, isDown(`kubelet/${node.name}`))} It has ${someOrNo(podsByNode.get(node.name)?.length ?? 0, 'pod')}.`,
-      saw: node.state,
-      decided: nodeDecisions[node.ready],
-    }));
+const nodeTexts: Readonly<Record<NodeCause, (node: NodeRow, problem: ProblemRow | undefined) => string>> = {
+  'machine-off': ({ name, ready }) =>
+    `You switched off **${name}**, ${ready === 'True' ? 'but it still counts as Ready' : 'so it does not answer'}.`,
+  'kubelet-stopped': ({ name }, problem) =>
+    problem ? problemText(problem) : `You stopped the kubelet of **${name}**, so the node does not answer.`,
+  'no-network': ({ name }) => `**${name}** is not ready, because it has no network plugin.`,
+  silent: ({ name }, problem) => (problem ? problemText(problem) : `**${name}** does not answer.`),
+  'not-ready': ({ name }, problem) => (problem ? problemText(problem) : `**${name}** is not ready.`),
+};
+
+function nodeNotices({ nodes, podsByNode, components, problems = [] }: Picture): readonly Notice[] {
+  return nodes.flatMap((node) => {
+    const cause = nodeCause(node, components);
+    if (cause === undefined) return [];
+    const object = `nodes/${node.name}`;
+    const problem = problems.find((row) => row.object === object);
+    const text = `${nodeTexts[cause](node, problem)} It has ${someOrNo(podsByNode.get(node.name)?.length ?? 0, 'pod')}.`;
+    return [{ ...blankNotice, object, text, saw: node.state, decided: nodeDecisions[node.ready] }];
+  });
 }
 
-function isOff(machine: string, components: Picture['components']): boolean {
-  const own = components.filter(({ host }) => host === machine);
-  return own.length > 0 && own.every(({ up }) => !up);
-}
-
-function offText({ name, ready }: NodeRow): string {
-  return `You switched off **${name}**, ${ready === 'True' ? 'but it still counts as Ready' : 'so it does not answer'}.`;
-}
-
-function nodeText({ name, ready, lacksNetwork }: NodeRow, isKubeletDown: boolean): string {
-  if (isKubeletDown) {
-    return `You stopped the kubelet of **${name}**, so the node does not answer.`;
-  }
-  if (ready === 'False' && lacksNetwork === true) return `**${name}** is not ready, because it has no network plugin.`;
-  return `**${name}** ${ready === 'Unknown' ? 'does not answer' : 'is not ready'}.`;
-}
-
-function processNotices({ components, nodes, etcd }: Picture): readonly Notice[] {
-  const joined = new Set(nodes.map(({ name }) => name));
-  // The kubelet of a machine that has not joined has nothing to do. A node that is off is one problem, with all its agents.
-  const isLeftOut = ({ name, host }: Picture['components'][number]): boolean =>
-    joined.has(host) ? placeOf(name).node === host && isOff(host, components) : placeOf(name).kind === 'kubelet';
-  return components
-    .filter((row) => row.problem !== undefined || (!row.up && !(etcd.length > 1 && etcd.some(({ name }) => name === row.name))))
-    .filter((row) => !isLeftOut(row))
-    .map((row) => ({
-      ...blankNotice,
-      component: row.name,
-      text:
-        row.problem !== undefined
-          ? `**${placeOf(row.name).title}** ${sentence(row.problem)}`
-          : isOff(row.host, components) && nodes.some(({ name }) => name === row.host)
-            ? `You switched off **${row.host}**. That also stopped ${placeOf(row.name).title}.`
-            : (instanceText(row, components) ?? processText(placeOf(row.name))),
-      saw: row.up ? '' : 'Its process has exited',
-      process: row.problem !== undefined || isStaticInstance(components, row.name) ? '' : row.name,
-    }));
+function processNotices(picture: Picture): readonly Notice[] {
+  const { components, etcd } = picture;
+  return brokenProcesses(picture, ({ name, host }) => placeOf(name).node === host).flatMap(({ row, cause }) => {
+    // A member of etcd has a notice of its own, and an API server is not ready because of another problem.
+    if (cause === 'not-ready' || (cause !== 'fails' && etcd.length > 1 && etcd.some(({ name }) => name === row.name))) return [];
+    const place = placeOf(row.name);
+    const texts = {
+      fails: `**${place.title}** ${sentence(row.problem ?? '')}`,
+      'machine-off': `You switched off **${row.host}**. That also stopped ${place.title}.`,
+      down: instanceText(row, components) ?? processText(place),
+    };
+    const process = cause === 'fails' || isStaticInstance(components, row.name) ? '' : row.name;
+    return [{ ...blankNotice, component: row.name, text: texts[cause], saw: row.up ? '' : 'Its process has exited', process }];
+  });
 }
 
 /** An instance may also end by itself, when it loses its Lease. Undefined for other processes. */

@@ -16,7 +16,7 @@ export function noticesOf(state: ViewData): readonly Notice[] {
   const { picture } = state;
   const hidesCauses = state.lesson?.hidesCauses === true;
   const faults = hidesCauses ? [] : (picture.faults ?? []).toReversed();
-  const machinery = machineryNotices(picture);
+  const machinery = machineryNotices({ ...picture, problems: shownProblems(state) });
   const effects = shownApplication(state)?.diagram.problems.flatMap((note) => note.effects ?? []) ?? [];
   const told = new Set([...effects, ...machinery.map(({ object }) => object)]);
   const isTold = ({ object, cause }: ProblemRow): boolean =>

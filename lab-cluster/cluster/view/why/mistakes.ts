@@ -34,11 +34,13 @@ export function ownMistakes(object: KubeObject, source: WhySource): readonly Mis
 }
 
 /** During a rollout, the old pods serve without the faulty value. */
-function isOfOtherTemplate({ object, path }: Mistake, pod: KubeObject): boolean {
+function isOfOtherTemplate({ object, path }: Mistake, part: KubeObject): boolean {
   const at = path.indexOf('template');
-  if (at < 0 || pod.kind !== 'Pod' || !isPodReady(pod as Pod)) return false;
-  const written = valueAt(object, path);
-  return written !== undefined && typeof written !== 'object' && written !== valueAt(pod, path.slice(at + 1));
+  const isSet = part.kind === 'ReplicaSet';
+  if (at < 0 || !(isSet || (part.kind === 'Pod' && isPodReady(part as Pod)))) return false;
+  const [written, own] = [valueAt(object, path), valueAt(part, isSet ? path : path.slice(at + 1))];
+  // Admission adds to the lists and maps of a pod.
+  return typeof written === 'object' ? own === undefined : written !== own;
 }
 
 /** Links a finding to the mistake as the user has written it: in the workload, and not in its pod. */

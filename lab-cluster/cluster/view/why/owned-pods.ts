@@ -43,3 +43,7 @@ export function unreadyPods(source: WhySource, workload: KubeObject): readonly P
   const isFailing = (pod: Pod): boolean => podHealth(pod).health === 'broken' && pod.status.phase !== 'Failed';
   return [...unready.filter(isFailing), ...unready.filter((pod) => !isFailing(pod))];
 }
+
+export function restartsOf({ status }: Pod): number {
+  return status.containerStatuses?.reduce((most, { restartCount }) => Math.max(most, restartCount), 0) ?? 0;
+}

@@ -3,7 +3,7 @@ import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { failedRemoteCall } from './causes/network-errors.ts';
 import { withoutSecretValues } from './hidden-secrets.ts';
-import { podsBehind } from './owned-pods.ts';
+import { podsBehind, restartsOf } from './owned-pods.ts';
 import { defineQuestion } from './question.ts';
 import { runningCauses } from './wording/running-with-errors.ts';
 
@@ -56,7 +56,3 @@ export const readyPodsFail = defineQuestion({
     return failing.find(({ isPast }) => isPast !== true) ?? failing[0];
   },
 });
-
-function restartsOf({ status }: Pod): number {
-  return Math.max(0, ...(status.containerStatuses ?? []).map(({ restartCount }) => restartCount));
-}

@@ -1,0 +1,49 @@
+// Colours the picture with the verdicts: a node, workload or pod is broken exactly if the judge says so. Its status stays as the reason.
+import type { ClusterPicture, LoopRow, NodeRow, PodRow, Verdicts } from './picture-types.ts';
+
+/** The state of each broken object, by `plural/namespace/name`. */
+export type BrokenStates = ReadonlyMap<string, string>;
+
+/** A problem counts when it has lasted, and the parts of a workload wait for that too. */
+export function brokenStates({ problems, parts = [] }: Verdicts): BrokenStates {
+  const states = new Map(problems.flatMap(({ object, state, isNew }) => (isNew ? [] : [[object, state] as const])).reverse());
+  const settling = new Set(problems.flatMap(({ object }) => (states.has(object) ? [] : [object])));
+  for (const { object, owner, state } of parts) if (!settling.has(owner)) states.set(object, state);
+  return states;
+}
+
+export function judgedPicture(picture: ClusterPicture, verdicts: Verdicts): ClusterPicture {
+  const states = brokenStates(verdicts);
+  const nodes = picture.nodes.map((node) => {
+    const state = states.get(`nodes/${node.name}`);
+    return kept<NodeRow>(node, state, () => ({ ...node, isBroken: state !== undefined }));
+  });
+  return { ...picture, ...judgedWorkloads(picture, states), nodes };
+}
+
+type Workloads = Pick<ClusterPicture, 'pods' | 'loops'>;
+
+export function judgedWorkloads({ pods, loops }: Workloads, states: BrokenStates): Workloads {
+  return {
+    loops: loops.map((loop) => judged(loop, states.get(loop.key))),
+    pods: pods.map((pod) => judged(pod, states.size === 0 ? undefined : states.get(`pods/${pod.namespace}/${pod.name}`))),
+  };
+}
+
+function judged<Row extends LoopRow | PodRow>(row: Row, state: string | undefined): Row {
+  if ((state !== undefined) === (row.health === 'broken')) return row;
+  if (state === undefined) return kept(row, state, () => ({ ...row, health: 'waiting' }));
+  // The tile of a pod has room for one word.
+  return kept(row, state, () => ({ ...row, health: 'broken', healthReason: 'uid' in row ? row.healthReason || 'Failing' : state }));
+}
+
+const keptRows = new WeakMap<object, { readonly state: string | undefined; readonly row: object }>();
+
+/** A delta compares rows by identity. */
+function kept<Row extends object>(plain: Row, state: string | undefined, make: () => Row): Row {
+  const known = keptRows.get(plain);
+  if (known !== undefined && known.state === state) return known.row as Row;
+  const row = make();
+  keptRows.set(plain, { state, row });
+  return row;
+}
