@@ -47,7 +47,7 @@ test('a row begins with the faults of its process, except a kill', () => {
   const row = componentRow(component({}));
   const fault = (name: string, process: string): never => ({ fault: name, badge: `${name}d`, machines: [], processes: [process] }) as never;
   expect(withFaults(row, 'etcd-0', [fault('kill', 'etcd-0'), fault('pause', 'etcd-1')])).toEqual(row);
-  expect(withFaults(row, 'etcd-0', [fault('pause', 'etcd-0')])).toEqual({ ...row, description: 'paused', health: 'bad' });
+  expect(withFaults(row, 'etcd-0', [fault('pause', 'etcd-0')])).toEqual({ ...row, description: 'paused', health: 'busy' });
 });
 
 test.each([

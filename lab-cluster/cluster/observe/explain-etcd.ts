@@ -22,7 +22,7 @@ export function explainEtcd(parts: EtcdParts, subject: string): Pick<Explanation
   const own = subject === 'etcd' ? undefined : whyMember(parts, subject);
   // While etcd works, the troubles of the other members say nothing about this one.
   const concerned = own === undefined || all.isProblem ? members.map(({ name }) => whyMember(parts, name)) : [own];
-  const troubles = concerned.flatMap((why) => (why?.isProblem || why?.hasRisk ? [why.text] : []));
-  const { text, next } = own !== undefined && (own.isProblem || !all.isProblem) ? own : all;
+  const troubles = concerned.flatMap((why) => (why !== undefined && why.because !== '' ? [why.text] : []));
+  const { text, next } = own !== undefined && (own.because !== '' || !all.isProblem) ? own : all;
   return { etcd: { members, entries: view.entries, troubles }, ...(next !== '' && { why: { text, next } }) };
 }

@@ -84,17 +84,43 @@ test('the note of a misspelt image has the name that was meant', () => {
   expect(diagramIn('typo').problems).toMatchObject([{ wrong: { value: 'reddis' }, near: { value: 'redis' } }]);
 });
 
+test('in a stuck rollout only the new pod is red, and the answer hides the Secret that it prints', () => {
+  apply(
+    'stuck',
+    '{ apiVersion: v1, kind: Secret, metadata: { name: login }, stringData: { PASSWORD: open-sesame } }',
+    workload('web', 'image: nginx'),
+  );
+  lab.run(10);
+  const main = {
+    name: 'main',
+    image: 'nginx',
+    readinessProbe: { tcpSocket: { port: 80 } },
+    envFrom: [{ secretRef: { name: 'login' } }],
+    command: ['sh', '-c', 'echo wrong $PASSWORD; exit 3'],
+  };
+  lab.patch('/apis/apps/v1/namespaces/stuck/deployments/web', { spec: { template: { spec: { containers: [main] } } } });
+  lab.run(20);
+  const why = lab.cluster.why('deployments/stuck/web');
+  expect(why).toMatchObject({ outcome: 'The rollout is stuck. The old pod still serves.', text: expect.stringContaining('wrong ***') });
+  expect(JSON.stringify([why, lab.cluster.verdicts()])).not.toContain('open-sesame');
+  expect(
+    diagramIn('stuck')
+      .cards.flatMap((card) => card.workload?.pods ?? [])
+      .map(({ state }) => state),
+  ).toEqual(['failing', 'ready']);
+});
+
 test('a crash loop is one problem, also while the container runs', () => {
   apply('crash', workload('web', 'image: "busybox:1.37", command: [sh, -c, "sleep 4; test -f /ready || exit 3; sleep 9999"]'));
   lab.runUntil(() => lab.cluster.picture().pods.some(({ namespace, restarts }) => namespace === 'crash' && restarts > 0));
   const [states, problems] = [new Set<unknown>(), new Set<string>()];
   for (let second = 0; second < 20; second += 2) {
     const diagram = diagramIn('crash');
-    states.add(diagram.cards[0]?.workload?.pods[0]?.state);
+    states.add(`${diagram.cards[0]?.workload?.count} ${diagram.cards[0]?.workload?.pods[0]?.state}`);
     problems.add(diagram.problems.map(({ key, title, wrong }) => `${key} ${title} ${wrong?.value}`).join());
     lab.run(2);
   }
-  expect([states.has('ready'), states.has('failing')]).toEqual([true, true]);
+  expect(states).toEqual(new Set(['0/1 failing', '1/1 failing']));
   expect([...problems]).toEqual(['["deployments/crash/web","observed",[]] The container crashes. 3']);
 });
 

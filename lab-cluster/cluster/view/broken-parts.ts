@@ -5,7 +5,7 @@ import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { controllerOf, type KubeObject } from '../../api/shared/object/object.ts';
 import { grouped } from '../../clients/application/surroundings.ts';
-import { workloadOf } from '../../clients/application/workload.ts';
+import { kindsWithPods } from '../../clients/application/workload.ts';
 import { podHealth } from './pod-health.ts';
 import { ownedBy, restartsOf } from './why/owned-pods.ts';
 import type { WhySource } from './why/question.ts';
@@ -17,7 +17,7 @@ const MAX_ASKED_SINGLY = 10;
 /** Returns each broken part with its state. `why` is the answer about the owner, which has examined its ready pods already. */
 export function brokenParts(owner: KubeObject, why: Why, source: WhySource): readonly (readonly [KubeObject, string])[] {
   // A Node owns its mirror pods, but they have rows of their own.
-  if (workloadOf(owner) === undefined) return [];
+  if (!kindsWithPods.includes(owner.kind)) return [];
   const [sets, jobs] = [ownedBy(source, 'replicasets', owner), ownedBy(source, 'jobs', owner)];
   const isBroken = why.verdict === 'broken';
   const pods = [owner, ...sets, ...jobs]

@@ -32,7 +32,11 @@ function memberNotices(picture: Picture): readonly Notice[] {
   const isLost = hasLostQuorum(picture);
   const effect = isLost ? 'etcd has no quorum' : `etcd keeps its quorum: ${availableText(picture)}`;
   return etcd
-    .filter((member) => memberCause(member) !== undefined && (etcd.length > 1 || memberCause(member) !== 'down'))
+    .filter((member) => {
+      const cause = memberCause(member);
+      // An election concerns all of etcd.
+      return cause !== undefined && cause !== 'no-leader' && (etcd.length > 1 || cause !== 'down');
+    })
     .map(({ name, absence }) => ({
       ...blankNotice,
       object: name,

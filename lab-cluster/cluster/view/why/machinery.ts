@@ -28,8 +28,8 @@ export function etcdCause({
   return etcdStatus.alarms.length > 0 ? 'alarm' : undefined;
 }
 
-export function memberCause({ role, absence }: Member): 'down' | 'paused' | 'cut off' | undefined {
-  return role === 'down' ? role : absence;
+export function memberCause({ role, absence }: Member): 'down' | 'paused' | 'cut off' | 'no-leader' | undefined {
+  return role === 'down' ? role : (absence ?? (role === 'candidate' ? 'no-leader' : undefined));
 }
 
 /** `not-ready`: an API server that gets no connections from the load balancer. */
