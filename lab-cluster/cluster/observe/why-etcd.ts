@@ -55,10 +55,8 @@ export function whyEtcd(parts: EtcdParts): Why {
   }
   const spare = reachable - quorum;
   const margin = spare === 0 ? 'It cannot lose another member.' : `It can lose ${spare} ${spare === 1 ? 'member' : 'members'}.`;
-  const text = `etcd works: ${leader} leads, and ${reachable} of ${voters} voting members ${reachable === 1 ? 'is' : 'are'} available.`;
-  return { verdict: 'works', assumed: [], isProblem: false, text, because: '', steps: [...steps, margin], ...advising(next) };
   const text = `etcd works: ${leader ?? members[0]?.name} leads, and ${reachable} of ${voters} voting members ${reachable === 1 ? 'is' : 'are'} available.`;
-  return { verdict: 'works', assumed: [], isProblem: false, text, because: '', steps: [...steps, margin], next };
+  return { verdict: 'works', assumed: [], isProblem: false, text, because: '', steps: [...steps, margin], ...advising(next) };
 }
 
 /** With the last lines of the member's log. Undefined if etcd has no such member, and no machine runs one. */

@@ -12,6 +12,6 @@ export const conditionUnmet = defineQuestion({
     if (health !== 'broken') return undefined;
     const { name, namespace = '' } = object.metadata;
     const resource = `${object.kind.toLowerCase().split('.')[0]}.${object.apiVersion.split('/')[0]}`;
-    return { ...conditionCauses.unmet({ text, problem, resource, name, namespace }), ...(isLimit && { isAssumed: true }) };
+    return { ...conditionCauses.unmet({ condition: text, problem, resource, name, namespace }), ...(isLimit && { isAssumed: true }) };
   },
 });

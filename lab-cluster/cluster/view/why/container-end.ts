@@ -79,7 +79,7 @@ function outOfMemory(name: string, container: Container | undefined, { spec }: P
   const own = container?.resources?.limits?.['memory'];
   const limit = own ?? spec.resources?.limits?.['memory'];
   return {
-    ...endCauses.outOfMemory({ name, limit, own }),
+    ...endCauses.outOfMemory({ name, memory: limit, own }),
     cause: 'out-of-memory',
     ...(own !== undefined && { field: ['resources', 'limits', 'memory'] }),
     symptom: { kind: 'memory', container: name },

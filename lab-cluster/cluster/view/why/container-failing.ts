@@ -84,7 +84,7 @@ function imageVolumeFinding(pod: Pod, { name, state }: ContainerStatus, source: 
     const facts = { cause: 'image-not-pulled', field: ['volumes', index, 'image', 'reference'] } as const;
     if (own) return { ...containerCauses.builtVolumeImageUnpulled({ message, image, volume, own }), ...facts, hasCause: true };
     const meant = meantImage(image, source);
-    return { ...containerCauses.volumeImageUnpulled({ message, image, volume, reason, meant }), ...facts, hasCause: true };
+    return { ...containerCauses.volumeImageUnpulled({ message, image, volume, waitingReason: reason, meant }), ...facts, hasCause: true };
   }
   return undefined;
 }

@@ -29,6 +29,7 @@ import { startCondition, startConditionOfPods, startConditionOfService } from '.
 import { terminating } from './terminating.ts';
 import { workloadIncomplete } from './workload-incomplete.ts';
 import { workloadUnscaled } from './workload-unscaled.ts';
+import { certificateUnissued } from './certificate-unissued.ts';
 
 export const questions: readonly Question[] = [
   componentTrouble,
@@ -63,5 +64,6 @@ export const questions: readonly Question[] = [
   claimPending,
   deviceClaimPending,
   nodeNotReady,
+  certificateUnissued,
   conditionUnmet,
 ];

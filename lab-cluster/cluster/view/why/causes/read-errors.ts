@@ -73,7 +73,7 @@ function unknownOwner(line: string, failure: Failure): Reading | undefined {
 }
 
 function unprintedLimit([limit]: readonly string[]): Reading | undefined {
-  return limit === undefined ? undefined : { ...programCauses.limitHit({ limit }), cause: 'not-simulated', isAssumed: true };
+  return limit === undefined ? undefined : { ...programCauses.limitHit({ line: limit }), cause: 'not-simulated', isAssumed: true };
 }
 
 /** The real image may pass a probe that its placeholder fails, and may have a file that a script misses. */

@@ -5,19 +5,19 @@ import { defineCauses } from '../diagnosis.ts';
 
 export const conditionCauses = defineCauses({
   unmet: ({
-    text,
+    condition,
     problem,
     resource,
     name,
     namespace,
   }: {
-    text: string;
+    condition: string;
     problem: string;
     resource: string;
     name: string;
     namespace: string;
   }) => ({
-    state: `${text.startsWith('not ') ? 'is' : 'reports'} ${text}`,
+    state: `${condition.startsWith('not ') ? 'is' : 'reports'} ${condition}`,
     because: problem.replace(/\.$/, ''),
     next: inCluster('', `kubectl describe ${resource} ${name}${namespaceOption(namespace)}`),
   }),

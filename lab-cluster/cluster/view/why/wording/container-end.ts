@@ -72,9 +72,9 @@ export const endCauses = defineCauses({
     ],
     next: inCluster('Follow its logs until it ends', `kubectl logs -f ${metadata.name} -c ${names[0]}${inNamespace(metadata)}`),
   }),
-  outOfMemory: ({ name, limit, own }: { name: string; limit: string | undefined; own: string | undefined }) => ({
-    because: `container ${name} was OOMKilled${limit === undefined ? '' : `: it needed more memory than its limit of ${limit}`}`,
-    next: safe(`Raise resources.limits.memory of the ${limit === own ? 'container' : 'pod'}, or make the program use less`),
+  outOfMemory: ({ name, memory, own }: { name: string; memory: string | undefined; own: string | undefined }) => ({
+    because: `container ${name} was OOMKilled${memory === undefined ? '' : `: it needed more memory than its limit of ${memory}`}`,
+    next: safe(`Raise resources.limits.memory of the ${memory === own ? 'container' : 'pod'}, or make the program use less`),
   }),
   killedByProbe: ({ name, report, metadata }: { name: string; report: string | undefined; metadata: ObjectMeta }) => ({
     because: `the kubelet restarts container ${name}, because its ${lowerFirst(report ?? 'liveness probe failed')}`,

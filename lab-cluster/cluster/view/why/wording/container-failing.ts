@@ -55,13 +55,13 @@ export const containerCauses = defineCauses({
     message,
     image,
     volume,
-    reason,
+    waitingReason,
     meant,
   }: {
     message: string;
     image: string;
     volume: string;
-    reason: string;
+    waitingReason: string;
     meant: string | undefined;
   }) {
     const subject = `the image ${image} of volume ${volume}`;
@@ -69,7 +69,7 @@ export const containerCauses = defineCauses({
       state: 'cannot start',
       steps: [`The kubelet reports: ${message}`],
       because: `${subject} cannot be pulled: ${rootMessage(message.replace(/^Back-off.*?ErrImagePull: /, ''))}`,
-      next: reason === 'ErrImageNeverPull' ? safe('Set pullPolicy of the volume to IfNotPresent') : pullAdvice(meant),
+      next: waitingReason === 'ErrImageNeverPull' ? safe('Set pullPolicy of the volume to IfNotPresent') : pullAdvice(meant),
     };
   },
   envFileInvalid({

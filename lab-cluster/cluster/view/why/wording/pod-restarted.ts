@@ -5,7 +5,11 @@ import type { Ground } from '../question.ts';
 
 export const restartCauses = defineCauses({
   restarted: ({ isInLoop, restartCount, found }: { isInLoop: boolean; restartCount: number; found: Ground }) => ({
-    state: isInLoop ? 'keeps restarting' : `is running again after ${counted(restartCount, 'restart')}`,
+    state: isInLoop
+      ? restartCount > 1
+        ? 'keeps restarting'
+        : 'has restarted after a short run'
+      : `is running again after ${counted(restartCount, 'restart')}`,
     ...wordsOf(found),
   }),
 });

@@ -11,9 +11,9 @@ export const programCauses = defineCauses({
     because: `kubelab does not know who owns the files of ${image}, so this may work with the real image`,
     next: NO_ADVICE,
   }),
-  limitHit: ({ limit }: { limit: string }) => ({
+  limitHit: ({ line }: { line: string }) => ({
     next: NO_ADVICE,
-    because: `it hit a limit of the simulation, so the manifest may be right: ${quoted(limit)}`,
+    because: `it hit a limit of the simulation, so the manifest may be right: ${quoted(line)}`,
   }),
   unknownImage: ({ image }: { image: string | undefined }) => ({
     because: `kubelab does not know the image ${image}, so this may work with the real one`,
