@@ -67,10 +67,18 @@ export type Target =
   | { readonly kind: 'dnat'; readonly address: string; readonly port: number }
   | { readonly kind: 'masquerade'; readonly randomPort: boolean };
 
+/** Why kube-proxy wrote a rule. A real rule has this only in its comment. */
+export interface RulePurpose {
+  readonly type: 'cluster IP' | 'external IP' | 'loadbalancer IP' | 'node port' | 'endpoint' | 'no endpoints' | 'no local endpoints';
+  /** `service` is `namespace/name`, and `text` adds the name of the port. */
+  readonly name: { readonly service: string; readonly text: string };
+}
+
 /** A verdict in a map or a random choice. `comment` says what it means, `label` is what nft prints beside it. */
 export interface Verdict {
   readonly comment: string;
   readonly label?: string;
+  readonly purpose?: RulePurpose;
   readonly target: Target;
 }
 
@@ -83,6 +91,7 @@ export interface VerdictMap {
 }
 
 export interface Rule {
+  readonly purpose?: RulePurpose;
   readonly source?: AddressMatch;
   readonly destination?: AddressMatch;
   readonly protocol?: Protocol;

@@ -4,6 +4,7 @@ import type { SpanRecord } from '../../base/sim/span-ring.ts';
 import type { Why } from '../view/why/why.ts';
 import { sentence } from '../view/why/words.ts';
 import { refusalMessage, requestRefused } from '../../components/apiserver/decisions.ts';
+import { isImmutable } from '../../components/apiserver/status-messages.ts';
 
 const LOOK_BACK_SPANS = 20_000;
 /** A bad request, a denial and an invalid object. A conflict passes with the next try. */
@@ -38,8 +39,7 @@ function answerOf({ object, verb, end }: SpanRecord, action: string): Why {
   // The API server prints a whole pod template before the cause.
   const because = message?.replace(/(Invalid value: )\{.{200,}?\}(?=: [a-z])/g, '$1{…}') ?? `status ${end.code}`;
   const text = sentence(`The API server rejected the last request to ${action}: ${because}`);
-  const isImmutable = verb !== 'create' && /immutable|updates .*(?:are forbidden|may not change)/.test(because);
-  const next = isImmutable ? 'Keep the old value, or delete the object and create it again' : '';
+  const next = verb !== 'create' && isImmutable({ message: because }) ? 'Keep the old value, or delete the object and create it again' : '';
   return { verdict: 'broken', assumed: [], isProblem: true, text, because, steps: [], next };
 }
 

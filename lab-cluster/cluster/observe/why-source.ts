@@ -7,6 +7,8 @@ import type { Application } from '../../clients/application/application.ts';
 import type { FaultBoard } from '../faults/board.ts';
 import { machineWithout } from '../../components/control-plane/running/chosen-controllers.ts';
 import { notSimulatedOn } from '../../components/client/settings/not-simulated.ts';
+import { packetSent } from '../../components/network/decisions.ts';
+import { lacksEndpoints, verdictText } from '../../components/network/walk-words.ts';
 import type { PacketEnds } from '../../components/network/packet-spans.ts';
 import { troubleOf } from '../../components/node/kubelet/trouble.ts';
 import { explainDecision } from '../../components/scheduler/explain.ts';
@@ -191,19 +193,20 @@ function permissionsChangedSince(store: StoreObserver, timeUs: Micros): boolean 
 
 function lostPacket(spans: Iterable<SpanRecord>, isWanted: (ends: PacketEnds) => boolean, store: StoreObserver): LostPacket | undefined {
   for (const span of spans) {
-    const { detail, decided = '' } = span.end;
+    const { detail } = span.end;
     if (span.kind !== 'packet' || typeof detail !== 'object' || detail === null || !('addresses' in detail)) continue;
     const ends = detail as PacketEnds;
     if (!isWanted(ends)) continue;
+    const end = packetSent.factsOf(span.end)?.end ?? { type: 'lost' };
     // A query can fail before kube-proxy has seen a new endpoint. Answered queries leave no span that would replace it.
-    const lagUs = ends.isLookUp && decided.includes('has no endpoints') ? PROXY_LAG_US : 0;
+    const lagUs = ends.isLookUp && lacksEndpoints(end) ? PROXY_LAG_US : 0;
     if (ends.outcome === 'answered' || routesChangedSince(store, ends, Math.max(0, span.startUs - lagUs))) return undefined;
     return {
       sender: ends.sender,
       isUnexplained: ends.outcome === 'dropped' || ends.isLookUp,
       isRefused: ends.outcome === 'refused',
       policyDrop: ends.policyDrop,
-      verdict: decided.replace(/\.$/, ''),
+      verdict: verdictText(end).replace(/\.$/, ''),
     };
   }
   return undefined;

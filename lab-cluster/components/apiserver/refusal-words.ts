@@ -1,9 +1,9 @@
-// Words for a refused request: the fact that decided, and Kubernetes' own message.
-import type { Status, StatusCause } from '../../api/shared/errors/status.ts';
+// Words for a refused request: the fact that decided.
 import { objectionWords } from './admission/decisions.ts';
 import { denialText } from './authz/permission.ts';
 import { mismatchText, type Refusal } from './decisions.ts';
 import type { ServeDetail } from './serve-detail.ts';
+import { isImmutable, plainMessage } from './status-messages.ts';
 
 /** A clause with its own subject. Undefined if only the server's message tells why. */
 export function refusalFact({ status, mismatch }: Refusal, { denied, objection, refusal }: Partial<ServeDetail>): string | undefined {
@@ -24,21 +24,4 @@ export function refusalFact({ status, mismatch }: Refusal, { denied, objection, 
   if (status.reason === 'Invalid' && field && field !== 'patch')
     return `the field ${field} is ${reason === 'FieldValueRequired' ? 'required' : 'invalid'}`;
   return undefined;
-}
-
-/** Kubernetes has no reason code for this, only these wordings. */
-export function isImmutable({ message }: StatusCause): boolean {
-  return /immutable|updates .*are forbidden|may not change|cannot change roleRef/.test(message);
-}
-
-/** Kubernetes' message, without the parts that repeat the request. */
-export function plainMessage({ message = '' }: Pick<Status, 'message'>): string {
-  return message
-    .replace(/^Internal error occurred: /, '')
-    .replace(/^[\w.]* (?:"[^"]*" )?is (?:invalid|forbidden): /, '')
-    .replace(/^(\w*[Pp]olicy '[^']*') with binding '[^']*' denied request: (?:expression '.*' resulted in error: )?/s, '$1: ')
-    .replace(/failed to call webhook: (?:Post "[^"]*": )?| in API group "[^"]*"/, '')
-    .replace(/(Invalid value: )\{(?:(?!\}: ).){60,}\}(?=: )/g, '$1{…}')
-    .replace(/ \((?:pod or )?containers? [^)]*\)/g, '')
-    .replace(/\n.*/s, '');
 }

@@ -1,6 +1,5 @@
 // Turns a chain that chooses an endpoint into a table: each rule's probability, the random number drawn, and the chosen endpoint.
 import type { Chain } from '../../base/sim/netfilter.ts';
-import { commentOf } from '../../base/sim/netfilter.ts';
 import { chainShares } from '../../base/sim/chain-shares.ts';
 import type { TriedRule } from '../../base/sim/netfilter-walk.ts';
 import type { ChainTable } from './packet-walk-types.ts';
@@ -16,8 +15,7 @@ export function chainTable(chain: Chain, chosen: TriedRule, tried: readonly Trie
   const verdict = chosen.verdict?.target ?? chosen.rule.target;
   const winner = verdict?.kind === 'jump' || verdict?.kind === 'goto' ? verdict.chain : '';
   return {
-    // The comment has the form `namespace/name:port -> address:port`.
-    service: commentOf(chosen.rule).split(/:| -> /)[0] || serviceOfChain(chain.name),
+    service: chosen.rule.purpose?.name.service ?? serviceOfChain(chain.name),
     chain: chain.name,
     rows: chainShares(chain).map(({ target, towards, probability, share }) => {
       const draw = drawn.get(target);

@@ -181,7 +181,14 @@ function endByRule(at: Machine, { verdict, tried, packet }: TableVerdict, notes:
   const isRefused = verdict === 'reject';
   if (isolation)
     notes.end('dropped', { type: 'policy', ...isolation, node: at.name, protocol, source, address, port, comment: comment ?? '' });
-  else notes.end(isRefused ? 'refused' : 'dropped', { type: 'rule', node: at.name, isRefused, comment });
+  else
+    notes.end(isRefused ? 'refused' : 'dropped', {
+      type: 'rule',
+      node: at.name,
+      isRefused,
+      comment,
+      purpose: (reason?.verdict ?? reason?.rule)?.purpose,
+    });
 }
 
 function wordsOf({ verdict, rule }: TriedRule): string {

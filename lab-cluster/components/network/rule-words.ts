@@ -1,7 +1,6 @@
-// Says what a matching packet rule does, based on its chain, its target and its comment.
-import { commentOf, type Verdict } from '../../base/sim/netfilter.ts';
+// Says what a matching packet rule does, based on its chain, its target and its purpose.
+import { commentOf, type RulePurpose, type Verdict } from '../../base/sim/netfilter.ts';
 import type { Packet, TriedRule } from '../../base/sim/netfilter-walk.ts';
-import { remembered } from '../../base/text/remembered.ts';
 import type { HopAct } from './walk-words.ts';
 import { allowances } from './policy/policy-rules.ts';
 
@@ -18,7 +17,7 @@ export interface RuleWords {
 /** Undefined for rules that only jump to the next chain. `packet` is the packet after the whole table. */
 export function describeRule(tried: TriedRule, all: readonly TriedRule[], packet: Packet): RuleWords | undefined {
   const { chain, rule } = tried;
-  const { target } = rule;
+  const { target, purpose } = rule;
   const comment = commentOf(rule);
   if (tried.verdict !== undefined) return describeVerdict(tried, tried.verdict);
   if (target?.kind === 'dnat')
@@ -33,18 +32,16 @@ export function describeRule(tried: TriedRule, all: readonly TriedRule[], packet
   if (target?.kind === 'goto' && remembers(tried)) return { act: choiceAct(tried, all), assignedBy: '', isChoice: true };
   if (target?.kind !== 'jump') return undefined;
   if (target.chain === 'KUBE-MARK-MASQ' || target.chain === 'mark-for-masquerade') return plain(markAct(chain), '');
-  if (comment.includes(' -> ')) return { act: choiceAct(tried, all), assignedBy: '', isChoice: true };
-  if (chain === 'KUBE-SERVICES' && target.chain !== 'KUBE-NODEPORTS') return portal(comment);
-  if (chain === 'KUBE-NODEPORTS') {
-    const [service = ''] = comment.split(':');
-    return plain({ type: 'nodePort', port: packetPort(tried), service }, 'kube-apiserver');
-  }
+  if (purpose?.type === 'endpoint') return { act: choiceAct(tried, all), assignedBy: '', isChoice: true };
+  if (purpose?.type === 'node port')
+    return plain({ type: 'nodePort', port: packetPort(tried), service: purpose.name.service }, 'kube-apiserver');
+  if (chain === 'KUBE-SERVICES' && target.chain !== 'KUBE-NODEPORTS') return purpose ? portal(purpose) : plain({ type: 'checksSets' }, '');
   if (chain.startsWith('KUBE-EXT-') && target.chain.startsWith('KUBE-SVL-')) return plain({ type: 'staysLocal' }, '');
   return undefined;
 }
 
 /** What a map or a random choice of nftables did. */
-function describeVerdict({ rule, drawn }: TriedRule, { comment, target }: Verdict): RuleWords | undefined {
+function describeVerdict({ rule, drawn }: TriedRule, { comment, target, purpose }: Verdict): RuleWords | undefined {
   if (rule.target?.kind === 'choose') {
     const count = rule.target.verdicts.length;
     const act: HopAct = count === 1 ? { type: 'onlyEndpoint' } : { type: 'drawnEndpoint', drawn: drawn ?? 0, endpoint: comment, count };
@@ -52,8 +49,8 @@ function describeVerdict({ rule, drawn }: TriedRule, { comment, target }: Verdic
   }
   if (target.kind === 'drop') return plain({ type: 'drops', comment }, '');
   if (target.kind === 'goto' && target.chain === 'reject-chain') return plain({ type: 'rejects', comment }, '');
-  if (target.kind === 'goto' && target.chain.startsWith('firewall-')) return undefined;
-  return comment.includes(' ') ? portal(comment) : plain({ type: 'nodePort', service: comment.split(':')[0] ?? '' }, 'kube-apiserver');
+  if (purpose === undefined) return undefined;
+  return purpose.type === 'node port' ? plain({ type: 'nodePort', service: purpose.name.service }, 'kube-apiserver') : portal(purpose);
 }
 
 function plain(act: HopAct, assignedBy: string): RuleWords {
@@ -66,19 +63,16 @@ function markAct(chain: string): HopAct {
   return { type: 'marks', sender: 'node' };
 }
 
-/** Describes rules of KUBE-SERVICES. Their comments have the form `default/web:http cluster IP`. */
-const portal = remembered((comment): RuleWords => {
-  const [service = '', ...rest] = comment.split(' ');
-  const what = rest.join(' ');
+function portal({ type: what, name }: RulePurpose): RuleWords {
   const by = what === 'loadbalancer IP' ? 'cloud-controller-manager' : what === 'external IP' ? 'the Service’s author' : 'kube-apiserver';
   const address = what === 'cluster IP' ? 'ClusterIP' : what;
   return {
-    act: { type: 'portal', kind: address, service },
+    act: { type: 'portal', kind: address, service: name.text },
     assignedBy: by,
-    named: { what: `${address} of Service ${service.split(':')[0]}`, by },
+    named: { what: `${address} of Service ${name.service}`, by },
     isChoice: false,
   };
-});
+}
 
 function packetPort({ rule }: TriedRule): string {
   for (const match of rule.matches) if (match.kind === 'port' && match.destinationPort !== undefined) return String(match.destinationPort);
@@ -91,7 +85,7 @@ function remembers({ rule }: TriedRule): boolean {
 
 function choiceAct(chosen: TriedRule, all: readonly TriedRule[]): HopAct {
   if (remembers(chosen)) return { type: 'affinity' };
-  const rivals = all.filter((tried) => tried.chain === chosen.chain && commentOf(tried.rule).includes(' -> ') && !remembers(tried));
+  const rivals = all.filter((tried) => tried.chain === chosen.chain && tried.rule.purpose?.type === 'endpoint' && !remembers(tried));
   const place = rivals.indexOf(chosen);
   const chance = chosen.rule.matches.find((match) => match.kind === 'random');
   if (chance === undefined || chosen.drawn === undefined) {

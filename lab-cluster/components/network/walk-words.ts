@@ -1,5 +1,6 @@
 // What can happen to a packet at a hop, and how its way can end. Each entry defines the facts of one case, and its words.
 import { listed } from '../../base/text/phrases.ts';
+import type { RulePurpose } from '../../base/sim/netfilter.ts';
 
 type Case<Table> = {
   [Type in keyof Table]: { readonly type: Type } & (Table[Type] extends (facts: infer Facts) => string ? Readonly<Facts> : never);
@@ -37,6 +38,7 @@ const HOPS = {
   portal: (at: { kind: string; service: string }) => `this address is the ${at.kind} of Service ${at.service}`,
   nodePort: (at: { port?: string; service: string }) =>
     `${at.port === undefined ? 'this port' : `port ${at.port}`} of every node belongs to Service ${at.service}`,
+  checksSets: () => 'checks whether this address and port belong to a Service',
   staysLocal: () => 'stays on this node: externalTrafficPolicy is Local',
   marks: (at: { sender: keyof typeof MARKED }) => `${MARKED[at.sender]}: marks the packet, so that the reply returns through this node`,
   onlyEndpoint: () => 'has one endpoint, which gets all connections',
@@ -109,7 +111,7 @@ const ENDS = {
   staleRule: (at: { node: string; address: string }) =>
     `No pod on ${at.node} has ${at.address} any more: the rules are older than the pods.`,
   noRule: (at: { node: string; address: string }) => `${at.node} has no rule and no route for ${at.address}.`,
-  rule: (at: { node: string; isRefused: boolean; comment: string | undefined }) =>
+  rule: (at: { node: string; isRefused: boolean; comment: string | undefined; purpose: RulePurpose | undefined }) =>
     `${at.node} ${at.isRefused ? 'refuses the connection' : 'drops the packet without a reply'}: ${at.comment ?? 'no Service has this port'}.`,
   policy: (at: Isolation & { node: string; protocol: string; source: string; address: string; port: number; comment: string }) =>
     `${at.node} dropped ${at.protocol.toUpperCase()} from ${at.source} to ${at.address}:${at.port}: ${at.comment}.`,
@@ -152,13 +154,14 @@ export function lossReason(end: WalkEnd): string | undefined {
   if (end.type === 'loopback') return `it listens on port ${end.port} only at 127.0.0.1`;
   if (end.type === 'policy')
     return `no ${end.side} rule allows this ${end.side === 'ingress' ? 'sender' : 'destination'} on ${portText(end)}`;
-  if (end.type !== 'rule') return undefined;
-  // Only its comment says why kube-proxy wrote a rule.
-  const [, service, local] = /^([^\s:]+)\S* has no (local )?endpoints$/.exec(end.comment ?? '') ?? [];
-  if (service === undefined) return undefined;
-  return local
-    ? `Service ${service} has the traffic policy Local, and no ready pod on this node`
-    : `Service ${service} has no endpoints: it selects no ready pod`;
+  if (end.type !== 'rule' || end.purpose === undefined) return undefined;
+  const { type, name } = end.purpose;
+  if (type === 'no local endpoints') return `Service ${name.service} has the traffic policy Local, and no ready pod on this node`;
+  return type === 'no endpoints' ? `Service ${name.service} has no endpoints: it selects no ready pod` : undefined;
+}
+
+export function lacksEndpoints(end: WalkEnd): boolean {
+  return end.type === 'noRealServer' || (end.type === 'rule' && end.purpose?.type === 'no endpoints');
 }
 
 export function targetText({ kind, name }: { readonly kind: string; readonly name: string }): string {

@@ -5,7 +5,7 @@ import type { StepDraft } from './card.ts';
 import { messageOf, webhookActor } from './messages.ts';
 import type { SpanTree } from './span-tree.ts';
 import { brief, cell, code, say, strong } from './wording.ts';
-import { plainMessage } from '../../../components/apiserver/refusal-words.ts';
+import { plainMessage } from '../../../components/apiserver/status-messages.ts';
 
 /** The step is about the call whose verdict comes first here. */
 const VERDICTS: Readonly<Record<WebhookDetail['verdict'], string>> = {

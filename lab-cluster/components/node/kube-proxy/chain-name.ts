@@ -6,13 +6,14 @@ import { sha256 } from '../../../base/text/digest.ts';
 
 /** One port of one Service, named as upstream prints it. */
 export interface ServicePortName {
+  readonly service: string;
   /** `namespace/name:port`, or `namespace/name` when the port has no name. */
   readonly text: string;
   readonly protocol: Protocol;
 }
 
 export function servicePortName(serviceKey: string, port: string, protocol: Protocol): ServicePortName {
-  return { text: port === '' ? serviceKey : `${serviceKey}:${port}`, protocol };
+  return { service: serviceKey, text: port === '' ? serviceKey : `${serviceKey}:${port}`, protocol };
 }
 
 function hash(text: string): string {

@@ -4,7 +4,7 @@ import type { Chain, Match, Rule, Ruleset, Target, Verdict, VerdictMap } from '.
 import { base32 } from '../../../base/text/base32.ts';
 import { sha256 } from '../../../base/text/digest.ts';
 import { ProxyRuleset } from './proxy-ruleset.ts';
-import { MASQUERADE_MARK, drop, jump, reject, rule } from './rules.ts';
+import { MASQUERADE_MARK, drop, jump, reject, rule, serving } from './rules.ts';
 import type { ServiceBlock } from './service-block.ts';
 import type { ProxyEndpoint } from './service-endpoints.ts';
 import { allowedSources, choicesOf, isExternal, type PortPlan, portPlans } from './service-rules.ts';
@@ -149,7 +149,7 @@ function addPort(maps: Maps, plan: PortPlan): readonly Chain[] {
   const { name, protocol, port, clusterIp, cluster, local, nodePort } = plan;
   const key = (address: string): string => `${address} . ${protocol} . ${port}`;
   const none = (isLocal: boolean): Verdict => ({
-    comment: `${name.text} ${cluster.length === 0 ? 'has no endpoints' : 'has no local endpoints'}`,
+    ...serving(name, cluster.length === 0 ? 'no endpoints' : 'no local endpoints'),
     label: name.text,
     target: isLocal && cluster.length > 0 ? drop : goto(rejectChain),
   });
@@ -158,17 +158,21 @@ function addPort(maps: Maps, plan: PortPlan): readonly Chain[] {
   if (chosen.length === 0) maps.emptyServices.set(key(clusterIp), none(plan.internalLocal));
   else
     maps.services.set(key(clusterIp), {
-      comment: `${name.text} cluster IP`,
+      ...serving(name, 'cluster IP'),
       target: goto(`${plan.internalLocal ? 'local' : 'service'}-${base}`),
     });
-  const outside = [...plan.externalIps.map((ip) => [ip, 'external IP']), ...plan.loadBalancerIps.map((ip) => [ip, 'loadbalancer IP'])];
+  const outside = [
+    ...plan.externalIps.map((ip) => [ip, 'external IP'] as const),
+    ...plan.loadBalancerIps.map((ip) => [ip, 'loadbalancer IP'] as const),
+  ];
   const reachable = plan.externalLocal ? local : cluster;
   const external = goto(`external-${base}`);
-  for (const [ip = '', kind] of outside) {
-    if (cluster.length > 0) maps.services.set(key(ip), { comment: `${name.text} ${kind}`, target: external });
+  for (const [ip, kind] of outside) {
+    if (cluster.length > 0) maps.services.set(key(ip), { ...serving(name, kind), target: external });
     if (reachable.length === 0) maps.emptyServices.set(key(ip), none(plan.externalLocal));
   }
-  if (nodePort > 0 && cluster.length > 0) maps.nodePorts.set(`${protocol} . ${nodePort}`, { comment: name.text, target: external });
+  if (nodePort > 0 && cluster.length > 0)
+    maps.nodePorts.set(`${protocol} . ${nodePort}`, { ...serving(name, 'node port'), target: external });
   if (nodePort > 0 && reachable.length === 0) maps.emptyNodePorts.set(`${protocol} . ${nodePort}`, none(plan.externalLocal));
   if (plan.sourceRanges.length === 0 || plan.loadBalancerIps.length === 0) return chainsOf(plan, base);
   const firewall = `firewall-${base}`;

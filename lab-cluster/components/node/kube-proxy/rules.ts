@@ -1,5 +1,5 @@
 // Helpers that build packet rules, with the match modules in the order in which kube-proxy writes them.
-import type { Match, Protocol, Rule, Target } from '../../../base/sim/netfilter.ts';
+import type { Match, Protocol, Rule, RulePurpose, Target } from '../../../base/sim/netfilter.ts';
 
 /** The bit kube-proxy sets on packets that must leave with the node's own address as their source. */
 export const MASQUERADE_MARK = 0x4000;
@@ -7,6 +7,7 @@ export const MASQUERADE_MARK = 0x4000;
 /** The packets that a rule applies to. An absent field matches every packet. */
 export interface Where {
   readonly comment?: string;
+  readonly purpose?: RulePurpose;
   readonly source?: string;
   readonly notSource?: string;
   readonly destination?: string;
@@ -36,9 +37,19 @@ export function rule(where: Where, target: Target | undefined): Rule {
     ...(where.notSource === undefined ? {} : { source: { range: where.notSource, negated: true } }),
     ...(where.destination === undefined ? {} : { destination: { range: where.destination } }),
     ...(where.protocol === undefined ? {} : { protocol: where.protocol }),
+    ...(where.purpose && { purpose: where.purpose }),
     matches,
     ...(target === undefined ? {} : { target }),
   };
+}
+
+/** The purpose of a rule, with kube-proxy's comment for it. */
+export function serving(
+  name: RulePurpose['name'],
+  type: Exclude<RulePurpose['type'], 'endpoint'>,
+): Required<Pick<Where, 'comment' | 'purpose'>> {
+  const verb = type === 'no endpoints' || type === 'no local endpoints' ? 'has ' : '';
+  return { comment: type === 'node port' ? name.text : `${name.text} ${verb}${type}`, purpose: { type, name } };
 }
 
 export function jump(chain: string): Target {

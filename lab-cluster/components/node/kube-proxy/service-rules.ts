@@ -14,7 +14,7 @@ import {
   localChain,
   servicePortName,
 } from './chain-name.ts';
-import { type Where, drop, jump, markForMasquerade, reject, rule } from './rules.ts';
+import { type Where, drop, jump, markForMasquerade, reject, rule, serving } from './rules.ts';
 import { type ProxyEndpoint, endpointsOf, nearest, usable } from './service-endpoints.ts';
 
 /** The rules that one Service adds to each table and chain. */
@@ -114,18 +114,18 @@ function addPort(draft: Draft, plan: PortPlan): void {
   const toCluster = { protocol, destination: clusterIp, port } as const;
   if (internal.length > 0) {
     const target = plan.internalLocal ? localChain(name) : clusterChain(name);
-    draft.portals.push(rule({ comment: `${name.text} cluster IP`, ...toCluster }, jump(target)));
+    draft.portals.push(rule({ ...serving(name, 'cluster IP'), ...toCluster }, jump(target)));
   } else {
     const [why, target] = refusal(plan);
-    draft.rejected.push(rule({ comment: `${name.text} ${why}`, ...toCluster }, target));
+    draft.rejected.push(rule({ ...serving(name, why), ...toCluster }, target));
   }
   if (isExternal(plan)) addExternal(draft, plan);
   addBackends(draft, plan);
 }
 
 /** Without endpoints, packets are rejected. If other nodes have endpoints, packets are dropped, because those nodes may serve them. */
-function refusal(plan: PortPlan): readonly ['has no endpoints', typeof reject] | readonly ['has no local endpoints', typeof drop] {
-  return plan.cluster.length === 0 ? ['has no endpoints', reject] : ['has no local endpoints', drop];
+function refusal(plan: PortPlan): readonly ['no endpoints', typeof reject] | readonly ['no local endpoints', typeof drop] {
+  return plan.cluster.length === 0 ? ['no endpoints', reject] : ['no local endpoints', drop];
 }
 
 /** Rules for the node port, external IPs and load balancer IPs. They jump to KUBE-EXT, or reject the packet. */
@@ -138,12 +138,12 @@ function addExternal(draft: Draft, plan: PortPlan): void {
   const at = (address: string): Where => ({ protocol, destination: address, port });
   const target = jump(externalChain(name));
   if (captured) {
-    for (const ip of plan.externalIps) draft.portals.push(rule({ comment: `${name.text} external IP`, ...at(ip) }, target));
+    for (const ip of plan.externalIps) draft.portals.push(rule({ ...serving(name, 'external IP'), ...at(ip) }, target));
     for (const ip of plan.loadBalancerIps) {
-      draft.portals.push(rule({ comment: `${name.text} loadbalancer IP`, ...at(ip) }, restricted ? jump(firewallChain(name)) : target));
+      draft.portals.push(rule({ ...serving(name, 'loadbalancer IP'), ...at(ip) }, restricted ? jump(firewallChain(name)) : target));
     }
     if (plan.nodePort > 0) {
-      const toPort = { comment: name.text, protocol, port: plan.nodePort } as const;
+      const toPort = { ...serving(name, 'node port'), protocol, port: plan.nodePort } as const;
       draft.nodePorts.push(rule({ ...toPort, destination: '127.0.0.0/8', counter: 'localhost_nps_accepted_pkts' }, target));
       draft.nodePorts.push(rule(toPort, target));
     }
@@ -152,9 +152,9 @@ function addExternal(draft: Draft, plan: PortPlan): void {
   }
   if (reachable) return;
   const [why, refused] = refusal(plan);
-  const comment = `${name.text} ${why}`;
-  for (const ip of [...plan.externalIps, ...plan.loadBalancerIps]) draft.externallyRejected.push(rule({ comment, ...at(ip) }, refused));
-  if (plan.nodePort > 0) draft.externallyRejected.push(rule({ comment, local: 'dst', protocol, port: plan.nodePort }, refused));
+  const unserved = serving(name, why);
+  for (const ip of [...plan.externalIps, ...plan.loadBalancerIps]) draft.externallyRejected.push(rule({ ...unserved, ...at(ip) }, refused));
+  if (plan.nodePort > 0) draft.externallyRejected.push(rule({ ...unserved, local: 'dst', protocol, port: plan.nodePort }, refused));
 }
 
 function addExternalChain(draft: Draft, plan: PortPlan): void {
@@ -219,19 +219,20 @@ function addBackends(draft: Draft, plan: PortPlan): void {
 function balancer(plan: PortPlan, chain: string, endpoints: readonly ProxyEndpoint[], internal: boolean): Chain {
   const { name, protocol, clusterIp, port, site } = plan;
   const rules: Rule[] = [];
+  const purpose = { type: 'endpoint', name } as const;
   if (internal) {
     const fromOutside = { notSource: site.clusterCidr, destination: clusterIp, protocol, port } as const;
-    rules.push(rule({ comment: `${name.text} cluster IP`, ...fromOutside }, markForMasquerade));
+    rules.push(rule({ ...serving(name, 'cluster IP'), ...fromOutside }, markForMasquerade));
   }
   if (plan.affinitySeconds > 0) {
     for (const { text } of endpoints) {
       const list = endpointChain(name, text);
-      rules.push(rule({ comment: `${name.text} -> ${text}`, recent: { list, seconds: plan.affinitySeconds } }, jump(list)));
+      rules.push(rule({ comment: `${name.text} -> ${text}`, purpose, recent: { list, seconds: plan.affinitySeconds } }, jump(list)));
     }
   }
   endpoints.forEach((endpoint, index) => {
     const left = endpoints.length - index;
-    const where: Where = { comment: `${name.text} -> ${endpoint.text}`, ...(left > 1 ? { probability: 1 / left } : {}) };
+    const where: Where = { comment: `${name.text} -> ${endpoint.text}`, purpose, ...(left > 1 ? { probability: 1 / left } : {}) };
     rules.push(rule(where, jump(endpointChain(name, endpoint.text))));
   });
   return { name: chain, rules };

@@ -1,0 +1,19 @@
+// Reads what a Status says only in Kubernetes' own message.
+import type { Status, StatusCause } from '../../api/shared/errors/status.ts';
+
+/** Kubernetes has no reason code for this, only these wordings. */
+export function isImmutable({ message }: Pick<StatusCause, 'message'>): boolean {
+  return /immutable|updates .*are forbidden|may not change|cannot change roleRef/.test(message);
+}
+
+/** Kubernetes' message, without the parts that repeat the request. */
+export function plainMessage({ message = '' }: Pick<Status, 'message'>): string {
+  return message
+    .replace(/^Internal error occurred: /, '')
+    .replace(/^[\w.]* (?:"[^"]*" )?is (?:invalid|forbidden): /, '')
+    .replace(/^(\w*[Pp]olicy '[^']*') with binding '[^']*' denied request: (?:expression '.*' resulted in error: )?/s, '$1: ')
+    .replace(/failed to call webhook: (?:Post "[^"]*": )?| in API group "[^"]*"/, '')
+    .replace(/(Invalid value: )\{(?:(?!\}: ).){60,}\}(?=: )/g, '$1{…}')
+    .replace(/ \((?:pod or )?containers? [^)]*\)/g, '')
+    .replace(/\n.*/s, '');
+}
