@@ -1,19 +1,15 @@
 // Says why etcd, or one of its members, does not work: no quorum, no leader, an alarm, a member that is down or cut off.
-import type { EtcdView, MemberView } from '../../components/etcd/members-view.ts';
-import { journalOf } from '../../components/etcd/server-log.ts';
 import { diskCondition } from '../../base/sim/disk.ts';
 import type { Machine } from '../../base/sim/machine.ts';
-import type { Why } from '../view/why/why.ts';
-import { type EtcdParts, viewEtcd } from './observe-etcd.ts';
+import { type Advice, NO_ADVICE, safe } from '../../base/text/repair-harm.ts';
 import { problemsOn } from '../../components/client/settings/component-problems.ts';
-import { type Advice, harmful, NO_ADVICE, safe } from '../../base/text/repair-harm.ts';
+import type { EtcdView, MemberView } from '../../components/etcd/members-view.ts';
+import { journalOf } from '../../components/etcd/server-log.ts';
+import { type Advised, type Diagnosed, wordsOf } from '../view/why/diagnosis.ts';
 import { etcdCause, memberCause } from '../view/why/machinery.ts';
-
-interface Trouble {
-  /** Follows the member's name: `is down`. */
-  readonly text: string;
-  readonly next: Advice;
-}
+import type { Why } from '../view/why/why.ts';
+import { memberCauses, stateOf } from '../view/why/wording/etcd-member.ts';
+import { type EtcdParts, viewEtcd } from './observe-etcd.ts';
 
 const LAST_LINES = 5;
 const WITHOUT_QUORUM = 'Writes and linearizable reads fail. Running containers and their network keep working.';
@@ -21,8 +17,8 @@ const WITHOUT_QUORUM = 'Writes and linearizable reads fail. Running containers a
 export function whyEtcd(parts: EtcdParts): Why {
   const view = viewEtcd(parts);
   const { members, quorum, voters, reachable, leader, alarms } = view;
-  const troubles = members.map((member) => troubleOf(parts, view, member));
-  const steps = members.map((member, at) => `${member.name} ${troubles[at]?.text ?? stateOf(member)}.`);
+  const troubles = members.map((member) => wordsOf(troubleOf(parts, view, member)));
+  const steps = members.map((member, at) => `${member.name} ${troubles[at]?.because ?? stateOf(member)}.`);
   const next = troubles.find((trouble) => trouble !== undefined)?.next ?? NO_ADVICE;
   const problem = (state: string, because: string, effect: string, repair: Advice): Why => ({
     verdict: 'broken',
@@ -66,9 +62,8 @@ export function whyMember(parts: EtcdParts, name: string): Why | undefined {
   const machine = member === undefined ? parts.kernel.processes().find((each) => each.name === name)?.machine : machineOf(parts, member);
   const steps = (machine && journalOf(machine))?.lines.slice(-LAST_LINES) ?? [];
   if (member === undefined && machine === undefined) return undefined;
-  const removed = { text: 'is not a member of the cluster', next: safe(`${addAgain(name)}, then start it again`) };
-  const trouble = member === undefined ? removed : troubleOf(parts, view, member);
-  const text = trouble?.text ?? stateOf(member as MemberView);
+  const trouble = wordsOf(member === undefined ? memberCauses.removed({ name }) : troubleOf(parts, view, member));
+  const text = trouble?.because ?? stateOf(member as MemberView);
   const isProblem = member === undefined || memberCause(member) !== undefined;
   return {
     verdict: isProblem ? 'broken' : 'works',
@@ -76,7 +71,7 @@ export function whyMember(parts: EtcdParts, name: string): Why | undefined {
     isProblem,
     ...(!isProblem && trouble !== undefined && { hasRisk: true }),
     text: `${name} ${text}.`,
-    because: trouble?.text ?? '',
+    because: trouble?.because ?? '',
     steps,
     ...advising(trouble?.next),
   };
@@ -97,59 +92,28 @@ function advising(repair = NO_ADVICE): Pick<Why, 'next' | 'repair'> {
   return { next: repair.text, ...(repair !== NO_ADVICE && { repair }) };
 }
 
-const FORM_NEW_CLUSTER = safe('', 'kubelab fault backup now; kubelab fault apply restore-backup now');
-const RECONNECT = safe('Restore its links, or resume its process');
-
-function troubleOf(parts: EtcdParts, view: EtcdView, member: MemberView): Trouble | undefined {
+function troubleOf(parts: EtcdParts, view: EtcdView, member: MemberView): Diagnosed<Advised> | undefined {
   const { kernel } = parts;
   const { name, role, failure } = member;
   const machine = machineOf(parts, member);
   if (machine === undefined) {
     // A removal needs a quorum. A restore forms a new cluster of the members that have machines.
     const canHaveQuorum = 2 * view.members.filter((each) => each.isVoter && machineOf(parts, each) !== undefined).length > view.voters;
-    return {
-      text: 'was added, but no machine runs it',
-      next: canHaveQuorum ? safe('', `etcdctl member remove ${member.id}`) : FORM_NEW_CLUSTER,
-    };
+    return memberCauses.noMachine({ id: member.id, canHaveQuorum });
   }
-  if (!kernel.isOn(machine))
-    return { text: `is down, because ${machine.name} is switched off`, next: safe('', `kubelab machine ${machine.name} on`) };
+  if (!kernel.isOn(machine)) return memberCauses.machineOff({ host: machine.name });
   const { isFull, syncDelayUs } = diskCondition(machine);
-  if (role === 'down' && failure !== undefined) {
-    const replace =
-      view.voters === 1
-        ? harmful('deletes-data', 'Restore a backup, which loses all later writes')
-        : safe(`Replace it: etcdctl member remove ${member.id}, then ${addAgain(name)}`);
-    return { text: `has exited: ${failure}`, next: isFull ? safe(`Free up disk space on ${machine.name}`) : replace };
-  }
+  if (role === 'down' && failure !== undefined) return memberCauses.exited({ member, isFull, voters: view.voters });
   const process = kernel.processes().find((each) => each.name === name);
-  if (role === 'down' && process?.up === true) return { text: 'is starting', next: NO_ADVICE };
-  if (role === 'down') {
-    const byKubelet = `Check its static pod: /etc/kubernetes/manifests/etcd.yaml on ${machine.name}`;
-    const refused = problemsOn(machine).get(name);
-    return {
-      text: refused === undefined ? 'is down' : `does not start: ${refused.problem}`,
-      next: process?.isSupervised === false ? safe('', `kubelab component ${name} start`) : safe(byKubelet),
-    };
-  }
-  if (process?.isPaused === true) return { text: 'is paused', next: RECONNECT };
+  if (role === 'down' && process?.up === true) return memberCauses.starting();
+  if (role === 'down')
+    return memberCauses.down({ member, error: problemsOn(machine).get(name)?.problem, isDaemon: process?.isSupervised === false });
+  if (process?.isPaused === true) return memberCauses.paused();
   const others = view.members.flatMap((other) => (other === member || other.role === 'down' ? [] : (machineOf(parts, other) ?? [])));
   const unreached = others.filter((other) => !kernel.connects(machine, other));
-  if (2 * unreached.length > others.length)
-    return { text: `cannot reach ${unreached.map((other) => other.name).join(', ')}`, next: RECONNECT };
+  if (2 * unreached.length > others.length) return memberCauses.cutOff({ hosts: unreached.map((other) => other.name) });
   if (syncDelayUs === 0) return undefined;
-  return {
-    text: `${stateOf(member)}, but each write to its disk takes ${syncDelayUs / 1000} ms longer`,
-    next: safe(`Repair the disk of ${machine.name}`),
-  };
-}
-
-function addAgain(name: string): string {
-  return `etcdctl member add ${name} --peer-urls=https://${name}:2380 (on a node, also delete its data folder)`;
-}
-
-function stateOf({ role, term, appliedIndex }: MemberView): string {
-  return `is ${role === 'leader' ? 'the' : 'a'} ${role} in term ${term}, and has applied entry ${appliedIndex}`;
+  return memberCauses.slowDisk({ member, syncDelayUs });
 }
 
 function machineOf({ machines }: EtcdParts, { machine }: MemberView): Machine | undefined {
