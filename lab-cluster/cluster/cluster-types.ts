@@ -303,6 +303,8 @@ export interface Cluster {
   episodes(limit: number): readonly { readonly root: SpanId; readonly title: string; readonly startUs: Micros }[];
   /** The episodes, the user's reads and packets, and what the cluster did by itself. Newest first, and at most `limit` of each kind. */
   actions(limit: number): readonly ActionRow[];
+  /** When a user's command last read the paused cluster, which leaves no span, and the number of inputs before it. */
+  readonly pausedRead: { readonly atUs: Micros; readonly inputs: number } | undefined;
   episode(root: SpanId, limit: number): Episode;
   /** The file or command whose first write is `root`, if it made several. */
   sentFile(root: SpanId): SentFile | undefined;

@@ -55,6 +55,7 @@ import { ApplicationObserver } from './observe/observe-application.ts';
 import type { ImageCatalogue } from '../components/node/images/image-catalogue.ts';
 import { createWhySource, type WhyParts } from './observe/why-source.ts';
 import { Archive } from './time/archive.ts';
+import { readingSession } from '../api/shared/requests/reading-command.ts';
 
 export interface Assembly {
   readonly kernel: Kernel;
@@ -83,6 +84,7 @@ export interface Assembly {
 const EVENTS_BETWEEN_ARCHIVING = 4;
 
 export class RunningCluster implements Cluster {
+  pausedRead: Cluster['pausedRead'];
   readonly parts: ClusterParts;
   readonly faults: FaultBoard;
   readonly computerCalls: ComputerCalls;
@@ -279,6 +281,7 @@ export class RunningCluster implements Cluster {
     if (server === undefined || server === 'starting') return 'refused';
     const read = isReadOfTheStore(request, server.cache.catalog) ? frozenRead(server, request, () => this.read(request)) : undefined;
     if (read !== undefined) this.parts.answers.onFrozenRead?.(request);
+    if (read !== undefined && readingSession(request) !== undefined) this.pausedRead = { atUs: this.nowUs, inputs: this.inputs.length };
     return read && answerFrozen(server, request, this.#machines.laptop.address, read);
   }
 

@@ -171,7 +171,7 @@ export class ClusterView extends ViewElement {
     const { lesson } = view;
     const { step, walk } = pictureOf(view);
     // A packet shows its way to the pod until the user selects a step. The last step of an answered one is the way back.
-    const steps = walk?.flow?.steps ?? [];
+    const steps = walk?.flow?.steps.filter(({ isVerdict }) => !isVerdict) ?? [];
     const isAnswered = walk?.outcome === 'answered' && steps.length > 1 && steps.at(-1)?.isFailed !== true;
     const shown = step || steps.length - Number(isAnswered);
     return html`<kl-architecture .picture=${view.picture} .width=${size.width} .height=${size.height} .flow=${shownFlow(view)} .step=${shown}

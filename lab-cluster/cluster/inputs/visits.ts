@@ -21,6 +21,7 @@ import { openSessionAt } from './kubectl-process.ts';
 import type { StoreObserver } from '../observe/observe-store.ts';
 import type { SessionHandlers } from './session-handlers.ts';
 import { targetText } from '../../components/network/walk-words.ts';
+import { changedWalk } from '../../components/network/worded-walk.ts';
 
 /** Where a program connects to. */
 export interface Visit {
@@ -94,7 +95,7 @@ function* connect(sim: Sim, sources: NetworkSources, exchange: SessionExchange):
   const sent = yield* sendRecorded(
     sim,
     exchange.ctx,
-    'service' in visit ? { ...walk, sent: { service: visit.service, port: visit.port } } : walk,
+    'service' in visit ? changedWalk(walk, { sent: { service: visit.service, port: visit.port } }) : walk,
   );
   const watch = new RequestWatch(sources.packets.requests, sim.clock, { from: request.from, origin: 'user', service: sent.sent?.service });
   watch.sent(sent, network);

@@ -56,5 +56,7 @@ export function latestAction(actions: readonly ActionRow[]): ActionRow | undefin
 function isIncidental({ verb, object, startUs }: SpanRow, store: ClusterParts['store']): boolean {
   if (!object.startsWith('pods/') || (verb !== 'delete' && !object.endsWith('/attach'))) return false;
   const pod = store.objectAt(object.split('/', 3).join('/'), startUs) as Pod | undefined;
-  return pod?.spec.containers.some((container) => isTestCommand(container.command ?? container.args ?? [], container)) === true;
+  return (
+    pod?.spec.containers.some((container) => isTestCommand([...(container.command ?? []), ...(container.args ?? [])], container)) === true
+  );
 }

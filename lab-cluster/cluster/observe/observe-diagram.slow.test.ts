@@ -13,6 +13,7 @@ import { withoutCauses } from '../view/symptoms.ts';
 import { trafficAt } from './observe-traffic.ts';
 import { createEarlyCallTest } from './requests/early-calls.ts';
 import { RequestEnds } from './requests/request-ends.ts';
+import { lossText } from '../../components/network/request-log.ts';
 
 let lab: ClusterClient;
 beforeAll(() => {
@@ -256,7 +257,7 @@ test('calls before the first ready pod stop counting as failures once it is read
   expect(after(15)).toEqual([false, true]);
   const { store, packets } = lab.cluster.parts;
   const isEarly = createEarlyCallTest(store, new RequestEnds(store, undefined), diagramIn('early'));
-  const refused = packets.requests.newest(({ verdict }) => verdict.includes('early/web'));
+  const refused = packets.requests.newest(({ loss }) => lossText(loss).includes('early/web'));
   // The same refusal is a failure at a wrong port, while a pod is ready, or for the user's own request.
   const changes = [{}, { port: 81 }, { startUs: lab.cluster.nowUs }, { origin: 'user' as const }];
   expect(changes.map((change) => refused && isEarly({ ...refused, ...change }))).toEqual([true, false, false, false]);

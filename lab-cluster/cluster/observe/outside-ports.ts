@@ -9,6 +9,7 @@ import type { PacketOrder } from '../../components/network/packet-walk-types.ts'
 import type { ClusterParts } from '../cluster-types.ts';
 import type { Visit } from '../inputs/visits.ts';
 import { endingIn } from '../../components/network/walk-notes.ts';
+import { wordedWalk } from '../../components/network/worded-walk.ts';
 
 type Parts = Pick<ClusterParts, 'store' | 'machines'>;
 
@@ -17,7 +18,7 @@ export function planOrder(parts: Parts, sent: PacketOrder): Planned {
   const object = parts.store.objectAt(`${plural}/${key}`);
   if (object === undefined) {
     const facts = { target: { kind: 'host', name: key }, ...endingIn({ type: 'noTarget', plural, key }) } as const;
-    return { ok: false, walk: { span: 0, title: `Request to ${key}`, outcome: 'unroutable', ...facts, hops: [], namedBy: [] } };
+    return { ok: false, walk: wordedWalk({ span: 0, title: `Request to ${key}`, outcome: 'unroutable', ...facts, hops: [] }) };
   }
   const options = { from: senderOf(parts, sent), ...(sent.port === undefined ? {} : { port: sent.port }) };
   return plural === 'pods'

@@ -97,9 +97,32 @@ const SESSIONS: Readonly<Record<string, string>> = {
   portforward: 'forward a port to',
 };
 
+/** Objects that are created only to ask something, by their plural. */
+const QUESTIONS = new Map([
+  ['selfsubjectaccessreviews', 'check a permission'],
+  ['subjectaccessreviews', 'check a permission'],
+  ['localsubjectaccessreviews', 'check a permission'],
+  ['selfsubjectrulesreviews', 'list permissions'],
+  ['selfsubjectreviews', 'ask who you are'],
+  ['tokenreviews', 'check a token'],
+]);
+
+/** For requests that store nothing, and whose verb and kind do not say what they are for. */
+function questionTitle(verb: string, object: string): string | undefined {
+  const [plural = '', ...rest] = object.split('/');
+  if (verb === 'create')
+    return plural === 'serviceaccounts' && rest[2] === 'token' ? `create a token for ServiceAccount ${rest[1]}` : QUESTIONS.get(plural);
+  if (verb !== 'get') return undefined;
+  if (plural === 'nodes.metrics.k8s.io') return `read the metrics of ${rest[0] ? `Node ${rest[0]}` : 'nodes'}`;
+  return plural === 'pods.metrics.k8s.io' ? `read the metrics of ${rest[1] ? `Pod ${rest[1]}` : 'pods'}` : undefined;
+}
+
 /** `apply deployments/default/web` becomes "apply Deployment web". */
 export function episodeTitle({ verb, object }: SpanRow, catalog: Catalog): string {
-  if (object === '') return verb;
+  return object === '' ? verb : (questionTitle(verb, object) ?? requestTitle(verb, object, catalog));
+}
+
+function requestTitle(verb: string, object: string, catalog: Catalog): string {
   const { plural, namespace, name, subresource } = parseObject(object, catalog);
   if (verb === 'get' || verb === 'watch') {
     const lists = verb === 'get' ? 'list' : verb;

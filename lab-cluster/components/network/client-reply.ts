@@ -3,6 +3,7 @@ import type { Connection } from '../../unix/network.ts';
 import type { Bytes } from '../../unix/open-file.ts';
 import type { PacketWalk, Reply } from './packet-walk-types.ts';
 import { withText } from './walk-notes.ts';
+import { changedWalk, replyOf } from './worded-walk.ts';
 
 export const REQUEST_LINE = /^[A-Z]+ \S+ HTTP\//;
 export const STATUS_LINE = /^HTTP\/[\d.]+ ([1-5]\d\d)( [ -~]{1,40})?/;
@@ -12,12 +13,12 @@ export const CONTINUE = 'HTTP/1.1 100 Continue\r\n\r\n';
 
 /** The walk of a connection that a server has accepted, before the client has received anything. Other walks stay as they are. */
 export function awaitingReply(walk: PacketWalk): PacketWalk {
-  return walk.outcome === 'answered' ? withReply(walk, { result: 'pending', text: 'accepted the connection' }) : walk;
+  return walk.outcome === 'answered' ? withReply(walk, replyOf('pending', { type: 'accepted' })) : walk;
 }
 
 /** The walk of a connection that the server's socket did not take, although the port was open. */
 export function withoutConnection(walk: PacketWalk): PacketWalk {
-  return withReply(walk, { result: 'failed', text: 'did not accept the connection' });
+  return withReply(walk, replyOf('failed', { type: 'unaccepted' }));
 }
 
 /** Calls `report` with the result of the first request on the connection, and with that of each later HTTP request. */
@@ -43,27 +44,25 @@ export function watchReplies(connection: Connection, walk: PacketWalk, nowUs: ()
     },
     onRead(bytes) {
       if ((!isFirst && askedUs === undefined) || isPreamble(bytes)) return;
-      if (bytes === '') return end({ result: 'failed', text: 'closed the connection without an answer' });
+      if (bytes === '') return end(replyOf('failed', { type: 'closed' }));
       const [line, code, reason = ''] = STATUS_LINE.exec(bytes) ?? [];
-      if (line === undefined) return end({ result: 'received', text: 'answered' });
-      end({ result: Number(code) >= 400 ? 'failed' : 'received', text: `answered ${code}${reason}`, status: `${code}${reason}` }, true);
+      if (line === undefined) return end(replyOf('received', { type: 'answered' }));
+      end(replyOf(Number(code) >= 400 ? 'failed' : 'received', { type: 'status', status: `${code}${reason}` }), true);
     },
     onEnd() {
       // A client that asks nothing only tests the port.
       if (askedUs === undefined) return;
       const seconds = Math.round((nowUs() - askedUs) / 1_000_000);
       // A client that ends its output right after its request still waits for the answer.
-      if (seconds > 0) end({ result: 'failed', text: `sent no answer: the client gave up after ${seconds} s` });
+      if (seconds > 0) end(replyOf('failed', { type: 'silent', seconds }));
     },
   };
 }
 
 function withReply(walk: PacketWalk, reply: Reply): PacketWalk {
-  const server = walk.hops.findLast(({ direction }) => direction === 'out');
-  const name = server === undefined ? 'The server' : server.place.includes('/') ? `Pod ${server.place} on ${server.node}` : server.title;
   const hops = walk.hops.map((hop) => {
     if (hop.act?.type === 'answers') return withText({ ...hop, act: { ...hop.act, onlyAccepts: true } });
     return hop.act?.type === 'arrives' ? withText({ ...hop, act: { ...hop.act, what: 'packets' } }) : hop;
   });
-  return { ...walk, hops: reply.result === 'failed' ? hops : walk.hops, reply, verdict: `${name} ${reply.text}.` };
+  return changedWalk(walk, { hops: reply.result === 'failed' ? hops : walk.hops, reply });
 }

@@ -6,6 +6,7 @@ import { type Machine, slot } from '../../base/sim/machine.ts';
 import { remembered } from '../../base/text/remembered.ts';
 import { closeSockets } from '../../unix/sockets/machine-sockets.ts';
 import { mapPorts, unmapPorts } from './port-map.ts';
+import type { AddressOwner } from './address-owner.ts';
 
 /** Kernel slot with the node's pod range, for example `10.244.1.0/24`. The kubelet writes it once its Node has spec.podCIDR. */
 export const POD_CIDR_SLOT = 'podCidr';
@@ -67,10 +68,9 @@ export function podCidrOf(machine: Machine): string {
   return typeof cidr === 'string' ? cidr : '';
 }
 
-/** Says what gave a pod its address. */
-export function addressOrigin(machine: Machine, address: string): string {
+export function podOwner(name: string, machine: Machine, address: string): AddressOwner {
   const range = podCidrOf(machine);
-  return `CNI on ${machine.name}, from ${isInRange(address, range) ? range : 'the subnet in /etc/cni/net.d'}`;
+  return { type: 'pod', name, node: machine.name, range: isInRange(address, range) ? range : undefined };
 }
 
 function addPod(machine: Machine, podKey: string, hostPorts?: readonly HostPort[], subnet = podCidrOf(machine)): CniResult {

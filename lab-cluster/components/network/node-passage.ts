@@ -104,7 +104,7 @@ export function passNode({ network, rng, notes }: Passing, at: Machine, before: 
     ? { type: 'overlay', range, node: route.machine.name, from: at.address, address: route.machine.address }
     : { type: 'toNode', node: route.machine.name, address: route.machine.address };
   notes.hop(at.name, at.name, `route to ${route.machine.name}`, act, packet, { assignedBy: 'kube-controller-manager (node IPAM)' });
-  notes.name(range, `range of pods on ${route.machine.name}`, 'kube-controller-manager (node IPAM)');
+  notes.name(range, { type: 'range', name: route.machine.name });
   return { at, before, packet, next: 'other-node', machine: route.machine };
 }
 
@@ -204,7 +204,7 @@ function noteRules(at: Machine, ruleset: Ruleset, entering: Packet, { packet, tr
     // Only the last matching rule of a table changes addresses.
     const leaving = index === matched.length - 1 ? packet : entering;
     notes.hop(at.name, at.name, each.chain, words.act, leaving, { rule: textOf(ruleset, each), assignedBy: words.assignedBy });
-    if (words.named !== undefined) notes.name(entering.destination, words.named.what, words.named.by);
+    if (words.owner !== undefined) notes.name(entering.destination, words.owner);
     if (words.isChoice) noteChoice(ruleset, each, tried, notes);
     if (each.rule.target?.kind === 'masquerade') nameMasquerade(at, packet.source, notes);
   });
@@ -215,8 +215,8 @@ function textOf({ format }: Ruleset, { chain, rule }: TriedRule): string {
 }
 
 function nameMasquerade(at: Machine, source: string, notes: WalkNotes): void {
-  if (source === at.address) notes.name(source, `machine ${at.name}`, 'the machines’ network');
-  else notes.name(source, `bridge on ${at.name}`, `CNI on ${at.name}, from ${podCidrOf(at)}`);
+  if (source === at.address) notes.name(source, { type: 'machine', name: at.name });
+  else notes.name(source, { type: 'bridge', node: at.name, range: podCidrOf(at) });
 }
 
 function noteChoice(ruleset: Ruleset, chosen: TriedRule, tried: readonly TriedRule[], notes: WalkNotes): void {

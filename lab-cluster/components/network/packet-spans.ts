@@ -4,6 +4,7 @@ import { sleep } from '../../base/sim/task.ts';
 import type { PacketHop, PacketWalk, PolicyDrop } from './packet-walk-types.ts';
 import { DNS_PORT } from './name-servers.ts';
 import { packetPassed, packetSent, type Passage } from './decisions.ts';
+import { changedWalk } from './worded-walk.ts';
 
 /** Time between two places, in ms. Simplified: it is constant and does not depend on the size of the data. */
 const INTERNET_MS = 12;
@@ -58,7 +59,7 @@ export function* sendRecorded(sim: Sim, cause: Context, walk: PacketWalk): Task<
     previous = span;
   }
   lane.trace.end(root, { ...packetSent({ outcome: walk.outcome, target: walk.target, end: walk.end }), detail: endsOf(walk) });
-  return { ...walk, span: root.span };
+  return changedWalk(walk, { span: root.span });
 }
 
 /** Takes as long as `sendRecorded`, but writes no spans, and never keeps the cluster from being idle. For steady traffic. */

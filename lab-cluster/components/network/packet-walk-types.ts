@@ -1,6 +1,7 @@
 // The way of a packet through the cluster. Plain data, because the worker sends it to the cluster view.
 import type { SpanId } from '../../base/sim/sim.ts';
 import type { Allowance, HopAct, WalkEnd } from './walk-words.ts';
+import type { AddressOwner } from './address-owner.ts';
 
 /** The rows of one KUBE-SVC chain, in the order in which the kernel tries them. */
 export interface ChainTable {
@@ -50,6 +51,8 @@ export interface PacketWalk {
   readonly verdict: string;
   readonly hops: readonly PacketHop[];
   readonly chain?: ChainTable;
+  readonly owners?: readonly (readonly [address: string, AddressOwner])[];
+  /** The words of `owners`, for the views. */
   readonly namedBy: readonly { readonly address: string; readonly what: string; readonly by: string }[];
   /** The original order, so that the same request can be sent again. */
   readonly sent?: PacketOrder;

@@ -38,6 +38,7 @@ import { machineLayout } from './machine-layout.ts';
 import { askedName } from './dns-lookup.ts';
 import { endingIn } from './walk-notes.ts';
 import { targetText } from './walk-words.ts';
+import { changedWalk, wordedWalk } from './worded-walk.ts';
 
 export interface PodNetworkOptions {
   /** A process of the pod's machine. */
@@ -127,7 +128,7 @@ export class PodNetwork implements Network {
     if (isShown && type !== 'AAAA') this.#noteQuery(cause, askedName(name, walk, reply?.ok ? reply.value : undefined));
     if (reply?.ok !== true) {
       if (delivery === undefined)
-        yield* sendRecorded(sim, cause, { ...walk, ...endingIn({ ...(walk.end ?? { type: 'lost' }), query: { name } }) });
+        yield* sendRecorded(sim, cause, changedWalk(walk, endingIn({ ...(walk.end ?? { type: 'lost' }), query: { name } })));
       const isRefused = walk.outcome === 'refused' || reply?.fault === 'refused';
       if (!isRefused && reply?.fault !== 'timeout') yield* sleep(sim, DNS_MS, cause.background);
       return { code: 'timeout', records: [] };
@@ -178,7 +179,8 @@ export class PodNetwork implements Network {
     const route = (): ReturnType<typeof routePacket> =>
       routePacket(this.#options.cluster(), { title, target, from, to: address, port, protocol: 'tcp' }, sim.rng);
     const watch = this.#watch(this.#hostOf(address), purpose);
-    const send = (way: PacketWalk): Task<PacketWalk> => (isSteady ? sendQuietly(sim, way) : sendRecorded(sim, cause, { ...way, lookup }));
+    const send = (way: PacketWalk): Task<PacketWalk> =>
+      isSteady ? sendQuietly(sim, way) : sendRecorded(sim, cause, changedWalk(way, { lookup }));
     if (!isClients) this.#options.causes?.asks(to);
     let { walk, delivery } = route();
     let sent = yield* send(walk);
@@ -230,24 +232,15 @@ export class PodNetwork implements Network {
 
   onUnresolved(host: Bytes, why: 'unknown' | 'try-again', purpose: Purpose): void {
     const { pod, onClientReply } = this.#options;
-    const { end, verdict } = endingIn({ type: why === 'unknown' ? 'unknownName' : 'noNameServer', name: host });
+    const end = { type: why === 'unknown' ? 'unknownName' : 'noNameServer', name: host } as const;
     const watch = this.#watch(host, purpose);
     const isClients = this.#originOf(purpose) === 'user';
     const span = isClients ? this.#cause.span : 0;
-    watch?.unresolved(why === 'unknown' ? 'unknown host' : 'DNS timed out', verdict, span);
+    watch?.unresolved(why === 'unknown' ? 'unknown host' : 'DNS timed out', end, span);
     const report = isClients ? onClientReply : this.#options.testObserver?.();
     if (report === undefined) return;
     const heading = { title: `Request to ${host} from pod ${pod}`, target: { kind: 'host', name: host } } as const;
-    report({
-      span: this.#cause.span,
-      ...heading,
-      lookup: this.#finishLookup(host),
-      outcome: 'unroutable',
-      end,
-      verdict,
-      hops: [],
-      namedBy: [],
-    });
+    report(wordedWalk({ span: this.#cause.span, ...heading, lookup: this.#finishLookup(host), outcome: 'unroutable', end, hops: [] }));
   }
 
   #watch(host: Bytes, purpose: Purpose): RequestWatch | undefined {

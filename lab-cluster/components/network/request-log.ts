@@ -3,6 +3,7 @@ import type { Micros, SpanId } from '../../base/sim/sim.ts';
 import type { ProxyChoice } from '../../unix/network.ts';
 import type { PacketWalk } from './packet-walk-types.ts';
 import type { PacketSender } from './walk-types.ts';
+import { verdictText, type WalkEnd } from './walk-words.ts';
 
 const MAX_REQUESTS = 65_536;
 
@@ -28,8 +29,8 @@ export interface LoggedRequest {
   /** The address and port to which the packet was sent in the end. */
   readonly endpoint: string;
   readonly outcome: PacketWalk['outcome'];
-  /** Why no connection was made, as a sentence. Empty if one was made. */
-  readonly verdict: string;
+  /** Why no connection was made. Undefined if one was made. */
+  readonly loss: WalkEnd | undefined;
   /** Undefined while the client waits. */
   result: RequestResult | undefined;
   /** Set if a proxy received it, and found a route. */
@@ -46,6 +47,11 @@ export interface RequestResult {
   readonly status: string;
   /** `refused`, `timed out`, `status 503`. Empty if it succeeded. */
   readonly failure: string;
+}
+
+/** Why no connection was made, as a sentence. Empty if one was made. */
+export function lossText(loss: WalkEnd | undefined): string {
+  return loss === undefined ? '' : verdictText(loss);
 }
 
 export class RequestLog {

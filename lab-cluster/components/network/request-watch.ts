@@ -7,6 +7,7 @@ import { podNetworkOf } from './cni.ts';
 import type { PacketWalk } from './packet-walk-types.ts';
 import type { LoggedRequest, RequestLog } from './request-log.ts';
 import type { ClusterNetwork } from './walk-types.ts';
+import type { WalkEnd } from './walk-words.ts';
 
 const MAX_CALLS = 12;
 /** Browsers ask for it by themselves, and most pages have none. */
@@ -22,7 +23,7 @@ export interface WatchedCall extends Pick<LoggedRequest, 'from' | 'origin'> {
   readonly isSteady?: boolean;
 }
 
-type Way = Pick<LoggedRequest, 'span' | 'address' | 'port' | 'pod' | 'endpoint' | 'outcome' | 'verdict'>;
+type Way = Pick<LoggedRequest, 'span' | 'address' | 'port' | 'pod' | 'endpoint' | 'outcome' | 'loss'>;
 
 export class RequestWatch implements CarriedRequest {
   readonly isSteady: boolean;
@@ -45,7 +46,7 @@ export class RequestWatch implements CarriedRequest {
 
   /** Logs an attempt to connect. It replaces an earlier attempt. */
   sent(walk: PacketWalk, { machines }: ClusterNetwork): void {
-    const { hops, span, outcome, verdict } = walk;
+    const { hops, span, outcome, end } = walk;
     if (this.isSteady && this.#call.service !== undefined) this.#steadyWalk = walk;
     const way = hops.filter(({ direction, place }) => direction === 'out' && place !== 'coredns');
     const [address = '', port = 0] = way[0]?.destination.split(':') ?? [];
@@ -53,13 +54,13 @@ export class RequestWatch implements CarriedRequest {
     const endpoint = last?.destination ?? '';
     const pod = outcome === 'answered' ? (last?.place.includes('/') === true ? last.place : '') : podAt(endpoint, machines);
     if (this.#request !== undefined) this.#request.isReplaced = true;
-    this.#begin({ span, address, port: Number(port), pod, endpoint, outcome, verdict: outcome === 'answered' ? '' : verdict });
+    this.#begin({ span, address, port: Number(port), pod, endpoint, outcome, loss: outcome === 'answered' ? undefined : end });
     this.end(address === '' ? 'unknown host' : FAILURES[outcome]);
   }
 
   /** Logs a request that ended before a packet was sent. */
-  unresolved(failure: string, verdict: string, span: number): void {
-    this.#begin({ span, address: '', port: 0, pod: '', endpoint: '', outcome: 'unroutable', verdict });
+  unresolved(failure: string, loss: WalkEnd, span: number): void {
+    this.#begin({ span, address: '', port: 0, pod: '', endpoint: '', outcome: 'unroutable', loss });
     this.end(failure);
   }
 
@@ -107,7 +108,7 @@ export class RequestWatch implements CarriedRequest {
     } satisfies ConnectionObserver;
   }
 
-  #begin({ span, address, port, pod, endpoint, outcome, verdict }: Way): void {
+  #begin({ span, address, port, pod, endpoint, outcome, loss }: Way): void {
     const { from, origin, host = '', asked = host, service = '', served } = this.#call;
     const request: LoggedRequest = {
       startUs: this.#clock.nowUs,
@@ -122,7 +123,7 @@ export class RequestWatch implements CarriedRequest {
       pod,
       endpoint,
       outcome,
-      verdict,
+      loss,
       result: undefined,
       choice: undefined,
       calls: undefined,

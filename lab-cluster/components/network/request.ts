@@ -11,6 +11,7 @@ import { INTERNET_CLIENT } from './walk.ts';
 import type { PacketRequest, PacketSender } from './walk-types.ts';
 import type { WalkEnd } from './walk-words.ts';
 import { endingIn } from './walk-notes.ts';
+import { wordedWalk } from './worded-walk.ts';
 
 export interface RequestOptions {
   /** One of the Service's ports. Default: its first port. */
@@ -91,6 +92,6 @@ function fromInternet(
 }
 
 function cannot(heading: Heading, end: WalkEnd): Planned {
-  const client = { address: INTERNET_CLIENT, what: 'the client, outside the cluster', by: 'its own network' };
-  return { ok: false, walk: { span: 0, ...heading, outcome: 'unroutable', ...endingIn(end), hops: [], namedBy: [client] } };
+  const owners = [[INTERNET_CLIENT, { type: 'client' }]] as const;
+  return { ok: false, walk: wordedWalk({ span: 0, ...heading, outcome: 'unroutable', ...endingIn(end), hops: [], owners }) };
 }

@@ -25,7 +25,7 @@ export function passRouter({ network, rng, notes }: Passing, router: Machine, pa
   const neighbour = learned[rng.below(Math.max(1, learned.length))];
   const next = network.machines.find(({ address }) => address === neighbour?.address);
   if (next !== undefined) {
-    notes.name(destination, 'address of a Service', 'MetalLB, from its pool');
+    notes.name(destination, { type: 'announced' });
     hop({ type: 'bgp', address: destination, count: learned.length, node: next.name }, 'MetalLB’s speaker');
     return next;
   }
@@ -41,7 +41,7 @@ export function passRouter({ network, rng, notes }: Passing, router: Machine, pa
     return undefined;
   }
   const isService = owner.address !== destination;
-  if (isService) notes.name(destination, 'address of a Service', 'MetalLB, from its pool');
+  if (isService) notes.name(destination, { type: 'announced' });
   hop({ type: 'arp', address: destination, node: owner.name, isService }, isService ? 'MetalLB’s speaker' : undefined);
   return owner;
 }

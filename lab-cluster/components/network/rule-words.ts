@@ -3,13 +3,14 @@ import { commentOf, type RulePurpose, type Verdict } from '../../base/sim/netfil
 import type { Packet, TriedRule } from '../../base/sim/netfilter-walk.ts';
 import type { HopAct } from './walk-words.ts';
 import { allowances } from './policy/policy-rules.ts';
+import { addressKind, type AddressOwner, assignerOf } from './address-owner.ts';
 
 export interface RuleWords {
   readonly act: HopAct;
   /** The component that assigned the address on which this rule depends. */
   readonly assignedBy: string;
   /** What the packet's destination address belongs to, if the rule says so. */
-  readonly named?: { readonly what: string; readonly by: string };
+  readonly owner?: AddressOwner;
   /** True when the rule chose one endpoint among several. */
   readonly isChoice: boolean;
 }
@@ -63,13 +64,11 @@ function markAct(chain: string): HopAct {
   return { type: 'marks', sender: 'node' };
 }
 
-function portal({ type: what, name }: RulePurpose): RuleWords {
-  const by = what === 'loadbalancer IP' ? 'cloud-controller-manager' : what === 'external IP' ? 'the Service’s author' : 'kube-apiserver';
-  const address = what === 'cluster IP' ? 'ClusterIP' : what;
+function portal(purpose: RulePurpose): RuleWords {
   return {
-    act: { type: 'portal', kind: address, service: name.text },
-    assignedBy: by,
-    named: { what: `${address} of Service ${name.service}`, by },
+    act: { type: 'portal', kind: addressKind(purpose), service: purpose.name.text },
+    assignedBy: assignerOf(purpose),
+    owner: { type: 'service', purpose },
     isChoice: false,
   };
 }

@@ -1,7 +1,9 @@
 // Collects the result of a packet walk: its hops, what the addresses belong to, the chain that chose an endpoint, and the outcome.
 import type { ChainTable, PacketHop, PacketWalk, DnsLookup } from './packet-walk-types.ts';
 import type { Packet } from '../../base/sim/netfilter-walk.ts';
-import { type HopAct, hopText, verdictText, type WalkEnd } from './walk-words.ts';
+import { type HopAct, hopText, type WalkEnd } from './walk-words.ts';
+import type { AddressOwner } from './address-owner.ts';
+import { wordedWalk } from './worded-walk.ts';
 
 export type Outcome = PacketWalk['outcome'];
 
@@ -14,7 +16,7 @@ export interface HopOptions {
 export class WalkNotes {
   lookup: DnsLookup | undefined;
   readonly #hops: PacketHop[] = [];
-  readonly #names = new Map<string, { readonly address: string; readonly what: string; readonly by: string }>();
+  readonly #owners = new Map<string, AddressOwner>();
   #chain: ChainTable | undefined;
   #end: { readonly outcome: Outcome; readonly end: WalkEnd } | undefined;
 
@@ -35,9 +37,9 @@ export class WalkNotes {
     this.#hops.push(withText({ place, node: '', title, act, ...ends, rule: '', assignedBy: '', direction: 'out' }));
   }
 
-  /** Records what an address belongs to and which component assigned it. The first record of an address counts. */
-  name(address: string, what: string, by: string): void {
-    if (!this.#names.has(address)) this.#names.set(address, { address, what, by });
+  /** Records what an address belongs to. The first record of an address counts. */
+  name(address: string, owner: AddressOwner): void {
+    if (!this.#owners.has(address)) this.#owners.set(address, owner);
   }
 
   /** Records the chain that chose an endpoint. The last record counts. */
@@ -52,7 +54,7 @@ export class WalkNotes {
 
   result({ title, target }: Pick<PacketWalk, 'title' | 'target'>): PacketWalk {
     const { outcome, end } = this.#end ?? { outcome: 'dropped', end: { type: 'lost' } };
-    return {
+    return wordedWalk({
       span: 0,
       title,
       target,
@@ -61,16 +63,15 @@ export class WalkNotes {
       lookup: this.lookup,
       hops: this.#hops,
       ...(this.#chain === undefined ? {} : { chain: this.#chain }),
-      namedBy: [...this.#names.values()],
-    };
+      owners: [...this.#owners],
+    });
   }
 }
 
-export function endingIn(end: WalkEnd): Pick<PacketWalk, 'end' | 'verdict' | 'policyDrop'> {
-  const verdict = verdictText(end);
-  if (end.type !== 'policy') return { end, verdict };
+export function endingIn(end: WalkEnd): Pick<PacketWalk, 'end' | 'policyDrop'> {
+  if (end.type !== 'policy') return { end };
   const { side, address, source, protocol, port } = end;
-  return { end, verdict, policyDrop: { side, podIP: side === 'ingress' ? address : source, protocol: protocol.toUpperCase(), port } };
+  return { end, policyDrop: { side, podIP: side === 'ingress' ? address : source, protocol: protocol.toUpperCase(), port } };
 }
 
 /** Enumerable, so that a copy for a view has the text. */

@@ -132,6 +132,16 @@ const ENDS = {
   lost: () => 'The packet was lost.',
 };
 
+const REPLIES = {
+  accepted: () => 'accepted the connection',
+  unaccepted: () => 'did not accept the connection',
+  closed: () => 'closed the connection without an answer',
+  answered: () => 'answered',
+  status: (at: { status: string }) => `answered ${at.status}`,
+  silent: (at: { seconds: number }) => `sent no answer: the client gave up after ${at.seconds} s`,
+};
+
+export type ReplyAct = Case<typeof REPLIES>;
 export type HopAct = Case<typeof HOPS>;
 export type Allowance = Extract<HopAct, { type: 'allowed' }>;
 
@@ -140,6 +150,10 @@ export type WalkEnd = Case<typeof ENDS> & { readonly query?: { readonly name: st
 
 export function hopText(act: HopAct): string {
   return HOPS[act.type](act as never);
+}
+
+export function replyText(act: ReplyAct): string {
+  return REPLIES[act.type](act as never);
 }
 
 export function verdictText({ query, ...end }: WalkEnd): string {

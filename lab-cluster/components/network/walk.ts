@@ -1,7 +1,7 @@
 // Follows a request from its sender to a pod, and the reply back, through the packet rules of each machine's kernel. It only reads
 // the machines and uses no Service objects.
 import { isIpv4 } from '../../base/text/ip.ts';
-import { addressOrigin, gatewayOf, podNetworkOf } from './cni.ts';
+import { podOwner, gatewayOf, podNetworkOf } from './cni.ts';
 import { hasService, siteAt } from './internet/sites.ts';
 import { type NodePassage, passNode } from './node-passage.ts';
 import { CLUSTER_DNS, DNS_PORT, nameServersOf } from './name-servers.ts';
@@ -80,7 +80,7 @@ class Walk {
 
   #fromInternet(packet: Packet): void {
     const { notes } = this;
-    notes.name(INTERNET_CLIENT, 'the client, outside the cluster', 'its own network');
+    notes.name(INTERNET_CLIENT, { type: 'client' });
     notes.hop('client', '', 'Client', { type: 'connects', address: packet.destination, port: packet.destinationPort }, packet);
     const balancers = loadBalancersOf(this.#network.machines);
     const balancer = balancers.find(({ ip }) => ip === packet.destination);
@@ -90,7 +90,7 @@ class Walk {
     if (router !== undefined && via === undefined) return this.#throughRouter(router, packet);
     const node = this.#machineAt(via ?? packet.destination);
     if (node !== undefined) {
-      notes.name(node.address, `machine ${node.name}`, 'the machines’ network');
+      notes.name(node.address, { type: 'machine', name: node.name });
       return this.#atNode(node, packet, undefined);
     }
     notes.end('unroutable', { type: 'privateAddress', address: packet.destination });
@@ -99,7 +99,7 @@ class Walk {
   #throughRouter(router: Machine, packet: Packet): void {
     const next = passRouter({ network: this.#network, rng: this.#rng, notes: this.notes }, router, packet);
     if (next === undefined) return;
-    this.notes.name(next.address, `machine ${next.name}`, 'the machines’ network');
+    this.notes.name(next.address, { type: 'machine', name: next.name });
     this.#isRouted = true;
     this.#atNode(next, packet, undefined);
   }
@@ -107,7 +107,7 @@ class Walk {
   #throughBalancer(balancer: LoadBalancer, packet: Packet): void {
     const { notes } = this;
     const assignedBy = 'cloud-controller-manager';
-    notes.name(balancer.ip, `load balancer ${balancer.name}`, assignedBy);
+    notes.name(balancer.ip, { type: 'balancer', name: balancer.name });
     const entry = balancer.ports.find(
       ({ port, protocol }) => port === packet.destinationPort && protocol.toLowerCase() === packet.protocol,
     );
@@ -137,8 +137,8 @@ class Walk {
       isLocal: balancer.healthCheckPort !== undefined,
     };
     notes.hop('load balancer', '', 'Load balancer', act, onward, { assignedBy });
-    notes.name(node, `machine ${machine.name}`, 'the machines’ network');
-    notes.name(`:${entry.nodePort}`, 'node port of the Service', 'kube-apiserver');
+    notes.name(node, { type: 'machine', name: machine.name });
+    notes.name(`:${entry.nodePort}`, { type: 'nodePort' });
     this.#atNode(machine, onward, undefined);
   }
 
@@ -161,7 +161,7 @@ class Walk {
     const { notes } = this;
     const home = this.#homeOf(pod);
     if (home === undefined) return notes.end('unroutable', { type: 'noSender', pod });
-    notes.name(home.address, `pod ${pod}`, addressOrigin(home.machine, home.address));
+    notes.name(home.address, podOwner(pod, home.machine, home.address));
     const destination = this.#lookUp({ kind: 'pod', pod }, start.destination, home.address);
     if (destination === undefined) return;
     const packet: Packet = { ...start, source: home.address, destination };
@@ -175,7 +175,7 @@ class Walk {
     const { node, pod } = from;
     const machine = this.#network.machines.find(({ name }) => name === node);
     if (machine === undefined) return notes.end('unroutable', { type: 'noMachine', node });
-    notes.name(machine.address, `machine ${node}`, 'the machines’ network');
+    notes.name(machine.address, { type: 'machine', name: node });
     const destination = this.#lookUp(from, start.destination, machine.address);
     if (destination === undefined) return;
     // Linux sends with the address of the interface: for pods on this node, that of the bridge.
@@ -260,7 +260,7 @@ class Walk {
       return notes.end('dropped', { type: 'siteClosed', site: site.name, protocol, port: destinationPort });
     const assignedBy = 'the simulated internet';
     this.delivery = { machine, packet };
-    notes.name(destination, site.name, assignedBy);
+    notes.name(destination, { type: 'site', name: site.name });
     notes.hop('internet', '', site.name, { type: 'answers', protocol, port: destinationPort }, packet, { assignedBy });
     notes.end('answered', { type: 'siteAnswered', site: site.name });
     this.#back(passage, site.name);
@@ -274,7 +274,7 @@ class Walk {
     const place = key ?? machine.name;
     const title = key === undefined ? `process on ${machine.name}` : podName(key);
     const assignedBy = key === undefined ? 'the machines’ network' : `CNI on ${machine.name}`;
-    if (key !== undefined) notes.name(packet.destination, `pod ${key}`, addressOrigin(machine, packet.destination));
+    if (key !== undefined) notes.name(packet.destination, podOwner(key, machine, packet.destination));
     const { destination: ip, destinationPort: port, protocol } = packet;
     const question = { ip, port, protocol, path: this.#request.path ?? '/', client: packet.source };
     if (port === DNS_PORT && nameServersOf(machine).has(ip) && this.#network.isOut?.('cluster DNS') === true)

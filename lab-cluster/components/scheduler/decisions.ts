@@ -27,15 +27,19 @@ function choiceReason(feasible: number, ties: number): string {
   return ties > 1 ? `picked at random from ${ties} equally good nodes` : `the best of ${feasible} nodes`;
 }
 
-export const podPlaced = decisionType<Attempt & { node: string; ties: number }>('scheduler.place', 'acted', (facts) => {
-  const { pod, node, feasible, ties } = facts;
-  return {
-    did: `put ${pod} on ${node}, ${choiceReason(feasible, ties)}`,
-    saw: sawNodes(facts),
-    decided: choiceMessage(node, feasible, ties),
-    wrote: `a Binding, which assigns ${pod} to ${node}`,
-  };
-});
+export const podPlaced = decisionType<Attempt & { node: string; nodeUid: string | undefined; ties: number }>(
+  'scheduler.place',
+  'acted',
+  (facts) => {
+    const { pod, node, feasible, ties } = facts;
+    return {
+      did: `put ${pod} on ${node}, ${choiceReason(feasible, ties)}`,
+      saw: sawNodes(facts),
+      decided: choiceMessage(node, feasible, ties),
+      wrote: `a Binding, which assigns ${pod} to ${node}`,
+    };
+  },
+);
 
 /** `message` is that of the event FailedScheduling. */
 export const foundNoNode = decisionType<Attempt & { message: string }>('scheduler.no-node', 'waits', (facts) => ({
@@ -47,6 +51,7 @@ export const foundNoNode = decisionType<Attempt & { message: string }>('schedule
 
 interface Preemption extends Attempt {
   readonly node: string;
+  readonly nodeUid: string | undefined;
   readonly priority: number;
   readonly priorityClass: string | undefined;
   /** The most important one is first. */

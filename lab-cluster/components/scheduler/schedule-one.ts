@@ -47,7 +47,7 @@ export function scheduleNext(state: SchedulerState): boolean {
   if (decision.chosen === '') {
     const preemption = findVictims(input, decision, profile);
     const message = fitMessage(decision, input, preemption);
-    sim.trace.end(span, { ...failureOf(pod, decision, message, preemption), uid, detail });
+    sim.trace.end(span, { ...failureOf(input, decision, message, preemption), uid, detail });
     markUnschedulable(state, queued, decision, preemption, message, span);
     if (input.devices !== undefined) sim.spawn(freeDevices(state, span, decision));
     return true;
@@ -55,7 +55,8 @@ export function scheduleNext(state: SchedulerState): boolean {
   const volumes = volumePlanOf(input, decision.chosen);
   cache.putPod(pod, decision.chosen);
   if (volumes !== undefined) reserveVolumes(state.claims, volumes, decision.chosen);
-  const { rule, facts } = podPlaced({ pod: name, node: decision.chosen, feasible, evaluated, ties: decision.ties });
+  const nodeUid = nodeNamed(input.snapshot, decision.chosen)?.node.metadata.uid;
+  const { rule, facts } = podPlaced({ pod: name, node: decision.chosen, nodeUid, feasible, evaluated, ties: decision.ties });
   sim.trace.end(span, { rule, facts, uid, detail, reads: readsOfRetry(input, decision.chosen) });
   sim.spawn(bind(state, queued, decision.chosen, { volumes, devices: input.devices && reserveDevices(state, decision) }, span));
   return true;
@@ -86,16 +87,26 @@ function readsOfRetry({ pod: { pod }, snapshot }: CycleInput, chosen: string): r
 }
 
 function failureOf(
-  { metadata, spec }: Pod,
+  { pod: asking, snapshot }: CycleInput,
   { feasible, evaluated }: Decision,
   message: string,
   preemption: Preemption | undefined,
 ): SpanEnd {
+  const { metadata, spec } = asking.pod;
   const attempt = { pod: metadata.name, feasible, evaluated, message };
   if (preemption?.type !== 'found') return foundNoNode(attempt);
   const { nodeName: node, violations } = preemption.candidate;
   const victims = preemption.candidate.victims.map(({ pod, priority }) => ({ ...namedObject(pod), priority }));
-  return podsPreempted({ ...attempt, node, priority: spec.priority ?? 0, priorityClass: spec.priorityClassName, victims, violations });
+  const nodeUid = nodeNamed(snapshot, node)?.node.metadata.uid;
+  return podsPreempted({
+    ...attempt,
+    node,
+    nodeUid,
+    priority: spec.priority ?? 0,
+    priorityClass: spec.priorityClassName,
+    victims,
+    violations,
+  });
 }
 
 /** How the pod gets its volumes on the chosen node. Undefined if all are bound. */

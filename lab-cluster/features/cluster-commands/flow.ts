@@ -8,9 +8,10 @@ import type { FlowArguments } from './arguments.ts';
 import { type Asking, call, type Printed } from './questions.ts';
 
 const NO_ACTION = 'nothing has been done in this cluster yet. Try it with: kubectl create deployment web --image=nginx';
+const PAUSED_READ = 'your latest read has no flow, because the cluster was paused';
 
 export function* flow({ choice, format, sequence }: FlowArguments, columns: number | undefined): Asking<Printed> {
-  const { actions, chosen, nowUs, isBusy } = yield* call(
+  const { actions, chosen, nowUs, isBusy, missesRead } = yield* call(
     'chooseFlow',
     choice === 'list' ? { isList: true } : choice === 'latest' ? {} : { root: choice },
   );
@@ -20,12 +21,19 @@ export function* flow({ choice, format, sequence }: FlowArguments, columns: numb
   }
   if (chosen === undefined)
     throw new Error(
-      choice === 'latest' ? NO_ACTION : `no action has the ID ${choice}, or it is too old. "kubelab flow list" shows the IDs`,
+      choice === 'latest'
+        ? missesRead
+          ? PAUSED_READ
+          : NO_ACTION
+        : `no action has the ID ${choice}, or it is too old. "kubelab flow list" shows the IDs`,
     );
   const file = sequence === undefined ? {} : { svg: { path: sequence, text: sequenceFile([chosen.flow]) } };
-  if (format === 'json') return { lines: jsonLines({ ...actionJson(chosen.action), steps: stepsJson(chosen.flow) }), exitCode: 0, ...file };
+  const notes = missesRead && choice === 'latest' ? [`This is an earlier action: ${PAUSED_READ}.`] : [];
+  if (format === 'json')
+    return { lines: jsonLines({ ...actionJson(chosen.action), note: notes[0], steps: stepsJson(chosen.flow) }), exitCode: 0, ...file };
   const change = chosen.action.kind === 'read' && choice === 'latest' ? actions.find(({ kind }) => kind === 'change') : undefined;
   const lines = [
+    ...notes,
     ...flowLines(chosen.flow, { columns, hasDetails: true }).map((line) => line.map(({ text }) => text).join('')),
     ...(isBusy && chosen.action.kind === 'change' ? ['The cluster is still working, so more steps may follow.'] : []),
     ...(change === undefined ? [] : [`For your latest change (${change.title}): kubelab flow ${change.root}`]),

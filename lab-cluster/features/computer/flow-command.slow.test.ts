@@ -7,6 +7,8 @@ import { flowProblems } from '../../testing/fixtures/flow-problems.ts';
 import { apply, FLOW_SCENARIOS, playScenario } from '../../testing/fixtures/flow-scenarios.ts';
 import { flowText, phraseText } from '../../testing/fixtures/flow-text.ts';
 import { ScriptRunner } from './script-runner.ts';
+import { withReadingCommand } from '../../api/shared/requests/reading-command.ts';
+import { ADMIN } from '../../cluster/inputs/kubectl-process.ts';
 
 function open() {
   const cluster = bootedCluster();
@@ -79,4 +81,33 @@ test.each([
     expect(flowText({ ...flow, title: '' })).toMatch(told);
   }
   expect(JSON.parse(new ScriptRunner(cluster).run('kubelab flow --format json').output)).toMatchObject({ id: root });
+});
+
+const LIST_PODS = { method: 'GET', path: '/api/v1/pods', user: ADMIN } as const;
+
+test('says that a read of a paused cluster has no flow', () => {
+  const { cluster, type } = open();
+  type('kubectl create configmap one');
+  cluster.readAs(withReadingCommand(LIST_PODS, 'kubectl get', 1));
+  expect(type('kubelab flow')).toMatch(/^This is an earlier action: .* paused\.\n.*create ConfigMap one/);
+  expect(type('kubectl create configmap two; kubelab flow')).not.toContain('paused');
+});
+
+test('names questions by what they ask', () => {
+  const { type } = open();
+  type('kubectl auth can-i get pods; kubectl create token default; sleep 60; kubectl top nodes; kubectl top pods');
+  expect(type('kubelab flow list')).toMatch(
+    /check a permission\n.*create a token for ServiceAccount default\n.*read the metrics of nodes\n.*read the metrics of pods\n$/,
+  );
+});
+
+test('the headers that mark a read change no hash', () => {
+  const [plain, marked] = [LIST_PODS, withReadingCommand(LIST_PODS, 'kubectl get', 1)].map((request) => {
+    const cluster = bootedCluster();
+    cluster.apply({ type: 'api', request });
+    cluster.runUntil(cluster.nowUs + 1_000_000);
+    return cluster;
+  });
+  expect([plain?.actions(1).length, marked?.actions(1).length]).toEqual([0, 1]);
+  expect(marked?.traceHash).toBe(plain?.traceHash);
 });

@@ -3,7 +3,7 @@ import type { Cluster } from '../../cluster/cluster-types.ts';
 import { packetAction } from '../../cluster/inputs/packet-action.ts';
 import { RequestEnds } from '../../cluster/observe/requests/request-ends.ts';
 import { upperFirst } from '../../base/text/phrases.ts';
-import type { LoggedRequest } from '../../components/network/request-log.ts';
+import { type LoggedRequest, lossText } from '../../components/network/request-log.ts';
 import { parseUrl } from '../../unix/http/url.ts';
 import { type Check, checksIn, type Miss } from '../course/check.ts';
 import { orderOf, type ReachCheck } from '../course/checks/reach.ts';
@@ -86,6 +86,6 @@ function pathOf({ request, last, service, server }: Sent, route: Stop | undefine
     reached: isServed ? stops.length + 1 : passed,
     result: upperFirst(result?.status || result?.failure || (outcome === 'answered' ? 'an answer' : outcome)),
     source: isServed ? 'from the pod' : result?.status ? `from ${proxy}` : '',
-    verdict: (last ?? request).verdict,
+    verdict: lossText((last ?? request).loss),
   };
 }

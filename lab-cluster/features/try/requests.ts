@@ -8,7 +8,7 @@ import type { Cluster } from '../../cluster/cluster-types.ts';
 import { sendOne } from '../../cluster/traffic/outside-sender.ts';
 import { planTraffic, type TrafficPlan } from '../../cluster/traffic/traffic-plan.ts';
 import { objectsBehind, runsStandIn } from '../../cluster/view/why/uncertainty.ts';
-import type { LoggedRequest } from '../../components/network/request-log.ts';
+import { type LoggedRequest, lossText } from '../../components/network/request-log.ts';
 import { steadyUrlText } from '../../unix/http/steady-request.ts';
 import type { Answer } from './run-causes.ts';
 import { linesOfField, nameKey, objectNameOf, type Trial } from './trial.ts';
@@ -101,7 +101,7 @@ function failedRequest(trial: Trial, { key, object }: Answer, what: string, sent
   let last = sent;
   while (last?.calls?.length) last = last.calls.at(-1);
   const why = trial.cluster.why(key);
-  const reason = why?.because || last?.verdict.replace(/\.$/, '') || '';
+  const reason = why?.because || lossText(last?.loss).replace(/\.$/, '');
   const isMistake = why !== undefined && failedResult(object, why, trial.cluster.parts.application.at()) === 'broken';
   return {
     type: isMistake ? 'mistake' : 'limit',

@@ -1,7 +1,7 @@
 // Tells one logged request as numbered legs: from its client, through a proxy, to the pod and the Services that this pod called for it.
 import type { FollowedRequest, Leg } from '../../../clients/drawing/diagram-types.ts';
 import type { PacketWalk } from '../../../components/network/packet-walk-types.ts';
-import type { LoggedRequest } from '../../../components/network/request-log.ts';
+import { type LoggedRequest, lossText } from '../../../components/network/request-log.ts';
 import type { RequestEnds } from './request-ends.ts';
 import type { RequestLines } from './request-lines.ts';
 
@@ -56,14 +56,14 @@ function forwardedOf({ choice, calls }: LoggedRequest): LoggedRequest | undefine
 }
 
 function directLegs(request: LoggedRequest, walk: PacketWalk, { lines }: RequestSources): readonly Leg[] {
-  const { address, port, pod, endpoint, verdict, outcome } = request;
+  const { address, port, pod, endpoint, loss, outcome } = request;
   const { toService, toPod } = lines.of(request);
   const client = clientOf(request);
   if (address === '')
-    return [{ lines: toService, text: request.host === '' ? verdict : `${client} looks up \`${request.host}\`. ${endOf(request)}` }];
+    return [{ lines: toService, text: request.host === '' ? lossText(loss) : `${client} looks up \`${request.host}\`. ${endOf(request)}` }];
   const name = request.asked === address ? '' : request.asked;
   const connects = `${client} ${name === '' ? '' : `looks up \`${name}\` and `}connects to ${address}:${port}.`;
-  const end = outcome === 'answered' ? `${pod === '' ? 'The server' : 'The pod'} ${answerOf(request, walk)}.` : verdict;
+  const end = outcome === 'answered' ? `${pod === '' ? 'The server' : 'The pod'} ${answerOf(request, walk)}.` : lossText(loss);
   if (pod === '') return [{ lines: toService, text: `${connects} ${end}` }];
   if (endpoint === `${address}:${port}`) return [{ lines: [...toService, ...toPod], pod: `pods/${pod}`, text: `${connects} ${end}` }];
   return [
@@ -96,7 +96,7 @@ function proxiedLegs(request: LoggedRequest, walk: PacketWalk, { ends, lines }: 
     return [first, second, { lines: toBackend, text: `It finds no endpoint of Service ${nameOf(service)}. ${answers}` }];
   const attempts = calls.filter(({ isReplaced }) => !isReplaced).length;
   const picks = `${attempts > 1 ? `In attempt ${attempts}, it` : 'It'} picks an endpoint of Service ${nameOf(service)}: ${last.address}:${last.port}.`;
-  const reached = last.outcome === 'answered' ? `The pod ${answerOf(last)}.` : last.verdict;
+  const reached = last.outcome === 'answered' ? `The pod ${answerOf(last)}.` : lossText(last.loss);
   const text = `${picks} ${reached}${last.result?.status === '' && request.result !== undefined ? ` ${answers}` : ''}`;
   return [first, second, { lines: toBackend, ...(last.pod !== '' && { pod: `pods/${last.pod}` }), text }];
 }
@@ -117,15 +117,15 @@ function laterLeg(call: LoggedRequest, { ends, lines }: RequestSources): Leg {
 }
 
 /** Why a program's call made no connection. It leaves out a name that did not resolve, which may be secret. */
-export function endOf({ address, verdict, result }: LoggedRequest): string {
-  if (address !== '') return verdict;
+export function endOf({ address, loss, result }: LoggedRequest): string {
+  if (address !== '') return lossText(loss);
   return result?.failure === 'unknown host' ? 'The host name does not resolve.' : 'No DNS server answered.';
 }
 
 /** The first sentence of the summary: where the request went. */
 function wayText(request: LoggedRequest, { chain }: PacketWalk, { ends }: RequestSources): string {
-  const { choice, pod, outcome, verdict } = request;
-  if (outcome !== 'answered') return verdict;
+  const { choice, pod, outcome, loss } = request;
+  if (outcome !== 'answered') return lossText(loss);
   if (choice === undefined) {
     const service = chain?.service ?? ends.serviceOf(request);
     if (pod === '') return 'The request reached its server.';

@@ -19,7 +19,7 @@ test.each(Object.entries(FLOW_SCENARIOS))('tells the scenario %s', async (name, 
   const { cluster, root, walk } = playScenario(scenario);
   const flow = (walk && completeWalk(cluster, walk).flow) ?? flowOf(cluster, root, { everyMessage: true });
   expect.soft([...flowProblems(cluster, flow), ...flowUntruths(cluster, flow)]).toEqual([]);
-  expect.soft(flow.kind === 'packet' || flow.steps.at(-1)?.isVerdict).toBe(true);
+  expect.soft(flow.steps.at(-1)?.isVerdict).toBe(true);
   expect.soft(flow.steps.length).toBeLessThanOrEqual(15);
   expect(flowOf(cluster, flow.root).steps).toEqual(flow.steps);
   await expect(flowText(flow)).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata', `${name}.txt`));

@@ -20,8 +20,8 @@ export function* attachVolume(tools: DriverTools, ctx: Context, name: string): T
   if (attachment.status.attached) return done(nothingToDo);
   const { nodeName, source } = attachment.spec;
   const volume = yield* client.get(ctx, persistentVolumes, undefined, source.persistentVolumeName ?? '');
-  const report = diskAttached({ volume: source.persistentVolumeName ?? '', node: nodeName });
   if (!volume.ok) return yield* fail(tools, ctx, attachment, volume.status.message ?? '');
+  const report = diskAttached({ volume: volume.value.metadata.name, volumeUid: volume.value.metadata.uid, node: nodeName });
   const marked = yield* addFinalizer(client, ctx, volumeAttachments, attachment, FINALIZER);
   if (!marked.ok) return retry(marked.status, attempted(report));
   const kept = yield* addFinalizer(client, ctx, persistentVolumes, volume.value, FINALIZER);
@@ -53,8 +53,9 @@ function* detach(tools: DriverTools, ctx: Context, attachment: VolumeAttachment)
   const { name, finalizers = [] } = attachment.metadata;
   if (!finalizers.includes(FINALIZER)) return done(nothingToDo);
   const { nodeName, source } = attachment.spec;
-  const handle = informers.informer(persistentVolumes).get(source.persistentVolumeName ?? '')?.spec.csi?.volumeHandle;
-  const report = diskDetached({ volume: source.persistentVolumeName ?? '', node: nodeName });
+  const volume = informers.informer(persistentVolumes).get(source.persistentVolumeName ?? '');
+  const handle = volume?.spec.csi?.volumeHandle;
+  const report = diskDetached({ volume: source.persistentVolumeName ?? '', volumeUid: volume?.metadata.uid, node: nodeName });
   const answer = yield* tools.ask(ctx, { do: 'detach-disk', name: handle ?? source.persistentVolumeName ?? '', machine: nodeName });
   if (!answer.ok) return retry(answer.message, attempted(report));
   const written = yield* client.patch(ctx, volumeAttachments, undefined, name, { status: { attached: false } }, 'merge', 'status');

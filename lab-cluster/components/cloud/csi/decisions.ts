@@ -12,7 +12,14 @@ export const populatorAwaited = decisionType('csi.populator', 'waits', () => ({
   decided: 'leave it to the program that knows its data source',
 }))();
 
-export const diskAttached = decisionType<{ volume: string; node: string }>('csi.attach', 'acted', ({ volume, node }) => ({
+/** The attacher reads no Node, so it knows only the name in the VolumeAttachment. */
+interface Attachment {
+  readonly volume: string;
+  readonly volumeUid: string | undefined;
+  readonly node: string;
+}
+
+export const diskAttached = decisionType<Attachment>('csi.attach', 'acted', ({ volume, node }) => ({
   did: `attached disk ${volume} to ${node}`,
   saw: `node ${node} needs volume ${volume}`,
   decided: 'attach its disk',
@@ -20,7 +27,7 @@ export const diskAttached = decisionType<{ volume: string; node: string }>('csi.
   wrote: 'status of the VolumeAttachment',
 }));
 
-export const diskDetached = decisionType<{ volume: string; node: string }>('csi.detach', 'acted', ({ volume, node }) => ({
+export const diskDetached = decisionType<Attachment>('csi.detach', 'acted', ({ volume, node }) => ({
   did: `detached disk ${volume} from ${node}`,
   saw: `node ${node} no longer needs volume ${volume}`,
   decided: 'detach its disk',
@@ -28,7 +35,7 @@ export const diskDetached = decisionType<{ volume: string; node: string }>('csi.
   note: 'The data stays on the disk.',
 }));
 
-export const diskModified = decisionType<{ key: string; volume: string; wanted: string }>(
+export const diskModified = decisionType<{ key: string; volume: string; volumeUid: string; wanted: string }>(
   'csi.modify',
   'acted',
   ({ key, volume, wanted }) => ({
@@ -39,7 +46,7 @@ export const diskModified = decisionType<{ key: string; volume: string; wanted: 
   }),
 );
 
-export const diskCreated = decisionType<{ claim: string; volume: string; gib: number; storageClass: NamedObject }>(
+export const diskCreated = decisionType<{ claim: string; volume: string; volumeUid?: string; gib: number; storageClass: NamedObject }>(
   'csi.create',
   'acted',
   ({ claim, volume, gib, storageClass }) => ({

@@ -21,8 +21,9 @@ export function* modifyVolume(tools: DriverTools, ctx: Context, key: string): Ta
   if (claim?.status.phase !== 'Bound' || wanted === '' || claim.status.currentVolumeAttributesClassName === wanted)
     return done(nothingToDo);
   const name = claim.spec.volumeName ?? '';
-  if (informers.informer(persistentVolumes).get(name)?.spec.csi?.driver !== DRIVER) return done(otherDriver);
-  const report = diskModified({ key, volume: name, wanted });
+  const bound = informers.informer(persistentVolumes).get(name);
+  if (bound?.spec.csi?.driver !== DRIVER) return done(otherDriver);
+  const report = diskModified({ key, volume: name, volumeUid: bound.metadata.uid, wanted });
   const known = yield* client.get(ctx, volumeAttributesClasses, undefined, wanted);
   if (!known.ok) {
     if (known.status.reason === 'NotFound') recorder.event(ctx, claim, 'Warning', 'VolumeModifyFailed', `VAC ${wanted} does not exist.`);

@@ -34,12 +34,8 @@ export function* provisionVolume(tools: DriverTools, ctx: Context, key: string):
   if (claim === undefined || storageClass === undefined || !isWanted(claim, storageClass)) return done(nothingToDo);
   const name = `pvc-${claim.metadata.uid}`;
   if (informers.informer(persistentVolumes).get(name) !== undefined) return done(nothingToDo);
-  const report = diskCreated({
-    claim: claim.metadata.name,
-    volume: name,
-    gib: sizeOf(claim) / 2 ** 30,
-    storageClass: namedObject(storageClass),
-  });
+  const disk = { claim: claim.metadata.name, volume: name, gib: sizeOf(claim) / 2 ** 30, storageClass: namedObject(storageClass) };
+  const report = diskCreated(disk);
   recorder.event(ctx, claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim ${JSON.stringify(key)}`);
   const zone = yield* zoneFor(tools, ctx, claim);
   if (zone === undefined) {
@@ -61,7 +57,7 @@ export function* provisionVolume(tools: DriverTools, ctx: Context, key: string):
   const created = yield* client.create(ctx, persistentVolumes, volumeFor(claim, storageClass, zone));
   if (!created.ok && created.status.reason !== 'AlreadyExists') return retry(created.status, attempted(report));
   recorder.event(ctx, claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
-  return done(report);
+  return done(created.ok ? diskCreated({ ...disk, volumeUid: created.value.metadata.uid }) : report);
 }
 
 /** Returns why there is no disk. */

@@ -35,12 +35,20 @@ export type Obstacle = Taint | 'nodeName' | 'nodeSelector' | 'nodeAffinity';
 export type DaemonAct =
   | OwnerChange
   /** `node`, `hash` and `obstacle` are those of the first pod. */
-  | { readonly type: 'create'; readonly pods: PodBatch; readonly nodes: number; readonly node: string; readonly isSurge: boolean }
+  | {
+      readonly type: 'create';
+      readonly pods: PodBatch;
+      readonly nodes: number;
+      readonly node: string;
+      readonly nodeUid: string | undefined;
+      readonly isSurge: boolean;
+    }
   | {
       readonly type: 'delete';
       readonly pods: PodBatch;
       readonly reasons: readonly RemovalReason[];
       readonly node: string;
+      readonly nodeUid: string | undefined;
       readonly hash: string | undefined;
       readonly obstacle: Obstacle | undefined;
     }
@@ -50,6 +58,7 @@ export type DaemonAct =
 
 export interface ExcludedNode {
   readonly node: string;
+  readonly nodeUid: string | undefined;
   readonly obstacle: Obstacle;
   readonly keepsPod: boolean;
 }

@@ -17,6 +17,7 @@ import { inParallel } from '../shared/parallel.ts';
 import { createSlowly, deletePod, podFrom } from '../shared/pod-writes.ts';
 import { batchOf } from '../shared/workload-decisions.ts';
 import type { DaemonAct, RemovalReason } from './daemonset-decisions.ts';
+import { nodes as nodeKind } from '../../../api/core/node/kind.ts';
 
 export interface DaemonSetMemory {
   readonly expectations: Expectations;
@@ -103,7 +104,14 @@ export function* applyChanges(pass: DaemonSetPass, hash: string, changes: Change
   for (let pod = 0; pod < missed; pod++) expectations.creationObserved(key);
   const [node] = nodes;
   if (node !== undefined)
-    pass.acts.push({ type: 'create', pods: batchOf(nodes.length, created), nodes: changes.nodes.length, node, isSurge: changes.isSurge });
+    pass.acts.push({
+      type: 'create',
+      pods: batchOf(nodes.length, created),
+      nodes: changes.nodes.length,
+      node,
+      nodeUid: nodeUidOf(pass, node),
+      isSurge: changes.isSurge,
+    });
   const undeleted = yield* remove(pass, key, removals);
   pass.found = undefined;
   return problem ?? undeleted;
@@ -133,9 +141,14 @@ function* remove(pass: DaemonSetPass, key: string, removals: readonly Removal[])
       pods: batchOf(removals.length, deleted),
       reasons: [...new Set(removals.map(({ why }) => why))],
       node,
+      nodeUid: nodeUidOf(pass, node),
       hash: first.pod.metadata.labels?.[REVISION_HASH_LABEL],
       obstacle: pass.nodes.get(node)?.obstacle,
     });
   }
   return problem;
+}
+
+export function nodeUidOf({ tools }: DaemonSetPass, name: string): string | undefined {
+  return tools.informer(nodeKind).get(name)?.metadata.uid;
 }

@@ -17,7 +17,7 @@ import { done, type Outcome, type PassReport, requeueAfter, retry } from '../../
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { BackOff } from '../../client/back-off.ts';
 import { nodeFitOf, REVISION_HASH_LABEL } from './daemonset-nodes.ts';
-import type { DaemonSetMemory, DaemonSetPass } from './daemonset-pass.ts';
+import type { DaemonSetMemory, DaemonSetPass, nodeUidOf } from './daemonset-pass.ts';
 import { placePods } from './daemonset-placement.ts';
 import { deleteOldRevisions, findRevisions } from './daemonset-revisions.ts';
 import { maxSurge, maxUnavailable, rollForward } from './daemonset-rollout.ts';
@@ -95,12 +95,14 @@ function* update(pass: DaemonSetPass, key: string, hash: string, old: readonly C
   return yield* deleteOldRevisions(pass, old);
 }
 
-function reportOf({ set, acts, found, nodes: fits }: DaemonSetPass, isSettled = true): PassReport {
+function reportOf(pass: DaemonSetPass, isSettled = true): PassReport {
+  const { set, acts, found, nodes: fits } = pass;
   const excluded: ExcludedNode[] = [];
   let suitable = 0;
   for (const [node, { obstacle, keeps }] of fits) {
     if (obstacle === undefined) suitable++;
-    else if (excluded.length < MAX_NAMED) excluded.push({ node, obstacle, keepsPod: keeps && found?.has(node) === true });
+    else if (excluded.length < MAX_NAMED)
+      excluded.push({ node, nodeUid: nodeUidOf(pass, node), obstacle, keepsPod: keeps && found?.has(node) === true });
   }
   return daemonSetSynced({
     nodes: fits.size,

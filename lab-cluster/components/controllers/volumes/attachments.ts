@@ -19,6 +19,7 @@ import { BY_CLAIM } from './claim-use.ts';
 import type { Tools } from '../define-controller.ts';
 import { nothingToDo } from '../../client/routine-decisions.ts';
 import { type AttachmentChange, attachmentsSynced } from './decisions.ts';
+import type { NamedObject } from '../../client/pass-decisions.ts';
 
 export interface AttachMemory {
   /** The last problem that was reported for a volume and node, because each is reported once. */
@@ -70,7 +71,7 @@ export function* syncAttachments(tools: AttachTools, ctx: Context, name: string)
     tools.memory.reported.delete(key);
     const problem = yield* detach(tools, ctx, attachment);
     if (problem !== undefined) return retry(problem);
-    changes.push({ type: 'detach', node: nodeName });
+    changes.push({ type: 'detach', node: namedNode(tools, nodeName) });
   }
   if (volume !== undefined) {
     for (const [nodeName, here] of users) {
@@ -78,12 +79,12 @@ export function* syncAttachments(tools: AttachTools, ctx: Context, name: string)
       const other = attachments[0];
       if (other !== undefined && !canBeShared(volume)) {
         reportSecondNode(tools, ctx, volume, nodeName, here, users);
-        changes.push({ type: 'blocked', node: nodeName, holder: other.spec.nodeName });
+        changes.push({ type: 'blocked', node: namedNode(tools, nodeName), holder: namedNode(tools, other.spec.nodeName) });
         continue;
       }
       const problem = yield* attach(tools, ctx, volume, nodeName);
       if (problem !== undefined) return retry(problem);
-      changes.push({ type: 'attach', node: nodeName });
+      changes.push({ type: 'attach', node: namedNode(tools, nodeName) });
     }
   }
   const report = attachmentsSynced({ volume: name, needing: users.size, having: attachments.length, changes });
@@ -205,4 +206,9 @@ function reportSecondNode(
   memory.reported.set(key, 'second node');
   for (const pod of here)
     recorder.event(ctx, pod, 'Warning', 'FailedAttachVolume', `Multi-Attach error for volume ${JSON.stringify(name)} ${why}`);
+}
+
+/** A node that is gone has no UID. */
+function namedNode(tools: AttachTools, name: string): NamedObject {
+  return { name, uid: tools.informer(nodes).get(name)?.metadata.uid ?? '' };
 }

@@ -156,7 +156,12 @@ export const defaultClassGiven = decisionType<{ claim: string; storageClass: Nam
   }),
 );
 
-export const bindingKept = decisionType<{ claim: string; volume: string }>('claim.keep', 'unchanged', ({ claim, volume }) => ({
-  saw: `claim ${claim} has volume ${volume}`,
-  decided: 'keep them bound',
-}));
+/** `partnerUid` is that of the one which is not the span's object. */
+export const bindingKept = decisionType<{ claim: string; volume: string; partnerUid: string }>(
+  'claim.keep',
+  'unchanged',
+  ({ claim, volume }) => ({
+    saw: `claim ${claim} has volume ${volume}`,
+    decided: 'keep them bound',
+  }),
+);

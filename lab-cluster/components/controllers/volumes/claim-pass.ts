@@ -137,7 +137,7 @@ function* syncBoundClaim(tools: BinderTools, ctx: Context, claim: PersistentVolu
   const { claimRef } = volume.spec;
   if (claimRef !== undefined && claimRef.uid !== claim.metadata.uid)
     return yield* lose(tools, ctx, claim, 'ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly');
-  const report = bindingKept({ claim: claim.metadata.name, volume: volumeName });
+  const report = bindingKept({ claim: claim.metadata.name, volume: volumeName, partnerUid: volume.metadata.uid });
   return { report, written: yield* bind(tools, ctx, volume, claim) };
 }
 

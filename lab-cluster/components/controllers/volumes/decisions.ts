@@ -6,8 +6,8 @@ import { decisionType, type NamedObject } from '../../client/pass-decisions.ts';
 export const volumeUnchecked = decisionType('volume.unchecked', 'waits', () => ({ decided: 'check its finalizer and its claim' }))();
 
 export type AttachmentChange =
-  | { readonly type: 'attach' | 'detach'; readonly node: string }
-  | { readonly type: 'blocked'; readonly node: string; readonly holder: string };
+  | { readonly type: 'attach' | 'detach'; readonly node: NamedObject }
+  | { readonly type: 'blocked'; readonly node: NamedObject; readonly holder: NamedObject };
 
 const CHANGES: Readonly<Record<AttachmentChange['type'], (volume: string, node: string) => string>> = {
   attach: (volume, node) => `asked to attach volume ${volume} to ${node}`,
@@ -23,12 +23,12 @@ export const attachmentsSynced = defineDecision<{ volume: string; needing: numbe
     const saw = `${needing} ${needing === 1 ? 'node needs' : 'nodes need'} volume ${volume}, ${having} ${having === 1 ? 'has' : 'have'} it`;
     const made = changes.filter(({ type }) => type !== 'blocked');
     if (made.length > 0)
-      return { did: listed(made.map(({ type, node }) => CHANGES[type](volume, node))), saw, decided: `${made[0]?.type} it` };
+      return { did: listed(made.map(({ type, node }) => CHANGES[type](volume, node.name))), saw, decided: `${made[0]?.type} it` };
     const [first] = changes;
     if (first?.type !== 'blocked') return { saw, decided: 'change nothing' };
     return {
-      did: CHANGES.blocked(volume, first.node),
-      because: `${first.holder} still has it`,
+      did: CHANGES.blocked(volume, first.node.name),
+      because: `${first.holder.name} still has it`,
       saw,
       decided: 'wait',
       note: 'A ReadWriteOnce volume attaches to one node at a time.',
@@ -36,14 +36,14 @@ export const attachmentsSynced = defineDecision<{ volume: string; needing: numbe
   },
 });
 
-export const ephemeralClaimsCreated = decisionType<{ pod: string; claims: readonly string[] }>(
+export const ephemeralClaimsCreated = decisionType<{ pod: string; claims: readonly NamedObject[] }>(
   'ephemeral.create',
   'acted',
   ({ pod, claims }) => ({
-    did: `created claim ${claims.join(', ')} for pod ${pod}`,
+    did: `created claim ${claims.map(({ name }) => name).join(', ')} for pod ${pod}`,
     saw: `pod ${pod} has ephemeral volumes`,
     decided: 'create their claims',
-    wrote: claims.join(', '),
+    wrote: claims.map(({ name }) => name).join(', '),
     note: 'The pod owns such a claim, so both are deleted together.',
   }),
 );

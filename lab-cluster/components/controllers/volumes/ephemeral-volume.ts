@@ -11,6 +11,7 @@ import { controllerReference } from '../shared/adoption.ts';
 import { defineController, watchFor } from '../define-controller.ts';
 import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
 import { ephemeralClaimsCreated } from './decisions.ts';
+import { type NamedObject, namedObject } from '../../client/pass-decisions.ts';
 
 /** In a real cluster, the scheduler has looked at the pod before its claim exists, and reports that. */
 const REACTION_MS = 10;
@@ -44,7 +45,7 @@ export const ephemeralVolumeController = defineController({
     const pod = tools.informer(pods).get(key);
     if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return done(objectGone({ kind: 'pod', key }));
     const { name: podName, namespace = '', uid } = pod.metadata;
-    const claims: string[] = [];
+    const claims: NamedObject[] = [];
     for (const volume of pod.spec.volumes ?? []) {
       const template = (volume['ephemeral'] as { readonly volumeClaimTemplate?: Template } | undefined)?.volumeClaimTemplate;
       if (template === undefined) continue;
@@ -74,7 +75,7 @@ export const ephemeralVolumeController = defineController({
         );
         return retry(created.status);
       }
-      claims.push(name);
+      claims.push(created.ok ? namedObject(created.value) : { name, uid: '' });
     }
     return done(claims.length === 0 ? nothingToDo : ephemeralClaimsCreated({ pod: podName, claims }));
   },

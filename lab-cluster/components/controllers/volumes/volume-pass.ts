@@ -55,7 +55,7 @@ function* syncPhase(tools: BinderTools, ctx: Context, volume: PersistentVolume):
   if (claim.value === undefined) return yield* release(tools, ctx, volume, { isGone: true });
   if (!claim.value.spec.volumeName) return finishBinding(tools, ctx, volume, claim.value);
   if (claim.value.spec.volumeName === name) {
-    const report = bindingKept({ claim: claim.value.metadata.name, volume: name });
+    const report = bindingKept({ claim: claim.value.metadata.name, volume: name, partnerUid: claim.value.metadata.uid });
     return { report, written: yield* setVolumePhase(tools, ctx, volume, 'Bound') };
   }
   const isProvisioned = volume.metadata.annotations?.[PROVISIONED_BY] !== undefined;

@@ -8,6 +8,7 @@ import { presentRelease } from '../../../cluster/observe/versions.ts';
 import type { SavedState } from '../../../cluster/saved/saved-state.ts';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
 import { WatchedRun } from '../../../testing/soak/watched-run.ts';
+import { lossText } from '../../network/request-log.ts';
 
 const KUBELETS = 'kubectl get nodes -o jsonpath={..kubeletVersion}';
 const INSTALL = 'apt-get install -y --allow-change-held-packages --allow-downgrades';
@@ -82,7 +83,7 @@ test('a cluster goes through all minors under traffic, is saved half-way, and lo
   const send = (): string => shell.run('kubelab traffic start service/web --rate 2');
   const stop = (): void => {
     shell.run('kubelab traffic stop; sleep 3');
-    for (const { result, verdict } of shell.cluster.parts.packets.requests.after(0)) failures.push(result?.failure ?? verdict);
+    for (const { result, loss } of shell.cluster.parts.packets.requests.after(0)) failures.push(result?.failure ?? lossText(loss));
   };
   send();
   for (const { minor } of RELEASES.slice(1)) {

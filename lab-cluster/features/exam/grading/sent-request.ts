@@ -2,7 +2,7 @@
 import { keyOf } from '../../../api/shared/object/object.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { RequestEnds, ROUTE_PLURALS } from '../../../cluster/observe/requests/request-ends.ts';
-import type { LoggedRequest } from '../../../components/network/request-log.ts';
+import { type LoggedRequest, lossText } from '../../../components/network/request-log.ts';
 import { valueAt } from '../../../clients/kubectl/values.ts';
 import { parseUrl } from '../../../unix/http/url.ts';
 import { nearestTo, rulesOf } from './route-rules.ts';
@@ -23,16 +23,21 @@ export function failureSince(
 ): { readonly end?: string; readonly suspect?: string | undefined } {
   const [request, { store }] = [requestSince(cluster, startUs), cluster.parts];
   if (request === undefined || request.result?.failure === '') return {};
-  const { choice, verdict, calls } = request;
+  const { choice, loss, calls } = request;
+  const verdict = lossText(loss);
   if (choice === undefined) {
     const service = new RequestEnds(store, undefined).serviceOf(request);
     const spec = service && valueAt(cluster.objectAt(`services/${service}`), ['spec']);
     const isExternal = request.address !== valueAt(spec, ['clusterIP']);
-    const isLocal = isExternal && verdict.includes('no local endpoints') && valueAt(spec, ['externalTrafficPolicy']) === 'Local';
+    const isLocal =
+      isExternal &&
+      loss?.type === 'rule' &&
+      loss.purpose?.type === 'no local endpoints' &&
+      valueAt(spec, ['externalTrafficPolicy']) === 'Local';
     return { end: isLocal ? `${verdict} ${LOCAL_POLICY}` : verdict, suspect: service && `services/${service}` };
   }
   if (choice.route !== undefined)
-    return { end: calls?.at(-1)?.verdict ?? '', suspect: `${ROUTE_PLURALS[choice.route.kind]}/${choice.route.key}` };
+    return { end: lossText(calls?.at(-1)?.loss), suspect: `${ROUTE_PLURALS[choice.route.kind]}/${choice.route.key}` };
   // A route that no Gateway has accepted has no rules in the proxy. Of several routes, any one could be meant.
   const routes = store.catalog.kindOfCollection(ROUTE_PLURALS.HTTPRoute) === undefined ? [] : store.listAt(ROUTE_PLURALS.HTTPRoute);
   const [only] = routes.length === 1 ? routes : [];

@@ -60,6 +60,31 @@ testActions({
   },
   'names a port that the Service lacks': { setup: WEB + CLIENT, action: get('web:8080'), says: ['Service web has no port 8080, only 80'] },
   'follows the request of a test pod': { setup: WEB, action: `${TEST_POD} wget -qO- web`, says: ['resolved web', 'Pod test got 200 OK'] },
+  'follows the request of a test pod with a shell, and ends with the verdict': {
+    setup: WEB,
+    action: `${TEST_POD} sh -c 'echo start; wget -qO- web | head -4'`,
+    says: ['Pod test got 200 OK', 'The request was answered. Service web selects 3 ready pods.'],
+  },
+  'names the rule of a new Ingress': {
+    setup: WEB,
+    action: "kubectl create ingress web --rule='shop.example/app*=web:80'",
+    says: ['Ingress web asks to send shop.example/app to Service web:80.'],
+  },
+  'names the rule of a new HTTPRoute': {
+    setup: `kubectl apply -f gateway-api/; ${WEB}`,
+    action: apply(
+      'apiVersion: gateway.networking.k8s.io/v1\nkind: HTTPRoute\nmetadata: {name: shop}\nspec: {parentRefs: [{name: gw}], hostnames: [shop.example], rules: [{backendRefs: [{name: web, port: 80}]}]}',
+    ),
+    says: ['HTTPRoute shop asks to send shop.example/ to Service web:80.'],
+  },
+  'tells the endpoints of two Services apart': {
+    setup: WEB + CLIENT,
+    action: apply(
+      'apiVersion: v1\nkind: Service\nmetadata: {name: many}\nspec: {selector: {app: web}, ports: [{port: 80}]}',
+      'apiVersion: v1\nkind: Service\nmetadata: {name: one}\nspec: {selector: {run: client}, ports: [{port: 80}]}',
+    ),
+    says: ['3 pods for Service many and 1 pod for Service one'],
+  },
   'shows the lookup of a test pod': { setup: WEB, action: `${TEST_POD} nslookup web`, says: ['to the Service’s cluster IP'] },
   'names a wrong targetPort': {
     setup: `${CLIENT}kubectl create deploy web --image=nginx; ${EXPOSE} --target-port=8080`,

@@ -16,6 +16,7 @@ import type { SpanRow } from '../../picture-types.ts';
 import { slicesSynced } from '../../../../components/controllers/endpoints/decisions.ts';
 
 const MAX_SELECTOR = 40;
+const MAX_NAMED = 2;
 
 interface EndpointAct extends Act {
   readonly change: EndpointChange;
@@ -72,9 +73,7 @@ export const endpoints = defineCard({
     const own = acts.filter((act) => act.span.object === services[0]) as EndpointAct[];
     const { span, writes, change } = own.at(-1) as EndpointAct;
     const atUs = resultUs(lastOf(acts));
-    const slices = source
-      .listAt<EndpointSlice>('endpointslices', atUs)
-      .filter(({ metadata }) => `services/${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}` === span.object);
+    const slices = slicesOf(tree, span.object, atUs);
     const ready = slices.flatMap((slice) => slice.endpoints?.filter(takesTraffic) ?? []);
     const ports = distinct(slices.flatMap((slice) => slice.ports?.map(({ port }) => String(port)) ?? []));
     const spec = source.objectAt<Service>(span.object, atUs)?.spec;
@@ -92,12 +91,7 @@ export const endpoints = defineCard({
       ports: listed(ports),
     });
     const isTracking = own.some((act) => act.change !== change);
-    const did =
-      services.length > 1
-        ? `updated the pod lists of ${services.length} Services`
-        : isTracking
-          ? `kept the list of ${state}pods current`
-          : deed;
+    const did = services.length > 1 ? severalLists(tree, services, atUs) : isTracking ? `kept the list of ${state}pods current` : deed;
     const report = change === 'joined' || change === 'recovered' ? tree.trigger(span)?.request : undefined;
     const isReport = state !== '' && report?.component.startsWith('kubelet/') === true;
     return {
@@ -123,6 +117,25 @@ export const endpoints = defineCard({
     };
   },
 });
+
+function slicesOf({ source }: SpanTree, service: string, atUs: number): readonly EndpointSlice[] {
+  return source
+    .listAt<EndpointSlice>('endpointslices', atUs)
+    .filter(({ metadata }) => `services/${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}` === service);
+}
+
+/** Only Services with the same number of pods share a clause. */
+function severalLists(tree: SpanTree, services: readonly string[], atUs: number): string {
+  const counts = services.map(
+    (service) => slicesOf(tree, service, atUs).flatMap((slice) => slice.endpoints?.filter(takesTraffic) ?? []).length,
+  );
+  const clauses = distinct(counts).map((count) => {
+    const names = services.filter((_, index) => counts[index] === count).map((service) => nameOf(service));
+    const whose = names.length > MAX_NAMED ? `${names.length} Services` : `${names.length > 1 ? 'Services' : 'Service'} ${listed(names)}`;
+    return `${count === 0 ? 'no pods' : `${counted(count, 'pod')}${names.length > 1 ? ' each' : ''}`} for ${whose}`;
+  });
+  return `now lists ${listed(clauses)}`;
+}
 
 function serviceRule(spec: Service['spec'] | undefined, change: EndpointChange, ready: number): string {
   if (spec?.publishNotReadyAddresses) return 'has publishNotReadyAddresses, so it also uses pods that are not ready';

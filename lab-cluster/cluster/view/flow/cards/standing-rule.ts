@@ -1,4 +1,4 @@
-// The user writes an object that starts nothing, and only governs later requests: a role, a binding, a LimitRange, or a name in DNS.
+// The user writes an object that starts nothing, and only governs later requests: a role, a binding, a LimitRange, a route, or a DNS name.
 import type { Service } from '../../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { listed } from '../../../../base/text/phrases.ts';
@@ -9,9 +9,10 @@ import { defineCard } from '../card.ts';
 import { CORE_DNS } from '../packet/journey.ts';
 import { pluralOf, type SpanTree, type Write } from '../span-tree.ts';
 import { cell, say, titleOf } from '../wording.ts';
+import { routeChange } from '../route-rules.ts';
 
 const ENFORCE = 'pod-security.kubernetes.io/enforce';
-/** In a larger file, the workloads are the story. */
+/** In a larger file, the workloads and their routes are the story. */
 const MAX_WRITES = 3;
 
 interface Stored {
@@ -29,6 +30,8 @@ interface Effect {
   sentence(stored: Stored): string | undefined;
 }
 
+const ROUTE: Effect = { name: 'Route', sentence: ({ object, before, isRemoved }) => routeChange(object, before, isRemoved) };
+
 const EFFECTS = new Map<string, Effect>([
   ['roles', { name: 'RBAC', sentence: roleEffect }],
   ['clusterroles', { name: 'RBAC', sentence: roleEffect }],
@@ -38,6 +41,8 @@ const EFFECTS = new Map<string, Effect>([
     'limitranges',
     { name: 'Admission', sentence: () => 'Existing pods keep their resources, because a LimitRange applies only when a pod is admitted.' },
   ],
+  ['ingresses', ROUTE],
+  ['httproutes.gateway.networking.k8s.io', ROUTE],
   ['namespaces', { name: 'Admission', sentence: securityEffect }],
   ['services', { name: 'DNS', actor: CORE_DNS, sentence: nameEffect }],
 ]);
@@ -46,9 +51,10 @@ export const standingRule = defineCard({
   find: () => undefined,
   expected(tree) {
     const writes = tree.userWrites();
-    return (writes.length > MAX_WRITES ? [] : writes).flatMap((write) => {
+    const isRoute = ({ object }: Write): boolean => EFFECTS.get(pluralOf(object)) === ROUTE;
+    return (writes.length > MAX_WRITES ? writes.filter(isRoute).slice(0, MAX_WRITES) : writes).flatMap((write) => {
       const topic = sentenceOf(tree, write, writes.at(-1)?.commit.endUs ?? 0);
-      return topic === undefined ? [] : [{ span: write.serve, topic, writes: [write], isMinor: writes.length > 1 }];
+      return topic === undefined ? [] : [{ span: write.serve, topic, writes: [write], isMinor: writes.length > 1 && !isRoute(write) }];
     });
   },
   describe([{ span, topic, writes }], tree) {

@@ -58,7 +58,7 @@ export function verdictOn(tree: SpanTree, steps: readonly StepDraft[], worst: Ju
   };
 }
 
-function sentenceOn(source: FlowSource, { object, why }: Judged): Phrase {
+export function sentenceOn(source: FlowSource, { object, why }: Judged): Phrase {
   const title = strong(upperFirst(titleOf(object, source.catalog)));
   if (why === undefined) return say`This is the state of ${title} afterwards.`;
   const outcome = why.outcome === undefined ? '' : ` ${why.outcome}`;
@@ -74,7 +74,7 @@ function reasonCells({ symptom, cause }: NonNullable<Why['short']>, isStuck: boo
   ];
 }
 
-function stateCell({ catalog }: FlowSource, { object, stored, why }: Judged): EvidenceCell {
+export function stateCell({ catalog }: FlowSource, { object, stored, why }: Judged): EvidenceCell {
   const mark = why?.verdict === 'broken' ? 'failed' : why?.verdict === 'works' && !why.short && !why.hasRisk ? 'passed' : undefined;
   return cell(
     upperFirst(titleOf(object, catalog)),

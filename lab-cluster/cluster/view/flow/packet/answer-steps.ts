@@ -4,7 +4,7 @@ import type { LoggedRequest } from '../../../../components/network/request-log.t
 import type { StepDraft } from '../card.ts';
 import { brief, cell, code, durationText, nameOf, say, strong, shortNames } from '../wording.ts';
 import { type Journey, placeName, podActor, type Stop, stepAt, traffic, actAt } from './journey.ts';
-import { lossReason } from '../../../../components/network/walk-words.ts';
+import { lossReason, verdictText } from '../../../../components/network/walk-words.ts';
 import { policyDrop } from './policy-steps.ts';
 import type { ProxyChoice } from '../../../../unix/network.ts';
 import type { Service } from '../../../../api/core/service/types.ts';
@@ -156,7 +156,7 @@ function proxySteps(
       messages: [traffic(stop, target, `request to ${call.endpoint}`, 'request')],
     },
     status === ''
-      ? { ...answer, ...(call.verdict && { sentence: say`${answer.sentence} ${shortNames(call.verdict)}`, note: undefined }) }
+      ? { ...answer, ...(call.loss && { sentence: say`${answer.sentence} ${shortNames(verdictText(call.loss))}`, note: undefined }) }
       : { ...answer, messages: [reply] },
   ];
 }

@@ -9,6 +9,7 @@ import { answerSteps, lossStep } from './answer-steps.ts';
 import { journeyOf } from './journey.ts';
 import { wayOut } from './way-out.ts';
 import { lookupSteps } from './lookup-steps.ts';
+import { verdictStep } from './verdict-step.ts';
 
 /** `backend`: the Service that a proxy chose. */
 export function packetFlow(source: FlowSource, walk: PacketWalk, request: LoggedRequest | undefined, backend?: string): Flow {
@@ -16,7 +17,8 @@ export function packetFlow(source: FlowSource, walk: PacketWalk, request: Logged
   const { sender } = journey;
   const lookup = walk.lookup ? lookupSteps(source, walk.lookup, sender, journey.lookup) : [];
   const end = walk.outcome === 'answered' ? answerSteps(journey, backend) : lookup.at(-1)?.isFailed ? [] : [lossStep(journey)];
-  const steps = numbered([...lookup, ...wayOut(journey), ...end]);
+  const way = [...lookup, ...wayOut(journey), ...end];
+  const steps = numbered([...way, verdictStep(journey, way, backend)]);
   const cause = source.span(source.span(walk.span)?.cause ?? 0);
   const target = walk.target?.name;
   return {
