@@ -12,6 +12,7 @@ const DISCOVERY = /^\/(?:api(?:\/[^/]+)?|apis(?:\/[^/]+){0,2}|openapi\/.*|versio
 interface ListedRead {
   root: SpanId;
   isRefused: boolean;
+  isMetrics: boolean;
 }
 
 export class ReadList {
@@ -27,8 +28,9 @@ export class ReadList {
     const sender = session ?? request.path;
     const last = sender === this.#sender && nowUs - this.#atUs <= RETRY_US ? this.#entries.newest : undefined;
     [this.#sender, this.#atUs] = [sender, nowUs];
-    if (last === undefined) this.#entries.push({ root, isRefused });
-    else if (!last.isRefused && (isRefused || request.path.endsWith('/log'))) Object.assign(last, { root, isRefused });
+    const read = { root, isRefused, isMetrics: request.path.startsWith('/apis/metrics.k8s.io/') && !DISCOVERY.test(request.path) };
+    if (last === undefined) this.#entries.push(read);
+    else if (!last.isRefused && (isRefused || request.path.endsWith('/log'))) Object.assign(last, read);
   }
 
   newestFirst(): Iterable<Readonly<ListedRead>> {

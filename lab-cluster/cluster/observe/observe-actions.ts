@@ -2,7 +2,7 @@
 import type { SpanId } from '../../base/sim/sim.ts';
 import type { ClusterParts } from '../cluster-types.ts';
 import type { EpisodeList } from '../inputs/episode-list.ts';
-import { episodeTitle } from '../view/episode.ts';
+import { episodeTitle, metricsTitle } from '../view/episode.ts';
 import { fileTitle, type SentFile } from '../view/file-episode.ts';
 import type { ActionRow, SpanRow } from '../view/picture-types.ts';
 import { storedRow } from '../view/span-row.ts';
@@ -13,6 +13,7 @@ interface Known {
   readonly file?: SentFile | undefined;
   readonly title?: string;
   readonly times?: number;
+  readonly isMetrics?: boolean;
 }
 
 /** Newest first. `limit` applies to each kind, so that reads do not push out changes. */
@@ -23,11 +24,11 @@ export function listActions(
 ): readonly ActionRow[] {
   const rows = new Map<SpanId, ActionRow>();
   const counts = { change: 0, read: 0, refused: 0, packet: 0, cluster: 0 };
-  const add = (kind: ActionRow['kind'], root: SpanId, { file, title, times = 1 }: Known = {}): void => {
+  const add = (kind: ActionRow['kind'], root: SpanId, { file, title, times = 1, isMetrics }: Known = {}): void => {
     const span = counts[kind] < limit && !rows.has(root) ? storedRow(trace, root) : undefined;
     if (span === undefined || span.startUs < list.sinceUs) return;
     counts[kind]++;
-    const named = title ?? (file ? fileTitle(span, file) : episodeTitle(span, store.catalog));
+    const named = title ?? (file ? fileTitle(span, file) : isMetrics ? metricsTitle(span) : episodeTitle(span, store.catalog));
     rows.set(root, {
       root,
       kind,
@@ -42,7 +43,7 @@ export function listActions(
     add('packet', cause?.kind === 'input' ? cause.id : span, { title: title.replace(/^\w/, (first) => first.toLowerCase()) });
   }
   for (const { root, file } of list.newestFirst()) add('change', root, { file });
-  for (const { root, isRefused } of list.reads.newestFirst()) add(isRefused ? 'refused' : 'read', root);
+  for (const { root, isRefused, isMetrics } of list.reads.newestFirst()) add(isRefused ? 'refused' : 'read', root, { isMetrics });
   const changesUs = [...rows.values()].flatMap(({ kind, startUs }) => (kind === 'change' ? [startUs] : []));
   for (const entry of ownWork.newestFirst([list.sinceUs, ...changesUs])) add('cluster', entry.root, entry);
   return [...rows.values()].sort((one, other) => other.startUs - one.startUs || other.root - one.root);

@@ -110,11 +110,13 @@ const QUESTIONS = new Map([
 /** For requests that store nothing, and whose verb and kind do not say what they are for. */
 function questionTitle(verb: string, object: string): string | undefined {
   const [plural = '', ...rest] = object.split('/');
-  if (verb === 'create')
-    return plural === 'serviceaccounts' && rest[2] === 'token' ? `create a token for ServiceAccount ${rest[1]}` : QUESTIONS.get(plural);
-  if (verb !== 'get') return undefined;
-  if (plural === 'nodes.metrics.k8s.io') return `read the metrics of ${rest[0] ? `Node ${rest[0]}` : 'nodes'}`;
-  return plural === 'pods.metrics.k8s.io' ? `read the metrics of ${rest[1] ? `Pod ${rest[1]}` : 'pods'}` : undefined;
+  if (verb !== 'create') return undefined;
+  return plural === 'serviceaccounts' && rest[2] === 'token' ? `create a token for ServiceAccount ${rest[1]}` : QUESTIONS.get(plural);
+}
+
+/** A span names the metrics of pods and nodes like the objects themselves. */
+export function metricsTitle({ object }: SpanRow): string {
+  return `read the metrics of ${object.split('/')[0]}`;
 }
 
 /** `apply deployments/default/web` becomes "apply Deployment web". */

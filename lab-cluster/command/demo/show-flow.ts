@@ -5,7 +5,7 @@ import { requestFlows } from './request-flow.ts';
 
 export async function showFlow(source: string, manifest: string, output: Output = terminalOutput): Promise<void> {
   const flows = await requestFlows(source, manifest);
-  for (const line of [...flows.flatMap((flow) => flowLines(flow, { columns: output.terminal?.columns ?? 79 })), []]) {
+  for (const line of flows.flatMap((flow) => flowLines(flow, { columns: output.terminal?.columns ?? 79 }))) {
     if (output.terminal === undefined) output.out(line.map(({ text }) => text).join(''));
     else output.terminal.write(line);
   }

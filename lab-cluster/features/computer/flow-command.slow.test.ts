@@ -95,7 +95,7 @@ test('says that a read of a paused cluster has no flow', () => {
 
 test('names questions by what they ask', () => {
   const { type } = open();
-  type('kubectl auth can-i get pods; kubectl create token default; sleep 60; kubectl top nodes; kubectl top pods');
+  type('kubectl auth can-i get pods; kubectl create token default; kubectl top nodes; kubectl top pods');
   expect(type('kubelab flow list')).toMatch(
     /check a permission\n.*create a token for ServiceAccount default\n.*read the metrics of nodes\n.*read the metrics of pods\n$/,
   );

@@ -85,7 +85,7 @@ export const clusterScenes: Readonly<Record<string, Scene>> = {
       await startSample(tab);
       const view = await liveView(tab, 'Architecture');
       await view.getByRole('button', { name: 'Send a request' }).click();
-      await view.locator('.timeline .step').last().click();
+      await view.locator('.timeline .step').nth(-2).click();
       return [pane(tab, 'picture')];
     },
   },

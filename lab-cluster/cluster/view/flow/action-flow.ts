@@ -1,7 +1,7 @@
 // Derives the request flow of an action, or of a component's span, from the trace.
 import type { SpanId } from '../../../base/sim/sim.ts';
 import type { Flow, FlowStep } from '../../../clients/drawing/flow-types.ts';
-import { episodeTitle } from '../episode.ts';
+import { episodeTitle, metricsTitle } from '../episode.ts';
 import { fileTitle, isCommand, type SentFile } from '../file-episode.ts';
 import type { SpanRow } from '../picture-types.ts';
 import type { StepDraft } from './card.ts';
@@ -16,6 +16,7 @@ import { inputStep } from './input-step.ts';
 import { hasArrow, messageOf } from './messages.ts';
 import { mainRequest, requestSteps } from './request-steps.ts';
 import { endOf, isWork, type SpanTree } from './span-tree.ts';
+import { usageRead } from '../../../components/apiserver/decisions.ts';
 
 const USUAL_STEPS = 12;
 /** A client sends the next object of a file within this time. */
@@ -39,7 +40,7 @@ export function actionFlow(source: FlowSource, root: SpanId, { file, everyMessag
   return {
     kind: 'action',
     root,
-    title: file === undefined ? episodeTitle(span, source.catalog) : fileTitle(span, file),
+    title: file === undefined ? rootTitle(tree, span) : fileTitle(span, file),
     startUs: (tree.spans[0] ?? span).startUs,
     steps,
     ...(arrows && { everyMessage: unfolded(tree, arrows.slice(0, MAX_MESSAGES), steps) }),
@@ -97,4 +98,9 @@ function unfolded(tree: SpanTree, arrows: readonly SpanRow[], steps: readonly Fl
       return { ...message, ...(!isShown && { revision }), step: numbers.get(span.id) ?? inherited(span) ?? 0 };
     });
   return [...all, ...opening].sort((one, other) => one.timeUs - other.timeUs || one.span - other.span);
+}
+
+function rootTitle(tree: SpanTree, root: SpanRow): string {
+  const isMetrics = root.verb === 'get' && tree.spans.some((span) => tree.facts(span, usageRead));
+  return isMetrics ? metricsTitle(root) : episodeTitle(root, tree.source.catalog);
 }

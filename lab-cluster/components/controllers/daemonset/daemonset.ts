@@ -17,7 +17,7 @@ import { done, type Outcome, type PassReport, requeueAfter, retry } from '../../
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { BackOff } from '../../client/back-off.ts';
 import { nodeFitOf, REVISION_HASH_LABEL } from './daemonset-nodes.ts';
-import type { DaemonSetMemory, DaemonSetPass, nodeUidOf } from './daemonset-pass.ts';
+import { type DaemonSetMemory, type DaemonSetPass, nodeUidOf } from './daemonset-pass.ts';
 import { placePods } from './daemonset-placement.ts';
 import { deleteOldRevisions, findRevisions } from './daemonset-revisions.ts';
 import { maxSurge, maxUnavailable, rollForward } from './daemonset-rollout.ts';

@@ -95,6 +95,7 @@ testActions({
     setup: `${CLIENT}sleep 90`,
     action: 'kubectl top nodes',
     says: ['The metrics server reported the CPU and memory use of 3 nodes'],
+    has: ['read the metrics of nodes'],
   },
   'shows that a forwarded port bypasses kube-proxy': {
     setup: WEB,

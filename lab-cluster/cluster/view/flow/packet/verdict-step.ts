@@ -18,13 +18,14 @@ export function verdictStep(journey: Journey, steps: readonly StepDraft[], backe
   const isFailed = steps.at(-1)?.isFailed === true;
   const result = isFailed ? 'failed' : walk.reply?.result === 'pending' ? 'connected' : walk.assumed ? 'assumed' : 'answered';
   const server = judged(journey, serverOf(journey, backend), Math.min(atUs, source.nowUs));
+  const isRepeated = result === 'assumed' && server?.why?.verdict === 'assumed' && !server.why.hasRisk;
   return {
     span: steps.at(-1)?.span ?? walk.span,
     spans: [],
     atUs,
     actors: [sender.actor],
     name: 'Result',
-    sentence: server ? say`${RESULTS[result]} ${sentenceOn(source, server)}` : say`${RESULTS[result]}`,
+    sentence: server && !isRepeated ? say`${RESULTS[result]} ${sentenceOn(source, server)}` : say`${RESULTS[result]}`,
     evidence: { cells: [cell('Request', result, isFailed ? 'failed' : undefined), ...(server ? [stateCell(source, server)] : [])] },
     messages: [],
     objects: server ? [server.object] : [],
