@@ -3,6 +3,7 @@
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { assumptionRules } from './assumptions/registry.ts';
 import { standInAssumptions } from './assumptions/stand-in.ts';
+import { mistakeOf } from './finding.ts';
 import { hazardRules } from './hazards/registry.ts';
 import { linkRules } from './links/registry.ts';
 import type { Assumption, Link, Mistake } from './model-types.ts';
@@ -21,6 +22,15 @@ export interface Application {
   bugsOf(object: KubeObject): readonly string[];
 }
 
+const wordedHazards = hazardRules.map(
+  (rule): Rule<Mistake> => ({
+    ...rule,
+    *find(object, around) {
+      for (const finding of rule.find(object, around)) yield mistakeOf(finding);
+    },
+  }),
+);
+
 export function createApplication(input: ApplicationInput): Application {
   return modelOf(new Surroundings(input, (objects) => faultsOf(modelOf(new Surroundings({ ...input, objects })))));
 }
@@ -33,7 +43,7 @@ function faultsOf({ around: { objects }, linksOf, mistakesOf }: Application): nu
 
 function modelOf(around: Surroundings): Application {
   const linksOf = resultsOf(linkRules, around);
-  const hazardsOf = resultsOf(hazardRules, around);
+  const hazardsOf = resultsOf(wordedHazards, around);
   const standIns: Rule<Assumption> = { find: (object) => standInAssumptions(object, (each) => linksOf(each).found, around) };
   const assumptionsOf = resultsOf([...assumptionRules, standIns], around);
   const bugsOf = (object: KubeObject): readonly string[] => [...linksOf(object).bugs, ...hazardsOf(object).bugs];

@@ -7,14 +7,13 @@ import { type ContainerSettings, type Setting, settingsOf } from './container-se
 import { settingsWithDockerfile } from './dockerfile-settings.ts';
 import { imageOf } from './hazards/reading/image-facts.ts';
 import { type NginxSettings, nginxSettingsOf } from './nginx-settings.ts';
-import { type Loopback, loopbacksOf, portsOfCommand } from './server-commands.ts';
+import { type Loopback, loopbacksOf, portsOfCommand, type Program } from './server-commands.ts';
 import type { Surroundings } from './surroundings.ts';
 import { toldPortOf, writtenLoopbacksOf } from './told-address.ts';
 import type { PlacedContainer, Workload } from './workload.ts';
 
 export interface Listening {
-  /** For a sentence: `nginx`, `http.server`, `the container api`. */
-  readonly program: string;
+  readonly program: Program;
   /** For an unknown program, the ports that the container declares or probes. */
   readonly ports: readonly number[];
   /** The program listens on `ports` and on no other, unless its settings have the other number. `answerAt` considers that. */
@@ -102,7 +101,7 @@ function projectListening(workload: Workload, placed: PlacedContainer, around: S
   const [own, all] = [settingsOf(workload, placed, around), settingsWithDockerfile(workload, placed, around)];
   if (runs === 'server') {
     const server = readListening(container, all, around);
-    return server.isSure ? { ...server, program: `${server.program} (from ${dockerfile})`, dockerfile } : server;
+    return server.isSure ? { ...server, program: { ...server.program, dockerfile }, dockerfile } : server;
   }
   if (own.words.length > 0) return undefined;
   const plain = {
@@ -144,7 +143,7 @@ function readListening(container: Container, settings: ContainerSettings, around
     !declared.includes(told) &&
     declaredPorts({ ...container, ports: [] }).length === 0;
   const unknown = {
-    program: `the container ${container.name}`,
+    program: { container: container.name },
     ports: isMoved ? [told] : declared,
     isSure: false,
     loopbacks,
@@ -158,7 +157,7 @@ function readListening(container: Container, settings: ContainerSettings, around
     return ofCommand === undefined || container.lifecycle?.postStart ? unknown : { ...ofCommand, isSure: true, loopbacks };
   }
   if (image.ports === undefined) return unknown;
-  const program = image.repository.slice(image.repository.lastIndexOf('/') + 1);
+  const program = { name: image.repository.slice(image.repository.lastIndexOf('/') + 1) };
   const nginx = nginxOf(container, settings, around);
   if (nginx !== undefined) return nginxListening(nginx, image.ports, declared);
   const moved = movedPort(image, settings, options);
@@ -194,7 +193,7 @@ function ownLoopbacks({ command, image = '' }: Container, { words }: ContainerSe
   const isOld = /:[23](?:\.[0-4])(?!\d)/.test(image);
   if (command === undefined || first?.text !== 'mongod' || isOld || words.some(({ text }) => /^(?:--bind_ip|--config|-f$)/.test(text)))
     return [];
-  return [{ address: '127.0.0.1', setting: first, isSure: true, advice: 'Add --bind_ip_all to the command' }];
+  return [{ address: '127.0.0.1', setting: first, isSure: true, lacks: '--bind_ip_all' }];
 }
 
 /** Whether only a setting with the number of another port could make the program listen there. */
@@ -225,7 +224,7 @@ function nginxListening(nginx: NginxSettings, ofImage: readonly number[], declar
   const servers = nginx.directives.flatMap(({ name, parent }, index) => (name === 'server' && parent !== 'upstream' ? [index] : []));
   if (servers.some((start, at) => !nginx.directives.slice(start, servers[at + 1]).some(({ name }) => name === 'listen'))) ports.add(80);
   const loopbacks = local.filter(({ port = 0 }) => !ports.has(port));
-  return { program: 'nginx', ports: [...(isSure ? ports : new Set([...ports, ...ofImage, ...declared]))], isSure, loopbacks };
+  return { program: { name: 'nginx' }, ports: [...(isSure ? ports : new Set([...ports, ...ofImage, ...declared]))], isSure, loopbacks };
 }
 
 function declaredPorts({ ports = [], livenessProbe, readinessProbe, startupProbe }: Container): readonly number[] {

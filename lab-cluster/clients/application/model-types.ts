@@ -4,6 +4,7 @@ import type { Path } from '../../api/shared/schema/field-path.ts';
 import type { Advice } from '../../base/text/repair-harm.ts';
 import type { NoteRow } from '../drawing/diagram-types.ts';
 import type { MistakeName } from './mistake-names.ts';
+import type { DerivedParts } from './wording.ts';
 
 export interface ObjectName {
   readonly kind: string;
@@ -73,6 +74,14 @@ export interface Mistake {
   readonly other?: KubeObject | undefined;
   readonly note?: Note | undefined;
 }
+
+export type MistakeWords = Pick<Mistake, 'state' | 'because' | 'repair' | 'note'>;
+
+/** A mistake as a rule reports it: typed causes stand in place of its words. */
+export type Finding = Omit<Mistake, keyof MistakeWords> & DerivedParts<MistakeWords>;
+
+/** A cause that is the evidence of another one, and gives a part of its sentence. */
+export type Clause = Pick<Finding, 'because'>;
 
 /** Names and numbers, never our own words. */
 type Evidence = readonly (string | number | undefined)[];

@@ -3,30 +3,62 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import { type Advice, safe } from '../../base/text/repair-harm.ts';
 import { activityOf } from './activity.ts';
+import { defineWording, mistakeOf } from './finding.ts';
+import { nameOf } from './hazards/reading/neighbours.ts';
 import { plainKind } from './links/known-kinds/name-fields.ts';
 import { type Fit, type Found, hasMistypedNamespace, hintOf, isUnreadable, lookUp, type Missing, namesAround } from './look-up.ts';
-import type { Link, LinkEnds, Mistake, Note, ObjectName, Repair } from './model-types.ts';
-import { stemOf } from './near-miss.ts';
+import type { Finding, Link, LinkEnds, Note, ObjectName, Repair } from './model-types.ts';
+import { type NearName, stemOf } from './near-miss.ts';
 import { rows } from './note-rows.ts';
 import { namesInUse } from './references.ts';
-import type { Surroundings } from './surroundings.ts';
 import { nameRepair } from './repairs/name-repairs.ts';
+import type { Surroundings } from './surroundings.ts';
+import { type Derived, wordsOf } from './wording.ts';
 
 export type Need = Omit<LinkEnds, 'targets'>;
 
 /** A mistake in the field that makes the link, unless it has another path. */
-export type Fault = Omit<Mistake, 'object' | 'path'> & Partial<Pick<Mistake, 'path'>>;
+export type Fault = Omit<Finding, 'object' | 'path'> & Partial<Pick<Finding, 'path'>>;
 
-export interface Absence extends Pick<Mistake, 'name' | 'outcome' | 'state' | 'stopsPod'> {
-  /** Makes the cause from `; shop exists` or ''. Default: `Service shoop does not exist; shop exists`. */
-  readonly because?: (hint: string) => string;
+export interface Absence extends Pick<Finding, 'name' | 'outcome' | 'state' | 'stopsPod'> {
+  /** The near miss follows it. Default: `Service shoop does not exist`. */
+  readonly because?: Finding['because'];
   /** The repair if no near miss shows one. */
-  readonly advice?: Advice;
+  readonly advice?: Derived<Advice>;
   /** What stands before and after the name in the field: `shop/`. */
   readonly prefix?: string;
   readonly suffix?: string;
   readonly fits?: Fit;
 }
+
+const causes = defineWording({
+  absent: (evidence: {
+    own: Derived<string> | undefined;
+    kind: string;
+    name: string;
+    found: Missing;
+    near: NearName | undefined;
+    chosen: Derived<Repair> | undefined;
+    fallback: Derived<Advice> | undefined;
+    need: Need;
+  }) => {
+    const { own, kind, name, found, near, chosen, fallback, need } = evidence;
+    return {
+      because: `${own === undefined ? `${kind} ${name} does not exist` : wordsOf(own)}${hintOf({ ...found, near })}`,
+      repair: chosen ? wordsOf(chosen) : fallback ? wordsOf(fallback) : safe(`Create the ${kind}, or correct the name`),
+      note: absenceNote({ ...need.wants, kind }, { ...found, near }),
+    };
+  },
+  namespaceLeftOut: (evidence: { target: KubeObject; named: KubeObject; namespace: string; unnamed: KubeObject }) => {
+    const { target, named, namespace, unnamed } = evidence;
+    return {
+      state: `may not find ${nameOf(target)}`,
+      because: `${nameOf(named)} is in the namespace ${namespace}, but ${nameOf(unnamed)} names none, and both must be in one namespace`,
+      repair: safe(`Give both the same namespace, or apply all with --namespace ${namespace}`),
+    };
+  },
+  runsButCouldNotStartAgain: () => ({ state: 'runs, but could not start again' }),
+});
 
 /** `absence` says what happens without the object. `optional`: nothing, so the link is never broken. */
 export function namedLink(need: Need, absence: Absence | 'optional', around: Surroundings): Link {
@@ -39,20 +71,17 @@ export function namedLink(need: Need, absence: Absence | 'optional', around: Sur
   const other = found.elsewhere === undefined ? undefined : around.named({ kind: need.wants.kind, name })[0];
   if (other !== undefined && [need.from, other].some((end) => hasMistypedNamespace(end, around)))
     return unknownLink(need, `the namespace of this object or of ${kind} ${name} is mistyped`);
-  const { because = (hint) => `${kind} ${name} does not exist${hint}`, name: mistake, outcome, state, stopsPod } = absence;
+  const { because: own, advice: fallback, name: mistake, outcome, state, stopsPod, prefix = '', suffix = '' } = absence;
   // Files show only a sign of the mistake, and more words in a name are a weak one.
   const isGuess = around.scope === 'files' && outcome === 'fails' && found.near?.likeness === 'affix';
-  const { advice = safe(`Create the ${kind}, or correct the name`), prefix = '', suffix = '' } = absence;
-  const { near, repair = advice } = nameRepair(need, found, (meant) => `${prefix}${meant}${suffix}`, around) ?? {};
+  const { near, repair: chosen } = nameRepair(need, found, (meant) => `${prefix}${meant}${suffix}`, around) ?? {};
   return brokenLink(need, {
     name: mistake,
     outcome: isGuess ? 'may-fail' : outcome,
     state,
     stopsPod,
     about: [kind, need.wants.namespace, name],
-    because: because(hintOf({ ...found, near })),
-    repair,
-    note: absenceNote({ ...need.wants, kind }, { ...found, near }),
+    ...causes.absent({ own, kind, name, found, near, chosen, fallback, need }),
     other: near && around.named({ ...need.wants, name: near.name })[0],
   });
 }
@@ -96,7 +125,7 @@ export function brokenLink(need: Need, fault: Fault, targets: readonly KubeObjec
     ...need,
     targets,
     state: 'broken',
-    mistake: { object: need.from, path: need.path, evidence: [need.wants.name, need.part], ...fault },
+    mistake: mistakeOf({ object: need.from, path: need.path, evidence: [need.wants.name, need.part], ...fault }),
   };
 }
 
@@ -123,12 +152,9 @@ export function namespaceChecked(link: Link, around: Surroundings): Link {
   if (around.named({ kind: 'Namespace', name: namespace }).length === 0 || counts.get(namespace) !== 1 || (counts.get(undefined) ?? 0) < 3)
     return link;
   if (around.index(namespacesOfCommands).has(namespace)) return link;
-  const title = ({ kind, metadata }: KubeObject): string => `${kind} ${metadata.name}`;
-  const because = `${title(named)} is in the namespace ${namespace}, but ${title(unnamed)} names none, and both must be in one namespace`;
-  const repair = safe(`Give both the same namespace, or apply all with --namespace ${namespace}`);
   return brokenLink(
     link,
-    { name: 'namespace-left-out', outcome: 'may-fail', state: `may not find ${title(target)}`, because, repair },
+    { name: 'namespace-left-out', outcome: 'may-fail', ...causes.namespaceLeftOut({ target, named, namespace, unnamed }) },
     targets,
   );
 }
@@ -154,7 +180,10 @@ function countsByNamespace({ objects }: Surroundings): ReadonlyMap<string | unde
 /** For what a pod needs only at its start: without pods nothing is broken, and pods that run are not affected. */
 export function neededAtStart(link: Link): Link {
   if (link.state !== 'broken' || link.mistake.outcome !== 'fails' || activityOf(link.from) !== 'running') return whileActive(link);
-  return { ...link, mistake: { ...link.mistake, outcome: 'can-hang', state: 'runs, but could not start again', stopsPod: undefined } };
+  return {
+    ...link,
+    mistake: { ...link.mistake, outcome: 'can-hang', state: wordsOf(causes.runsButCouldNotStartAgain().state), stopsPod: undefined },
+  };
 }
 
 /** The repair that writes another value into a field. */

@@ -12,14 +12,27 @@ export interface Loopback {
   readonly setting: Setting;
   /** False if the address could also be that of a server which the program calls. */
   readonly isSure: boolean;
-  /** What the user does about it, if the address is a default: `Add --host 0.0.0.0`. */
-  readonly advice?: string;
+  /** If the address is a default: the option or subcommand that sets another one, such as `--host`. */
+  readonly lacks?: string | undefined;
 }
 
 export interface CommandPorts {
   /** Empty: the command opens no port. */
   readonly ports: readonly number[];
-  readonly program: string;
+  readonly program: Program;
+}
+
+/** With neither `name` nor `container`, it is a command that starts no server. */
+export interface Program {
+  readonly name?: string;
+  /** For an unknown program. */
+  readonly container?: string;
+  readonly dockerfile?: string;
+}
+
+export function programName({ name, container, dockerfile }: Program): string {
+  const own = name ?? (container === undefined ? 'its command' : `the container ${container}`);
+  return dockerfile === undefined ? own : `${own} (from ${dockerfile})`;
 }
 
 interface Word {
@@ -72,11 +85,11 @@ export function commandsOf(words: readonly Setting[]): readonly (readonly Word[]
 export function portsOfCommand(words: readonly Setting[]): CommandPorts | undefined {
   const commands = commandsOf(words).map((command) => command.map(({ text }) => text));
   const servers = commands.filter(([name = '', operand]) => !QUIET.test(name) || (name === 'env' && operand !== undefined));
-  if (servers.length === 0) return { ports: [], program: 'its command' };
+  if (servers.length === 0) return { ports: [], program: {} };
   const [server = []] = servers;
   const [, rest] = /^python[\d.]* (?:-u )?-m (?:http\.server|SimpleHTTPServer)(.*)$/s.exec(server.join(' ')) ?? [];
   if (servers.length > 1 || rest === undefined || rest.includes('$')) return undefined;
-  return { ports: [Number(/ (\d+)(?: |$)/.exec(rest)?.[1] ?? 8000)], program: 'http.server' };
+  return { ports: [Number(/ (\d+)(?: |$)/.exec(rest)?.[1] ?? 8000)], program: { name: 'http.server' } };
 }
 
 export function loopbacksOf({ words, variables, hasAllVariables }: ContainerSettings): readonly Loopback[] {
@@ -92,13 +105,13 @@ export function loopbacksOf({ words, variables, hasAllVariables }: ContainerSett
     const local = { address: '127.0.0.1', setting: first.setting, isSure: true };
     if (django !== null) {
       const number = Number(django[1] ?? django[2] ?? 8000);
-      return [{ ...local, port: number, advice: `Write runserver 0.0.0.0:${number}` }];
+      return [{ ...local, port: number, lacks: 'runserver' }];
     }
     if (server === undefined || server.options.some((option) => line.includes(` ${option}`))) return [];
     if (server.hasFile === true || line.includes('$')) return [];
     if (server.variable !== undefined && (!hasAllVariables || [...variables.keys()].some((name) => server.variable.test(name)))) return [];
     // The image may set the variable.
-    return [{ ...local, port, isSure: server.variable === undefined, advice: `Add ${server.options[0]} 0.0.0.0` }];
+    return [{ ...local, port, isSure: server.variable === undefined, lacks: server.options[0] }];
   });
   const inVariables = [...variables].flatMap(([name, setting]) =>
     BIND_VARIABLE.test(name) && !setting.isSecret ? loopbackIn({ text: setting.text, setting }, undefined, false) : [],

@@ -7,8 +7,8 @@ import { isMap } from '../../clients/kubectl/values.ts';
 import { isAccepted } from '../../clients/project/accepted.ts';
 import { isChart } from '../../clients/project/installer.ts';
 import { isNamed, isNamespace, type ReleasePart } from '../../clients/project/release.ts';
+import { defineWording, type Found } from './finding.ts';
 import { identityOf, isDelivered, objectNameOf, type Written } from './trial.ts';
-import type { TryCause } from './try-types.ts';
 
 interface Copy {
   readonly part: ReleasePart;
@@ -17,8 +17,24 @@ interface Copy {
 
 const NAME = 'duplicate-object';
 
+const diagnoses = defineWording({
+  definedTwice: (evidence: {
+    object: { namespace: string; kind: string; name: string };
+    other: string;
+    stopsHelm: boolean;
+    lost: Path | undefined;
+  }) => {
+    const { object, other, stopsHelm, lost } = evidence;
+    const effect = stopsHelm ? 'helm refuses an object that does not belong to its release' : `that one overwrites ${lost?.join('.')}`;
+    return {
+      text: `${object.kind} ${object.name} is defined again in ${other}, and ${effect}.`,
+      advice: 'Keep one of the two, or give them different names',
+    };
+  },
+});
+
 /** `isMeant`: the manifest replaces another one on purpose, as a hook does. */
-export function duplicateCauses(written: Written, isMeant: (object: KubeObject) => boolean): readonly TryCause[] {
+export function duplicateCauses(written: Written, isMeant: (object: KubeObject) => boolean): readonly Found[] {
   const { release } = written;
   const copies = release.parts
     .flatMap((part) => part.manifests.filter(isNamed).map((object) => ({ part, object })))
@@ -29,7 +45,7 @@ export function duplicateCauses(written: Written, isMeant: (object: KubeObject) 
   );
 }
 
-function duplicateCause(written: Written, earlier: Copy, last: Copy): readonly TryCause[] {
+function duplicateCause(written: Written, earlier: Copy, last: Copy): readonly Found[] {
   const { release, request } = written;
   const lost = lostField(earlier.object, last.object, []);
   const stopsHelm =
@@ -39,13 +55,11 @@ function duplicateCause(written: Written, earlier: Copy, last: Copy): readonly T
   if (isAccepted({ name: NAME, object, field: [] }, { release, ignored: request.ignored })) return [];
   const [first, second] = [earlier, last].map((copy) => release.placeOfManifest(copy.part, copy.object));
   const other = second === undefined ? request.showPath(last.part.path) : `${request.showPath(second.path)}:${second.line}`;
-  const effect = stopsHelm ? 'helm refuses an object that does not belong to its release' : `that one overwrites ${lost?.join('.')}`;
   return [
     {
       type: 'warning',
       name: NAME,
-      text: `${object.kind} ${object.name} is defined again in ${other}, and ${effect}.`,
-      advice: 'Keep one of the two, or give them different names',
+      ...diagnoses.definedTwice({ object, other, stopsHelm, lost }),
       places: first === undefined ? [] : [{ file: request.showPath(first.path), line: first.line }],
       objects: [objectNameOf(written.model.around.named(object)[0] ?? last.object)],
     },

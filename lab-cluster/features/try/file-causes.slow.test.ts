@@ -1,7 +1,7 @@
 // Tests what a try says about a kind that a well-known API group lacks.
-import { expect, test } from 'vitest';
 import { flowManifest as manifest } from '../../clients/project/needs/testing.ts';
 import { triedFiles } from './testing.ts';
+import { expect, test } from 'vitest';
 
 test('warns of a kind that resembles a known one, but not of other kinds or versions', async () => {
   const issuer = (type: string): string => manifest(`cert-manager.io/${type}`, 'own', 'spec: { selfSigned: {} }');
@@ -10,4 +10,15 @@ test('warns of a kind that resembles a known one, but not of other kinds or vers
     'right.yaml': [issuer('v1 ClusterIssuer'), issuer('v2 Issuer'), manifest('argoproj.io/v1alpha1 EventBus', 'own')],
   });
   expect(causes).toMatchObject([{ type: 'warning', places: [{ file: 'wrong.yaml' }], text: expect.stringContaining('`ClusterIssuer`') }]);
+});
+
+test('shows copies of one error as one cause, and keeps other errors apart', async () => {
+  const service = (name: string, port: number): string =>
+    manifest('v1 Service', name, `spec: { ports: [{ port: ${port}, targetPort: 80 }] }`);
+  const { causes } = await triedFiles({
+    'a.yaml': [service('a', 70_000)],
+    'b.yaml': [service('b', 70_000)],
+    'c.yaml': [service('c', 80_000)],
+  });
+  expect(causes.map(({ places }) => places.map(({ file }) => file))).toEqual([['a.yaml', 'b.yaml'], ['c.yaml']]);
 });

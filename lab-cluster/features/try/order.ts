@@ -8,14 +8,29 @@ import { isChart } from '../../clients/project/installer.ts';
 import { isClusterWide } from '../../clients/project/needs/definition-needs.ts';
 import { isNamed, type ReleasePart } from '../../clients/project/release.ts';
 import { duplicateCauses } from './duplicates.ts';
+import { defineWording, type Found } from './finding.ts';
 import { isDelivered, linesOfField, objectNameOf, type Written } from './trial.ts';
-import type { TryCause } from './try-types.ts';
 
 /**
  * `after-start`: hooks that expect a running application. `dry-run`: webhooks and aggregated APIs, whose server is mostly a
  * placeholder that would block other objects. `never`: hooks for tests, upgrades and deletions.
  */
 export type Stage = 'definitions' | 'classes' | 'settings' | 'workloads' | 'after-start' | 'dry-run' | 'never';
+
+const diagnoses = defineWording({
+  lateDefinition: ({ user }: { user: KubeObject }) => ({
+    text: `${failureAt(user)} needs this definition.`,
+    advice: 'Apply the definition first, with a command of its own',
+  }),
+  lateNamespace: ({ first, name }: { first: KubeObject; name: string }) => ({
+    text: `${failureAt(first)} comes before its Namespace ${name}.`,
+    advice: 'Apply the Namespace first, or name its file 00-namespace.yaml',
+  }),
+  earlyHook: ({ object, kind, name }: { object: KubeObject; kind: string; name: string }) => ({
+    text: `${object.kind} ${object.metadata.name} makes helm install fail: this pre-install hook needs ${kind} ${name}, which helm creates after it.`,
+    advice: `Make ${kind} ${name} a pre-install hook too, or use post-install`,
+  }),
+});
 
 export function stageOf(manifest: unknown): Stage {
   const kind = stringAt(manifest, 'kind') ?? '';
@@ -33,7 +48,7 @@ function hooksOf(manifest: unknown): string | undefined {
   return stringAt(annotations, 'argocd.argoproj.io/hook') ?? stringAt(annotations, 'helm.sh/hook');
 }
 
-export function orderCauses(written: Written): readonly TryCause[] {
+export function orderCauses(written: Written): readonly Found[] {
   const { parts } = written.release;
   const objectsOf = ({ manifests }: ReleasePart): readonly KubeObject[] => manifests.filter(isNamed);
   const charts = parts.filter(({ source }) => isChart(source));
@@ -43,42 +58,38 @@ export function orderCauses(written: Written): readonly TryCause[] {
   return [...duplicates, ...lateDefinitions(written, plain), ...charts.flatMap((chart) => earlyHooks(written, objectsOf(chart)))];
 }
 
-function lateDefinitions(written: Written, objects: readonly KubeObject[]): readonly TryCause[] {
-  return objects.flatMap((object, index): readonly TryCause[] => {
+function failureAt({ kind, metadata }: KubeObject): string {
+  return `One kubectl apply -f of these files would fail at first: ${kind} ${metadata.name}`;
+}
+
+function lateDefinitions(written: Written, objects: readonly KubeObject[]): readonly Found[] {
+  return objects.flatMap((object, index): readonly Found[] => {
     if (stageOf(object) !== 'definitions') return [];
     const { name } = object.metadata;
-    const cause = (id: string, first: KubeObject, reason: string, advice: string): readonly TryCause[] => {
-      const text = `One kubectl apply -f of these files would fail at first: ${first.kind} ${first.metadata.name} ${reason}.`;
-      return [{ type: 'warning', name: id, text, advice, places: linesOfField(written, object, []), objects: [] }];
-    };
+    const warning = (cause: Pick<Found, 'name' | 'text' | 'advice'>): readonly Found[] => [
+      { ...cause, type: 'warning', places: linesOfField(written, object, []), objects: [] },
+    ];
     if (object.kind !== 'Namespace') {
       const user = objects.find(
         ({ kind, apiVersion }) => kind === valueAt(object, ['spec', 'names', 'kind']) && name.endsWith(`.${apiVersion.split('/')[0]}`),
       );
-      return user === undefined
-        ? []
-        : cause('late-definition', user, 'needs this definition', 'Apply the definition first, with a command of its own');
+      return user === undefined ? [] : warning({ name: 'late-definition', ...diagnoses.lateDefinition({ user }) });
     }
     const spaceOf = (other: KubeObject): string | undefined =>
       other.kind === 'Namespace' ? other.metadata.name : isClusterWide(other, written.model.around) ? undefined : other.metadata.namespace;
     const first = objects.slice(0, index).find((other) => spaceOf(other) === name);
     if (first === undefined || first.kind === 'Namespace' || /^(?:default$|kube-)/.test(name)) return [];
-    return cause(
-      'late-namespace',
-      first,
-      `comes before its Namespace ${name}`,
-      'Apply the Namespace first, or name its file 00-namespace.yaml',
-    );
+    return warning({ name: 'late-namespace', ...diagnoses.lateNamespace({ first, name }) });
   });
 }
 
 /** helm waits for a pre-install hook before it creates the chart's other objects. */
-function earlyHooks(written: Written, chart: readonly KubeObject[]): readonly TryCause[] {
+function earlyHooks(written: Written, chart: readonly KubeObject[]): readonly Found[] {
   const { model, release } = written;
   const hooks = chart.filter((each) => /^(?:Job|Pod)$/.test(each.kind) && hooksOf(each)?.includes('pre-install'));
   return hooks
     .flatMap((hook) => model.around.named(objectNameOf(hook)).flatMap((object) => workloadOf(object) ?? []))
-    .flatMap((workload): readonly TryCause[] => {
+    .flatMap((workload): readonly Found[] => {
       const { object } = workload;
       const optional = dataReferencesOf(workload).filter(({ isOptional }) => isOptional);
       const late = model.linksOf(object).find(({ role, wants, path }) => {
@@ -87,15 +98,12 @@ function earlyHooks(written: Written, chart: readonly KubeObject[]): readonly Tr
         return isNeeded && own.length > 0 && own.every((each) => hooksOf(each)?.includes('pre-install') !== true);
       });
       if (late === undefined) return [];
-      const needed = `${late.wants.kind} ${late.wants.name}`;
-      const text = `${object.kind} ${object.metadata.name} makes helm install fail: this pre-install hook needs ${needed}, which helm creates after it.`;
-      const advice = `Make ${needed} a pre-install hook too, or use post-install`;
+      const { kind, name } = late.wants;
       return [
         {
           type: 'mistake',
           name: 'rejected',
-          text,
-          advice,
+          ...diagnoses.earlyHook({ object, kind, name }),
           places: linesOfField(written, object, late.path),
           objects: [objectNameOf(object)],
         },

@@ -7,20 +7,21 @@ import { grouped, kindKeyOf } from '../../clients/application/surroundings.ts';
 import { kindsWithPods, workloadOf } from '../../clients/application/workload.ts';
 import { matchText } from '../../clients/project/images/match-text.ts';
 import { needText } from '../../clients/project/needs/need-text.ts';
+import { demandOf } from '../../clients/project/needs/room.ts';
 import { mayHaveMore } from '../../clients/project/needs/survey.ts';
 import { projectNotes } from '../../clients/project/project-notes.ts';
 import { isNamed } from '../../clients/project/release.ts';
+import { workloadResult } from '../../cluster/view/why/settled/results.ts';
+import { workloadState } from '../../cluster/view/why/settled/workload-state.ts';
 import { objectsBehind } from '../../cluster/view/why/uncertainty.ts';
 import { fileCauses, withoutFilledLines } from './file-causes.ts';
+import { type Found, reportedCause } from './finding.ts';
 import { hidingSecrets } from './hidden-secrets.ts';
 import { orderCauses, stageOf } from './order.ts';
 import { sendRequests } from './requests.ts';
 import { type Answer, answersOf, runCauses } from './run-causes.ts';
-import { workloadState } from '../../cluster/view/why/settled/workload-state.ts';
-import { type Found, isDelivered, nameKey, objectNameOf, type Trial } from './trial.ts';
+import { isDelivered, nameKey, objectNameOf, type Trial } from './trial.ts';
 import type { TryCause, TryReport, WorkloadResult } from './try-types.ts';
-import { workloadResult } from '../../cluster/view/why/settled/results.ts';
-import { demandOf } from '../../clients/project/needs/room.ts';
 
 /** The report has these in fields of their own. */
 const LISTED: readonly AssumptionName[] = [
@@ -89,7 +90,7 @@ function mergedCauses(causes: readonly Found[]): readonly TryCause[] {
     JSON.stringify([type, name, identity ?? [places, objects]]),
   ]);
   return [...groups.values()]
-    .map((same) => same.map(({ identity: _, ...cause }) => cause))
+    .map((same) => same.map(reportedCause))
     .map((same) => ({
       ...(same[0] as TryCause),
       places: [...new Map(same.flatMap(({ places }) => places).map((place) => [`${place.file}:${place.line}`, place])).values()],

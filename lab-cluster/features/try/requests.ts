@@ -1,34 +1,51 @@
 // Sends one request to each entry of the application: its routes, its open Services, or else all its Services.
 import type { Service } from '../../api/core/service/types.ts';
-import { type KubeObject, keyOf } from '../../api/shared/object/object.ts';
+import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
 import type { Application } from '../../clients/application/application.ts';
 import { kindKeyOf } from '../../clients/application/surroundings.ts';
 import { workloadOf } from '../../clients/application/workload.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { sendOne } from '../../cluster/traffic/outside-sender.ts';
 import { planTraffic, type TrafficPlan } from '../../cluster/traffic/traffic-plan.ts';
+import { answeredResult, failedResult } from '../../cluster/view/why/settled/results.ts';
 import { objectsBehind, runsStandIn } from '../../cluster/view/why/uncertainty.ts';
+import { hasFinding, type Why } from '../../cluster/view/why/why-types.ts';
 import { type LoggedRequest, lossText } from '../../components/network/request-log.ts';
 import { steadyUrlText } from '../../unix/http/steady-request.ts';
+import { defineWording, type Found } from './finding.ts';
 import type { Answer } from './run-causes.ts';
 import { linesOfField, nameKey, objectNameOf, type Trial } from './trial.ts';
-import type { RequestResult, TryCause } from './try-types.ts';
-import { hasFinding } from '../../cluster/view/why/why-types.ts';
-import { answeredResult, failedResult } from '../../cluster/view/why/settled/results.ts';
+import type { RequestResult } from './try-types.ts';
 
 /** The warnings that explain a failed request. */
 const ABOUT_REQUESTS = /port|service|selector|protocol|loopback|^ingress-|^broken$/;
 const ANSWER_US = 3_000_000;
 
+const diagnoses = defineWording({
+  requestFailed: (evidence: {
+    result: Pick<RequestResult, 'answer' | 'url'>;
+    why: Why | undefined;
+    last: LoggedRequest | undefined;
+    isMistake: boolean;
+  }) => {
+    const { result, why, last, isMistake } = evidence;
+    const because = why?.because || lossText(last?.loss).replace(/\.$/, '');
+    return {
+      text: `The request to ${result.url} fails (${result.answer})${because === '' ? '' : `: ${because}`}.`,
+      advice: isMistake ? (why?.next ?? '') : '',
+    };
+  },
+});
+
 /** `causes` are those of the failed requests that none of `known` explains. */
 export function sendRequests(
   trial: Trial,
   answers: readonly Answer[],
-  known: readonly TryCause[],
-): { readonly requests: readonly RequestResult[]; readonly causes: readonly TryCause[] } {
+  known: readonly Found[],
+): { readonly requests: readonly RequestResult[]; readonly causes: readonly Found[] } {
   const { cluster } = trial;
   const live = cluster.parts.application.at();
-  const causes: TryCause[] = [];
+  const causes: Found[] = [];
   const requests = entriesIn(answers, live).flatMap((answer): readonly RequestResult[] => {
     const { key, object, why } = answer;
     const plan = planTraffic(cluster.parts, object, { action: 'start' });
@@ -48,7 +65,7 @@ export function sendRequests(
         ({ type, name, objects }) => (type !== 'warning' || ABOUT_REQUESTS.test(name)) && objects.some((each) => names.has(nameKey(each))),
       );
       if (related.length === 0) {
-        related.push(failedRequest(trial, answer, `The request to ${url} fails (${result.answer})`, sent));
+        related.push(failedRequest(trial, answer, result, sent));
         causes.push(...related);
       }
       return { ...result, result: related.some(({ type }) => type === 'mistake') ? 'broken' : 'not-judged' };
@@ -97,17 +114,20 @@ function send(cluster: Cluster, target: string, plan: TrafficPlan, index: number
   return logged();
 }
 
-function failedRequest(trial: Trial, { key, object }: Answer, what: string, sent: LoggedRequest | undefined): TryCause {
+function failedRequest(
+  trial: Trial,
+  { key, object }: Answer,
+  result: Pick<RequestResult, 'url' | 'answer'>,
+  sent: LoggedRequest | undefined,
+): Found {
   let last = sent;
   while (last?.calls?.length) last = last.calls.at(-1);
   const why = trial.cluster.why(key);
-  const reason = why?.because || lossText(last?.loss).replace(/\.$/, '');
   const isMistake = why !== undefined && failedResult(object, why, trial.cluster.parts.application.at()) === 'broken';
   return {
     type: isMistake ? 'mistake' : 'limit',
     name: isMistake ? 'broken' : 'outside-simulation',
-    text: `${what}${reason === '' ? '' : `: ${reason}`}.`,
-    advice: isMistake ? why.next : '',
+    ...diagnoses.requestFailed({ result, why, last, isMistake }),
     places: linesOfField(trial, object, []),
     objects: [objectNameOf(object)],
   };

@@ -1,24 +1,27 @@
 // Gives the rulings of the judge their lines and their names in the report, and applies what the user has chosen to ignore.
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { sharedCauseKey } from '../../clients/application/cause-key.ts';
 import { isIgnored } from '../../clients/application/mistake-names.ts';
 import type { Mistake } from '../../clients/application/model-types.ts';
 import { workloadOf } from '../../clients/application/workload.ts';
 import { isAccepted } from '../../clients/project/accepted.ts';
+import { doubtText } from '../../clients/project/needs/need-text.ts';
+import type { Need } from '../../clients/project/needs/need-types.ts';
 import { mayHaveMore } from '../../clients/project/needs/survey.ts';
 import { releaseNameOf } from '../../clients/sources/source-of.ts';
 import { rootCauses } from '../../cluster/observe/root-causes.ts';
-import { adviceForFiles } from '../../cluster/view/why/short-answer.ts';
-import { consequencesOf } from './consequences.ts';
-import { type Found, linesOfField, linesOfName, liveObjects, nameKey, objectNameOf, type Trial, type Written } from './trial.ts';
-import type { TryCause } from './try-types.ts';
 import { causeKeyOf, type Ruled, type Ruling, rulingOn } from '../../cluster/view/why/settled/ruling.ts';
-import { sharedCauseKey } from '../../clients/application/cause-key.ts';
+import { adviceForFiles } from '../../cluster/view/why/short-answer.ts';
+import type { Why } from '../../cluster/view/why/why-types.ts';
+import { consequencesOf } from './consequences.ts';
+import { defineWording, type Found } from './finding.ts';
+import { linesOfField, linesOfName, liveObjects, nameKey, objectNameOf, type Trial, type Written } from './trial.ts';
 
 export interface Answer extends Ruled {
   readonly key: string;
 }
 
-const TYPES: Readonly<Record<Ruling['state'], TryCause['type']>> = {
+const TYPES: Readonly<Record<Ruling['state'], Found['type']>> = {
   well: 'warning',
   recovered: 'warning',
   off: 'warning',
@@ -29,6 +32,25 @@ const TYPES: Readonly<Record<Ruling['state'], TryCause['type']>> = {
 };
 /** Each costs a model of all files. */
 const MAX_TRIED_REPAIRS = 10;
+
+const diagnoses = defineWording({
+  longGuessedName: ({ object }: { object: KubeObject }) => ({
+    text: `${object.kind} ${object.metadata.name} has too long a name, and kubelab named the release after its folder.`,
+    advice: 'Choose a shorter name with --release',
+  }),
+  observed: ({ why, object }: { why: Why; object: KubeObject }) => ({
+    text: why.short?.text ?? `${object.kind} ${object.metadata.name} had not finished when the simulation ended.`,
+  }),
+  repairable: ({ why }: { why: Why }) => ({ advice: adviceForFiles(why) }),
+  predicted: ({ object, isSure, mistake }: { object: KubeObject; isSure: boolean; mistake: Mistake }) => {
+    const effect = isSure || mistake.outcome === 'can-hang' ? mistake.state : 'may fail';
+    return { text: `${object.kind} ${object.metadata.name} ${effect}: ${mistake.because}.`, advice: mistake.repair.text };
+  },
+  doubtfulService: ({ object, need }: { object: KubeObject; need: Need }) => ({
+    text: `${object.kind} ${object.metadata.name} may fail: ${doubtText(need)}.`,
+    advice: 'Correct the name, unless your cluster has that Service',
+  }),
+});
 
 export function answersOf(trial: Trial): readonly Answer[] {
   const live = trial.cluster.parts.application.at();
@@ -96,7 +118,7 @@ function withPredictions(causes: readonly Found[], predicted: readonly Found[]):
   return [...named, ...rest];
 }
 
-function explains({ cluster }: Trial, { type, objects }: TryCause, { object }: Mistake): boolean {
+function explains({ cluster }: Trial, { type, objects }: Found, { object }: Mistake): boolean {
   const wanted = cluster.parts.application
     .at()
     .linksOf(object)
@@ -117,23 +139,21 @@ function isSwitchedOff({ release, request }: Written, { name, object, path }: Pi
 function causeOf(trial: Trial, answer: Answer): Omit<Found, 'objects'> {
   const { object, why } = answer;
   const { mistake, state } = answer.ruling;
-  const title = `${object.kind} ${object.metadata.name}`;
   const place = mistake === undefined ? why.place : { object: objectNameOf(mistake.object), path: mistake.path };
   const places = [...(place === undefined ? [] : linesOfName(trial, place.object, place.path)), ...linesOfField(trial, object, [])].slice(
     0,
     1,
   );
-  const limit = { type: 'limit', name: 'outside-simulation', advice: '', places } as const;
+  const limit = { type: 'limit', name: 'outside-simulation', places } as const;
   if (why.cause?.name === 'name-too-long' && hasLongGuessedName(trial, object)) {
-    const reason = 'has too long a name, and kubelab named the release after its folder';
-    return { ...limit, text: `${title} ${reason}.`, identity: why.cause.name, advice: 'Choose a shorter name with --release' };
+    return { ...limit, identity: why.cause.name, ...diagnoses.longGuessedName({ object }) };
   }
-  const { text = `${title} had not finished when the simulation ended.` } = why.short ?? {};
+  const { text } = diagnoses.observed({ why, object });
   const type = state !== 'unfinished' && isTolerated(trial, answer) ? 'warning' : TYPES[state];
   const identity = causeKeyOf(answer);
   return type === 'limit'
     ? { ...limit, text, identity }
-    : { type, name: mistake?.name ?? 'broken', text, identity, advice: adviceForFiles(why), places };
+    : { type, name: mistake?.name ?? 'broken', text, identity, ...diagnoses.repairable({ why }), places };
 }
 
 /** Whether the name begins with that of a chart's folder, which is longer than the chart's own name. */
@@ -151,16 +171,13 @@ function isTolerated(written: Written, { object, ruling: { mistake } }: Answer):
 
 /** The run has the last word: what was to fail and has not is only a warning. */
 function predictedCause(written: Written, mistake: Mistake, broken: ReadonlySet<string>): Found {
-  const { name, outcome, object, path, state, because, repair } = mistake;
+  const { name, outcome, object, path } = mistake;
   const isSure = outcome === 'fails' && broken.has(nameKey(objectNameOf(object)));
-  const effect = isSure || outcome === 'can-hang' ? state : 'may fail';
-  const text = `${object.kind} ${object.metadata.name} ${effect}: ${because}.`;
   return {
     type: isSure ? 'mistake' : 'warning',
     name,
-    text,
     identity: sharedCauseKey(mistake),
-    advice: repair.text,
+    ...diagnoses.predicted({ object, isSure, mistake }),
     places: linesOfField(written, object, path),
     objects: [objectNameOf(object)],
   };
@@ -168,16 +185,15 @@ function predictedCause(written: Written, mistake: Mistake, broken: ReadonlySet<
 
 function doubtfulNeeds(written: Written): readonly Found[] {
   const name = 'missing-service';
-  return written.needs.flatMap(({ doubt, neededBy, ...need }) =>
-    (doubt === undefined ? [] : neededBy)
+  return written.needs.flatMap((need) =>
+    (need.doubt === undefined ? [] : need.neededBy)
       .filter((use) => !isSwitchedOff(written, { ...use, name }))
       .map(
         ({ object, path }): Found => ({
           type: 'warning',
           name,
-          text: `${object.kind} ${object.metadata.name} may fail: ${doubt}.`,
           identity: nameKey(need),
-          advice: 'Correct the name, unless your cluster has that Service',
+          ...diagnoses.doubtfulService({ object, need }),
           places: linesOfField(written, object, path),
           objects: [objectNameOf(object)],
         }),

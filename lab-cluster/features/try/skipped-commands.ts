@@ -1,20 +1,33 @@
 // Starts a workload again without a command that the simulation cannot judge, so that the rest of the application is still tried.
 import { cloneValue } from '../../api/shared/object/equal-and-clone.ts';
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import { applyEdit } from '../../clients/application/apply-edit.ts';
 import { imageOf } from '../../clients/application/hazards/reading/image-facts.ts';
 import type { FieldEdit } from '../../clients/application/model-types.ts';
-import { workloadOf } from '../../clients/application/workload.ts';
+import { type PlacedContainer, workloadOf } from '../../clients/application/workload.ts';
 import type { KubeApi } from '../../clients/kubectl/kube-api.ts';
 import { objectPath, type Resource, resourceByKind } from '../../clients/kubectl/resources.ts';
-import { applyEdit } from '../../clients/application/apply-edit.ts';
+import { isDown } from '../../cluster/view/why/settled/workload-state.ts';
 import { objectsBehind } from '../../cluster/view/why/uncertainty.ts';
 import { sentence } from '../../cluster/view/why/words.ts';
+import { defineWording, type Found } from './finding.ts';
 import { installStage } from './install.ts';
 import { stageOf } from './order.ts';
 import { type Answer, answersOf, runCauses } from './run-causes.ts';
-import { isDown } from '../../cluster/view/why/settled/workload-state.ts';
-import { type Found, liveObjects, nameKey, objectNameOf, type Trial } from './trial.ts';
+import { liveObjects, nameKey, objectNameOf, type Trial } from './trial.ts';
 
 const OWN_COMMANDS = ['command', 'args', 'lifecycle', 'startupProbe', 'readinessProbe', 'livenessProbe'];
+
+interface Skip extends PlacedContainer {
+  readonly edits: readonly FieldEdit[];
+}
+
+const diagnoses = defineWording({
+  triedWithout: ({ object, skip, answer }: { object: KubeObject; skip: Skip; answer: Answer }) => {
+    const reason = `was tried without ${skip.role === 'init' ? 'its init container' : 'the command and probes of container'} ${skip.container.name}, which kubelab cannot judge: ${answer.why.short?.because}`;
+    return { text: sentence(`${object.kind} ${object.metadata.name} ${reason}`) };
+  },
+});
 
 /** Changes `manifests`, and returns a warning for each command that it has skipped. */
 export async function skipUnjudgedCommands(trial: Trial, api: KubeApi, manifests: unknown[]): Promise<readonly Found[]> {
@@ -39,20 +52,19 @@ export async function skipUnjudgedCommands(trial: Trial, api: KubeApi, manifests
     const path = objectPath(resourceByKind(object.apiVersion, object.kind) as Resource, object.metadata.namespace, object.metadata.name);
     await api.request({ method: 'DELETE', path, query: { propagationPolicy: 'Background', gracePeriodSeconds: '0' } });
     await installStage(trial, api, [changed], stageOf(changed));
-    const reason = `was tried without ${skip.what}, which kubelab cannot judge: ${answer.why.short?.because}`;
-    warnings.push({ ...cause, type: 'warning', text: sentence(`${object.kind} ${object.metadata.name} ${reason}`), objects });
+    warnings.push({ ...cause, type: 'warning', ...diagnoses.triedWithout({ object, skip, answer }), objects });
   }
   return warnings;
 }
 
 /** An unknown image is assumed to work in any case. The main container of a known one stays as it is. */
-function skipFor({ object, why }: Answer, { model }: Trial): { readonly what: string; readonly edits: readonly FieldEdit[] } | undefined {
+function skipFor({ object, why }: Answer, { model }: Trial): Skip | undefined {
   const name = why.cause?.origin === 'cluster' || why.cause?.name === 'not-ready' ? undefined : why.cause?.container;
   const placed = workloadOf(object)?.containers.find(({ container }) => container.name === name);
   if (placed === undefined || !isDown(object)) return undefined;
   const { container, path, role } = placed;
-  if (role === 'init') return { what: `its init container ${name}`, edits: [{ op: 'remove', path }] };
+  if (role === 'init') return { ...placed, edits: [{ op: 'remove', path }] };
   const edits = OWN_COMMANDS.filter((field) => field in container).map((field): FieldEdit => ({ op: 'remove', path: [...path, field] }));
   const isUnknown = imageOf(container, model.around).traits?.isUnlisted === true;
-  return isUnknown && edits.length > 0 ? { what: `the command and probes of container ${name}`, edits } : undefined;
+  return isUnknown && edits.length > 0 ? { ...placed, edits } : undefined;
 }

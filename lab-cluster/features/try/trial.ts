@@ -7,7 +7,8 @@ import { stringAt } from '../../clients/kubectl/values.ts';
 import type { Need } from '../../clients/project/needs/need-types.ts';
 import type { Release, ReleasePart } from '../../clients/project/release.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
-import type { FileLine, TryCause, TryRequest } from './try-types.ts';
+import type { Found } from './finding.ts';
+import type { FileLine, TryRequest } from './try-types.ts';
 
 export interface Written {
   readonly request: TryRequest;
@@ -24,11 +25,6 @@ export interface Trial extends Written {
   readonly rejected: Rejection[];
   /** What the try has gone past: commands and objects that it has left out, and the refusals of helm and kubectl. */
   readonly skipped: Found[];
-}
-
-export interface Found extends TryCause {
-  /** The facts that identify it. The report shows causes with equal ones as one. Default: its lines and objects. */
-  readonly identity?: string | undefined;
 }
 
 export interface Rejection {

@@ -3,7 +3,7 @@ import { standInTexts } from '../../api/shared/object/stand-in.ts';
 import { upperFirst } from '../../base/text/phrases.ts';
 import { isFailure, type KubeApi } from '../../clients/kubectl/kube-api.ts';
 import { objectPath, RestMapper } from '../../clients/kubectl/resources.ts';
-import { assumptionText, needText } from '../../clients/project/needs/need-text.ts';
+import { assumptionText, doubtText, needText } from '../../clients/project/needs/need-text.ts';
 import type { Need, Use } from '../../clients/project/needs/need-types.ts';
 import { loadTry } from '../../features/try/load-try.ts';
 import type { KubeObject, ObjectList } from '../../index.ts';
@@ -32,7 +32,7 @@ export async function offeredNeeds(api: KubeApi, needs: readonly Need[]): Promis
     const isSupplied =
       manifests.length > 0 || (addOn ?? label) !== undefined || need.kind === 'device' || need.neededBy.some(({ edits }) => edits);
     if (isSupplied && !(await Promise.all(need.neededBy.map((use) => isMarked(need, use)))).includes(true))
-      lines.push(`${upperFirst(needText(need))}${need.doubt === undefined ? '' : ` (${need.doubt})`}`);
+      lines.push(`${upperFirst(needText(need))}${need.doubt === undefined ? '' : ` (${doubtText(need)})`}`);
   }
   return lines;
 }

@@ -1,27 +1,75 @@
 // Holds a container against what its image file says: the start conditions, the place of the data, and the commands that it lacks.
+import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { harmful, safe } from '../../../base/text/repair-harm.ts';
 import type { MetCondition } from '../../../components/node/images/conditions/condition-types.ts';
 import { metConditions } from '../../../components/node/images/conditions/met-conditions.ts';
 import { holderOf, resolvePath } from '../../../components/node/images/conditions/start-paths.ts';
 import { isWithin } from '../../../components/node/images/configured-by.ts';
-import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
+import type { ImageDefinition, ProjectImage } from '../../../components/node/images/image-definition.ts';
+import { defineWording } from '../finding.ts';
 import { listeningOf, runningContainers } from '../listening.ts';
-import type { Mistake, Note } from '../model-types.ts';
+import type { Clause, Finding, Note } from '../model-types.ts';
 import { rows } from '../note-rows.ts';
 import { CANNOT_START } from '../pod-failures.ts';
 import { defineRule } from '../rule.ts';
-import { type ManifestFacts, startFactsOf } from '../start-facts.ts';
+import { type ManifestFacts, type ManifestMount, startFactsOf } from '../start-facts.ts';
+import { wordsOf } from '../wording.ts';
 import type { PlacedContainer, Workload } from '../workload.ts';
 import { MIN_LIMIT_BYTES } from './capacity/resource-amounts.ts';
-import { commandLinesOf, effectOf, mayAddPrograms, pathOfLine } from './reading/command-lines.ts';
+import { type CommandLine, commandLinesOf, effectOf, mayAddPrograms, pathOfLine } from './reading/command-lines.ts';
 import { forContainers, type Hazard } from './reading/pod-rule.ts';
 
+const causes = defineWording({
+  servesNoOtherPod: () => ({ state: 'serves no other pod' }),
+  ignoresSetting: () => ({ state: 'ignores a setting' }),
+  inOwnImage: ({ cause, project }: { cause: Clause; project: ProjectImage }) => ({
+    because: `${wordsOf(cause.because)} (the image is from ${project.dockerfile})`,
+  }),
+  conditionMet: ({ met, placed }: { met: MetCondition; placed: PlacedContainer }) => {
+    const occasion = met.when.notPrivate === undefined ? 'on a new disk' : 'when the next pod mounts the disk';
+    return {
+      because: met.isCertain ? met.cause : `${occasion}, ${met.cause}`,
+      repair: harmful(met.harm ?? 'none', met.repair),
+      note: noteOf(met, placed),
+    };
+  },
+  dataOutsideVolume: ({ facts, folder, unused, place }: { facts: ManifestFacts; folder: string; unused: ManifestMount; place: string }) => {
+    const where = isWithin(folder, unused.path) ? `where the image has a volume of its own that hides` : 'outside';
+    return {
+      state: 'loses its data with each new container',
+      because: `${facts.name} keeps its data in ${folder}, ${where} the volume at ${unused.path}`,
+      repair: harmful('deletes-data', `Mount the volume at ${place}${unused.written.subPath ? '' : ', with a subPath'}`),
+      note: rows(['Volume', unused.path], ['Data', [folder]]),
+    };
+  },
+  commandMissing: (evidence: {
+    container: Container;
+    project: ProjectImage | undefined;
+    name: string;
+    other: string;
+    line: CommandLine;
+    at: Path;
+  }) => {
+    const { container, project, name, other, line, at } = evidence;
+    // Other replacements, such as wget for curl, take other options.
+    const edits =
+      line.shell === undefined && other.startsWith(name.charAt(0)) ? [{ op: 'set', path: at, value: other } as const] : undefined;
+    const text = other === '' ? 'Use a command that the image has, or a probe with httpGet or tcpSocket' : `Use ${other}`;
+    return {
+      because: `the image ${container.image}${project === undefined ? '' : ` (from ${project.dockerfile})`} has no command ${name}`,
+      repair: { ...safe(text), ...(edits && { edits }) },
+      note: rows(['Runs', name], ['Image has', other === '' ? [] : [other]]),
+    };
+  },
+});
+
+const REJECTS = { name: 'image-rejects-clients', ...causes.servesNoOtherPod() } as const;
 const EFFECTS: Readonly<Record<MetCondition['effect'], Pick<Hazard, 'name' | 'state' | 'stopsPod'>>> = {
   exit: { name: 'image-start-fails', ...CANNOT_START },
-  loopback: { name: 'image-rejects-clients', state: 'serves no other pod' },
-  refuse: { name: 'image-rejects-clients', state: 'serves no other pod' },
-  ignored: { name: 'image-ignores-setting', state: 'ignores a setting' },
+  loopback: REJECTS,
+  refuse: REJECTS,
+  ignored: { name: 'image-ignores-setting', ...causes.ignoresSetting() },
 };
 
 /** Mounts and volumes with such names are not meant for the data. */
@@ -29,7 +77,7 @@ const OTHER_PURPOSE = /backup|dump|logs?\b|conf|init|script|cert|tls|ssl|plugin|
 
 const DATA_PURPOSE = /data|db|sql|postgres|pg|mongo|redis|stor|persist|^\/(?:var|bitnami|opt)\b/i;
 
-export const imageConditions = defineRule<Mistake>(
+export const imageConditions = defineRule<Finding>(
   forContainers(function* (placed, workload, around) {
     const found = around.images.find(placed.container.image ?? '');
     // The Dockerfile of a built image may start another program than its base does.
@@ -48,23 +96,20 @@ export const imageConditions = defineRule<Mistake>(
     );
     const met = all.find(({ isCertain }) => isCertain) ?? all[0];
     const mistake = met === undefined ? dataOutsideVolume(image, facts, workload, placed) : failure(met, facts, placed);
-    if (mistake !== undefined)
-      yield image.project === undefined
-        ? mistake
-        : { ...mistake, because: `${mistake.because} (the image is from ${image.project.dockerfile})` };
+    if (mistake === undefined) return;
+    const { project } = image;
+    const cause: Clause = mistake;
+    yield project === undefined ? mistake : { ...mistake, ...causes.inOwnImage({ cause, project }) };
   }),
 );
 
 function failure(met: MetCondition, facts: ManifestFacts, placed: PlacedContainer): Hazard {
-  const { effect, isCertain, cause, repair } = met;
-  const occasion = met.when.notPrivate === undefined ? 'on a new disk' : 'when the next pod mounts the disk';
+  const { effect, isCertain } = met;
   return {
     ...EFFECTS[effect],
     outcome: isCertain ? 'fails' : 'may-fail',
     path: [...placed.path, ...fieldOf(met, facts, placed)],
-    because: isCertain ? cause : `${occasion}, ${cause}`,
-    repair: harmful(met.harm ?? 'none', repair),
-    note: noteOf(met, placed),
+    ...causes.conditionMet({ met, placed }),
   };
 }
 
@@ -121,15 +166,11 @@ function dataOutsideVolume(image: ImageDefinition, facts: ManifestFacts, workloa
   );
   if (unused === undefined) return undefined;
   const place = image.volumes?.find((volume) => isWithin(folder, volume)) ?? folder;
-  const where = isWithin(folder, unused.path) ? `where the image has a volume of its own that hides` : 'outside';
   return {
     name: 'data-outside-volume',
     outcome: 'fails',
     path: [...placed.path, 'volumeMounts', unused.index, 'mountPath'],
-    state: 'loses its data with each new container',
-    because: `${facts.name} keeps its data in ${folder}, ${where} the volume at ${unused.path}`,
-    repair: harmful('deletes-data', `Mount the volume at ${place}${unused.written.subPath ? '' : ', with a subPath'}`),
-    note: rows(['Volume', unused.path], ['Data', [folder]]),
+    ...causes.dataOutsideVolume({ facts, folder, unused, place }),
   };
 }
 
@@ -145,18 +186,11 @@ function* lackingCommands({ lacks = {}, project }: ImageDefinition, placed: Plac
     if (!Object.hasOwn(lacks, name)) continue;
     const other = lacks[name] ?? '';
     const at = pathOfLine(line);
-    // Other replacements, such as wget for curl, take other options.
-    const edits =
-      line.shell === undefined && other.startsWith(name.charAt(0)) ? [{ op: 'set', path: at, value: other } as const] : undefined;
-    const text = other === '' ? 'Use a command that the image has, or a probe with httpGet or tcpSocket' : `Use ${other}`;
-    const because = `the image ${container.image}${project === undefined ? '' : ` (from ${project.dockerfile})`} has no command ${name}`;
     yield {
       name: 'command-not-in-image',
       path: at,
       ...effectOf(line),
-      because,
-      repair: { ...safe(text), ...(edits && { edits }) },
-      note: rows(['Runs', name], ['Image has', other === '' ? [] : [other]]),
+      ...causes.commandMissing({ container, project, name, other, line, at }),
     };
   }
 }

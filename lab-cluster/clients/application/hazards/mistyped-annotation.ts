@@ -1,6 +1,7 @@
 // The API server stores any annotation, so a mistyped one silently has no effect. ingress-nginx has a rule of its own.
 import { safe } from '../../../base/text/repair-harm.ts';
-import type { Mistake } from '../model-types.ts';
+import { defineWording } from '../finding.ts';
+import type { Finding } from '../model-types.ts';
 import { NameIndex } from '../near-miss.ts';
 import { defineRule } from '../rule.ts';
 
@@ -25,7 +26,15 @@ const NAMES: Readonly<Record<string, string>> = {
 
 const KEYS = new Set(Object.entries(NAMES).flatMap(([prefix, names]) => names.split(' ').map((name) => `${prefix}/${name}`)));
 
-export const mistypedAnnotation = defineRule<Mistake>({
+const causes = defineWording({
+  annotationTypo: ({ key, meant, path }: { key: string; meant: string; path: readonly string[] }) => ({
+    state: 'has an annotation that has no effect',
+    because: `${key} looks like a typo of ${meant}`,
+    repair: { ...safe(`Rename it to ${meant}`), edits: [{ op: 'rename', path, key: meant }] },
+  }),
+});
+
+export const mistypedAnnotation = defineRule<Finding>({
   *find(object, around) {
     const { annotations = {} } = object.metadata;
     for (const key of Object.keys(annotations)) {
@@ -37,15 +46,7 @@ export const mistypedAnnotation = defineRule<Mistake>({
         .find(({ likeness }) => likeness === 'typo')?.name;
       if (meant === undefined || Object.hasOwn(annotations, meant)) continue;
       const path = ['metadata', 'annotations', key];
-      yield {
-        name: 'mistyped-annotation',
-        outcome: 'may-fail',
-        object,
-        path,
-        state: 'has an annotation that has no effect',
-        because: `${key} looks like a typo of ${meant}`,
-        repair: { ...safe(`Rename it to ${meant}`), edits: [{ op: 'rename', path, key: meant }] },
-      };
+      yield { name: 'mistyped-annotation', outcome: 'may-fail', object, path, ...causes.annotationTypo({ key, meant, path }) };
     }
   },
 });

@@ -1,5 +1,5 @@
 // Lists the rules that find what is valid, but will fail or can hang.
-import type { Mistake } from '../model-types.ts';
+import type { Finding } from '../model-types.ts';
 import type { Rule } from '../rule.ts';
 import { deviceAdminAccess } from './access/device-admin-access.ts';
 import { forbiddenKubectl } from './access/forbidden-kubectl.ts';
@@ -39,9 +39,9 @@ import { mountedProgram } from './mounts/mounted-program.ts';
 import { readOnlyWrite } from './mounts/read-only-write.ts';
 import { blockedCall, blockedIngress } from './network/blocked-call.ts';
 import { blockedDns } from './network/blocked-dns.ts';
+import { ignoredPolicy } from './network/ignored-policy.ts';
 import { nodePortRange } from './network/node-port-range.ts';
 import { nodeResolver } from './network/node-resolver.ts';
-import { ignoredPolicy } from './network/ignored-policy.ts';
 import { policyRules } from './network/policy-rules.ts';
 import { sharedPort } from './network/shared-port.ts';
 import { takenAddress } from './network/taken-address.ts';
@@ -62,7 +62,7 @@ import { unwrittenEnvFile } from './variables/unwritten-env-file.ts';
 import { withdrawnTag } from './withdrawn-tag.ts';
 
 /** For pods, in the order in which they would meet the mistakes: admission, scheduling, start, work, update. */
-export const hazardRules: readonly Rule<Mistake>[] = [
+export const hazardRules: readonly Rule<Finding>[] = [
   podSecurityLevel,
   limitRangeConflict,
   quotaConflict,

@@ -1,12 +1,32 @@
 // Docker Hub no longer has the version tags of Bitnami's images, and some repositories have no tag `latest`.
+import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
+import type { MissingImage } from '../../../components/node/images/image-catalogue.ts';
+import type { ImageReference } from '../../../components/node/images/image-reference.ts';
 import { hasMovedToLegacy, isMissingLatest } from '../../../components/node/images/registries.ts';
 import { activityOf } from '../activity.ts';
-import type { Mistake } from '../model-types.ts';
+import { defineWording } from '../finding.ts';
+import type { Finding } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import { kindsWithPods, workloadOf } from '../workload.ts';
 
-export const withdrawnTag = defineRule<Mistake>({
+const causes = defineWording({
+  noLatestTag: ({ found }: { found: ImageReference & { readonly missing: MissingImage } }) => ({
+    state: 'cannot pull its image',
+    because: `${found.repository} has no latest tag, which is also the default`,
+    repair: safe('Add a version tag to the image'),
+  }),
+  movedToLegacy: ({ found, value, path }: { found: ImageReference & { readonly missing: MissingImage }; value: string; path: Path }) => {
+    const edits = [{ op: 'set', path: [...path, 'image'], value } as const];
+    return {
+      state: 'cannot pull its image',
+      because: `Bitnami moved its version tags, such as ${found.tag}, from docker.io/bitnami to docker.io/bitnamilegacy in 2025`,
+      repair: { ...safe(`Write ${value}, which gets no updates, or choose another image`), edits },
+    };
+  },
+});
+
+export const withdrawnTag = defineRule<Finding>({
   kinds: kindsWithPods,
   *find(object, { images }) {
     for (const { container, path } of workloadOf(object)?.containers ?? []) {
@@ -20,23 +40,18 @@ export const withdrawnTag = defineRule<Mistake>({
           outcome: image.endsWith(':latest') ? 'fails' : 'may-fail',
           object,
           path: [...path, 'image'],
-          state: 'cannot pull its image',
           stopsPod: 'at-start',
-          because: `${found.repository} has no latest tag, which is also the default`,
-          repair: safe('Add a version tag to the image'),
+          ...causes.noLatestTag({ found }),
         };
       if (!hasMovedToLegacy(found)) continue;
       const value = image.replace('bitnami/', 'bitnamilegacy/');
-      const edits = [{ op: 'set', path: [...path, 'image'], value } as const];
       yield {
         name: 'image-tag-withdrawn',
         outcome: 'fails',
         object,
         path: [...path, 'image'],
-        state: 'cannot pull its image',
         stopsPod: 'at-start',
-        because: `Bitnami moved its version tags, such as ${found.tag}, from docker.io/bitnami to docker.io/bitnamilegacy in 2025`,
-        repair: { ...safe(`Write ${value}, which gets no updates, or choose another image`), edits },
+        ...causes.movedToLegacy({ found, value, path }),
       };
     }
   },

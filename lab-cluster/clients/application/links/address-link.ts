@@ -1,21 +1,23 @@
 // Makes the link for one address in the settings of a workload: to its Service and port, or to what the user probably meant.
-import type { Service } from '../../../api/core/service/types.ts';
+import type { Service, ServicePort } from '../../../api/core/service/types.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import { type Address, addressesOf } from '../addresses.ts';
+import type { Setting } from '../container-settings.ts';
+import { defineWording } from '../finding.ts';
 import { answerAt, runningContainers } from '../listening.ts';
 import { isUnreadable, namesAround } from '../look-up.ts';
 import type { Link, Note, Repair } from '../model-types.ts';
 import { brokenLink, type Fault, type Need, neededAtStart, replacement, unknownLink, wholeLink } from '../named-link.ts';
+import { rows } from '../note-rows.ts';
 import { CANNOT_START } from '../pod-failures.ts';
+import { bestRepair } from '../repairs/best-repair.ts';
 import { grouped, type Surroundings } from '../surroundings.ts';
 import { kindsWithPods, type Workload, workloadOf } from '../workload.ts';
 import { type ServiceHost, serviceHostOf } from './service-host.ts';
 import { portsOf } from './service-port-fault.ts';
-import { rows } from '../note-rows.ts';
-import { bestRepair } from '../repairs/best-repair.ts';
 
 /** Servers that variables are named after, with their ports. */
 const SERVERS: readonly (readonly [RegExp, readonly number[]])[] = [
@@ -30,6 +32,70 @@ const SERVERS: readonly (readonly [RegExp, readonly number[]])[] = [
 const MAX_CANDIDATES = 8;
 const MIN_DIRECTORY = 3;
 const MAX_LABEL = 16;
+
+const causes = defineWording({
+  malformedHost: (evidence: { address: Address; right: string; named: ServiceHost; need: Need; host: string }) => {
+    const { address, right, named, need, host } = evidence;
+    return {
+      because: `${subjectOf(address)} does not resolve in the cluster; the full name of the Service is ${right}`,
+      repair: named.wants.namespace === undefined ? safe(`Write ${right}`) : rewritten(need, address, host, right),
+      note: { ...hostNote(address, 'Full name', right), title: 'The name does not resolve.' },
+    };
+  },
+  cannotReach: ({ need }: { need: Need }) => ({ state: `cannot reach ${need.wants.name}` }),
+  headlessPort: ({ address, need, target }: { address: Address; need: Need; target: number }) => ({
+    because: `${portClause(address)}, but the headless Service ${need.wants.name} does not translate it to the port ${target} of its pods`,
+    repair: withPort(need, address, target),
+    note: { ...portNote(address, 'Pods have', [target]), title: 'A headless Service maps no port.' },
+  }),
+  portMissing: (evidence: { address: Address; need: Need; ports: readonly ServicePort[]; meant: ServicePort | undefined }) => {
+    const { address, need, ports, meant } = evidence;
+    return {
+      because: `${portClause(address)}, which Service ${need.wants.name} does not have; it has ${listed([...new Set(ports.map((each) => String(each.port)))])}`,
+      repair: meant === undefined ? safe('Use a port of the Service') : withPort(need, address, meant.port),
+      note: portNote(
+        address,
+        'Service has',
+        ports.map((each) => each.port),
+      ),
+    };
+  },
+  serviceMissing: ({ address, namespace }: { address: Address; namespace: string | undefined }) => ({
+    because: noServiceClause(address, namespace),
+    repair: safe('Create the Service, or correct the name'),
+    note: hostNote(address, 'Exists'),
+  }),
+  serviceNearMiss: (evidence: {
+    address: Address;
+    namespace: string | undefined;
+    right: string;
+    name: string;
+    space: string | undefined;
+    setting: Setting;
+    need: Need;
+    host: string;
+    rightHost: string;
+  }) => {
+    const { address, namespace, right, name, space, setting, need, host, rightHost } = evidence;
+    const because = noServiceClause(address, namespace);
+    const hint = right === name ? `the namespace ${space} has Service ${right}` : `${right} exists`;
+    return {
+      because: `${because}; ${hint}`,
+      repair: setting.isSecret ? safe(`Correct the host in the Secret`) : rewritten(need, address, host, rightHost),
+      note: { ...hostNote(address, 'Exists', rightHost), ...(right === name && { title: 'The Service is in another namespace.' }) },
+    };
+  },
+  apiServerElsewhere: ({ address, namespace, need, host }: { address: Address; namespace: string; need: Need; host: 'kubernetes' }) => ({
+    because: `${subjectOf(address)} is not a Service in the namespace ${namespace}; the namespace default has Service kubernetes`,
+    repair: rewritten(need, address, host, 'kubernetes.default'),
+    note: hostNote(address, 'Exists', 'kubernetes.default'),
+  }),
+  localhost: ({ address, name, need, host }: { address: Address; name: string; need: Need; host: string }) => ({
+    because: `${subjectOf(address)} is the pod itself, but the server runs behind Service ${name}`,
+    repair: rewritten(need, address, host, name),
+    note: hostNote(address, 'Service', name),
+  }),
+});
 
 export function allAddressesOf(workload: Workload, around: Surroundings): readonly Address[] {
   const known = around.index(knownAddresses);
@@ -54,21 +120,9 @@ export function addressLink(workload: Workload, address: Address, around: Surrou
   if (services.length === 0) return absentLink(need, workload, address, named, around);
   if (named.isMalformed === true) {
     const right = `${named.wants.name}.${services[0]?.metadata.namespace ?? 'NAMESPACE'}.svc.cluster.local`;
-    const because = `${subjectOf(address)} does not resolve in the cluster; the full name of the Service is ${right}`;
-    const repair = named.wants.namespace === undefined ? safe(`Write ${right}`) : rewritten(need, address, host, right);
     return use === 'mention'
       ? undefined
-      : faulty(
-          need,
-          address,
-          {
-            name: 'missing-service',
-            because,
-            repair,
-            note: { ...hostNote(address, 'Full name', right), title: 'The name does not resolve.' },
-          },
-          services,
-        );
+      : faulty(need, address, { name: 'missing-service', ...causes.malformedHost({ address, right, named, need, host }) }, services);
   }
   if (services.some((service) => matchesLabels(service.spec.selector, labels)) && named.wants.namespace === from.metadata.namespace)
     return undefined;
@@ -108,11 +162,7 @@ function knownAddresses(): Map<Workload, readonly Address[]> {
 function faulty(need: Need, { use }: Address, fault: Omit<Fault, 'outcome' | 'state'>, targets: readonly Service[] = []): Link {
   // A program may ignore a setting.
   const outcome = use === 'start' || use === 'call' ? 'fails' : 'may-fail';
-  const link = brokenLink(
-    need,
-    { ...fault, outcome, ...(use === 'start' ? CANNOT_START : { state: `cannot reach ${need.wants.name}` }) },
-    targets,
-  );
+  const link = brokenLink(need, { ...fault, outcome, ...(use === 'start' ? CANNOT_START : causes.cannotReach({ need })) }, targets);
   return use === 'start' ? neededAtStart(link) : link;
 }
 
@@ -152,30 +202,36 @@ function rewritten(need: Need, { setting }: Address, wrong: string, right: strin
   return parts.length === 2 && !setting.isSecret ? replacement(need, parts.join(right), safe(text)) : safe(text);
 }
 
+function withPort(need: Need, address: Address, right: number): Repair {
+  const { port, isUsualPort, setting, host } = address;
+  return isUsualPort && !setting.isSecret
+    ? rewritten(need, address, host, `${host}:${right}`)
+    : rewritten(need, address, String(port), String(right));
+}
+
+function portClause(address: Address): string {
+  const { port, isUsualPort, setting } = address;
+  return `${placeOf(address)} ${setting.isSecret ? 'has a port' : `${isUsualPort ? 'implies' : 'has'} port ${port}`}`;
+}
+
+function portNote({ host, port, setting }: Address, label: string, others: readonly number[]): Note {
+  return { ...(!setting.isSecret && rows(['Calls', `${host}:${port}`], [label, others])), field: fieldOf(setting) };
+}
+
+function noServiceClause(address: Address, namespace: string | undefined): string {
+  const where = namespace === undefined || address.setting.isSecret ? '' : ` in the namespace ${namespace}`;
+  return `${subjectOf(address)} is not a Service${where}`;
+}
+
 function portFault(need: Need, address: Address, services: readonly Service[]): Omit<Fault, 'outcome' | 'state'> | undefined {
   const { port, isUsualPort, setting, host, use } = address;
   const ports = portsOf(services);
   if (port === undefined || services.some(({ spec }) => spec.type === 'ExternalName')) return undefined;
   const name = 'missing-service-port';
-  const service = `Service ${need.wants.name}`;
-  const names = `${placeOf(address)} ${setting.isSecret ? 'has a port' : `${isUsualPort ? 'implies' : 'has'} port ${port}`}`;
-  const setTo = (right: number): Repair =>
-    isUsualPort && !setting.isSecret
-      ? rewritten(need, address, host, `${host}:${right}`)
-      : rewritten(need, address, String(port), String(right));
-  const noteOf = (label: string, others: readonly number[]): Note => ({
-    ...(!setting.isSecret && rows(['Calls', `${host}:${port}`], [label, others])),
-    field: fieldOf(setting),
-  });
   if (services.some(({ spec }) => spec.clusterIP === 'None')) {
     const target = ports.find((each) => each.port === port)?.targetPort;
     if (typeof target !== 'number' || ports.some(({ targetPort }) => targetPort === port)) return undefined;
-    return {
-      name,
-      because: `${names}, but the headless ${service} does not translate it to the port ${target} of its pods`,
-      repair: setTo(target),
-      note: { ...noteOf('Pods have', [target]), title: 'A headless Service maps no port.' },
-    };
+    return { name, ...causes.headlessPort({ address, need, target }) };
   }
   // A program may add its own port to a setting without one.
   if (
@@ -184,16 +240,7 @@ function portFault(need: Need, address: Address, services: readonly Service[]): 
   )
     return undefined;
   const meant = ports.find(({ targetPort }) => targetPort === port) ?? (ports.length === 1 ? ports[0] : undefined);
-  const because = `${names}, which ${service} does not have; it has ${listed([...new Set(ports.map((each) => String(each.port)))])}`;
-  return {
-    name,
-    because,
-    repair: meant === undefined ? safe('Use a port of the Service') : setTo(meant.port),
-    note: noteOf(
-      'Service has',
-      ports.map((each) => each.port),
-    ),
-  };
+  return { name, ...causes.portMissing({ address, need, ports, meant }) };
 }
 
 function absentLink(
@@ -220,31 +267,21 @@ function absentLink(
     (service) => [{ object: need.from, edits: rewritten(need, address, host, hostOf(service)).edits ?? [] }],
     around,
   );
-  const where = namespace === undefined ? '' : ` in the namespace ${namespace}`;
   // The name in a link is shown, so a secret one makes no link.
   if (meant === undefined && (use !== 'start' || around.scope === 'files' || isExplained))
     return setting.isSecret
       ? undefined
       : unknownLink(need, `Service ${name} ${around.scope === 'files' ? 'is not in these files' : 'does not exist'}`);
-  const because = `${subjectOf(address)} is not a Service${setting.isSecret ? '' : where}`;
   if (meant === undefined)
     return setting.isSecret
       ? undefined
-      : faulty(need, address, {
-          name: 'missing-service',
-          because,
-          repair: safe('Create the Service, or correct the name'),
-          note: hostNote(address, 'Exists'),
-        });
+      : faulty(need, address, { name: 'missing-service', ...causes.serviceMissing({ address, namespace }) });
   const { name: right, namespace: space } = meant.metadata;
-  const hint = right === name ? `the namespace ${space} has Service ${right}` : `${right} exists`;
-  const repair = setting.isSecret ? safe(`Correct the host in the Secret`) : rewritten(need, address, host, hostOf(meant));
+  const rightHost = hostOf(meant);
   const shown = setting.isSecret ? { ...need, wants: { kind: 'Service', namespace: space, name: right } } : need;
   return faulty(shown, address, {
     name: 'missing-service',
-    because: `${because}; ${hint}`,
-    repair,
-    note: { ...hostNote(address, 'Exists', hostOf(meant)), ...(right === name && { title: 'The Service is in another namespace.' }) },
+    ...causes.serviceNearMiss({ address, namespace, right, name, space, setting, need, host, rightHost }),
   });
 }
 
@@ -254,13 +291,7 @@ function apiServerLink(need: Need, { spec }: Workload, address: Address): Link |
   const { namespace = 'default' } = need.wants;
   if (host !== 'kubernetes' || namespace === 'default' || (use !== 'call' && use !== 'start')) return undefined;
   if (setting.isSecret || spec.dnsConfig?.searches !== undefined) return undefined;
-  const because = `${subjectOf(address)} is not a Service in the namespace ${namespace}; the namespace default has Service kubernetes`;
-  return faulty(need, address, {
-    name: 'missing-service',
-    because,
-    repair: rewritten(need, address, host, 'kubernetes.default'),
-    note: hostNote(address, 'Exists', 'kubernetes.default'),
-  });
+  return faulty(need, address, { name: 'missing-service', ...causes.apiServerElsewhere({ address, namespace, need, host }) });
 }
 
 function meantServices(workload: Workload, address: Address, wants: Need['wants'], around: Surroundings): readonly Service[] {
@@ -304,13 +335,7 @@ function localhostLink(workload: Workload, address: Address, around: Surrounding
     if (['open', 'loopback'].includes(answerAt(workload, port, around).is)) continue;
     const { name, namespace } = service.metadata;
     const need: Need = { from, path: setting.path, role: 'calls', wants: { kind: 'Service', namespace, name }, ...settingOf(address) };
-    const because = `${subjectOf(address)} is the pod itself, but the server runs behind Service ${name}`;
-    const fault = {
-      name: 'localhost-for-service',
-      because,
-      repair: rewritten(need, address, host, name),
-      note: hostNote(address, 'Service', name),
-    } as const;
+    const fault = { name: 'localhost-for-service', ...causes.localhost({ address, name, need, host }) } as const;
     return faulty(need, { ...address, use: use === 'start' ? 'call' : use }, fault, [service]);
   }
   return undefined;

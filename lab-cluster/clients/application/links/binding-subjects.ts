@@ -2,7 +2,9 @@
 import type { RoleBinding } from '../../../api/rbac/role-binding/kind.ts';
 import type { Subject } from '../../../api/rbac/rules-and-subjects.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
+import { defineWording } from '../finding.ts';
 import { isUnreadable, namesAround } from '../look-up.ts';
 import type { Link } from '../model-types.ts';
 import { brokenLink, replacement, unknownLink, wholeLink } from '../named-link.ts';
@@ -11,6 +13,32 @@ import type { Surroundings } from '../surroundings.ts';
 
 const kind = 'ServiceAccount';
 const MAX_CANDIDATES = 8;
+
+const causes = defineWording({
+  wrongSubject: (evidence: {
+    right: string;
+    name: string;
+    subject: Subject;
+    namespace: string | undefined;
+    value: string | undefined;
+    field: 'name' | 'kind' | 'namespace';
+    path: Path;
+  }) => {
+    const { right, name, subject, namespace, value, field, path } = evidence;
+    return {
+      state: `grants nothing to ServiceAccount ${right}`,
+      because: {
+        kind: `${name} is a ServiceAccount, and the subject has the kind ${subject.kind}`,
+        namespace: `the namespace ${namespace} has no ServiceAccount ${name}; the namespace ${value} has one`,
+        name: `ServiceAccount ${name} does not exist; ${right} exists`,
+      }[field],
+      repair:
+        value === undefined
+          ? safe('Give the subject the kind ServiceAccount and its namespace, without apiGroup')
+          : replacement({ path }, value, safe(`Set the ${field} of the subject to ${value}`)),
+    };
+  },
+});
 
 export const bindingSubjects = defineRule<Link, RoleBinding>({
   kinds: ['RoleBinding', 'ClusterRoleBinding'],
@@ -24,25 +52,19 @@ export const bindingSubjects = defineRule<Link, RoleBinding>({
       if (accounts.length > 0) yield wholeLink(need, accounts);
       else if (meant !== undefined) {
         const { namespace: space, name: right } = meant.metadata;
-        const [field, value, because] =
+        const [field, value] =
           subject.kind !== kind
-            ? ['kind', undefined, `${name} is a ServiceAccount, and the subject has the kind ${subject.kind}`]
+            ? (['kind', undefined] as const)
             : right === name
-              ? ['namespace', space, `the namespace ${namespace} has no ServiceAccount ${name}; the namespace ${space} has one`]
-              : ['name', right, `ServiceAccount ${name} does not exist; ${right} exists`];
+              ? (['namespace', space] as const)
+              : (['name', right] as const);
         const path = ['subjects', index, field];
-        const repair =
-          value === undefined
-            ? safe('Give the subject the kind ServiceAccount and its namespace, without apiGroup')
-            : replacement({ path }, value, safe(`Set the ${field} of the subject to ${value}`));
         const outcome = subject.kind === kind ? 'fails' : 'may-fail';
         yield brokenLink(need, {
           name: 'missing-subject',
           outcome,
           path,
-          state: `grants nothing to ServiceAccount ${right}`,
-          because,
-          repair,
+          ...causes.wrongSubject({ right, name, subject, namespace, value, field, path }),
           other: meant,
         });
       } else if (subject.kind === kind)

@@ -1,7 +1,8 @@
 // Links a workload to the Services that its settings name, and to those that it was seen to call.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
-import { hintOf, lookUp } from '../look-up.ts';
+import { defineWording } from '../finding.ts';
+import { hintOf, lookUp, type Missing } from '../look-up.ts';
 import type { Link, ObjectName } from '../model-types.ts';
 import { absenceNote, brokenLink, namedLink, whileActive } from '../named-link.ts';
 import { defineRule } from '../rule.ts';
@@ -10,6 +11,15 @@ import { kindsWithPods, workloadOf } from '../workload.ts';
 import { addressLink, allAddressesOf } from './address-link.ts';
 
 const RANKS = { broken: 0, whole: 1, unknown: 2 } as const;
+
+const causes = defineWording({
+  serviceMissing: ({ to, found }: { to: ObjectName; found: Missing }) => ({
+    state: `cannot reach ${to.name}`,
+    because: `it calls Service ${to.name}, which does not exist${hintOf(found)}`,
+    repair: safe('Create the Service, or correct the address'),
+    note: absenceNote(to, found),
+  }),
+});
 
 export const calledServices = defineRule<Link>({
   kinds: kindsWithPods,
@@ -62,12 +72,5 @@ function seenLink(from: KubeObject, { to, hasFailed }: SeenCall, named: Link | u
   } as const;
   const found = lookUp(to, around);
   if (found.is !== 'missing' || !hasFailed) return named ?? namedLink(need, 'optional', around);
-  return brokenLink(need, {
-    name: 'missing-service',
-    outcome: 'fails',
-    state: `cannot reach ${to.name}`,
-    because: `it calls Service ${to.name}, which does not exist${hintOf(found)}`,
-    repair: safe('Create the Service, or correct the address'),
-    note: absenceNote(to, found),
-  });
+  return brokenLink(need, { name: 'missing-service', outcome: 'fails', ...causes.serviceMissing({ to, found }) });
 }

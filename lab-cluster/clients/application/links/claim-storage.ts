@@ -2,8 +2,8 @@
 import type { ClaimTemplate, StatefulSet } from '../../../api/apps/stateful-set/types.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { mismatchOf } from '../../../api/core/persistent-volume/binding.ts';
-import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
-import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { PersistentVolume, PersistentVolumeSpec } from '../../../api/core/persistent-volume/types.ts';
+import type { KubeObject, ObjectMeta } from '../../../api/shared/object/object.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import { BETA_CLASS, storageClassOf } from '../../../api/storage/storage-class-name.ts';
@@ -11,18 +11,63 @@ import { isDefaultClass, type StorageClass } from '../../../api/storage/storage-
 import { listed } from '../../../base/text/phrases.ts';
 import { harmful, safe } from '../../../base/text/repair-harm.ts';
 import { creatorOfClass } from '../assumptions/installed-classes.ts';
+import { defineWording } from '../finding.ts';
 import { volumesByClass } from '../hazards/storage/claim-facts.ts';
 import { isUnreadable } from '../look-up.ts';
-import type { Link, Mistake } from '../model-types.ts';
-import { brokenLink, type Need, namedLink, neededAtStart, unknownLink, wholeLink } from '../named-link.ts';
+import type { Clause, Finding, Link } from '../model-types.ts';
+import { brokenLink, namedLink, type Need, neededAtStart, unknownLink, wholeLink } from '../named-link.ts';
 import { CANNOT_START } from '../pod-failures.ts';
 import { defineRule } from '../rule.ts';
 import { grouped, type Surroundings } from '../surroundings.ts';
+import { wordsOf } from '../wording.ts';
 
 const STATE = 'is pending';
 const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
 /** Simplified: among more volumes of one class, the model does not search for one that fits. */
 const MAX_VOLUMES = 50;
+
+const causes = defineWording({
+  classMissing: ({ name }: { name: string }) => ({
+    because: `there is no StorageClass ${name}`,
+    advice: harmful('deletes-data', 'Correct spec.storageClassName. A claim cannot be changed, so delete it and apply it again'),
+  }),
+  isPending: () => ({ state: STATE }),
+  unbound: ({ phase }: { phase: 'Pending' | 'Bound' | 'Lost' | undefined }) => ({ state: phase === 'Lost' ? 'is Lost' : STATE }),
+  volumeMissing: ({ name }: { name: string }) => ({ because: `there is no PersistentVolume ${name}` }),
+  namedMisfit: () => ({ repair: safe('Make the claim and the volume agree') }),
+  noFreeVolume: (evidence: {
+    reasons: (Clause | undefined)[];
+    name: string;
+    claim: PersistentVolumeClaim;
+    standard: string | undefined;
+  }) => {
+    const { reasons, name, claim, standard } = evidence;
+    const cause =
+      name !== ''
+        ? `the class ${name} creates none`
+        : claim.spec.storageClassName === ''
+          ? 'its storageClassName is empty, so none is created'
+          : 'there is no default StorageClass that could create one';
+    return {
+      state: STATE,
+      because: `no free volume fits it${reasons[0] === undefined ? `, and ${cause}` : `; ${wordsOf(reasons[0].because)}`}`,
+      repair: safe(
+        standard === undefined || name !== ''
+          ? 'Create a PersistentVolume that fits, or a StorageClass'
+          : `Remove storageClassName from the claim to use the class ${standard}`,
+      ),
+    };
+  },
+  reserved: ({ metadata, spec }: { metadata: ObjectMeta; spec: PersistentVolumeSpec }) => ({
+    because: `PersistentVolume ${metadata.name} is reserved for the claim ${spec.claimRef?.name}`,
+  }),
+  notSelected: ({ metadata }: { metadata: ObjectMeta }) => ({
+    because: `PersistentVolume ${metadata.name} lacks the labels of its selector`,
+  }),
+  mismatch: ({ volume, claim, mismatch }: { volume: PersistentVolume; claim: PersistentVolumeClaim; mismatch: string }) => ({
+    because: mismatchClause(volume, claim, mismatch),
+  }),
+});
 
 export const claimStorage = defineRule<Link>({
   kinds: ['PersistentVolumeClaim', 'StatefulSet'],
@@ -42,11 +87,9 @@ function classNeed(from: KubeObject, { metadata, spec }: ClaimTemplate, at: Path
 }
 
 /** Volumes that the user creates bind by the name of the class, also without such an object. */
-function classLink(need: Need, effect: Pick<Mistake, 'state' | 'stopsPod'>, around: Surroundings): Link {
+function classLink(need: Need, effect: Pick<Finding, 'state' | 'stopsPod'>, around: Surroundings): Link {
   const { name } = need.wants;
-  const because = (hint: string): string => `there is no StorageClass ${name}${hint}`;
-  const advice = harmful('deletes-data', 'Correct spec.storageClassName. A claim cannot be changed, so delete it and apply it again');
-  const link = namedLink(need, { name: 'missing-class', outcome: 'fails', ...effect, because, advice }, around);
+  const link = namedLink(need, { name: 'missing-class', outcome: 'fails', ...effect, ...causes.classMissing({ name }) }, around);
   if (link.state !== 'whole' && creatorOfClass(name, around) !== undefined)
     return unknownLink(need, `an operator creates the class ${name}`);
   const hasVolumes = around.index(volumesByClass).has(name);
@@ -64,7 +107,7 @@ function claimLinks(claim: PersistentVolumeClaim, around: Surroundings): readonl
     if (around.scope === 'files') return [unknownLink(need, 'it names no class, so the default class applies')];
   }
   if (name === '') return [freeVolume(claim, around)];
-  const link = classLink(need, { state: STATE }, around);
+  const link = classLink(need, causes.isPending(), around);
   const classes = link.targets as readonly StorageClass[];
   const isStatic =
     classes.length > 0 ? classes.every(({ provisioner }) => provisioner === NO_PROVISIONER) : around.index(volumesByClass).has(name);
@@ -78,12 +121,13 @@ function volumeNeed(from: KubeObject, name: string): Need {
 function namedVolume(claim: PersistentVolumeClaim, name: string, around: Surroundings): Link {
   const need = volumeNeed(claim, name);
   const phase = claim.status?.phase;
-  const effect = { name: 'missing-volume', outcome: 'fails', state: phase === 'Lost' ? 'is Lost' : STATE } as const;
-  const link = namedLink(need, { ...effect, because: (hint) => `there is no PersistentVolume ${name}${hint}` }, around);
+  const effect = { name: 'missing-volume', outcome: 'fails', ...causes.unbound({ phase }) } as const;
+  const link = namedLink(need, { ...effect, ...causes.volumeMissing({ name }) }, around);
   if (link.state !== 'whole' || phase === 'Bound') return link;
   const reasons = (link.targets as readonly PersistentVolume[]).map((volume) => misfitOf(volume, claim, around));
-  if (reasons.includes(undefined) || isUnreadable(need.wants, around)) return link;
-  return brokenLink(need, { ...effect, because: reasons[0] ?? '', repair: safe('Make the claim and the volume agree') }, link.targets);
+  const [misfit] = reasons;
+  if (misfit === undefined || reasons.includes(undefined) || isUnreadable(need.wants, around)) return link;
+  return brokenLink(need, { ...effect, ...misfit, ...causes.namedMisfit() }, link.targets);
 }
 
 /** For a claim for which nothing creates a volume. */
@@ -99,30 +143,16 @@ function freeVolume(claim: PersistentVolumeClaim, around: Surroundings): Link {
   if (volumes.length >= MAX_VOLUMES || (isFiles && volumes.length === 0))
     return unknownLink(need, 'a PersistentVolume elsewhere may fit it');
   const standard = around.index(defaultClasses)[0]?.metadata.name;
-  const cause =
-    name !== ''
-      ? `the class ${name} creates none`
-      : claim.spec.storageClassName === ''
-        ? 'its storageClassName is empty, so none is created'
-        : 'there is no default StorageClass that could create one';
   return brokenLink(need, {
     name: 'missing-volume',
     outcome: isFiles ? 'may-fail' : 'fails',
-    state: STATE,
-    because: `no free volume fits it${reasons[0] === undefined ? `, and ${cause}` : `; ${reasons[0]}`}`,
-    repair: safe(
-      standard === undefined || name !== ''
-        ? 'Create a PersistentVolume that fits, or a StorageClass'
-        : `Remove storageClassName from the claim to use the class ${standard}`,
-    ),
+    ...causes.noFreeVolume({ reasons, name, claim, standard }),
   });
 }
 
-function misfitOf(volume: PersistentVolume, claim: PersistentVolumeClaim, { scope }: Surroundings): string | undefined {
+function misfitOf(volume: PersistentVolume, claim: PersistentVolumeClaim, { scope }: Surroundings): Clause | undefined {
   const { metadata, spec } = volume;
-  const said = (has: string, wanted: string): string => `PersistentVolume ${metadata.name} has ${has}, and the claim asks for ${wanted}`;
-  if (spec.claimRef !== undefined && spec.claimRef.name !== claim.metadata.name)
-    return `PersistentVolume ${metadata.name} is reserved for the claim ${spec.claimRef.name}`;
+  if (spec.claimRef !== undefined && spec.claimRef.name !== claim.metadata.name) return causes.reserved({ metadata, spec });
   // The class does not matter for a reserved volume, and in files the default class of the cluster is unknown.
   const isAnyClass =
     (spec.claimRef !== undefined && !claim.spec.volumeName) || (scope === 'files' && claim.spec.storageClassName === undefined);
@@ -131,8 +161,15 @@ function misfitOf(volume: PersistentVolume, claim: PersistentVolumeClaim, { scop
   if (mismatch === undefined) {
     const { selector, volumeName } = claim.spec;
     const isSelected = selector === undefined || volumeName || spec.claimRef || matchesSelector(selector, metadata.labels);
-    return isSelected ? undefined : `PersistentVolume ${metadata.name} lacks the labels of its selector`;
+    return isSelected ? undefined : causes.notSelected({ metadata });
   }
+  return causes.mismatch({ volume, claim, mismatch });
+}
+
+/** `mismatch` is the message of Kubernetes. */
+function mismatchClause(volume: PersistentVolume, claim: PersistentVolumeClaim, mismatch: string): string {
+  const { metadata, spec } = volume;
+  const said = (has: string, wanted: string): string => `PersistentVolume ${metadata.name} has ${has}, and the claim asks for ${wanted}`;
   if (mismatch.includes('small')) return said(`${spec.capacity?.['storage']}`, `${claim.spec.resources?.requests?.['storage']}`);
   if (mismatch.includes('accessMode')) return said(listed(spec.accessModes ?? []), listed(claim.spec.accessModes ?? []));
   const classText = (name: string): string => (name === '' ? 'no class' : `the class ${name}`);

@@ -2,6 +2,7 @@
 import type { ResourceClaim, ResourceClaimSpec, ResourceClaimTemplate } from '../../../api/resource/types.ts';
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
+import { defineWording } from '../finding.ts';
 import type { Link } from '../model-types.ts';
 import { namedLink, neededAtStart } from '../named-link.ts';
 import { defineRule } from '../rule.ts';
@@ -12,6 +13,11 @@ const FIELDS = [
   ['resourceClaimName', 'ResourceClaim'],
   ['resourceClaimTemplateName', 'ResourceClaimTemplate'],
 ] as const;
+
+const causes = defineWording({
+  cannotStart: () => ({ state: 'cannot start' }),
+  classMissing: () => ({ state: 'cannot get devices', advice: safe('Install the driver that brings this class, or correct the name') }),
+});
 
 export const deviceClaims = defineRule<Link>({
   kinds: [...kindsWithPods, 'ResourceClaim', 'ResourceClaimTemplate'],
@@ -25,7 +31,7 @@ export const deviceClaims = defineRule<Link>({
         const path = [...workload.path, 'spec', 'resourceClaims', index, field];
         const need = { from, path, role: 'needs', wants: { kind, namespace: from.metadata.namespace, name } } as const;
         yield neededAtStart(
-          namedLink(need, { name: 'missing-claim', outcome: 'fails', state: 'cannot start', stopsPod: 'at-start' }, around),
+          namedLink(need, { name: 'missing-claim', outcome: 'fails', ...causes.cannotStart(), stopsPod: 'at-start' }, around),
         );
       }
     }
@@ -41,12 +47,7 @@ function* classLinks(from: KubeObject, around: Surroundings): Generator<Link, vo
     const at = [...(own === spec ? [] : ['spec']), 'spec', 'devices', 'requests', index];
     for (const [place, { deviceClassName: name }] of (exactly ? [exactly] : firstAvailable).entries()) {
       const path = [...at, ...(exactly ? ['exactly'] : ['firstAvailable', place]), 'deviceClassName'];
-      const absence = {
-        name: 'missing-class',
-        outcome: 'fails',
-        state: 'cannot get devices',
-        advice: safe('Install the driver that brings this class, or correct the name'),
-      } as const;
+      const absence = { name: 'missing-class', outcome: 'fails', ...causes.classMissing() } as const;
       if (name) yield namedLink({ from, path, role: 'needs', wants: { kind: 'DeviceClass', name } }, absence, around);
     }
   }

@@ -1,12 +1,24 @@
 // Links a Service of type ExternalName to the Service of the cluster that it stands for.
 import type { Service } from '../../../api/core/service/types.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
+import { defineWording } from '../finding.ts';
 import type { Link } from '../model-types.ts';
-import { brokenLink, namedLink, replacement } from '../named-link.ts';
+import { brokenLink, namedLink, type Need, replacement } from '../named-link.ts';
 import { defineRule } from '../rule.ts';
 import { serviceHostOf } from './service-host.ts';
 
-const EFFECT = { name: 'missing-service', outcome: 'fails', state: 'points to a name that does not resolve' } as const;
+const causes = defineWording({
+  pointsToNameDoesNotResolve: () => ({ state: 'points to a name that does not resolve' }),
+  shortName: ({ host, namespace, right, need }: { host: string; namespace: string | undefined; right: string; need: Need }) => {
+    const advice = safe(`Write ${right}`);
+    return {
+      because: `its externalName ${host} is not a full name, and DNS adds no search domain to it`,
+      repair: namespace === undefined ? advice : replacement(need, right, advice),
+    };
+  },
+});
+
+const EFFECT = { name: 'missing-service', outcome: 'fails', ...causes.pointsToNameDoesNotResolve() } as const;
 const DOMAIN = '.svc.cluster.local';
 
 export const externalName = defineRule<Link, Service>({
@@ -16,7 +28,7 @@ export const externalName = defineRule<Link, Service>({
     const named = host === undefined ? undefined : serviceHostOf(host, from.metadata.namespace, around);
     if (host === undefined || named === undefined || named.isOfPod) return [];
     const { wants } = named;
-    const need = { from, path: ['spec', 'externalName'], role: 'routes', wants } as const;
+    const need: Need = { from, path: ['spec', 'externalName'], role: 'routes', wants };
     if (host.endsWith(DOMAIN) && named.isMalformed !== true)
       return [namedLink(need, { ...EFFECT, suffix: `.${wants.namespace}${DOMAIN}` }, around)];
     const targets = around.named(wants).filter((service) => service !== from);
@@ -24,10 +36,6 @@ export const externalName = defineRule<Link, Service>({
     if (target === undefined) return [];
     const namespace = target.metadata.namespace ?? wants.namespace;
     const right = `${wants.name}.${namespace ?? 'NAMESPACE'}${DOMAIN}`;
-    const advice = safe(`Write ${right}`);
-    // Files without a namespace can be applied to any, and a quick fix writes no guess.
-    const repair = namespace === undefined ? advice : replacement(need, right, advice);
-    const because = `its externalName ${host} is not a full name, and DNS adds no search domain to it`;
-    return [brokenLink(need, { ...EFFECT, because, repair }, targets)];
+    return [brokenLink(need, { ...EFFECT, ...causes.shortName({ host, namespace, right, need }) }, targets)];
   },
 });

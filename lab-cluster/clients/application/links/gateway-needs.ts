@@ -1,5 +1,6 @@
 // Links a Gateway to its class and to the Secrets with its certificates.
-import type { Gateway } from '../../../api/gateway/types.ts';
+import type { Gateway, Listener } from '../../../api/gateway/types.ts';
+import { defineWording } from '../finding.ts';
 import type { Link } from '../model-types.ts';
 import { namedLink, unknownLink } from '../named-link.ts';
 import { defineRule } from '../rule.ts';
@@ -7,23 +8,26 @@ import { ASKS_CERT_MANAGER } from './ingress-secrets.ts';
 import { mayHaveCertificate, withKey } from './needed-key.ts';
 import { grantLinks } from './reference-grant.ts';
 
+const causes = defineWording({
+  classMissing: ({ gatewayClassName }: { gatewayClassName: string }) => ({
+    state: 'is not programmed',
+    because: `there is no GatewayClass ${gatewayClassName}`,
+  }),
+  listenerUnserved: ({ listener }: { listener: Listener }) => ({ state: `does not serve the listener ${listener.name}` }),
+});
+
 export const gatewayNeeds = defineRule<Link, Gateway>({
   kinds: ['Gateway'],
   *find(from, around) {
     const { gatewayClassName = '', listeners = [] } = from.spec ?? {};
     yield namedLink(
       { from, path: ['spec', 'gatewayClassName'], role: 'needs', wants: { kind: 'GatewayClass', name: gatewayClassName } },
-      {
-        name: 'missing-class',
-        outcome: 'fails',
-        state: 'is not programmed',
-        because: (hint) => `there is no GatewayClass ${gatewayClassName}${hint}`,
-      },
+      { name: 'missing-class', outcome: 'fails', ...causes.classMissing({ gatewayClassName }) },
       around,
     );
     const isIssued = Object.keys(from.metadata.annotations ?? {}).some((key) => ASKS_CERT_MANAGER.test(key));
     for (const [at, listener] of listeners.entries()) {
-      const effect = { outcome: 'fails', state: `does not serve the listener ${listener.name}` } as const;
+      const effect = { outcome: 'fails', ...causes.listenerUnserved({ listener }) } as const;
       for (const [index, reference] of (listener.tls?.certificateRefs ?? []).entries()) {
         const { group = '', kind = 'Secret', namespace = from.metadata.namespace, name } = reference;
         if (group !== '' || kind !== 'Secret') continue;

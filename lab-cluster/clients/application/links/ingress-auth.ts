@@ -5,13 +5,36 @@ import { listed } from '../../../base/text/phrases.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import { annotationOf } from '../../../unix/servers/ingress/rules/annotations.ts';
 import { authSecretOf, hashKindOf, usersOf } from '../../../unix/servers/ingress/rules/passwords.ts';
+import { defineWording } from '../finding.ts';
 import { annotationPath, nginxControllerOf } from '../ingress-nginx.ts';
 import type { Link } from '../model-types.ts';
 import { brokenLink, type Fault, namedLink } from '../named-link.ts';
 import { defineRule } from '../rule.ts';
 import { hasUnknownValues } from '../sops.ts';
 
-const EFFECT = { name: 'ingress-auth-secret', outcome: 'fails', state: 'answers 503' } as const;
+const causes = defineWording({
+  answers503: () => ({ state: 'answers 503' }),
+  noSecretNamed: () => ({
+    because: 'auth-type is set, but auth-secret is not',
+    repair: safe('Name the Secret with the users in the annotation auth-secret'),
+  }),
+  secretElsewhere: ({ own }: { own: string }) => ({
+    because: 'ingress-nginx reads a Secret of another namespace only if its ConfigMap sets allow-cross-namespace-resources',
+    repair: safe(`Create the Secret in the namespace ${own}`),
+  }),
+  secretMissing: ({ name }: { name: string }) => ({ advice: safe(`Create it: kubectl create secret generic ${name} --from-file=auth`) }),
+  keyMissing: ({ name, keys }: { name: string; keys: readonly string[] }) => ({
+    because: `Secret ${name} has no key auth${keys.length === 0 ? '' : `; it has ${listed(keys)}`}`,
+    repair: safe('Store the htpasswd file under the key auth'),
+  }),
+  noHashedPassword: ({ name }: { name: string }) => ({
+    state: 'rejects every user',
+    because: `Secret ${name} has no user with a hashed password, so no password works`,
+    repair: safe('Create its content with htpasswd'),
+  }),
+});
+
+const EFFECT = { name: 'ingress-auth-secret', outcome: 'fails', ...causes.answers503() } as const;
 
 export const ingressAuth = defineRule<Link, Ingress>({
   kinds: ['Ingress'],
@@ -25,17 +48,12 @@ export const ingressAuth = defineRule<Link, Ingress>({
     // An invalid name has a warning of its own.
     if (name === '' && Object.hasOwn(annotations ?? {}, String(need.path.at(-1)))) return [];
     if (name === '') {
-      const repair = safe('Name the Secret with the users in the annotation auth-secret');
-      return [
-        brokenLink(need, { ...EFFECT, path: annotationPath('auth-type'), because: 'auth-type is set, but auth-secret is not', repair }),
-      ];
+      return [brokenLink(need, { ...EFFECT, path: annotationPath('auth-type'), ...causes.noSecretNamed() })];
     }
     if (own !== undefined && namespace !== own && !controller.settings.allowsOtherNamespaces) {
-      const because = 'ingress-nginx reads a Secret of another namespace only if its ConfigMap sets allow-cross-namespace-resources';
-      const repair = safe(`Create the Secret in the namespace ${own}`);
-      return [brokenLink(need, { ...EFFECT, outcome: controller.isPresent ? 'fails' : 'may-fail', because, repair })];
+      return [brokenLink(need, { ...EFFECT, outcome: controller.isPresent ? 'fails' : 'may-fail', ...causes.secretElsewhere({ own }) })];
     }
-    const link = namedLink(need, { ...EFFECT, advice: safe(`Create it: kubectl create secret generic ${name} --from-file=auth`) }, around);
+    const link = namedLink(need, { ...EFFECT, ...causes.secretMissing({ name }) }, around);
     const [fault, ...others] = link.targets.map((secret) => faultIn(secret as Secret, from));
     return [fault === undefined || others.includes(undefined) ? link : brokenLink(need, fault, link.targets)];
   },
@@ -46,12 +64,10 @@ function faultIn(secret: Secret, { metadata: { annotations } }: Ingress): Fault 
   const users = usersOf(annotations, data);
   if (users === undefined) {
     const keys = Object.keys(data ?? {});
-    const because = `Secret ${name} has no key auth${keys.length === 0 ? '' : `; it has ${listed(keys)}`}`;
-    return { ...EFFECT, because, repair: safe('Store the htpasswd file under the key auth') };
+    return { ...EFFECT, ...causes.keyMissing({ name, keys }) };
   }
   if (hasUnknownValues(secret)) return undefined;
   if (annotationOf(annotations, 'auth-type') !== 'basic' || [...users.values()].some((hash) => hashKindOf(hash) !== 'invalid'))
     return undefined;
-  const because = `Secret ${name} has no user with a hashed password, so no password works`;
-  return { ...EFFECT, state: 'rejects every user', because, repair: safe('Create its content with htpasswd') };
+  return { ...EFFECT, ...causes.noHashedPassword({ name }) };
 }

@@ -3,25 +3,31 @@ import type { Service } from '../../../api/core/service/types.ts';
 import type { Ingress, IngressBackend } from '../../../api/networking/ingress/types.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
+import { defineWording } from '../finding.ts';
 import type { Link } from '../model-types.ts';
 import { namedLink } from '../named-link.ts';
 import { defineRule } from '../rule.ts';
 import { isOfIngressNginx } from './ingress-class.ts';
 import { portsOf, withServicePort } from './service-port-fault.ts';
 
+const causes = defineWording({
+  losesRequests: ({ services }: { services: number }) => ({ state: services > 1 ? 'routes only some requests' : 'routes no requests' }),
+  serviceMissing: () => ({ advice: safe('Create the Service, or correct its name in the Ingress') }),
+});
+
 export const ingressBackends = defineRule<Link, Ingress>({
   kinds: ['Ingress'],
   *find(ingress, around) {
     const backends = backendsOf(ingress);
-    const state = new Set(backends.map(([{ service }]) => service?.name)).size > 1 ? 'routes only some requests' : 'routes no requests';
+    const services = new Set(backends.map(([{ service }]) => service?.name)).size;
+    const { state } = causes.losesRequests({ services });
     for (const [{ service }, at] of backends) {
       const port = service?.port?.name || service?.port?.number;
       // With this port, the controller of AWS reads the backend from an annotation.
       if (service === undefined || port === undefined || port === 'use-annotation') continue;
       const wants = { kind: 'Service', namespace: ingress.metadata.namespace, name: service.name };
       const need = { from: ingress, path: [...at, 'service', 'name'], role: 'routes', wants, part: String(port) } as const;
-      const advice = safe('Create the Service, or correct its name in the Ingress');
-      const link = namedLink(need, { name: 'missing-service', outcome: 'fails', state, advice }, around);
+      const link = namedLink(need, { name: 'missing-service', outcome: 'fails', state, ...causes.serviceMissing() }, around);
       const isTarget = portsOf(link.targets as readonly Service[]).some(({ targetPort }) => targetPort === port);
       const path = [...at, 'service', 'port', typeof port === 'string' ? 'name' : 'number'];
       // Unlike other controllers, ingress-nginx also accepts the targetPort of the Service.

@@ -2,21 +2,39 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
+import { defineWording } from '../finding.ts';
 import { alternativesOf, isUnreadable, secretMakers } from '../look-up.ts';
 import { keysMadeBy } from '../made-secrets.ts';
-import type { Link, Mistake } from '../model-types.ts';
+import type { Finding, Link, ObjectName } from '../model-types.ts';
 import { brokenLink, replacement, unknownLink } from '../named-link.ts';
 import { nearMisses } from '../near-miss.ts';
 import { nearestOrAll, rows } from '../note-rows.ts';
 import { dataOf } from '../object-data.ts';
-import { isInNamespace, type Surroundings } from '../surroundings.ts';
 import { bestName } from '../repairs/best-repair.ts';
+import { isInNamespace, type Surroundings } from '../surroundings.ts';
+
+const causes = defineWording({
+  keyMissing: (evidence: { key: string; wants: ObjectName; keys: readonly string[]; near: string | undefined; path: Path | undefined }) => {
+    const { key, wants, keys, near, path } = evidence;
+    return {
+      because: `it needs the key ${key}, which ${wants.kind} ${wants.name} does not have${keys.length === 0 ? '; it is empty' : alternativesOf(key, keys, near)}`,
+      repair:
+        near === undefined || path === undefined
+          ? safe(`Add the key to the ${wants.kind}${path === undefined ? '' : ', or correct it here'}`)
+          : replacement({ path }, near, safe(`Correct the key to ${near}`)),
+      note: {
+        title: `${wants.kind} ${wants.name} lacks this key.`,
+        ...rows(['Wants', key], ['Has', near === undefined ? nearestOrAll(key, keys) : [near]]),
+      },
+    };
+  },
+});
 
 /** Breaks a whole link if no version of its target has the key. `path` is the field with the key, if the user chooses it. */
 export function withKey(
   link: Link,
   { key, path }: { readonly key: string; readonly path?: Path },
-  effect: Pick<Mistake, 'state' | 'stopsPod' | 'outcome'> | 'optional',
+  effect: Pick<Finding, 'state' | 'stopsPod' | 'outcome'> | 'optional',
   around: Surroundings,
 ): Link {
   const { targets, wants } = link;
@@ -33,17 +51,12 @@ export function withKey(
   // A key with further words may hold something else, so a quick fix would only guess.
   const typos = nearMisses(key, keys).flatMap(({ name, likeness }) => (likeness === 'typo' ? [name] : []));
   const near = path && bestName({ from: link.from, path }, key, typos, around);
-  const because = `it needs the key ${key}, which ${named} does not have${keys.length === 0 ? '; it is empty' : alternativesOf(key, keys, near)}`;
-  const repair =
-    near === undefined || path === undefined
-      ? safe(`Add the key to the ${wants.kind}${path === undefined ? '' : ', or correct it here'}`)
-      : replacement({ path }, near, safe(`Correct the key to ${near}`));
-  const note = {
-    title: `${named} lacks this key.`,
-    ...rows(['Wants', key], ['Has', near === undefined ? nearestOrAll(key, keys) : [near]]),
-  };
   const about = [wants.kind, wants.namespace, wants.name, key];
-  return brokenLink(ends, { name: 'missing-key', about, ...effect, path: path ?? link.path, because, repair, note }, targets);
+  return brokenLink(
+    ends,
+    { name: 'missing-key', about, ...effect, path: path ?? link.path, ...causes.keyMissing({ key, wants, keys, near, path }) },
+    targets,
+  );
 }
 
 /** Whether a ConfigMap or Secret has the key, or a custom resource may make a Secret with it. */

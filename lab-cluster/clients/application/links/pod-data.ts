@@ -1,4 +1,5 @@
 // Links a workload to the ConfigMaps and Secrets of its variables and volumes, and to their keys.
+import { defineWording } from '../finding.ts';
 import type { Fit } from '../look-up.ts';
 import type { Link } from '../model-types.ts';
 import { namedLink, neededAtStart } from '../named-link.ts';
@@ -12,6 +13,12 @@ const EFFECT = { outcome: 'fails', ...CANNOT_START } as const;
 /** Kubernetes puts it into every namespace, and admission mounts it into every pod. */
 const ROOT_CERTIFICATE = 'kube-root-ca.crt';
 
+const causes = defineWording({
+  dataMissing: ({ kind, name }: { kind: 'ConfigMap' | 'Secret'; name: string }) => ({
+    because: `it needs ${kind} ${name}, which does not exist`,
+  }),
+});
+
 export const podData = defineRule<Link>({
   kinds: kindsWithPods,
   *find(from, around) {
@@ -19,9 +26,13 @@ export const podData = defineRule<Link>({
     for (const { kind, name, path, keys, isOptional } of workload === undefined ? [] : dataReferencesOf(workload)) {
       if (name === ROOT_CERTIFICATE) continue;
       const need = { from, path, role: 'needs', wants: { kind, namespace: from.metadata.namespace, name } } as const;
-      const because = (hint: string): string => `it needs ${kind} ${name}, which does not exist${hint}`;
       const fits: Fit = (object, likeness) => likeness !== 'affix' || keys.every(({ key }) => mayHaveKey(object, key));
-      const absence = { name: kind === 'Secret' ? 'missing-secret' : 'missing-config-map', ...EFFECT, because, fits } as const;
+      const absence = {
+        name: kind === 'Secret' ? 'missing-secret' : 'missing-config-map',
+        ...EFFECT,
+        ...causes.dataMissing({ kind, name }),
+        fits,
+      } as const;
       const link = namedLink(need, isOptional ? 'optional' : absence, around);
       const made = madeKeysOf(link, around);
       const isChecked = link.state === 'whole' || keys.some(({ key }) => made?.includes(key) === false);

@@ -1,4 +1,6 @@
 // Links a workload to its service account, PriorityClass and RuntimeClass. Without them, the API server rejects its pods.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { defineWording } from '../finding.ts';
 import type { Link } from '../model-types.ts';
 import { namedLink, neededAtStart, unknownLink } from '../named-link.ts';
 import { defineRule } from '../rule.ts';
@@ -10,6 +12,10 @@ const FIELDS = [
   { field: 'runtimeClassName', kind: 'RuntimeClass', mistake: 'missing-class', builtIn: undefined },
 ] as const;
 
+const causes = defineWording({
+  getsNoPods: ({ from }: { from: KubeObject }) => ({ state: from.kind === 'Pod' ? 'cannot start' : 'cannot create pods' }),
+});
+
 export const podIdentity = defineRule<Link>({
   kinds: kindsWithPods,
   *find(from, around) {
@@ -20,8 +26,7 @@ export const podIdentity = defineRule<Link>({
       if (!name) continue;
       const wants = { kind, namespace: kind === 'ServiceAccount' ? from.metadata.namespace : undefined, name };
       const need = { from, path: [...workload.path, 'spec', field], role: 'needs', wants } as const;
-      const state = from.kind === 'Pod' ? 'cannot start' : 'cannot create pods';
-      const link = namedLink(need, { name: mistake, outcome: 'fails', state, stopsPod: 'at-start' }, around);
+      const link = namedLink(need, { name: mistake, outcome: 'fails', ...causes.getsNoPods({ from }), stopsPod: 'at-start' }, around);
       yield link.state !== 'whole' && builtIn?.test(name) ? unknownLink(need, `Kubernetes creates ${kind} ${name}`) : neededAtStart(link);
     }
   },

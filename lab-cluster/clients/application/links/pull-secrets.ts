@@ -1,6 +1,7 @@
 // Links a workload or a service account to its pull secrets. Without them the kubelet still pulls, but only public images.
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
+import { defineWording } from '../finding.ts';
 import { imageOf } from '../hazards/reading/image-facts.ts';
 import type { Fit } from '../look-up.ts';
 import type { Link } from '../model-types.ts';
@@ -9,7 +10,19 @@ import { defineRule } from '../rule.ts';
 import { kindsWithPods, workloadOf } from '../workload.ts';
 import { mayHaveKey } from './needed-key.ts';
 
-const EFFECT = { name: 'missing-pull-secret', outcome: 'may-fail', state: 'cannot pull private images' } as const;
+const causes = defineWording({
+  cannotPullPrivateImages: () => ({ state: 'cannot pull private images' }),
+  secretMissing: ({ name }: { name: string }) => ({
+    because: `its pull secret ${name} does not exist`,
+    advice: safe(`Create it with kubectl create secret docker-registry ${name}, or correct the name`),
+  }),
+  wrongType: ({ name, types }: { name: string; types: readonly string[] }) => ({
+    because: `the kubelet ignores Secret ${name}, because its type is ${types[0]}`,
+    repair: safe(`Create the Secret with the type ${TYPES[0]}`),
+  }),
+});
+
+const EFFECT = { name: 'missing-pull-secret', outcome: 'may-fail', ...causes.cannotPullPrivateImages() } as const;
 const TYPES = ['kubernetes.io/dockerconfigjson', 'kubernetes.io/dockercfg'];
 
 const fits: Fit = (secret, likeness) => likeness !== 'affix' || ['.dockerconfigjson', '.dockercfg'].some((key) => mayHaveKey(secret, key));
@@ -27,17 +40,10 @@ export const pullSecrets = defineRule<Link>({
         role: 'needs',
         wants: { kind: 'Secret', namespace: from.metadata.namespace, name },
       } as const;
-      const because = (hint: string): string => `its pull secret ${name} does not exist${hint}`;
-      const advice = safe(`Create it with kubectl create secret docker-registry ${name}, or correct the name`);
-      let link = namedLink(need, { ...EFFECT, because, advice, fits }, around);
+      let link = namedLink(need, { ...EFFECT, ...causes.secretMissing({ name }), fits }, around);
       const types = link.targets.map((secret) => String(valueAt(secret, ['type'])));
       if (link.state === 'whole' && !types.some((type) => TYPES.includes(type))) {
-        const repair = safe(`Create the Secret with the type ${TYPES[0]}`);
-        link = brokenLink(
-          need,
-          { ...EFFECT, because: `the kubelet ignores Secret ${name}, because its type is ${types[0]}`, repair },
-          link.targets,
-        );
+        link = brokenLink(need, { ...EFFECT, ...causes.wrongType({ name, types }) }, link.targets);
       }
       const isPublic = workload?.containers.every(({ container }) => imageOf(container, around).definition !== undefined) === true;
       const isHarmless = link.state === 'broken' && isPublic && link.mistake.repair.edits === undefined;

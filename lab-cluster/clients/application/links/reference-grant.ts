@@ -1,14 +1,26 @@
 // Checks that a ReferenceGrant allows a reference of the Gateway API into another namespace.
 import { GATEWAY_GROUP, type ReferenceGrant } from '../../../api/gateway/types.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
-import type { Link } from '../model-types.ts';
+import { defineWording } from '../finding.ts';
+import type { Finding, Link } from '../model-types.ts';
 import { brokenLink, unknownLink, wholeLink } from '../named-link.ts';
 import { grouped, type Surroundings } from '../surroundings.ts';
 
 export const routeKinds = ['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute', 'UDPRoute'];
 
+const causes = defineWording({
+  grantMissing: (evidence: { namespace: string; from: KubeObject; own: string; kind: string; name: string }) => {
+    const { namespace, from, own, kind, name } = evidence;
+    return {
+      because: `no ReferenceGrant in the namespace ${namespace} lets ${from.kind}s of ${own} use the ${kind} ${name}`,
+      repair: safe(`Create a ReferenceGrant in the namespace of the ${kind}`),
+    };
+  },
+});
+
 /** The link to the grant that `link` needs. None within a namespace. */
-export function grantLinks({ from, path, wants, targets }: Link, state: string, around: Surroundings): readonly Link[] {
+export function grantLinks({ from, path, wants, targets }: Link, state: Finding['state'], around: Surroundings): readonly Link[] {
   const own = from.metadata.namespace;
   const { kind, namespace, name } = wants;
   if (namespace === undefined || own === undefined || namespace === own) return [];
@@ -27,9 +39,14 @@ export function grantLinks({ from, path, wants, targets }: Link, state: string, 
   // The grant belongs to the other namespace, so the files lack it only if they describe that namespace.
   if (isFiles && targets.length === 0)
     return [unknownLink(need, `the ReferenceGrants of the namespace ${namespace} are not in these files`)];
-  const because = `no ReferenceGrant in the namespace ${namespace} lets ${from.kind}s of ${own} use the ${kind} ${name}`;
-  const repair = safe(`Create a ReferenceGrant in the namespace of the ${kind}`);
-  return [brokenLink(need, { name: 'missing-reference-grant', outcome: isFiles ? 'may-fail' : 'fails', state, because, repair })];
+  return [
+    brokenLink(need, {
+      name: 'missing-reference-grant',
+      outcome: isFiles ? 'may-fail' : 'fails',
+      state,
+      ...causes.grantMissing({ namespace, from, own, kind, name }),
+    }),
+  ];
 }
 
 function grantsByUse(around: Surroundings): ReadonlyMap<string, readonly ReferenceGrant[]> {

@@ -1,15 +1,22 @@
 // Links a route of the Gateway API to its Services, their ports, and the grants that it needs.
-import type { HttpRoute } from '../../../api/gateway/types.ts';
+import type { BackendReference, HttpRoute } from '../../../api/gateway/types.ts';
+import { defineWording } from '../finding.ts';
 import type { Link } from '../model-types.ts';
 import { namedLink } from '../named-link.ts';
 import { defineRule } from '../rule.ts';
 import { grantLinks, routeKinds } from './reference-grant.ts';
 import { withServicePort } from './service-port-fault.ts';
 
+const causes = defineWording({
+  noBackend: ({ from }: { from: HttpRoute<{ readonly backendRefs?: readonly BackendReference[] }> }) => ({
+    state: from.kind === 'HTTPRoute' ? 'answers with 500' : 'reaches no backend',
+  }),
+});
+
 export const routeBackends = defineRule<Link, HttpRoute>({
   kinds: routeKinds,
   *find(from, around) {
-    const state = from.kind === 'HTTPRoute' ? 'answers with 500' : 'reaches no backend';
+    const { state } = causes.noBackend({ from });
     for (const [rule, { backendRefs = [] }] of (from.spec?.rules ?? []).entries()) {
       for (const [index, reference] of backendRefs.entries()) {
         const { group = '', kind = 'Service', namespace = from.metadata.namespace, name, port, weight } = reference;

@@ -1,26 +1,29 @@
 // Links each port of a Service to the port of the pods, and checks that a program listens there.
-import type { ContainerPort } from '../../../api/core/pod/spec/container.ts';
+import type { ContainerPort, Protocol } from '../../../api/core/pod/spec/container.ts';
 import type { Service, ServicePort } from '../../../api/core/service/types.ts';
 import { PROXY_OF } from '../../../api/gateway/types.ts';
-import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { KubeObject, ObjectMeta } from '../../../api/shared/object/object.ts';
+import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
-import { settingsOf } from '../container-settings.ts';
+import { type Setting, settingsOf } from '../container-settings.ts';
+import { defineWording } from '../finding.ts';
 import { imageOf } from '../hazards/reading/image-facts.ts';
 import { answerAt, HEALTH_PORTS, type Listening, listeningOf, type PortAnswer, runningContainers } from '../listening.ts';
 import { loneDatabaseOf } from '../lone-database.ts';
 import { alternativesOf, isUnreadable } from '../look-up.ts';
-import type { Link } from '../model-types.ts';
+import type { Link, Repair } from '../model-types.ts';
 import { brokenLink, type Fault, type Need, replacement, unknownLink, wholeLink } from '../named-link.ts';
 import { stemOf } from '../near-miss.ts';
 import { rows } from '../note-rows.ts';
+import { bestName } from '../repairs/best-repair.ts';
 import { defineRule } from '../rule.ts';
 import { selectionOf } from '../selection.ts';
+import { programName } from '../server-commands.ts';
 import type { Surroundings } from '../surroundings.ts';
 import type { Workload } from '../workload.ts';
 import { portsOf } from './service-port-fault.ts';
 import { selectorNeed } from './service-selector.ts';
-import { bestName } from '../repairs/best-repair.ts';
 
 /** What one sort of pod does with the requests to one port of the Service. */
 interface Reply {
@@ -35,6 +38,111 @@ interface Reply {
 const MAX_SAMPLES = 20;
 const HTTPS_PORT = 443;
 
+const causes = defineWording({
+  onePortFails: ({ port }: { port: ServicePort }) => ({ state: `does not answer on port ${port.port}` }),
+  noTls: ({ need }: { need: Need }) => ({
+    repair: safe(`Configure the server for TLS on port ${need.part}, or remove the port from the Service`),
+  }),
+  wrongProtocol: ({ protocol, need, other, path }: { protocol: Protocol; need: Need; other: Protocol; path: Path }) => ({
+    state: 'reaches no server',
+    because: `it sends ${protocol} to port ${need.part}, but that port of its pods is for ${other}`,
+    repair: replacement({ path }, other, safe(`Set protocol to ${other}`)),
+    note: rows(['Service', protocol], ['Pods', [other]]),
+  }),
+  loopbackOnly: (evidence: { name: string; number: number | undefined; address: string; lacks: string | undefined; setting: Setting }) => {
+    const { name, number, address, lacks, setting } = evidence;
+    const advice = lacks === undefined ? `Write 0.0.0.0 instead of ${address}` : bindingAdvice(lacks, number);
+    return {
+      state: 'reaches no server',
+      because: `the container ${name} listens on port ${number} only at ${address}, which other pods cannot reach`,
+      repair: safe(`${advice} in ${setting.dockerfile ?? `the container ${name}`}`),
+      note: rows(['Listens at', address], ['Needs', ['0.0.0.0']]),
+    };
+  },
+  notListening: (evidence: {
+    number: number | undefined;
+    open: readonly Listening[];
+    first: number | undefined;
+    need: Need;
+    ports: readonly number[];
+    port: ServicePort;
+  }) => {
+    const { number, open, first, need, ports, port } = evidence;
+    const facts = open.map((each) => `${programName(each.program)} listens on ${listed(each.ports.map(String))}`);
+    return {
+      state: 'reaches no server',
+      because: `it sends to port ${number}, but ${facts.length === 0 ? 'its pods open no port' : `${listed(facts)}, and nothing on ${number}`}`,
+      repair:
+        first === undefined
+          ? safe('Start a server in the pods, or correct spec.selector')
+          : toOnlyPort(need, ports, `Set targetPort to ${first}`),
+      note: rows(['targetPort', targetOf(port)], ['Listens on', ports]),
+    };
+  },
+  notDeclared: (evidence: {
+    number: number | undefined;
+    source: PortSource;
+    open: readonly Listening[];
+    ports: readonly number[];
+    need: Need;
+    first: number;
+    port: ServicePort;
+  }) => {
+    const { number, source, open, ports, need, first, port } = evidence;
+    return {
+      state: 'probably reaches no server',
+      because: `it sends to port ${number}, but ${sourceClause(source, open)} only port ${listed(ports.map(String))}`,
+      repair: toOnlyPort(need, ports, `Set targetPort to ${first}, if the program listens there`),
+      note: {
+        ...rows(['targetPort', targetOf(port)], [source, ports]),
+        ...(source === 'Dockerfile' && { title: 'The Dockerfile names another port.' }),
+      },
+    };
+  },
+  portNameMissing: (evidence: {
+    need: Need;
+    names: readonly string[];
+    near: string | undefined;
+    port: ServicePort;
+    meant: string | number | undefined;
+    declared: readonly ContainerPort[];
+  }) => {
+    const { need, names, near, port, meant, declared } = evidence;
+    const others = names.length === 0 ? '; its ports have no names' : alternativesOf(need.part ?? '', names, near);
+    return {
+      state: 'has no endpoints',
+      because: `its targetPort is ${need.part}, and no container of its pods has a port with that name${others}`,
+      repair: nameRepair(need, port, meant),
+      note: rows(['targetPort', need.part ?? ''], ['Pods have', declared.map(({ name, containerPort }) => name ?? containerPort)]),
+    };
+  },
+  strayPods: (evidence: { isSure: boolean; kind: string; metadata: ObjectMeta; stray: Reply; served: Reply }) => {
+    const { isSure, kind, metadata, stray, served } = evidence;
+    return {
+      state: isSure ? 'loses some requests' : 'probably loses some requests',
+      because: `it also selects the pods of ${kind} ${metadata.name}, which do not ${isSure ? 'listen on' : 'declare'} port ${stray.number}`,
+      repair: narrowed(served, stray),
+      note: rows(['Also selects', metadata.name], ['Meant', [served.owner.metadata.name]]),
+    };
+  },
+  otherDatabase: (evidence: {
+    kind: string;
+    metadata: ObjectMeta;
+    owner: KubeObject;
+    differing: string;
+    meant: { name: string; setup: ReadonlyMap<string, string>; reply: Reply } | undefined;
+    reply: Reply;
+  }) => {
+    const { kind, metadata, owner, differing, meant, reply } = evidence;
+    return {
+      state: 'sends some clients to the wrong database',
+      because: `it selects the pods of ${kind} ${metadata.name} and of ${owner.kind} ${owner.metadata.name}, which differ in ${differing}`,
+      repair: meant === undefined ? safe('Add a label to spec.selector that only one of them has') : narrowed(meant.reply, reply),
+      note: rows(['Also selects', owner.metadata.name], ['Beside', [metadata.name]]),
+    };
+  },
+});
+
 export const servicePorts = defineRule<Link, Service>({
   kinds: ['Service'],
   find(service, around) {
@@ -45,7 +153,7 @@ export const servicePorts = defineRule<Link, Service>({
     const replies = ports.map((port) => samples.slice(0, MAX_SAMPLES).map((workload) => replyOf(workload, port, around)));
     const hasWorkingPort = replies.some((all) => all.some(isServed));
     return ports.map((port, index) => {
-      const need = { ...selectorNeed(service), path: ['spec', 'ports', index, 'targetPort'], part: String(targetOf(port)) };
+      const need: Need = { ...selectorNeed(service), path: ['spec', 'ports', index, 'targetPort'], part: String(targetOf(port)) };
       // The proxy of a Gateway opens the ports of its listeners, which its pod does not declare.
       if (service.metadata.annotations?.[PROXY_OF] !== undefined) return wholeLink(need, owners);
       const all = replies[index] ?? [];
@@ -65,12 +173,11 @@ export const servicePorts = defineRule<Link, Service>({
       if (fault === undefined || faults.includes(undefined) || isHidden || isHarmless)
         return unknownLink(need, `its pods do not declare port ${need.part}`, owners);
       // Perhaps no client uses this port.
-      const lesser = { outcome: 'may-fail', state: `does not answer on port ${port.port}` } as const;
+      const lesser = { outcome: 'may-fail', ...causes.onePortFails({ port }) } as const;
       if (hasWorkingPort && port.port === HTTPS_PORT && fault.name === 'port-not-listening') {
         // Many manifests reserve this port for later. The server's plain port would not speak TLS.
         if (around.scope === 'files') return unknownLink(need, `its pods do not listen on port ${need.part}`, owners);
-        const repair = safe(`Configure the server for TLS on port ${need.part}, or remove the port from the Service`);
-        return brokenLink(need, { ...fault, ...lesser, repair }, owners);
+        return brokenLink(need, { ...fault, ...lesser, ...causes.noTls({ need }) }, owners);
       }
       return brokenLink(need, hasWorkingPort ? { ...fault, ...lesser } : fault, owners);
     });
@@ -127,51 +234,34 @@ function protocolFault(need: Need, port: ServicePort, workload: Workload, number
   const other = protocol === 'TCP' ? (declaredBy(workload).find((each) => each.protocol !== 'TCP')?.protocol ?? 'UDP') : 'TCP';
   const path = [...need.path.slice(0, -1), 'protocol'];
   const outcome = number === undefined || protocol !== 'TCP' ? 'fails' : 'may-fail';
-  const because = `it sends ${protocol} to port ${need.part}, but that port of its pods is for ${other}`;
-  const note = rows(['Service', protocol], ['Pods', [other]]);
-  return {
-    name: 'wrong-protocol',
-    outcome,
-    path,
-    state: 'reaches no server',
-    because,
-    repair: replacement({ path }, other, safe(`Set protocol to ${other}`)),
-    note,
-  };
+  return { name: 'wrong-protocol', outcome, path, ...causes.wrongProtocol({ protocol, need, other, path }) };
 }
 
 function faultOf(need: Need, port: ServicePort, { workload, number, answer }: Reply, around: Surroundings): Fault | undefined {
-  const state = 'reaches no server';
   if (answer.is === 'unnamed') return unnamedFault(need, port, workload, around);
   if (answer.is === 'otherProtocol') return protocolFault(need, port, workload, number);
   if (answer.is === 'loopback') {
-    const { address, isSure, advice = `Write 0.0.0.0 instead of ${address}` } = answer.loopback;
+    const { address, isSure, lacks, setting } = answer.loopback;
     const { name } = answer.placed.container;
-    const because = `the container ${name} listens on port ${number} only at ${address}, which other pods cannot reach`;
     return {
       name: 'loopback-only',
       outcome: isSure ? 'fails' : 'may-fail',
-      state,
-      because,
-      repair: safe(`${advice} in ${answer.loopback.setting.dockerfile ?? `the container ${name}`}`),
-      note: rows(['Listens at', address], ['Needs', ['0.0.0.0']]),
+      ...causes.loopbackOnly({ name, number, address, lacks, setting }),
     };
   }
   const programs = runningContainers(workload).map((placed) => listeningOf(workload, placed, around));
   const open = programs.filter(({ ports }) => ports.length > 0);
   const ports = [...new Set(open.flatMap((each) => each.ports))];
   const [first] = ports;
-  const setTo = (text: string): Fault['repair'] =>
-    ports.length === 1 && first !== undefined ? replacement(need, first, safe(text)) : safe(text);
   if (answer.is === 'closed') {
     // Such a pod is a placeholder, or waits for the user, who may start a server in it.
     if (first === undefined && around.scope === 'files' && (declaredBy(workload).length === 0 || isIdleToolbox(workload, around)))
       return undefined;
-    const facts = open.map((each) => `${each.program} listens on ${listed(each.ports.map(String))}`);
-    const because = `it sends to port ${number}, but ${facts.length === 0 ? 'its pods open no port' : `${listed(facts)}, and nothing on ${number}`}`;
-    const repair = first === undefined ? safe('Start a server in the pods, or correct spec.selector') : setTo(`Set targetPort to ${first}`);
-    const note = rows(['targetPort', targetOf(port)], ['Listens on', ports]);
-    return { name: 'port-not-listening', outcome: first === undefined ? 'may-fail' : 'fails', state, because, repair, note };
+    return {
+      name: 'port-not-listening',
+      outcome: first === undefined ? 'may-fail' : 'fails',
+      ...causes.notListening({ number, open, first, need, ports, port }),
+    };
   }
   // A container that declares nothing may listen anywhere, and the options or files of a known program may open its other ports.
   const isConfigured = runningContainers(workload).some(
@@ -187,27 +277,32 @@ function faultOf(need: Need, port: ServicePort, { workload, number, answer }: Re
     programs.some((each) => !each.isSure && each.ports.length === 0)
   )
     return undefined;
-  const [source, label] = sourceOfPorts(open);
+  const source = sourceOfPorts(open);
   // A probe of a health port says nothing about the port for clients.
-  if (label === 'containerPort' && declaredBy(workload).length === 0 && HEALTH_PORTS.has(first)) return undefined;
-  return {
-    name: 'port-not-declared',
-    outcome: 'may-fail',
-    state: 'probably reaches no server',
-    because: `it sends to port ${number}, but ${source} only port ${listed(ports.map(String))}`,
-    repair: setTo(`Set targetPort to ${first}, if the program listens there`),
-    note: {
-      ...rows(['targetPort', targetOf(port)], [label, ports]),
-      ...(label === 'Dockerfile' && { title: 'The Dockerfile names another port.' }),
-    },
-  };
+  if (source === 'containerPort' && declaredBy(workload).length === 0 && HEALTH_PORTS.has(first)) return undefined;
+  return { name: 'port-not-declared', outcome: 'may-fail', ...causes.notDeclared({ number, source, open, ports, need, first, port }) };
 }
 
-/** For a sentence, and for a note. */
-function sourceOfPorts(programs: readonly Listening[]): readonly [string, string] {
+type PortSource = 'Dockerfile' | 'Settings' | 'containerPort';
+
+function sourceOfPorts(programs: readonly Listening[]): PortSource {
+  if (programs.some(({ dockerfile }) => dockerfile !== undefined)) return 'Dockerfile';
+  return programs.every(({ isTold }) => isTold) ? 'Settings' : 'containerPort';
+}
+
+function sourceClause(source: PortSource, programs: readonly Listening[]): string {
+  if (source !== 'Dockerfile') return source === 'Settings' ? 'the settings of its pods name' : 'its pods declare';
   const dockerfile = programs.find((each) => each.dockerfile !== undefined)?.dockerfile;
-  if (dockerfile !== undefined) return [programs.length === 1 ? `${dockerfile} names` : `${dockerfile} and its pods name`, 'Dockerfile'];
-  return programs.every(({ isTold }) => isTold) ? ['the settings of its pods name', 'Settings'] : ['its pods declare', 'containerPort'];
+  return programs.length === 1 ? `${dockerfile} names` : `${dockerfile} and its pods name`;
+}
+
+function bindingAdvice(option: string, port: number | undefined): string {
+  if (option === 'runserver') return `Write runserver 0.0.0.0:${port}`;
+  return option === '--bind_ip_all' ? `Add ${option} to the command` : `Add ${option} 0.0.0.0`;
+}
+
+function toOnlyPort(need: Need, [first, second]: readonly number[], text: string): Repair {
+  return first !== undefined && second === undefined ? replacement(need, first, safe(text)) : safe(text);
 }
 
 /** The containers only sleep, and their images have no server that the command could have replaced. */
@@ -234,18 +329,10 @@ function unnamedFault(need: Need, port: ServicePort, workload: Workload, around:
   const [only] = declared.length === 1 ? declared : [];
   const near = bestName(need, need.part ?? '', names, around);
   const meant = near ?? only?.name ?? only?.containerPort;
-  const others = names.length === 0 ? '; its ports have no names' : alternativesOf(need.part ?? '', names, near);
-  return {
-    name: 'missing-port-name',
-    outcome: 'fails',
-    state: 'has no endpoints',
-    because: `its targetPort is ${need.part}, and no container of its pods has a port with that name${others}`,
-    repair: nameRepair(need, port, meant),
-    note: rows(['targetPort', need.part ?? ''], ['Pods have', declared.map(({ name, containerPort }) => name ?? containerPort)]),
-  };
+  return { name: 'missing-port-name', outcome: 'fails', ...causes.portNameMissing({ need, names, near, port, meant, declared }) };
 }
 
-function nameRepair(need: Need, { name, port }: ServicePort, meant: string | number | undefined): Fault['repair'] {
+function nameRepair(need: Need, { name, port }: ServicePort, meant: string | number | undefined): Repair {
   if (meant === undefined) return safe('Correct targetPort in the Service, or name the port in spec.containers[].ports');
   const seemsEncrypted = (word: string | number = ''): boolean => /https|tls|ssl|443$/.test(String(word));
   // A plain port would accept the connection, and then fail each handshake.
@@ -276,11 +363,8 @@ function strayFault(served: Reply, all: readonly Reply[], around: Surroundings):
     name: 'selector-too-broad',
     outcome: isSure ? 'fails' : 'may-fail',
     path: ['spec', 'selector'],
-    state: isSure ? 'loses some requests' : 'probably loses some requests',
-    because: `it also selects the pods of ${kind} ${metadata.name}, which do not ${isSure ? 'listen on' : 'declare'} port ${stray.number}`,
-    repair: narrowed(served, stray),
     other: stray.owner,
-    note: rows(['Also selects', metadata.name], ['Meant', [served.owner.metadata.name]]),
+    ...causes.strayPods({ isSure, kind, metadata, stray, served }),
   };
 }
 
@@ -304,17 +388,14 @@ function otherDatabaseFault({ from }: Need, all: readonly Reply[], around: Surro
       // Files may be alternatives.
       outcome: around.scope === 'files' ? 'may-fail' : 'fails',
       path: ['spec', 'selector'],
-      state: 'sends some clients to the wrong database',
-      because: `it selects the pods of ${kind} ${metadata.name} and of ${owner.kind} ${owner.metadata.name}, which differ in ${differing}`,
-      repair: meant === undefined ? safe('Add a label to spec.selector that only one of them has') : narrowed(meant.reply, reply),
       other: owner,
-      note: rows(['Also selects', owner.metadata.name], ['Beside', [metadata.name]]),
+      ...causes.otherDatabase({ kind, metadata, owner, differing, meant, reply }),
     };
   }
   return undefined;
 }
 
-function narrowed(served: Reply, stray: Reply): Fault['repair'] {
+function narrowed(served: Reply, stray: Reply): Repair {
   const label = Object.entries(served.workload.labels).find(
     ([key, value]) => stray.workload.labels[key] !== value && !/hash|generation|pod-name|pod-index/.test(key),
   );

@@ -1,18 +1,33 @@
 // Links a Service to the workloads whose pods it selects.
 import type { Service } from '../../../api/core/service/types.ts';
-import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { KubeObject, ObjectMeta } from '../../../api/shared/object/object.ts';
 import { type Labels, selectorText } from '../../../api/shared/selectors/selector.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
+import { defineWording } from '../finding.ts';
 import { isUnreadable } from '../look-up.ts';
 import type { Link } from '../model-types.ts';
-import { brokenLink, type Need, namespaceChecked, unknownLink, wholeLink } from '../named-link.ts';
+import { brokenLink, namespaceChecked, type Need, unknownLink, wholeLink } from '../named-link.ts';
+import { rows } from '../note-rows.ts';
 import { defineRule } from '../rule.ts';
 import { candidatesFor, selectionOf } from '../selection.ts';
 import { grouped, type Surroundings } from '../surroundings.ts';
+import type { Workload } from '../workload.ts';
 import { unmatchedLink } from './unmatched-selector.ts';
-import { rows } from '../note-rows.ts';
 
 const STATE = 'has no endpoints';
+
+const causes = defineWording({
+  hasNoEndpoints: () => ({ state: STATE }),
+  noSelector: ({ kind, metadata, need, meant }: { kind: string; metadata: ObjectMeta; need: Need; meant: Workload }) => {
+    const edits = [{ op: 'set', path: need.path, value: meant.labels }] as const;
+    return {
+      state: STATE,
+      because: `it has no selector, so it does not reach the pods of ${kind} ${metadata.name}`,
+      repair: { ...safe('Add spec.selector with the labels of the pods'), edits },
+      note: rows(['Selector', 'none'], ['Pods', [selectorText({ matchLabels: meant.labels })]]),
+    };
+  },
+});
 
 export const serviceSelector = defineRule<Link, Service>({
   kinds: ['Service'],
@@ -23,7 +38,7 @@ export const serviceSelector = defineRule<Link, Service>({
     if (Object.keys(matchLabels).length === 0) return withoutSelector(need, around);
     const { owners } = selectionOf(service.metadata.namespace, { matchLabels }, around);
     if (owners.length > 0) return [namespaceChecked(wholeLink(need, owners), around)];
-    return [unmatchedLink(need, matchLabels, { state: STATE, outcome: 'fails' }, around)];
+    return [unmatchedLink(need, matchLabels, { ...causes.hasNoEndpoints(), outcome: 'fails' }, around)];
   },
 });
 
@@ -43,19 +58,10 @@ function withoutSelector(need: Need, around: Surroundings): readonly Link[] {
   if (meant === undefined || isUnreadable({ kind: 'Endpoints', name }, around))
     return [unknownLink({ ...need, wants }, 'it has no selector, so the user or a program must write its endpoints')];
   const { kind, metadata } = meant.object;
-  const edits = [{ op: 'set', path: need.path, value: meant.labels }] as const;
   return [
     brokenLink(
       { ...need, wants },
-      {
-        name: 'service-without-selector',
-        outcome: 'may-fail',
-        state: STATE,
-        because: `it has no selector, so it does not reach the pods of ${kind} ${metadata.name}`,
-        repair: { ...safe('Add spec.selector with the labels of the pods'), edits },
-        other: meant.object,
-        note: rows(['Selector', 'none'], ['Pods', [selectorText({ matchLabels: meant.labels })]]),
-      },
+      { name: 'service-without-selector', outcome: 'may-fail', other: meant.object, ...causes.noSelector({ kind, metadata, need, meant }) },
     ),
   ];
 }

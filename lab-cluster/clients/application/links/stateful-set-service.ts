@@ -4,15 +4,32 @@ import type { Service } from '../../../api/core/service/types.ts';
 import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
 import { harmful, safe } from '../../../base/text/repair-harm.ts';
 import { settingsOf } from '../container-settings.ts';
+import { defineWording } from '../finding.ts';
 import { isUnreadable } from '../look-up.ts';
 import type { Link } from '../model-types.ts';
-import { brokenLink, namedLink, replacement, whileActive } from '../named-link.ts';
+import { brokenLink, namedLink, type Need, replacement, whileActive } from '../named-link.ts';
 import { defineRule } from '../rule.ts';
 import { selectionOf } from '../selection.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { type Workload, workloadOf } from '../workload.ts';
 
-const EFFECT = { name: 'stateful-set-service', outcome: 'may-fail', state: 'has pods without DNS names' } as const;
+const causes = defineWording({
+  hasPodsWithoutDNSNames: () => ({ state: 'has pods without DNS names' }),
+  serviceMissing: () => ({ advice: safe('Create a Service with this name and clusterIP: None') }),
+  otherService: (evidence: { name: string; meant: string; need: Need }) => {
+    const { name, meant, need } = evidence;
+    return {
+      because: `Service ${name} does not exist; the headless Service of its pods is ${meant}`,
+      repair: replacement(need, meant, harmful('downtime', `Set serviceName to ${meant}`)),
+    };
+  },
+  otherPods: ({ name }: { name: string }) => ({
+    because: `Service ${name} selects other pods, but not those of this StatefulSet`,
+    repair: harmful('downtime', 'Name a headless Service that selects these pods'),
+  }),
+});
+
+const EFFECT = { name: 'stateful-set-service', outcome: 'may-fail', ...causes.hasPodsWithoutDNSNames() } as const;
 
 export const statefulSetService = defineRule<Link, StatefulSet>({
   kinds: ['StatefulSet'],
@@ -26,7 +43,7 @@ export const statefulSetService = defineRule<Link, StatefulSet>({
       role: 'needs',
       wants: { kind: 'Service', namespace: from.metadata.namespace, name },
     } as const;
-    const link = namedLink(need, { ...EFFECT, advice: safe('Create a Service with this name and clusterIP: None') }, around);
+    const link = namedLink(need, { ...EFFECT, ...causes.serviceMissing() }, around);
     const services = link.targets as readonly Service[];
     if (isUnreadable(need.wants, around)) return [link];
     if (services.length === 0) {
@@ -37,12 +54,7 @@ export const statefulSetService = defineRule<Link, StatefulSet>({
       const meant = headless?.metadata.name;
       // A port shows that clients connect to the pods.
       if (meant !== undefined && (isNamed || around.scope === 'cluster' || headless?.spec.ports?.length)) {
-        const because = `Service ${name} does not exist; the headless Service of its pods is ${meant}`;
-        return [
-          whileActive(
-            brokenLink(need, { ...EFFECT, because, repair: replacement(need, meant, harmful('downtime', `Set serviceName to ${meant}`)) }),
-          ),
-        ];
+        return [whileActive(brokenLink(need, { ...EFFECT, ...causes.otherService({ name, meant, need }) }))];
       }
       // A similar name shows no mistake if that Service is for clients, and the pods do not call each other.
       if (around.scope === 'files' && !isNamed) return [namedLink(need, 'optional', around)];
@@ -53,12 +65,7 @@ export const statefulSetService = defineRule<Link, StatefulSet>({
       matchLabels !== undefined && selectionOf(metadata.namespace, { matchLabels }, around).owners.length > 0;
     // CoreDNS also names the pods behind a Service with a cluster IP. A Service that selects nothing has that as its own mistake.
     if (own.length > 0 || !services.every(selectsOthers)) return [link];
-    const because = `Service ${name} selects other pods, but not those of this StatefulSet`;
-    return [
-      whileActive(
-        brokenLink(need, { ...EFFECT, because, repair: harmful('downtime', 'Name a headless Service that selects these pods') }, services),
-      ),
-    ];
+    return [whileActive(brokenLink(need, { ...EFFECT, ...causes.otherPods({ name }) }, services))];
   },
 });
 

@@ -1,14 +1,36 @@
 // Links a mount with subPath to the key that becomes its file. For an unknown path, the kubelet mounts an empty folder.
 import { safe } from '../../../base/text/repair-harm.ts';
 import { fileSourcesOf, placeOf } from '../container-settings.ts';
+import { defineWording } from '../finding.ts';
 import { alternativesOf, isUnreadable } from '../look-up.ts';
 import type { Link } from '../model-types.ts';
-import { brokenLink, replacement, unknownLink, whileActive, wholeLink } from '../named-link.ts';
-import { bestName } from '../repairs/best-repair.ts';
+import { brokenLink, type Need, replacement, unknownLink, whileActive, wholeLink } from '../named-link.ts';
+import { nearestOrAll, rows } from '../note-rows.ts';
 import { dataOf } from '../object-data.ts';
+import { bestName } from '../repairs/best-repair.ts';
 import { defineRule } from '../rule.ts';
 import { kindsWithPods, workloadOf } from '../workload.ts';
-import { nearestOrAll, rows } from '../note-rows.ts';
+
+const causes = defineWording({
+  fileMissing: (evidence: {
+    mountPath: string;
+    subPath: string;
+    kind: 'ConfigMap' | 'Secret';
+    name: string;
+    files: readonly string[];
+    near: string | undefined;
+    meant: string | undefined;
+    need: Need;
+  }) => {
+    const { mountPath, subPath, kind, name, files, near, meant, need } = evidence;
+    return {
+      state: `gets an empty folder at ${mountPath}`,
+      because: `its subPath is ${subPath}, and the volume of ${kind} ${name} has no such file${alternativesOf(subPath, files, near)}`,
+      repair: meant === undefined ? safe('Set subPath to a file of the volume') : replacement(need, meant, safe(`Set subPath to ${meant}`)),
+      note: rows(['subPath', subPath], ['Has', near === undefined ? nearestOrAll(subPath, files) : [near]]),
+    };
+  },
+});
 
 export const subPaths = defineRule<Link>({
   kinds: kindsWithPods,
@@ -48,11 +70,7 @@ export const subPaths = defineRule<Link>({
           const fault = {
             name: 'sub-path-not-a-key',
             outcome: meant === undefined ? 'may-fail' : 'fails',
-            state: `gets an empty folder at ${mountPath}`,
-            because: `its subPath is ${subPath}, and the volume of ${kind} ${name} has no such file${alternativesOf(subPath, files, near)}`,
-            repair:
-              meant === undefined ? safe('Set subPath to a file of the volume') : replacement(need, meant, safe(`Set subPath to ${meant}`)),
-            note: rows(['subPath', subPath], ['Has', near === undefined ? nearestOrAll(subPath, files) : [near]]),
+            ...causes.fileMissing({ mountPath, subPath, kind, name, files, near, meant, need }),
           } as const;
           yield whileActive(brokenLink(need, fault, objects));
         }

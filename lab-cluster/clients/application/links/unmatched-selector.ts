@@ -4,20 +4,61 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { Labels } from '../../../api/shared/selectors/selector.ts';
 import { counted } from '../../../base/text/phrases.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
+import { defineWording } from '../finding.ts';
 import { hasMistypedNamespace } from '../look-up.ts';
-import type { Link, Mistake, Repair } from '../model-types.ts';
+import type { Finding, Link, Note } from '../model-types.ts';
 import { brokenLink, type Need, unknownLink } from '../named-link.ts';
 import { differingLabels } from '../nearest-labels.ts';
 import { bestRepair, moving } from '../repairs/best-repair.ts';
 import { canMove, usersOf } from '../repairs/name-repairs.ts';
-import { candidatesFor, nearWorkloads, selectionOf, selectorRepair, servedWorkloads, unseenPods } from '../selection.ts';
+import { candidatesFor, type NearWorkload, nearWorkloads, selectionOf, selectorRepair, servedWorkloads, unseenPods } from '../selection.ts';
 import type { Surroundings } from '../surroundings.ts';
 import type { Workload } from '../workload.ts';
 
 const MAX_SHOWN = 20;
 
+const causes = defineWording({
+  unmatched: ({ need, selector }: { need: Need; selector: Readonly<Record<string, string>> }) => ({ note: selectorNote(need, selector) }),
+  podsElsewhere: ({ other, from, namespace }: { other: string | undefined; from: KubeObject; namespace: string | undefined }) => ({
+    because: `the pods with its labels are in the namespace ${other}, and a ${from.kind} reaches only its own namespace`,
+    note: {
+      title: 'The pods are in another namespace.',
+      wrong: { label: from.kind, value: namespace ?? 'default' },
+      near: { label: 'Pods', value: other ?? 'default' },
+    },
+  }),
+  noPods: ({ namespace }: { namespace: string | undefined }) => ({
+    because: `the namespace ${namespace} has no pods`,
+    repair: safe('Apply the workload that the Service belongs to'),
+  }),
+  labelsDiffer: (evidence: {
+    selector: Readonly<Record<string, string>>;
+    labels: Readonly<Record<string, string>>[];
+    near: NearWorkload | undefined;
+    path: readonly string[];
+    need: Need;
+    meant: Workload | undefined;
+  }) => {
+    const { selector, labels, near, path, need, meant } = evidence;
+    return {
+      because: differingLabels(selector, labels, 'pod'),
+      repair: near === undefined ? safe(`Make ${path.join('.')} match the labels of the pods`) : selectorRepair(path, selector, near),
+      note: selectorNote(need, selector, meant),
+    };
+  },
+  moveAlone: ({ from, there }: { from: KubeObject; there: string | undefined }) => ({
+    repair: safe(`Create the ${from.kind} in ${there}`),
+  }),
+  moveOwner: ({ owner, here }: { owner: KubeObject; here: string | undefined }) => ({
+    repair: safe(`Create ${owner.kind} ${owner.metadata.name} in the namespace ${here}`),
+  }),
+  moveWithUsers: ({ from, there }: { from: KubeObject; there: string | undefined }) => ({
+    repair: safe(`Create the ${from.kind} in ${there}, together with the objects that refer to it`),
+  }),
+});
+
 /** `may-fail`: a selector without pods is harmless, so only a near miss makes it a mistake, also in the cluster. */
-export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Mistake, 'state' | 'outcome'>, around: Surroundings): Link {
+export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Finding, 'state' | 'outcome'>, around: Surroundings): Link {
   const { from } = need;
   const { namespace } = from.metadata;
   const path = need.path.map(String);
@@ -28,15 +69,13 @@ export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Mistake
   );
   const unseen = near?.isTypo === true ? undefined : unseenPods(from, selector, around);
   if (unseen !== undefined) return unknownLink(need, unseen);
-  const broken = (because: string, repair: Repair, more?: Pick<Mistake, 'other' | 'note'>): Link =>
+  const broken = (cause: Pick<Finding, 'because' | 'repair' | 'other' | 'note'>): Link =>
     brokenLink(need, {
       name: 'selector-matches-nothing',
       about: [namespace, need.wants.name],
       ...effect,
-      because,
-      repair,
-      ...selectorNote(need, selector),
-      ...more,
+      ...causes.unmatched({ need, selector }),
+      ...cause,
     });
   const isCertain = around.scope === 'cluster' && effect.outcome === 'fails';
   const [elsewhere] = selectionOf(undefined, { matchLabels: selector }, around).owners;
@@ -44,44 +83,30 @@ export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Mistake
     return unknownLink(need, 'the namespace of this object or of its pods is mistyped');
   if (elsewhere !== undefined && near?.isTypo !== true && (isCertain || !hasTwinIn(elsewhere.metadata.namespace, need, around))) {
     const other = elsewhere.metadata.namespace;
-    const because = `the pods with its labels are in the namespace ${other}, and a ${from.kind} reaches only its own namespace`;
-    const note = {
-      title: 'The pods are in another namespace.',
-      wrong: { label: from.kind, value: namespace ?? 'default' },
-      near: { label: 'Pods', value: other ?? 'default' },
-    };
-    return broken(because, namespaceRepair(from, elsewhere, around), { other: elsewhere, note });
+    return broken({ ...causes.podsElsewhere({ other, from, namespace }), ...bestMove(from, elsewhere, around), other: elsewhere });
   }
   if (near === undefined && !isCertain)
     return unknownLink(need, `no workload ${around.scope === 'files' ? 'in these files ' : ''}has its labels`);
   const others = selectionOf(namespace, {}, around).samples.slice(0, MAX_SHOWN);
   const shown = near === undefined ? [...candidatesFor(from, selector, around), ...others] : [near.workload];
-  if (shown.length === 0) return broken(`the namespace ${namespace} has no pods`, safe('Apply the workload that the Service belongs to'));
+  if (shown.length === 0) return broken(causes.noPods({ namespace }));
   const labels = shown.map((workload) => workload.labels);
-  const repair = near === undefined ? safe(`Make ${path.join('.')} match the labels of the pods`) : selectorRepair(path, selector, near);
   const meant = near?.workload ?? candidatesFor(from, selector, around).find(({ object }) => !around.index(servedWorkloads).has(object));
-  return broken(differingLabels(selector, labels, 'pod'), repair, selectorNote(need, selector, meant));
+  return broken({ ...causes.labelsDiffer({ selector, labels, near, path, need, meant }), other: meant?.object });
 }
 
-function namespaceRepair(from: KubeObject, owner: KubeObject, around: Surroundings): Repair {
+function bestMove(from: KubeObject, owner: KubeObject, around: Surroundings): Pick<Finding, 'repair'> {
   const [here, there] = [from.metadata.namespace, owner.metadata.namespace];
-  const text = `Create the ${from.kind} in ${there}`;
+  const alone = { ...causes.moveAlone({ from, there }), changes: [moving(from, there)] };
   const users = usersOf({ kind: from.kind, ...from.metadata }, around);
-  const ofOwner = { text: `Create ${owner.kind} ${owner.metadata.name} in the namespace ${here}`, changes: [moving(owner, here)] };
-  const ofAll = {
-    text: `${text}, together with the objects that refer to it`,
-    changes: [from, ...users].map((each) => moving(each, there)),
-  };
-  const candidates = [
-    { text, changes: [moving(from, there)] },
-    ...(canMove(owner) ? [ofOwner] : []),
-    ...(users.length > 0 && users.every(canMove) ? [ofAll] : []),
-  ];
-  return safe(bestRepair(candidates, ({ changes }) => changes, around)?.text ?? text);
+  const ofOwner = { ...causes.moveOwner({ owner, here }), changes: [moving(owner, here)] };
+  const ofAll = { ...causes.moveWithUsers({ from, there }), changes: [from, ...users].map((each) => moving(each, there)) };
+  const candidates = [alone, ...(canMove(owner) ? [ofOwner] : []), ...(users.length > 0 && users.every(canMove) ? [ofAll] : [])];
+  return { repair: (bestRepair(candidates, ({ changes }) => changes, around) ?? alone).repair };
 }
 
 /** The labels of the selector that the meant pods lack, above those that they have instead. */
-function selectorNote({ from, path }: Need, selector: Labels, meant?: Workload): Pick<Mistake, 'other' | 'note'> {
+function selectorNote({ from, path }: Need, selector: Labels, meant?: Workload): Note {
   const { kind } = from;
   const labels = meant?.labels ?? {};
   const differing = Object.keys(selector).filter((key) => labels[key] !== selector[key]);
@@ -93,13 +118,12 @@ function selectorNote({ from, path }: Need, selector: Labels, meant?: Workload):
   const replicas = valueAt(meant?.object, ['spec', 'replicas']);
   const label = typeof replicas === 'number' && replicas > 0 ? counted(replicas, 'pod') : meant?.object.kind === 'Pod' ? '1 pod' : 'Pods';
   const value = pairs(similar.length > 0 ? similar : Object.keys(labels).slice(0, 2), labels);
-  const note = {
+  return {
     title: kind === 'Service' ? undefined : `The ${kind === 'NetworkPolicy' ? 'policy' : 'budget'} matches no pod.`,
     wrong: { label: 'Selector', value: pairs(differing, selector) },
     near: value === '' ? undefined : { label, value },
     field: differing.length === 1 ? { object: from, path: [...path, ...differing] } : undefined,
   };
-  return { other: meant?.object, note };
 }
 
 /** Then the files have the application once for each namespace. */

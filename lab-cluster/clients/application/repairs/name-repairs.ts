@@ -1,9 +1,10 @@
 // Offers the repairs for a name that leads to no object: another name, or another namespace for either side.
-import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { KubeObject, ObjectMeta } from '../../../api/shared/object/object.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
+import { defineWording } from '../finding.ts';
 import { plainKind } from '../links/known-kinds/name-fields.ts';
 import type { Missing } from '../look-up.ts';
-import type { LinkEnds, Repair } from '../model-types.ts';
+import type { Finding, LinkEnds, ObjectName } from '../model-types.ts';
 import type { NearName } from '../near-miss.ts';
 import { namesInUse } from '../references.ts';
 import type { Surroundings } from '../surroundings.ts';
@@ -14,10 +15,27 @@ import { objectsMentioning } from './neighbours.ts';
 type Need = Pick<LinkEnds, 'from' | 'path' | 'wants'>;
 
 interface Candidate {
-  readonly repair: Repair;
+  readonly repair: Finding['repair'];
   readonly change: Change;
   readonly near?: NearName | undefined;
 }
+
+const causes = defineWording({
+  hashSuffix: ({ need }: { need: Need }) => {
+    const text = `Generate the ${need.wants.kind} in the same kustomization and namespace as this object, so that kustomize adds the suffix here too`;
+    return { repair: safe(text) };
+  },
+  otherName: ({ meant, isGuess, change }: { meant: NearName; isGuess: boolean; change: Change }) => ({
+    repair: { ...safe(`Correct the name to ${meant.name}`), ...(!isGuess && { edits: change.edits }) },
+  }),
+  copyTarget: ({ wants }: { wants: ObjectName }) => ({
+    repair: safe(`Create the ${plainKind(wants.kind)} in the namespace ${wants.namespace}`),
+  }),
+  otherNamespace: ({ elsewhere }: { elsewhere: string }) => ({ repair: safe(`Name the namespace ${elsewhere}`) }),
+  moveUser: ({ kind, metadata, elsewhere }: { kind: string; metadata: ObjectMeta; elsewhere: string }) => ({
+    repair: safe(`Create ${kind} ${metadata.name} in the namespace ${elsewhere}`),
+  }),
+});
 
 /** `valueOf` turns a name into the text of the field. Undefined if nothing shows what was meant. */
 export function nameRepair(
@@ -27,18 +45,15 @@ export function nameRepair(
   around: Surroundings,
 ): Omit<Candidate, 'change'> | undefined {
   if (near?.likeness === 'hash') {
-    const text = `Generate the ${need.wants.kind} in the same kustomization and namespace as this object, so that kustomize adds the suffix here too`;
-    return { near, repair: safe(text) };
+    return { near, ...causes.hashSuffix({ need }) };
   }
-  const corrections = [...(near === undefined ? [] : [near]), ...further].map((each): Candidate => {
-    const change = writing(need, valueOf(each.name));
-    return { near: each, change, repair: { ...safe(`Correct the name to ${each.name}`), edits: change.edits } };
-  });
   // Beside a namesake elsewhere, a similar name is only a guess, which no quick fix may write.
-  const candidates =
-    elsewhere !== undefined && near?.likeness !== 'typo'
-      ? [...corrections.slice(0, 1).map((each) => ({ ...each, repair: safe(each.repair.text) })), ...moves(need, elsewhere, around)]
-      : corrections;
+  const isGuess = elsewhere !== undefined && near?.likeness !== 'typo';
+  const corrections = [...(near === undefined ? [] : [near]), ...further].map((meant): Candidate => {
+    const change = writing(need, valueOf(meant.name));
+    return { near: meant, change, ...causes.otherName({ meant, isGuess, change }) };
+  });
+  const candidates = isGuess ? [...corrections.slice(0, 1), ...moves(need, elsewhere, around)] : corrections;
   const best = bestRepair(candidates, ({ change }) => [change], around);
   return best && { near, ...best };
 }
@@ -58,18 +73,10 @@ function moves({ from, path, wants }: Need, elsewhere: string, around: Surroundi
   const copies = around
     .named({ ...wants, namespace: elsewhere })
     .slice(0, 1)
-    .map(
-      (target): Candidate => ({
-        repair: safe(`Create the ${plainKind(wants.kind)} in the namespace ${wants.namespace}`),
-        change: { ...moving(target, wants.namespace), isCopy: true },
-      }),
-    );
+    .map((target): Candidate => ({ ...causes.copyTarget({ wants }), change: { ...moving(target, wants.namespace), isCopy: true } }));
   if (wants.namespace !== from.metadata.namespace)
-    return [
-      { repair: safe(`Name the namespace ${elsewhere}`), change: writing({ from, path: path.with(-1, 'namespace') }, elsewhere) },
-      ...copies,
-    ];
+    return [{ ...causes.otherNamespace({ elsewhere }), change: writing({ from, path: path.with(-1, 'namespace') }, elsewhere) }, ...copies];
   const { kind, metadata } = around.topOwner(from);
-  const move = { repair: safe(`Create ${kind} ${metadata.name} in the namespace ${elsewhere}`), change: moving(from, elsewhere) };
+  const move = { ...causes.moveUser({ kind, metadata, elsewhere }), change: moving(from, elsewhere) };
   return canMove(from) ? [...copies, move] : copies;
 }

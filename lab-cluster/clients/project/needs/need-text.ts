@@ -26,3 +26,8 @@ export function assumptionText(need: Need): string {
   const { behaviour } = need.standIn;
   return `kubelab assumes that the cluster has ${needTitle(need)}, and uses a stand-in${behaviour === undefined ? '' : ` ${behaviour}`}`;
 }
+
+/** Why the name is probably wrong, as a clause. */
+export function doubtText({ name, doubt }: Need): string | undefined {
+  return doubt && `the files have no Service ${name}, only ${listed(doubt.services)}`;
+}

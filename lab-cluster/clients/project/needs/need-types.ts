@@ -13,8 +13,8 @@ export interface Need extends ObjectName {
   readonly keys?: readonly string[] | undefined;
   /** The object from which a real cluster makes it, such as an ExternalSecret. A SOPS file has the kind `SOPS file`. */
   readonly madeFrom?: ObjectName | undefined;
-  /** Why this may be a mistake after all, as a clause. */
-  readonly doubt?: string | undefined;
+  /** The name is probably wrong, because the files are complete and have only these Services in its namespace. */
+  readonly doubt?: { readonly services: readonly string[] } | undefined;
   readonly standIn: StandIn;
 }
 

@@ -1,6 +1,5 @@
 // Tests which needs small applications have, and their stand-ins.
 import path from 'node:path';
-import { expect, test } from 'vitest';
 import { checkManifest } from '../../../api/check-manifest.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { INVENTED, STAND_IN } from '../../../api/shared/object/stand-in.ts';
@@ -9,7 +8,7 @@ import { keyPairProblem } from '../../../base/x509/key-pair.ts';
 import { readObjects } from '../../kubectl/read-objects.ts';
 import { hasGoType } from '../../kubectl/resources.ts';
 import { inventedValue } from './invented-values.ts';
-import { needText } from './need-text.ts';
+import { doubtText, needText } from './need-text.ts';
 import type { Need } from './need-types.ts';
 import { needsOf } from './needs.ts';
 import { roomFor } from './room.ts';
@@ -18,10 +17,11 @@ import {
   flowClaim as claim,
   flowIngress as ingress,
   flowManifest as manifest,
+  mounting,
   flowService as service,
   flowWorkload as workload,
-  mounting,
 } from './testing.ts';
+import { expect, test } from 'vitest';
 
 const read = (texts: readonly string[]): readonly KubeObject[] => readObjects(texts.join('\n---\n')).objects as KubeObject[];
 const needsIn = (texts: readonly string[]): readonly Need[] => needsOf({ manifests: read(texts), namespace: 'default' });
@@ -201,7 +201,7 @@ test('lists each need with its users, and a valid stand-in', async () => {
       title,
     ).toEqual([]);
     const linesOf = (need: Need): readonly string[] => [
-      [needText(need), need.namespace, need.doubt].filter(Boolean).join(' | '),
+      [needText(need), need.namespace, doubtText(need)].filter(Boolean).join(' | '),
       ...need.neededBy.map(({ object, path: at, edits }) => `  for ${object.kind} ${printPath(at)}${edits ? ` ${flat(edits)}` : ''}`),
       `  ${flat(need.kind === 'CustomResourceDefinition' ? { ...need.standIn, manifests: need.standIn.manifests?.length } : need.standIn)}`,
     ];

@@ -1,6 +1,5 @@
 // Finds the Services that the application routes to or calls, and that a left-out chart, an operator or another repository makes.
 import { STAND_IN_IMAGES, STANDS_IN_FOR } from '../../../api/shared/object/stand-in.ts';
-import { listed } from '../../../base/text/phrases.ts';
 import { allAddressesOf } from '../../application/links/address-link.ts';
 import type { Link } from '../../application/model-types.ts';
 import { workloadOf } from '../../application/workload.ts';
@@ -31,10 +30,10 @@ export function serviceNeeds(survey: Survey): readonly Need[] {
 }
 
 /** If the files are all there is and fill that namespace, the name is more often wrong than the Service made elsewhere. */
-function doubtAbout({ namespace, name }: Absent, survey: Survey): string | undefined {
+function doubtAbout({ namespace }: Absent, survey: Survey): Need['doubt'] {
   const others = survey.around.ofKind('Service').filter((service) => survey.namespaceOf(service) === namespace);
   if (others.length === 0 || mayHaveMore(survey.options.leftOut)) return undefined;
-  return `the files have no Service ${name}, only ${listed(others.map(({ metadata }) => metadata.name))}`;
+  return { services: others.map(({ metadata }) => metadata.name) };
 }
 
 /** Numbers and names. */

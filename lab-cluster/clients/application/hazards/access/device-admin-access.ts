@@ -6,10 +6,19 @@ import {
   type ResourceClaimTemplate,
 } from '../../../../api/resource/types.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 
-export const deviceAdminAccess = defineRule<Mistake>({
+const causes = defineWording({
+  adminAccessDenied: ({ namespace }: { namespace: string }) => ({
+    state: 'is rejected',
+    because: `namespace ${namespace} does not allow admin access to devices`,
+    repair: safe(`Give the namespace the label ${ADMIN_ACCESS_LABEL}: "true", or remove adminAccess`),
+  }),
+});
+
+export const deviceAdminAccess = defineRule<Finding>({
   kinds: ['ResourceClaim', 'ResourceClaimTemplate'],
   *find(object, around) {
     const { spec, status } = object as Partial<ResourceClaim & ResourceClaimTemplate>;
@@ -24,9 +33,7 @@ export const deviceAdminAccess = defineRule<Mistake>({
       outcome: 'fails',
       object,
       path: [...(own === spec ? [] : ['spec']), 'spec', 'devices', 'requests', index, 'exactly', 'adminAccess'],
-      state: 'is rejected',
-      because: `namespace ${namespace} does not allow admin access to devices`,
-      repair: safe(`Give the namespace the label ${ADMIN_ACCESS_LABEL}: "true", or remove adminAccess`),
+      ...causes.adminAccessDenied({ namespace }),
     };
   },
 });

@@ -3,11 +3,13 @@ import type { ServiceAccount } from '../../../../api/core/service-account/kind.t
 import type { BindingParts } from '../../../../api/rbac/rules-and-subjects.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { defineWording } from '../../finding.ts';
 import { isUnreadable } from '../../look-up.ts';
-import type { Mistake } from '../../model-types.ts';
+import type { Finding } from '../../model-types.ts';
 import { rows } from '../../note-rows.ts';
 import { defineRule } from '../../rule.ts';
 import { grouped, type Surroundings } from '../../surroundings.ts';
+import type { PlacedContainer, Workload } from '../../workload.ts';
 import { baseName, pathOfLine, startLineOf, textsOf } from '../reading/command-lines.ts';
 import { imageOf } from '../reading/image-facts.ts';
 import { mountsOf } from '../reading/mounts.ts';
@@ -20,7 +22,38 @@ type Binding = KubeObject & BindingParts;
 
 const TOKEN_FOLDER = '/secrets/kubernetes.io/serviceaccount';
 
-export const forbiddenKubectl = defineRule<Mistake>(
+const causes = defineWording({
+  noToken: ({ placed, workload }: { placed: PlacedContainer; workload: Workload }) => {
+    const edits = [{ op: 'set', path: [...workload.path, 'spec', 'automountServiceAccountToken'], value: true } as const];
+    return {
+      state: 'has no token',
+      because: `container ${placed.container.name} calls the API server, and automountServiceAccountToken is false`,
+      repair: { ...safe('Set it to true for this pod'), edits },
+    };
+  },
+  requestForbidden: (evidence: {
+    verb: string;
+    resource: string;
+    scope: 'cluster' | 'own' | 'unknown' | { readonly namespace: string };
+    own: Binding | undefined;
+    account: string;
+    group: string;
+  }) => {
+    const { verb, resource, scope, own, account, group } = evidence;
+    const where = scope === 'cluster' ? ' in the whole cluster' : typeof scope === 'object' ? ` in the namespace ${scope.namespace}` : '';
+    const rule = `{apiGroups: [${JSON.stringify(group)}], resources: [${resource}], verbs: [${verb}]}`;
+    return {
+      state: 'gets Forbidden from the API server',
+      because: `its kubectl command must ${verb} ${resource}${where}, and ${own === undefined ? `no binding gives that to ServiceAccount ${account}` : `${nameOf(own)} with ${own.roleRef.kind} ${own.roleRef.name} does not give that to ServiceAccount ${account}`}`,
+      note: rows(['Needs', `${verb} ${resource}`], ['Account', [account]]),
+      repair: safe(
+        `Bind a ${scope === 'cluster' ? 'ClusterRole' : 'Role'} with the rule ${rule}${scope === 'cluster' ? ', in a ClusterRoleBinding' : ''}`,
+      ),
+    };
+  },
+});
+
+export const forbiddenKubectl = defineRule<Finding>(
   forContainers(function* (placed, workload, around) {
     const line = startLineOf(placed);
     if (line === undefined) return;
@@ -44,16 +77,7 @@ export const forbiddenKubectl = defineRule<Mistake>(
     const path = pathOfLine(line);
     if ((spec.automountServiceAccountToken ?? accounts[0]?.automountServiceAccountToken) === false) {
       if (mountsOf(placed, workload).some(({ at }) => at.includes(TOKEN_FOLDER))) return;
-      const edits = [{ op: 'set', path: [...workload.path, 'spec', 'automountServiceAccountToken'], value: true } as const];
-      const because = `container ${placed.container.name} calls the API server, and automountServiceAccountToken is false`;
-      yield {
-        name: 'request-forbidden',
-        outcome: 'may-fail',
-        state: 'has no token',
-        path,
-        because,
-        repair: { ...safe('Set it to true for this pod'), edits },
-      };
+      yield { name: 'request-forbidden', outcome: 'may-fail', path, ...causes.noToken({ placed, workload }) };
       return;
     }
     const subjects = around.index(bindingsBySubject);
@@ -63,19 +87,12 @@ export const forbiddenKubectl = defineRule<Mistake>(
     const lacking = needs.find((need) => !bindings.some((binding) => mayGrant(binding, need, { account, namespace }, around)));
     if (lacking === undefined) return;
     const { verb, resource, group, scope } = lacking;
-    const where = scope === 'cluster' ? ' in the whole cluster' : typeof scope === 'object' ? ` in the namespace ${scope.namespace}` : '';
     const own = subjects.get(account)?.find((binding) => isSubject(binding, { account, namespace }));
-    const rule = `{apiGroups: [${JSON.stringify(group)}], resources: [${resource}], verbs: [${verb}]}`;
     yield {
       name: 'request-forbidden',
       outcome: 'may-fail',
-      state: 'gets Forbidden from the API server',
       path,
-      because: `its kubectl command must ${verb} ${resource}${where}, and ${own === undefined ? `no binding gives that to ServiceAccount ${account}` : `${nameOf(own)} with ${own.roleRef.kind} ${own.roleRef.name} does not give that to ServiceAccount ${account}`}`,
-      note: rows(['Needs', `${verb} ${resource}`], ['Account', [account]]),
-      repair: safe(
-        `Bind a ${scope === 'cluster' ? 'ClusterRole' : 'Role'} with the rule ${rule}${scope === 'cluster' ? ', in a ClusterRoleBinding' : ''}`,
-      ),
+      ...causes.requestForbidden({ verb, resource, scope, own, account, group }),
     };
   }),
 );

@@ -4,12 +4,21 @@ import { findKind } from '../../../../api/registry.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import type { Surroundings } from '../../surroundings.ts';
 import { type Role, VERBS_WITHIN_NAMESPACE } from './role-rules.ts';
 
-export const namespacedBinding = defineRule<Mistake, KubeObject & BindingParts>({
+const causes = defineWording({
+  clusterScopedRules: ({ name, useless }: { name: string; useless: { resource: string; verbs: readonly string[] }[] }) => ({
+    state: 'grants less than it seems to',
+    because: `ClusterRole ${name} has rules for ${listed([...new Set(useless.map(({ resource }) => resource))])}, which are cluster-scoped, and a RoleBinding grants access only within its namespace`,
+    repair: safe('Use a ClusterRoleBinding'),
+  }),
+});
+
+export const namespacedBinding = defineRule<Finding, KubeObject & BindingParts>({
   kinds: ['RoleBinding'],
   *find(object, around) {
     const { kind, name } = object.roleRef;
@@ -30,9 +39,7 @@ export const namespacedBinding = defineRule<Mistake, KubeObject & BindingParts>(
       outcome: 'may-fail',
       object,
       path: ['roleRef'],
-      state: 'grants less than it seems to',
-      because: `ClusterRole ${name} has rules for ${listed([...new Set(useless.map(({ resource }) => resource))])}, which are cluster-scoped, and a RoleBinding grants access only within its namespace`,
-      repair: safe('Use a ClusterRoleBinding'),
+      ...causes.clusterScopedRules({ name, useless }),
     };
   },
 });

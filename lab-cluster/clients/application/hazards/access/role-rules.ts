@@ -1,16 +1,18 @@
 // The API server stores any word in a role's rules. A rule with a wrong group, resource or verb grants nothing.
-import { RBAC_GROUP, type PolicyRule } from '../../../../api/rbac/rules-and-subjects.ts';
+import type { Kind } from '../../../../api/kind.ts';
+import { type PolicyRule, RBAC_GROUP } from '../../../../api/rbac/rules-and-subjects.ts';
 import { findKind, isServedGroup, kinds } from '../../../../api/registry.ts';
 import { nearestName } from '../../../../api/shared/names/nearest-name.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { replacement } from '../../named-link.ts';
+import { rows } from '../../note-rows.ts';
 import { defineRule } from '../../rule.ts';
 import { grouped, type Surroundings } from '../../surroundings.ts';
 import type { Hazard } from '../reading/pod-rule.ts';
-import { rows } from '../../note-rows.ts';
 
 export interface Role extends KubeObject {
   readonly rules?: readonly PolicyRule[] | null;
@@ -47,7 +49,49 @@ const byPlural = grouped(kinds, ({ plural }) => [plural]);
 
 type Fault = Pick<Hazard, 'name' | 'path' | 'because' | 'repair' | 'note'>;
 
-export const roleRules = defineRule<Mistake, Role>({
+const causes = defineWording({
+  grantsLess: ({ isUseless }: { isUseless: boolean }) => ({ state: isUseless ? 'grants nothing' : 'grants less than it seems to' }),
+  unknownResource: ({ plural, meant, path, value }: { plural: string; meant: Kind<KubeObject>; path: Path; value: string }) => ({
+    because: `no resource is called ${plural}; ${meant.plural} exists`,
+    repair: replacement({ path }, value, safe(`Write ${value}`)),
+  }),
+  wrongGroup: (evidence: { apiGroups: readonly string[]; plural: string; value: string; isAlone: boolean; at: Path }) => {
+    const { apiGroups, plural, value, isAlone, at } = evidence;
+    return {
+      because: `the rule has apiGroups [${apiGroups.map((group) => JSON.stringify(group)).join(', ')}], and ${plural} are in ${value === '' ? 'the core group ""' : value}`,
+      note: rows(['apiGroups', apiGroups.map((group) => group || '""').join(', ')], ['Should be', [value || '""']]),
+      repair: {
+        ...safe(`${isAlone ? 'Write' : 'Add the group'} ${JSON.stringify(value)}`),
+        edits: [{ op: 'set', path: [...at, 'apiGroups'], value: isAlone ? [value] : [...apiGroups, value] }],
+      },
+    };
+  },
+  unknownSubresource: (evidence: { plural: string; subresource: string | undefined; near: string; path: Path }) => {
+    const { plural, subresource, near, path } = evidence;
+    return {
+      because: `${plural} have no subresource ${subresource}; ${near} exists`,
+      repair: replacement({ path }, `${plural}/${near}`, safe(`Write ${plural}/${near}`)),
+    };
+  },
+  clusterScoped: ({ plural }: { plural: string }) => ({
+    because: `${plural} are cluster-scoped, and a Role grants access only within its namespace`,
+    repair: safe('Grant this with a ClusterRole and a ClusterRoleBinding'),
+  }),
+  joinedVerbs: () => ({
+    because: 'several verbs in one item count as one unknown verb',
+    repair: safe('Write each verb as a separate item'),
+  }),
+  unknownVerb: ({ verb, value, path }: { verb: string; value: string; path: Path }) => ({
+    because: `the API server never checks the verb ${verb}; such requests need ${value}`,
+    repair: replacement({ path }, value, safe(`Write ${value}`)),
+  }),
+  wildcardName: () => ({
+    because: 'resourceNames has no wildcards, so the rule matches only a name with a literal asterisk',
+    repair: safe('List the names, or remove resourceNames'),
+  }),
+});
+
+export const roleRules = defineRule<Finding, Role>({
   kinds: ['Role', 'ClusterRole'],
   find(role, around) {
     // Kubernetes' own roles keep rules for groups that it has removed.
@@ -71,12 +115,9 @@ export const roleRules = defineRule<Mistake, Role>({
     ];
     const isUseless = ofResources.length > 0 && !ofResources.includes(undefined);
     const once = new Map(faults.toReversed().map((fault) => [fault.path.join(), fault]));
-    return [...once.values()].reverse().map((fault) => ({
-      ...fault,
-      object: role,
-      outcome: isUseless ? 'fails' : 'may-fail',
-      state: isUseless ? 'grants nothing' : 'grants less than it seems to',
-    }));
+    return [...once.values()]
+      .reverse()
+      .map((fault) => ({ ...fault, object: role, outcome: isUseless ? 'fails' : 'may-fail', ...causes.grantsLess({ isUseless }) }));
   },
 });
 
@@ -112,12 +153,7 @@ function resourceFault(role: Role, rule: PolicyRule, at: Path, place: number, gr
     const meant = findKind(plural) ?? byPlural.get(apiGroups.includes('*') ? '' : (nearestName(plural, similar) ?? ''))?.[0];
     const value = meant && [meant.plural, subresource ?? []].flat().join('/');
     if (meant === undefined || value === undefined || isGranted(meant.group, value)) return undefined;
-    return {
-      name: 'role-unknown-resource',
-      path,
-      because: `no resource is called ${plural}; ${meant.plural} exists`,
-      repair: replacement({ path }, value, safe(`Write ${value}`)),
-    };
+    return { name: 'role-unknown-resource', path, ...causes.unknownResource({ plural, meant, path, value }) };
   }
   const kind = candidates.find(({ group }) => apiGroups.includes(group) || apiGroups.includes('*'));
   const [first] = candidates;
@@ -129,37 +165,18 @@ function resourceFault(role: Role, rule: PolicyRule, at: Path, place: number, gr
     if (isLeftOver && !role.metadata.name.includes('ingress')) return undefined;
     const value = first.group;
     const isAlone = resources.every((one) => byPlural.get(one.split('/')[0] ?? '')?.some(({ group }) => group === value));
-    return {
-      name: 'role-wrong-group',
-      path: [...at, 'apiGroups'],
-      because: `the rule has apiGroups [${apiGroups.map((group) => JSON.stringify(group)).join(', ')}], and ${plural} are in ${value === '' ? 'the core group ""' : value}`,
-      note: rows(['apiGroups', apiGroups.map((group) => group || '""').join(', ')], ['Should be', [value || '""']]),
-      repair: {
-        ...safe(`${isAlone ? 'Write' : 'Add the group'} ${JSON.stringify(value)}`),
-        edits: [{ op: 'set', path: [...at, 'apiGroups'], value: isAlone ? [value] : [...apiGroups, value] }],
-      },
-    };
+    return { name: 'role-wrong-group', path: [...at, 'apiGroups'], ...causes.wrongGroup({ apiGroups, plural, value, isAlone, at }) };
   }
   if (kind === undefined) return undefined;
   const near =
     subresource === undefined || kind.subresources.includes(subresource) ? undefined : nearestName(subresource, kind.subresources);
   if (near !== undefined && plural !== 'nodes' && !isGranted(kind.group, `${plural}/${near}`))
-    return {
-      name: 'role-unknown-resource',
-      path,
-      because: `${plural} have no subresource ${subresource}; ${near} exists`,
-      repair: replacement({ path }, `${plural}/${near}`, safe(`Write ${plural}/${near}`)),
-    };
+    return { name: 'role-unknown-resource', path, ...causes.unknownSubresource({ plural, subresource, near, path }) };
   // A Role can grant access to its own Namespace object.
   const isOwnNamespace = plural === 'namespaces' && verbs.some((verb) => !/^(?:list|watch|create)$/.test(verb));
   if (role.kind !== 'Role' || kind.namespaced || isOwnNamespace || kind.computed === true) return undefined;
   if (verbs.some((verb) => VERBS_WITHIN_NAMESPACE.test(verb))) return undefined;
-  return {
-    name: 'role-cluster-resource',
-    path,
-    because: `${plural} are cluster-scoped, and a Role grants access only within its namespace`,
-    repair: safe('Grant this with a ClusterRole and a ClusterRoleBinding'),
-  };
+  return { name: 'role-cluster-resource', path, ...causes.clusterScoped({ plural }) };
 }
 
 function verbFaults({ verbs, resources = [], resourceNames = [], apiGroups = [] }: PolicyRule, at: Path): readonly Fault[] {
@@ -168,35 +185,11 @@ function verbFaults({ verbs, resources = [], resourceNames = [], apiGroups = [] 
     const similar = VERBS.filter((one) => Math.abs(one.length - verb.length) <= 1 && one[0] === verb[0]?.toLowerCase());
     const value = VERBS.includes(verb) ? undefined : (OTHER_VERBS.get(verb.toLowerCase()) ?? nearestName(verb, similar));
     const path = [...at, 'verbs', index];
-    if (verb.includes(',') || /\s/.test(verb))
-      return [
-        {
-          name: 'role-unknown-verb',
-          path,
-          because: 'several verbs in one item count as one unknown verb',
-          repair: safe('Write each verb as a separate item'),
-        },
-      ];
+    if (verb.includes(',') || /\s/.test(verb)) return [{ name: 'role-unknown-verb', path, ...causes.joinedVerbs() }];
     if (value === undefined || verbs.includes(value)) return [];
-    return [
-      {
-        name: 'role-unknown-verb',
-        path,
-        because: `the API server never checks the verb ${verb}; such requests need ${value}`,
-        repair: replacement({ path }, value, safe(`Write ${value}`)),
-      },
-    ];
+    return [{ name: 'role-unknown-verb', path, ...causes.unknownVerb({ verb, value, path }) }];
   });
   const index = resourceNames.findIndex((name) => name.includes('*'));
   if (index < 0 || resources.includes('signers')) return faults;
-  const because = 'resourceNames has no wildcards, so the rule matches only a name with a literal asterisk';
-  return [
-    ...faults,
-    {
-      name: 'role-unknown-resource',
-      path: [...at, 'resourceNames', index],
-      because,
-      repair: safe('List the names, or remove resourceNames'),
-    },
-  ];
+  return [...faults, { name: 'role-unknown-resource', path: [...at, 'resourceNames', index], ...causes.wildcardName() }];
 }

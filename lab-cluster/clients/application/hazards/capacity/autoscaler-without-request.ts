@@ -1,15 +1,17 @@
 // Utilization is a share of the request, so an autoscaler needs a request on every container that it measures.
 import type { HorizontalPodAutoscaler } from '../../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
+import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { replacement } from '../../named-link.ts';
+import { rows } from '../../note-rows.ts';
 import { defineRule } from '../../rule.ts';
 import { workloadOf } from '../../workload.ts';
 import { isSameObject, nameOf } from '../reading/neighbours.ts';
 import { autoscalersOf } from '../reading/replicas.ts';
 import { admittedPod, containersOfPod } from './admitted-pod.ts';
-import { rows } from '../../note-rows.ts';
 
 interface Measure {
   readonly path: Path;
@@ -18,7 +20,26 @@ interface Measure {
   readonly container?: string | undefined;
 }
 
-export const autoscalerWithoutRequest = defineRule<Mistake, HorizontalPodAutoscaler>({
+const causes = defineWording({
+  rivalAutoscaler: (evidence: { rival: HorizontalPodAutoscaler; kind: string; name: string; isCopy: boolean; own: string }) => {
+    const { rival, kind, name, isCopy, own } = evidence;
+    return {
+      state: 'does not scale',
+      because: `${nameOf(rival)} also controls the pods of ${kind} ${name}, so both stop with AmbiguousSelector`,
+      repair: isCopy
+        ? replacement({ path: ['spec', 'scaleTargetRef', 'name'] }, own, safe(`Set scaleTargetRef.name to ${own}`))
+        : safe('Put all metrics into one autoscaler'),
+    };
+  },
+  noRequest: ({ resource, silent, kind, name }: { resource: string; silent: (Container | undefined)[]; kind: string; name: string }) => ({
+    state: `cannot measure ${resource}`,
+    because: `utilization is a percentage of the request, and container ${silent[0]?.name} of ${kind} ${name} has no ${resource} request`,
+    repair: safe(`Set resources.requests.${resource} on every container of ${kind} ${name}`),
+    note: rows(['Not set', `requests.${resource}`]),
+  }),
+});
+
+export const autoscalerWithoutRequest = defineRule<Finding, HorizontalPodAutoscaler>({
   kinds: ['HorizontalPodAutoscaler'],
   *find(object, around) {
     const { kind, name } = object.spec.scaleTargetRef;
@@ -36,11 +57,7 @@ export const autoscalerWithoutRequest = defineRule<Mistake, HorizontalPodAutosca
         outcome: 'fails',
         object,
         path: ['spec', 'scaleTargetRef'],
-        state: 'does not scale',
-        because: `${nameOf(rival)} also controls the pods of ${kind} ${name}, so both stop with AmbiguousSelector`,
-        repair: isCopy
-          ? replacement({ path: ['spec', 'scaleTargetRef', 'name'] }, own, safe(`Set scaleTargetRef.name to ${own}`))
-          : safe('Put all metrics into one autoscaler'),
+        ...causes.rivalAutoscaler({ rival, kind, name, isCopy, own }),
       };
     }
     for (const { path, resource, container } of measuresOf(object)) {
@@ -56,16 +73,7 @@ export const autoscalerWithoutRequest = defineRule<Mistake, HorizontalPodAutosca
         );
       });
       if (silent.includes(undefined)) continue;
-      yield {
-        name: 'autoscaler-needs-request',
-        outcome: 'fails',
-        object,
-        path,
-        state: `cannot measure ${resource}`,
-        because: `utilization is a percentage of the request, and container ${silent[0]?.name} of ${kind} ${name} has no ${resource} request`,
-        repair: safe(`Set resources.requests.${resource} on every container of ${kind} ${name}`),
-        note: rows(['Not set', `requests.${resource}`]),
-      };
+      yield { name: 'autoscaler-needs-request', outcome: 'fails', object, path, ...causes.noRequest({ resource, silent, kind, name }) };
       return;
     }
   },

@@ -1,35 +1,52 @@
 // A PodDisruptionBudget that never allows an eviction stops every drain of a node.
 import { podsOf } from '../../../../api/apps/deployment/rollout-bounds.ts';
+import type { IntOrString } from '../../../../api/core/pod/spec/container.ts';
 import type { PodDisruptionBudget } from '../../../../api/policy/pod-disruption-budget/kind.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { counted } from '../../../../base/text/phrases.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
+import { allowOneEviction } from '../../shared-repairs.ts';
 import { grouped, type Surroundings } from '../../surroundings.ts';
 import { isSameObject, nameOf } from '../reading/neighbours.ts';
 import { replicasOf } from '../reading/replicas.ts';
-import { allowOneEviction } from '../../shared-repairs.ts';
 
-export const blockingBudget = defineRule<Mistake, PodDisruptionBudget>({
+const causes = defineWording({
+  blocksDrains: () => ({ state: 'blocks every drain of a node with its pods' }),
+  noneUnavailable: ({ maxUnavailable }: { maxUnavailable: IntOrString }) => ({
+    because: `maxUnavailable is ${maxUnavailable}, so no pod may be evicted`,
+    repair: allowOneEviction('maxUnavailable'),
+  }),
+  allNeeded: (evidence: {
+    minAvailable: IntOrString | undefined;
+    sizes: readonly number[];
+    only: KubeObject | undefined;
+    pods: number;
+  }) => {
+    const { minAvailable, sizes, only, pods } = evidence;
+    const { text, edits } = allowOneEviction('minAvailable');
+    const have = sizes.length === 1 && only !== undefined ? `${nameOf(only)} has` : 'the selected workloads have';
+    return {
+      because: `minAvailable is ${minAvailable}${minAvailable === '100%' ? '' : ` and ${have} ${counted(pods, 'pod')}`}, so no pod may be evicted`,
+      repair: { ...safe(`${text}, or run more replicas`), edits },
+    };
+  },
+  secondBudget: ({ other, owner }: { other: PodDisruptionBudget; owner: KubeObject }) => ({
+    because: `${nameOf(other)} also selects the pods of ${nameOf(owner)}, and a pod with two budgets cannot be evicted`,
+    repair: safe('Keep one PodDisruptionBudget for these pods'),
+  }),
+});
+
+export const blockingBudget = defineRule<Finding, PodDisruptionBudget>({
   kinds: ['PodDisruptionBudget'],
   *find(object, around) {
     const { minAvailable, maxUnavailable } = object.spec;
-    const effect = {
-      name: 'budget-allows-no-eviction',
-      outcome: 'can-hang',
-      object,
-      state: 'blocks every drain of a node with its pods',
-    } as const;
+    const effect = { name: 'budget-allows-no-eviction', outcome: 'can-hang', object, ...causes.blocksDrains() } as const;
     const owners = ownersOf(object, around);
     if (maxUnavailable !== undefined && podsOf(maxUnavailable, 1) === 0) {
-      const repair = allowOneEviction('maxUnavailable');
-      yield {
-        ...effect,
-        path: ['spec', 'maxUnavailable'],
-        because: `maxUnavailable is ${maxUnavailable}, so no pod may be evicted`,
-        repair,
-      };
+      yield { ...effect, path: ['spec', 'maxUnavailable'], ...causes.noneUnavailable({ maxUnavailable }) };
       return;
     }
     // Of several versions of a workload, the largest counts.
@@ -40,15 +57,8 @@ export const blockingBudget = defineRule<Mistake, PodDisruptionBudget>({
     const needed = Math.ceil(podsOf(minAvailable, pods));
     if (minAvailable === '100%' || (pods > 0 && Number.isFinite(pods) && needed >= pods)) {
       const path = ['spec', 'minAvailable'];
-      const { text, edits } = allowOneEviction('minAvailable');
       const [only] = owners;
-      const have = sizes.length === 1 && only !== undefined ? `${nameOf(only)} has` : 'the selected workloads have';
-      yield {
-        ...effect,
-        path,
-        because: `minAvailable is ${minAvailable}${minAvailable === '100%' ? '' : ` and ${have} ${counted(pods, 'pod')}`}, so no pod may be evicted`,
-        repair: { ...safe(`${text}, or run more replicas`), edits },
-      };
+      yield { ...effect, path, ...causes.allNeeded({ minAvailable, sizes, only, pods }) };
       return;
     }
     // Two budgets in files are often two ways to write one.
@@ -58,8 +68,7 @@ export const blockingBudget = defineRule<Mistake, PodDisruptionBudget>({
         .get(nameOf(owner) + owner.metadata.namespace)
         ?.find((one) => !isSameObject(one, object));
       if (other === undefined) continue;
-      const because = `${nameOf(other)} also selects the pods of ${nameOf(owner)}, and a pod with two budgets cannot be evicted`;
-      yield { ...effect, path: ['spec', 'selector'], because, repair: safe('Keep one PodDisruptionBudget for these pods') };
+      yield { ...effect, path: ['spec', 'selector'], ...causes.secondBudget({ other, owner }) };
       return;
     }
   },

@@ -1,9 +1,12 @@
 // A pod asks for nodes that do not exist in any cluster, or for the control plane without tolerating its taint.
 import type { KubeNode } from '../../../../api/core/node/types.ts';
 import { toleratesAny } from '../../../../api/core/pod/placement.ts';
+import type { PodSpec, Toleration } from '../../../../api/core/pod/spec/pod-spec.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { replacement } from '../../named-link.ts';
 import { defineRule } from '../../rule.ts';
 import type { Surroundings } from '../../surroundings.ts';
@@ -22,25 +25,37 @@ const VALUES: ReadonlyMap<string, string> = new Map([
   ['kubernetes.io/arch=aarch64', 'arm64'],
 ]);
 
-export const impossibleNode = defineRule<Mistake>(
+const causes = defineWording({
+  unscheduled: ({ object }: { object: KubeObject }) => ({ state: object.kind === 'DaemonSet' ? 'gets no pods' : 'stays Pending' }),
+  wrongNodeLabel: ({ key, value, written, at }: { key: string; value: string; written: string; at: Path }) => ({
+    because: `nodes have ${key}=${value}, never ${written}`,
+    repair: replacement({ path: at }, value, safe(`Write ${value}`)),
+  }),
+  masterLabel: ({ outdated, spec }: { outdated: Path; spec: PodSpec }) => ({
+    because: `the pod needs a node with the label ${MASTER}, which kubeadm has not set since Kubernetes 1.24`,
+    repair: {
+      ...safe(`Select ${CONTROL_PLANE}. A managed cluster has no such nodes, so remove the rule there`),
+      ...(outdated.at(-1) === MASTER &&
+        spec.nodeSelector?.[CONTROL_PLANE] === undefined && { edits: [{ op: 'rename', path: outdated, key: CONTROL_PLANE }] }),
+    },
+  }),
+  untoleratedTaint: ({ path, tolerations }: { path: Path; tolerations: readonly Toleration[] }) => ({
+    because: `the pod must run on a control-plane node, and does not tolerate the taint ${CONTROL_PLANE} that such nodes usually have`,
+    repair: {
+      ...safe('Add a toleration for this taint'),
+      edits: [{ op: 'set', path: [...path, 'spec', 'tolerations', tolerations.length], value: { ...TAINT, operator: 'Exists' } }],
+    },
+  }),
+});
+
+export const impossibleNode = defineRule<Finding>(
   forWorkloads(function* ({ spec, path, object }, around) {
     if (spec.nodeName) return;
-    const effect = {
-      name: 'no-node-fits',
-      state: object.kind === 'DaemonSet' ? 'gets no pods' : 'stays Pending',
-      stopsPod: 'at-start',
-    } as const;
+    const effect = { name: 'no-node-fits', ...causes.unscheduled({ object }), stopsPod: 'at-start' } as const;
     for (const [key, written] of Object.entries(spec.nodeSelector ?? {})) {
       const value = VALUES.get(`${key}=${written}`);
       const at = [...path, 'spec', 'nodeSelector', key];
-      if (value !== undefined)
-        yield {
-          ...effect,
-          outcome: 'fails',
-          path: at,
-          because: `nodes have ${key}=${value}, never ${written}`,
-          repair: replacement({ path: at }, value, safe(`Write ${value}`)),
-        };
+      if (value !== undefined) yield { ...effect, outcome: 'fails', path: at, ...causes.wrongNodeLabel({ key, value, written, at }) };
     }
     const terms = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
     const fieldThatRequires = (label: string): Path | undefined => {
@@ -52,32 +67,13 @@ export const impossibleNode = defineRule<Mistake>(
     };
     const outdated = fieldThatRequires(MASTER);
     if (outdated !== undefined && !around.index(hasMasterLabel))
-      yield {
-        ...effect,
-        outcome: 'may-fail',
-        path: outdated,
-        because: `the pod needs a node with the label ${MASTER}, which kubeadm has not set since Kubernetes 1.24`,
-        repair: {
-          ...safe(`Select ${CONTROL_PLANE}. A managed cluster has no such nodes, so remove the rule there`),
-          ...(outdated.at(-1) === MASTER &&
-            spec.nodeSelector?.[CONTROL_PLANE] === undefined && { edits: [{ op: 'rename', path: outdated, key: CONTROL_PLANE }] }),
-        },
-      };
+      yield { ...effect, outcome: 'may-fail', path: outdated, ...causes.masterLabel({ outdated, spec }) };
     const required = fieldThatRequires(CONTROL_PLANE);
     const { tolerations = [] } = spec;
     // k3s and RKE2 give the label this value, and set no taint.
     if (around.scope === 'files' && spec.nodeSelector?.[CONTROL_PLANE] === 'true') return;
     if (required === undefined || toleratesAny(tolerations, TAINT) || around.index(hasOpenControlPlane)) return;
-    yield {
-      ...effect,
-      outcome: 'may-fail',
-      path: required,
-      because: `the pod must run on a control-plane node, and does not tolerate the taint ${CONTROL_PLANE} that such nodes usually have`,
-      repair: {
-        ...safe('Add a toleration for this taint'),
-        edits: [{ op: 'set', path: [...path, 'spec', 'tolerations', tolerations.length], value: { ...TAINT, operator: 'Exists' } }],
-      },
-    };
+    yield { ...effect, outcome: 'may-fail', path: required, ...causes.untoleratedTaint({ path, tolerations }) };
   }),
 );
 

@@ -2,8 +2,10 @@
 import type { LimitRange } from '../../../../api/core/limit-range/kind.ts';
 import { checkPodLimits } from '../../../../api/core/limit-range/limits.ts';
 import { compareQuantities } from '../../../../api/shared/quantities/quantity.ts';
+import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { replacement } from '../../named-link.ts';
 import { defineRule } from '../../rule.ts';
 import { inNamespaceOf, isAmongExamples, nameOf } from '../reading/neighbours.ts';
@@ -11,7 +13,28 @@ import { forWorkloads } from '../reading/pod-rule.ts';
 import { rejectionOf } from '../reading/replicas.ts';
 import { admittedPod, containersOfPod } from './admitted-pod.ts';
 
-export const limitRangeConflict = defineRule<Mistake>(
+const causes = defineWording({
+  lowDefaultLimit: (evidence: {
+    name: string;
+    resource: string;
+    request: string;
+    range: LimitRange | undefined;
+    limits: Readonly<Record<string, string>>;
+    at: Path;
+  }) => {
+    const { name, resource, request, range, limits, at } = evidence;
+    return {
+      because: `container ${name} requests ${resource} ${request}, and LimitRange ${range?.metadata.name} gives it the lower default limit ${limits[resource]}`,
+      repair: replacement({ path: [...at, 'limits', resource] }, request, safe(`Set a ${resource} limit of at least ${request}`)),
+    };
+  },
+  outOfBounds: ({ range, problems }: { range: LimitRange; problems: readonly string[] }) => ({
+    because: `${nameOf(range)} rejects the pod: ${problems[0]?.replace('.  No', ', and no')}`,
+    repair: safe('Bring the requests and limits within these bounds'),
+  }),
+});
+
+export const limitRangeConflict = defineRule<Finding>(
   forWorkloads(function* (workload, around) {
     const ranges = inNamespaceOf<LimitRange>(workload.object, 'LimitRange', around);
     const rejection = ranges.length === 0 ? undefined : rejectionOf(workload.object);
@@ -26,16 +49,8 @@ export const limitRangeConflict = defineRule<Mistake>(
         Object.entries(requests).find(([key, amount]) => compareQuantities(amount, limits[key] ?? amount) > 0) ?? [];
       if (resource === undefined || request === undefined) continue;
       const range = ranges.find(({ spec }) => spec.limits?.some((item) => item.default?.[resource] !== undefined));
-      yield {
-        ...effect,
-        path: [...pathOf(index), 'requests', resource],
-        because: `container ${name} requests ${resource} ${request}, and LimitRange ${range?.metadata.name} gives it the lower default limit ${limits[resource]}`,
-        repair: replacement(
-          { path: [...pathOf(index), 'limits', resource] },
-          request,
-          safe(`Set a ${resource} limit of at least ${request}`),
-        ),
-      };
+      const at = pathOf(index);
+      yield { ...effect, path: [...at, 'requests', resource], ...causes.lowDefaultLimit({ name, resource, request, range, limits, at }) };
       return;
     }
     for (const range of ranges) {
@@ -45,8 +60,7 @@ export const limitRangeConflict = defineRule<Mistake>(
           const problems: string[] = [];
           checkPodLimits(problems, item, one);
           if (problems.length === 0) continue;
-          const because = `${nameOf(range)} rejects the pod: ${problems[0]?.replace('.  No', ', and no')}`;
-          yield { ...effect, path: pathOf(index), because, repair: safe('Bring the requests and limits within these bounds') };
+          yield { ...effect, path: pathOf(index), ...causes.outOfBounds({ range, problems }) };
           return;
         }
       }

@@ -1,11 +1,13 @@
 // A host port or required anti-affinity allows one pod on each node. Replicas and the extra pod of an update then need enough nodes.
-import { mayRunOn, toleratesAny } from '../../../../api/core/pod/placement.ts';
 import type { KubeNode } from '../../../../api/core/node/types.ts';
+import { mayRunOn, toleratesAny } from '../../../../api/core/pod/placement.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { matchesSelector } from '../../../../api/shared/selectors/selector.ts';
 import { counted } from '../../../../base/text/phrases.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import type { Surroundings } from '../../surroundings.ts';
 import type { Workload } from '../../workload.ts';
@@ -16,7 +18,23 @@ const HOSTNAME = 'kubernetes.io/hostname';
 /** Files do not show the nodes. A cluster with several nodes usually has at least this many. */
 const USUAL_NODES = 3;
 
-export const onePodPerNode = defineRule<Mistake>(
+const causes = defineWording({
+  tooFewNodes: ({ nodes, limit, replicas }: { nodes: number; limit: Limit; replicas: number }) => ({
+    state: `can run only ${counted(nodes, 'pod')}`,
+    because: `${limitText(limit)} allows one pod on each node, and the ${replicas} replicas can use only ${counted(nodes, 'node')}`,
+    repair: safe('Run fewer replicas, or let the pods share a node'),
+  }),
+  noNodeForUpdate: (evidence: { limit: Limit; nodes: number | undefined; replicas: number; object: KubeObject }) => {
+    const { limit, nodes, replicas, object } = evidence;
+    return {
+      state: 'can hang at its next update',
+      because: `a rolling update first starts an additional pod, and ${limitText(limit)} keeps it Pending ${nodes === undefined ? `unless it can use more than ${counted(replicas, 'node')}` : 'because each node has an old pod'}`,
+      repair: stopFirst(object),
+    };
+  },
+});
+
+export const onePodPerNode = defineRule<Finding>(
   forWorkloads(function* (workload, around) {
     const { object } = workload;
     const replicas = object.kind === 'Pod' || !isTopLevel(object) ? undefined : replicasOf(object, around);
@@ -28,19 +46,15 @@ export const onePodPerNode = defineRule<Mistake>(
         name: 'more-replicas-than-nodes',
         // An autoscaler of nodes can add some.
         outcome: isPinned(workload) ? 'fails' : 'may-fail',
-        state: `can run only ${counted(nodes, 'pod')}`,
         path: limit.path,
-        because: `${limit.what} allows one pod on each node, and the ${replicas} replicas can use only ${counted(nodes, 'node')}`,
-        repair: safe('Run fewer replicas, or let the pods share a node'),
+        ...causes.tooFewNodes({ nodes, limit, replicas }),
       };
     } else if (needsExtraPod(object, around) && (nodes === undefined ? limit.fillsUsualCluster(replicas) : nodes === replicas)) {
       yield {
         name: 'no-room-for-update',
         outcome: 'can-hang',
-        state: 'can hang at its next update',
         path: ['spec', 'strategy'],
-        because: `a rolling update first starts an additional pod, and ${limit.what} keeps it Pending ${nodes === undefined ? `unless it can use more than ${counted(replicas, 'node')}` : 'because each node has an old pod'}`,
-        repair: stopFirst(object),
+        ...causes.noNodeForUpdate({ limit, nodes, replicas, object }),
       };
     }
   }),
@@ -55,10 +69,15 @@ export function isPinned({ spec }: Workload): boolean {
 }
 
 interface Limit {
-  readonly what: string;
+  /** Absent for an anti-affinity. */
+  readonly hostPort?: number;
   readonly path: Path;
   /** Whether a cluster with such a workload probably has no more nodes than replicas. */
   fillsUsualCluster(replicas: number): boolean;
+}
+
+function limitText({ hostPort }: Limit): string {
+  return hostPort === undefined ? 'the required anti-affinity' : `host port ${hostPort}`;
 }
 
 function limitOf({ spec, labels, containers, path }: Workload): Limit | undefined {
@@ -68,7 +87,7 @@ function limitOf({ spec, labels, containers, path }: Workload): Limit | undefine
     if (port === undefined) continue;
     // One replica with a host port often runs in a cluster of one node.
     const fillsUsualCluster = (replicas: number): boolean => replicas === 1 || replicas >= USUAL_NODES;
-    return { what: `host port ${port.hostPort || port.containerPort}`, path: [...at, 'ports', index], fillsUsualCluster };
+    return { hostPort: port.hostPort || port.containerPort, path: [...at, 'ports', index], fillsUsualCluster };
   }
   const terms = spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
   const isExclusive = terms.some(
@@ -80,7 +99,6 @@ function limitOf({ spec, labels, containers, path }: Workload): Limit | undefine
   );
   return isExclusive
     ? {
-        what: 'the required anti-affinity',
         path: [...path, 'spec', 'affinity', 'podAntiAffinity'],
         fillsUsualCluster: (replicas) => replicas >= USUAL_NODES,
       }

@@ -1,4 +1,5 @@
 // A ResourceQuota rejects pods without the resources that it counts, and pods for which it has no room.
+import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import type { ResourceQuota } from '../../../../api/core/resource-quota/kind.ts';
 import { quotaMatches } from '../../../../api/core/resource-quota/usage/evaluators.ts';
@@ -8,18 +9,67 @@ import { milliValue, spellMilli } from '../../../../api/shared/quantities/quanti
 import { counted, listed } from '../../../../base/text/phrases.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { activityOf } from '../../activity.ts';
+import { defineWording } from '../../finding.ts';
 import { isUnreadable } from '../../look-up.ts';
-import type { Mistake } from '../../model-types.ts';
+import type { Finding } from '../../model-types.ts';
+import { rows } from '../../note-rows.ts';
 import { defineRule } from '../../rule.ts';
 import type { Surroundings } from '../../surroundings.ts';
-import { type Workload, workloadOf } from '../../workload.ts';
+import { type PlacedContainer, type Workload, workloadOf } from '../../workload.ts';
 import { inNamespaceOf, isAmongExamples, nameOf } from '../reading/neighbours.ts';
 import { forWorkloads, type Hazard } from '../reading/pod-rule.ts';
 import { isTopLevel, needsExtraPod, rejectionOf, replicasOf, stopFirst } from '../reading/replicas.ts';
 import { admittedPod, containersOfPod } from './admitted-pod.ts';
-import { rows } from '../../note-rows.ts';
 
-export const quotaConflict = defineRule<Mistake>(
+const causes = defineWording({
+  missingAmounts: (evidence: { quota: ResourceQuota; missing: readonly string[]; placed: PlacedContainer; container: Container }) => {
+    const { quota, missing, placed, container } = evidence;
+    const fields = listed([...new Set(missing.map((name) => (name.includes('.') ? name : `requests.${name}`)))]);
+    return {
+      because: `${nameOf(quota)} needs ${fields} on every container, and ${placed.role === 'main' ? '' : 'init '}container ${container.name} does not set that`,
+      repair: safe(`Set ${fields} in its resources, or add a LimitRange with defaults`),
+      note: rows(['Not set', fields]),
+    };
+  },
+  exceededAlone: (evidence: {
+    fitting: number;
+    object: KubeObject;
+    name: string;
+    quota: ResourceQuota;
+    replicas: number;
+    hard: string;
+    each: number;
+  }) => {
+    const { fitting, object, name, quota, replicas, hard, each } = evidence;
+    return {
+      state: fitting > 0 ? `gets only ${counted(fitting, 'pod')}` : object.kind === 'Pod' ? 'is rejected' : 'gets no pods',
+      because: /^(?:count\/)?pods$/.test(name)
+        ? `${nameOf(quota)} allows only ${counted(fitting, 'pod')}, and it asks for ${replicas}`
+        : `${nameOf(quota)} allows ${name} ${hard}, and ${counted(replicas, 'pod')} would use ${spellMilli(name.replace(/^\w+\./, ''), each * replicas)}`,
+      note: rows(['Needs', `${name} ${spellMilli(name.replace(/^\w+\./, ''), each * replicas)}`], ['Quota', [hard]]),
+      repair: safe('Ask for less, or raise the quota'),
+    };
+  },
+  exceededTogether: (evidence: {
+    quota: ResourceQuota;
+    tight: { name: string; hard: string; room: number; each: number };
+    total: number;
+  }) => {
+    const { quota, tight, total } = evidence;
+    return {
+      state: 'may not get all its pods',
+      because: `${nameOf(quota)} allows ${tight.name} ${tight.hard}, and the workloads of the namespace together need ${spellMilli(tight.name.replace(/^\w+\./, ''), total)}`,
+      repair: safe('Ask for less, or raise the quota'),
+    };
+  },
+  noRoomForUpdate: ({ quota, name, hard, object }: { quota: ResourceQuota; name: string; hard: string; object: KubeObject }) => ({
+    state: 'hangs at its next update',
+    because: `a rolling update first starts an additional pod, and ${nameOf(quota)} has no room for it within ${name} ${hard}`,
+    repair: stopFirst(object),
+  }),
+});
+
+export const quotaConflict = defineRule<Finding>(
   forWorkloads((workload, around) => {
     const all = inNamespaceOf<ResourceQuota>(workload.object, 'ResourceQuota', around);
     const rejection = all.length === 0 ? undefined : rejectionOf(workload.object);
@@ -47,13 +97,10 @@ function missingResources(quota: ResourceQuota, pod: Pod, { containers }: Worklo
     const missing = limited.filter((name) => podEvaluator.objection?.(alone, [name]) !== undefined);
     const placed = containers[index];
     if (missing.length === 0 || placed === undefined) return [];
-    const fields = listed([...new Set(missing.map((name) => (name.includes('.') ? name : `requests.${name}`)))]);
     return {
       name: 'quota-needs-resources',
       path: [...placed.path, 'resources'],
-      because: `${nameOf(quota)} needs ${fields} on every container, and ${placed.role === 'main' ? '' : 'init '}container ${container.name} does not set that`,
-      repair: safe(`Set ${fields} in its resources, or add a LimitRange with defaults`),
-      note: rows(['Not set', fields]),
+      ...causes.missingAmounts({ quota, missing, placed, container }),
     };
   });
 }
@@ -72,13 +119,8 @@ function missingRoom(quota: ResourceQuota, pod: Pod, { object, path }: Workload,
       {
         name: 'quota-has-no-room',
         outcome: 'fails',
-        state: fitting > 0 ? `gets only ${counted(fitting, 'pod')}` : object.kind === 'Pod' ? 'is rejected' : 'gets no pods',
         path: fitting > 0 ? ['spec', 'replicas'] : [...path, 'spec', 'containers', 0, 'resources'],
-        because: /^(?:count\/)?pods$/.test(name)
-          ? `${nameOf(quota)} allows only ${counted(fitting, 'pod')}, and it asks for ${replicas}`
-          : `${nameOf(quota)} allows ${name} ${hard}, and ${counted(replicas, 'pod')} would use ${spellMilli(name.replace(/^\w+\./, ''), each * replicas)}`,
-        note: rows(['Needs', `${name} ${spellMilli(name.replace(/^\w+\./, ''), each * replicas)}`], ['Quota', [hard]]),
-        repair: safe('Ask for less, or raise the quota'),
+        ...causes.exceededAlone({ fitting, object, name, quota, replicas, hard, each }),
       },
     ];
   }
@@ -94,14 +136,7 @@ function missingRoom(quota: ResourceQuota, pod: Pod, { object, path }: Workload,
   const total = used.get(tight.name) ?? 0;
   if (total <= tight.room) return [noSurge(object, quota, tight)];
   return [
-    {
-      name: 'quota-has-no-room',
-      outcome: 'may-fail',
-      state: 'may not get all its pods',
-      path: ['spec', 'replicas'],
-      because: `${nameOf(quota)} allows ${tight.name} ${tight.hard}, and the workloads of the namespace together need ${spellMilli(tight.name.replace(/^\w+\./, ''), total)}`,
-      repair: safe('Ask for less, or raise the quota'),
-    },
+    { name: 'quota-has-no-room', outcome: 'may-fail', path: ['spec', 'replicas'], ...causes.exceededTogether({ quota, tight, total }) },
   ];
 }
 
@@ -109,10 +144,8 @@ function noSurge(object: KubeObject, quota: ResourceQuota, { name, hard }: { rea
   return {
     name: 'no-room-for-update',
     outcome: 'can-hang',
-    state: 'hangs at its next update',
     path: ['spec', 'strategy'],
-    because: `a rolling update first starts an additional pod, and ${nameOf(quota)} has no room for it within ${name} ${hard}`,
-    repair: stopFirst(object),
+    ...causes.noRoomForUpdate({ quota, name, hard, object }),
   };
 }
 

@@ -1,11 +1,28 @@
 // A label that changes with each release, in a field that can never change.
-import { valueAt } from '../../../../api/shared/schema/field-path.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
+import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
 import type { Labels } from '../../../../api/shared/selectors/selector.ts';
 import { harmful } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 
-export const releaseLabel = defineRule<Mistake>({
+const causes = defineWording({
+  changingLabel: (evidence: { key: string; at: Path; object: KubeObject; labels: Readonly<Record<string, string>> }) => {
+    const { key, at, object, labels } = evidence;
+    return {
+      state: 'fails at each upgrade',
+      because: `the label ${key} changes with each release, and spec.${at[1]} is immutable`,
+      repair: {
+        ...harmful('downtime', `Remove ${key} there; an existing ${object.kind} must then be created again`),
+        // A selector must not be empty.
+        ...((at[1] !== 'selector' || Object.keys(labels).length > 1) && { edits: [{ op: 'remove', path: [...at, key] } as const] }),
+      },
+    };
+  },
+});
+
+export const releaseLabel = defineRule<Finding>({
   kinds: ['Deployment', 'StatefulSet', 'DaemonSet'],
   *find(object) {
     const templates = (valueAt(object, ['spec', 'volumeClaimTemplates']) ?? []) as readonly unknown[];
@@ -24,13 +41,7 @@ export const releaseLabel = defineRule<Mistake>({
           outcome: 'can-hang',
           object,
           path: [...at, key],
-          state: 'fails at each upgrade',
-          because: `the label ${key} changes with each release, and spec.${at[1]} is immutable`,
-          repair: {
-            ...harmful('downtime', `Remove ${key} there; an existing ${object.kind} must then be created again`),
-            // A selector must not be empty.
-            ...((at[1] !== 'selector' || Object.keys(labels).length > 1) && { edits: [{ op: 'remove', path: [...at, key] } as const] }),
-          },
+          ...causes.changingLabel({ key, at, object, labels }),
         };
       }
     }

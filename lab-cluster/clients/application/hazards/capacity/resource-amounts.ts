@@ -1,8 +1,10 @@
 // Requests and limits with a wrong unit, and limits that are too small for what the container is told to use.
 import { milliValue, wholeValue } from '../../../../api/shared/quantities/quantity.ts';
+import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { settingsOf } from '../../container-settings.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { replacement } from '../../named-link.ts';
 import { CANNOT_START } from '../../pod-failures.ts';
 import { defineRule } from '../../rule.ts';
@@ -20,7 +22,41 @@ const MAX_MEBIBYTES = 32_768;
 const MIN_ODD_CORES = 100;
 const MAX_MEMORY_BYTES = 4 * 1_024 ** 4;
 
-export const resourceAmounts = defineRule<Mistake>(
+const causes = defineWording({
+  limitInBytes: (evidence: { isMilli: boolean; resource: string; limit: string; path: Path; value: string }) => {
+    const { isMilli, resource, limit, path, value } = evidence;
+    return {
+      because: isMilli
+        ? `m means thousandths, so the ${resource} limit ${limit} is ${milliValue(limit) / 1_000} bytes`
+        : `the ${resource} limit ${limit} is ${wholeValue(limit)} bytes`,
+      repair:
+        limit.endsWith('i') || wholeValue(limit) > MAX_MEBIBYTES
+          ? safe('Use the unit Mi or Gi')
+          : replacement({ path }, value, safe(`Write ${value}`)),
+    };
+  },
+  isEvicted: () => ({ state: 'is evicted' }),
+  findsNoNode: () => ({ state: 'finds no node' }),
+  wholeCores: ({ cpu, path, value }: { cpu: string; path: Path; value: string }) => ({
+    because: `cpu ${cpu} asks for ${wholeValue(cpu)} whole cores`,
+    repair: replacement({ path }, value, safe(`Write ${value}`)),
+  }),
+  hugeMemory: ({ requests }: { requests: Readonly<Record<string, string>> }) => ({
+    because: `memory ${requests['memory']} is more than nodes have`,
+    repair: safe('Correct the unit'),
+  }),
+  isKilledForLackOfMemory: () => ({ state: 'is killed for lack of memory' }),
+  imageNeedsMore: ({ name, limit }: { name: string; limit: string }) => ({
+    because: `the image ${name} needs more memory than the limit of ${limit}`,
+    repair: safe('Raise the limit'),
+  }),
+  heapFillsLimit: ({ heap, limit }: { heap: { readonly option: string; readonly bytes: number }; limit: string }) => ({
+    because: `${heap.option} lets the heap alone fill the memory limit of ${limit}`,
+    repair: safe('Raise the limit, or make the heap at most three quarters of it'),
+  }),
+});
+
+export const resourceAmounts = defineRule<Finding>(
   forContainers(function* (placed, workload, around) {
     const { limits = {}, requests = {} } = placed.container.resources ?? {};
     const at = [...placed.path, 'resources'];
@@ -34,35 +70,23 @@ export const resourceAmounts = defineRule<Mistake>(
       yield {
         name: 'wrong-unit',
         outcome: 'fails',
-        ...(resource === 'memory' ? CANNOT_START : { state: 'is evicted' }),
+        ...(resource === 'memory' ? CANNOT_START : causes.isEvicted()),
         path,
-        because: isMilli
-          ? `m means thousandths, so the ${resource} limit ${limit} is ${milliValue(limit) / 1_000} bytes`
-          : `the ${resource} limit ${limit} is ${wholeValue(limit)} bytes`,
-        repair:
-          limit.endsWith('i') || wholeValue(limit) > MAX_MEBIBYTES
-            ? safe('Use the unit Mi or Gi')
-            : replacement({ path }, value, safe(`Write ${value}`)),
+        ...causes.limitInBytes({ isMilli, resource, limit, path, value }),
       };
       if (resource === 'memory') return;
     }
     const list = requests['cpu'] === undefined ? 'limits' : 'requests';
     const cpu = requests['cpu'] ?? limits['cpu'];
-    const tooLarge = { name: 'wrong-unit', outcome: 'may-fail', state: 'finds no node', stopsPod: 'at-start' } as const;
+    const tooLarge = { name: 'wrong-unit', outcome: 'may-fail', ...causes.findsNoNode(), stopsPod: 'at-start' } as const;
     // Round numbers such as 250 are meant as thousandths. Other large ones are meant for large machines.
     if (cpu !== undefined && wholeValue(cpu) >= MIN_ODD_CORES && /^\d*[05]0$|[kMGi]$/.test(cpu)) {
       const path = [...at, list, 'cpu'];
       const value = `${/[MGi]/.test(cpu) ? Number.parseFloat(cpu) : wholeValue(cpu)}${cpu.includes('G') ? '' : 'm'}`;
-      yield {
-        ...tooLarge,
-        path,
-        because: `cpu ${cpu} asks for ${wholeValue(cpu)} whole cores`,
-        repair: replacement({ path }, value, safe(`Write ${value}`)),
-      };
+      yield { ...tooLarge, path, ...causes.wholeCores({ cpu, path, value }) };
     }
     if (wholeValue(requests['memory']) > MAX_MEMORY_BYTES) {
-      const because = `memory ${requests['memory']} is more than nodes have`;
-      yield { ...tooLarge, path: [...at, 'requests', 'memory'], because, repair: safe('Correct the unit') };
+      yield { ...tooLarge, path: [...at, 'requests', 'memory'], ...causes.hugeMemory({ requests }) };
     }
     if (wholeValue(limits['memory']) > 0) yield* smallLimit(limits['memory'] ?? '', placed, workload, around);
   }),
@@ -72,7 +96,7 @@ function* smallLimit(limit: string, placed: PlacedContainer, workload: Workload,
   const { container } = placed;
   const effect = {
     name: 'memory-limit-too-small',
-    state: 'is killed for lack of memory',
+    ...causes.isKilledForLackOfMemory(),
     stopsPod: 'later',
     path: [...placed.path, 'resources', 'limits', 'memory'],
   } as const;
@@ -86,8 +110,7 @@ function* smallLimit(limit: string, placed: PlacedContainer, workload: Workload,
     container.args === undefined &&
     wholeValue(limit) < (definition?.memoryBytes ?? 0) / 2
   ) {
-    const because = `the image ${name} needs more memory than the limit of ${limit}`;
-    yield { ...effect, outcome: 'fails', because, repair: safe('Raise the limit') };
+    yield { ...effect, outcome: 'fails', ...causes.imageNeedsMore({ name, limit }) };
     return;
   }
   if (describes('heapAboveLimit')) return;
@@ -97,8 +120,7 @@ function* smallLimit(limit: string, placed: PlacedContainer, workload: Workload,
     // A JVM needs memory besides its heap. A maximum that only equals the limit is often never reached.
     const heap = heaps.find(({ option, bytes }) => (option.startsWith('-Xms') ? bytes >= wholeValue(limit) : bytes > wholeValue(limit)));
     if (heap === undefined) continue;
-    const because = `${heap.option} lets the heap alone fill the memory limit of ${limit}`;
-    yield { ...effect, outcome: 'may-fail', because, repair: safe('Raise the limit, or make the heap at most three quarters of it') };
+    yield { ...effect, outcome: 'may-fail', ...causes.heapFillsLimit({ heap, limit }) };
     return;
   }
 }

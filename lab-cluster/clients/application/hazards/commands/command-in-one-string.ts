@@ -1,6 +1,7 @@
 // No shell splits the items of a command: each item reaches the program as one word.
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake, Repair } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding, Repair } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import { type CommandLine, commandLinesOf, effectOf, isShellName, type Word } from '../reading/command-lines.ts';
 import { imageOf, isBaseSystem } from '../reading/image-facts.ts';
@@ -13,7 +14,21 @@ const PATH_WITH_SPACES = /^(?!\S*bin\/)(?:[A-Za-z]:)?\/\S+(?: [A-Z][a-z]\S*)+$/;
 
 const FLAG_AND_VALUE = /^(-[\w.-]{2,}) +[^\s]|^(-[\w.-]{2,})=[^\s'"]* +--[a-z]/;
 
-export const commandInOneString = defineRule<Mistake>(
+const causes = defineWording({
+  programWithSpaces: ({ line, first }: { line: CommandLine; first: Word }) => ({
+    because: 'the first item has spaces, and the runtime looks for one program with that whole name',
+    repair: splitProgram(line, first),
+  }),
+  joinedOption: ({ flag, joined, word }: { flag: string | undefined; joined: string | undefined; word: Word }) => ({
+    because: `${flag} and the text after its space are one item, so the program gets them as one word`,
+    repair:
+      joined === undefined
+        ? safe('Write each word as a separate item')
+        : { ...safe(`Write ${flag}=VALUE, or two items`), edits: [{ op: 'set', path: word.path, value: joined }] },
+  }),
+});
+
+export const commandInOneString = defineRule<Finding>(
   forContainers(function* (placed, _, around) {
     for (const line of commandLinesOf(placed)) {
       const [first] = line.words;
@@ -22,13 +37,7 @@ export const commandInOneString = defineRule<Mistake>(
       // A Windows path can have spaces, and a variable can be a whole path.
       const isProgram = (line.hasProgram || isBaseSystem(image)) && !/^-|\\|^\$\([^)]*\)$/.test(first.text);
       if (isProgram && /\s/.test(first.text) && !PATH_WITH_SPACES.test(first.text)) {
-        yield {
-          name: 'command-in-one-string',
-          ...effectOf(line),
-          path: first.path,
-          because: 'the first item has spaces, and the runtime looks for one program with that whole name',
-          repair: splitProgram(line, first),
-        };
+        yield { name: 'command-in-one-string', ...effectOf(line), path: first.path, ...causes.programWithSpaces({ line, first }) };
         continue;
       }
       if (line.words.some(({ text }) => isShellName(text) || text === '-c' || text === 'echo')) continue;
@@ -44,11 +53,7 @@ export const commandInOneString = defineRule<Mistake>(
           ...effectOf(line),
           outcome: 'may-fail',
           path: word.path,
-          because: `${flag} and the text after its space are one item, so the program gets them as one word`,
-          repair:
-            joined === undefined
-              ? safe('Write each word as a separate item')
-              : { ...safe(`Write ${flag}=VALUE, or two items`), edits: [{ op: 'set', path: word.path, value: joined }] },
+          ...causes.joinedOption({ flag, joined, word }),
         };
       }
     }

@@ -1,10 +1,13 @@
 // Small images lack the programs that users take for granted: bash, curl, or any shell.
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { EVERYDAY_COMMANDS, isDistroless } from '../../../../components/node/images/distroless.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { rows } from '../../note-rows.ts';
 import { defineRule } from '../../rule.ts';
-import { baseName, type CommandLine, commandLinesOf, effectOf, mayAddPrograms, scriptOf } from '../reading/command-lines.ts';
+import { type Derived, wordsOf } from '../../wording.ts';
+import type { PlacedContainer } from '../../workload.ts';
+import { baseName, type CommandLine, commandLinesOf, effectOf, mayAddPrograms, scriptOf, type Word } from '../reading/command-lines.ts';
 import { type ImageFacts, imageOf, isBaseSystem } from '../reading/image-facts.ts';
 import { mountAt, mountsOf } from '../reading/mounts.ts';
 import { forContainers } from '../reading/pod-rule.ts';
@@ -16,7 +19,35 @@ const REPLACEMENTS: Readonly<Record<string, string>> = {
   curl: 'Use an image with curl, such as curlimages/curl',
 };
 
-export const missingProgram = defineRule<Mistake>(
+const causes = defineWording({
+  programMissing: (evidence: {
+    isFirst: boolean;
+    line: CommandLine;
+    state: Derived<string>;
+    name: string;
+    image: ImageFacts;
+    placed: PlacedContainer;
+    isProbe: boolean;
+    lacking: readonly string[];
+    first: Word;
+  }) => {
+    const { isFirst, line, state, name, image, placed, isProbe, lacking, first } = evidence;
+    return {
+      state: isFirst || line.use !== 'start' ? wordsOf(state) : 'cannot run its script',
+      note: rows(['Runs', name]),
+      because:
+        image.definition === undefined
+          ? `the name ${placed.container.image} suggests a minimal image, and such images have no ${name}`
+          : `the image ${placed.container.image} has no ${name}`,
+      repair: {
+        ...safe(isProbe ? 'Use an httpGet probe' : (!lacking.includes('sh') && REPLACEMENTS[name]) || `Use an image with ${name}`),
+        ...(isFirst && name === 'bash' && !lacking.includes('sh') && { edits: [{ op: 'set', path: first.path, value: 'sh' }] }),
+      },
+    };
+  },
+});
+
+export const missingProgram = defineRule<Finding>(
   forContainers(function* (placed, workload, around) {
     const lines = commandLinesOf(placed);
     if (lines.length === 0) return;
@@ -44,18 +75,9 @@ export const missingProgram = defineRule<Mistake>(
       yield {
         name: 'command-not-in-image',
         outcome: isFirst && image.definition !== undefined ? outcome : 'may-fail',
-        state: isFirst || line.use !== 'start' ? state : 'cannot run its script',
         stopsPod,
         path: (isFirst ? first : (scriptOf(line) ?? first)).path,
-        note: rows(['Runs', name]),
-        because:
-          image.definition === undefined
-            ? `the name ${placed.container.image} suggests a minimal image, and such images have no ${name}`
-            : `the image ${placed.container.image} has no ${name}`,
-        repair: {
-          ...safe(isProbe ? 'Use an httpGet probe' : (!lacking.includes('sh') && REPLACEMENTS[name]) || `Use an image with ${name}`),
-          ...(isFirst && name === 'bash' && !lacking.includes('sh') && { edits: [{ op: 'set', path: first.path, value: 'sh' }] }),
-        },
+        ...causes.programMissing({ isFirst, line, state, name, image, placed, isProbe, lacking, first }),
       };
     }
   }),

@@ -1,8 +1,10 @@
 // Pipes, redirections and `$NAME` are the syntax of a shell. Without a shell the program gets them as plain words.
+import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
-import { baseName, commandLinesOf, effectOf, isShellName } from '../reading/command-lines.ts';
+import { baseName, commandLinesOf, effectOf, isShellName, type Word } from '../reading/command-lines.ts';
 import { imageOf, isBaseSystem } from '../reading/image-facts.ts';
 import { forContainers } from '../reading/pod-rule.ts';
 
@@ -15,7 +17,38 @@ const FILE_COMMANDS = /^(?:cp|mv|rm|ls|cat|chmod|chown)$/;
 /** Quotes in a text do no harm. In a path, an address or a number they do. */
 const QUOTED_ADDRESS = /^(-[\w.-]+)=(["'])((?:\/|\w+:\/\/|[\w.-]*:\d)[^\s"']*|\d+|true|false)\2$/;
 
-export const needsShell = defineRule<Mistake>(
+const causes = defineWording({
+  shellSyntax: ({ syntax }: { syntax: Word }) => ({
+    because: `only a shell understands ${syntax.text}, and this command runs without one`,
+    repair: safe('Let a shell run the line: [sh, -c, LINE]'),
+  }),
+  doesNotRunCommandAsIntended: () => ({ state: 'does not run the command as intended' }),
+  wildcard: ({ text }: { text: string }) => ({
+    state: 'does not find its files',
+    because: `only a shell replaces the * in ${text} with file names, and this command runs without one`,
+    repair: safe('Let a shell run the line: [sh, -c, LINE]'),
+  }),
+  literalQuotes: ({ option, path, quoted }: { option: string; path: Path; quoted: string | undefined }) => ({
+    state: 'gets a value with quotes',
+    because: `only a shell removes quotes, so they become part of the value of ${option}`,
+    repair: {
+      ...safe('Remove the quotes around the value'),
+      edits: [{ op: 'set', path, value: `${option}=${quoted}` } as const],
+    },
+  }),
+  shellVariable: (evidence: { name: string | undefined; canRewrite: boolean; path: Path; text: string; written: string }) => {
+    const { name, canRewrite, path, text, written } = evidence;
+    return {
+      state: `gets the text $${name} instead of its value`,
+      because: `only a shell replaces $${name}, and this command runs without one`,
+      repair: canRewrite
+        ? { ...safe(`Write $(${name})`), edits: [{ op: 'set', path, value: text.replace(written, () => `$(${name})`) }] }
+        : safe('Let a shell run the line: [sh, -c, LINE]'),
+    };
+  },
+});
+
+export const needsShell = defineRule<Finding>(
   forContainers(function* (placed, _, around) {
     for (const line of commandLinesOf(placed)) {
       const { words } = line;
@@ -27,34 +60,20 @@ export const needsShell = defineRule<Mistake>(
       if (syntax !== undefined) {
         yield {
           name: 'needs-shell',
-          ...(isBuiltIn ? effectOf(line) : { outcome: 'may-fail', state: 'does not run the command as intended' }),
+          ...(isBuiltIn ? effectOf(line) : { outcome: 'may-fail', ...causes.doesNotRunCommandAsIntended() }),
           path: syntax.path,
-          because: `only a shell understands ${syntax.text}, and this command runs without one`,
-          repair: safe('Let a shell run the line: [sh, -c, LINE]'),
+          ...causes.shellSyntax({ syntax }),
         };
         continue;
       }
       for (const { text, path } of words) {
         if (hasProgram && FILE_COMMANDS.test(baseName(program)) && /^[^-].*\*|^\*/.test(text)) {
-          const because = `only a shell replaces the * in ${text} with file names, and this command runs without one`;
-          yield {
-            name: 'needs-shell',
-            outcome: 'may-fail',
-            state: 'does not find its files',
-            path,
-            because,
-            repair: safe('Let a shell run the line: [sh, -c, LINE]'),
-          };
+          yield { name: 'needs-shell', outcome: 'may-fail', path, ...causes.wildcard({ text }) };
           break;
         }
         const [, option, , quoted] = QUOTED_ADDRESS.exec(text) ?? [];
         if (option !== undefined) {
-          const because = `only a shell removes quotes, so they become part of the value of ${option}`;
-          const repair = {
-            ...safe('Remove the quotes around the value'),
-            edits: [{ op: 'set', path, value: `${option}=${quoted}` } as const],
-          };
-          yield { name: 'needs-shell', outcome: 'may-fail', state: 'gets a value with quotes', path, because, repair };
+          yield { name: 'needs-shell', outcome: 'may-fail', path, ...causes.literalQuotes({ option, path, quoted }) };
         }
         const [written, name] = /(?<![$\\])\$\{?([A-Z_][A-Z\d_]*)\b\}?/.exec(text) ?? [];
         const variable = placed.container.env?.find((one) => one.name === name);
@@ -64,12 +83,8 @@ export const needsShell = defineRule<Mistake>(
         yield {
           name: 'variable-not-expanded',
           outcome: 'may-fail',
-          state: `gets the text $${name} instead of its value`,
           path,
-          because: `only a shell replaces $${name}, and this command runs without one`,
-          repair: canRewrite
-            ? { ...safe(`Write $(${name})`), edits: [{ op: 'set', path, value: text.replace(written, () => `$(${name})`) }] }
-            : safe('Let a shell run the line: [sh, -c, LINE]'),
+          ...causes.shellVariable({ name, canRewrite, path, text, written }),
         };
       }
     }

@@ -2,12 +2,13 @@
 import type { Service, ServicePort } from '../../../../api/core/service/types.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { annotationOf, PREFIX } from '../../../../unix/servers/ingress/rules/annotations.ts';
-import { annotationPath, pathsOf } from '../../ingress-nginx.ts';
 import { settingsOf } from '../../container-settings.ts';
+import { defineWording } from '../../finding.ts';
+import { annotationPath, pathsOf } from '../../ingress-nginx.ts';
 import { nginxOf, runningContainers } from '../../listening.ts';
+import { rows } from '../../note-rows.ts';
 import type { Surroundings } from '../../surroundings.ts';
 import { forNginx } from './nginx-rule.ts';
-import { rows } from '../../note-rows.ts';
 
 interface Protocol {
   readonly hasTls: boolean;
@@ -16,6 +17,21 @@ interface Protocol {
 }
 
 const TLS_PORTS = [443, 6443, 8443, 9443];
+
+const causes = defineWording({
+  wrongProtocol: (evidence: { found: Protocol; protocol: string; port: ServicePort | undefined; name: string; value: string }) => {
+    const { found, protocol, port, name, value } = evidence;
+    return {
+      state: found.hasTls ? 'answers 400 or 502' : 'answers 502',
+      because: `ingress-nginx sends ${protocol} to port ${port?.port} of Service ${name}, which ${found.isSure ? 'expects' : 'seems to expect'} ${value}`,
+      note: rows(['Sends', protocol], ['Expects', [value]]),
+      repair: {
+        ...safe(`Set the annotation backend-protocol to ${value}`),
+        edits: [{ op: 'set', path: annotationPath('backend-protocol'), value }],
+      },
+    };
+  },
+});
 
 export const backendProtocol = forNginx(function* (ingress, _, around) {
   const { annotations, namespace } = ingress.metadata;
@@ -34,13 +50,7 @@ export const backendProtocol = forNginx(function* (ingress, _, around) {
       name: 'ingress-backend-protocol',
       outcome: found.isSure ? 'fails' : 'may-fail',
       path: found.hasTls ? [...path, 'backend', 'service', 'port'] : annotationPath('backend-protocol'),
-      state: found.hasTls ? 'answers 400 or 502' : 'answers 502',
-      because: `ingress-nginx sends ${protocol} to port ${port?.port} of Service ${name}, which ${found.isSure ? 'expects' : 'seems to expect'} ${value}`,
-      note: rows(['Sends', protocol], ['Expects', [value]]),
-      repair: {
-        ...safe(`Set the annotation backend-protocol to ${value}`),
-        edits: [{ op: 'set', path: annotationPath('backend-protocol'), value }],
-      },
+      ...causes.wrongProtocol({ found, protocol, port, name, value }),
     };
     return;
   }

@@ -1,9 +1,76 @@
 // The paths of an Ingress as ingress-nginx reads them: regular expressions, and what rewrite-target leaves of a request.
+import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { annotationOf, rewriteTargetOf } from '../../../../unix/servers/ingress/rules/annotations.ts';
 import { pathRefusal } from '../../../../unix/servers/ingress/rules/refusals.ts';
-import { annotationPath, pathsOf, patternHosts } from '../../ingress-nginx.ts';
+import { defineWording } from '../../finding.ts';
+import { annotationPath, pathsOf, patternHosts, type PlacedPath } from '../../ingress-nginx.ts';
 import { forNginx } from './nginx-rule.ts';
+
+const causes = defineWording({
+  literalPattern: ({ text, plain, path }: { text: string; plain: string | undefined; path: Path }) => {
+    const edits =
+      plain === undefined || plain.endsWith('.')
+        ? ([
+            { op: 'set', path: annotationPath('use-regex'), value: 'true' },
+            { op: 'set', path: [...path, 'pathType'], value: 'ImplementationSpecific' },
+          ] as const)
+        : ([
+            { op: 'set', path: [...path, 'path'], value: plain || '/' },
+            { op: 'set', path: [...path, 'pathType'], value: 'Prefix' },
+          ] as const);
+    return {
+      state: 'answers 404',
+      because: `ingress-nginx takes the path ${text} literally, because no Ingress of its host has the annotation use-regex`,
+      repair: {
+        ...safe(
+          edits[0].value === 'true'
+            ? 'Set use-regex to "true", with pathType ImplementationSpecific'
+            : `Write ${edits[0].value} with pathType Prefix`,
+        ),
+        edits,
+      },
+    };
+  },
+  forbiddenCharacters: (evidence: { pathType: 'ImplementationSpecific' | 'Prefix' | 'Exact' | undefined; text: string; path: Path }) => {
+    const { pathType, text, path } = evidence;
+    return {
+      state: 'is denied by the webhook of ingress-nginx',
+      because: `since release 1.12, ingress-nginx allows only letters, digits and - _ . / with pathType ${pathType}, and the path is ${text}`,
+      repair: {
+        ...safe('Set pathType to ImplementationSpecific'),
+        edits: [{ op: 'set', path: [...path, 'pathType'], value: 'ImplementationSpecific' }],
+      },
+    };
+  },
+  lostPath: (evidence: {
+    text: string;
+    result: string;
+    used: readonly number[];
+    isPlain: boolean;
+    pattern: string;
+    isClear: boolean;
+    lost: PlacedPath;
+  }) => {
+    const { text, result, used, isPlain, pattern, isClear, lost } = evidence;
+    const edits = [
+      { op: 'set', path: [...lost.path, 'path'], value: pattern },
+      { op: 'set', path: [...lost.path, 'pathType'], value: 'ImplementationSpecific' },
+      { op: 'set', path: annotationPath('rewrite-target'), value: `${result}$2` },
+    ] as const;
+    const why = used.length === 0 ? 'rewrite-target uses no capture group' : `that path has no capture group for $${used[0]}`;
+    return {
+      state: 'loses the paths of requests',
+      because: `every request below ${text} reaches the backend as ${result}, because ${why}`,
+      repair: {
+        ...safe(
+          `Capture the rest of the path, as in ${isPlain ? `${pattern} with the target ${result}$2` : '/shop(/|$)(.*) with the target /$2'}, or remove rewrite-target`,
+        ),
+        ...(isClear && { edits }),
+      },
+    };
+  },
+});
 
 export const nginxPaths = forNginx(function* (ingress, { settings, hasWebhook }, around) {
   const isStored = ingress.metadata.resourceVersion !== undefined;
@@ -11,42 +78,18 @@ export const nginxPaths = forNginx(function* (ingress, { settings, hasWebhook },
     const { path: text = '/', pathType } = place;
     if (/\(.*\)|\*|\.\+/.test(text) && !around.index(patternHosts).has(host)) {
       const plain = /^([-\w./]*?)\/?\*$/.exec(text)?.[1];
-      const edits =
-        plain === undefined || plain.endsWith('.')
-          ? ([
-              { op: 'set', path: annotationPath('use-regex'), value: 'true' },
-              { op: 'set', path: [...path, 'pathType'], value: 'ImplementationSpecific' },
-            ] as const)
-          : ([
-              { op: 'set', path: [...path, 'path'], value: plain || '/' },
-              { op: 'set', path: [...path, 'pathType'], value: 'Prefix' },
-            ] as const);
       yield {
         name: 'ingress-path-is-literal',
         outcome: around.scope === 'cluster' ? 'fails' : 'may-fail',
         path: [...path, 'path'],
-        state: 'answers 404',
-        because: `ingress-nginx takes the path ${text} literally, because no Ingress of its host has the annotation use-regex`,
-        repair: {
-          ...safe(
-            edits[0].value === 'true'
-              ? 'Set use-regex to "true", with pathType ImplementationSpecific'
-              : `Write ${edits[0].value} with pathType Prefix`,
-          ),
-          edits,
-        },
+        ...causes.literalPattern({ text, plain, path }),
       };
     } else if (settings.hasStrictPaths && pathRefusal(place) !== undefined) {
       yield {
         name: 'ingress-path-type',
         outcome: hasWebhook && !isStored ? 'fails' : 'may-fail',
         path: [...path, 'pathType'],
-        state: 'is denied by the webhook of ingress-nginx',
-        because: `since release 1.12, ingress-nginx allows only letters, digits and - _ . / with pathType ${pathType}, and the path is ${text}`,
-        repair: {
-          ...safe('Set pathType to ImplementationSpecific'),
-          edits: [{ op: 'set', path: [...path, 'pathType'], value: 'ImplementationSpecific' }],
-        },
+        ...causes.forbiddenCharacters({ pathType, text, path }),
       };
     }
   }
@@ -72,24 +115,11 @@ export const nginxRewrite = forNginx(function* (ingress) {
   const pattern = text === '/' ? '/()(.*)' : `${text.replace(/\/$/, '')}(/|$)(.*)`;
   const isPlain = /^[-\w./]*$/.test(text);
   const isClear = rewritten.length === 1 && pathsOf(ingress).length === 1 && isPlain && result.endsWith('/');
-  const edits = [
-    { op: 'set', path: [...lost.path, 'path'], value: pattern },
-    { op: 'set', path: [...lost.path, 'pathType'], value: 'ImplementationSpecific' },
-    { op: 'set', path: annotationPath('rewrite-target'), value: `${result}$2` },
-  ] as const;
-  const why = used.length === 0 ? 'rewrite-target uses no capture group' : `that path has no capture group for $${used[0]}`;
   yield {
     name: 'rewrite-drops-path',
     outcome: 'may-fail',
     path: annotationPath('rewrite-target'),
-    state: 'loses the paths of requests',
-    because: `every request below ${text} reaches the backend as ${result}, because ${why}`,
-    repair: {
-      ...safe(
-        `Capture the rest of the path, as in ${isPlain ? `${pattern} with the target ${result}$2` : '/shop(/|$)(.*) with the target /$2'}, or remove rewrite-target`,
-      ),
-      ...(isClear && { edits }),
-    },
+    ...causes.lostPath({ text, result, used, isPlain, pattern, isClear, lost }),
   };
 });
 

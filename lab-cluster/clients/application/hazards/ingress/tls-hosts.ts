@@ -2,11 +2,21 @@
 import type { Ingress } from '../../../../api/networking/ingress/types.ts';
 import { coversHost } from '../../../../base/text/host-names.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { rows } from '../../note-rows.ts';
 import { defineRule } from '../../rule.ts';
 
-export const tlsHosts = defineRule<Mistake, Ingress>({
+const causes = defineWording({
+  otherHost: ({ bare, hosts, index }: { bare: string; hosts: readonly string[]; index: number }) => ({
+    state: `answers ${bare} without its certificate`,
+    because: `tls names the host ${hosts[index]}, but the rule has ${bare}`,
+    repair: safe('Write the same host in both places'),
+    note: rows(['tls', hosts[index] ?? ''], ['Rule', [bare]]),
+  }),
+});
+
+export const tlsHosts = defineRule<Finding, Ingress>({
   kinds: ['Ingress'],
   *find(object) {
     const { tls = [], rules = [] } = object.spec;
@@ -24,10 +34,7 @@ export const tlsHosts = defineRule<Mistake, Ingress>({
         outcome: 'may-fail',
         object,
         path: ['spec', 'tls', entry, 'hosts', index],
-        state: `answers ${bare} without its certificate`,
-        because: `tls names the host ${hosts[index]}, but the rule has ${bare}`,
-        repair: safe('Write the same host in both places'),
-        note: rows(['tls', hosts[index] ?? ''], ['Rule', [bare]]),
+        ...causes.otherHost({ bare, hosts, index }),
       };
       return;
     }

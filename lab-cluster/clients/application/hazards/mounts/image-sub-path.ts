@@ -1,6 +1,8 @@
 // containerd mounts only folders of an image volume, and never a single file.
+import type { VolumeMount } from '../../../../api/core/pod/spec/container.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { CANNOT_START } from '../../pod-failures.ts';
 import { defineRule } from '../../rule.ts';
 import { mountsOf } from '../reading/mounts.ts';
@@ -8,7 +10,14 @@ import { forContainers } from '../reading/pod-rule.ts';
 
 const FILE = /[^/]\.(?:conf|cfg|ini|toml|json|ya?ml|xml|properties|txt|html|sh|py|sql|jar|so|bin|gguf|onnx|pem|crt)$/;
 
-export const imageSubPath = defineRule<Mistake>(
+const causes = defineWording({
+  fileOfImageVolume: ({ mount }: { mount: VolumeMount }) => ({
+    because: `${mount.subPath} looks like a file, and containerd mounts only folders of an image volume`,
+    repair: safe('Mount the folder that contains the file'),
+  }),
+});
+
+export const imageSubPath = defineRule<Finding>(
   forContainers(function* (placed, workload) {
     for (const { mount, volume, path } of mountsOf(placed, workload)) {
       if (volume?.image === undefined || !FILE.test(mount.subPath ?? '')) continue;
@@ -17,8 +26,7 @@ export const imageSubPath = defineRule<Mistake>(
         outcome: 'may-fail',
         ...CANNOT_START,
         path: [...path, 'subPath'],
-        because: `${mount.subPath} looks like a file, and containerd mounts only folders of an image volume`,
-        repair: safe('Mount the folder that contains the file'),
+        ...causes.fileOfImageVolume({ mount }),
       };
     }
   }),

@@ -2,7 +2,8 @@
 import type { ServiceAccount } from '../../../../api/core/service-account/kind.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { CANNOT_START } from '../../pod-failures.ts';
 import { defineRule } from '../../rule.ts';
 import type { Surroundings } from '../../surroundings.ts';
@@ -28,7 +29,26 @@ const NEEDED_FILES: readonly (readonly [RegExp, string, readonly string[]])[] = 
   [/^eclipse-mosquitto$/, '/mosquitto/config', ['mosquitto.conf']],
 ];
 
-export const misplacedMount = defineRule<Mistake>(
+const causes = defineWording({
+  tokenBlocked: ({ mount, placed }: { mount: Mount; placed: PlacedContainer }) => ({
+    because: `${mount.at} is read-only in container ${placed.container.name}, so the runtime cannot create the folder for the service account token below it`,
+    repair: safe(`Mount the volume at ${mount.at}/${mount.mount.name}, or set automountServiceAccountToken to false`),
+  }),
+  folderForFile: ({ mount, value }: { mount: Mount; value: string | undefined }) => ({
+    state: 'finds a folder in place of its file',
+    because: `without subPath, ${mount.at} becomes a folder with the files of ${sourceName(mount)}`,
+    repair:
+      value === undefined
+        ? safe('Name the file in subPath')
+        : { ...safe(`Add subPath: ${value}`), edits: [{ op: 'set', path: [...mount.path, 'subPath'], value }] },
+  }),
+  hidesFiles: ({ mount, at, hidden, isProjected }: { mount: Mount; at: string; hidden: Hidden; isProjected: boolean }) => ({
+    because: `${sourceName(mount)} replaces the whole folder ${at}, and so hides ${hiddenText(hidden)}`,
+    repair: safe(isProjected ? 'Mount single files with subPath, or use another folder' : 'Mount the volume at a folder for data'),
+  }),
+});
+
+export const misplacedMount = defineRule<Finding>(
   forContainers((placed, workload, around) =>
     mountsOf(placed, workload).flatMap((mount) => {
       if (mount.hasSubPath) return [];
@@ -54,8 +74,7 @@ function blockedToken(mount: Mount, placed: PlacedContainer, workload: Workload,
     outcome: mount.isProjected ? 'fails' : 'may-fail',
     ...CANNOT_START,
     path: [...mount.path, 'mountPath'],
-    because: `${mount.at} is read-only in container ${placed.container.name}, so the runtime cannot create the folder for the service account token below it`,
-    repair: safe(`Mount the volume at ${mount.at}/${mount.mount.name}, or set automountServiceAccountToken to false`),
+    ...causes.tokenBlocked({ mount, placed }),
   };
 }
 
@@ -73,28 +92,29 @@ function folderForFile(mount: Mount, placed: PlacedContainer, workload: Workload
   return {
     name: 'folder-in-place-of-file',
     outcome: 'may-fail',
-    state: 'finds a folder in place of its file',
     path: [...mount.path, 'mountPath'],
-    because: `without subPath, ${mount.at} becomes a folder with the files of ${sourceName(mount)}`,
-    repair:
-      value === undefined
-        ? safe('Name the file in subPath')
-        : { ...safe(`Add subPath: ${value}`), edits: [{ op: 'set', path: [...mount.path, 'subPath'], value }] },
+    ...causes.folderForFile({ mount, value }),
   };
+}
+
+type Hidden = 'system' | 'program' | { readonly missing: readonly string[]; readonly image: string };
+
+function hiddenText(hidden: Hidden): string {
+  if (typeof hidden === 'object') return `${listed(hidden.missing)}, which ${baseName(hidden.image)} needs`;
+  return hidden === 'system' ? 'the system files of the image' : 'the program that images usually have there';
 }
 
 function hiddenFiles(mount: Mount, placed: PlacedContainer, workload: Workload, around: Surroundings): Hazard | undefined {
   const { at, isProjected } = mount;
   const { container } = placed;
-  const hides = (what: string, outcome: Hazard['outcome']): Hazard => ({
+  const hides = (hidden: Hidden, outcome: Hazard['outcome']): Hazard => ({
     name: 'mount-hides-files',
     outcome,
     ...CANNOT_START,
     path: [...mount.path, 'mountPath'],
-    because: `${sourceName(mount)} replaces the whole folder ${at}, and so hides ${what}`,
-    repair: safe(isProjected ? 'Mount single files with subPath, or use another folder' : 'Mount the volume at a folder for data'),
+    ...causes.hidesFiles({ mount, at, hidden, isProjected }),
   });
-  if (SYSTEM_FOLDERS.has(at) && isProjected) return hides('the system files of the image', 'may-fail');
+  if (SYSTEM_FOLDERS.has(at) && isProjected) return hides('system', 'may-fail');
   const isFilled = workload.containers.some(
     (other) => other !== placed && other.container.volumeMounts?.some(({ name }) => name === mount.mount.name),
   );
@@ -107,8 +127,8 @@ function hiddenFiles(mount: Mount, placed: PlacedContainer, workload: Workload, 
       workingDir !== '/' &&
       ![workingDir, ...project.command].some((word) => word.includes(at) || at.startsWith(`${workingDir}/`));
     const isOwnImage = container.command === undefined && known === undefined && !startsElsewhere;
-    if (isEmpty && SYSTEM_FOLDERS.has(at)) return hides('the system files of the image', 'may-fail');
-    return isEmpty && isOwnImage && PROGRAM_FOLDERS.has(at) ? hides('the program that images usually have there', 'may-fail') : undefined;
+    if (isEmpty && SYSTEM_FOLDERS.has(at)) return hides('system', 'may-fail');
+    return isEmpty && isOwnImage && PROGRAM_FOLDERS.has(at) ? hides('program', 'may-fail') : undefined;
   }
   const files = filesOf(mount, workload, around);
   if (files === undefined) return undefined;
@@ -119,7 +139,7 @@ function hiddenFiles(mount: Mount, placed: PlacedContainer, workload: Workload, 
     container.command === undefined &&
     [...files.keys()].every((key) => SETTINGS_FILE.test(key))
   )
-    return hides('the program that images usually have there', 'may-fail');
+    return hides('program', 'may-fail');
   // The rule for image files reports the conditions that they describe.
   if (definition?.conditions?.some(({ when }) => when.mounted === at)) return undefined;
   const needed = NEEDED_FILES.find(([pattern, folder]) => folder === at && pattern.test(name))?.[2];
@@ -130,5 +150,5 @@ function hiddenFiles(mount: Mount, placed: PlacedContainer, workload: Workload, 
   );
   const mounts = mountsOf(placed, workload);
   const missing = [...needed, ...included].filter((file) => !files.has(file) && !mounts.some((other) => other.at === `${at}/${file}`));
-  return missing.length === 0 ? undefined : hides(`${listed(missing)}, which ${baseName(name)} needs`, 'fails');
+  return missing.length === 0 ? undefined : hides({ missing, image: name }, 'fails');
 }

@@ -1,13 +1,29 @@
 // A command writes to a volume or a root file system that is read-only.
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import { baseName, commandLinesOf, pathOfLine } from '../reading/command-lines.ts';
-import { absolutePath, mountAt, mountsOf, sourceName } from '../reading/mounts.ts';
+import { absolutePath, type Mount, mountAt, mountsOf, sourceName } from '../reading/mounts.ts';
 import { forContainers } from '../reading/pod-rule.ts';
 import type { Statement } from '../reading/script.ts';
 
-export const readOnlyWrite = defineRule<Mistake>(
+const causes = defineWording({
+  readOnly: ({ file, mount, isImage }: { file: string; mount: Mount | undefined; isImage: boolean }) => {
+    const [cause, text] =
+      mount === undefined
+        ? ['readOnlyRootFilesystem is true and no volume is mounted there', 'Mount an emptyDir at that folder']
+        : mount.isProjected || isImage
+          ? [
+              `${sourceName(mount)} is always mounted read-only`,
+              `Copy the files to an emptyDir and change them there${isImage ? '' : ', or set defaultMode for permissions'}`,
+            ]
+          : [`${sourceName(mount)} is mounted with readOnly`, 'Remove readOnly, or write to another folder'];
+    return { state: 'cannot write its files', because: `the command changes ${file}, but ${cause}`, repair: safe(text) };
+  },
+});
+
+export const readOnlyWrite = defineRule<Finding>(
   forContainers(function* (placed, workload) {
     const isRootReadOnly = placed.container.securityContext?.readOnlyRootFilesystem === true;
     const mounts = mountsOf(placed, workload);
@@ -26,23 +42,12 @@ export const readOnlyWrite = defineRule<Mistake>(
           mount?.volume?.persistentVolumeClaim?.readOnly === true;
         // In most images /var/run is a link to /run.
         if (mount === undefined ? !isRootReadOnly || /^(?:\/var)?\/run\b|\$/.test(file) : !isReadOnly) continue;
-        const [cause, text] =
-          mount === undefined
-            ? ['readOnlyRootFilesystem is true and no volume is mounted there', 'Mount an emptyDir at that folder']
-            : mount.isProjected || isImage
-              ? [
-                  `${sourceName(mount)} is always mounted read-only`,
-                  `Copy the files to an emptyDir and change them there${isImage ? '' : ', or set defaultMode for permissions'}`,
-                ]
-              : [`${sourceName(mount)} is mounted with readOnly`, 'Remove readOnly, or write to another folder'];
         yield {
           name: 'write-to-read-only',
           outcome: 'may-fail',
-          state: 'cannot write its files',
           stopsPod: 'at-start',
           path: pathOfLine(line),
-          because: `the command changes ${file}, but ${cause}`,
-          repair: safe(text),
+          ...causes.readOnly({ file, mount, isImage }),
         };
         break;
       }

@@ -4,11 +4,13 @@ import type { Ingress } from '../../../../api/networking/ingress/types.ts';
 import type { NetworkPolicy } from '../../../../api/networking/network-policy/kind.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { defineWording, mistakeOf } from '../../finding.ts';
 import { addressLink, allAddressesOf } from '../../links/address-link.ts';
 import { isUnreadable } from '../../look-up.ts';
-import type { Mistake, Note } from '../../model-types.ts';
+import type { Finding, Mistake } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import type { Surroundings } from '../../surroundings.ts';
+import { wordsOf } from '../../wording.ts';
 import { type Workload, workloadOf } from '../../workload.ts';
 import { nameOf } from '../reading/neighbours.ts';
 import { forWorkloads } from '../reading/pod-rule.ts';
@@ -30,12 +32,43 @@ import {
 /** Simplified: a Service with more workloads counts as reachable. */
 const MAX_WORKLOADS = 10;
 
-interface Blockers {
-  readonly clause: string;
-  readonly note: Note;
-}
+type Blockers = Pick<Finding, 'because' | 'note'>;
 
-export const blockedCall = defineRule<Mistake>(
+const causes = defineWording({
+  nearestRule: (evidence: {
+    policies: readonly NetworkPolicy[];
+    direction: Direction;
+    peer: Workload;
+    port: Port;
+    admitted: readonly boolean[][];
+  }) => {
+    const { policies, direction, peer, port, admitted } = evidence;
+    return { note: policyNote(policies, direction, { peer, port, admitted }) };
+  },
+  callBlocked: ({ service, blockers }: { service: Service; blockers: Blockers }) => ({
+    state: `cannot reach ${service.metadata.name}`,
+    because: `it calls ${nameOf(service)}, and ${wordsOf(blockers.because)}`,
+    repair: safe('Add a rule that allows this connection'),
+  }),
+  controllerBlocked: ({ service, blockers, lacksPeer }: { service: Service; blockers: Blockers; lacksPeer: Blockers | undefined }) => ({
+    state: `cannot reach ${service.metadata.name}`,
+    because: `its controller calls the pods of ${nameOf(service)} from another namespace, and ${wordsOf(blockers.because)}`,
+    repair: safe(
+      lacksPeer
+        ? 'Add an ingress rule with a namespaceSelector for the namespace of the controller'
+        : 'Allow the port of the pods in an ingress rule that admits the controller',
+    ),
+  }),
+  isolated: (evidence: { direction: Direction; names: readonly string[]; workload: Workload; policies: readonly NetworkPolicy[] }) => {
+    const { direction, names, workload, policies } = evidence;
+    return {
+      because: `no ${direction.toLowerCase()} rule of NetworkPolicy ${listed(names)} allows that for ${nameOf(workload.object)}`,
+      note: { field: policies[0] && { object: policies[0], path: ['spec', direction.toLowerCase()] } },
+    };
+  },
+});
+
+export const blockedCall = defineRule<Finding>(
   forWorkloads(function* (caller, around) {
     if (!hasPolicies(around) || !isTopLevel(caller.object) || caller.spec.hostNetwork === true) return;
     const reported = new Set<string>();
@@ -61,36 +94,38 @@ export function droppedSeenCalls(around: Surroundings): readonly Mistake[] {
     const [[object], [service]] = [around.named(from), around.named<Service>(to)];
     const caller = object && workloadOf(object);
     if (caller === undefined || service === undefined || caller.spec.hostNetwork === true) return [];
-    return droppedCall(caller, service, service.spec.ports ?? [], around) ?? [];
+    const finding = droppedCall(caller, service, service.spec.ports ?? [], around);
+    return finding === undefined ? [] : mistakeOf(finding);
   });
 }
 
-function droppedCall(caller: Workload, service: Service, ports: readonly ServicePort[], around: Surroundings): Mistake | undefined {
+function droppedCall(caller: Workload, service: Service, ports: readonly ServicePort[], around: Surroundings): Finding | undefined {
   const blockers = blockersOf(service, ports, around, (server, port) => {
     const between = (own: Workload, direction: Direction, peer: Workload): Blockers | undefined => {
       const admits = (rule: PolicyRule, policy: NetworkPolicy): boolean =>
         allowsPeer(rule, policy, { namespace: peer.object.metadata.namespace, labels: peer.labels }, around);
       const found = isolation(own, direction, (rule, policy) => allowsPort(rule, port) && admits(rule, policy), around);
-      return found && { ...found, note: policyNote(policiesFor(own, direction, around), direction, { peer, port, admits }) };
+      if (found === undefined) return undefined;
+      const policies = policiesFor(own, direction, around);
+      const admitted = policies.map((policy) => rulesOf(policy, direction).map((rule) => admits(rule, policy)));
+      return { ...found, ...causes.nearestRule({ policies, direction, peer, port, admitted }) };
     };
     return between(caller, 'Egress', server) ?? between(server, 'Ingress', caller);
   });
   return (
     blockers && {
+      ...blockers,
       name: 'policy-blocks-call',
       outcome: 'may-fail',
       object: caller.object,
       path: ['spec'],
-      state: `cannot reach ${service.metadata.name}`,
-      because: `it calls ${nameOf(service)}, and ${blockers.clause}`,
-      repair: safe('Add a rule that allows this connection'),
+      ...causes.callBlocked({ service, blockers }),
       other: service,
-      note: blockers.note,
     }
   );
 }
 
-export const blockedIngress = defineRule<Mistake, Ingress>({
+export const blockedIngress = defineRule<Finding, Ingress>({
   kinds: ['Ingress'],
   *find(object, around) {
     if (!hasPolicies(around)) return;
@@ -118,19 +153,13 @@ export const blockedIngress = defineRule<Mistake, Ingress>({
         if (service === undefined || blockers === undefined) continue;
         const lacksPeer = blockersOf(service, ports, around, (server) => isolation(server, 'Ingress', admitsController, around));
         yield {
+          ...blockers,
           name: 'policy-blocks-call',
           outcome: 'may-fail',
           object,
           path: ['spec', 'rules', index, 'http', 'paths', place, 'backend'],
-          state: `cannot reach ${service.metadata.name}`,
-          because: `its controller calls the pods of ${nameOf(service)} from another namespace, and ${blockers.clause}`,
-          repair: safe(
-            lacksPeer
-              ? 'Add an ingress rule with a namespaceSelector for the namespace of the controller'
-              : 'Allow the port of the pods in an ingress rule that admits the controller',
-          ),
+          ...causes.controllerBlocked({ service, blockers, lacksPeer }),
           other: service,
-          note: blockers.note,
         };
         return;
       }
@@ -170,6 +199,5 @@ function isolation(
   const policies = policiesFor(workload, direction, around);
   if (policies.length === 0 || policies.some((policy) => rulesOf(policy, direction).some((rule) => fits(rule, policy)))) return undefined;
   const names = [...new Set(policies.map(({ metadata }) => metadata.name))];
-  const clause = `no ${direction.toLowerCase()} rule of NetworkPolicy ${listed(names)} allows that for ${nameOf(workload.object)}`;
-  return { clause, note: { field: policies[0] && { object: policies[0], path: ['spec', direction.toLowerCase()] } } };
+  return causes.isolated({ direction, names, workload, policies });
 }

@@ -1,12 +1,14 @@
 // A policy for egress also blocks the queries to the cluster's DNS server, unless a rule allows them.
 import type { NetworkPolicy } from '../../../../api/networking/network-policy/kind.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { defineWording } from '../../finding.ts';
 import { isUnreadable } from '../../look-up.ts';
-import type { Mistake } from '../../model-types.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
+import type { Workload } from '../../workload.ts';
 import { nameOf } from '../reading/neighbours.ts';
 import { canPoliciesBlock } from './ignored-policy.ts';
-import { allowsPeer, allowsPort, NAMESPACE_NAME, policiesFor, rulesOf, workloadsIn } from './policy-reach.ts';
+import { allowsPeer, allowsPort, NAMESPACE_NAME, policiesFor, type PolicyRule, rulesOf, workloadsIn } from './policy-reach.ts';
 
 const DNS_PORT = { number: 53, protocol: 'UDP', name: 'dns' };
 /** Distributions give their DNS pods one of these labels. */
@@ -22,7 +24,26 @@ const DNS_RULE = {
   ],
 };
 
-export const blockedDns = defineRule<Mistake, NetworkPolicy>({
+const causes = defineWording({
+  dnsBlocked: ({ attempt, workload, own }: { attempt: PolicyRule | undefined; workload: Workload; own: readonly PolicyRule[] }) => {
+    const cause =
+      attempt === undefined
+        ? 'no egress rule allows port 53 to the DNS server in kube-system'
+        : allowsPort(attempt, DNS_PORT)
+          ? 'the rule for port 53 does not select the DNS pods in kube-system'
+          : 'the rule for port 53 allows only TCP, and DNS uses UDP';
+    return {
+      state: 'blocks DNS',
+      because: `${cause}, so ${nameOf(workload.object)} cannot resolve any name`,
+      repair: {
+        ...safe('Add an egress rule for port 53 with UDP and TCP to kube-system'),
+        edits: [{ op: 'set', path: ['spec', 'egress', own.length], value: DNS_RULE }],
+      },
+    };
+  },
+});
+
+export const blockedDns = defineRule<Finding, NetworkPolicy>({
   kinds: ['NetworkPolicy'],
   *find(object, around) {
     // A policy without rules is meant to block everything.
@@ -40,23 +61,12 @@ export const blockedDns = defineRule<Mistake, NetworkPolicy>({
     );
     if (workload === undefined) return;
     const attempt = own.find(({ ports }) => ports.some(({ port }) => port === 53));
-    const cause =
-      attempt === undefined
-        ? 'no egress rule allows port 53 to the DNS server in kube-system'
-        : allowsPort(attempt, DNS_PORT)
-          ? 'the rule for port 53 does not select the DNS pods in kube-system'
-          : 'the rule for port 53 allows only TCP, and DNS uses UDP';
     yield {
       name: 'egress-blocks-dns',
       outcome: 'may-fail',
       object,
       path: ['spec', 'egress', ...(attempt === undefined ? [] : [own.indexOf(attempt)])],
-      state: 'blocks DNS',
-      because: `${cause}, so ${nameOf(workload.object)} cannot resolve any name`,
-      repair: {
-        ...safe('Add an egress rule for port 53 with UDP and TCP to kube-system'),
-        edits: [{ op: 'set', path: ['spec', 'egress', own.length], value: DNS_RULE }],
-      },
+      ...causes.dnsBlocked({ attempt, workload, own }),
     };
   },
 });

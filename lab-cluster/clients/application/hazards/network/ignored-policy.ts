@@ -1,7 +1,8 @@
 // The API server stores a NetworkPolicy in any cluster, but only some network plugins enforce it.
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import type { Surroundings } from '../../surroundings.ts';
 
@@ -9,19 +10,19 @@ import type { Surroundings } from '../../surroundings.ts';
 const IGNORES_POLICIES = 'kubelab/ignores-network-policies';
 const SYSTEM = { kind: 'Namespace', name: 'kube-system' };
 
-export const ignoredPolicy = defineRule<Mistake>({
+const causes = defineWording({
+  notEnforced: () => ({
+    state: 'has no effect',
+    because: 'the network plugin of the running cluster does not enforce NetworkPolicies',
+    repair: safe('Use a plugin that does, such as Calico. With minikube, create the cluster with --cni=calico'),
+  }),
+});
+
+export const ignoredPolicy = defineRule<Finding>({
   kinds: ['NetworkPolicy'],
   *find(object, around) {
     if (!arePoliciesIgnored(around)) return;
-    yield {
-      name: 'policy-not-enforced',
-      outcome: 'may-fail',
-      object,
-      path: ['kind'],
-      state: 'has no effect',
-      because: 'the network plugin of the running cluster does not enforce NetworkPolicies',
-      repair: safe('Use a plugin that does, such as Calico. With minikube, create the cluster with --cni=calico'),
-    };
+    yield { name: 'policy-not-enforced', outcome: 'may-fail', object, path: ['kind'], ...causes.notEnforced() };
   },
 });
 

@@ -1,12 +1,25 @@
 // A pod that uses the resolver of its node cannot look up the names of Services.
+import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { defineWording } from '../../finding.ts';
 import { addressLink, allAddressesOf } from '../../links/address-link.ts';
-import type { Mistake } from '../../model-types.ts';
+import type { Finding } from '../../model-types.ts';
 import { replacement } from '../../named-link.ts';
 import { defineRule } from '../../rule.ts';
 import { forWorkloads } from '../reading/pod-rule.ts';
 
-export const nodeResolver = defineRule<Mistake>(
+const causes = defineWording({
+  resolverOfNode: (evidence: { host: string; isOnHost: boolean; path: Path; value: 'ClusterFirst' | 'ClusterFirstWithHostNet' }) => {
+    const { host, isOnHost, path, value } = evidence;
+    return {
+      state: `cannot resolve ${host}`,
+      because: `with ${isOnHost ? 'hostNetwork' : 'dnsPolicy Default'} the pod uses the resolver of its node, which does not know the Service name ${host}`,
+      repair: replacement({ path }, value, safe(`Set dnsPolicy: ${value}`)),
+    };
+  },
+});
+
+export const nodeResolver = defineRule<Finding>(
   forWorkloads(function* (workload, around) {
     const { spec } = workload;
     const isOnHost = spec.hostNetwork === true && (spec.dnsPolicy ?? 'ClusterFirst') === 'ClusterFirst';
@@ -27,10 +40,8 @@ export const nodeResolver = defineRule<Mistake>(
       name: 'node-resolver',
       // A program may ignore a setting.
       outcome: use === 'setting' ? 'may-fail' : 'fails',
-      state: `cannot resolve ${host}`,
       path: isOnHost ? [...workload.path, 'spec', 'hostNetwork'] : path,
-      because: `with ${isOnHost ? 'hostNetwork' : 'dnsPolicy Default'} the pod uses the resolver of its node, which does not know the Service name ${host}`,
-      repair: replacement({ path }, value, safe(`Set dnsPolicy: ${value}`)),
+      ...causes.resolverOfNode({ host, isOnHost, path, value }),
     };
   }),
 );

@@ -4,21 +4,22 @@ import { matchesSelector, selectorText } from '../../../../api/shared/selectors/
 import type { Note } from '../../model-types.ts';
 import { rows } from '../../note-rows.ts';
 import type { Workload } from '../../workload.ts';
-import { allowsPort, type Direction, type PolicyRule, type Port, rulesOf } from './policy-reach.ts';
+import { allowsPort, type Direction, type Port, rulesOf } from './policy-reach.ts';
 
 export interface Connection {
   /** The end that the policies do not govern. */
   readonly peer: Workload;
   readonly port: Port;
-  readonly admits: (rule: PolicyRule, policy: NetworkPolicy) => boolean;
+  /** For each rule of each policy: whether it admits the peer. */
+  readonly admitted: readonly (readonly boolean[])[];
 }
 
-export function policyNote(policies: readonly NetworkPolicy[], direction: Direction, { peer, port, admits }: Connection): Note {
+export function policyNote(policies: readonly NetworkPolicy[], direction: Direction, { peer, port, admitted }: Connection): Note {
   const [side, list, label] = direction === 'Ingress' ? ['ingress', 'from', 'Caller'] : ['egress', 'to', 'Target'];
-  const rules = policies.flatMap((policy) =>
-    rulesOf(policy, direction).map((rule, index) => ({ policy, rule, at: ['spec', side, index] })),
+  const rules = policies.flatMap((policy, place) =>
+    rulesOf(policy, direction).map((rule, index) => ({ policy, rule, admits: admitted[place]?.[index], at: ['spec', side, index] })),
   );
-  const ofPeer = rules.find(({ rule, policy }) => rule.peers.length > 0 && admits(rule, policy));
+  const ofPeer = rules.find(({ rule, admits }) => rule.peers.length > 0 && admits);
   const ofPort = rules.filter(({ rule }) => allowsPort(rule, port));
   const nearest = ofPeer ?? ofPort[0] ?? rules[0];
   const labelsOf = (keys: readonly string[]): string => {
@@ -32,7 +33,7 @@ export function policyNote(policies: readonly NetworkPolicy[], direction: Direct
       field: policies[0] && { object: policies[0], path: ['spec', 'policyTypes'] },
     };
   const { policy: object, rule, at } = nearest;
-  if (admits(rule, object)) {
+  if (nearest.admits) {
     const allowed = rule.ports.map((each) =>
       (each.protocol ?? 'TCP') === port.protocol ? (each.port ?? '') : `${each.protocol} ${each.port ?? ''}`.trim(),
     );

@@ -1,10 +1,14 @@
 // Rules of a NetworkPolicy that miss what they are meant for: the port of a Service, or pods of another namespace.
+import type { IntOrString } from '../../../../api/core/pod/spec/container.ts';
+import type { Service } from '../../../../api/core/service/types.ts';
 import type { NetworkPolicy, NetworkPolicyPeer } from '../../../../api/networking/network-policy/kind.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
+import type { LabelSelector } from '../../../../api/shared/selectors/label-selector.ts';
 import { selectorText } from '../../../../api/shared/selectors/selector.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { defineWording } from '../../finding.ts';
 import { isUnreadable } from '../../look-up.ts';
-import type { Mistake } from '../../model-types.ts';
+import type { Finding } from '../../model-types.ts';
 import { replacement } from '../../named-link.ts';
 import { defineRule } from '../../rule.ts';
 import type { Surroundings } from '../../surroundings.ts';
@@ -19,6 +23,7 @@ import {
   podPortOf,
   policiesFor,
   type PolicyRule,
+  type Port,
   rulesOf,
   servicesOf,
   workloadsIn,
@@ -34,7 +39,30 @@ const ADD_ONS: ReadonlyMap<string, string> = new Map([
 /** Simplified: the ports of a rule are compared with those of this many workloads. */
 const MAX_WORKLOADS = 20;
 
-export const policyRules = defineRule<Mistake, NetworkPolicy>({
+const causes = defineWording({
+  portOfService: ({ service, number, target, path }: { service: Service; number: IntOrString | undefined; target: Port; path: Path }) => ({
+    state: `blocks the connections to ${nameOf(service)}`,
+    because: `${number} is the port of ${nameOf(service)}, and a policy sees the port of the pod, which is ${target.number}`,
+    repair: replacement({ path }, target.number, safe(`Write ${target.number}`)),
+  }),
+  hasRuleAllowsNothing: () => ({ state: 'has a rule that allows nothing' }),
+  namespaceLabelMissing: ({ value, key, at }: { value: string; key: string; at: Path }) => ({
+    because: `namespace ${value} has no label ${key}; Kubernetes puts its name into ${NAMESPACE_NAME}`,
+    repair: { ...safe(`Select ${NAMESPACE_NAME}: ${value}`), edits: [{ op: 'rename', path: at, key: NAMESPACE_NAME }] },
+  }),
+  peerElsewhere: (evidence: { podSelector: LabelSelector; known: string | undefined; home: string; path: Path }) => {
+    const { podSelector, known, home, path } = evidence;
+    return {
+      because: `without a namespaceSelector the rule selects only pods of its own namespace, and the pods with ${selectorText(podSelector)} ${known === undefined ? 'usually run' : 'are'} in ${home}`,
+      repair: {
+        ...safe(`Add a namespaceSelector for ${home} to the same item`),
+        edits: [{ op: 'set', path: [...path, 'namespaceSelector'], value: { matchLabels: { [NAMESPACE_NAME]: home } } }],
+      },
+    };
+  },
+});
+
+export const policyRules = defineRule<Finding, NetworkPolicy>({
   kinds: ['NetworkPolicy'],
   *find(object, around) {
     for (const direction of ['Ingress', 'Egress'] as const) {
@@ -77,14 +105,7 @@ function* servicePorts(policy: NetworkPolicy, direction: Direction, rule: Policy
     )
       continue;
     const path = [...at, 'ports', index, 'port'];
-    yield {
-      name: 'policy-has-service-port',
-      outcome: 'fails',
-      state: `blocks the connections to ${nameOf(service)}`,
-      path,
-      because: `${number} is the port of ${nameOf(service)}, and a policy sees the port of the pod, which is ${target.number}`,
-      repair: replacement({ path }, target.number, safe(`Write ${target.number}`)),
-    };
+    yield { name: 'policy-has-service-port', outcome: 'fails', path, ...causes.portOfService({ service, number, target, path }) };
   }
 }
 
@@ -94,7 +115,7 @@ function missedPeer(
   { metadata }: NetworkPolicy,
   around: Surroundings,
 ): Hazard | undefined {
-  const effect = { name: 'policy-misses-peer', outcome: 'may-fail', state: 'has a rule that allows nothing' } as const;
+  const effect = { name: 'policy-misses-peer', outcome: 'may-fail', ...causes.hasRuleAllowsNothing() } as const;
   if (namespaceSelector !== undefined) {
     const pairs = Object.entries(namespaceSelector.matchLabels ?? {});
     const [key, value] = (pairs.length === 1 && pairs[0]) || [];
@@ -103,12 +124,7 @@ function missedPeer(
     // The rule for DNS has a warning of its own.
     if (value === 'kube-system' || namespaceLabels(value, around) === undefined) return undefined;
     const at = [...path, 'namespaceSelector', 'matchLabels', key];
-    return {
-      ...effect,
-      path: at,
-      because: `namespace ${value} has no label ${key}; Kubernetes puts its name into ${NAMESPACE_NAME}`,
-      repair: { ...safe(`Select ${NAMESPACE_NAME}: ${value}`), edits: [{ op: 'rename', path: at, key: NAMESPACE_NAME }] },
-    };
+    return { ...effect, path: at, ...causes.namespaceLabelMissing({ value, key, at }) };
   }
   const values = Object.values(podSelector?.matchLabels ?? {});
   if (podSelector === undefined || values.length === 0 || around.selected(metadata.namespace, podSelector).length > 0) return undefined;
@@ -116,15 +132,7 @@ function missedPeer(
   const home = known ?? values.map((value) => ADD_ONS.get(value)).find((one) => one !== undefined);
   if (home === undefined || home === metadata.namespace || values.includes('kube-dns') || isUnreadable({ kind: 'Pod', name: '' }, around))
     return undefined;
-  return {
-    ...effect,
-    path: [...path, 'podSelector'],
-    because: `without a namespaceSelector the rule selects only pods of its own namespace, and the pods with ${selectorText(podSelector)} ${known === undefined ? 'usually run' : 'are'} in ${home}`,
-    repair: {
-      ...safe(`Add a namespaceSelector for ${home} to the same item`),
-      edits: [{ op: 'set', path: [...path, 'namespaceSelector'], value: { matchLabels: { [NAMESPACE_NAME]: home } } }],
-    },
-  };
+  return { ...effect, path: [...path, 'podSelector'], ...causes.peerElsewhere({ podSelector, known, home, path }) };
 }
 
 function namespacePairs(around: Surroundings): ReadonlySet<string> {

@@ -1,12 +1,21 @@
 // The containers of a pod share one address, so two servers cannot both take a port.
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { defineWording } from '../../finding.ts';
 import { listeningOf, runningContainers } from '../../listening.ts';
-import type { Mistake } from '../../model-types.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import type { PlacedContainer } from '../../workload.ts';
 import { forWorkloads } from '../reading/pod-rule.ts';
 
-export const sharedPort = defineRule<Mistake>(
+const causes = defineWording({
+  samePort: ({ other, placed, port }: { other: PlacedContainer; placed: PlacedContainer; port: number | undefined }) => ({
+    state: 'has a container that cannot start',
+    because: `containers ${other.container.name} and ${placed.container.name} both listen on port ${port}, and they share one address`,
+    repair: safe('Configure one program for another port, or use two pods; containerPort does not change the port'),
+  }),
+});
+
+export const sharedPort = defineRule<Finding>(
   forWorkloads(function* (workload, around) {
     const running = runningContainers(workload);
     if (running.length < 2) return;
@@ -20,11 +29,9 @@ export const sharedPort = defineRule<Mistake>(
       yield {
         name: 'port-taken',
         outcome: 'fails',
-        state: 'has a container that cannot start',
         stopsPod: 'at-start',
         path: [...placed.path, 'image'],
-        because: `containers ${other.container.name} and ${placed.container.name} both listen on port ${port}, and they share one address`,
-        repair: safe('Configure one program for another port, or use two pods; containerPort does not change the port'),
+        ...causes.samePort({ other, placed, port }),
       };
     }
   }),

@@ -4,25 +4,52 @@ import type { Ingress } from '../../../../api/networking/ingress/types.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { stemOf } from '../../near-miss.ts';
 import { defineRule } from '../../rule.ts';
 import { grouped, type Surroundings } from '../../surroundings.ts';
+import { type Derived, wordsOf } from '../../wording.ts';
 import { isSameObject, nameOf } from '../reading/neighbours.ts';
 
 interface Claim {
   readonly object: KubeObject;
   readonly key: string;
   readonly path: Path;
-  readonly text: string;
+  readonly because: Finding['because'];
   /** Where the traffic goes. Two manifests with the same target are versions of one route. */
   readonly target: string;
 }
 
-export const takenAddress = defineRule<Mistake>({
+const causes = defineWording({
+  taken: (evidence: {
+    isPort: boolean;
+    first: Claim;
+    namespace: string | undefined;
+    object: KubeObject;
+    address: Derived<string>;
+    path: Path;
+  }) => {
+    const { isPort, first, namespace, object, address, path } = evidence;
+    const other = `${nameOf(first.object)}${namespace === undefined || namespace === object.metadata.namespace ? '' : ` in namespace ${namespace}`}`;
+    return {
+      state: isPort ? 'is rejected' : 'is rejected or gets no requests',
+      because: `${other} has ${wordsOf(address)} too, and only one of them can have it`,
+      repair: isPort
+        ? { ...safe('Choose another port, or remove nodePort'), edits: [{ op: 'remove', path }] }
+        : safe('Give each Ingress its own host or path'),
+    };
+  },
+  nodePort: ({ nodePort }: { nodePort: number }) => ({ because: `the node port ${nodePort}` }),
+  route: ({ path, host }: { path: string; host: string }) => ({
+    because: `the path ${path} ${host === '' ? 'without a host' : `of the host ${host}`}`,
+  }),
+});
+
+export const takenAddress = defineRule<Finding>({
   kinds: ['Ingress', 'Service'],
   *find(object, around) {
-    for (const { key, path, text, target } of claimsOf(object)) {
+    for (const { key, path, because: address, target } of claimsOf(object)) {
       const rivals = around.index(allClaims).get(key) ?? [];
       const [first] = rivals;
       // The first one keeps the address. Many rivals in files are the steps of a tutorial.
@@ -33,18 +60,13 @@ export const takenAddress = defineRule<Mistake>({
       )
         continue;
       const { namespace } = first.object.metadata;
-      const other = `${nameOf(first.object)}${namespace === undefined || namespace === object.metadata.namespace ? '' : ` in namespace ${namespace}`}`;
       const isPort = object.kind === 'Service';
       yield {
         name: isPort ? 'port-taken' : 'route-taken',
         outcome: 'may-fail',
         object,
         path,
-        state: isPort ? 'is rejected' : 'is rejected or gets no requests',
-        because: `${other} has ${text} too, and only one of them can have it`,
-        repair: isPort
-          ? { ...safe('Choose another port, or remove nodePort'), edits: [{ op: 'remove', path }] }
-          : safe('Give each Ingress its own host or path'),
+        ...causes.taken({ isPort, first, namespace, object, address, path }),
       };
       return;
     }
@@ -71,7 +93,7 @@ function claimsOf(object: KubeObject): readonly Claim[] {
             object,
             key: `${nodePort}/${protocol}`,
             path: ['spec', 'ports', index, 'nodePort'],
-            text: `the node port ${nodePort}`,
+            ...causes.nodePort({ nodePort }),
             target: `${namespace}/${JSON.stringify(selector)}`,
           },
     );
@@ -88,7 +110,7 @@ function claimsOf(object: KubeObject): readonly Claim[] {
       object,
       key: `${ingressClassName} ${host} ${path} ${pathType === 'Exact'}`,
       path: ['spec', 'rules', index, 'http', 'paths', place, 'path'],
-      text: `the path ${path} ${host === '' ? 'without a host' : `of the host ${host}`}`,
+      ...causes.route({ path, host }),
       target: `${namespace}/${stemOf(backend.service?.name ?? '')}`,
     })),
   );

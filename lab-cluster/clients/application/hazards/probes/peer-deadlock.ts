@@ -3,9 +3,11 @@ import type { StatefulSet } from '../../../../api/apps/stateful-set/types.ts';
 import type { Service } from '../../../../api/core/service/types.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { settingsOf } from '../../container-settings.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { replacement } from '../../named-link.ts';
 import { defineRule } from '../../rule.ts';
+import type { PlacedContainer } from '../../workload.ts';
 import { imageOf } from '../reading/image-facts.ts';
 import { forContainers } from '../reading/pod-rule.ts';
 
@@ -18,7 +20,25 @@ const QUORUMS: readonly (readonly [image: RegExp, probe: RegExp, setting: RegExp
   [/\/(?:elastic|open)search$/, /_cluster\/health(?!\S*local=true)/, /initial_(?:master|cluster_manager)_nodes.*,/i],
 ];
 
-export const peerDeadlock = defineRule<Mistake>({
+const causes = defineWording({
+  neverBecomesReady: () => ({ state: 'never becomes ready' }),
+  orderedStart: ({ placed, path }: { placed: PlacedContainer; path: readonly string[] }) => {
+    const needs = `the readiness probe of container ${placed.container.name} passes only with a quorum`;
+    return {
+      because: `${needs}, and the second pod is created only when the first is ready`,
+      repair: replacement({ path }, 'Parallel', safe('Set podManagementPolicy to Parallel')),
+    };
+  },
+  unpublishedPeers: ({ placed, name }: { placed: PlacedContainer; name: string }) => {
+    const needs = `the readiness probe of container ${placed.container.name} passes only with a quorum`;
+    return {
+      because: `${needs}, and Service ${name} gives DNS names only to ready pods, so the peers cannot find each other`,
+      repair: safe(`Set publishNotReadyAddresses to true in Service ${name}`),
+    };
+  },
+});
+
+export const peerDeadlock = defineRule<Finding>({
   ...forContainers(function* (placed, workload, around) {
     const { metadata, spec } = workload.object as StatefulSet;
     const { replicas = 1, serviceName: name = '', podManagementPolicy } = spec;
@@ -33,21 +53,14 @@ export const peerDeadlock = defineRule<Mistake>({
     const all = texts.join('\n');
     const namesPeers = all.includes(`${metadata.name}-1`) || all.includes(`${metadata.name}-{`);
     if (!namesPeers || !setting.test(all)) return;
-    const effect = { name: 'peers-wait-for-each-other', outcome: 'may-fail', state: 'never becomes ready' } as const;
-    const needs = `the readiness probe of container ${placed.container.name} passes only with a quorum`;
+    const effect = { name: 'peers-wait-for-each-other', outcome: 'may-fail', ...causes.neverBecomesReady() } as const;
     if (podManagementPolicy !== 'Parallel') {
       const path = ['spec', 'podManagementPolicy'];
-      const because = `${needs}, and the second pod is created only when the first is ready`;
-      yield { ...effect, path, because, repair: replacement({ path }, 'Parallel', safe('Set podManagementPolicy to Parallel')) };
+      yield { ...effect, path, ...causes.orderedStart({ placed, path }) };
     }
     const services = around.named<Service>({ kind: 'Service', namespace: metadata.namespace, name });
     if (services.length === 0 || !all.includes(`.${name}`) || services.some((one) => one.spec.publishNotReadyAddresses === true)) return;
-    yield {
-      ...effect,
-      path: ['spec', 'serviceName'],
-      because: `${needs}, and Service ${name} gives DNS names only to ready pods, so the peers cannot find each other`,
-      repair: safe(`Set publishNotReadyAddresses to true in Service ${name}`),
-    };
+    yield { ...effect, path: ['spec', 'serviceName'], ...causes.unpublishedPeers({ placed, name }) };
   }),
   kinds: ['StatefulSet'],
 });

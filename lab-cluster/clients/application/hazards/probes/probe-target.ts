@@ -1,17 +1,19 @@
 // A probe that asks a port or an address on which the container does not answer, or speaks the wrong protocol.
-import type { Container } from '../../../../api/core/pod/spec/container.ts';
+import type { Container, ContainerPort } from '../../../../api/core/pod/spec/container.ts';
 import { nearestName } from '../../../../api/shared/names/nearest-name.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { settingsOf } from '../../container-settings.ts';
+import { defineWording } from '../../finding.ts';
 import { portsOf } from '../../links/service-port-fault.ts';
 import { answerAt, HEALTH_PORTS, listeningOf } from '../../listening.ts';
-import type { Mistake } from '../../model-types.ts';
+import type { Finding, Outcome } from '../../model-types.ts';
 import { rows } from '../../note-rows.ts';
 import { failingProbe, NEVER_READY } from '../../pod-failures.ts';
 import { defineRule } from '../../rule.ts';
 import { servedWorkloads } from '../../selection.ts';
+import { type Program, programName } from '../../server-commands.ts';
 import type { Surroundings } from '../../surroundings.ts';
 import type { PlacedContainer, Workload } from '../../workload.ts';
 import { servicesOf } from '../network/policy-reach.ts';
@@ -22,7 +24,65 @@ import { forContainers, type Hazard } from '../reading/pod-rule.ts';
 /** Servers that close the connection at a request in HTTP. */
 const NOT_HTTP = new Set([3306, 5432, 5672, 6379, 9042, 11211]);
 
-export const probeTarget = defineRule<Mistake>(
+const causes = defineWording({
+  hostIsNode: ({ action, path }: { action: Action; path: Path }) => ({
+    because: `the kubelet sends the probe, so ${action.host} is the node instead of the pod`,
+    repair: { ...safe('Remove host'), edits: [{ op: 'remove', path: [...path, 'host'] }] },
+  }),
+  otherPort: ({ port, outcome, value, path }: { port: number; outcome: Outcome; value: number; path: Path }) => {
+    const edits = [{ op: 'set', path: [...path, 'port'], value } as const];
+    return {
+      note: rows(['Probe port', port], [outcome === 'fails' ? 'Listens on' : 'containerPort', [value]]),
+      repair: { ...safe(`Set the port to ${value}`), edits },
+    };
+  },
+  unknownPortName: (evidence: {
+    container: Container;
+    port: string;
+    names: readonly string[];
+    ports: readonly ContainerPort[];
+    value: string | number | undefined;
+    path: Path;
+  }) => {
+    const { container, port, names, ports, value, path } = evidence;
+    return {
+      because: `container ${container.name} has no port named ${port}${names.length === 0 ? '' : `; it has ${listed(names)}`}`,
+      note: rows(['Probe port', port], ['Pods have', ports.map(({ name, containerPort }) => name ?? containerPort)]),
+      repair:
+        value === undefined ? safe('Use the port number') : { ...safe(`Set the port to ${value}`), edits: [{ op: 'set', path, value }] },
+    };
+  },
+  hasLivenessProbeNeverRuns: () => ({ state: 'has a liveness probe that never runs' }),
+  portOfProgram: ({ port, program, value }: { port: number; program: Program; value: number }) => ({
+    because: `the probe checks port ${port}, but ${programName(program)} listens on port ${value}`,
+  }),
+  portOfDockerfile: ({ port, dockerfile, value }: { port: number; dockerfile: string; value: number }) => ({
+    because: `the probe checks port ${port}, but ${dockerfile} names port ${value}`,
+  }),
+  portOfImage: ({ port, container, fixed }: { port: number; container: Container; fixed: number }) => ({
+    because: `the probe checks port ${port}, but the image ${container.image} listens on port ${fixed}`,
+  }),
+  declaredPort: ({ port, value }: { port: number; value: number }) => ({
+    because: `the probe checks port ${port}, but the container declares only port ${value}`,
+  }),
+  notHttp: ({ name, port, path }: { name: string; port: number; path: Path }) => {
+    const edits = [{ op: 'remove', path } as const, { op: 'set', path: [...path.slice(0, -1), 'tcpSocket'], value: { port } } as const];
+    return { because: `the image ${name} does not speak HTTP on port ${port}`, repair: { ...safe('Use a tcpSocket probe'), edits } };
+  },
+  grpcPort: ({ port }: { port: number }) => ({
+    because: `port ${port} has the name grpc, and httpGet speaks HTTP/1.1`,
+    repair: safe('Use a grpc probe'),
+  }),
+  wrongScheme: (evidence: { scheme: string; port: number; isFixed: boolean; name: string; value: string; path: Path }) => {
+    const { scheme, port, isFixed, name, value, path } = evidence;
+    return {
+      because: `the probe speaks ${scheme}, but port ${port} ${isFixed ? `of the image ${name} expects` : 'looks like a port for'} ${value}`,
+      repair: { ...safe(`Set scheme to ${value}`), edits: [{ op: 'set', path: [...path, 'scheme'], value }] },
+    };
+  },
+});
+
+export const probeTarget = defineRule<Finding>(
   forContainers(function* (placed, workload, around) {
     const { container } = placed;
     for (const probe of PROBES) {
@@ -37,8 +97,7 @@ export const probeTarget = defineRule<Mistake>(
           outcome: 'fails',
           ...effect,
           path: [...path, 'host'],
-          because: `the kubelet sends the probe, so ${action.host} is the node instead of the pod`,
-          repair: { ...safe('Remove host'), edits: [{ op: 'remove', path: [...path, 'host'] }] },
+          ...causes.hostIsNode({ action, path }),
         };
       }
       if (action.host) continue;
@@ -55,15 +114,13 @@ export const probeTarget = defineRule<Mistake>(
       const other = portOfDockerfile(port, placed, workload, around) ?? otherPort(port, container, workload, around);
       if (other !== undefined && !isMentioned()) {
         const { outcome, because, value } = other;
-        const edits = [{ op: 'set', path: [...path, 'port'], value } as const];
         yield {
           name: 'probe-misses-container',
           outcome,
           ...effect,
           path: [...path, 'port'],
           because,
-          note: rows(['Probe port', port], [outcome === 'fails' ? 'Listens on' : 'containerPort', [value]]),
-          repair: { ...safe(`Set the port to ${value}`), edits },
+          ...causes.otherPort({ port, outcome, value, path }),
         };
       } else if (field === 'httpGet') {
         const wrong = wrongProtocol(port, action, container, path, around);
@@ -87,12 +144,9 @@ function unknownName(port: string, container: Container, path: Path, probe: (typ
     name: 'probe-misses-container',
     // The kubelet discards the result of a probe that it cannot send, so the container is not restarted.
     outcome: probe === 'livenessProbe' ? 'may-fail' : 'fails',
-    ...(probe === 'livenessProbe' ? { state: 'has a liveness probe that never runs' } : NEVER_READY),
+    ...(probe === 'livenessProbe' ? causes.hasLivenessProbeNeverRuns() : NEVER_READY),
     path,
-    because: `container ${container.name} has no port named ${port}${names.length === 0 ? '' : `; it has ${listed(names)}`}`,
-    note: rows(['Probe port', port], ['Pods have', ports.map(({ name, containerPort }) => name ?? containerPort)]),
-    repair:
-      value === undefined ? safe('Use the port number') : { ...safe(`Set the port to ${value}`), edits: [{ op: 'set', path, value }] },
+    ...causes.unknownPortName({ container, port, names, ports, value, path }),
   };
 }
 
@@ -105,10 +159,9 @@ function portOfDockerfile(port: number, placed: PlacedContainer, workload: Workl
   } = listeningOf(workload, placed, around);
   if (dockerfile === undefined || value === undefined) return undefined;
   const { is } = answerAt(workload, port, around);
-  if (is === 'closed')
-    return { outcome: 'fails', because: `the probe checks port ${port}, but ${program} listens on port ${value}`, value };
+  if (is === 'closed') return { outcome: 'fails', ...causes.portOfProgram({ port, program, value }), value };
   if (is !== 'undeclared' || HEALTH_PORTS.has(port)) return undefined;
-  return { outcome: 'may-fail', because: `the probe checks port ${port}, but ${dockerfile} names port ${value}`, value };
+  return { outcome: 'may-fail', ...causes.portOfDockerfile({ port, dockerfile, value }), value };
 }
 
 /** The port that the probe should probably ask, unless something shows that `port` is open. */
@@ -127,11 +180,7 @@ function otherPort(
   if (isServedBy(container) || others.some(isServedBy)) return undefined;
   const [fixed] = fixedPortsOf(container, around) ?? [];
   if (fixed !== undefined && others.length === 0)
-    return {
-      outcome: 'fails',
-      because: `the probe checks port ${port}, but the image ${container.image} listens on port ${fixed}`,
-      value: fixed,
-    };
+    return { outcome: 'fails', ...causes.portOfImage({ port, container, fixed }), value: fixed };
   const [only, second] = container.ports ?? [];
   if (only === undefined || second !== undefined || HEALTH_PORTS.has(port) || /metrics|prom|webhook/.test(only.name ?? ''))
     return undefined;
@@ -144,7 +193,7 @@ function otherPort(
   // Charts often declare the port of their Service, although that Service sends to another one.
   const forwards = portsOf(servicesOf(workload, around));
   if (forwards.some((each) => each.port === value && each.targetPort === port)) return undefined;
-  return { outcome: 'may-fail', because: `the probe checks port ${port}, but the container declares only port ${value}`, value };
+  return { outcome: 'may-fail', ...causes.declaredPort({ port, value }), value };
 }
 
 function wrongProtocol(
@@ -157,26 +206,12 @@ function wrongProtocol(
   const { definition, name } = imageOf(container, around);
   const portName = container.ports?.find(({ containerPort }) => containerPort === port)?.name ?? '';
   if (NOT_HTTP.has(port) && definition?.protocol === 'tcp') {
-    const edits = [{ op: 'remove', path } as const, { op: 'set', path: [...path.slice(0, -1), 'tcpSocket'], value: { port } } as const];
-    return {
-      outcome: 'fails',
-      because: `the image ${name} does not speak HTTP on port ${port}`,
-      repair: { ...safe('Use a tcpSocket probe'), edits },
-    };
+    return { outcome: 'fails', ...causes.notHttp({ name, port, path }) };
   }
-  if (portName === 'grpc')
-    return {
-      outcome: 'may-fail',
-      because: `port ${port} has the name grpc, and httpGet speaks HTTP/1.1`,
-      repair: safe('Use a grpc probe'),
-    };
+  if (portName === 'grpc') return { outcome: 'may-fail', ...causes.grpcPort({ port }) };
   const isFixed = fixedPortsOf(container, around)?.includes(port) === true;
   const looksSecure = portName === 'https' || (port === 443 && portName !== 'http');
   const value = isFixed ? (definition?.tlsPorts.includes(port) ? 'HTTPS' : 'HTTP') : looksSecure ? 'HTTPS' : port === 80 ? 'HTTP' : scheme;
   if (value === scheme) return undefined;
-  return {
-    outcome: isFixed ? 'fails' : 'may-fail',
-    because: `the probe speaks ${scheme}, but port ${port} ${isFixed ? `of the image ${name} expects` : 'looks like a port for'} ${value}`,
-    repair: { ...safe(`Set scheme to ${value}`), edits: [{ op: 'set', path: [...path, 'scheme'], value }] },
-  };
+  return { outcome: isFixed ? 'fails' : 'may-fail', ...causes.wrongScheme({ scheme, port, isFixed, name, value, path }) };
 }

@@ -1,6 +1,7 @@
 // Reads the command lines of a container in one form: its own, those of its probes, and those of its hooks.
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { CANNOT_START, failingProbe } from '../../pod-failures.ts';
 import type { PlacedContainer } from '../../workload.ts';
 import { plainStatement, readScript, type Script, type Statement } from './script.ts';
@@ -33,6 +34,10 @@ interface ShellCall<T = Word> {
 }
 
 const known = new WeakMap<PlacedContainer, readonly CommandLine[]>();
+
+const causes = defineWording({
+  stopsWithoutPreStopHook: () => ({ state: 'stops without its preStop hook' }),
+});
 
 export function commandLinesOf(placed: PlacedContainer): readonly CommandLine[] {
   const before = known.get(placed);
@@ -96,9 +101,9 @@ export function isShellName(word: string): boolean {
 }
 
 /** What follows if the line fails. A pod is stopped even if its preStop hook fails, so that is no certain failure. */
-export function effectOf({ use }: CommandLine): Pick<Mistake, 'outcome' | 'state' | 'stopsPod'> {
+export function effectOf({ use }: CommandLine): Pick<Finding, 'outcome' | 'state' | 'stopsPod'> {
   if (use === 'start') return { outcome: 'fails', ...CANNOT_START };
-  if (use === 'preStop') return { outcome: 'may-fail', state: 'stops without its preStop hook' };
+  if (use === 'preStop') return { outcome: 'may-fail', ...causes.stopsWithoutPreStopHook() };
   return { outcome: 'fails', ...failingProbe(use) };
 }
 

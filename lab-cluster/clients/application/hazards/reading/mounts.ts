@@ -27,7 +27,7 @@ interface ImageVolume {
   readonly path: Path;
 }
 
-interface ProjectedFile {
+export interface ProjectedFile {
   readonly mode: number;
   /** Undefined for a Secret and for binary data. */
   readonly text: string | undefined;

@@ -1,18 +1,18 @@
 // Applies a search to the pods that an object describes, or to each of their containers.
 import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import { controllerOf } from '../../../../api/shared/object/object.ts';
-import { valueAt, type Path } from '../../../../api/shared/schema/field-path.ts';
+import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { activityOf } from '../../activity.ts';
-import type { Mistake } from '../../model-types.ts';
+import type { Finding } from '../../model-types.ts';
 import type { Rule } from '../../rule.ts';
 import type { Surroundings } from '../../surroundings.ts';
 import { kindsWithPods, type PlacedContainer, type Workload, workloadOf } from '../../workload.ts';
 import { imageVolumesOf } from './mounts.ts';
 
 /** A mistake in the object that the rule looks at. */
-export type Hazard = Omit<Mistake, 'object'>;
+export type Hazard = Omit<Finding, 'object'>;
 
-export function forWorkloads(find: (workload: Workload, around: Surroundings) => Iterable<Hazard>): Rule<Mistake> {
+export function forWorkloads(find: (workload: Workload, around: Surroundings) => Iterable<Hazard>): Rule<Finding> {
   return {
     kinds: kindsWithPods,
     find(object, around) {
@@ -28,7 +28,7 @@ export function forWorkloads(find: (workload: Workload, around: Surroundings) =>
 
 export function forContainers(
   find: (placed: PlacedContainer, workload: Workload, around: Surroundings) => Iterable<Hazard>,
-): Rule<Mistake> {
+): Rule<Finding> {
   return forWorkloads((workload, around) => workload.containers.flatMap((placed) => [...find(placed, workload, around)]));
 }
 
@@ -40,7 +40,7 @@ interface UsedImage {
   readonly policyPath: Path;
 }
 
-export function forImages(find: (used: UsedImage, around: Surroundings) => Iterable<Hazard>): Rule<Mistake> {
+export function forImages(find: (used: UsedImage, around: Surroundings) => Iterable<Hazard>): Rule<Finding> {
   return forWorkloads(function* (workload, around) {
     for (const { container, path } of workload.containers) {
       const { image = '', imagePullPolicy: policy } = container;

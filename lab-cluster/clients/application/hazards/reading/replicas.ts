@@ -1,12 +1,19 @@
 // Tells how many pods a workload has, and how it replaces them.
-import type { Deployment } from '../../../../api/apps/deployment/types.ts';
 import { rolloutBounds } from '../../../../api/apps/deployment/rollout-bounds.ts';
+import type { Deployment } from '../../../../api/apps/deployment/types.ts';
 import type { HorizontalPodAutoscaler } from '../../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import { controllerOf, type KubeObject } from '../../../../api/shared/object/object.ts';
 import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { harmful } from '../../../../base/text/repair-harm.ts';
+import { defineWording } from '../../finding.ts';
+import type { Repair } from '../../model-types.ts';
 import { grouped, type Surroundings } from '../../surroundings.ts';
 import type { Hazard } from './pod-rule.ts';
+
+const causes = defineWording({
+  rejected: ({ object }: { object: KubeObject }) => ({ state: object.kind === 'Pod' ? 'is rejected' : 'gets no pods' }),
+  cannotReplacePods: () => ({ state: 'cannot replace its pods' }),
+});
 
 /** The least number of pods that the object keeps. Undefined if it depends on the nodes or on the work. */
 export function replicasOf(object: KubeObject, around: Surroundings): number | undefined {
@@ -36,7 +43,7 @@ export function needsExtraPod(object: KubeObject, around: Surroundings): boolean
 }
 
 /** The repair for a Deployment that has no room for its extra pod. */
-export function stopFirst(deployment: KubeObject): Hazard['repair'] {
+export function stopFirst(deployment: KubeObject): Repair {
   const isAlone = (valueAt(deployment, ['spec', 'replicas']) ?? 1) === 1;
   return {
     ...harmful(isAlone ? 'downtime' : 'none', 'Set strategy.rollingUpdate.maxUnavailable to 1'),
@@ -45,7 +52,7 @@ export function stopFirst(deployment: KubeObject): Hazard['repair'] {
 }
 
 /** The repair for a Deployment whose old and new pod cannot run together. */
-export const RECREATE: Hazard['repair'] = {
+export const RECREATE: Repair = {
   ...harmful('downtime', 'Set strategy.type: Recreate'),
   edits: [
     { op: 'remove', path: ['spec', 'strategy', 'rollingUpdate'] },
@@ -62,7 +69,7 @@ export function isTopLevel(object: KubeObject): boolean {
 export function rejectionOf(object: KubeObject): Pick<Hazard, 'outcome' | 'state'> | undefined {
   const isStored = object.metadata.resourceVersion !== undefined;
   const number = (...path: readonly string[]): number => Number(valueAt(object, path) ?? 0);
-  const rejected = { outcome: 'fails', state: object.kind === 'Pod' ? 'is rejected' : 'gets no pods' } as const;
+  const rejected = { outcome: 'fails', ...causes.rejected({ object }) } as const;
   if (!isStored) return rejected;
   if (object.kind === 'Pod') return undefined;
   if (object.kind === 'Job')
@@ -71,5 +78,5 @@ export function rejectionOf(object: KubeObject): Pick<Hazard, 'outcome' | 'state
   const wanted = number('spec', 'replicas') + number('status', 'desiredNumberScheduled');
   const present =
     number('status', object.kind === 'Deployment' ? 'updatedReplicas' : 'replicas') + number('status', 'currentNumberScheduled');
-  return present < wanted ? rejected : { outcome: 'can-hang', state: 'cannot replace its pods' };
+  return present < wanted ? rejected : { outcome: 'can-hang', ...causes.cannotReplacePods() };
 }

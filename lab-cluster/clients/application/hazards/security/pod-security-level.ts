@@ -4,12 +4,23 @@ import { DEFAULTS, policyOf } from '../../../../api/core/pod/security-standards/
 import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import type { Labels } from '../../../../api/shared/selectors/selector.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import { forWorkloads } from '../reading/pod-rule.ts';
 import { rejectionOf } from '../reading/replicas.ts';
 
-export const podSecurityLevel = defineRule<Mistake>(
+const causes = defineWording({
+  levelViolated: (evidence: { namespace: string | undefined; level: 'privileged' | 'baseline' | 'restricted'; violations: string }) => {
+    const { namespace, level, violations } = evidence;
+    return {
+      because: `namespace ${namespace} enforces the Pod Security level ${level}, which rejects the pod for ${violations}`,
+      repair: safe('Change these fields, or lower the label pod-security.kubernetes.io/enforce of the namespace'),
+    };
+  },
+});
+
+export const podSecurityLevel = defineRule<Finding>(
   forWorkloads(function* ({ object, spec, path }, around) {
     const { namespace } = object.metadata;
     const versions = namespace === undefined ? [] : around.named({ kind: 'Namespace', name: namespace });
@@ -22,12 +33,13 @@ export const podSecurityLevel = defineRule<Mistake>(
     });
     const [first] = results;
     if (first === undefined || results.some(({ findings }) => findings.length === 0)) return;
+    const { level } = first;
+    const violations = printFindings(first.findings);
     yield {
       name: 'pod-security-violated',
       ...rejection,
       path: [...path, 'spec', 'securityContext'],
-      because: `namespace ${namespace} enforces the Pod Security level ${first.level}, which rejects the pod for ${printFindings(first.findings)}`,
-      repair: safe('Change these fields, or lower the label pod-security.kubernetes.io/enforce of the namespace'),
+      ...causes.levelViolated({ namespace, level, violations }),
     };
   }),
 );

@@ -1,12 +1,14 @@
 // A database keeps its data in one folder. That folder must be on the volume, and only one server can use it at a time.
+import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { harmful, safe } from '../../../../base/text/repair-harm.ts';
 import { isWithin } from '../../../../components/node/images/configured-by.ts';
 import { settingsOf } from '../../container-settings.ts';
+import { defineWording } from '../../finding.ts';
 import { replacement } from '../../named-link.ts';
 import type { Surroundings } from '../../surroundings.ts';
 import type { PlacedContainer, Workload } from '../../workload.ts';
 import { imageOf } from '../reading/image-facts.ts';
-import { isPersistent, mountAt, mountsOf, sourceName } from '../reading/mounts.ts';
+import { isPersistent, type Mount, mountAt, mountsOf, sourceName } from '../reading/mounts.ts';
 import type { Hazard } from '../reading/pod-rule.ts';
 import { isTopLevel, needsExtraPod, RECREATE, replicasOf } from '../reading/replicas.ts';
 
@@ -28,6 +30,24 @@ const DATABASES: readonly (readonly [RegExp, string, 'locks' | 'shares'])[] = [
 
 /** These do not exit at once beside another server. So without a readiness probe, the new pod counts as ready and the old one stops. */
 const KEEPS_RUNNING = /mysql|mariadb|percona|postg|pgvector|timescale/;
+
+const causes = defineWording({
+  wrongFolder: ({ name, usual, disk, path }: { name: string; usual: string; disk: Mount; path: Path }) => ({
+    state: 'loses its data with its pod',
+    because: `${name} keeps its data in ${usual}, and ${sourceName(disk)} is mounted at ${disk.at}`,
+    repair: replacement({ path }, usual, harmful('deletes-data', `Mount it at ${usual}`)),
+  }),
+  sharedFolder: ({ replicas, name, claim }: { replicas: number; name: string; claim: string }) => ({
+    state: 'cannot run more than one pod',
+    because: `${replicas} replicas of ${name} use the data folder on claim ${claim}, and only one server can use it at a time`,
+    repair: replacement({ path: ['spec', 'replicas'] }, 1, safe('Run one replica')),
+  }),
+  lockedInUpdate: ({ name, claim }: { name: string; claim: string }) => ({
+    state: 'can hang during an update',
+    because: `only one server of ${name} can use the data on claim ${claim}; in a rolling update the old pod holds the disk until the new pod is ready`,
+    repair: RECREATE,
+  }),
+});
 
 /** Undefined if the image with this name is no database. */
 export function usualDataFolder(name: string): string | undefined {
@@ -53,14 +73,7 @@ export function* databaseHazards(placed: PlacedContainer, workload: Workload, ar
     if (definition?.data !== undefined || mayBeMoved || /backup|dump|init|log|conf|plugin|dashboard/i.test(disk.at + disk.mount.name))
       return;
     const path = [...disk.path, 'mountPath'];
-    yield {
-      name: 'data-outside-volume',
-      outcome: 'may-fail',
-      state: 'loses its data with its pod',
-      path,
-      because: `${name} keeps its data in ${usual}, and ${sourceName(disk)} is mounted at ${disk.at}`,
-      repair: replacement({ path }, usual, harmful('deletes-data', `Mount it at ${usual}`)),
-    };
+    yield { name: 'data-outside-volume', outcome: 'may-fail', path, ...causes.wrongFolder({ name, usual, disk, path }) };
     return;
   }
   const claim = held.volume?.persistentVolumeClaim?.claimName;
@@ -73,19 +86,10 @@ export function* databaseHazards(placed: PlacedContainer, workload: Workload, ar
     yield {
       name: 'data-folder-shared',
       outcome: /postg|pgvector|timescale/.test(name) ? 'may-fail' : 'fails',
-      state: 'cannot run more than one pod',
       path: ['spec', 'replicas'],
-      because: `${replicas} replicas of ${name} use the data folder on claim ${claim}, and only one server can use it at a time`,
-      repair: replacement({ path: ['spec', 'replicas'] }, 1, safe('Run one replica')),
+      ...causes.sharedFolder({ replicas, name, claim }),
     };
   } else if (needsExtraPod(object, around) && (placed.container.readinessProbe !== undefined || !KEEPS_RUNNING.test(name))) {
-    yield {
-      name: 'disk-blocks-update',
-      outcome: 'can-hang',
-      state: 'can hang during an update',
-      path: ['spec', 'strategy'],
-      because: `only one server of ${name} can use the data on claim ${claim}; in a rolling update the old pod holds the disk until the new pod is ready`,
-      repair: RECREATE,
-    };
+    yield { name: 'disk-blocks-update', outcome: 'can-hang', path: ['spec', 'strategy'], ...causes.lockedInUpdate({ name, claim }) };
   }
 }

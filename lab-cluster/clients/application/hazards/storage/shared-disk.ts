@@ -2,7 +2,8 @@
 import type { PersistentVolumeClaim } from '../../../../api/core/persistent-volume-claim/types.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { harmful } from '../../../../base/text/repair-harm.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import { grouped, type Surroundings } from '../../surroundings.ts';
 import { workloadOf } from '../../workload.ts';
@@ -13,7 +14,37 @@ import { isTopLevel, needsExtraPod, RECREATE, replicasOf } from '../reading/repl
 import { mayBeAttached } from './claim-facts.ts';
 import { databaseHazards } from './database-folder.ts';
 
-export const sharedDisk = defineRule<Mistake>(
+const causes = defineWording({
+  sharedByPods: ({ isForOnePod, name, mode, replicas }: { isForOnePod: boolean; name: string; mode: string; replicas: number }) => {
+    const only = `claim ${name} is ${mode}, so only one ${isForOnePod ? 'pod' : 'node'} can mount it`;
+    return {
+      state: isForOnePod ? 'can run only one pod' : 'cannot start pods on a second node',
+      because: `${only}, but ${replicas > 1 ? `${replicas} replicas use` : 'the pod of each node uses'} it`,
+      repair: harmful(
+        'hides-data',
+        'Give each pod its own claim with the volumeClaimTemplates of a StatefulSet, or use storage with ReadWriteMany',
+      ),
+    };
+  },
+  sharedByWorkloads: ({ isForOnePod, name, mode, first }: { isForOnePod: boolean; name: string; mode: string; first: KubeObject }) => {
+    const only = `claim ${name} is ${mode}, so only one ${isForOnePod ? 'pod' : 'node'} can mount it`;
+    return {
+      state: isForOnePod ? 'cannot run beside the other workload' : 'cannot start on a different node from the other workload',
+      because: `${only}, but ${nameOf(first)} uses it too`,
+      repair: harmful('hides-data', 'Give each workload its own claim, or use storage with ReadWriteMany'),
+    };
+  },
+  heldInUpdate: ({ name, mode, isForOnePod }: { name: string; mode: string; isForOnePod: boolean }) => {
+    const only = `claim ${name} is ${mode}, so only one ${isForOnePod ? 'pod' : 'node'} can mount it`;
+    return {
+      state: 'can hang during an update',
+      because: `${only}; in a rolling update the old pod holds the disk until the new pod is ready`,
+      repair: RECREATE,
+    };
+  },
+});
+
+export const sharedDisk = defineRule<Finding>(
   forWorkloads(function* (workload, around) {
     const { object, spec, path, containers } = workload;
     const ofDatabases = containers.flatMap((placed) => [...databaseHazards(placed, workload, around)]);
@@ -31,18 +62,12 @@ export const sharedDisk = defineRule<Mistake>(
       const staysOnNode = isPinned(workload) || spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution !== undefined;
       if (!isForOnePod && (staysOnNode || !claims.every((claim) => mayBeAttached(claim, around)))) continue;
       const replicas = replicasOf(object, around) ?? 0;
-      const only = `claim ${name} is ${mode}, so only one ${isForOnePod ? 'pod' : 'node'} can mount it`;
       if (replicas > 1 || object.kind === 'DaemonSet') {
         yield {
           name: 'disk-shared-by-replicas',
           outcome: isForOnePod ? 'fails' : 'can-hang',
-          state: isForOnePod ? 'can run only one pod' : 'cannot start pods on a second node',
           path: [...path, 'spec', 'volumes', index, 'persistentVolumeClaim', 'claimName'],
-          because: `${only}, but ${replicas > 1 ? `${replicas} replicas use` : 'the pod of each node uses'} it`,
-          repair: harmful(
-            'hides-data',
-            'Give each pod its own claim with the volumeClaimTemplates of a StatefulSet, or use storage with ReadWriteMany',
-          ),
+          ...causes.sharedByPods({ isForOnePod, name, mode, replicas }),
         };
         return;
       }
@@ -58,10 +83,8 @@ export const sharedDisk = defineRule<Mistake>(
         yield {
           name: 'disk-shared-by-replicas',
           outcome: isForOnePod ? 'fails' : 'can-hang',
-          state: isForOnePod ? 'cannot run beside the other workload' : 'cannot start on a different node from the other workload',
           path: [...path, 'spec', 'volumes', index, 'persistentVolumeClaim', 'claimName'],
-          because: `${only}, but ${nameOf(first)} uses it too`,
-          repair: harmful('hides-data', 'Give each workload its own claim, or use storage with ReadWriteMany'),
+          ...causes.sharedByWorkloads({ isForOnePod, name, mode, first }),
         };
         return;
       }
@@ -69,10 +92,8 @@ export const sharedDisk = defineRule<Mistake>(
       yield {
         name: 'disk-blocks-update',
         outcome: 'can-hang',
-        state: 'can hang during an update',
         path: ['spec', 'strategy'],
-        because: `${only}; in a rolling update the old pod holds the disk until the new pod is ready`,
-        repair: RECREATE,
+        ...causes.heldInUpdate({ name, mode, isForOnePod }),
       };
       return;
     }

@@ -1,18 +1,50 @@
 // Values of Secrets and ConfigMaps that reach a program with more or other bytes than the user meant. No message shows a value.
 import type { ConfigMap } from '../../../../api/core/config-map/kind.ts';
+import type { ObjectMeta } from '../../../../api/shared/object/object.ts';
 import { isBase64Line, latinOfBase64 } from '../../../../base/text/base64.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { utf8Text } from '../../../../base/text/utf8.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import { grouped, isInNamespace, type Surroundings } from '../../surroundings.ts';
+import { wordsOf } from '../../wording.ts';
 import { kindsWithPods, workloadOf } from '../../workload.ts';
 import type { Hazard } from '../reading/pod-rule.ts';
 
 /** Longer values are files. */
 const MAX_VALUE_LENGTH = 2_000;
 
-export const damagedValue = defineRule<Mistake, ConfigMap>({
+const causes = defineWording({
+  scriptWithCrLf: ({ key, path, stored }: { key: string; path: readonly string[]; stored: string }) => ({
+    state: 'has a script that cannot run',
+    because: `the lines of ${key} end with CR LF, and on Linux the CR becomes part of the last word of each line`,
+    repair: { ...safe('Save the script with LF line endings'), edits: [{ op: 'set', path, value: stored.replaceAll('\r\n', '\n') }] },
+  }),
+  readAsVariable: ({ damage, kind, metadata }: { damage: Damage; kind: string; metadata: ObjectMeta }) => ({
+    because: `${wordsOf(damage.because)}, and ${kind} ${metadata.name} reads it as a variable`,
+  }),
+  trailingNewline: ({ key }: { key: string }) => ({
+    state: 'has a value with a trailing newline',
+    because: `the value of ${key} ends with a newline`,
+  }),
+  inConfigMap: ({ key, value }: { key: string; value: string }) => ({
+    repair: { ...safe('Remove the newline'), edits: [{ op: 'set', path: ['data', key], value: value.trimEnd() }] },
+  }),
+  inSecret: () => ({ repair: safe('Encode the value with echo -n, or write it in stringData without a newline') }),
+  notEncoded: ({ key }: { key: string }) => ({
+    state: 'has a value that cannot be a variable',
+    because: `the value of ${key} is not text after decoding, as happens to plain text in data`,
+    repair: safe('Encode the value with base64, or write it in stringData'),
+  }),
+  encodedTwice: ({ key }: { key: string }) => ({
+    state: 'has a value that is encoded twice',
+    because: `the value of ${key} is still base64 after decoding`,
+    repair: safe('Write plain text in stringData, or encode it once in data'),
+  }),
+});
+
+export const damagedValue = defineRule<Finding, ConfigMap>({
   kinds: ['Secret', 'ConfigMap'],
   *find(object, around) {
     const isSecret = (object.kind as string) === 'Secret';
@@ -24,10 +56,8 @@ export const damagedValue = defineRule<Mistake, ConfigMap>({
           outcome: 'fails',
           object,
           path,
-          state: 'has a script that cannot run',
           stopsPod: 'at-start',
-          because: `the lines of ${key} end with CR LF, and on Linux the CR becomes part of the last word of each line`,
-          repair: { ...safe('Save the script with LF line endings'), edits: [{ op: 'set', path, value: stored.replaceAll('\r\n', '\n') }] },
+          ...causes.scriptWithCrLf({ key, path, stored }),
         };
       }
       if (stored.length > MAX_VALUE_LENGTH) continue;
@@ -39,7 +69,7 @@ export const damagedValue = defineRule<Mistake, ConfigMap>({
         .find((one) => isInNamespace(one, object.metadata.namespace));
       if (reader === undefined) continue;
       const { kind, metadata } = around.topOwner(reader);
-      yield { ...damage, object, path, because: `${damage.because}, and ${kind} ${metadata.name} reads it as a variable` };
+      yield { ...damage, object, path, ...causes.readAsVariable({ damage, kind, metadata }) };
     }
   },
 });
@@ -57,46 +87,25 @@ function hasStrayEnd(value: string): boolean {
 }
 
 function lineEnd(key: string): Omit<Damage, 'repair'> {
-  return {
-    name: 'stray-line-end',
-    outcome: 'may-fail',
-    state: 'has a value with a trailing newline',
-    because: `the value of ${key} ends with a newline`,
-  };
+  return { name: 'stray-line-end', outcome: 'may-fail', ...causes.trailingNewline({ key }) };
 }
 
 function damageOfSetting(key: string, value: string): Damage | undefined {
   if (!hasStrayEnd(value)) return undefined;
-  return {
-    ...lineEnd(key),
-    repair: { ...safe('Remove the newline'), edits: [{ op: 'set', path: ['data', key], value: value.trimEnd() }] },
-  };
+  return { ...lineEnd(key), ...causes.inConfigMap({ key, value }) };
 }
 
 function damageOfSecret(key: string, bytes: string): Damage | undefined {
-  if (hasStrayEnd(bytes) && isText(bytes))
-    return { ...lineEnd(key), repair: safe('Encode the value with echo -n, or write it in stringData without a newline') };
+  if (hasStrayEnd(bytes) && isText(bytes)) return { ...lineEnd(key), ...causes.inSecret() };
   const name = 'secret-wrongly-encoded';
   if (!isText(bytes)) {
-    return {
-      name,
-      outcome: 'fails',
-      state: 'has a value that cannot be a variable',
-      because: `the value of ${key} is not text after decoding, as happens to plain text in data`,
-      repair: safe('Encode the value with base64, or write it in stringData'),
-    };
+    return { name, outcome: 'fails', ...causes.notEncoded({ key }) };
   }
   const inner = bytes.length >= 8 && bytes.endsWith('=') && isBase64Line(bytes) ? latinOfBase64(bytes) : '';
   // Keys and tokens often are base64 on purpose.
   if (!/^[ -~]+\n?$/.test(inner) || !/pass|user|pwd/i.test(key) || /64/.test(key)) return undefined;
   if (KEY_BYTES.includes(inner.length) && /key(?!cloak|store)|crypt|cipher|salt|pepper|seed|hmac/i.test(key)) return undefined;
-  return {
-    name,
-    outcome: 'may-fail',
-    state: 'has a value that is encoded twice',
-    because: `the value of ${key} is still base64 after decoding`,
-    repair: safe('Write plain text in stringData, or encode it once in data'),
-  };
+  return { name, outcome: 'may-fail', ...causes.encodedTwice({ key }) };
 }
 
 /** The runtime takes only UTF-8 without zero bytes. `utf8Text` returns other bytes unchanged. */
@@ -105,7 +114,7 @@ function isText(bytes: string): boolean {
 }
 
 /** `Secret/name/key` → the objects whose containers read it as a variable. */
-function variableReaders(around: Surroundings): ReadonlyMap<string, readonly Mistake['object'][]> {
+function variableReaders(around: Surroundings): ReadonlyMap<string, readonly Finding['object'][]> {
   return grouped(
     kindsWithPods.flatMap((kind) => around.ofKind(kind)),
     (object) =>

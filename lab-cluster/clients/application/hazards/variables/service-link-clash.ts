@@ -1,9 +1,12 @@
 // Each Service gives the pods of its namespace a variable such as REDIS_PORT=tcp://10.0.0.7:6379. A program may expect a number there.
 import type { Service } from '../../../../api/core/service/types.ts';
+import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { settingsOf } from '../../container-settings.ts';
-import type { Mistake } from '../../model-types.ts';
+import { defineWording } from '../../finding.ts';
+import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
+import type { PlacedContainer } from '../../workload.ts';
 import { commandLinesOf } from '../reading/command-lines.ts';
 import { imageOf } from '../reading/image-facts.ts';
 import { forContainers } from '../reading/pod-rule.ts';
@@ -40,7 +43,18 @@ const READERS: readonly (readonly [RegExp, readonly string[]])[] = [
   [/\/jenkins\/inbound-agent$|^jenkins\/jenkins$/, ['JENKINS_AGENT_PORT']],
 ];
 
-export const serviceLinkClash = defineRule<Mistake>(
+const causes = defineWording({
+  variableClash: ({ variable, name, placed, path }: { variable: string; name: string; placed: PlacedContainer; path: Path }) => ({
+    state: `gets a wrong ${variable}`,
+    because: `Service ${name} makes Kubernetes set ${variable} to tcp://ADDRESS:PORT, and container ${placed.container.name} reads that variable as a setting`,
+    repair: {
+      ...safe('Set enableServiceLinks to false'),
+      edits: [{ op: 'set', path: [...path, 'spec', 'enableServiceLinks'], value: false }],
+    },
+  }),
+});
+
+export const serviceLinkClash = defineRule<Finding>(
   forContainers(function* (placed, workload, around) {
     const { object, spec, path } = workload;
     const { env = [], envFrom = [] } = placed.container;
@@ -60,13 +74,8 @@ export const serviceLinkClash = defineRule<Mistake>(
       yield {
         name: 'service-variable-clash',
         outcome: 'may-fail',
-        state: `gets a wrong ${variable}`,
         path: [...placed.path, 'image'],
-        because: `Service ${name} makes Kubernetes set ${variable} to tcp://ADDRESS:PORT, and container ${placed.container.name} reads that variable as a setting`,
-        repair: {
-          ...safe('Set enableServiceLinks to false'),
-          edits: [{ op: 'set', path: [...path, 'spec', 'enableServiceLinks'], value: false }],
-        },
+        ...causes.variableClash({ variable, name, placed, path }),
       };
     }
   }),

@@ -4,14 +4,24 @@ import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import type { Labels } from '../../../../api/shared/selectors/selector.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { isMap, stringAt } from '../../../kubectl/values.ts';
+import { defineWording } from '../../finding.ts';
 import type { Link } from '../../model-types.ts';
 import { brokenLink, unknownLink, wholeLink } from '../../named-link.ts';
 import { defineRule } from '../../rule.ts';
 import { grouped, isInNamespace, type Surroundings } from '../../surroundings.ts';
 import { withServicePort } from '../service-port-fault.ts';
 
+const causes = defineWording({
+  findsNothingToScrape: () => ({ state: 'finds nothing to scrape' }),
+  labelOnlyInSelector: ({ other, wants }: { other: Service; wants: { kind: string; namespace: string | undefined; name: string } }) => ({
+    because: `it selects Services by their own labels, and Service ${other.metadata.name} has ${wants.name} only in its selector`,
+    repair: safe(`Add ${wants.name} to metadata.labels of the Service`),
+    note: { title: 'The monitor matches no Service.' },
+  }),
+});
+
 /** Another Service with these labels may come from elsewhere. */
-const EFFECT = { outcome: 'may-fail', state: 'finds nothing to scrape' } as const;
+const EFFECT = { outcome: 'may-fail', ...causes.findsNothingToScrape() } as const;
 const SELECTOR = ['spec', 'selector', 'matchLabels'];
 
 /** Simplified: only `matchLabels` selects. */
@@ -32,10 +42,7 @@ export const monitoredServices = defineRule<Link>({
     if (services.length === 0) {
       const other = near.find(({ spec }) => matches(spec.selector));
       if (other === undefined) return [unknownLink(need, 'no Service here has its labels')];
-      const because = `it selects Services by their own labels, and Service ${other.metadata.name} has ${wants.name} only in its selector`;
-      const repair = safe(`Add ${wants.name} to metadata.labels of the Service`);
-      const note = { title: 'The monitor matches no Service.' };
-      return [brokenLink(need, { name: 'selector-matches-nothing', ...EFFECT, because, repair, other, note })];
+      return [brokenLink(need, { name: 'selector-matches-nothing', ...EFFECT, other, ...causes.labelOnlyInSelector({ other, wants }) })];
     }
     return [valueAt(from, ['spec', 'endpoints'])].flat().map((endpoint, index) => {
       const [port, link] = [stringAt(endpoint, 'port'), wholeLink(need, services)];

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { stringAt } from '../../../kubectl/values.ts';
+import { defineWording } from '../../finding.ts';
 import { isUnreadable, lookUp } from '../../look-up.ts';
 import type { MistakeName } from '../../mistake-names.ts';
 import type { Link } from '../../model-types.ts';
@@ -13,7 +14,15 @@ import type { Surroundings } from '../../surroundings.ts';
 import { withServicePort } from '../service-port-fault.ts';
 import { kindsNamedAt, kindsWithNameFields, namePathsOf, plainKind } from './name-fields.ts';
 
-const EFFECT = { outcome: 'fails', state: 'does not work' } as const;
+const causes = defineWording({
+  doesNotWork: () => ({ state: 'does not work' }),
+  otherKind: ({ need, kind }: { need: Need; kind: string }) => ({
+    because: `${plainKind(need.wants.kind)} ${need.wants.name} does not exist; ${kind} ${need.wants.name} exists`,
+    repair: replacement({ path: [...need.path.slice(0, -1), 'kind'] }, kind, safe(`Set kind to ${kind}`)),
+  }),
+});
+
+const EFFECT = { outcome: 'fails', ...causes.doesNotWork() } as const;
 const MISTAKES: Readonly<Record<string, MistakeName>> = {
   Service: 'missing-service',
   Secret: 'missing-secret',
@@ -48,22 +57,19 @@ function linkAt(from: KubeObject, path: Path, around: Surroundings): Link | unde
   const other =
     found.is === 'present' ? undefined : others.find((each) => around.named({ kind: each, namespace: written, name }).length > 0);
   // A Secret from elsewhere often has the name of a ConfigMap.
-  if (other !== undefined && MISTAKES[kind] === undefined) return wrongKindLink(need, title, plainKind(other));
+  if (other !== undefined && MISTAKES[kind] === undefined) return wrongKindLink(need, plainKind(other));
   if (found.is === 'missing') {
     const { near } = found;
     const isTypo = near?.likeness === 'typo' && Math.abs(near.name.length - name.length) <= MAX_LENGTH_DIFFERENCE;
     const isMeant = isTypo || near?.likeness === 'hash' || (isRoute && around.scope === 'files');
     if (!isMeant) return unknownLink(need, `${title} may be made elsewhere`);
   }
-  const because = (hint: string): string => `${title} does not exist${hint}`;
-  const link = namedLink(need, { name: MISTAKES[kind] ?? 'missing-object', ...EFFECT, because, prefix, suffix }, around);
+  const link = namedLink(need, { name: MISTAKES[kind] ?? 'missing-object', ...EFFECT, prefix, suffix }, around);
   return port === undefined ? link : withServicePort(link, port.value, { ...EFFECT, path: port.path }, around);
 }
 
-function wrongKindLink(need: Need, title: string, kind: string): Link {
-  const repair = replacement({ path: [...need.path.slice(0, -1), 'kind'] }, kind, safe(`Set kind to ${kind}`));
-  const because = `${title} does not exist; ${kind} ${need.wants.name} exists`;
-  return brokenLink(need, { name: 'missing-object', ...EFFECT, outcome: 'may-fail', because, repair });
+function wrongKindLink(need: Need, kind: string): Link {
+  return brokenLink(need, { name: 'missing-object', ...EFFECT, outcome: 'may-fail', ...causes.otherKind({ need, kind }) });
 }
 
 function portBeside(from: KubeObject, name: Path): { readonly value: string | number; readonly path: Path } | undefined {

@@ -2,6 +2,7 @@
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { isMap, stringAt } from '../../../kubectl/values.ts';
+import { defineWording } from '../../finding.ts';
 import { lookUp } from '../../look-up.ts';
 import type { Link } from '../../model-types.ts';
 import { namedLink } from '../../named-link.ts';
@@ -10,7 +11,12 @@ import { defineRule } from '../../rule.ts';
 import type { Surroundings } from '../../surroundings.ts';
 
 const RELEASE = 'HelmRelease.helm.toolkit.fluxcd.io';
-const EFFECT = { name: 'missing-claim', outcome: 'may-fail', state: 'probably cannot start its pods' } as const;
+
+const causes = defineWording({
+  probablyCannotStartPods: () => ({ state: 'probably cannot start its pods' }),
+});
+
+const EFFECT = { name: 'missing-claim', outcome: 'may-fail', ...causes.probablyCannotStartPods() } as const;
 const MAX_DEPTH = 10;
 
 export const releaseClaims = defineRule<Link>({

@@ -2,6 +2,7 @@
 import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import { type Advice, safe } from '../../../../base/text/repair-harm.ts';
 import type { PullCause } from '../../../../clients/application/unpulled-image.ts';
+import { wordsOf } from '../../../../clients/application/wording.ts';
 import { defineCauses } from '../diagnosis.ts';
 import { isImageAbsent } from '../kubernetes-messages.ts';
 import { rootMessage } from '../words.ts';
@@ -47,8 +48,8 @@ export const containerCauses = defineCauses({
     return {
       state: 'cannot start',
       steps: [`The kubelet reports: ${message}`],
-      because: `${subject} ${own.because}`,
-      next: safe(own.next),
+      because: `${subject} ${wordsOf(own.because)}`,
+      next: wordsOf(own.repair),
     };
   },
   volumeImageUnpulled({
@@ -94,9 +95,9 @@ export const containerCauses = defineCauses({
   },
   builtImageUnpulled: ({ message, image, name, cause }: { message: string; image: string; name: string; cause: PullCause }) => ({
     state: 'cannot start',
-    because: `the image ${image} of container ${name} ${cause.because}`,
+    because: `the image ${image} of container ${name} ${wordsOf(cause.because)}`,
     steps: [`The kubelet reports: ${rootMessage(message.replace(/^Back-off.*?ErrImagePull: /, ''))}`],
-    next: safe(cause.next),
+    next: wordsOf(cause.repair),
   }),
   imageUnpulled: ({
     image,

@@ -1,0 +1,20 @@
+// What a try has found, as a typed cause. Its sentence and its advice are derived from the evidence alone.
+import { type Causes, causesOf, type Derived, type Wording, wordsOf } from '../../clients/application/wording.ts';
+import type { TryCause } from './try-types.ts';
+
+type Words = Pick<TryCause, 'text' | 'advice'>;
+
+export interface Found extends Omit<TryCause, keyof Words> {
+  readonly text: Derived<string>;
+  readonly advice?: Derived<string> | undefined;
+  /** The facts that identify it. The report shows causes with equal ones as one. Default: its lines and objects. */
+  readonly identity?: string | readonly (string | number | undefined)[] | undefined;
+}
+
+export function defineWording<T extends Wording<Words>>(wording: T): Causes<Words, T> {
+  return causesOf<Words, T>(wording);
+}
+
+export function reportedCause({ type, name, text, advice, places, objects }: Found): TryCause {
+  return { type, name, text: wordsOf(text), advice: advice === undefined ? '' : wordsOf(advice), places, objects };
+}
