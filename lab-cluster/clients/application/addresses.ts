@@ -17,8 +17,8 @@ export interface Address {
   /** A mention is the value of an option or key that is named like a host. */
   readonly isNamedHost?: true;
   readonly variable?: string;
-  /** For a sentence: `the variable DB_HOST`. */
-  readonly place: string;
+  /** `name` is that of the variable, of the container with the command, or of the file. */
+  readonly place: { readonly in: 'variable' | 'command' | 'file' | 'nginx'; readonly name: string };
   /**
    * `start`: the pod does not start without the host. `call`: a command calls it. `setting`: the program is told to call it.
    * `mention`: a text has something that looks like an address.
@@ -77,7 +77,9 @@ export function addressesOf(workload: Workload, placed: PlacedContainer, around:
   const nginx = withImage.files.size === 0 ? undefined : nginxOf(placed.container, withImage, around);
   const read = new Set(nginx?.directives.map(({ file }) => file.source));
   const inFiles = [...settings.files].flatMap(([path, setting]) =>
-    read.has(setting.source) ? [] : inFile(setting, around).map((parts): Address => ({ ...parts, setting, place: path, use: 'mention' })),
+    read.has(setting.source)
+      ? []
+      : inFile(setting, around).map((parts): Address => ({ ...parts, setting, place: { in: 'file', name: path }, use: 'mention' })),
   );
   const all = [
     ...(nginx === undefined ? [] : inNginx(nginx)),
@@ -144,19 +146,19 @@ function bareNames({ variables, words, files }: ContainerSettings, { container }
     const option = /^--[\w.-]+host$/.test(words[index - 1]?.text ?? '') ? `${words[index - 1]?.text}=` : '';
     // A plain --host is the program's own address, or a name for its certificate.
     const text = `${option}${setting.text.slice(0, MAX_CHARACTERS)}`.replace(/(?<![\w.-])--?host(?:name)?=/g, '');
-    const place = `the command of the container ${container.name}`;
+    const place = { in: 'command', name: container.name } as const;
     return [...namedHosts(text), ...ofLinks(text)].map((parts): Address => ({ ...parts, setting, place, use: 'mention' }));
   });
   const inValues = [...variables].flatMap(([variable, setting]) => {
     const isName =
       (SERVICE_VARIABLE.test(variable) || PRODUCT_VARIABLE.test(variable)) && !NO_CALL.test(variable) && BARE_NAME.test(setting.text);
     const found: readonly Parts[] = isName ? [{ ...partsOf(setting.text, undefined), isNamedHost: true }] : ofLinks(setting.text);
-    return found.map((parts): Address => ({ ...parts, setting, variable, place: `the variable ${variable}`, use: 'mention' }));
+    return found.map((parts): Address => ({ ...parts, setting, variable, place: { in: 'variable', name: variable }, use: 'mention' }));
   });
   // A mounted Secret or ConfigMap has one file for each key.
-  const inFiles = [...files].flatMap(([place, setting]): readonly Address[] =>
-    /[/._-]host$/i.test(place) && BARE_NAME.test(setting.text.trim())
-      ? [{ ...partsOf(setting.text.trim(), undefined), isNamedHost: true, setting, place, use: 'mention' }]
+  const inFiles = [...files].flatMap(([name, setting]): readonly Address[] =>
+    /[/._-]host$/i.test(name) && BARE_NAME.test(setting.text.trim())
+      ? [{ ...partsOf(setting.text.trim(), undefined), isNamedHost: true, setting, place: { in: 'file', name }, use: 'mention' }]
       : [],
   );
   return [...inWords, ...inValues, ...inFiles];
@@ -180,7 +182,7 @@ function inVariables({ variables }: ContainerSettings): readonly Address[] {
         ...(isPaired && { port: Number(paired.text), isUsualPort: false }),
         setting: isPaired && paired.isSecret ? { ...setting, isSecret: true } : setting,
         variable: name,
-        place: `the variable ${name}`,
+        place: { in: 'variable', name },
         use: isSetting ? 'setting' : 'mention',
       };
     };
@@ -195,7 +197,7 @@ function inVariables({ variables }: ContainerSettings): readonly Address[] {
 }
 
 function inCommands({ words, variables }: ContainerSettings, { role, container }: PlacedContainer): readonly Address[] {
-  const place = `the command of the container ${container.name}`;
+  const place = { in: 'command', name: container.name } as const;
   return commandsOf(words).flatMap((command) => {
     const setting = command.at(-1)?.setting;
     let isSecret = command.some((word) => word.setting.isSecret);
@@ -252,6 +254,6 @@ function inNginx({ directives }: NginxSettings): readonly Address[] {
     const [, host, port] = WHOLE.exec(rest) ?? [];
     if (host === undefined || (!isUpstream && upstreams.has(host))) return [];
     const use = rest.includes('$') || values.includes('resolve') ? 'setting' : 'start';
-    return [{ ...partsOf(host, port, scheme ?? 'http'), setting: file, place: 'the configuration of nginx', use }];
+    return [{ ...partsOf(host, port, scheme ?? 'http'), setting: file, place: { in: 'nginx', name: '' }, use }];
   });
 }

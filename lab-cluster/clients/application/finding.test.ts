@@ -8,7 +8,7 @@ test('derives the state, the sentence and the repair from the evidence', () => {
   const causes = defineWording({
     taken: ({ port }: { port: number }) => ({ state: 'is rejected', because: `${port} is taken`, repair: safe(`Use ${port + 1}`) }),
   });
-  const object = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' } };
+  const object = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' } } as Finding['object'];
   const facts = { name: 'port-taken', outcome: 'fails', object, path: [] } as const;
   const finding = { ...facts, ...causes.taken({ port: 80 }) };
   expect(finding.because).toMatchObject({ variant: 'taken', evidence: { port: 80 } });

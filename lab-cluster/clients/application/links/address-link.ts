@@ -129,7 +129,7 @@ export function addressLink(workload: Workload, address: Address, around: Surrou
   const ends = { ...need, ...(address.port !== undefined && !setting.isSecret && { part: String(address.port) }) };
   const fault = use === 'mention' || named.isOfPod || isUnreadable(named.wants, around) ? undefined : portFault(need, address, services);
   // The pod starts also if the port is wrong, unless it waits for it.
-  const call = address.place.includes('nginx') && use === 'start' ? { ...address, use: 'call' as const } : address;
+  const call = address.place.in === 'nginx' && use === 'start' ? { ...address, use: 'call' as const } : address;
   return fault === undefined
     ? wholeLink({ ...ends, ...(isDoubtful(workload, address, around) && { isDoubtful: true }) }, services)
     : faulty(ends, call, fault, services);
@@ -143,7 +143,7 @@ function isDoubtful(workload: Workload, address: Address, around: Surroundings):
   const { use, port, variable, setting, place } = address;
   const isInCommand = variable === undefined && setting.source === undefined;
   if (use === 'mention' && isInCommand && port === undefined && address.isNamedHost !== true) return true;
-  if (variable === undefined || !setting.path.includes('envFrom') || SERVERS.some(([name]) => name.test(place))) return false;
+  if (variable === undefined || !setting.path.includes('envFrom') || SERVERS.some(([name]) => name.test(place.name))) return false;
   const endingOf = (name = ''): string => name.slice(name.lastIndexOf('_'));
   const peers = allAddressesOf(workload, around).filter(
     (other) => other.setting.source?.object === setting.source?.object && endingOf(other.variable) === endingOf(variable),
@@ -184,7 +184,13 @@ function fieldOf({ source }: Address['setting']): Note['field'] {
   return source && { object: source.object, path: [map, source.key] };
 }
 
-function placeOf({ place, setting: { source, dockerfile } }: Address): string {
+function placeOf({ place: { in: holder, name }, setting: { source, dockerfile } }: Address): string {
+  const place = {
+    variable: `the variable ${name}`,
+    command: `the command of the container ${name}`,
+    file: name,
+    nginx: 'the configuration of nginx',
+  }[holder];
   if (dockerfile !== undefined) return `${place} (from ${dockerfile})`;
   return source === undefined ? place : `${place} (from ${source.object.kind} ${source.object.metadata.name})`;
 }
@@ -236,7 +242,7 @@ function portFault(need: Need, address: Address, services: readonly Service[]): 
   // A program may add its own port to a setting without one.
   if (
     ports.some((each) => each.port === port) ||
-    (isUsualPort && use === 'setting' && setting.text.endsWith(host) && /HOST/.test(address.place))
+    (isUsualPort && use === 'setting' && setting.text.endsWith(host) && /HOST/.test(address.place.name))
   )
     return undefined;
   const meant = ports.find(({ targetPort }) => targetPort === port) ?? (ports.length === 1 ? ports[0] : undefined);
@@ -320,8 +326,8 @@ function calledNames(around: Surroundings): ReadonlySet<string | undefined> {
 function localhostLink(workload: Workload, address: Address, around: Surroundings): Link | undefined {
   const { object: from, spec, labels } = workload;
   const { place, scheme, use, host, setting } = address;
-  const ofName = SERVERS.find(([name]) => name.test(place))?.[1];
-  const isServer = place.includes('nginx') || ofName !== undefined || (scheme !== undefined && !/^(?:https?|wss?)$/.test(scheme));
+  const ofName = SERVERS.find(([name]) => name.test(place.name))?.[1];
+  const isServer = place.in === 'nginx' || ofName !== undefined || (scheme !== undefined && !/^(?:https?|wss?)$/.test(scheme));
   if (use === 'mention' || use === 'call' || !isServer || spec.hostNetwork === true || runningContainers(workload).length > 1)
     return undefined;
   for (const port of address.port === undefined ? (ofName ?? []) : [address.port]) {

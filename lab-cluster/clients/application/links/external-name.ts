@@ -13,6 +13,7 @@ const causes = defineWording({
     const advice = safe(`Write ${right}`);
     return {
       because: `its externalName ${host} is not a full name, and DNS adds no search domain to it`,
+      // Files without a namespace can be applied to any, and a quick fix writes no guess.
       repair: namespace === undefined ? advice : replacement(need, right, advice),
     };
   },

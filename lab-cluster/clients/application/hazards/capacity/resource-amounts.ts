@@ -23,14 +23,14 @@ const MIN_ODD_CORES = 100;
 const MAX_MEMORY_BYTES = 4 * 1_024 ** 4;
 
 const causes = defineWording({
-  limitInBytes: (evidence: { isMilli: boolean; resource: string; limit: string; path: Path; value: string }) => {
-    const { isMilli, resource, limit, path, value } = evidence;
+  limitInBytes: (evidence: { isMilli: boolean; resource: string; amount: string; path: Path; value: string }) => {
+    const { isMilli, resource, amount, path, value } = evidence;
     return {
       because: isMilli
-        ? `m means thousandths, so the ${resource} limit ${limit} is ${milliValue(limit) / 1_000} bytes`
-        : `the ${resource} limit ${limit} is ${wholeValue(limit)} bytes`,
+        ? `m means thousandths, so the ${resource} limit ${amount} is ${milliValue(amount) / 1_000} bytes`
+        : `the ${resource} limit ${amount} is ${wholeValue(amount)} bytes`,
       repair:
-        limit.endsWith('i') || wholeValue(limit) > MAX_MEBIBYTES
+        amount.endsWith('i') || wholeValue(amount) > MAX_MEBIBYTES
           ? safe('Use the unit Mi or Gi')
           : replacement({ path }, value, safe(`Write ${value}`)),
     };
@@ -72,7 +72,7 @@ export const resourceAmounts = defineRule<Finding>(
         outcome: 'fails',
         ...(resource === 'memory' ? CANNOT_START : causes.isEvicted()),
         path,
-        ...causes.limitInBytes({ isMilli, resource, limit, path, value }),
+        ...causes.limitInBytes({ isMilli, resource, amount: limit, path, value }),
       };
       if (resource === 'memory') return;
     }
