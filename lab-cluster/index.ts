@@ -134,6 +134,7 @@ export { type Analogy, type Role, roleOf } from './cluster/view/roles.ts';
 export { customState } from './cluster/view/custom-state.ts';
 export { taskState } from './cluster/view/task-state.ts';
 export { actorTitle, objectTitle } from './cluster/view/titles.ts';
+export { hasFinding } from './cluster/view/why/why-types.ts';
 export type { Why } from './cluster/view/why/why.ts';
 export { workloadCounts } from './cluster/view/workload-counts.ts';
 export type {

@@ -6,7 +6,9 @@ export const LAYERS: readonly string[] = ['base', 'unix', 'api', 'components', '
 export interface ImportRule {
   /** Folders or files of this repository that may be imported, besides the folder itself. */
   readonly ours: readonly string[];
-  /** Parts of those that may not be imported. */
+  /** Further files that may be imported, wherever they are. */
+  readonly matching?: RegExp;
+  /** Parts of `ours` that may not be imported. */
   readonly except?: readonly string[];
   /** Folders or files of which only types may be imported. */
   readonly types?: readonly string[];
@@ -130,10 +132,15 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/clients/sources/disk-files.node.ts': { ours: lab('clients'), packages: ['node:*'] },
 
   'lab-cluster/cluster': { ours: lab(...belowCluster), packages: pure },
-  // The view is made of pure functions of objects and spans.
+  // The view is made of pure functions of objects and spans. Of a component, it uses the decisions with their words, and a few pure readers.
   'lab-cluster/cluster/view': {
-    ours: lab('base', 'api', 'clients/application', 'clients/drawing'),
-    types: lab('components'),
+    ours: [
+      ...lab('base', 'api', 'clients/application', 'clients/drawing'),
+      ...lab('components/apiserver/authz/permission.ts', 'components/apiserver/status-messages.ts'),
+      ...['dns', 'dns-records', 'name-servers', 'policy/policy-state'].map((name) => `lab-cluster/components/network/${name}.ts`),
+    ],
+    matching: /^lab-cluster\/components\/.*(?:decisions|-words)\.ts$/,
+    types: lab('components', 'unix/network.ts'),
     packages: pure,
   },
 

@@ -61,6 +61,7 @@ describe('imports', () => {
 
 function isAllowed(folder: string, rule: ImportRule, { target, isOurs, isTypeOnly }: Import): boolean {
   if (!isOurs) return rule.packages.includes(target);
+  if (rule.matching?.test(target)) return true;
   const allowed = [folder, ...rule.ours, ...(isTypeOnly ? (rule.types ?? []) : [])];
   return allowed.some((path) => isIn(target, path)) && !(rule.except ?? []).some((path) => isIn(target, path));
 }

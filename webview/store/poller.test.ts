@@ -98,13 +98,13 @@ describe('the poller', () => {
     expect(asked.filter((method) => method === 'flow')).toEqual(['flow']);
   });
 
-  it('asks three more times whether a large action is stuck, but not at every heartbeat', async () => {
+  it('asks four more times whether a large action is stuck, but not at every heartbeat', async () => {
     const { lab, asked } = bench(ordinary.episode && { ...ordinary.episode, root: 1, truncated: true });
     for (let revision = 1; revision <= 50; revision++) {
       lab({ revision, newest: 1, idle: true, paused: false, timeUs: revision * 2_000_000 });
       await vi.advanceTimersByTimeAsync(2000);
     }
-    expect(asked.filter((method) => method === 'flow')).toHaveLength(4);
+    expect(asked.filter((method) => method === 'flow')).toHaveLength(5);
   });
 
   it('sends no requests while the view is hidden', async () => {

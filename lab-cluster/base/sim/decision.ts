@@ -48,6 +48,11 @@ export function defineDecision<Facts>(rule: Rule<Facts>): DecisionType<Facts> {
   });
 }
 
+/** Defines a decision whose outcome does not depend on its facts. */
+export function decisionType<Facts = void>(name: string, outcome: DecisionOutcome, words: (facts: Facts) => Words): DecisionType<Facts> {
+  return defineDecision({ name, outcome: () => outcome, words });
+}
+
 export function outcomeOf({ rule, facts }: Partial<Decision>): DecisionOutcome | undefined {
   return rule?.outcome(facts);
 }

@@ -1,6 +1,5 @@
 // The switches of processes and machines, which the faults in `cluster/faults/` use. The trace gets a step for each process.
-import { decisionType } from '../../components/client/pass-decisions.ts';
-import type { Decision } from '../../base/sim/decision.ts';
+import { decisionType, type Decision } from '../../base/sim/decision.ts';
 import { podNetworkOf } from '../../components/network/cni.ts';
 import { restoreKubeletFile } from '../../components/node/kubelet/startup/kubelet-machine.ts';
 import { keepThroughReboot } from '../../components/node/runtime/reboot.ts';

@@ -1,3 +1,4 @@
+// Tests the records of a pod's life, and their bounds.
 import { expect, test } from 'vitest';
 import { type PodRecord, podRecords, recordDeletion, recordInPod } from '../../components/node/pod-records.ts';
 import { pod } from '../../testing/fixtures/flow-actions.ts';

@@ -1,5 +1,5 @@
 // What the installer does while it adds or removes a control-plane node.
-import { decisionType } from '../../components/client/pass-decisions.ts';
+import { decisionType } from '../../base/sim/decision.ts';
 
 const STAGES = {
   memberAdd: () => ({ did: 'added a learner to etcd, which does not vote yet' }),

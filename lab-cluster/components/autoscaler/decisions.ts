@@ -1,6 +1,6 @@
 // The decisions of the cluster autoscaler.
 import { counted } from '../../base/text/phrases.ts';
-import { decisionType } from '../client/pass-decisions.ts';
+import { decisionType } from '../../base/sim/decision.ts';
 
 export const machinesOrdered = decisionType<{ machines: number; pods: number; before: number; maximum: number }>(
   'cluster-autoscaler.grow',

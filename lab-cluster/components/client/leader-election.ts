@@ -1,6 +1,6 @@
 // Elects one of several instances of a component with a Lease. The others stand by until the leader no longer renews it.
 // Models staging/src/k8s.io/client-go/tools/leaderelection.
-import { decisionType } from './pass-decisions.ts';
+import { decisionType } from '../../base/sim/decision.ts';
 import { slot } from '../../base/sim/machine.ts';
 import { alongWith } from '../../base/sim/further-causes.ts';
 import { noteDeadline } from '../../base/sim/deadlines.ts';

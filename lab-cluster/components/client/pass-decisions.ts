@@ -1,6 +1,6 @@
 // Helpers for the decisions of controllers.
 import type { KubeObject } from '../../api/shared/object/object.ts';
-import { type Decision, type DecisionOutcome, type DecisionType, defineDecision, type Words } from '../../base/sim/decision.ts';
+import { type Decision, decisionType } from '../../base/sim/decision.ts';
 
 /** An object other than the span's own. */
 export interface NamedObject {
@@ -10,11 +10,6 @@ export interface NamedObject {
 
 export function namedObject({ metadata: { name, uid } }: KubeObject): NamedObject {
   return { name, uid };
-}
-
-/** Defines a decision whose outcome does not depend on its facts. */
-export function decisionType<Facts = void>(name: string, outcome: DecisionOutcome, words: (facts: Facts) => Words): DecisionType<Facts> {
-  return defineDecision({ name, outcome: () => outcome, words });
 }
 
 /** A decision whose write failed. It says what the component wanted, and claims no result. */

@@ -1,7 +1,6 @@
 // The decisions of the cloud provider, and of the controller that orders its load balancers.
-import { defineDecision } from '../../base/sim/decision.ts';
+import { decisionType, defineDecision } from '../../base/sim/decision.ts';
 import { counted } from '../../base/text/phrases.ts';
-import { decisionType } from '../client/pass-decisions.ts';
 
 export const cloudRefused = decisionType<string>('cloud.refuse', 'failed', (message) => ({ decided: message }));
 export const cloudCallFailed = decisionType<string>('cloud.call-failed', 'failed', (message) => ({ saw: message }));

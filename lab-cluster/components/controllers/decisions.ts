@@ -1,9 +1,9 @@
 // The decisions of the controllers in this folder.
 import type { IntOrString } from '../../api/core/pod/spec/container.ts';
 import type { ResourceList } from '../../api/shared/quantities/resource-list.ts';
-import { defineDecision } from '../../base/sim/decision.ts';
+import { decisionType, defineDecision } from '../../base/sim/decision.ts';
 import { counted } from '../../base/text/phrases.ts';
-import { decisionType, type NamedObject } from '../client/pass-decisions.ts';
+import type { NamedObject } from '../client/pass-decisions.ts';
 
 export const policyChecked = decisionType<{ name: string; warnings: number }>('admission-policy.check', 'acted', ({ name, warnings }) => ({
   did: warnings > 0 ? `found type errors in ${counted(warnings, 'expression')} of policy ${name}` : undefined,

@@ -1,8 +1,7 @@
 // The decisions of an etcd member: commits, copies of log entries, and elections.
 import type { RosterCommand } from './roster.ts';
 import type { Applied, Command } from './state-machine.ts';
-import { type DecisionOutcome, defineDecision } from '../../base/sim/decision.ts';
-import { decisionType } from '../client/pass-decisions.ts';
+import { decisionType, type DecisionOutcome, defineDecision } from '../../base/sim/decision.ts';
 
 /** A command's name stands for an entry that changed no key. */
 export type EntryResult =

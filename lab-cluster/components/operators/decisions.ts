@@ -1,6 +1,6 @@
 // The decisions of an operator that an image file describes.
-import { defineDecision } from '../../base/sim/decision.ts';
-import { decisionType, type NamedObject } from '../client/pass-decisions.ts';
+import { decisionType, defineDecision } from '../../base/sim/decision.ts';
+import type { NamedObject } from '../client/pass-decisions.ts';
 
 const PAST = {
   create: 'created',

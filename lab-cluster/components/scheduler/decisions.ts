@@ -1,6 +1,7 @@
 // The decisions of the scheduler. The span's detail has their full input, from which explain.ts repeats them node by node.
 import { listed } from '../../base/text/phrases.ts';
-import { decisionType, type NamedObject } from '../client/pass-decisions.ts';
+import { decisionType } from '../../base/sim/decision.ts';
+import type { NamedObject } from '../client/pass-decisions.ts';
 
 interface Attempt {
   readonly pod: string;

@@ -44,8 +44,8 @@ export function shortNames(text: string): string {
 /** A text without the given names, generated names and measurements. Acts fold only if their descriptions have the same shape. */
 export function shapeOf(text: string, names: readonly string[]): string {
   return text
-    .replace(/\b[\d.]+ ?(?:ms|s|[KMG]i?B?)\b/g, '#')
-    .replace(/\w(?:[\w.…-]*\w)?/g, (word) => (names.includes(word) || /[.-].*\d/.test(word) ? '#' : word));
+    .replace(/\b[\d.]+ ?(?:m?s|[KMG]i?B?)\b/g, '#')
+    .replace(/\w(?:[\w.\u2026-]*\w)?/g, (word) => (names.includes(word) || /[.-].*\d/.test(word) ? '#' : word));
 }
 
 /** Cuts a long text, at the end of a word if possible. */

@@ -1,7 +1,7 @@
 // Answers end up in CI logs and screenshots, so what they quote from a container must not show the value of a Secret.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { utf8Text } from '../../../base/text/utf8.ts';
 import { dataOf } from '../../../clients/application/object-data.ts';
-import { toText } from '../../../unix/bytes.ts';
 import type { WhySource } from './question.ts';
 
 /** Shorter values would match by chance. */
@@ -23,7 +23,7 @@ function valuesOf(secret: KubeObject): readonly string[] {
   const values =
     knownValues.get(secret) ??
     [...dataOf(secret).values()]
-      .flatMap((value) => toText(value).split('\n'))
+      .flatMap((value) => utf8Text(value).split('\n'))
       .map((line) => line.trim())
       .filter(({ length }) => length >= MIN_CHARACTERS);
   knownValues.set(secret, values);

@@ -1,5 +1,6 @@
 // The decisions of the storage driver's controllers.
-import { decisionType, type NamedObject } from '../../client/pass-decisions.ts';
+import { decisionType } from '../../../base/sim/decision.ts';
+import type { NamedObject } from '../../client/pass-decisions.ts';
 
 export const otherDriver = decisionType('csi.other-driver', 'unchanged', () => ({ decided: 'it does not belong to this driver' }))();
 export const diskKept = decisionType('csi.keep', 'unchanged', () => ({ decided: 'keep the disk' }))();

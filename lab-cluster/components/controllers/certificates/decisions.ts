@@ -1,6 +1,6 @@
 // The decisions about certificates, their requests, and bootstrap tokens.
 import { counted } from '../../../base/text/phrases.ts';
-import { decisionType } from '../../client/pass-decisions.ts';
+import { decisionType } from '../../../base/sim/decision.ts';
 
 export const clusterInfoSigned = decisionType<number>('bootstrap.sign', 'acted', (tokens) => ({
   saw: `${counted(tokens, 'token')} for signing`,

@@ -2,7 +2,7 @@
 import { deviceTaintText } from '../../../api/resource/allocation/taints.ts';
 import { type DeviceId, deviceKey, type DeviceTaint } from '../../../api/resource/types.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
-import { decisionType } from '../../client/pass-decisions.ts';
+import { decisionType } from '../../../base/sim/decision.ts';
 
 interface Tainted {
   readonly pod: string;

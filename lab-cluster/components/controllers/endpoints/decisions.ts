@@ -1,8 +1,7 @@
 // The decisions about the addresses behind a Service.
 import type { Labels } from '../../../api/shared/selectors/selector.ts';
-import { defineDecision } from '../../../base/sim/decision.ts';
+import { decisionType, defineDecision } from '../../../base/sim/decision.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
-import { decisionType } from '../../client/pass-decisions.ts';
 import { NOTHING_TO_DO } from '../../client/routine-decisions.ts';
 
 export const endpointsUnmanaged = decisionType<string>('endpoints.no-selector', 'unchanged', (key) => ({

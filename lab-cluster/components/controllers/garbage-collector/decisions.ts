@@ -1,6 +1,7 @@
 // The decisions of the garbage collector.
 import { counted, listed } from '../../../base/text/phrases.ts';
-import { decisionType, type NamedObject } from '../../client/pass-decisions.ts';
+import { decisionType } from '../../../base/sim/decision.ts';
+import type { NamedObject } from '../../client/pass-decisions.ts';
 
 export interface Collected extends NamedObject {
   readonly kind: string;

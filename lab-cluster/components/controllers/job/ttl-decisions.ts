@@ -1,5 +1,5 @@
 // The decisions about finished Jobs that have a time to live.
-import { decisionType } from '../../client/pass-decisions.ts';
+import { decisionType } from '../../../base/sim/decision.ts';
 
 interface Expiring {
   readonly job: string;

@@ -1,7 +1,7 @@
 // The decisions about a namespace that is being deleted.
 import type { Content } from './namespace-conditions.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
-import { decisionType } from '../../client/pass-decisions.ts';
+import { decisionType } from '../../../base/sim/decision.ts';
 
 export const namespaceKept = decisionType<Omit<Content, 'failures'> & { name: string; isReported: boolean }>(
   'namespace.keep',

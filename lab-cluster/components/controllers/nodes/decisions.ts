@@ -1,9 +1,8 @@
 // The decisions about nodes: their address ranges, their health, their taints, and the pods that a taint evicts.
 import type { Taint } from '../../../api/core/node/types.ts';
 import { shortTaint } from '../../../api/core/node/taint-text.ts';
-import { defineDecision } from '../../../base/sim/decision.ts';
+import { decisionType, defineDecision } from '../../../base/sim/decision.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
-import { decisionType } from '../../client/pass-decisions.ts';
 
 export const podRangeReleased = decisionType<string>('node-range.release', 'unchanged', (node) => ({
   saw: `node ${node} is gone`,

@@ -1,9 +1,9 @@
 // The decisions of the controller that binds PersistentVolumeClaims to PersistentVolumes.
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { storageClassOf } from '../../../api/storage/storage-class-name.ts';
-import { defineDecision, type Words } from '../../../base/sim/decision.ts';
+import { decisionType, defineDecision, type Words } from '../../../base/sim/decision.ts';
 import { listed } from '../../../base/text/phrases.ts';
-import { decisionType, type NamedObject } from '../../client/pass-decisions.ts';
+import type { NamedObject } from '../../client/pass-decisions.ts';
 
 interface Wish {
   readonly claim: string;

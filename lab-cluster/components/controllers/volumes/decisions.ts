@@ -1,7 +1,7 @@
 // The decisions that attach, protect and expand volumes.
-import { defineDecision } from '../../../base/sim/decision.ts';
+import { decisionType, defineDecision } from '../../../base/sim/decision.ts';
 import { listed } from '../../../base/text/phrases.ts';
-import { decisionType, type NamedObject } from '../../client/pass-decisions.ts';
+import type { NamedObject } from '../../client/pass-decisions.ts';
 
 export const volumeUnchecked = decisionType('volume.unchecked', 'waits', () => ({ decided: 'check its finalizer and its claim' }))();
 

@@ -1,3 +1,4 @@
+// Tests that flows name what decided a pod's start, restart and end.
 import { CLIENT, DATABASE, pod, testActions } from '../../../../testing/fixtures/flow-actions.ts';
 import { apply, workload } from '../../../../testing/fixtures/flow-scenarios.ts';
 

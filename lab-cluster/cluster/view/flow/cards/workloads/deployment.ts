@@ -109,7 +109,7 @@ function scaling(pass: DeploymentPass, act: ActOf<'scale'>): Deed {
     cells: [
       countCell('Wanted', facts.wanted, 'pod'),
       isAlone ? cell('ReplicaSet', code(nameOf(set.name))) : haveCell(facts),
-      cell('So it sets', say`${age}replicas: ${from} → ${strong(String(to))}`),
+      cell('So it sets', say`${age}replicas: ${from} \u2192 ${strong(String(to))}`),
     ],
     labels: [`scale ReplicaSet to ${to}`, 'scale'],
     pace: isRolling ? paceOf(facts) : undefined,

@@ -32,7 +32,7 @@ function scaling({ span, facts, writes }: AutoscalerPass, to: number): Deed {
     writes: writes.filter(({ object }) => object !== span.object),
     did: `scaled ${name} from ${current} to ${to}${isBound && because ? ` (${limit.rule})` : ''}`,
     because: because ?? (limit && limitText(limit)),
-    cells: [...cells, cell('So it sets', say`replicas: ${current} → ${strong(String(to))}`)],
+    cells: [...cells, cell('So it sets', say`replicas: ${current} \u2192 ${strong(String(to))}`)],
     note:
       finding.type !== 'measured'
         ? 'The autoscaler overrides a size outside its bounds.'
