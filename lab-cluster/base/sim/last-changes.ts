@@ -18,13 +18,15 @@ type Changed =
   | 'changed name'
   /** The UID of a pod whose programs have read a changed file, or got an answer that they lacked before. */
   | 'new input'
+  /** The UID of a pod whose programs have read a refreshed file. Instead of a span, it has the revision of the file's source. */
+  | 'read revision'
   /** The UID of a pod whose latest write to a file came from a user's command. */
   | 'written file'
   /** A container in which a user's command sent a signal. */
   | 'sent signal'
-  /** The address of a pod that gets many connections. */
+  /** The address of a pod that gets many connections, or in which a user's command is busy. */
   | 'begun load'
-  /** The span that started a container. */
+  /** The span that started a container, or a user's command. */
   | 'stopped program';
 
 type Key = string | SpanId;

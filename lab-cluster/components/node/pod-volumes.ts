@@ -184,6 +184,11 @@ export class FilledVolume implements PodVolume {
     return this.#payload.get(path);
   }
 
+  pathsChangedBy(payload: Payload): readonly Bytes[] {
+    const paths = new Set([...this.#payload.keys(), ...payload.keys()]);
+    return [...paths].filter((path) => !isSameFile(this.#payload.get(path), payload.get(path)));
+  }
+
   holds(payload: Payload): boolean {
     return hasSameFiles(this.#payload, payload);
   }
@@ -210,11 +215,12 @@ export class FilledVolume implements PodVolume {
 }
 
 function hasSameFiles(one: Payload, other: Payload): boolean {
-  for (const [path, file] of one) {
-    const next = other.get(path);
-    if (next !== file && (next?.content !== file.content || next.mode !== file.mode)) return false;
-  }
+  for (const [path, file] of one) if (!isSameFile(file, other.get(path))) return false;
   return one.size === other.size;
+}
+
+function isSameFile(one: PayloadFile | undefined, other: PayloadFile | undefined): boolean {
+  return one === other || (one?.content === other?.content && one?.mode === other?.mode);
 }
 
 const SET_GROUP = 0o2000;

@@ -28,6 +28,7 @@ export interface ProcessHost extends FileHost {
   nextPid(): number | undefined;
   add(process: RunningProcess): void;
   ended(process: RunningProcess): void;
+  onBusy?(process: RunningProcess, us: number): void;
   remove(process: RunningProcess): void;
   memoryChanged(): void;
 }
@@ -112,6 +113,8 @@ export class RunningProcess implements Process, ShownProcess {
   #isAdopted = false;
   readonly #isDetached: boolean;
   readonly isOfSession: boolean;
+  /** The first process of its session, even if that has ended. */
+  readonly session: RunningProcess | undefined;
   /** Number of children that it waits for. */
   #waits = 0;
   #isWaiting = false;
@@ -131,6 +134,7 @@ export class RunningProcess implements Process, ShownProcess {
     this.#host = host;
     this.#isDetached = start.isDetached === true;
     this.isOfSession = start.parent === undefined ? start.isOfSession === true : start.parent.isOfSession;
+    this.session = this.isOfSession ? (start.parent?.session ?? this) : undefined;
     this.#owedUs = start.isThread ? THREAD_US : host.cpu.startUs();
     this.pid = start.pid;
     this.parent = start.parent;
@@ -437,6 +441,7 @@ export class RunningProcess implements Process, ShownProcess {
     this.#owedUs = 0;
     yield (resume) => {
       this.#isWaiting = false;
+      this.#host.onBusy?.(this, stepsUs + computedUs);
       this.#timer = this.#host.cpu.use(stepsUs + computedUs, stepsUs, () => resume(undefined));
     };
     this.#timer = undefined;

@@ -48,7 +48,9 @@ export function endpointChanges(tree: SpanTree, span: SpanRow): ReadonlyMap<Endp
   const [before, after] = [byPod('before'), byPod('after')];
   for (const [uid, endpoint] of new Map([...before, ...after])) {
     const change = changeOf(tree, span, before.get(uid), after.get(uid));
-    if (change) changes.set(change, [...(changes.get(change) ?? []), endpoint.targetRef?.name ?? '']);
+    if (change === undefined) continue;
+    if (!changes.has(change)) changes.set(change, []);
+    changes.get(change)?.push(endpoint.targetRef?.name ?? '');
   }
   if (changes.size > 0 || versions.length === 0) return changes;
   const ports = (side: 'before' | 'after'): string =>

@@ -9,6 +9,7 @@ import { podStop } from './cards/pod-stop.ts';
 import { proxyRules } from './cards/proxy-rules.ts';
 import { cards } from './cards/registry.ts';
 import { firstShownUs } from './caveats.ts';
+import { equalActs } from './equal-acts.ts';
 import { repetition } from './repetition.ts';
 import { isWork, type SpanTree } from './span-tree.ts';
 import { distinct, kindOf, titleOfAll } from './wording.ts';
@@ -27,7 +28,7 @@ interface Found {
 
 interface Group {
   readonly card: Pick<Card, 'role' | 'describe'>;
-  readonly acts: [Act, ...Act[]];
+  acts: [Act, ...Act[]];
   readonly parent: Group | undefined;
   orderUs: number;
 }
@@ -43,7 +44,14 @@ export function foldSteps(tree: SpanTree, told: ReadonlySet<SpanId>, room: numbe
 /** What the action's own pods do to others, such as their load, is a second story. It follows the first, and does not fold with it. */
 export function foldActs(tree: SpanTree, told: ReadonlySet<SpanId>): readonly Pick<Group, 'card' | 'acts'>[] {
   const all = withoutSystem(findActs(tree, told), tree);
-  return [false, true].flatMap((isSequel) => ordered(grouped(all.filter(({ act }) => tree.sequel.has(act.span.id) === isSequel))));
+  return [false, true].flatMap((isSequel) =>
+    ordered(
+      grouped(
+        all.filter(({ act }) => tree.sequel.has(act.span.id) === isSequel),
+        tree,
+      ),
+    ),
+  );
 }
 
 export function stepOf(tree: SpanTree, card: Pick<Card, 'describe'>, acts: Acts): StepDraft {
@@ -105,7 +113,7 @@ function withoutSystem(all: readonly Found[], { spans }: SpanTree): readonly Fou
   return all.filter(({ act: { span }, card }) => span.kind === 'request' || card.role === 'failure' || !isSystem(span.object));
 }
 
-function grouped(all: readonly Found[]): readonly Group[] {
+function grouped(all: readonly Found[], tree: SpanTree): readonly Group[] {
   const groups = new Map<string, Group>();
   const groupOf = new Map<Found | undefined, Group>();
   const keyOf = ({ card, act }: Found): string => `${cards.indexOf(card)} ${act.topic}`;
@@ -124,7 +132,15 @@ function grouped(all: readonly Found[]): readonly Group[] {
     groups.set(key, group);
     groupOf.set(found, group);
   }
-  return [...groups.values()];
+  return [...groups.values()].flatMap((group) => divided(group, tree));
+}
+
+/** A follower shows only its last state, and a repetition only counts. The first part stays the parent of later steps. */
+function divided(group: Group, tree: SpanTree): readonly Group[] {
+  if (group.card === repetition || group.card.role === 'follower') return [group];
+  const [first = group.acts, ...others] = equalActs(tree, group.card, group.acts);
+  group.acts = first;
+  return [group, ...others.map((acts) => ({ ...group, acts }))];
 }
 
 /** Two different orders of an owner, such as a scaling and a rollout, have separate results. Their sum never happened at once. */

@@ -24,6 +24,9 @@ export interface ProbeHooks {
 }
 
 interface ProbeState {
+  /** The revision of the last refreshed file that the pod has read, and of the one that came with the present result. */
+  revision?: number | undefined;
+  changedAt?: number | undefined;
   readonly kind: ProbeKind;
   readonly probe: Probe;
   /** Startup and readiness probes begin without a verdict, liveness probes with success. */
@@ -178,7 +181,10 @@ export class ContainerProbes {
     state.equalResults = state.lastResult === success ? state.equalResults + 1 : 1;
     const input = lastChange(this.#sim, 'new input', this.#container.podUid);
     if (state.lastResult === !success) state.changedBy = input === state.input ? undefined : input;
+    const revision = lastChange(this.#sim, 'read revision', this.#container.podUid);
+    if (state.lastResult === !success) state.changedAt = revision === state.revision ? undefined : revision;
     state.input = input;
+    state.revision = revision;
     state.lastResult = success;
     if (!success) this.#hooks.failed(kind, output, ctx);
     if (isWarning === true) this.#hooks.warned(kind, output, ctx);
@@ -195,6 +201,7 @@ export class ContainerProbes {
       hasPassed: success,
       hadPassed: state.hadPassed,
       threshold: needed,
+      revision: state.changedAt,
       output: success ? '' : output.slice(0, MAX_OUTPUT_LENGTH),
       ageUs: record.lastUs - this.#container.startedAtUs,
     };

@@ -20,6 +20,8 @@ export interface PodSummary {
 
 /** A probe has reached a threshold. */
 export interface ProbeVerdict {
+  /** Of the ConfigMap or Secret whose refreshed file the pod read when the result changed. */
+  readonly revision: number | undefined;
   readonly name: string;
   readonly probe: ProbeKind;
   readonly spec: Probe;

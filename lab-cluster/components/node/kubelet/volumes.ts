@@ -13,6 +13,7 @@ import type { Client } from '../../client/client.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
+import { recordFileChange } from '../file-changes.ts';
 import { type MountRecord, recordInPod, type SourceRead } from '../pod-records.ts';
 import { EmptyDir, FilledVolume, hostFiles, podVolumes } from '../pod-volumes.ts';
 import { preparePath } from './host-path.ts';
@@ -122,7 +123,11 @@ function* mountVolume(
   const token = (source: TokenSource): ReturnType<typeof requestToken> => requestToken(ctx, client, pod, source);
   const payload = yield* volumePayload(ctx, { readers, pod, maxAgeUs, keptFiles, found, token }, volume);
   if (typeof payload === 'string') return payload;
-  if (payload && keptFiles?.holds(payload) === false) recordMount(ctx, sim, pod, volume, { result: 'updated', sources: found.reads });
+  if (payload && keptFiles?.holds(payload) === false) {
+    recordMount(ctx, sim, pod, volume, { result: 'updated', sources: found.reads });
+    const change = { atUs: sim.clock.nowUs, revision: Math.max(0, ...found.reads.map(({ revision }) => revision)) };
+    for (const path of keptFiles.pathsChangedBy(payload)) recordFileChange(sim, { owner: keptFiles, path: `/${path}` }, change);
+  }
   if (payload === undefined) {
     if (known === undefined) volumes.set(key, emptyDir(volume, pod));
   } else if (known instanceof FilledVolume) known.fill(payload);

@@ -5,7 +5,7 @@ import { containerTable } from './container-table.ts';
 import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { invariant } from '../../../base/sim/invariant.ts';
 import { slot } from '../../../base/sim/machine.ts';
-import type { Context, Micros, Sim, SpanId, Task } from '../../../base/sim/sim.ts';
+import type { Context, Micros, Sim, Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Confinement } from '../../../unix/files/confinement.ts';
@@ -25,6 +25,7 @@ import type { PidNamespace } from '../../../unix/system/pid-namespace.ts';
 import type { RunningProcess } from '../../../unix/system/running-process.ts';
 import type { CommandHost } from '../commands/command.ts';
 import { nodeCommands } from '../commands/node-commands.ts';
+import { type FileChange, hasFileChanges, lastFileChange, placeInVolume, recordFileChange } from '../file-changes.ts';
 import type { ContainerLog } from './container-log.ts';
 import {
   CLIENT_PROGRAM,
@@ -104,7 +105,8 @@ function allPrograms(): ReadonlyMap<Bytes, Program> {
 
 /** `MaxContainerTerminationMessageLength` of the kubelet. */
 const MAX_MESSAGE_BYTES = 4096;
-const MAX_EDITS = 1000;
+/** A user's command that has used this much CPU time is a load. */
+const LOAD_US = 1_000_000;
 
 export class ContainerUnix extends ContainerSystem {
   readonly options: ContainerUnixOptions;
@@ -118,8 +120,9 @@ export class ContainerUnix extends ContainerSystem {
   readonly #user: Credentials;
   /** The requests of users whose commands run here, by their first process. */
   readonly #clients = new WeakMap<RunningProcess, Context>();
-  /** The paths that users' commands have changed, until a program of the container looks at them. */
-  #edits: Map<Bytes, SpanId> | undefined;
+  /** A change is news only at the first look of the container's programs. */
+  #seen: WeakSet<FileChange> | undefined;
+  #busyUs: WeakMap<Context, number> | undefined;
   #isOutOfMemory = false;
   /** Computed when a process first looks. */
   #isolation: ContainerIsolation | undefined;
@@ -209,19 +212,29 @@ export class ContainerUnix extends ContainerSystem {
     return process && this.#clients.get(process);
   }
 
-  onAccess(path: Bytes, access: 'look' | 'change'): void {
-    if ((access === 'look' && !this.#edits?.size) || this.current === undefined || path.startsWith('/dev/')) return;
-    const { client } = this;
+  onAccess(given: Bytes, access: 'look' | 'change'): void {
+    const { sim, client, options } = this;
+    const matters = client === undefined ? hasFileChanges(sim) : access === 'change';
+    if (!matters || this.current === undefined || given.startsWith('/dev/')) return;
+    const [{ podUid }, path] = [options.sandbox.config, cleanPath(given)];
+    const place = placeInVolume(sim, podUid, options.config.mounts, path) ?? { owner: this, path };
     if (access === 'change') {
-      if (client ?? this.#edits) recordChange(this.sim, 'written file', this.options.sandbox.config.podUid, client?.span);
-      if (client === undefined) this.#edits?.delete(cleanPath(path));
-      else if ((this.#edits ??= new Map()).size < MAX_EDITS) this.#edits.set(cleanPath(path), client.span);
-    } else if (client === undefined) {
-      for (let part = cleanPath(path); part !== ''; part = part.slice(0, Math.max(0, part.lastIndexOf('/')))) {
-        const edit = this.#edits?.get(part);
-        if (this.#edits?.delete(part)) recordChange(this.sim, 'new input', this.options.sandbox.config.podUid, edit);
-      }
+      recordChange(sim, 'written file', podUid, client?.span);
+      return recordFileChange(sim, place, client && { atUs: sim.clock.nowUs, span: client.span });
     }
+    const change = lastFileChange(sim, place);
+    if (change === undefined || change.atUs < this.openedAtUs || this.#seen?.has(change)) return;
+    (this.#seen ??= new WeakSet()).add(change);
+    if ('span' in change) recordChange(sim, 'new input', podUid, change.span);
+    else recordChange(sim, 'read revision', podUid, change.revision);
+  }
+
+  onBusy({ session }: RunningProcess, us: number): void {
+    const client = session && this.#clients.get(session);
+    if (client === undefined) return;
+    const usedUs = us + (this.#busyUs?.get(client) ?? 0);
+    (this.#busyUs ??= new WeakMap()).set(client, usedUs);
+    if (usedUs >= LOAD_US) recordChange(this.sim, 'begun load', this.options.sandbox.ip, client.span);
   }
 
   override kill(...order: Parameters<ContainerSystem['kill']>): ReturnType<ContainerSystem['kill']> {
@@ -229,6 +242,9 @@ export class ContainerUnix extends ContainerSystem {
     // Process 1 ignores SIGKILL from inside, and SIGHUP only makes a server read its configuration.
     const mayEnd = pid === 1 && signal !== 'KILL' && signal !== 'HUP';
     if (mayEnd) recordChange(this.sim, 'sent signal', this.options.id, this.client?.span);
+    const session = this.pids.get(pid)?.session;
+    const [victim, sender] = [session && this.#clients.get(session), this.client];
+    if (victim && sender && victim !== sender) recordChange(this.sim, 'stopped program', victim.span, sender.span);
     return super.kill(...order);
   }
 

@@ -12,7 +12,49 @@ const SCALED = `${apply(workload('Deployment', 'php', 'image: registry.k8s.io/hp
 kubectl expose deploy php --port=80; kubectl autoscale deploy php --max=3 --cpu-percent=50; sleep 40\n`;
 const LOAD = "kubectl run load --image=busybox -- sh -c 'while sleep 0.2; do wget -q -O- http://php; done'";
 
+const MOUNT = 'volumeMounts: [{name: data, mountPath: /data}]';
+const CONFIGURED = `kubectl create configmap flags --from-literal=open=yes --from-literal=colour=red
+${apply(
+  pod(
+    'app',
+    `image: busybox, command: [sleep, "900"], ${MOUNT}, readinessProbe: {exec: {command: [sh, -c, "grep yes /data/open && test ! -e /tmp/off"]}}`,
+    'volumes: [{name: data, configMap: {name: flags}}]',
+  ),
+)}`;
+const BURN = "kubectl exec deploy/php -- sh -c 'yes > /dev/null 2>&1 &'";
+
 testActions({
+  'a refreshed file makes a probe fail': {
+    setup: CONFIGURED,
+    action: `kubectl patch configmap flags -p '{"data":{"open":"no"}}'`,
+    seconds: 130,
+    says: [/The file changed after.*\n.*readiness probe/],
+  },
+  'a refreshed file that no program reads explains no probe': {
+    setup: `${CONFIGURED}sleep 10; kubectl exec app -- sh -c '(sleep 100; touch /tmp/off) > /dev/null 2>&1 &'`,
+    action: `kubectl patch configmap flags -p '{"data":{"colour":"blue"}}'`,
+    seconds: 150,
+    says: ['The file changed after'],
+    lacks: ['reported container'],
+  },
+  'a file in a shared volume makes another container ready': {
+    setup: apply(
+      pod(
+        'app',
+        'image: nginx, volumeMounts: [{name: data, mountPath: /usr/share/nginx/html}], readinessProbe: {httpGet: {path: /ok, port: 80}}',
+        `initContainers: [{name: side, restartPolicy: Always, image: busybox, command: [sleep, "900"], ${MOUNT}}], volumes: [{name: data, emptyDir: {}}]`,
+      ),
+    ),
+    action: 'kubectl exec app -c side -- touch /data/ok',
+    says: ['reported container main as ready'],
+  },
+  'a busy command makes the autoscaler add pods': { setup: SCALED, action: BURN, seconds: 50, says: [/autoscaler scaled php from 1/] },
+  'the end of a busy command makes the autoscaler remove pods': {
+    setup: `${SCALED}${BURN}; sleep 30`,
+    action: "kubectl exec deploy/php -- sh -c 'kill $(pidof yes)'",
+    seconds: 380,
+    says: [/autoscaler scaled php from 3/],
+  },
   'a new Service ends the wait of an init container': {
     setup: waitsFor('nslookup db.default.svc.cluster.local'),
     action: 'kubectl create service clusterip db --tcp=80',
@@ -35,7 +77,7 @@ testActions({
     setup: SCALED,
     action: LOAD,
     seconds: 70,
-    says: [/autoscaler.*php/i, 'ReplicaSet controller created'],
+    says: [/start pod load.*autoscaler scaled php.*ReplicaSet controller created.*scheduler chose.*start pod php/s],
   },
   'the end of the load makes the autoscaler remove pods': {
     setup: `${SCALED}${LOAD}; sleep 40`,

@@ -9,7 +9,7 @@ import type { Why } from '../../why/why.ts';
 import type { StepDraft } from '../card.ts';
 import type { FlowSource } from '../flow-source.ts';
 import type { SpanTree } from '../span-tree.ts';
-import { brief, cell, say, shortNames, strong, titleOf } from '../wording.ts';
+import { cell, say, shortNames, strong, titleOf } from '../wording.ts';
 import { isWorkload } from './subjects.ts';
 import { type Ending, goneSentence } from './plain-ending.ts';
 
@@ -68,17 +68,14 @@ export function sentenceOn(source: FlowSource, { object, why }: Judged): Phrase 
 }
 
 function reasonCells({ symptom, cause }: NonNullable<Why['short']>, isStuck: boolean): readonly EvidenceCell[] {
-  return [
-    cell('Reason', brief(symptom, cause ? 110 : 160), isStuck ? 'failed' : undefined),
-    ...(cause ? [cell('Cause', brief(cause, 110))] : []),
-  ];
+  return [cell('Reason', shortNames(symptom), isStuck ? 'failed' : undefined), ...(cause ? [cell('Cause', shortNames(cause))] : [])];
 }
 
 export function stateCell({ catalog }: FlowSource, { object, stored, why }: Judged): EvidenceCell {
   const mark = why?.verdict === 'broken' ? 'failed' : why?.verdict === 'works' && !why.short && !why.hasRisk ? 'passed' : undefined;
   return cell(
     upperFirst(titleOf(object, catalog)),
-    brief(why === undefined ? objectTexts(stored).state : (why.short?.ownState ?? plainState(why)), 80),
+    shortNames(why === undefined ? objectTexts(stored).state : (why.short?.ownState ?? plainState(why))),
     mark,
   );
 }
@@ -99,7 +96,7 @@ function caveatOn(why: Why | undefined, steps: readonly StepDraft[]): string | u
   if (why?.isProblem) return undefined;
   if (steps.some(({ isAssumed }) => isAssumed)) return 'The simulation only assumes that the app works.';
   const assumed = why?.assumptions?.find(({ isStated }) => !isStated || !(why.short ?? why.hasRisk));
-  return assumed && brief(assumed.text, 160);
+  return assumed && shortNames(assumed.text);
 }
 
 /** The replay does not jump ahead for a result that has not changed since the last step. */
