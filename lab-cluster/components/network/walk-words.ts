@@ -171,7 +171,7 @@ export function lossReason(end: WalkEnd): string | undefined {
   if (end.type !== 'rule' || end.purpose === undefined) return undefined;
   const { type, name } = end.purpose;
   if (type === 'no local endpoints') return `Service ${name.service} has the traffic policy Local, and no ready pod on this node`;
-  return type === 'no endpoints' ? `Service ${name.service} has no endpoints: it selects no ready pod` : undefined;
+  return type === 'no endpoints' ? `Service ${name.service} has no endpoints: no ready pod serves this port` : undefined;
 }
 
 export function lacksEndpoints(end: WalkEnd): boolean {

@@ -6,6 +6,7 @@ import { podSynced } from '../../../components/node/kubelet/decisions.ts';
 import type { StartFailure } from '../../../components/node/kubelet/pass-facts.ts';
 import type { SourceRead, StartRecord } from '../../../components/node/pod-records.ts';
 import type { SpanRow } from '../picture-types.ts';
+import { withoutValuesOf } from '../why/hidden-secrets.ts';
 import { subjectOf } from './actors.ts';
 import type { Act, Acts, Card } from './card.ts';
 import { endOf, type SpanTree } from './span-tree.ts';
@@ -102,6 +103,12 @@ export function kubeletAndRuntime({ host }: SpanRow): readonly [Actor, Actor] {
 /** `The kubelet on node-1 …, because ….` */
 export function kubeletSentence({ host }: Pick<SpanRow, 'host'>, did: string | Phrase, because?: string | false): Phrase {
   return say`${subjectOf({ part: 'kubelet', machine: host })} ${did}${because ? `, because ${because}` : ''}.`;
+}
+
+/** What a probe or a hook has printed can hold the value of a Secret. */
+export function shownOutput({ source }: SpanTree, { object, startUs }: SpanRow, output: string): string {
+  const secrets = source.listAt('secrets', startUs).filter(({ metadata }) => metadata.namespace === object.split('/')[1]);
+  return withoutValuesOf(secrets, output);
 }
 
 export function hadRuntime(deed: string): Phrase {

@@ -14,6 +14,7 @@ import {
   kubeletSentence,
   passesOver,
   type PodAct,
+  shownOutput,
 } from './pod-work.ts';
 import type { SpanTree } from './span-tree.ts';
 import { brief, cell, code, durationText, nameOf, say } from './wording.ts';
@@ -47,7 +48,7 @@ function describeKill(tree: SpanTree, span: SpanRow, stop: SpanRow, verdict: Pro
   return {
     actors: kubeletAndRuntime(span),
     sentence: kubeletSentence(span, hadRuntime(`stop container ${name}`), probeReason(verdict)),
-    evidence: { cells: [...probeCells(verdict), ...hooks.map(hookCell), signalCell(tree, stop)] },
+    evidence: { cells: [...probeCells(tree, span, verdict), ...hooks.map(hookCell), signalCell(tree, stop)] },
     note:
       probe === 'startup'
         ? 'A container has failureThreshold × periodSeconds to start.'
@@ -70,7 +71,7 @@ function describeReport(tree: SpanTree, span: SpanRow, verdict: ProbeVerdict): D
   const did = `${hasPassed || hadPassed ? 'reported' : 'still reports'} container ${name} as ${state}`;
   return {
     sentence: kubeletSentence(span, did, probeReason(verdict)),
-    evidence: { cells: [cell('Pod', nameOf(span.object)), ...probeCells(verdict, isAssumed)] },
+    evidence: { cells: [cell('Pod', nameOf(span.object)), ...probeCells(tree, span, verdict, isAssumed)] },
     note: notes[state],
     ...(isAssumed && { caveat: 'The simulation only assumes that this probe passes.' }),
     messages: [messageOf(tree, tree.writes(span)[0]?.request ?? span, `container is ${state}`, state)],
@@ -78,13 +79,18 @@ function describeReport(tree: SpanTree, span: SpanRow, verdict: ProbeVerdict): D
   };
 }
 
-function probeCells({ spec, hasPassed, hadPassed, output, ageUs }: ProbeVerdict, isAssumed = false): readonly ReturnType<typeof cell>[] {
+function probeCells(
+  tree: SpanTree,
+  span: SpanRow,
+  { spec, hasPassed, hadPassed, output, ageUs }: ProbeVerdict,
+  isAssumed = false,
+): readonly ReturnType<typeof cell>[] {
   const passed = hadPassed ? 'passed' : `passed ${durationText(ageUs)} after the start`;
   return [
     cell('Probe', say`${code(brief(checkText(spec), 40))} every ${spec.periodSeconds ?? 10} s`),
     hasPassed
       ? cell('Result', passed, isAssumed ? undefined : 'passed')
-      : cell('Result', brief(output.replace(/\s+/g, ' ').trim(), 110) || 'failed', 'failed'),
+      : cell('Result', brief(shownOutput(tree, span, output).replace(/\s+/g, ' ').trim(), 110) || 'failed', 'failed'),
   ];
 }
 

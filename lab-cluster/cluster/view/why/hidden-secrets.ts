@@ -11,8 +11,11 @@ const knownValues = new WeakMap<KubeObject, readonly string[]>();
 
 /** Only for showing a line: the rules read the original. */
 export function withoutSecretValues(line: string, { metadata }: KubeObject, source: WhySource): string {
-  return source
-    .list('secrets', metadata.namespace)
+  return withoutValuesOf(source.list('secrets', metadata.namespace), line);
+}
+
+export function withoutValuesOf(secrets: readonly KubeObject[], line: string): string {
+  return secrets
     .flatMap(valuesOf)
     .filter((value) => line.includes(value))
     .sort((left, right) => right.length - left.length)

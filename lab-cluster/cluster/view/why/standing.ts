@@ -5,6 +5,7 @@ import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
+import { workloadCounts } from '../workload-counts.ts';
 import type { ObservedName } from './cause-names.ts';
 import { podsBehind } from './owned-pods.ts';
 import type { Facts, Finding, WhySource } from './question.ts';
@@ -37,7 +38,7 @@ export function standingOf(finding: Finding, asked: KubeObject, source: WhySourc
   if (mistake !== undefined) return 'lasting';
   if (isTransient(finding, subject, source)) return 'transient';
   if (!hasFault && isPastLoss(finding, source)) return 'past';
-  const isSuspended = cause === 'paused' && subject.kind !== 'Deployment';
+  const isSuspended = cause === 'paused' && (subject.kind !== 'Deployment' || hasAllPods(subject));
   // A pod that needs the claim has a problem of its own.
   const onlyWaits = cause === 'autoscaler-idle' || (isPendingClaim(asked) && cause !== 'terminating');
   return isSuspended || onlyWaits || cause === 'scaled-to-zero' || finding.isHarmless === true ? 'idle' : 'lasting';
@@ -47,6 +48,11 @@ export function standingOf(finding: Finding, asked: KubeObject, source: WhySourc
 export function isWaiting(standing: Standing, { kind }: KubeObject, { subject }: Facts): boolean {
   if (standing !== 'idle') return standing === 'transient';
   return kind !== 'Node' && kind !== 'CronJob' && (subject?.kind !== 'HorizontalPodAutoscaler' || kind === subject.kind);
+}
+
+function hasAllPods(deployment: KubeObject): boolean {
+  const { ready, wanted } = workloadCounts(deployment);
+  return ready >= wanted;
 }
 
 function isPendingClaim(object: KubeObject): boolean {

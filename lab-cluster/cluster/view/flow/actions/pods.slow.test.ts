@@ -10,8 +10,20 @@ const VOLUME = 'volumes: [{name: c, configMap: {name: conf}}]';
 const MOUNT = 'volumeMounts: [{name: c, mountPath: /conf}]';
 const ENV = 'envFrom: [{configMapRef: {name: conf}}]';
 const SECRET = app('envFrom: [{secretRef: {name: creds}}]');
+const LEAK = '{exec: {command: [sh, -c, "echo wrong $WORD; exit 1"]}}';
 
 testActions({
+  'the output of a probe or a hook hides the value of a Secret': {
+    setup: 'kubectl create secret generic login --from-literal=WORD=open-sesame',
+    action: apply(
+      ...[`readinessProbe: ${LEAK}`, `lifecycle: {postStart: ${LEAK}}`].map((check, index) =>
+        pod(`app${index}`, `image: nginx, envFrom: [{secretRef: {name: login}}], ${check}`),
+      ),
+    ),
+    seconds: 45,
+    has: ['Result: wrong ***', 'postStart hook failed'],
+    lacks: ['open-sesame'],
+  },
   'an init container that waits for a Service holds up the main container': {
     action: app('', `initContainers: [{name: wait, ${shell('until nslookup db.default.svc.cluster.local; do sleep 2; done')}}]`),
     says: ['start init container wait in pod app'],

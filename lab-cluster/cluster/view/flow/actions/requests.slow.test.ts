@@ -11,6 +11,11 @@ const DEFAULTS = 'LimitRange small added requests cpu=100m and limits cpu=200m';
 const RUN = 'kubectl run app --image=nginx';
 
 testActions({
+  'a deletion that is partly refused ends with both results': {
+    setup: 'kubectl create configmap old',
+    action: 'kubectl delete configmap/old namespace/default',
+    has: ['✗ A part of your action was refused. ConfigMap old is gone.'],
+  },
   'names the LimitRange, the default priority and the quota of a pod': {
     setup: `${LIMITS}kubectl create priorityclass usual --value=10 --global-default; kubectl create quota few --hard=pods=2`,
     action: RUN,

@@ -103,6 +103,8 @@ testActions({
     setup: `${WEB}sleep 5; kubectl rollout pause deploy/web`,
     action: NEW_IMAGE,
     says: ['rolled nothing out, because the Deployment is paused'],
+    has: ['[Waiting'],
+    lacks: ['✗'],
   },
   'a resumed Deployment rolls out all changes together': {
     setup: `${web('revisionHistoryLimit: 0')}sleep 5; kubectl rollout pause deploy/web; ${NEW_IMAGE}; kubectl set env deploy/web MODE=fast`,

@@ -18,6 +18,7 @@ import {
   type PodAct,
   podAt,
   reportedUs,
+  shownOutput,
   sourceTitle,
 } from '../pod-work.ts';
 import type { SpanTree } from '../span-tree.ts';
@@ -115,7 +116,17 @@ function containerActs(tree: SpanTree, span: SpanRow, failure: StartFailure): re
       : {
           ...failedCall(tree, span, 'cannot start the pod'),
           sentence: kubeletSentence(span, `could not start ${container}`, because),
-          evidence: { cells: refusedUser ? cells : [...cells, cell('Message', messageText(failure.message))] },
+          evidence: {
+            cells: refusedUser
+              ? cells
+              : [
+                  ...cells,
+                  cell(
+                    'Message',
+                    messageText(reason === 'PostStartHookError' ? shownOutput(tree, span, failure.message) : failure.message),
+                  ),
+                ],
+          },
           note: reason === 'CreateContainerConfigError' ? RETRIES : undefined,
         };
   const variant = because ?? failure.message;

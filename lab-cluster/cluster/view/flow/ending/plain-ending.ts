@@ -12,7 +12,11 @@ export function plainEnding(tree: SpanTree, steps: readonly StepDraft[], isAnswe
   const isFailed = steps.at(-1)?.isFailed;
   const removed = removedObjects(tree);
   const gone = goneSentence(tree);
-  if (gone.length > 0) return { sentence: gone, evidence: { cells: [countCell('Removed', removed.size, 'object')] } };
+  const refusal = refusalSentence(tree, steps);
+  if (gone.length > 0) {
+    const evidence = { cells: [countCell('Removed', removed.size, 'object')] };
+    return refusal.length > 0 ? { sentence: say`${refusal} ${gone}`, evidence, isFailed: true } : { sentence: gone, evidence };
+  }
   if (!isAnswered) {
     const sentence =
       removed.size > 0 ? isGone(tree, [...removed]) : say`${isFailed ? 'The action failed, and no' : 'No'} workload has changed.`;
@@ -32,6 +36,14 @@ export function plainEnding(tree: SpanTree, steps: readonly StepDraft[], isAnswe
     evidence: { cells: [cell('Stored', isOpen ? 'not confirmed' : 'nothing')] },
     ...(isFailed && { isFailed }),
   };
+}
+
+/** Empty unless the flow ends with a failure, and one of the user's writes was refused. */
+export function refusalSentence(tree: SpanTree, steps: readonly StepDraft[]): Phrase {
+  const isRefused = tree.spans.some(
+    ({ kind, verb, code, cause }) => kind === 'request' && verb !== 'get' && code >= 400 && tree.get(cause)?.kind === 'input',
+  );
+  return isRefused && steps.at(-1)?.isFailed ? say`A part of your action was refused.` : [];
 }
 
 /** Names what the user deleted, or else the lost pods that no controller replaces. Empty without any. */

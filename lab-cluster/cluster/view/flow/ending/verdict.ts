@@ -11,7 +11,7 @@ import type { FlowSource } from '../flow-source.ts';
 import type { SpanTree } from '../span-tree.ts';
 import { cell, say, shortNames, strong, titleOf } from '../wording.ts';
 import { isWorkload } from './subjects.ts';
-import { type Ending, goneSentence } from './plain-ending.ts';
+import { type Ending, goneSentence, refusalSentence } from './plain-ending.ts';
 
 export interface Judged {
   readonly object: string;
@@ -29,16 +29,10 @@ export function verdictOn(tree: SpanTree, steps: readonly StepDraft[], worst: Ju
   const { source } = tree;
   const { object, why } = worst;
   const all = [worst, ...others];
-  const refused = tree.spans.filter(
-    ({ kind, verb, code, cause }) => kind === 'request' && verb !== 'get' && code >= 400 && tree.get(cause)?.kind === 'input',
-  );
-  const isIncomplete = refused.length > 0 && steps.at(-1)?.isFailed === true;
+  const refusal = refusalSentence(tree, steps);
+  const isIncomplete = refusal.length > 0;
   const isStuck = why?.verdict === 'broken';
-  const parts = [
-    isIncomplete ? say`A part of your action was refused.` : goneSentence(tree),
-    sentenceOn(source, worst),
-    otherWorkloads(all),
-  ];
+  const parts = [isIncomplete ? refusal : goneSentence(tree), sentenceOn(source, worst), otherWorkloads(all)];
   const reasons = why?.isProblem && why.short ? reasonCells(why.short, isStuck) : [];
   const shown = (reasons.length > 0 ? others : all).slice(0, reasons.length > 0 ? 1 : MAX_CELLS);
   const rest = others.filter((each) => !shown.includes(each));
