@@ -6,6 +6,7 @@ import { popularNameNear } from '../../../clients/application/hazards/commands/u
 import { pullCause } from '../../../clients/application/unpulled-image.ts';
 import { awaitsRestart, containerFailure } from '../pod-health.ts';
 import { containerEnd, startErrorOf } from './container-end.ts';
+import { withoutSecretValues } from './hidden-secrets.ts';
 import { nameIn, reports, runtimeCause } from './kubernetes-messages.ts';
 import { newestEvent } from './object-events.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
@@ -60,7 +61,7 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
       return envFileFinding(pod, status) ?? misconfigured(status, waiting.message ?? '');
     default:
       return {
-        ...containerCauses.startError({ name: status.name, error }),
+        ...containerCauses.startError({ name: status.name, error: withoutSecretValues(error.trim(), pod, source) }),
         cause: waiting?.reason === 'PostStartHookError' ? 'hook-fails' : runtimeCause(waiting?.message ?? ''),
         symptom: { kind: 'crash', container: status.name, lines: [error] },
       };

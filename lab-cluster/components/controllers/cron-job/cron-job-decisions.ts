@@ -1,7 +1,8 @@
 // What the CronJob controller decided in a pass.
 import { defineDecision, type Words } from '../../../base/sim/decision.ts';
 import { counted } from '../../../base/text/phrases.ts';
-import { passWords, type Ref } from '../shared/workload-decisions.ts';
+import type { NamedObject } from '../../client/pass-decisions.ts';
+import { passWords } from '../shared/workload-decisions.ts';
 
 const VERDICTS = {
   due: 'start the run that is due',
@@ -23,8 +24,8 @@ export type CronSetting =
 
 export type CronAct =
   /** `date` is in seconds since 1970. `running` counts the earlier Jobs that are still active. */
-  | { readonly type: 'create'; readonly job: Ref; readonly date: number; readonly running: number }
-  | { readonly type: 'delete'; readonly job: Ref; readonly setting: CronSetting };
+  | { readonly type: 'create'; readonly job: NamedObject; readonly date: number; readonly running: number }
+  | { readonly type: 'delete'; readonly job: NamedObject; readonly setting: CronSetting };
 
 export interface CronFacts {
   readonly key: string;

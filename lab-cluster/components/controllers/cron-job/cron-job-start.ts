@@ -15,7 +15,7 @@ import { controllerReference } from '../shared/adoption.ts';
 import { dueRun } from './cron-job-due.ts';
 import { type CronPass, deleteJob, isListed, reportCron, setCronStatus } from './cron-job-pass.ts';
 import { isNamespaceTerminating } from '../shared/pod-writes.ts';
-import { refOf } from '../shared/workload-decisions.ts';
+import { namedObject } from '../../client/pass-decisions.ts';
 import type { CronVerdict } from './cron-job-decisions.ts';
 
 const SCHEDULED_AT = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
@@ -107,7 +107,7 @@ function* createRun(pass: CronPass, date: number): Task<Started> {
   if (created.ok) {
     job = created.value;
     reportCron(pass, 'Normal', 'SuccessfulCreate', `Created job ${job.metadata.name}`);
-    pass.acts.push({ type: 'create', job: refOf(job), date, running: cronJob.status.active?.length ?? 0 });
+    pass.acts.push({ type: 'create', job: namedObject(job), date, running: cronJob.status.active?.length ?? 0 });
   } else if (created.status.reason === 'AlreadyExists') {
     // The controller was killed after it had created the Job.
     const found = yield* tools.client.get(ctx, jobs, cronJob.metadata.namespace, draft.metadata.name ?? '');

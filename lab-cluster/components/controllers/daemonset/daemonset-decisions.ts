@@ -3,6 +3,7 @@ import type { Taint } from '../../../api/core/node/types.ts';
 import { type DecisionOutcome, defineDecision, type Words } from '../../../base/sim/decision.ts';
 import { counted } from '../../../base/text/phrases.ts';
 import { listed } from '../shared/trace-texts.ts';
+import type { NamedObject } from '../../client/pass-decisions.ts';
 import {
   batchOutcome,
   batchWords,
@@ -12,7 +13,6 @@ import {
   passOutcome,
   passWords,
   type PodBatch,
-  type Ref,
   WAIT_FOR_INFORMER,
 } from '../shared/workload-decisions.ts';
 
@@ -53,7 +53,7 @@ export type DaemonAct =
       readonly obstacle: Obstacle | undefined;
     }
   | { readonly type: 'hold'; readonly unavailable: number }
-  | { readonly type: 'revision'; readonly object: Ref; readonly renumbered?: number }
+  | { readonly type: 'revision'; readonly object: NamedObject; readonly renumbered?: number }
   | { readonly type: 'status'; readonly ready: number; readonly updated: number };
 
 export interface ExcludedNode {

@@ -12,7 +12,7 @@ import { claim } from '../shared/adoption.ts';
 import { REVISION_HASH_LABEL } from './daemonset-nodes.ts';
 import { claimPods, type DaemonSetPass } from './daemonset-pass.ts';
 import { byRevision, hasPatch, revisionDraft, type TemplatePatch, templatePatch } from '../shared/template-patch.ts';
-import { refOf } from '../shared/workload-decisions.ts';
+import { namedObject } from '../../client/pass-decisions.ts';
 
 interface History {
   readonly current: ControllerRevision;
@@ -59,7 +59,7 @@ function* keepRevision(pass: DaemonSetPass, same: readonly ControllerRevision[],
   if (problem !== undefined) return { ok: false, status: problem };
   if (kept.revision >= number) return { ok: true, value: kept };
   const updated = yield* tools.client.update(ctx, controllerRevisions, { ...kept, revision: number });
-  if (updated.ok) pass.acts.push({ type: 'revision', object: refOf(kept), renumbered: number });
+  if (updated.ok) pass.acts.push({ type: 'revision', object: namedObject(kept), renumbered: number });
   return updated;
 }
 
@@ -91,7 +91,7 @@ function* createRevision(pass: DaemonSetPass, patch: TemplatePatch, revision: nu
   const hash = podTemplateHash(set.spec.template, set.status.collisionCount, releaseOf(tools.sim));
   const draft = revisionDraft(set, { patch, revision, hash, hashLabel: REVISION_HASH_LABEL });
   const created = yield* tools.client.create(ctx, controllerRevisions, draft);
-  if (created.ok) pass.acts.push({ type: 'revision', object: refOf(created.value) });
+  if (created.ok) pass.acts.push({ type: 'revision', object: namedObject(created.value) });
   if (created.ok || created.status.reason !== 'AlreadyExists') return created;
   const existing = yield* tools.client.get(ctx, controllerRevisions, namespace, `${name}-${hash}`);
   if (!existing.ok || hasPatch(existing.value, patch)) return existing;

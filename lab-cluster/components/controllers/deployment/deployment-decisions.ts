@@ -2,7 +2,8 @@
 import type { DeploymentStrategy } from '../../../api/apps/deployment/types.ts';
 import { type DecisionOutcome, defineDecision, type Words } from '../../../base/sim/decision.ts';
 import { counted } from '../../../base/text/phrases.ts';
-import { listedFirst, type OwnerChange, ownerWords, passOutcome, passWords, type Ref } from '../shared/workload-decisions.ts';
+import type { NamedObject } from '../../client/pass-decisions.ts';
+import { listedFirst, type OwnerChange, ownerWords, passOutcome, passWords } from '../shared/workload-decisions.ts';
 
 /**
  * - `replicas`, `proportion`: the Deployment was scaled, and one or several ReplicaSets have pods.
@@ -13,14 +14,14 @@ import { listedFirst, type OwnerChange, ownerWords, passOutcome, passWords, type
 export type ScaleRule = 'replicas' | 'proportion' | 'restore' | 'surge' | 'spare' | 'unhealthy' | 'replaced' | 'recreate';
 
 interface SetWrite {
-  readonly set: Ref;
+  readonly set: NamedObject;
   readonly resourceVersion: string;
 }
 
 export type StatusAct =
   | { readonly type: 'counts'; readonly pods: number; readonly updated: number; readonly available: number }
-  | { readonly type: 'found'; readonly set: Ref }
-  | { readonly type: 'announce'; readonly set: Ref; readonly revision: string }
+  | { readonly type: 'found'; readonly set: NamedObject }
+  | { readonly type: 'announce'; readonly set: NamedObject; readonly revision: string }
   | { readonly type: 'collision'; readonly name: string; readonly count: number }
   | { readonly type: 'not-created' | 'selects-all' | 'pause' | 'resume' };
 
@@ -28,10 +29,10 @@ export type DeploymentAct =
   | OwnerChange
   | StatusAct
   /** `previous` had the Deployment's revision until now. */
-  | (SetWrite & { readonly type: 'create'; readonly size: number; readonly previous: Ref | undefined; readonly isFirst: boolean })
+  | (SetWrite & { readonly type: 'create'; readonly size: number; readonly previous: NamedObject | undefined; readonly isFirst: boolean })
   | (SetWrite & { readonly type: 'annotate'; readonly revision: string; readonly was: string | undefined })
   | (SetWrite & { readonly type: 'scale'; readonly from: number; readonly to: number; readonly rule: ScaleRule })
-  | { readonly type: 'prune'; readonly set: Ref; readonly revision: string; readonly limit: number }
+  | { readonly type: 'prune'; readonly set: NamedObject; readonly revision: string; readonly limit: number }
   | { readonly type: 'hold'; readonly unavailable: number }
   | { readonly type: 'time-out'; readonly seconds: number; readonly isNew: boolean }
   | { readonly type: 'await-stop' | 'paused' | 'deleting' };
@@ -42,7 +43,7 @@ export interface DeploymentFacts {
   readonly strategy: DeploymentStrategy | undefined;
   readonly minReadySeconds: number;
   readonly setCount: number;
-  readonly firstSets: readonly (Ref & { readonly size: number; readonly available: number })[];
+  readonly firstSets: readonly (NamedObject & { readonly size: number; readonly available: number })[];
   /** The UID of the ReplicaSet with the current template. */
   readonly current: string | undefined;
   readonly oldPods: number;

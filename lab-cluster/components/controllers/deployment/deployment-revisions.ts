@@ -24,7 +24,7 @@ import {
   type Step,
 } from './deployment-pass.ts';
 import { isNamespaceTerminating } from '../shared/pod-writes.ts';
-import { refOf } from '../shared/workload-decisions.ts';
+import { namedObject } from '../../client/pass-decisions.ts';
 
 /** Finds the ReplicaSet with the current template, and updates revision numbers. Creates it if it is missing and `create` is set. */
 export function* findRollout(pass: DeploymentPass, sets: readonly ReplicaSet[], create: 'create' | 'leave'): Task<Step<Rollout>> {
@@ -64,7 +64,7 @@ function* keepCurrent(pass: DeploymentPass, set: ReplicaSet, revision: bigint): 
     if (updated.ok)
       pass.acts.push({
         type: 'annotate',
-        set: refOf(set),
+        set: namedObject(set),
         resourceVersion: updated.value.metadata.resourceVersion,
         revision: annotations?.[revisionAnnotation] ?? String(revision),
         was: set.metadata.annotations?.[revisionAnnotation],
@@ -76,7 +76,7 @@ function* keepCurrent(pass: DeploymentPass, set: ReplicaSet, revision: bigint): 
     setProgress(pass, 'FoundNewReplicaSet', `Found new replica set "${set.metadata.name}"`);
     changed = true;
   }
-  const problem = changed ? yield* writeDeploymentStatus(pass, { type: 'found', set: refOf(set) }) : undefined;
+  const problem = changed ? yield* writeDeploymentStatus(pass, { type: 'found', set: namedObject(set) }) : undefined;
   return problem === undefined ? step(set) : { ok: false, status: problem };
 }
 
@@ -94,10 +94,10 @@ function* createCurrent(pass: DeploymentPass, old: readonly ReplicaSet[], revisi
     const previous = old.find(({ metadata }) => metadata.annotations?.[revisionAnnotation] === last);
     pass.acts.push({
       type: 'create',
-      set: refOf(set),
+      set: namedObject(set),
       resourceVersion: set.metadata.resourceVersion,
       size: wanted,
-      previous: previous && refOf(previous),
+      previous: previous && namedObject(previous),
       isFirst: old.length === 0 && pass.deployment.status.observedGeneration === undefined,
     });
     if (wanted > 0)
@@ -118,7 +118,7 @@ function* createCurrent(pass: DeploymentPass, old: readonly ReplicaSet[], revisi
     changed = true;
   }
   const problem = changed
-    ? yield* writeDeploymentStatus(pass, { type: 'announce', set: refOf(set), revision: String(revision) })
+    ? yield* writeDeploymentStatus(pass, { type: 'announce', set: namedObject(set), revision: String(revision) })
     : undefined;
   return problem === undefined ? step(set) : { ok: false, status: problem };
 }

@@ -6,7 +6,7 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { desiredReplicasAnnotation, revisionOf, sizeAnnotations } from './deployment-annotations.ts';
 import { hasRevisionHistoryLimit, isRollingUpdate, maxSurge, proportionOf, replicasOf, wantedReplicas } from './deployment-math.ts';
 import { activeOf, allOf, byCreation, step, type DeploymentPass, type Rollout, type Step } from './deployment-pass.ts';
-import { refOf } from '../shared/workload-decisions.ts';
+import { namedObject } from '../../client/pass-decisions.ts';
 import type { ScaleRule } from './deployment-decisions.ts';
 
 /** Sets the size if it differs, and records an event. */
@@ -25,7 +25,14 @@ function* resize(pass: DeploymentPass, set: ReplicaSet, size: number, direction:
   const updated = yield* tools.client.update(ctx, replicaSets, next);
   if (!updated.ok || before === size) return updated;
   const { name } = set.metadata;
-  pass.acts.push({ type: 'scale', set: refOf(set), resourceVersion: updated.value.metadata.resourceVersion, from: before, to: size, rule });
+  pass.acts.push({
+    type: 'scale',
+    set: namedObject(set),
+    resourceVersion: updated.value.metadata.resourceVersion,
+    from: before,
+    to: size,
+    rule,
+  });
   tools.recorder.event(ctx, deployment, 'Normal', 'ScalingReplicaSet', `Scaled ${direction} replica set ${name} from ${before} to ${size}`);
   return updated;
 }
@@ -108,7 +115,7 @@ export function* deleteOldRevisions(pass: DeploymentPass, old: readonly ReplicaS
     if (set.status.replicas !== 0 || replicasOf(set) !== 0 || generation > (set.status.observedGeneration ?? 0)) continue;
     const deleted = yield* tools.client.delete(ctx, replicaSets, namespace, name);
     if (!deleted.ok && deleted.status.reason !== 'NotFound') return deleted.status;
-    pass.acts.push({ type: 'prune', set: refOf(set), revision: String(revisionOf(set)), limit: alive.length - surplus });
+    pass.acts.push({ type: 'prune', set: namedObject(set), revision: String(revisionOf(set)), limit: alive.length - surplus });
   }
   return undefined;
 }

@@ -9,7 +9,8 @@ import type { Client } from '../../client/client.ts';
 import type { Informer } from '../../client/informer-types.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { orphansIn, ownedBy } from './owner-index.ts';
-import { type OwnerChange, refOf } from './workload-decisions.ts';
+import { namedObject } from '../../client/pass-decisions.ts';
+import type { OwnerChange } from './workload-decisions.ts';
 
 /** The informer needs `indexByController`. */
 export interface Claim<Owner extends KubeObject, Owned extends KubeObject> {
@@ -79,7 +80,7 @@ function* adopt<Owner extends KubeObject, Owned extends KubeObject>(
   const finalizers = finalizer === undefined ? {} : { finalizers: [finalizer] };
   const change = { metadata: { ownerReferences: [controllerReference(owner)], uid, ...finalizers } };
   const patched = yield* client.patch(ctx, ownedKind, namespace, name, change, 'strategic');
-  if (patched.ok) acts?.push({ type: 'adopt', kind: ownedKind.kind, object: refOf(object), selector });
+  if (patched.ok) acts?.push({ type: 'adopt', kind: ownedKind.kind, object: namedObject(object), selector });
   return patched.ok ? undefined : patched.status;
 }
 
@@ -91,7 +92,7 @@ function* release<Owner extends KubeObject, Owned extends KubeObject>(
   const { namespace, name, uid } = object.metadata;
   const change = ownerRemoval(uid, [owner.metadata.uid], finalizer);
   const patched = yield* client.patch(ctx, ownedKind, namespace, name, change, 'strategic');
-  if (patched.ok) acts?.push({ type: 'release', kind: ownedKind.kind, object: refOf(object), selector });
+  if (patched.ok) acts?.push({ type: 'release', kind: ownedKind.kind, object: namedObject(object), selector });
   // NotFound and Invalid mean that the object was deleted or has no such owner any more. Both are fine.
   if (patched.ok || patched.status.reason === 'NotFound' || patched.status.reason === 'Invalid') return undefined;
   return patched.status;

@@ -4,31 +4,22 @@ import type { LabelSelector } from '../../../api/shared/selectors/label-selector
 import type { DecisionOutcome, Words } from '../../../base/sim/decision.ts';
 import { counted } from '../../../base/text/phrases.ts';
 import { listed } from './trace-texts.ts';
+import { type NamedObject, namedObject } from '../../client/pass-decisions.ts';
 
 export const MAX_NAMED = 3;
 export const WAIT_FOR_INFORMER = 'wait until the informer shows the pods that it created or deleted';
 export const KEEP_PODS = 'keep its pods as they are';
 const NO_ACTS: readonly never[] = [];
 
-/** An object in the namespace of the workload. */
-export interface Ref {
-  readonly name: string;
-  readonly uid: string;
-}
-
-export function refOf({ metadata: { name, uid } }: KubeObject): Ref {
-  return { name, uid };
-}
-
 /** Pods that a pass created or deleted. */
 export interface PodBatch {
   readonly tried: number;
   readonly count: number;
-  readonly first: readonly Ref[];
+  readonly first: readonly NamedObject[];
 }
 
 export function batchOf(tried: number, written: readonly KubeObject[]): PodBatch {
-  return { tried, count: written.length, first: written.slice(0, MAX_NAMED).map(refOf) };
+  return { tried, count: written.length, first: written.slice(0, MAX_NAMED).map(namedObject) };
 }
 
 export function batchWords(verb: 'create' | 'delete', { tried, count, first }: PodBatch, because: string): Words {
@@ -54,7 +45,7 @@ export function listedFirst(first: readonly string[], count: number): string {
 export interface OwnerChange {
   readonly type: 'adopt' | 'release';
   readonly kind: string;
-  readonly object: Ref;
+  readonly object: NamedObject;
   readonly selector: LabelSelector;
 }
 

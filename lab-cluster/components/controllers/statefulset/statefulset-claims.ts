@@ -8,7 +8,7 @@ import { sleep } from '../../../base/sim/task.ts';
 import { eventVerb, type StatefulSetPass } from './statefulset-pass.ts';
 import { claimName, podName } from './statefulset-pods.ts';
 import { hasOtherController, isClaimOfEarlierPod, ownersOfClaim } from './statefulset-retention.ts';
-import { refOf } from '../shared/workload-decisions.ts';
+import { namedObject } from '../../client/pass-decisions.ts';
 
 const conflictAttempts = 5;
 const conflictRetryMs = 1;
@@ -27,7 +27,7 @@ export function* createMissingClaims(pass: StatefulSetPass, ordinal: number): Ta
     const created = yield* tools.client.create(ctx, persistentVolumeClaims, claimDraft(set, template, ordinal));
     const pod = podName(set, ordinal);
     if (created.ok) {
-      pass.acts.push({ type: 'claim', claim: refOf(created.value) });
+      pass.acts.push({ type: 'claim', claim: namedObject(created.value) });
       const message = `${eventVerb(tools, 'create')} Claim ${name} Pod ${pod} in StatefulSet ${set.metadata.name} success`;
       tools.recorder.event(ctx, set, 'Normal', 'SuccessfulCreate', message);
       continue;

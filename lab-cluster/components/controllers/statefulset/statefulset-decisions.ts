@@ -1,7 +1,8 @@
 // What the StatefulSet controller decided in a pass.
 import { type DecisionOutcome, defineDecision, type Words } from '../../../base/sim/decision.ts';
 import { counted } from '../../../base/text/phrases.ts';
-import { KEEP_PODS, type OwnerChange, ownerWords, passOutcome, passWords, type Ref } from '../shared/workload-decisions.ts';
+import type { NamedObject } from '../../client/pass-decisions.ts';
+import { KEEP_PODS, type OwnerChange, ownerWords, passOutcome, passWords } from '../shared/workload-decisions.ts';
 
 const DELETIONS = { failed: 'it failed', ended: 'it ended', surplus: 'fewer pods are wanted', outdated: 'the template changed' };
 export type Deletion = keyof typeof DELETIONS;
@@ -11,11 +12,17 @@ export type StatefulAct =
   | OwnerChange
   | { readonly type: 'try-create' | 'await-claims'; readonly name: string }
   /** `keptClaim` existed before the pod. */
-  | { readonly type: 'create'; readonly pod: Ref; readonly keptClaim: Ref | undefined; readonly isUpdated: boolean }
-  | { readonly type: 'claim'; readonly claim: Ref }
+  | { readonly type: 'create'; readonly pod: NamedObject; readonly keptClaim: NamedObject | undefined; readonly isUpdated: boolean }
+  | { readonly type: 'claim'; readonly claim: NamedObject }
   /** `revision` names the pod's ControllerRevision. */
-  | { readonly type: 'delete'; readonly pod: Ref; readonly why: Deletion; readonly revision: string | undefined; readonly isDone: boolean }
-  | { readonly type: 'await'; readonly pod: Ref; readonly until: Awaited }
+  | {
+      readonly type: 'delete';
+      readonly pod: NamedObject;
+      readonly why: Deletion;
+      readonly revision: string | undefined;
+      readonly isDone: boolean;
+    }
+  | { readonly type: 'await'; readonly pod: NamedObject; readonly until: Awaited }
   | { readonly type: 'hold'; readonly unavailable: number; readonly limit: number }
   | { readonly type: 'status'; readonly updated: number };
 

@@ -9,7 +9,7 @@ import { hasRightOwners, updateOwners } from './statefulset-claims.ts';
 import { isUnavailable, type Members, type Progress, type Slot, type StatefulSetPass } from './statefulset-pass.ts';
 import { isAvailable, isRunningAndReady, isTerminating, ordinalOf } from './statefulset-pods.ts';
 import { correctPod, createPod, deletePod, restoreClaims } from './statefulset-writes.ts';
-import { refOf } from '../shared/workload-decisions.ts';
+import { namedObject } from '../../client/pass-decisions.ts';
 import type { Awaited } from './statefulset-decisions.ts';
 
 const maxAtOnce = 500;
@@ -71,7 +71,7 @@ function* fillSlot(pass: StatefulSetPass, slot: Slot): Task<Progress> {
   if (isOrdered(pass)) {
     const reason = reasonToWait(pass, pod);
     if (reason !== undefined) {
-      pass.acts.push({ type: 'await', pod: refOf(pod), until: reason });
+      pass.acts.push({ type: 'await', pod: namedObject(pod), until: reason });
       return 'wait';
     }
   }
@@ -95,12 +95,12 @@ function* releaseClaims(pass: StatefulSetPass, pod: Pod): Task<Progress> {
 function* removeSurplus(pass: StatefulSetPass, pod: Pod, firstUnavailable: Pod | undefined): Task<Progress> {
   if (isTerminating(pod)) {
     if (!isOrdered(pass)) return 'next';
-    pass.acts.push({ type: 'await', pod: refOf(pod), until: 'stopped' });
+    pass.acts.push({ type: 'await', pod: namedObject(pod), until: 'stopped' });
     return 'wait';
   }
   // Only the lowest of several unavailable pods is deleted. The others must become available first.
   if (isOrdered(pass) && isUnavailable(pass, pod) && pod !== firstUnavailable) {
-    pass.acts.push({ type: 'await', pod: refOf(firstUnavailable ?? pod), until: 'available' });
+    pass.acts.push({ type: 'await', pod: namedObject(firstUnavailable ?? pod), until: 'available' });
     return 'wait';
   }
   const deleted = yield* deletePod(pass, pod, 'surplus');
@@ -117,7 +117,7 @@ function* replaceOne(pass: StatefulSetPass, slots: readonly Slot[]): Task<Step> 
       return { progress: deleted, replaced: 1 };
     }
     if (isUnavailable(pass, pod)) {
-      if (pod !== undefined) pass.acts.push({ type: 'await', pod: refOf(pod), until: 'available' });
+      if (pod !== undefined) pass.acts.push({ type: 'await', pod: namedObject(pod), until: 'available' });
       return { progress: 'wait', replaced: 0 };
     }
   }

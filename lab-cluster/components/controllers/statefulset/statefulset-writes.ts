@@ -8,7 +8,7 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { claimsOfPod, createMissingClaims, hasRightOwners, hasStaleClaim, updateOwners } from './statefulset-claims.ts';
 import { eventVerb, type Progress, type Slot, type StatefulSetPass, templateOf } from './statefulset-pass.ts';
 import { podDraft, podName, REVISION_LABEL, withIdentity } from './statefulset-pods.ts';
-import { refOf } from '../shared/workload-decisions.ts';
+import { namedObject } from '../../client/pass-decisions.ts';
 import type { Deletion } from './statefulset-decisions.ts';
 
 /** Creates the slot's pod, after its claims. */
@@ -32,8 +32,8 @@ export function* createPod(pass: StatefulSetPass, { ordinal, revision }: Slot): 
   if (created.ok)
     pass.acts.push({
       type: 'create',
-      pod: refOf(created.value),
-      keptClaim: kept && refOf(kept),
+      pod: namedObject(created.value),
+      keptClaim: kept && namedObject(kept),
       isUpdated: revision === update.metadata.name,
     });
   return report(pass, 'create', name, created.ok ? undefined : (created.status.message ?? ''));
@@ -70,7 +70,7 @@ export function* correctPod(pass: StatefulSetPass, pod: Pod, ordinal: number): T
 export function* deletePod(pass: StatefulSetPass, pod: Pod, why: Deletion): Task<Progress> {
   const { namespace, name } = pod.metadata;
   const deleted = yield* pass.tools.client.delete(pass.ctx, pods, namespace, name);
-  pass.acts.push({ type: 'delete', pod: refOf(pod), why, revision: pod.metadata.labels?.[REVISION_LABEL], isDone: deleted.ok });
+  pass.acts.push({ type: 'delete', pod: namedObject(pod), why, revision: pod.metadata.labels?.[REVISION_LABEL], isDone: deleted.ok });
   const isGone = deleted.ok || (deleted.status.reason === 'NotFound' && releaseOf(pass.tools.sim).has('StatefulSetIgnoresGonePod'));
   return report(pass, 'delete', name, isGone ? undefined : (deleted.status.message ?? ''));
 }

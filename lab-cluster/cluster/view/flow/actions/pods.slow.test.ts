@@ -21,8 +21,8 @@ testActions({
       ),
     ),
     seconds: 45,
-    has: ['Result: wrong ***', 'postStart hook failed'],
-    lacks: ['open-sesame'],
+    has: ['Result: wrong ***', 'keeps failing its postStart hook'],
+    lacks: ['open-sesame', 'exit code 0'],
   },
   'an init container that waits for a Service holds up the main container': {
     action: app('', `initContainers: [{name: wait, ${shell('until nslookup db.default.svc.cluster.local; do sleep 2; done')}}]`),

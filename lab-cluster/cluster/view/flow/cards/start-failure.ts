@@ -91,7 +91,7 @@ function containerActs(tree: SpanTree, span: SpanRow, failure: StartFailure): re
   const because = pull
     ? tree.words(pull).because
     : backOff
-      ? loopText(backOff)
+      ? loopText(backOff, lastTry(tree, span, name))
       : refusedUser
         ? REFUSED_USERS[refusedUser]
         : (lackText(lack) ?? REASONS[reason]);
@@ -161,7 +161,16 @@ function failedCall(tree: SpanTree, span: SpanRow, label: string): Pick<Descript
   return { messages: [...watchBefore(tree, span), { ...message, isFailed: true }], isFailed: true };
 }
 
-function loopText({ restart }: NonNullable<StartFailure['backOff']>): string {
+/** The container's last start, or failed start, before a back-off. */
+function lastTry(tree: SpanTree, span: SpanRow, name: string): ReturnType<typeof attemptsOf>[number] | undefined {
+  const isTry = (each: ReturnType<typeof attemptsOf>[number]): boolean => each.name === name && !('backOff' in each);
+  const pass = tree.workOn(span.object).findLast((each) => each.startUs < span.startUs && attemptsOf(tree, each).some(isTry));
+  return pass && attemptsOf(tree, pass).find(isTry);
+}
+
+function loopText({ restart }: NonNullable<StartFailure['backOff']>, last: ReturnType<typeof lastTry>): string {
+  // The kubelet has stopped the container, so its exit code says nothing.
+  if (last?.kind === 'failure' && last.reason === 'PostStartHookError') return 'keeps failing its postStart hook';
   return restart.cause === 'exit'
     ? `keeps ending with exit code ${restart.exitCode}`
     : restart.cause === 'probe'
