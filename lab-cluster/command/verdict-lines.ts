@@ -6,6 +6,7 @@ import { whyLines } from '../features/cluster-commands/why-lines.ts';
 import { type Cluster, hasFinding, type KubeObject, rootCauses, type Why } from '../index.ts';
 import type { RunScreen } from './run-screen.ts';
 import { withoutControllerLines } from './without-controller.ts';
+import { sharedAssumptions } from '../cluster/view/why/settled/shared-assumptions.ts';
 
 /** A user solves the first problems first, and often the others with them. */
 const MAX_PROBLEMS = 20;
@@ -131,14 +132,14 @@ function concernedObjects(cluster: Cluster, applied: readonly KubeObject[]): rea
 function assumedLines(judged: readonly Judged[], most: number): readonly string[] {
   const assumed = judged.filter(({ why }) => why.verdict === 'assumed' && why.assumptions?.some(({ name }) => name !== 'not-run'));
   // A risk has its own line.
-  const unsaid = ({ why }: Judged): NonNullable<Why['assumptions']> =>
-    (why.assumptions ?? []).filter(({ name }) => !why.hasRisk || name !== 'despite-risk');
-  const groups = grouped(assumed, (each) => unsaid(each).flatMap(({ name, text }) => (name === 'not-run' ? [] : [text])));
-  if (groups.size === 0) return [];
-  const lines = [...groups].map(([text, objects]) => `  ${listed(objects.map(({ name }) => name))}: ${text}`);
+  const groups = sharedAssumptions(assumed, ({ name }, why) => name !== 'not-run' && (!why.hasRisk || name !== 'despite-risk'));
+  if (groups.length === 0) return [];
+  const lines = groups.map(
+    ({ assumption: { text, summary }, answers }) => `  ${listed(answers.map(({ name }) => name))}: ${answers.length > 1 ? summary : text}`,
+  );
   const rest = lines.length - most;
   const advice = new Set(
-    assumed.flatMap(unsaid).flatMap(({ name, next }) => (name === 'unknown-image' || name === 'unknown-program' ? next || [] : [])),
+    groups.flatMap(({ assumption: { name, next } }) => (name === 'unknown-image' || name === 'unknown-program' ? next || [] : [])),
   );
   return [
     `${counted(assumed.length, 'object')} ${assumed.length === 1 ? 'is' : 'are'} only assumed to work:`,

@@ -9,6 +9,7 @@ import { linkRules } from './links/registry.ts';
 import type { Assumption, Link, Mistake } from './model-types.ts';
 import type { Rule } from './rule.ts';
 import { type ApplicationInput, kindKeyOf, Surroundings } from './surroundings.ts';
+import { assumedFacts } from './assumptions/wording/define.ts';
 
 export interface Application {
   readonly around: Surroundings;
@@ -58,7 +59,20 @@ function modelOf(around: Surroundings): Application {
       const { found, bugs } = assumptionsOf(object);
       // The pods of a workload would only repeat its bugs.
       const [bug] = [...bugs, ...(around.topOwner(object) === object ? bugsOf(object) : [])];
-      return bug === undefined ? found : [...found, { name: 'bug', about: 'setting', object, path: ['kind'], text: bug, next: '' }];
+      return bug === undefined
+        ? found
+        : [
+            ...found,
+            {
+              name: 'bug',
+              about: 'setting',
+              object,
+              path: ['kind'],
+              facts: assumedFacts('bug', [object.kind, object.metadata.name]),
+              text: bug,
+              next: '',
+            },
+          ];
     },
     bugsOf,
   };

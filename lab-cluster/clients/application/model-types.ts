@@ -113,11 +113,18 @@ export type FieldEdit =
   | { readonly op: 'rename'; readonly path: Path; readonly key: string };
 
 /** Something that the simulation does not know or ignores, so that a real cluster may give another result. */
-export interface Assumption {
+export interface Assumption extends AssumedWords {
   readonly about: 'image' | 'operator' | 'setting';
   readonly name: AssumptionName;
   readonly object: KubeObject;
   readonly path: Path;
+}
+
+/** The variant of an assumption and its evidence. Assumptions with equal facts count once. */
+export type AssumedFacts = string & { readonly isAssumedFacts: true };
+
+export interface AssumedWords {
+  readonly facts: AssumedFacts;
   /** A sentence without an end: `kubelab does not know the image shop:1, and assumes that it starts and listens on port 8080`. */
   readonly text: string;
   /** The same without the object's name, if `text` has it. */

@@ -4,7 +4,9 @@ import type { SpanRecord } from '../../base/sim/span-ring.ts';
 import type { Why } from '../view/why/why.ts';
 import { sentence } from '../view/why/words.ts';
 import { refusalMessage, requestRefused } from '../../components/apiserver/decisions.ts';
-import { isImmutable } from '../../components/apiserver/status-messages.ts';
+import { firstLine, isImmutable, isUndecodable, quotesName } from '../../components/apiserver/status-messages.ts';
+import { wordsOf } from '../view/why/diagnosis.ts';
+import { type RejectedWrite, rejectionCauses } from '../view/why/wording/rejected.ts';
 
 const LOOK_BACK_SPANS = 20_000;
 /** A bad request, a denial and an invalid object. A conflict passes with the next try. */
@@ -24,23 +26,34 @@ export function whyRejected({ trace }: Kernel, object: string, state: 'stored' |
     const { user = '' } = (end.detail ?? {}) as { readonly user?: string };
     if (user.startsWith('system:') || !['create', 'update', 'patch'].includes(verb)) continue;
     const isRejected = REJECTIONS.includes(end.code ?? 0);
-    if (span.object === object) return isRejected ? answerOf(span, `${verb === 'create' ? 'create' : 'change'} it`) : undefined;
+    if (span.object === object) return isRejected ? answerOf(span, verb === 'create' ? 'create' : 'change') : undefined;
     // The span of a create from an outside client has no name, but most errors quote it.
     if (state === 'stored' || !isRejected) continue;
-    if (messageOf(end)?.includes(`"${name}"`) === true) return answerOf(span, 'create it');
-    if (messageOf(end)?.includes(' cannot be handled as ') === true) nameless ??= answerOf(span, 'create an object of this kind');
+    const message = messageOf(end) ?? '';
+    if (quotesName(message, name)) return answerOf(span, 'create');
+    if (isUndecodable(message)) nameless ??= answerOf(span, 'nameless');
   }
   return nameless;
 }
 
-function answerOf({ object, verb, end }: SpanRecord, action: string): Why {
-  // The message can quote a value. Its further lines are a diff.
-  const message = /^secrets(?:\/|$)/.test(object) ? undefined : messageOf(end)?.split('\n')[0];
-  // The API server prints a whole pod template before the cause.
-  const because = message?.replace(/(Invalid value: )\{.{200,}?\}(?=: [a-z])/g, '$1{…}') ?? `status ${end.code}`;
-  const text = sentence(`The API server rejected the last request to ${action}: ${because}`);
-  const next = verb !== 'create' && isImmutable({ message: because }) ? 'Keep the old value, or delete the object and create it again' : '';
-  return { verdict: 'broken', assumed: [], isProblem: true, text, because, steps: [], next };
+function answerOf({ object, end }: SpanRecord, action: RejectedWrite['action']): Why {
+  const [collection = ''] = object.split('/');
+  // The message can quote a value.
+  const whole = collection === 'secrets' ? undefined : messageOf(end);
+  const message = whole && firstLine(whole);
+  const changesImmutable = action === 'change' && isImmutable({ message: message ?? '' });
+  const { state, because, next } = wordsOf(rejectionCauses.rejected({ action, collection, code: end.code, message, changesImmutable }));
+  const text = sentence(`${state}: ${because}`);
+  return {
+    verdict: 'broken',
+    assumed: [],
+    isProblem: true,
+    text,
+    because,
+    steps: [],
+    next: next.text,
+    ...(changesImmutable && { repair: next }),
+  };
 }
 
 function messageOf(end: SpanRecord['end']): string | undefined {

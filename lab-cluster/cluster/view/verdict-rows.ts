@@ -10,6 +10,7 @@ import { problemRows } from './problem-rows.ts';
 import type { WhySource } from './why/question.ts';
 import { type Why, whyOf } from './why/why.ts';
 import { sentence } from './why/words.ts';
+import { distinctAssumptions } from '../../clients/application/assumptions/wording/define.ts';
 
 export interface JudgedRows extends Verdicts {
   /** The answers that have found something, also if it does not last. */
@@ -50,7 +51,7 @@ export function verdictRows(application: Application, catalog: Catalog, source?:
 /** The sentences are those of `why`, if it was asked. */
 export function assumedTexts(assumptions: readonly Assumption[], why?: Why): Pick<AssumptionRow, 'texts' | 'next'> {
   const next = assumptions.find((each) => each.next !== '')?.next ?? (why?.verdict === 'assumed' ? why.next : '');
-  return { texts: [...new Set(why?.assumed ?? assumptions.map(({ text }) => sentence(text)))], next };
+  return { texts: why?.assumed ?? distinctAssumptions(assumptions).map(({ text }) => sentence(text)), next };
 }
 
 /** Stays the same while the user tries other wrong values in the field. */

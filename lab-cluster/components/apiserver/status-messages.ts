@@ -17,3 +17,17 @@ export function plainMessage({ message = '' }: Pick<Status, 'message'>): string 
     .replace(/ \((?:pod or )?containers? [^)]*\)/g, '')
     .replace(/\n.*/s, '');
 }
+
+export function quotesName(message: string, name: string): boolean {
+  return message.includes(`"${name}"`);
+}
+
+/** Such a message cannot name the object. */
+export function isUndecodable(message: string): boolean {
+  return message.includes(' cannot be handled as ');
+}
+
+/** Further lines are a diff. The API server also prints a whole pod template before the cause. */
+export function firstLine(message: string): string {
+  return message.replace(/\n.*/s, '').replace(/(Invalid value: )\{.{200,}?\}(?=: [a-z])/g, '$1{…}');
+}

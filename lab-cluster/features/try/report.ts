@@ -22,6 +22,7 @@ import { sendRequests } from './requests.ts';
 import { type Answer, answersOf, runCauses } from './run-causes.ts';
 import { isDelivered, nameKey, objectNameOf, type Trial } from './trial.ts';
 import type { TryCause, TryReport, WorkloadResult } from './try-types.ts';
+import { sharedAssumptions } from '../../cluster/view/why/settled/shared-assumptions.ts';
 
 /** The report has these in fields of their own. */
 const LISTED: readonly AssumptionName[] = [
@@ -149,10 +150,10 @@ function assumedIn(
     const { traits } = imageOf(container, around);
     return traits?.isUnlisted === true && traits.project === undefined;
   });
-  const further = grouped(answers, ({ why }) =>
-    (why.assumptions ?? []).flatMap(({ name, summary }) => (LISTED.includes(name) ? [] : [summary])),
-  );
-  const ofAnswers = [...further].map(([text, same]) => ({ text, objects: distinct(same.map(({ object }) => objectNameOf(object))) }));
+  const ofAnswers = sharedAssumptions(answers, ({ name }) => !LISTED.includes(name)).map(({ assumption, answers: same }) => ({
+    text: assumption.summary,
+    objects: distinct(same.map(({ object }) => objectNameOf(object))),
+  }));
   const ofStages = [
     { stage: 'dry-run', text: 'Webhooks and aggregated APIs were checked, but never called.' },
     { stage: 'never', text: 'Hooks for upgrades and deletions did not run.' },

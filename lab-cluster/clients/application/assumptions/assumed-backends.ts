@@ -10,6 +10,8 @@ import { ignoredSettings } from './ignored-settings.ts';
 import { projectImage } from './project-image.ts';
 import { unknownImage } from './unknown-image.ts';
 import { unknownProgram } from './unknown-program.ts';
+import { clusterAssumptions, SERVED_KINDS } from './wording/cluster.ts';
+import { distinctAssumptions } from './wording/define.ts';
 
 /** Stands for all items of a list. */
 const EACH = '*';
@@ -27,23 +29,17 @@ const BACKENDS: Readonly<Record<string, readonly Path[]>> = {
   APIService: [['spec', 'service']],
 };
 
-/** What the placeholder does instead of the real server. */
-const EFFECTS: Readonly<Record<string, string>> = {
-  ValidatingWebhookConfiguration: 'its webhook allows every request',
-  MutatingWebhookConfiguration: 'its webhook allows every request and changes nothing',
-  APIService: 'kubelab does not simulate this API',
-};
-
 export const assumedBackends = defineRule<Assumption>({
   kinds: ['Service', ...Object.keys(BACKENDS)],
   find(object, around) {
     const found = servicesBehind(object, around).flatMap((service) => ofWorkloads(service, around));
-    const distinct = [...new Map(found.map((assumption) => [assumption.text, assumption])).values()];
-    const effect = EFFECTS[object.kind];
-    if (effect === undefined) return distinct;
+    const distinct = distinctAssumptions(found);
+    if (SERVED_KINDS[object.kind] === undefined) return distinct;
     return distinct.flatMap(({ about, object: server, path, next }) => {
-      const text = `${effect}, because kubelab does not know the image ${String(valueAt(server, path))} of its server`;
-      return about === 'image' ? [{ name: 'unsimulated-controller', about: 'operator', object, path: ['kind'], text, next } as const] : [];
+      const words = clusterAssumptions.unknownServer({ kind: object.kind, image: String(valueAt(server, path)) });
+      return about === 'image'
+        ? [{ name: 'unsimulated-controller', about: 'operator', object, path: ['kind'], ...words, next } as const]
+        : [];
     });
   },
 });

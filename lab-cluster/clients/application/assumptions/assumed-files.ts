@@ -5,7 +5,9 @@ import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { kindsWithPods, type Workload, workloadOf } from '../workload.ts';
-import { DESCRIBE_IMAGE, definitionOf } from './known-image.ts';
+import { definitionOf } from './known-image.ts';
+import { clusterAssumptions } from './wording/cluster.ts';
+import { programAssumptions } from './wording/programs.ts';
 
 type Assumed = Omit<Assumption, 'object'>;
 
@@ -26,8 +28,12 @@ function* ofImages(workload: Workload, around: Surroundings): Iterable<Assumed> 
     const { reference: image = '' } = source;
     const definition = definitionOf({ name, image }, around);
     if (definition === undefined || !hasUnknownFiles(definition)) continue;
-    const text = `kubelab does not know the files of ${image} in volume ${name}, and assumes that it can be pulled and has those that the pod names`;
-    yield { name: 'unknown-files', about: 'setting', path: [...path, 'reference'], text, next: DESCRIBE_IMAGE };
+    yield {
+      name: 'unknown-files',
+      about: 'setting',
+      path: [...path, 'reference'],
+      ...programAssumptions.imageVolume({ image, volume: name }),
+    };
   }
 }
 
@@ -43,8 +49,8 @@ function* ofVariables({ containers }: Workload, around: Surroundings): Iterable<
           definitionOf(other, around)?.isUnlisted,
       );
       if (writer === undefined) continue;
-      const text = `kubelab assumes that container ${writer.container.name} writes ${file.key} to ${file.path}, and otherwise gives ${name} a placeholder value`;
-      yield { name: 'unknown-files', about: 'setting', path: [...path, 'env', index], text, next: DESCRIBE_IMAGE };
+      const words = programAssumptions.writtenVariable({ writer: writer.container.name, key: file.key, file: file.path, variable: name });
+      yield { name: 'unknown-files', about: 'setting', path: [...path, 'env', index], ...words };
     }
 }
 
@@ -52,14 +58,7 @@ function* ofCertificates({ spec, path }: Workload): Iterable<Assumed> {
   for (const [index, { projected }] of (spec.volumes ?? []).entries())
     for (const { podCertificate: source } of projected?.sources ?? []) {
       if (source === undefined) continue;
-      const key = source.keyType === 'ECDSAP256' ? '' : `, whose key is ECDSAP256 instead of ${source.keyType}`;
-      const text = `kubelab does not run the signer ${source.signerName}, and the pod cannot start without its certificate${key}`;
-      yield {
-        name: 'unknown-files',
-        about: 'setting',
-        path: [...path, 'spec', 'volumes', index],
-        text,
-        next: 'Run your signer against kubelab serve',
-      };
+      const words = clusterAssumptions.signer({ signerName: source.signerName, keyType: source.keyType });
+      yield { name: 'unknown-files', about: 'setting', path: [...path, 'spec', 'volumes', index], ...words };
     }
 }

@@ -1,47 +1,40 @@
 // Some annotations and labels are orders to a cloud or to an add-on that the simulation does not have.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
-import { listed } from '../../../base/text/phrases.ts';
 import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { kindsWithPods, workloadOf } from '../workload.ts';
+import { clusterAssumptions, type Effect } from './wording/cluster.ts';
 
 /** The keys, and what is missing here as a result. */
-type Orders = readonly (readonly [keys: RegExp, effect: string])[];
+type Orders = readonly (readonly [keys: RegExp, effect: Effect])[];
 
-const MESH = 'its pods get no sidecar of the service mesh';
 const OF_PODS: Orders = [
-  [/^(?:sidecar\.istio\.io\/inject|istio-injection|istio\.io\/rev|linkerd\.io\/inject)$/, MESH],
-  [/^(?:consul\.hashicorp\.com\/connect-inject|kuma\.io\/sidecar-injection)$/, MESH],
-  [/^(?:vault\.hashicorp\.com\/agent-inject|dapr\.io\/enabled|sidecar\.jaegertracing\.io\/inject)$/, 'its pods get no injected sidecar'],
-  [/^(?:sidecar|instrumentation)\.opentelemetry\.io\/inject/, 'its pods get no injected agent'],
-  [/^k8s\.v1\.cni\.cncf\.io\/networks$/, 'its pods get no additional network'],
-  [/^kubernetes\.io\/(?:in|e)gress-bandwidth$/, 'its traffic is not limited'],
-  [/^(?:azure\.workload\.identity\/use|iam\.amazonaws\.com\/role)$/, 'its pods get no cloud identity'],
+  [/^(?:sidecar\.istio\.io\/inject|istio-injection|istio\.io\/rev|linkerd\.io\/inject)$/, 'mesh'],
+  [/^(?:consul\.hashicorp\.com\/connect-inject|kuma\.io\/sidecar-injection)$/, 'mesh'],
+  [/^(?:vault\.hashicorp\.com\/agent-inject|dapr\.io\/enabled|sidecar\.jaegertracing\.io\/inject)$/, 'sidecar'],
+  [/^(?:sidecar|instrumentation)\.opentelemetry\.io\/inject/, 'agent'],
+  [/^k8s\.v1\.cni\.cncf\.io\/networks$/, 'network'],
+  [/^kubernetes\.io\/(?:in|e)gress-bandwidth$/, 'bandwidth'],
+  [/^(?:azure\.workload\.identity\/use|iam\.amazonaws\.com\/role)$/, 'identity'],
 ];
 
 const OF_KIND: Readonly<Record<string, Orders>> = {
   Service: [
     [
       /^(?:service\.(?:beta\.)?kubernetes\.io\/.*load-?balancer|(?:beta\.)?cloud\.google\.com\/|networking\.gke\.io\/|oci\.oraclecloud\.com\/)/,
-      'it gets no such load balancer',
+      'balancer',
     ],
-    [
-      /^(?:load-balancer\.hetzner\.cloud|loadbalancer\.openstack\.org|kube-vip\.io|(?:lbipam|io)\.cilium[\w.]*)\//,
-      'it gets no such load balancer',
-    ],
-    [/^external-dns\.alpha\.kubernetes\.io\//, 'it gets no public DNS name'],
+    [/^(?:load-balancer\.hetzner\.cloud|loadbalancer\.openstack\.org|kube-vip\.io|(?:lbipam|io)\.cilium[\w.]*)\//, 'balancer'],
+    [/^external-dns\.alpha\.kubernetes\.io\//, 'dns'],
   ],
   ServiceAccount: [
-    [
-      /^(?:eks\.amazonaws\.com\/role-arn|iam\.gke\.io\/gcp-service-account|azure\.workload\.identity\/client-id)$/,
-      'its pods get no cloud identity',
-    ],
+    [/^(?:eks\.amazonaws\.com\/role-arn|iam\.gke\.io\/gcp-service-account|azure\.workload\.identity\/client-id)$/, 'identity'],
   ],
 };
 
-const OF_WORKLOADS: Orders = [[/reloader\.stakater\.com\//, 'a changed ConfigMap or Secret restarts none of its pods']];
+const OF_WORKLOADS: Orders = [[/reloader\.stakater\.com\//, 'reload']];
 const SWITCHED_OFF = /^(?:false|disabled)$/;
 
 export const ignoredAnnotations = defineRule<Assumption>({
@@ -50,7 +43,9 @@ export const ignoredAnnotations = defineRule<Assumption>({
     const workload = workloadOf(object);
     if (workload === undefined) return ignoredAt(object, ['metadata'], OF_KIND[object.kind] ?? []);
     const metadata = [...workload.path, 'metadata'];
-    const hasOwnOrder = entriesAt(object, metadata).some(({ key }) => OF_PODS.some(([keys, effect]) => effect === MESH && keys.test(key)));
+    const hasOwnOrder = entriesAt(object, metadata).some(({ key }) =>
+      OF_PODS.some(([keys, effect]) => effect === 'mesh' && keys.test(key)),
+    );
     return [
       ...ignoredAt(object, metadata, OF_PODS),
       ...ignoredAt(object, ['metadata'], OF_WORKLOADS),
@@ -71,9 +66,9 @@ function ignoredAt(object: KubeObject, metadata: Path, orders: Orders): readonly
     const found = entries.filter(({ key }) => keys.test(key));
     const [first] = found;
     if (first === undefined) return [];
-    const noun = found.length === 1 ? first.map.slice(0, -1) : first.map;
-    const text = `kubelab ignores the ${noun} ${listed(found.map(({ key }) => key))} of ${object.kind} ${object.metadata.name}, so ${effect}`;
-    return [{ name: 'ignored-setting', about: 'setting', object, path: [...metadata, first.map, first.key], text, next: '' }];
+    const evidence = { kind: object.kind, name: object.metadata.name, map: first.map, keys: found.map(({ key }) => key), effect };
+    const words = clusterAssumptions.ignoredOrder(evidence);
+    return [{ name: 'ignored-setting', about: 'setting', object, path: [...metadata, first.map, first.key], ...words }];
   });
 }
 

@@ -1,6 +1,5 @@
 // A known image runs a simulated program, which reads only some of the options, files and variables that the real one reads.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
-import { listed } from '../../../base/text/phrases.ts';
 import { metConditions } from '../../../components/node/images/conditions/met-conditions.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import { type ContainerSettings, settingsOf } from '../container-settings.ts';
@@ -14,6 +13,7 @@ import { uncheckedRedisFile, unreadFiles } from './unread-files.ts';
 import { untestedNeeds } from './untested-needs.ts';
 import { settingsWithDockerfile } from '../dockerfile-settings.ts';
 import { isBuiltInProgram, ownOptions, unreadOptions } from './program-options.ts';
+import { programAssumptions } from './wording/programs.ts';
 
 /** What the real program reads, and the simulated one does not. */
 interface Gaps {
@@ -69,28 +69,18 @@ export const ignoredSettings = defineRule<Assumption>({
       const gaps = gapsOf(image);
       const settings = settingsOf(workload, placed, around);
       const files = [...unreadFiles(image, container, workload, gaps.files), ...uncheckedRedisFile(image, options, settings)];
-      const ignored = [
-        ...named('option', unreadOptions(options, image)),
-        ...files.map((folder) => `the configuration in ${folder}`),
-        ...named('directive', unreadDirectives(image, options, settingsWithDockerfile(workload, placed, around))),
-        ...named('variable', unreadVariables(container, settings, gaps, image)),
-      ];
-      const needs = isProxy ? [] : untestedNeeds(image, container, workload);
-      if (ignored.length + needs.length === 0 || endsAtStart(image, workload, placed, around)) continue;
-      const next = 'Try these settings with the real image';
-      if (ignored.length > 0) {
-        const text = `kubelab runs ${container.image} without ${listed(ignored)}, and assumes that the real program works with these settings`;
-        yield { name: 'ignored-setting', about: 'setting', object, path, text, next };
-      }
-      if (needs.length > 0)
-        yield {
-          name: 'ignored-setting',
-          about: 'setting',
-          object,
-          path,
-          text: `kubelab assumes that the real program of ${container.image} ${listed(needs)}`,
-          next,
-        };
+      const unread = {
+        options: [...new Set(unreadOptions(options, image))],
+        files,
+        directives: [...new Set(unreadDirectives(image, options, settingsWithDockerfile(workload, placed, around)))],
+        variables: [...new Set(unreadVariables(container, settings, gaps, image))],
+      };
+      const hasUnread = Object.values(unread).some(({ length }) => length > 0);
+      const demands = isProxy ? [] : untestedNeeds(image, container, workload);
+      if ((!hasUnread && demands.length === 0) || endsAtStart(image, workload, placed, around)) continue;
+      const base = { name: 'ignored-setting', about: 'setting', object, path } as const;
+      if (hasUnread) yield { ...base, ...programAssumptions.unreadSettings({ image: container.image, ...unread }) };
+      if (demands.length > 0) yield { ...base, ...programAssumptions.untestedDemands({ image: container.image, demands }) };
     }
   },
 });
@@ -118,9 +108,4 @@ function unreadVariables(
   const names = [...env.map(({ name }) => name), ...settings.variables.keys()];
   // A start condition tests a variable only for some mistakes, so a server's gap stays one.
   return names.filter((name) => variables?.test(name) === true && (image.server !== undefined || !mentions(image, name)));
-}
-
-function named(noun: string, all: readonly string[]): readonly string[] {
-  const names = [...new Set(all)];
-  return names.length === 0 ? [] : [`the ${noun}${names.length === 1 ? '' : 's'} ${listed(names)}`];
 }

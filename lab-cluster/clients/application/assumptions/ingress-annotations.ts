@@ -1,7 +1,6 @@
 // The annotations of an Ingress that the simulated controller does not follow, and the same for the ConfigMap of ingress-nginx.
 import type { Secret } from '../../../api/core/secret/kind.ts';
 import type { Ingress } from '../../../api/networking/ingress/types.ts';
-import { listed } from '../../../base/text/phrases.ts';
 import { annotationRules, isSimulated, PREFIX } from '../../../unix/servers/ingress/rules/annotations.ts';
 import { authSecretOf, hashKindOf, usersOf } from '../../../unix/servers/ingress/rules/passwords.ts';
 import { simulatedKeys } from '../../../unix/servers/ingress/rules/settings.ts';
@@ -9,6 +8,7 @@ import { annotationPath, nginxControllerOf } from '../ingress-nginx.ts';
 import type { Assumption } from '../model-types.ts';
 import { dataOf } from '../object-data.ts';
 import { defineRule } from '../rule.ts';
+import { clusterAssumptions } from './wording/cluster.ts';
 
 /** Annotations that the simulation follows elsewhere, and notes of tools that order nothing from a controller. */
 const NO_ORDERS =
@@ -27,9 +27,8 @@ export const ingressAnnotations = defineRule<Assumption, Ingress>({
     });
     const [first] = ignored;
     if (first !== undefined) {
-      const summary = `kubelab ignores the annotation${ignored.length === 1 ? '' : 's'} ${listed(ignored)}`;
-      const text = `${summary} of Ingress ${name}`;
-      yield { name: 'ignored-setting', about: 'setting', object, path: ['metadata', 'annotations', first], text, summary, next: '' };
+      const words = clusterAssumptions.ingressAnnotations({ keys: ignored }, name);
+      yield { name: 'ignored-setting', about: 'setting', object, path: ['metadata', 'annotations', first], ...words };
     }
     const auth = controller && authSecretOf(annotations);
     const [secret] = auth === undefined ? [] : around.named<Secret>({ kind: 'Secret', namespace, ...auth });
@@ -37,21 +36,14 @@ export const ingressAnnotations = defineRule<Assumption, Ingress>({
       secret !== undefined &&
       [...(usersOf(annotations, secret.data)?.values() ?? [])].some((hash) => hashKindOf(hash) === 'unverified')
     ) {
-      const text = `kubelab cannot compute a hash in Secret ${secret.metadata.name}, and accepts any password for that user`;
-      yield {
-        name: 'ignored-setting',
-        about: 'setting',
-        object,
-        path: annotationPath('auth-secret'),
-        text,
-        next: 'Hash the password with htpasswd -m',
-      };
+      const words = clusterAssumptions.unverifiedHash({ secret: secret.metadata.name });
+      yield { name: 'ignored-setting', about: 'setting', object, path: annotationPath('auth-secret'), ...words };
     }
     const { configMap } = controller ?? {};
     const keys = configMap === undefined ? [] : [...dataOf(configMap).keys()].filter((key) => !simulatedKeys.has(key));
     if (configMap !== undefined && keys[0] !== undefined) {
-      const text = `kubelab ignores ${listed(keys)} in ConfigMap ${configMap.metadata.name} of ingress-nginx`;
-      yield { name: 'ignored-setting', about: 'setting', object: configMap, path: ['data', keys[0]], text, next: '' };
+      const words = clusterAssumptions.proxySettings({ keys, configMap: configMap.metadata.name });
+      yield { name: 'ignored-setting', about: 'setting', object: configMap, path: ['data', keys[0]], ...words };
     }
   },
 });

@@ -4,6 +4,7 @@ import type { ImageDefinition } from '../../../components/node/images/image-defi
 import type { Surroundings } from '../surroundings.ts';
 import { workloadOf } from '../workload.ts';
 import { definitionOf } from './known-image.ts';
+import type { Placeholder } from './wording/cluster.ts';
 
 export interface InstalledProgram {
   readonly workload: KubeObject;
@@ -36,6 +37,6 @@ export function placeholderFor(name: string, around: Surroundings): InstalledPro
   return placeholders.filter((program) => shared(program) > 0).sort((left, right) => shared(right) - shared(left))[0];
 }
 
-export function placeholderText({ workload, name }: InstalledProgram): string {
-  return `${workload.kind} ${workload.metadata.name} runs only a placeholder for the unknown image ${name}`;
+export function asPlaceholder({ workload, name }: InstalledProgram): Placeholder {
+  return { kind: workload.kind, name: workload.metadata.name, image: name };
 }

@@ -2,9 +2,11 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { NODE_STAND_INS, standInTexts, SUBSTITUTE } from '../../../api/shared/object/stand-in.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import type { Assumption, Link } from '../model-types.ts';
+import type { AssumedWords, Assumption, Link } from '../model-types.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { workloadOf } from '../workload.ts';
+import { clusterAssumptions } from './wording/cluster.ts';
+import { distinctAssumptions } from './wording/define.ts';
 
 type LinksOf = (object: KubeObject) => readonly Link[];
 
@@ -15,13 +17,14 @@ const ONLY_NAMED: ReadonlySet<string> = new Set(['Namespace', 'ServiceAccount', 
 
 export function standInAssumptions(object: KubeObject, linksOf: LinksOf, around: Surroundings): readonly Assumption[] {
   const basis = basisOf(object, linksOf, around);
-  const texts = basis.flatMap((each) => [
-    ...(each === object || canChangeResult(each, basis) ? standInTexts(each) : []),
-    ...nodeTexts(each, around),
+  const described = (annotation: string): AssumedWords => clusterAssumptions.annotated({ annotation });
+  const assumed = basis.flatMap((each) => [
+    ...(each === object || canChangeResult(each, basis) ? standInTexts(each).map(described) : []),
+    ...ofNodes(each, around),
   ]);
-  const named = (name: Assumption['name'], all: readonly string[]): readonly Assumption[] =>
-    [...new Set(all)].map((text) => ({ name, about: 'setting', object, path: ['kind'], text, next: '' }));
-  return [...named('stand-in', texts), ...named('substitute', basis.flatMap(substituteTexts))];
+  const named = (name: Assumption['name'], all: readonly AssumedWords[]): readonly Assumption[] =>
+    distinctAssumptions(all).map((words) => ({ name, about: 'setting', object, path: ['kind'], ...words }));
+  return [...named('stand-in', assumed), ...named('substitute', basis.flatMap(substituteTexts).map(described))];
 }
 
 function canChangeResult({ kind }: KubeObject, basis: readonly KubeObject[]): boolean {
@@ -63,10 +66,10 @@ function nodeKeys(around: Surroundings): readonly string[] {
   return [...new Set(around.ofKind('Node').flatMap(({ metadata }) => metadata.annotations?.[NODE_STAND_INS]?.split(',') ?? []))];
 }
 
-function nodeTexts(object: KubeObject, around: Surroundings): readonly string[] {
+function ofNodes(object: KubeObject, around: Surroundings): readonly AssumedWords[] {
   const keys = around.index(nodeKeys);
   const spec = keys.length === 0 ? undefined : workloadOf(object)?.spec;
   if (spec === undefined) return [];
   const asked = JSON.stringify([spec.nodeSelector, spec.affinity?.nodeAffinity, spec.containers.map(({ resources }) => resources)]);
-  return keys.filter((key) => asked.includes(`"${key}"`)).map((key) => `kubelab assumes that the cluster has nodes with ${key}`);
+  return keys.filter((key) => asked.includes(`"${key}"`)).map((key) => clusterAssumptions.specialNodes({ key }));
 }

@@ -2,7 +2,6 @@
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
 import { STAND_IN_IMAGES } from '../../../api/shared/object/stand-in.ts';
-import { listed } from '../../../base/text/phrases.ts';
 import { baseCommands } from '../../../components/node/images/base-commands.ts';
 import { evidentPorts } from '../../../components/node/images/evident-ports.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
@@ -12,7 +11,8 @@ import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import { kindsWithPods, type PlacedContainer, type Workload, workloadOf } from '../workload.ts';
 import { endsAtStart } from './ignored-settings.ts';
-import { DESCRIBE_IMAGE, definitionOf } from './known-image.ts';
+import { definitionOf } from './known-image.ts';
+import { type Demand, programAssumptions } from './wording/programs.ts';
 
 /** Many programs need more time to start. */
 const SHORT_START_S = 60;
@@ -26,20 +26,19 @@ export const unknownImage = defineRule<Assumption>({
       if (workload === undefined || image?.isUnlisted !== true || (image.built ?? image.project) !== undefined) continue;
       const isStopped = Boolean(image.conditions?.length) && endsAtStart(image, workload, placed, around);
       const running = isStopped ? [] : [...behaviourOf(placed, workload, image), ...limitsOf(placed.container, workload)];
-      const assumed = listed(['can be pulled', ...running], 10);
-      const text = `kubelab does not know the image ${placed.container.image}, and assumes that it ${assumed}`;
+      const words = programAssumptions.unknownImage({ image: placed.container.image, demands: running });
       const name = image.repository.split('/').includes(STAND_IN_IMAGES) ? 'stand-in-image' : 'unknown-image';
-      yield { name, about: 'image', object, path: [...placed.path, 'image'], text, next: DESCRIBE_IMAGE };
+      yield { name, about: 'image', object, path: [...placed.path, 'image'], ...words };
     }
   },
 });
 
 /** Follows `imageProgram` of the container runtime. */
-function behaviourOf({ container, role }: PlacedContainer, { spec }: Workload, image: ImageDefinition): readonly string[] {
+function behaviourOf({ container, role }: PlacedContainer, { spec }: Workload, image: ImageDefinition): readonly Demand[] {
   const { command = [], args = [], env = [] } = container;
   const program = command[0]?.replace(/^.*\//, '') ?? '';
-  if (baseCommands.debian.has(program) || baseCommands.busybox.has(program)) return [`has ${command[0]} and the programs that it starts`];
-  const starts = command.length + args.length === 0 ? 'starts' : 'starts with this command line';
+  if (baseCommands.debian.has(program) || baseCommands.busybox.has(program)) return [{ type: 'has-command', command: command[0] }];
+  const starts: Demand = { type: command.length + args.length === 0 ? 'starts' : 'takes-arguments' };
   const probes = [container.startupProbe, container.readinessProbe, container.livenessProbe].filter((probe) => probe !== undefined);
   const declared = (container.ports ?? []).flatMap(({ protocol, containerPort }) => (protocol === 'UDP' ? [] : [containerPort]));
   const probed = probes.map(({ httpGet, tcpSocket, grpc }) => (httpGet ?? tcpSocket ?? grpc)?.port);
@@ -47,7 +46,7 @@ function behaviourOf({ container, role }: PlacedContainer, { spec }: Workload, i
   const options = [...command.slice(1), ...args];
   const isJob = role === 'main' && restartPolicyOf(spec, container) !== 'Always' && named.length === 0;
   if ((role === 'init' || isJob) && !keepsRunning(image, options, role === 'init' ? 'init' : 'other'))
-    return [starts, 'exits successfully'];
+    return [starts, { type: 'succeeds' }];
   const isAlone = spec.containers.length === 1 && spec.hostNetwork !== true;
   const { ports } = evidentPorts({
     line: [...command, ...args].join(' '),
@@ -56,36 +55,25 @@ function behaviourOf({ container, role }: PlacedContainer, { spec }: Workload, i
     assumed: named.length === 0 && isAlone ? USUAL_PORTS : named,
     ownsPorts: isAlone || image.keepsRunning !== undefined,
   });
-  const listens = `listens on ${ports.length === 1 ? 'port' : 'the ports'} ${ports.join(', ')}`;
   // The program may be a worker without any port.
   const isGuess = named.length === 0 && isAlone && ports.length === USUAL_PORTS.length;
-  const serves = isGuess
-    ? `keeps running (it declares no port, so kubelab answers on ${ports.join(', ')})`
-    : ports.length === 0
-      ? 'keeps running'
-      : listens;
+  const serves: Demand = ports.length === 0 ? { type: 'runs' } : { type: isGuess ? 'may-listen' : 'listens', ports };
   const paths = [...new Set(probes.flatMap(({ httpGet }) => httpGet?.path ?? []))];
-  const tls = probes.some(({ httpGet }) => httpGet?.scheme === 'HTTPS') ? ['speaks HTTPS'] : [];
-  return [
-    starts,
-    serves,
-    ...tls,
-    ...(probes.length === 0 ? [] : [`passes its probes${paths.length === 0 ? '' : ` at ${paths.join(', ')}`}`]),
-  ];
+  const tls: readonly Demand[] = probes.some(({ httpGet }) => httpGet?.scheme === 'HTTPS') ? [{ type: 'https' }] : [];
+  return [starts, serves, ...tls, ...(probes.length === 0 ? [] : [{ type: 'passes-probes', paths } as const])];
 }
 
 /** The limits of the manifest that often stop a real program. */
-function limitsOf({ securityContext, startupProbe, livenessProbe, resources }: Container, { spec }: Workload): readonly string[] {
+function limitsOf({ securityContext, startupProbe, livenessProbe, resources }: Container, { spec }: Workload): readonly Demand[] {
   const { runAsNonRoot, runAsUser } = { ...spec.securityContext, ...securityContext };
   const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = startupProbe ?? livenessProbe ?? {};
   const [probe, seconds] = [startupProbe === undefined ? 'liveness' : 'startup', initialDelaySeconds + periodSeconds * failureThreshold];
   const memory = resources?.limits?.['memory'];
-  return [
-    ...((startupProbe ?? livenessProbe) !== undefined && seconds <= SHORT_START_S
-      ? [`is up within the ${seconds} s of its ${probe} probe`]
-      : []),
-    ...(memory === undefined ? [] : [`needs at most ${memory} of memory`]),
-    ...(securityContext?.readOnlyRootFilesystem === true ? ['writes nothing to its read-only root file system'] : []),
-    ...(runAsNonRoot === true && runAsUser === undefined ? ['has a numeric user other than root'] : []),
+  const demands: readonly (Demand | false)[] = [
+    (startupProbe ?? livenessProbe) !== undefined && seconds <= SHORT_START_S && { type: 'starts-in-time', probe, seconds },
+    memory !== undefined && { type: 'fits-memory', memory },
+    securityContext?.readOnlyRootFilesystem === true && { type: 'spares-root' },
+    runAsNonRoot === true && runAsUser === undefined && { type: 'non-root' },
   ];
+  return demands.filter((demand) => demand !== false);
 }

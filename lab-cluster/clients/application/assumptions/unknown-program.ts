@@ -1,9 +1,9 @@
 // A known image can start a program that the simulation does not have, such as a JAR file. A placeholder then runs instead.
-import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import { kindsWithPods, workloadOf } from '../workload.ts';
-import { DESCRIBE_IMAGE, definitionOf } from './known-image.ts';
+import { definitionOf } from './known-image.ts';
+import { programAssumptions } from './wording/programs.ts';
 
 /** Simplified: only these are known without a run. `why` also finds the other placeholders, on the machine of the pod. */
 const TOOLCHAINS = /^(?:java|mvn|gradle|go|ruby|bundle|rails|dotnet)$/;
@@ -17,18 +17,8 @@ export const unknownProgram = defineRule<Assumption>({
       const program = first.replace(/^.*\//, '');
       if (image?.contents !== 'any' || image.isUnlisted === true || !TOOLCHAINS.test(program)) continue;
       if ([...image.executables, ...image.tools].some((own) => own === first || own === program)) continue;
-      yield {
-        name: 'unknown-program',
-        about: 'image',
-        object,
-        path: [...path, 'image'],
-        text: unknownProgramText(container),
-        next: DESCRIBE_IMAGE,
-      };
+      const words = programAssumptions.unknownProgram({ image: container.image, container: container.name });
+      yield { name: 'unknown-program', about: 'image', object, path: [...path, 'image'], ...words };
     }
   },
 });
-
-export function unknownProgramText({ name, image }: Container): string {
-  return `kubelab does not know the program that container ${name} starts in ${image}, and runs a placeholder that succeeds`;
-}

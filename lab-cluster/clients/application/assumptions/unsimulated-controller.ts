@@ -6,8 +6,9 @@ import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { creatorOfClass } from './installed-classes.ts';
-import { placeholderFor, placeholderText } from './installed-programs.ts';
+import { placeholderFor, asPlaceholder } from './installed-programs.ts';
 import { definitionOf } from './known-image.ts';
+import { clusterAssumptions } from './wording/cluster.ts';
 
 /** Where an object names its controller, or the class that names it. */
 interface Naming {
@@ -37,8 +38,8 @@ export const unsimulatedController = defineRule<Assumption>({
     const className = naming?.classKind === 'StorageClass' && !isServed(object) ? valueAt(object, naming.path) : undefined;
     const creator = typeof className === 'string' ? creatorOfClass(className, around) : undefined;
     if (naming !== undefined && creator !== undefined) {
-      const text = `kubelab does not simulate the operator that creates the StorageClass ${String(className)}: ${placeholderText(creator)}`;
-      return [{ name: 'unsimulated-controller', about: 'operator', object, path: naming.path, text, next: '' }];
+      const words = clusterAssumptions.classOfOperator({ className: String(className), creator: asPlaceholder(creator) });
+      return [{ name: 'unsimulated-controller', about: 'operator', object, path: naming.path, ...words }];
     }
     const controller = controllerNamedBy(object, around);
     if (naming === undefined || controller === undefined || SIMULATED.test(controller) || isServed(object)) return [];
@@ -47,9 +48,8 @@ export const unsimulatedController = defineRule<Assumption>({
     const hasProgram =
       object.kind === 'Pod' ? around.index(hasSecondScheduler) : object.kind === 'Ingress' || object.kind === 'IngressClass';
     if (placeholder === undefined && !hasProgram) return [];
-    const reason = placeholder === undefined ? '' : `: ${placeholderText(placeholder)}`;
-    const text = `kubelab does not simulate the ${naming.role} ${controller}${reason}`;
-    return [{ name: 'unsimulated-controller', about: 'operator', object, path: naming.path, text, next: '' }];
+    const words = clusterAssumptions.controller({ role: naming.role, controller, placeholder: placeholder && asPlaceholder(placeholder) });
+    return [{ name: 'unsimulated-controller', about: 'operator', object, path: naming.path, ...words }];
   },
 });
 

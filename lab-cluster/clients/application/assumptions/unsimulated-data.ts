@@ -5,6 +5,7 @@ import { usualDataFolder } from '../hazards/storage/database-folder.ts';
 import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import { kindsWithPods, workloadOf } from '../workload.ts';
+import { programAssumptions } from './wording/programs.ts';
 
 export const unsimulatedData = defineRule<Assumption>({
   kinds: kindsWithPods,
@@ -18,15 +19,8 @@ export const unsimulatedData = defineRule<Assumption>({
       if (placed.role !== 'main' || placed.container.command !== undefined) continue;
       if (mountsOf(placed, workload).some(({ volume, isProjected }) => !isProjected && (volume?.emptyDir ?? volume?.image) === undefined))
         continue;
-      const text = `kubelab does not simulate the data of ${name}, and assumes that it may be lost with the pod, because no claim holds it`;
-      yield {
-        name: 'unsimulated-data',
-        about: 'setting',
-        object,
-        path: placed.path,
-        text,
-        next: `To keep the data, mount a PersistentVolumeClaim at ${folder}`,
-      };
+      const words = programAssumptions.unsimulatedData({ image: name, folder });
+      yield { name: 'unsimulated-data', about: 'setting', object, path: placed.path, ...words };
     }
   },
 });

@@ -1,5 +1,4 @@
 // An object that no simulated operator or controller acts on is only stored, so the simulation cannot say whether it works.
-import { manualReference } from '../../../base/text/manual-reference.ts';
 import { groupOf } from '../../../api/custom/catalog-for.ts';
 import { kindOf } from '../../../api/registry.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -7,22 +6,14 @@ import type { ComponentName, ImageDefinition } from '../../../components/node/im
 import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import type { Surroundings } from '../surroundings.ts';
-import { installedPrograms, placeholderFor, placeholderText } from './installed-programs.ts';
+import { installedPrograms, placeholderFor, asPlaceholder } from './installed-programs.ts';
 import { mentions } from './known-image.ts';
-
-const DESCRIBE_OPERATOR = `To simulate the operator, describe it in an image file. See ${manualReference('use/operators')}`;
+import { clusterAssumptions, ONLY_STORED } from './wording/cluster.ts';
 
 /** The custom kinds that a component of the simulation reads. */
 const OF_COMPONENTS: Readonly<Record<string, ComponentName>> = { 'metallb.io': 'metallb-controller' };
 /** `why` itself says when these lack their controller. */
 const GATEWAY_KINDS = /^(?:GatewayClass|Gateway|HTTPRoute|ReferenceGrant)$/;
-
-/** Built-in kinds that change nothing in the simulation. */
-const ONLY_STORED: Readonly<Record<string, string>> = {
-  FlowSchema: 'its API server queues no requests',
-  PriorityLevelConfiguration: 'its API server queues no requests',
-  VolumeAttributesClass: 'its parameters change no disk',
-};
 
 export const unsimulatedOperator = defineRule<Assumption>({
   find(object, around) {
@@ -30,13 +21,11 @@ export const unsimulatedOperator = defineRule<Assumption>({
     const base = { name: 'only-stored', about: 'operator', object, path: ['kind'] } as const;
     if (kindOf(apiVersion, kind) !== undefined) {
       const isOfSystem = metadata.annotations?.['apf.kubernetes.io/autoupdate-spec'] !== undefined;
-      const reason = isOfSystem ? undefined : ONLY_STORED[kind];
-      return reason === undefined ? [] : [{ ...base, text: `kubelab only stores ${kind} objects: ${reason}`, next: '' }];
+      return isOfSystem || ONLY_STORED[kind] === undefined ? [] : [{ ...base, ...clusterAssumptions.storedKind({ kind }) }];
     }
     if (isActedOn(object, around)) return [];
     const placeholder = placeholderFor(groupOf(apiVersion), around);
-    const reason = placeholder === undefined ? 'no simulated operator in this cluster acts on them' : placeholderText(placeholder);
-    return [{ ...base, text: `kubelab only stores ${kind} objects: ${reason}`, next: DESCRIBE_OPERATOR }];
+    return [{ ...base, ...clusterAssumptions.noOperator({ kind, placeholder: placeholder && asPlaceholder(placeholder) }) }];
   },
 });
 

@@ -4,6 +4,7 @@ import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import { usesEntrypoint } from '../../../components/node/images/conditions/start-paths.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import type { Workload } from '../workload.ts';
+import type { Demand } from './wording/programs.ts';
 
 interface Product {
   /** With a lower limit, the real program may run out of memory. Simplified: estimates. */
@@ -31,8 +32,7 @@ const PRODUCTS: ReadonlyMap<string, Product> = new Map<string, Product>([
   ['mongo-express', { memoryMi: 128, paths: /^\/status$/ }],
 ]);
 
-/** Each is a predicate: "needs at most 64Mi of memory". */
-export function untestedNeeds(image: ImageDefinition, container: Container, { spec }: Workload): readonly string[] {
+export function untestedNeeds(image: ImageDefinition, container: Container, { spec }: Workload): readonly Demand[] {
   const product = PRODUCTS.get(image.repository.replace(/^.*\//, ''));
   if (product === undefined) return [];
   const { command = [], resources, securityContext, startupProbe, readinessProbe, livenessProbe } = container;
@@ -42,11 +42,12 @@ export function untestedNeeds(image: ImageDefinition, container: Container, { sp
   const paths = [...new Set(probed)].filter((path) => product.paths?.test(path) === false);
   const user = securityContext?.runAsUser ?? spec.securityContext?.runAsUser;
   const setsUp = (image.data?.setOnce.length ?? 0) > 0 && image.server?.[0] !== 'mongod';
-  return [
-    ...(isSmall ? [`needs at most ${memory} of memory`] : []),
-    ...(paths.length > 0 ? [`passes its probes at ${paths.join(', ')}`] : []),
-    ...(securityContext?.readOnlyRootFilesystem === true ? ['writes only to its volumes'] : []),
-    ...(user !== undefined && image.data === undefined ? [`can run as user ${user}`] : []),
-    ...(setsUp && !usesEntrypoint(command) ? ['finds a database in its data folder, because command replaces the start script'] : []),
+  const demands: readonly (Demand | false)[] = [
+    isSmall && { type: 'fits-memory', memory },
+    paths.length > 0 && { type: 'passes-probes', paths },
+    securityContext?.readOnlyRootFilesystem === true && { type: 'writes-to-volumes' },
+    user !== undefined && image.data === undefined && { type: 'runs-as', user },
+    setsUp && !usesEntrypoint(command) && { type: 'finds-database' },
   ];
+  return demands.filter((demand) => demand !== false);
 }

@@ -6,18 +6,19 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { releaseOfVersion } from '../../../api/shared/releases/release.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { servicesBehind } from '../../../clients/application/assumptions/assumed-backends.ts';
-import { DESCRIBE_IMAGE } from '../../../clients/application/assumptions/known-image.ts';
-import { unknownProgramText } from '../../../clients/application/assumptions/unknown-program.ts';
 import type { Assumption } from '../../../clients/application/model-types.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
-import { wordsOf } from './diagnosis.ts';
 import { containerOf } from './mistakes.ts';
 import { ownedBy, podsBehind } from './owned-pods.ts';
 import type { Finding, Remark, WhySource } from './question.ts';
 import type { WhyAssumption } from './why-types.ts';
-import { inNamespace, quoted, sentence } from './words.ts';
+import { sentence } from './words.ts';
+import { assumedFacts, distinctAssumptions } from '../../../clients/application/assumptions/wording/define.ts';
+import { programAssumptions } from '../../../clients/application/assumptions/wording/programs.ts';
+import { mistakeIdentityOf } from './cause.ts';
+import { despiteText, gapText, runAssumptions } from './wording/assumptions.ts';
 
-export type Assumed = Pick<Assumption, 'name' | 'text' | 'summary' | 'next'>;
+export type Assumed = Pick<Assumption, 'name' | 'facts' | 'text' | 'summary' | 'next'>;
 
 export function assumptionsOf(object: KubeObject, source: WhySource): readonly Assumed[] {
   const application = source.application();
@@ -31,7 +32,7 @@ export function assumptionsOf(object: KubeObject, source: WhySource): readonly A
     ...ofSkew(object, source),
     ...ofSchedule(object, source),
   ];
-  return [...new Map(all.map((assumption) => [assumption.text, assumption])).values()];
+  return distinctAssumptions(all);
 }
 
 /** Adds what the finding and the risks assume. */
@@ -40,8 +41,9 @@ export function assumptionsOfAnswer(
   finding: Finding | undefined,
   remarks: readonly Remark[],
 ): readonly WhyAssumption[] {
-  const entry = ({ name, text, summary = text, next }: Assumed, isStated: boolean): WhyAssumption => ({
+  const entry = ({ name, facts, text, summary = text, next }: Assumed, isStated: boolean): WhyAssumption => ({
     name,
+    facts,
     text: sentence(text),
     summary: sentence(summary),
     next,
@@ -49,34 +51,35 @@ export function assumptionsOfAnswer(
   });
   if (finding?.isAssumed === true) {
     const { assumption: name = 'limit' } = finding;
-    const { brief, because } = wordsOf(finding);
+    const known = finding.cause === 'not-simulated' ? general.find((each) => each.name === finding.assumption) : undefined;
+    const facts = known?.facts ?? assumedFacts(name, [finding.cause, finding.subject?.metadata.uid]);
     const others = general.filter((each) => each.name !== finding.assumption);
-    return [entry({ name, text: brief?.limit ?? because, next: '' }, true), ...others.map((each) => entry(each, false))];
+    return [entry({ name, facts, text: gapText(finding), next: '' }, true), ...others.map((each) => entry(each, false))];
   }
   const [stated] = finding === undefined ? [...remarks, ...general] : [];
   const risks = finding === undefined || finding.isHarmless === true ? remarks.filter(({ outcome }) => outcome === 'may-fail') : [];
   return [
     ...general.map((each) => entry(each, each === stated)),
-    ...risks.map((risk) =>
-      entry({ name: 'despite-risk', text: `kubelab assumes that it works, although ${wordsOf(risk).because}`, next: '' }, risk === stated),
-    ),
+    ...risks.map((risk) => entry({ name: 'despite-risk', facts: factsOfRisk(risk), text: despiteText(risk), next: '' }, risk === stated)),
   ];
+}
+
+function factsOfRisk({ diagnosis, facts }: Remark): Assumed['facts'] {
+  return assumedFacts(diagnosis.variant, facts?.mistake ? mistakeIdentityOf(facts.mistake) : diagnosis.evidence);
 }
 
 function ofSchedule(object: KubeObject, source: WhySource): readonly Assumed[] {
   if (object.kind !== 'CronJob' || valueAt(object, ['status', 'lastSuccessfulTime']) !== undefined) return [];
   if (ownedBy<Job>(source, 'jobs', object).some(({ status }) => status.succeeded || status.failed)) return [];
-  const { name } = object.metadata;
-  const next = `Run it now: kubectl create job ${name}-test --from=cronjob/${name}${inNamespace(object.metadata)}`;
-  return [{ name: 'not-run', text: 'no run of it has finished yet', summary: 'A CronJob was not run', next }];
+  const { name, namespace = 'default' } = object.metadata;
+  return [{ name: 'not-run', ...runAssumptions.notRun({ name, namespace }) }];
 }
 
 /** Nothing in Kubernetes stops such a kubelet, so its Node looks healthy. */
 function ofSkew(object: KubeObject, { serverRelease: server }: WhySource): readonly Assumed[] {
   const kubelet = object.kind === 'Node' ? releaseOfVersion((object as KubeNode).status.nodeInfo?.kubeletVersion ?? '') : undefined;
   if (kubelet === undefined || server === undefined || server.tables.includes(kubelet.table)) return [];
-  const text = `a kubelet of ${kubelet.minor} works with an API server of ${server.minor}, although the version skew policy forbids that`;
-  return [{ name: 'ignored-setting', text, next: 'Upgrade the control plane first' }];
+  return [{ name: 'ignored-setting', ...runAssumptions.versionSkew({ kubelet: kubelet.minor, server: server.minor }) }];
 }
 
 /** A Node has those of all its programs, and a pod those of its own. */
@@ -88,7 +91,7 @@ function ofSettings(object: KubeObject, source: WhySource): readonly Assumed[] {
   return all.flatMap(([process, names]) => {
     const program = process.replace(/\/.*|-\d+$/, '');
     if (object.kind === 'Pod' && !name.startsWith(`${program}-`)) return [];
-    return [{ name: 'ignored-setting', text: `${program} has settings that kubelab does not simulate: ${names.join(', ')}`, next: '' }];
+    return [{ name: 'ignored-setting', ...runAssumptions.componentSettings({ program, names }) }];
   });
 }
 
@@ -101,9 +104,7 @@ function ofContainers(pod: Pod, source: WhySource): readonly Assumed[] {
     if (unknown.some((assumption) => containerOf(assumption) === name)) return [];
     const container = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((each) => each.name === name);
     if (isPlaceholder && container !== undefined)
-      return [{ name: 'unknown-program', text: unknownProgramText(container), next: DESCRIBE_IMAGE }];
-    return line === undefined
-      ? []
-      : [{ name: 'limit', text: `container ${name} hit a limit of the simulation: ${quoted(line)}`, next: '' }];
+      return [{ name: 'unknown-program', ...programAssumptions.unknownProgram({ image: container.image, container: name }) }];
+    return line === undefined ? [] : [{ name: 'limit', ...runAssumptions.hitLimit({ container: name, line }) }];
   });
 }

@@ -1,7 +1,7 @@
 // The answer of "why?" as plain data. Commands and screens decide from its typed fields, and only show its sentences.
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import type { Advice } from '../../../base/text/repair-harm.ts';
-import type { AssumptionName, Verdict } from '../../../clients/application/model-types.ts';
+import type { AssumedFacts, AssumptionName, Verdict } from '../../../clients/application/model-types.ts';
 import type { Cause, MistakeIdentity, ObjectIdentity } from './cause.ts';
 
 export interface Why {
@@ -57,6 +57,7 @@ export type Standing = 'lasting' | 'transient' | 'past' | 'idle';
 
 export interface WhyAssumption {
   readonly name: AssumptionName;
+  readonly facts: AssumedFacts;
   readonly text: string;
   readonly next: string;
   /** `text` without the object's name, so that a report can show it once for several objects. */

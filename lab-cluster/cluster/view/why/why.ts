@@ -24,6 +24,7 @@ import { isUncertain, isUnserved } from './uncertainty.ts';
 import type { Why } from './why-types.ts';
 import { examinedCauses } from './wording/examined.ts';
 import { sentence } from './words.ts';
+import { assumedFacts } from '../../../clients/application/assumptions/wording/define.ts';
 
 export type { Why };
 
@@ -39,7 +40,9 @@ export function whyOf(source: WhySource, stored: KubeObject): Why {
     return {
       verdict: 'assumed',
       assumed: [text],
-      assumptions: [{ name: 'bug', text, summary: text, next: '', isStated: true }],
+      assumptions: [
+        { name: 'bug', facts: assumedFacts('bug', [stored.kind, stored.metadata.name]), text, summary: text, next: '', isStated: true },
+      ],
       isProblem: false,
       text,
       because: '',
