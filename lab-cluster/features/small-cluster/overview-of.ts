@@ -5,11 +5,12 @@ import type { Cluster } from '../../cluster/cluster-types.ts';
 
 export function overviewOf(cluster: Cluster, deployment: string): Overview {
   const picture = cluster.picture();
-  const { cards, lines } = cluster.diagrams.at(undefined, cluster.diagrams.basisAt(undefined, cluster.verdicts()));
+  const basis = cluster.diagrams.basisAt(undefined, cluster.verdicts());
+  const { cards, lines } = cluster.diagrams.at(undefined, basis);
   const card = cards.find(({ key }) => key === `deployments/default/${deployment}`);
   const selects = lines.find(({ role, to }) => role === 'selects' && to === card?.key);
   return {
-    nodes: picture.nodes.map(({ name, ready }) => ({ name, isReady: ready === 'True' })),
+    nodes: picture.nodes.map(({ name }) => ({ name, isReady: !basis.broken.has(`nodes/${name}`) })),
     pods: (card?.workload?.pods ?? []).map(({ key, name, state }) => ({
       name,
       state,

@@ -16,6 +16,7 @@ import { defineWording, type Found } from './finding.ts';
 import type { Answer } from './run-causes.ts';
 import { linesOfField, nameKey, objectNameOf, type Trial } from './trial.ts';
 import type { RequestResult } from './try-types.ts';
+import { chainOf } from '../../cluster/view/why/cause.ts';
 
 /** The warnings that explain a failed request. */
 const ABOUT_REQUESTS = /port|service|selector|protocol|loopback|^ingress-|^broken$/;
@@ -53,7 +54,13 @@ export function sendRequests(
     const behind = objectsBehind(object, live);
     // A stand-in's answer says nothing about the application.
     if (typeof plan === 'string' || (!hasFinding(why) && !behind.some(isOwnWorkload))) return [];
-    const names = new Set(behind.map((each) => nameKey(objectNameOf(each))));
+    // The cause of a caller that fails on this entry says it all.
+    const callers = answers.filter((each) => chainOf(each.why.cause?.behind).some((cause) => cause.object.uid === object.metadata.uid));
+    const names = new Set(
+      [...behind, ...callers.flatMap((each) => (each.ruling.state === 'broken' ? [each.object] : []))].map((each) =>
+        nameKey(objectNameOf(each)),
+      ),
+    );
     return plan.urls.map((target, index) => {
       const url = steadyUrlText(object.kind !== 'Service' && target.host === plan.entry.metadata.name ? { ...target, host: '*' } : target);
       const sent = send(cluster, key, plan, index);

@@ -11,6 +11,7 @@ import { podsBehind } from './owned-pods.ts';
 import type { Facts, Finding, WhySource } from './question.ts';
 import { targetPortsOf } from './service-port-closed.ts';
 import type { Standing } from './why-types.ts';
+import { isDown } from './settled/workload-state.ts';
 
 /** Up to this age, a healthy object can have the cause too. */
 const PATIENCE_SECONDS: Readonly<Partial<Record<ObservedName, number>>> = {
@@ -37,7 +38,9 @@ export function standingOf(finding: Finding, asked: KubeObject, source: WhySourc
   if (finding.isPast === true) return 'past';
   if (mistake !== undefined) return 'lasting';
   if (isTransient(finding, subject, source)) return 'transient';
-  if (!hasFault && isPastLoss(finding, source)) return 'past';
+  // A container that fails on a lost request has a problem until it runs again.
+  const stillRuns = finding.symptom === undefined || finding.isQuiet === true;
+  if (!hasFault && stillRuns && isPastLoss(finding, source)) return 'past';
   const isSuspended = cause === 'paused' && (subject.kind !== 'Deployment' || hasAllPods(subject));
   // A pod that needs the claim has a problem of its own.
   const onlyWaits = cause === 'autoscaler-idle' || (isPendingClaim(asked) && cause !== 'terminating');
@@ -45,7 +48,10 @@ export function standingOf(finding: Finding, asked: KubeObject, source: WhySourc
 }
 
 /** A cordoned node, a suspended CronJob and a workload with an idle autoscaler do what they were told. Other idle objects do not work yet. */
-export function isWaiting(standing: Standing, { kind }: KubeObject, { subject }: Facts): boolean {
+export function isWaiting(standing: Standing, asked: KubeObject, { subject, isPast }: Finding): boolean {
+  const { kind } = asked;
+  // After a lost request, only an answered one shows that it works.
+  if (standing === 'past') return isPast !== true || isDown(asked);
   if (standing !== 'idle') return standing === 'transient';
   return kind !== 'Node' && kind !== 'CronJob' && (subject?.kind !== 'HorizontalPodAutoscaler' || kind === subject.kind);
 }

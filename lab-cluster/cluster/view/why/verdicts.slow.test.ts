@@ -149,6 +149,16 @@ const manifests: Readonly<Record<string, readonly string[]>> = {
     object('Pod', 'second, labels: {app: web}', `spec: {containers: [{name: c, ${POSTGRES}}]}`),
     service(5432),
   ],
+  unanswered: [
+    object('Service', 'store', 'spec: {ports: [{port: 80}]}'),
+    object('Endpoints', 'store', 'subsets: [{addresses: [{ip: 10.244.1.250}], ports: [{port: 80}]}]'),
+    web('image: busybox, command: [sh, -c, "nc -zvw 2 store 80 && sleep 1d"]'),
+    object(
+      'Pod',
+      'client',
+      'spec: {containers: [{name: c, image: busybox, args: [sh, -c, "while sleep 9; do nc -zvw 2 store 80; done"]}]}',
+    ),
+  ],
   undeclared: [web('image: ghcr.io/acme/shop, ports: [{containerPort: 8080}]'), service(9090)],
   unbound: [
     object('ServiceAccount', 'watcher', ''),
@@ -225,6 +235,9 @@ test.each([
     /metadata\.name: guarded/,
   ],
   ['services/omitted/web', 'broken', /dropped .* the ingress rules allow only port 8090/, /allow TCP port 80 in spec\.ingress/],
+  ['deployments/unanswered/web', 'broken', /keeps restarting: .*Service store did not answer/, /./],
+  ['services/unanswered/store', 'waiting', /did not answer the last request/, /./],
+  ['pods/unanswered/client', 'waiting', /request/, /./],
   ['deployments/scratch/web', 'works', /loses its data with its pod: .* volume files, an emptyDir/, /PersistentVolumeClaim/],
   ['services/scratch/web', 'works', /separate databases: it selects 2 pods of postgres/, /one pod/],
   ['deployments/unbound/web', 'assumed', /may fail: in RoleBinding view, the namespace bots has no ServiceAccount/, /subject to unbound/],
@@ -313,4 +326,15 @@ test.each([
 ])('%s has the mistake %s as its cause, and no remark repeats it', (path, name) => {
   const { cause, standing, remarked } = why(path);
   expect([cause?.mistake?.name, standing, remarked]).toEqual([name, 'lasting', undefined]);
+});
+
+test('a first restart looks like a crash loop only in a young container, and until it has run longer than before', () => {
+  const verdictAfter = (script: string): string => {
+    new ScriptRunner(cluster, { files: {} }).run(script);
+    return why('deployments/sound/once').verdict;
+  };
+  const kill = 'kubectl exec -n sound deploy/once -- sh -c "kill 1"; sleep 5';
+  expect(verdictAfter(`kubectl create deployment -n sound once --image nginx; sleep 10; ${kill}`)).toBe('broken');
+  expect(verdictAfter('sleep 20')).toBe('works');
+  expect(verdictAfter(`kubectl rollout restart -n sound deploy/once; sleep 70; ${kill}`)).toBe('works');
 });

@@ -6,7 +6,7 @@ import type { Cause, MistakeIdentity, ObjectIdentity } from './cause.ts';
 
 export interface Why {
   /**
-   * Screens are red exactly for `broken`. `waiting`: it does not work yet, because it is starting or idle.
+   * Screens are red exactly for `broken`. `waiting`: it does not work yet, because it is starting or idle, or has lost its last request.
    * `assumed`: the result rests on something that the simulation does not know.
    */
   readonly verdict: Verdict | 'waiting';

@@ -22,7 +22,7 @@ export interface Circumstances {
 export function workloadResult(object: KubeObject | undefined, why: Why | undefined, given: Circumstances): Result {
   if (given.hasMistake) return 'broken';
   if (object === undefined || !workloadState(object).isUp) return 'not-judged';
-  const isProven = why?.verdict === 'works' || (why?.standing === 'idle' && why.assumed.length === 0);
+  const isProven = why?.verdict === 'works' && (!hasFinding(why) || why.standing === 'idle');
   const isInDoubt = given.hasWarning || given.hasMadeUpValues || workloadState(object).isOff || given.needsLargeNode;
   return isProven && !isInDoubt ? 'works' : 'assumed';
 }

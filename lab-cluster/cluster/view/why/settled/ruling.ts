@@ -64,11 +64,11 @@ export function causeKeyOf({ object, why, ruling }: Ruled): string {
   return JSON.stringify([facts, source]);
 }
 
-function isTroubled(object: KubeObject, { isProblem, standing, cause, isUnserved }: Why): boolean {
+function isTroubled(object: KubeObject, { verdict, isProblem, standing, cause, isUnserved }: Why): boolean {
   if (isDown(object) || cause?.name === 'scaled-to-zero') return true;
   // The preset may lack the metrics server that the user's cluster has.
   if (object.kind === 'HorizontalPodAutoscaler' && isUnserved) return false;
-  return isProblem && (standing === 'lasting' || (standing === 'transient' && !MAY_WAIT.test(object.kind)));
+  return verdict === 'broken' || (isProblem && standing === 'transient' && !MAY_WAIT.test(object.kind));
 }
 
 function absenceIn({ name, object, repair }: Mistake, files: InstalledFiles | undefined): Ruling['absent'] {
