@@ -156,6 +156,9 @@ test('names the data folder of the version that an image has', async () => {
   const template = `{ metadata: { labels: { app: db } }, spec: { containers: [${server}] } }`;
   const text = `{ apiVersion: apps/v1, kind: Deployment, metadata: { name: db }, spec: { selector: { matchLabels: { app: db } }, template: ${template} } }`;
   expect((await reportOf(text, { only: ['restart'] })).findings).toMatchObject([
-    { because: expect.stringContaining('/var/lib/postgresql/18/docker'), advice: 'Mount a PersistentVolumeClaim at /var/lib/postgresql' },
+    {
+      because: expect.stringContaining('/var/lib/postgresql/18/docker'),
+      advice: 'This can destroy data, so back it up first. Mount a PersistentVolumeClaim at /var/lib/postgresql',
+    },
   ]);
 });

@@ -107,3 +107,16 @@ test('waits to see whether a container ends again, and warns of one that needed 
     'warning twice',
   ]);
 });
+
+test('ticks no caller of a Service that never answers, and counts that Service once', async () => {
+  const { causes, workloads } = await triedFiles({
+    'app.yaml': [
+      manifest('Service', 'store', 'spec: { ports: [{ port: 80 }] }'),
+      '{ apiVersion: v1, kind: Endpoints, metadata: { name: store }, subsets: [{ addresses: [{ ip: 10.244.1.250 }], ports: [{ port: 80 }] }] }',
+      workload('strict', { image: 'busybox', container: 'command: [sh, -c, "nc -zvw 2 store 80 && sleep 1d"]' }),
+      workload('patient', { image: 'busybox', container: 'command: [sh, -c, "while sleep 5; do nc -zvw 2 store 80; done"]' }),
+    ],
+  });
+  expect(workloads.map(({ result }) => result)).toEqual(['broken', 'assumed']);
+  expect(causes.filter(({ type }) => type === 'mistake')).toHaveLength(1);
+});

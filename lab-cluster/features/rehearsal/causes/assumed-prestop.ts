@@ -1,5 +1,23 @@
 // A preStop hook sleeps with a command of its image, whose files are unknown. Without that command, SIGTERM would follow at once.
-import { defineCause } from './cause.ts';
+import { defineCause, defineWording } from './cause.ts';
+import { safe } from '../../../base/text/repair-harm.ts';
+
+const words = defineWording({
+  unknownCommand: ({
+    name,
+    program,
+    image,
+    owner,
+  }: {
+    name: string;
+    program: string | undefined;
+    image: string | undefined;
+    owner: string;
+  }) => ({
+    because: `the preStop hook of container ${name} runs ${program}, and kubelab does not know whether ${image} has that command`,
+    advice: safe(`Use lifecycle.preStop.sleep, which needs no command. If the image has it, ignore assumed-prestop:${owner}`),
+  }),
+});
 
 export const assumedPrestop = defineCause({
   name: 'assumed-prestop',
@@ -11,8 +29,7 @@ export const assumedPrestop = defineCause({
     const program = container.lifecycle?.preStop?.exec?.command?.[0];
     return {
       field: [...path, 'lifecycle', 'preStop'],
-      because: `the preStop hook of container ${container.name} runs ${program}, and kubelab does not know whether ${container.image} has that command`,
-      advice: `Use lifecycle.preStop.sleep, which needs no command. If the image has it, ignore assumed-prestop:${symptom.object.metadata.name}`,
+      ...words.unknownCommand({ name: container.name, program, image: container.image, owner: symptom.object.metadata.name }),
     };
   },
 });

@@ -1,5 +1,13 @@
 // No controller replaces a Pod that the user has created directly.
-import { defineCause } from './cause.ts';
+import { defineCause, defineWording } from './cause.ts';
+import { safe } from '../../../base/text/repair-harm.ts';
+
+const words = defineWording({
+  noController: () => ({
+    because: 'no controller replaces a Pod that is deleted, evicted or lost with its node',
+    advice: safe('Use a Deployment'),
+  }),
+});
 
 export const barePod = defineCause({
   name: 'bare-pod',
@@ -7,6 +15,6 @@ export const barePod = defineCause({
   explain(symptom, run) {
     if (symptom.object?.kind !== 'Pod' || run.disturbance === 'none' || symptom.type === 'not-evicted') return undefined;
     if (symptom.type === 'stuck' && symptom.isHook) return undefined;
-    return { because: 'no controller replaces a Pod that is deleted, evicted or lost with its node', advice: 'Use a Deployment' };
+    return words.noController();
   },
 });

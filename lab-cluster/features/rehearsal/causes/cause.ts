@@ -6,6 +6,8 @@ import type { Workload } from '../../../clients/application/workload.ts';
 import type { Run } from '../run/run.ts';
 import type { Loss, Symptom } from '../run/symptom.ts';
 import type { CauseName } from '../../../clients/application/mistake-names.ts';
+import type { Advice } from '../../../base/text/repair-harm.ts';
+import { type Causes, causesOf, type Derived, type Wording } from '../../../clients/application/wording.ts';
 
 export interface Cause {
   readonly name: CauseName;
@@ -17,17 +19,27 @@ export interface Cause {
 }
 
 export interface Explanation {
-  readonly because: string;
+  readonly because: Derived<string>;
   /** Tells it from other cases of its cause in the same field. */
   readonly facts?: readonly unknown[];
   /** Default: the object of the symptom. */
   readonly object?: KubeObject | undefined;
   readonly field?: Path | undefined;
-  readonly advice?: string | undefined;
+  readonly advice?: Derived<Advice> | undefined;
   /** The editor's warning about the same field. */
   readonly mistake?: Mistake;
   /** The loss lasts until the scenario ends it. */
   readonly isOpenEnded?: boolean;
+}
+
+interface Words {
+  readonly because: string;
+  readonly advice: Advice;
+}
+
+/** Takes the words of each variant, and returns the functions with which a cause names a variant and its evidence. */
+export function defineWording<T extends Wording<Words>>(wording: T): Causes<Words, T> {
+  return causesOf<Words, T>(wording);
 }
 
 export function defineCause(cause: Cause): Cause {

@@ -5,8 +5,43 @@ import { isPersistent, mountAt, mountsOf } from '../../../clients/application/ha
 import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
 import { isWithin } from '../../../components/node/images/configured-by.ts';
 import type { Run } from '../run/run.ts';
-import { defineCause } from './cause.ts';
+import { defineCause, defineWording } from './cause.ts';
 import { mistakesOf, fromMistake } from './evidence.ts';
+import { harmful, safe } from '../../../base/text/repair-harm.ts';
+
+const words = defineWording({
+  onHostPath: ({ folder, volume }: { folder: string; volume: string }) => ({
+    because: `${folder} is on the hostPath of PersistentVolume ${volume}, which stays on its node when the next pod runs on another one`,
+    advice: harmful('hides-data', 'Let a StorageClass provide a disk, or give the PersistentVolume a nodeAffinity'),
+  }),
+  otherClaim: ({ folder }: { folder: string }) => ({
+    because: `the next pod has another claim, or another folder of its claim, at ${folder}`,
+    advice: safe('Keep the claim, its subPath and the data folder the same, or copy the data first'),
+  }),
+  noVolume: ({ name, folder, at }: { name: string; folder: string; at: string }) => ({
+    because: `container ${name} has no volume at its data folder ${folder}`,
+    advice: harmful('deletes-data', `Mount a PersistentVolumeClaim at ${at}`),
+  }),
+  passingVolume: ({
+    folder,
+    volume,
+    isTemporary,
+    isGuessed,
+    at,
+  }: {
+    folder: string;
+    volume: string;
+    isTemporary: boolean;
+    isGuessed: boolean | undefined;
+    at: string;
+  }) => {
+    const place = isTemporary ? 'is deleted with the pod' : 'stays on its node when the next pod runs on another one';
+    return {
+      because: `${folder} is on the volume ${volume}, which ${place}${isGuessed ? '. Only its name suggests that it holds data' : ''}`,
+      advice: harmful('deletes-data', `Mount a PersistentVolumeClaim at ${at}`),
+    };
+  },
+});
 
 export const dataNotKept = defineCause({
   name: 'data-not-kept',
@@ -22,28 +57,23 @@ export const dataNotKept = defineCause({
     if (mount !== undefined && onNode !== undefined)
       return {
         field: mount.volume === undefined ? mount.path : mount.volumePath,
-        because: `${folder} is on the hostPath of PersistentVolume ${onNode.metadata.name}, which stays on its node when the next pod runs on another one`,
-        advice: 'Let a StorageClass provide a disk, or give the PersistentVolume a nodeAffinity',
+        ...words.onHostPath({ folder, volume: onNode.metadata.name }),
       };
     if (mount !== undefined && isPersistent(mount))
-      return {
-        field: mount.volume === undefined || mount.hasSubPath ? mount.path : mount.volumePath,
-        because: `the next pod has another claim, or another folder of its claim, at ${folder}`,
-        advice: 'Keep the claim, its subPath and the data folder the same, or copy the data first',
-      };
+      return { field: mount.volume === undefined || mount.hasSubPath ? mount.path : mount.volumePath, ...words.otherClaim({ folder }) };
     // A volume that the image declares is the place that its authors have meant.
     const declared = imageOf(placed.container, run.application.around).definition?.volumes?.find((volume) => isWithin(folder, volume));
-    const advice = `Mount a PersistentVolumeClaim at ${mount?.at ?? declared ?? folder}`;
     if (mount?.volume === undefined)
-      return { field: placed.path, because: `container ${placed.container.name} has no volume at its data folder ${folder}`, advice };
-    const place =
-      (mount.volume.emptyDir ?? mount.volume.ephemeral)
-        ? 'is deleted with the pod'
-        : 'stays on its node when the next pod runs on another one';
+      return { field: placed.path, ...words.noVolume({ name: placed.container.name, folder, at: mount?.at ?? declared ?? folder }) };
     return {
       field: mount.volumePath,
-      because: `${folder} is on the volume ${mount.volume.name}, which ${place}${isGuessed ? '. Only its name suggests that it holds data' : ''}`,
-      advice,
+      ...words.passingVolume({
+        folder,
+        volume: mount.volume.name,
+        isTemporary: Boolean(mount.volume.emptyDir ?? mount.volume.ephemeral),
+        isGuessed,
+        at: mount.at,
+      }),
     };
   },
 });

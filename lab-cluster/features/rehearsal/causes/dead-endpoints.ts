@@ -1,5 +1,13 @@
 // A Service that publishes unready pods sends requests to those that start, end or have died.
-import { defineCause, isLoss } from './cause.ts';
+import { defineCause, defineWording, isLoss } from './cause.ts';
+import { safe } from '../../../base/text/repair-harm.ts';
+
+const words = defineWording({
+  publishesUnready: ({ service }: { service: string }) => ({
+    because: `Service ${service} also sends requests to pods that are not ready`,
+    advice: safe('Use this setting only in a headless Service for peers'),
+  }),
+});
 
 export const deadEndpoints = defineCause({
   name: 'dead-endpoints',
@@ -7,12 +15,10 @@ export const deadEndpoints = defineCause({
   explain(symptom, run) {
     if (!isLoss(symptom, 'closed', 'ending') || symptom.service.spec.publishNotReadyAddresses !== true || run.disturbance === 'none')
       return undefined;
-    const because = `Service ${symptom.service.metadata.name} also sends requests to pods that are not ready`;
     return {
       object: symptom.service,
       field: ['spec', 'publishNotReadyAddresses'],
-      because,
-      advice: 'Use this setting only in a headless Service for peers',
+      ...words.publishesUnready({ service: symptom.service.metadata.name }),
     };
   },
 });

@@ -8,10 +8,20 @@ import type { Mistake } from '../../../clients/application/model-types.ts';
 import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
 import type { Run } from '../run/run.ts';
 import { lastingStatuses } from '../run/workloads.ts';
-import type { Explanation } from './cause.ts';
+import { defineWording, type Explanation } from './cause.ts';
 import { type Ruled, rulingOn } from '../../../cluster/view/why/settled/ruling.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { adviceForFiles } from '../../../cluster/view/why/short-answer.ts';
+import { safe } from '../../../base/text/repair-harm.ts';
+import type { Why } from '../../../cluster/view/why/why-types.ts';
+
+const words = defineWording({
+  answer: ({ why }: { why: Why }) => ({
+    because: why.because || why.short?.because || why.text,
+    advice: why.repair !== undefined && why.repair.forFiles === undefined ? why.repair : safe(adviceForFiles(why)),
+  }),
+  mistake: ({ mistake }: { mistake: Mistake }) => ({ because: mistake.because, advice: mistake.repair }),
+});
 
 /** Undefined if the container has no preStop hook that sleeps. */
 export function preStopSeconds({ lifecycle }: Container): number | undefined {
@@ -70,9 +80,9 @@ export function restartedPods(run: Run, object: KubeObject): readonly (Ruled & {
 export function fromAnswer(object: KubeObject, { why, ruling: { mistake } }: Ruled): Explanation {
   if (mistake !== undefined) return fromMistake(mistake);
   const field = why.place?.object.uid === object.metadata.uid ? why.place.path : [];
-  return { object, field, because: why.because || why.short?.because || why.text, advice: adviceForFiles(why) };
+  return { object, field, ...words.answer({ why }) };
 }
 
 export function fromMistake(mistake: Mistake): Explanation {
-  return { mistake, object: mistake.object, field: mistake.path, because: mistake.because, advice: mistake.repair.text };
+  return { mistake, object: mistake.object, field: mistake.path, ...words.mistake({ mistake }) };
 }

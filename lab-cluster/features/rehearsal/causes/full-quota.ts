@@ -1,7 +1,15 @@
 // A ResourceQuota rejects the pod that a workload needs next.
-import { defineCause } from './cause.ts';
+import { defineCause, defineWording } from './cause.ts';
 import { eventsOf } from './evidence.ts';
 import { exceededQuotaIn } from '../../../cluster/view/why/kubernetes-messages.ts';
+import { safe } from '../../../base/text/repair-harm.ts';
+
+const words = defineWording({
+  noRoom: ({ name, amounts }: { name: string | undefined; amounts: string | undefined }) => ({
+    because: `ResourceQuota ${name} has no room for another pod (${amounts})`,
+    advice: safe('Raise the quota'),
+  }),
+});
 
 export const fullQuota = defineCause({
   name: 'full-quota',
@@ -16,8 +24,7 @@ export const fullQuota = defineCause({
       quota && {
         object: quota,
         field: ['spec', 'hard', resource],
-        because: `ResourceQuota ${name} has no room for another pod (${amounts})`,
-        advice: 'Raise the quota',
+        ...words.noRoom({ name, amounts }),
       }
     );
   },

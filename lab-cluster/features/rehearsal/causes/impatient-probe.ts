@@ -1,8 +1,26 @@
 // The kubelet kills a container for a failed probe before its program has started.
 import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
-import { defineCause } from './cause.ts';
+import { defineCause, defineWording } from './cause.ts';
 import { restartedPods } from './evidence.ts';
+
+const words = defineWording({
+  givesUp: ({
+    kind,
+    name,
+    allowed,
+    needed,
+    isKnown,
+  }: {
+    kind: string;
+    name: string;
+    allowed: number;
+    needed: number;
+    isKnown: boolean;
+  }) => ({
+    because: `the ${kind} probe of container ${name} can give up after ${allowed} s, and the program ${isKnown ? 'needs' : 'may need'} ${needed} s to start`,
+  }),
+});
 
 export const impatientProbe = defineCause({
   name: 'impatient-probe',
@@ -17,8 +35,10 @@ export const impatientProbe = defineCause({
       const { traits, definition } = imageOf(container, run.application.around);
       const [allowed, needed] = [initialDelaySeconds + periodSeconds * (failureThreshold - 1), (traits?.startMs ?? 0) / 1000];
       if (allowed > needed || !ends.some((end) => end.container === container.name && end.field[0] === `${kind}Probe`)) continue;
-      const because = `the ${kind} probe of container ${container.name} can give up after ${allowed} s, and the program ${definition ? 'needs' : 'may need'} ${needed} s to start`;
-      return { field: [...path, `${kind}Probe`], because };
+      return {
+        field: [...path, `${kind}Probe`],
+        ...words.givesUp({ kind, name: container.name, allowed, needed, isKnown: definition !== undefined }),
+      };
     }
     return undefined;
   },

@@ -1,10 +1,16 @@
 // A container is restarted again and again. That explains the losses of its workload better than anything that a scenario does.
 import { reports } from '../../../cluster/view/why/kubernetes-messages.ts';
-import { defineCause } from './cause.ts';
+import { defineCause, defineWording } from './cause.ts';
 import { eventsOf, fromAnswer, fromMistake, restartedPods } from './evidence.ts';
 import { lastingStatuses } from '../run/workloads.ts';
 import { probeKillIn } from '../../../cluster/view/why/settled/probe-kill.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
+
+const words = defineWording({
+  killedByProbe: ({ container, evidence }: { container: string; evidence: string }) => ({
+    because: `the kubelet restarts container ${container}: ${evidence}`,
+  }),
+});
 
 export const keepsRestarting = defineCause({
   name: 'keeps-restarting',
@@ -31,6 +37,6 @@ export const keepsRestarting = defineCause({
     );
     if (kill === undefined || isOfScenario(kill.evidence)) return undefined;
     const { mistake, field, container, evidence } = kill;
-    return mistake ? fromMistake(mistake) : { field, because: `the kubelet restarts container ${container}: ${evidence}` };
+    return mistake ? fromMistake(mistake) : { field, ...words.killedByProbe({ container, evidence }) };
   },
 });

@@ -2,10 +2,23 @@
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
 import type { Run } from '../run/run.ts';
-import { defineCause } from './cause.ts';
+import { defineCause, defineWording } from './cause.ts';
 import { mistakesOf } from './evidence.ts';
+import { safe } from '../../../base/text/repair-harm.ts';
 
 const NOT_PULLED = ['ErrImageNeverPull', 'ErrImagePull', 'ImagePullBackOff'];
+const DESCRIBE_IT = 'Describe the image in an image file';
+
+const words = defineWording({
+  unpublished: ({ name, image }: { name: string; image: string | undefined }) => ({
+    because: `Docker Hub has no image ${image}, so container ${name} starts only on nodes that have it already`,
+    advice: safe(`${DESCRIBE_IT}, or write its full name`),
+  }),
+  neverPulled: ({ name, image, isLocal }: { name: string; image: string | undefined; isLocal: boolean }) => ({
+    because: `container ${name} has imagePullPolicy Never, and the simulated nodes do not have its image ${image}`,
+    advice: safe(`Rehearse with IfNotPresent${isLocal ? `. ${DESCRIBE_IT}` : ''}`),
+  }),
+});
 
 export const localImage = defineCause({
   name: 'local-image',
@@ -21,17 +34,10 @@ export const localImage = defineCause({
     const [first] = unpulled;
     if (first === undefined || !unpulled.every(({ container }) => mayBeOnNodes(run, container))) return undefined;
     const { name, image, imagePullPolicy } = first.container;
-    const described = 'Describe the image in an image file';
-    if (imagePullPolicy !== 'Never')
-      return {
-        field: [...first.path, 'image'],
-        because: `Docker Hub has no image ${image}, so container ${name} starts only on nodes that have it already`,
-        advice: `${described}, or write its full name`,
-      };
+    if (imagePullPolicy !== 'Never') return { field: [...first.path, 'image'], ...words.unpublished({ name, image }) };
     return {
       field: [...first.path, 'imagePullPolicy'],
-      because: `container ${name} has imagePullPolicy Never, and the simulated nodes do not have its image ${image}`,
-      advice: `Rehearse with IfNotPresent${isUnpublished(run, first.container) ? `. ${described}` : ''}`,
+      ...words.neverPulled({ name, image, isLocal: isUnpublished(run, first.container) }),
     };
   },
 });

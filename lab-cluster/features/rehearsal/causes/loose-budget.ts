@@ -1,6 +1,13 @@
 // Drains evict the last ready pod of a workload, and its budget allows that.
-import { defineCause, isLoss } from './cause.ts';
+import { defineCause, defineWording, isLoss } from './cause.ts';
 import { budgetsOf, limitOf } from './evidence.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+
+const words = defineWording({
+  allowsAll: ({ budget }: { budget: KubeObject }) => ({
+    because: `PodDisruptionBudget ${budget.metadata.name} has ${limitOf(budget).text}, which lets drains evict all its pods`,
+  }),
+});
 
 export const looseBudget = defineCause({
   name: 'loose-budget',
@@ -8,11 +15,7 @@ export const looseBudget = defineCause({
   explain(symptom, run) {
     const [budget] = isLoss(symptom, 'no-pods') && run.disturbance === 'eviction' ? budgetsOf(run, symptom.workload) : [];
     if (budget === undefined) return undefined;
-    const { field, text } = limitOf(budget);
-    return {
-      object: budget,
-      field,
-      because: `PodDisruptionBudget ${budget.metadata.name} has ${text}, which lets drains evict all its pods`,
-    };
+    const { field } = limitOf(budget);
+    return { object: budget, field, ...words.allowsAll({ budget }) };
   },
 });

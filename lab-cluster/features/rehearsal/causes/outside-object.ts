@@ -1,6 +1,11 @@
 // The application needs an object that its files do not have. A real cluster may have it.
-import { defineCause } from './cause.ts';
+import { defineCause, defineWording } from './cause.ts';
 import { answerAbout, fromMistake } from './evidence.ts';
+import { safe } from '../../../base/text/repair-harm.ts';
+
+const words = defineWording({
+  mayExist: () => ({ advice: safe('If your cluster has that object, add a file with a stand-in for it') }),
+});
 
 export const outsideObject = defineCause({
   name: 'outside-object',
@@ -13,6 +18,6 @@ export const outsideObject = defineCause({
     const { release } = run.setup;
     const isInFiles = wanted.some((name) => release.objects.some((object) => release.isManifestOf(object, name)));
     if (symptom.type === 'stuck' && symptom.isHook && isInFiles) return undefined;
-    return { ...fromMistake(mistake), advice: 'If your cluster has that object, add a file with a stand-in for it' };
+    return { ...fromMistake(mistake), ...words.mayExist() };
   },
 });

@@ -2,7 +2,11 @@
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
 import { serverOf } from '../run/workloads.ts';
-import { defineCause, isLoss } from './cause.ts';
+import { defineCause, defineWording, isLoss } from './cause.ts';
+
+const words = defineWording({
+  oldHooks: () => ({ because: 'the old pods end with the preStop hooks and the grace period of the previous version' }),
+});
 
 export const previousVersion = defineCause({
   name: 'previous-version',
@@ -14,8 +18,6 @@ export const previousVersion = defineCause({
       each?.spec.terminationGracePeriodSeconds,
       each && serverOf(each, symptom.port).container.lifecycle,
     ]);
-    return deepEqual(before, now)
-      ? undefined
-      : { because: 'the old pods end with the preStop hooks and the grace period of the previous version' };
+    return deepEqual(before, now) ? undefined : words.oldHooks();
   },
 });

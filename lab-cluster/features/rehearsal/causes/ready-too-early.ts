@@ -1,6 +1,15 @@
 // A new pod counts as ready before its program has opened the port.
 import { lastingStatuses, serverOf } from '../run/workloads.ts';
-import { defineCause, isLoss } from './cause.ts';
+import { defineCause, defineWording, isLoss } from './cause.ts';
+
+const words = defineWording({
+  noProbe: ({ name }: { name: string }) => ({
+    because: `container ${name} has no readiness probe, so a new pod gets requests before its program listens`,
+  }),
+  earlyProbe: ({ name, port }: { name: string; port: number | undefined }) => ({
+    because: `the readiness probe of container ${name} passes before port ${port} is open`,
+  }),
+});
 
 export const readyTooEarly = defineCause({
   name: 'ready-too-early',
@@ -10,14 +19,7 @@ export const readyTooEarly = defineCause({
     const { container, path } = serverOf(symptom.workload, symptom.port);
     const status = symptom.pod && lastingStatuses(symptom.pod).find(({ name }) => name === container.name);
     if ((status?.restartCount ?? 0) > 0) return undefined;
-    if (container.readinessProbe === undefined)
-      return {
-        field: path,
-        because: `container ${container.name} has no readiness probe, so a new pod gets requests before its program listens`,
-      };
-    return {
-      field: [...path, 'readinessProbe'],
-      because: `the readiness probe of container ${container.name} passes before port ${symptom.port} is open`,
-    };
+    if (container.readinessProbe === undefined) return { field: path, ...words.noProbe({ name: container.name }) };
+    return { field: [...path, 'readinessProbe'], ...words.earlyProbe({ name: container.name, port: symptom.port }) };
   },
 });

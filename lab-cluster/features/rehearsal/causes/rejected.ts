@@ -4,10 +4,23 @@ import { itemsAt } from '../../../clients/project/release.ts';
 import { missingKind } from '../run/custom-kinds.ts';
 import type { Run } from '../run/run.ts';
 import { broken } from './broken.ts';
-import { defineCause } from './cause.ts';
+import { defineCause, defineWording, type Explanation } from './cause.ts';
 import { localImage } from './local-image.ts';
 import { outsideObject } from './outside-object.ts';
 import { outsideSimulation } from './outside-simulation.ts';
+import { safe } from '../../../base/text/repair-harm.ts';
+import { type Derived, wordsOf } from '../../../clients/application/wording.ts';
+
+const words = defineWording({
+  hookFails: ({ cause }: { cause: Derived<string> | undefined }) => ({
+    because: `helm fails, since this hook does not succeed: ${cause === undefined ? 'it does not end in time' : wordsOf(cause)}`,
+  }),
+  rejected: ({ message }: { message: string }) => ({ because: `it is rejected: ${message}` }),
+  definedKind: ({ name, isServed }: { name: string; isServed: boolean }) => {
+    const title = `CustomResourceDefinition ${name}`;
+    return { advice: safe(isServed ? `Install ${title} first. In a chart, it belongs in crds/` : `Use a version that ${title} serves`) };
+  },
+});
 
 export const rejected = defineCause({
   name: 'rejected',
@@ -15,20 +28,19 @@ export const rejected = defineCause({
   explain(symptom, run) {
     if (symptom.type === 'stuck' && symptom.isHook) {
       if ([outsideObject, localImage, outsideSimulation].some((cause) => cause.explain(symptom, run))) return undefined;
-      const { because = 'it does not end in time', ...rest } = broken.explain(symptom, run) ?? {};
-      return { ...rest, because: `helm fails, since this hook does not succeed: ${because}` };
+      const found = broken.explain(symptom, run);
+      return { ...found, ...words.hookFails({ cause: found?.because }) };
     }
     if (symptom.type !== 'rejected') return undefined;
-    return { field: symptom.field, because: `it is rejected: ${symptom.message}`, advice: adviceOnKind(run, symptom.message) };
+    return { field: symptom.field, ...words.rejected({ message: symptom.message }), ...adviceOnKind(run, symptom.message) };
   },
 });
 
-function adviceOnKind(run: Run, message: string): string | undefined {
+function adviceOnKind(run: Run, message: string): Pick<Explanation, 'advice'> | undefined {
   const { version, definition } = missingKind(run, message) ?? {};
   if (definition === undefined) return undefined;
-  const name = `CustomResourceDefinition ${definition.metadata.name}`;
   const isServed = itemsAt(definition, ['spec', 'versions']).some(
     (each) => valueAt(each, ['name']) === version && valueAt(each, ['served']) === true,
   );
-  return isServed ? `Install ${name} first. In a chart, it belongs in crds/` : `Use a version that ${name} serves`;
+  return words.definedKind({ name: definition.metadata.name, isServed });
 }

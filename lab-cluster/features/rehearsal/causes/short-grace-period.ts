@@ -2,8 +2,14 @@
 import { followsPods } from '../run/traffic.ts';
 import { serverOf } from '../run/workloads.ts';
 import { safeSleepSeconds } from '../variations.ts';
-import { defineCause, isLoss } from './cause.ts';
+import { defineCause, defineWording, isLoss } from './cause.ts';
 import { preStopSeconds } from './evidence.ts';
+
+const words = defineWording({
+  cutOff: ({ grace, sleep }: { grace: number; sleep: number }) => ({
+    because: `the grace period of ${grace} s cuts off the preStop sleep of ${sleep} s`,
+  }),
+});
 
 export const shortGracePeriod = defineCause({
   name: 'short-grace-period',
@@ -17,9 +23,6 @@ export const shortGracePeriod = defineCause({
     } = symptom.workload;
     const sleep = preStopSeconds(container) ?? 0;
     if (grace >= Math.min(sleep, safeSleepSeconds(followsPods(symptom.service) ? 'balancer' : 'rules'))) return undefined;
-    return {
-      field: [...path, 'spec', 'terminationGracePeriodSeconds'],
-      because: `the grace period of ${grace} s cuts off the preStop sleep of ${sleep} s`,
-    };
+    return { field: [...path, 'spec', 'terminationGracePeriodSeconds'], ...words.cutOff({ grace, sleep }) };
   },
 });

@@ -3,7 +3,16 @@ import { autoscalersOf } from '../../../clients/application/hazards/reading/repl
 import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { dataFoldersOf } from '../run/data-folders.ts';
 import { wantedPods } from '../run/workloads.ts';
-import { defineCause, isLoss } from './cause.ts';
+import { defineCause, defineWording, isLoss } from './cause.ts';
+
+const words = defineWording({
+  onePod: ({ hasAutoscaler, mayHaveState }: { hasAutoscaler: boolean; mayHaveState: boolean }) => {
+    const doubt = mayHaveState
+      ? '. A second one helps only if copies can share their state, which no run checks: two pods of a database would have different data'
+      : '';
+    return { because: `${hasAutoscaler ? 'its autoscaler lets it run with' : 'it has'} only one pod${doubt}` };
+  },
+});
 
 export const singleReplica = defineCause({
   name: 'single-replica',
@@ -18,11 +27,7 @@ export const singleReplica = defineCause({
       symptom.workload.containers.some(
         ({ container, role }) => role === 'main' && imageOf(container, run.application.around).definition === undefined,
       );
-    const doubt = mayHaveState
-      ? '. A second one helps only if copies can share their state, which no run checks: two pods of a database would have different data'
-      : '';
-    if (scaler !== undefined)
-      return { object: scaler, field: ['spec', 'minReplicas'], because: `its autoscaler lets it run with only one pod${doubt}` };
-    return { field: ['spec', 'replicas'], because: `it has only one pod${doubt}` };
+    const place = scaler === undefined ? { field: ['spec', 'replicas'] } : { object: scaler, field: ['spec', 'minReplicas'] };
+    return { ...place, ...words.onePod({ hasAutoscaler: scaler !== undefined, mayHaveState }) };
   },
 });

@@ -2,8 +2,15 @@
 import { counted } from '../../../base/text/phrases.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
 import { wantedPods } from '../run/workloads.ts';
-import { defineCause } from './cause.ts';
+import { defineCause, defineWording } from './cause.ts';
 import { budgetsOf, limitOf } from './evidence.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+
+const words = defineWording({
+  allowsNone: ({ budget, pods }: { budget: KubeObject; pods: number }) => ({
+    because: `PodDisruptionBudget ${budget.metadata.name} has ${limitOf(budget).text}, which allows no eviction with ${counted(pods, 'pod')}`,
+  }),
+});
 
 export const strictBudget = defineCause({
   name: 'strict-budget',
@@ -12,11 +19,7 @@ export const strictBudget = defineCause({
     const workload = symptom.type === 'not-evicted' ? workloadOf(symptom.object) : undefined;
     const [budget] = workload !== undefined && run.isComplete(workload) ? budgetsOf(run, workload) : [];
     if (workload === undefined || budget === undefined) return undefined;
-    const { field, text } = limitOf(budget);
-    return {
-      object: budget,
-      field,
-      because: `PodDisruptionBudget ${budget.metadata.name} has ${text}, which allows no eviction with ${counted(wantedPods(workload), 'pod')}`,
-    };
+    const { field } = limitOf(budget);
+    return { object: budget, field, ...words.allowsNone({ budget, pods: wantedPods(workload) }) };
   },
 });

@@ -2,26 +2,34 @@
 import type { Mistake } from '../../../clients/application/model-types.ts';
 import type { Run } from '../run/run.ts';
 import type { Symptom } from '../run/symptom.ts';
-import { defineCause } from './cause.ts';
+import { defineCause, defineWording } from './cause.ts';
+import { safe } from '../../../base/text/repair-harm.ts';
+
+const words = defineWording({
+  undeclared: ({ symptom, mistake }: { symptom: Symptom; mistake: Mistake }) => {
+    const where = symptom.type === 'loss' ? `in Service ${symptom.service.metadata.name}, ` : '';
+    return {
+      because: `${where}${mistake.because}, and kubelab does not know where the real program listens`,
+      advice: safe('Correct targetPort, or declare it as a containerPort'),
+    };
+  },
+  unknownPort: ({ link }: { link: { readonly why: string } }) => ({
+    because: `${link.why}, and kubelab does not know whether they listen there`,
+    advice: safe('Correct targetPort, or declare it as a containerPort'),
+  }),
+});
 
 export const undeclaredPort = defineCause({
   name: 'undeclared-port',
   verdict: 'not-judged',
   canBeIgnored: true,
   explain(symptom, run) {
-    const advice = 'Correct targetPort, or declare it as a containerPort';
     const mistake = undeclaredTarget(symptom, run);
     if (mistake !== undefined) {
-      const where = symptom.type === 'loss' ? `in Service ${symptom.service.metadata.name}, ` : '';
-      const because = `${where}${mistake.because}, and kubelab does not know where the real program listens`;
-      return { object: mistake.object, field: mistake.path, because, advice };
+      return { object: mistake.object, field: mistake.path, ...words.undeclared({ symptom, mistake }) };
     }
     if (symptom.type !== 'closed-port' || symptom.link.state !== 'unknown') return undefined;
-    return {
-      field: symptom.link.path,
-      because: `${symptom.link.why}, and kubelab does not know whether they listen there`,
-      advice,
-    };
+    return { field: symptom.link.path, ...words.unknownPort({ link: symptom.link }) };
   },
 });
 

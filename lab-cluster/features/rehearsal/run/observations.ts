@@ -14,6 +14,7 @@ import { identityOf } from './workloads.ts';
 import { coversName, mistakeNames } from '../../../clients/application/mistake-names.ts';
 import { isAccepted, type NamedField } from '../../../clients/project/accepted.ts';
 import { isSops } from '../../../clients/application/sops.ts';
+import { wordsOf } from '../../../clients/application/wording.ts';
 
 export interface Observation extends Omit<Remark, 'scenarios' | 'place'> {
   /** Only for a manifest without a name, and a part that is left out. Other places follow from the object and the field. */
@@ -92,12 +93,13 @@ export class Observations {
 
   #entryFor(symptom: Symptom, run: Run): Entry {
     const [{ name: cause, verdict, canBeIgnored = verdict === 'finding' }, explanation] = explain(symptom, run);
-    const { object = symptom.object, field = [], facts = [], because, advice, isOpenEnded = false } = explanation;
+    const { object = symptom.object, field = [], facts = [], isOpenEnded = false } = explanation;
     const detail = symptom.type === 'rejected' && object === undefined ? symptom.message : isOpenEnded;
     const place = 'place' in symptom ? symptom.place : undefined;
     const key = [cause, object?.kind, object ? run.keyOf(object) : `${place?.path}:${place?.line}`, ...field, ...facts, detail].join(' ');
     const known = this.#entries.get(key);
     if (known !== undefined) return known;
+    const [because, advice] = [wordsOf(explanation.because), explanation.advice && wordsOf(explanation.advice).text];
     const name = symptom.object === undefined ? 'The application' : titleOf(symptom.object, run);
     // After the name of the symptom's object, "it" would mean that object.
     const isOther = object !== undefined && symptom.object !== undefined && run.keyOf(object) !== run.keyOf(symptom.object);

@@ -3,6 +3,7 @@ import { listed } from '../../../../base/text/phrases.ts';
 import { printable } from '../../../../base/text/printable.ts';
 import { DESCRIBE_IMAGE } from '../known-image.ts';
 import { defineAssumptions } from './define.ts';
+import { harmful } from '../../../../base/text/repair-harm.ts';
 
 const BUILD_IT = 'Build and run the image with a real docker or podman';
 const NAME_IT = 'Name its Dockerfile under images in .kubelab/config.yaml';
@@ -111,7 +112,7 @@ export const programAssumptions = defineAssumptions({
   }),
   unsimulatedData: ({ image, folder }: OfImage<{ folder: string }>) => ({
     text: `kubelab does not simulate the data of ${image}, and assumes that it may be lost with the pod, because no claim holds it`,
-    next: `To keep the data, mount a PersistentVolumeClaim at ${folder}`,
+    next: harmful('deletes-data', `To keep future data, mount a PersistentVolumeClaim at ${folder}`).text,
   }),
   imageVolume: ({ image, volume }: OfImage<{ volume: string }>) => ({
     text: `kubelab does not know the files of ${image} in volume ${volume}, and assumes that it can be pulled and has those that the pod names`,
