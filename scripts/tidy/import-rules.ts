@@ -136,6 +136,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/cluster/view': {
     ours: [
       ...lab('base', 'api', 'clients/application', 'clients/drawing'),
+      ...lab('components/apiserver/authz/pod-references.ts', 'components/etcd/seals.ts'),
       ...lab('components/apiserver/authz/permission.ts', 'components/apiserver/status-messages.ts'),
       ...['dns', 'dns-records', 'name-servers', 'policy/policy-state'].map((name) => `lab-cluster/components/network/${name}.ts`),
     ],

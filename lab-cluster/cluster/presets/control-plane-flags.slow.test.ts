@@ -86,6 +86,7 @@ test('Secrets are encrypted with the first key, also in a saved cluster, and are
   run('for name in one two; do kubectl create secret generic $name --from-literal=word=quince; done');
   configure(['a']);
   expect(run(stored('one'))).toBe('quince');
+  expect(run('kubectl create secret generic new; kubelab flow; kubectl delete secret new')).toContain('encrypted it first');
   run('kubectl get secrets -o json | kubectl replace -f -');
   configure(['b', 'a']);
   run('kubectl get secret two -o json | kubectl replace -f -');

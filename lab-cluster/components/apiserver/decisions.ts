@@ -83,7 +83,12 @@ export const fieldWritten = defineDecision<{
   words: ({ field, value, kind, name, revision }) => ({ wrote: `${field} ${value} into ${kind} ${name}, revision ${revision}.` }),
 });
 
-export const objectsListed = defineDecision<{ readonly count: number; readonly plural: string; readonly areDeleted: boolean }>({
+export const objectsListed = defineDecision<{
+  readonly count: number;
+  readonly plural: string;
+  readonly areDeleted: boolean;
+  readonly selector: string | undefined;
+}>({
   name: 'apiserver.list',
   outcome: ({ areDeleted }) => (areDeleted ? 'acted' : 'unchanged'),
   words: ({ count, plural, areDeleted }) => ({

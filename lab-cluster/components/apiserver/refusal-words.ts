@@ -21,6 +21,7 @@ export function refusalFact({ status, mismatch }: Refusal, { denied, objection, 
   const [{ reason, field, message } = { message: '' }] = causes;
   if (reason === 'DisruptionBudget') return message;
   if (reason === 'FieldManagerConflict') return `another manager owns the field ${field}`;
+  if (field && message?.endsWith('is already allocated')) return `another Service already has the value of ${field}`;
   if (status.reason === 'Invalid' && field && field !== 'patch')
     return `the field ${field} is ${reason === 'FieldValueRequired' ? 'required' : 'invalid'}`;
   return undefined;

@@ -174,6 +174,7 @@ function ordered(groups: readonly Group[]): readonly Group[] {
   const rules = groups.findLast(({ card }) => card === proxyRules);
   if (lists && rules && lists.acts[0].span.startUs < latestUs(rules.acts)) rules.orderUs = Math.max(rules.orderUs, lists.orderUs + 0.01);
   const hasFailure = groups.some(({ card }) => card.role === 'failure');
-  const rank = ({ card, acts }: Group): number => (card.role === 'failure' ? 1 : hasFailure && acts[0].followsFailures ? 2 : 0);
+  const rank = ({ card, acts }: Group): number =>
+    card.role === 'failure' && !acts[0].keepsPlace ? 1 : hasFailure && acts[0].followsFailures ? 2 : 0;
   return groups.toSorted((one, other) => rank(one) - rank(other) || one.orderUs - other.orderUs);
 }

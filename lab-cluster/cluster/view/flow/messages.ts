@@ -16,7 +16,7 @@ const SUBRESOURCES: Readonly<Record<string, string>> = {
   eviction: 'evict',
   scale: 'scale',
   status: 'update status of',
-  token: 'get token of',
+  token: 'create a token for',
   log: 'read the log of',
   approval: 'update approval of',
   exec: 'exec in',

@@ -7,9 +7,13 @@ import { ROLE_NAMES } from '../../../components/node/kubelet/decisions.ts';
 import type { HookRecord, StartRecord } from '../../../components/node/pod-records.ts';
 import { containerStopped, imagePulled, sandboxMade } from '../../../components/node/runtime/decisions.ts';
 import type { SpanRow } from '../picture-types.ts';
+import { settingSentences } from './container-settings.ts';
 import { sourceTitle } from './pod-work.ts';
 import { endOf, type SpanTree } from './span-tree.ts';
 import { brief, cell, code, distinct, durationText, nameOf } from './wording.ts';
+
+/** Settings fill a note up to this many sentences. */
+const MAX_SENTENCES = 2;
 
 function tookUs(span: SpanRow): number {
   return endOf(span) - span.startUs;
@@ -75,8 +79,12 @@ export function secondsText(ms: number): string {
   return `${Math.round(ms / 1000)} s`;
 }
 
-/** What the started containers share, mount and read. Empty for a plain container. */
-export function suppliesText(pod: Pod | undefined, starts: readonly StartRecord[]): string {
+/** What the started containers share, mount and read, and how they run. Empty for a plain container. */
+export function suppliesText(
+  pod: Pod | undefined,
+  starts: readonly Pick<StartRecord, 'name' | 'sources'>[],
+  settings = settingSentences,
+): string {
   const { containers = [], initContainers = [], volumes = [] } = pod?.spec ?? {};
   const started = containers.concat(initContainers).filter(({ name }) => starts.some((start) => start.name === name));
   const mounts = volumes.flatMap((volume) => {
@@ -86,13 +94,13 @@ export function suppliesText(pod: Pod | undefined, starts: readonly StartRecord[
   const shared = mounts.filter(({ paths }) => paths.length === starts.length && starts.length > 1);
   const own = mounts.filter((mount) => !shared.includes(mount)).map(({ title, paths }) => `${title} at ${paths[0]}`);
   const sources = distinct(starts.flatMap((start) => start.sources?.filter(({ revision }) => revision > 0).map(sourceTitle) ?? []));
-  return [
+  const supplies = [
     starts.length > 1 && `The ${starts.length} containers share ${listed(['one IP address', ...shared.map(({ title }) => title)], 3)}.`,
     own.length > 0 && `${starts.length > 1 ? 'The pod' : 'It'} mounts ${listed(own, 2)}.`,
     sources.length > 0 && `Variables come from ${listed(sources, 2)}.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
+  ].filter(Boolean);
+  const further = pod ? distinct(started.flatMap((container) => settings(pod, container))) : [];
+  return [...supplies, ...further.slice(0, Math.max(0, MAX_SENTENCES - supplies.length))].join(' ');
 }
 
 function volumeTitle({ name, configMap, secret, persistentVolumeClaim, hostPath, emptyDir, downwardAPI }: Volume): string {

@@ -10,7 +10,7 @@ import type { StepDraft } from './card.ts';
 import { detailOf } from './gates.ts';
 import { messageOf } from './messages.ts';
 import { isRead, type SpanTree } from './span-tree.ts';
-import { cell, say, titleOf } from './wording.ts';
+import { brief, cell, say, titleOf } from './wording.ts';
 
 interface Answer {
   readonly did: string;
@@ -103,9 +103,15 @@ function fromStore(tree: SpanTree, serve: SpanRow): Answer | undefined {
     };
   const note = 'The API server asks no node. A status is what a component last reported.';
   const list = tree.facts(serve, objectsListed);
+  if (list === undefined && serve.object.startsWith('secrets/'))
+    return {
+      did: `returned ${title}`,
+      cells: [cell('Object', title)],
+      note: 'Whoever may get a Secret can read its values: base64 is only an encoding.',
+    };
   if (list === undefined) return { did: `returned ${title}, as it is stored in etcd`, cells: [cell('Object', title)], note };
   return {
-    did: `listed the stored ${collectionTitle(serve.object, catalog)}, and found ${list.count || 'none'}`,
+    did: `listed the stored ${collectionTitle(serve.object, catalog)}${list.selector ? ` that match ${brief(list.selector)}` : ''}, and found ${list.count || 'none'}`,
     cells: [cell('Read from', storage === undefined ? 'its cache of etcd' : 'etcd'), revision],
     note,
   };

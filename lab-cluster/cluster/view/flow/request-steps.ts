@@ -16,6 +16,7 @@ import { answerReceived, requestFailed } from '../../../components/client/reques
 import { kubeletRefused, objectWritten, sessionOpened, usageRead } from '../../../components/apiserver/decisions.ts';
 import { actWords } from '../../../components/apiserver/admission/decisions.ts';
 import { accessText, userText } from '../../../components/apiserver/authz/permission.ts';
+import { sealOf } from '../../../components/etcd/seals.ts';
 import { readStep } from './read-step.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -209,6 +210,11 @@ function deletionFact(tree: SpanTree, write: Write): string | undefined {
   return isForced ? 'with a grace period of 0, nothing waits for the kubelet to stop it' : undefined;
 }
 
+function secrecyFact(stored: KubeObject | undefined): string | undefined {
+  if (stored?.kind !== 'Secret') return undefined;
+  return sealOf(stored) ? 'the API server encrypted it first' : 'it is not encrypted: base64 is only an encoding';
+}
+
 function etcdStep(tree: SpanTree, write: Write): StepDraft {
   const { request, serve, commit, object, verb } = write;
   const { revision } = commit;
@@ -221,7 +227,7 @@ function etcdStep(tree: SpanTree, write: Write): StepDraft {
     update: `stored the changed ${kind}.`,
     delete: isRemoved ? `removed the ${kind}.` : `stored the ${kind}, now marked for deletion.`,
   }[verb];
-  const fact = deletionFact(tree, write);
+  const fact = deletionFact(tree, write) ?? (verb === 'create' ? secrecyFact(after) : undefined);
   const word = isRemoved ? 'remove' : 'store';
   const value = isRemoved ? 'removed' : after ? code(storedValue(verb === 'create' ? undefined : before, after)) : 'compacted since';
   const next =

@@ -1,4 +1,6 @@
 // Picks the one field of a write that the card of etcd shows.
+import { shortTaint } from '../../../api/core/node/taint-text.ts';
+import type { Taint } from '../../../api/core/node/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { brief } from './wording.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
@@ -17,7 +19,13 @@ export function storedValue(before: KubeObject | undefined, after: KubeObject): 
   const changes: (readonly [field: string, old: unknown, value: unknown])[] = [];
   const compare = (field: string, old: unknown, value: unknown): void => {
     if (old === value || changes.length >= MAX_FIELDS || field.endsWith('last-applied-configuration')) return;
-    if (before === undefined && value === '') return;
+    if (before === undefined && (value === '' || field === 'apiGroup')) return;
+    if (field === 'taints' && after.kind === 'Node' && !deepEqual(old, value)) {
+      const [lost, gained] = [firstTaintBeyond(old, value), firstTaintBeyond(value, old)];
+      if (lost !== gained) return void changes.push(['taint', lost, gained]);
+    }
+    if (field === 'ephemeralContainers' && Array.isArray(value) && !deepEqual(old, value))
+      return void changes.push([field, undefined, (value.at(-1) as { readonly name: string }).name]);
     if (typeof (value ?? old) !== 'object') return void changes.push([field, old, value]);
     const [from, to] = [Object(withoutShared(old, value)), Object(withoutShared(value, old))] as [
       Record<string, unknown>,
@@ -35,6 +43,11 @@ export function storedValue(before: KubeObject | undefined, after: KubeObject): 
   const name = brief(field.replace(/.*\//, ''), 24);
   if (old === undefined) return `${name}: ${shortened(field, textOf(value))}${before ? '' : ', …'}`;
   return `${name}: ${bothSides(field, old, value).join(' → ')}`;
+}
+
+function firstTaintBeyond(taints: unknown = [], others: unknown = []): string | undefined {
+  const taint = (taints as readonly Taint[]).find((each) => !(others as readonly Taint[]).some((other) => deepEqual(each, other)));
+  return taint && shortTaint(taint);
 }
 
 /** An item that only moves in its list has not changed. */

@@ -2,7 +2,9 @@
 import type { ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { containerEnd } from './container-end.ts';
-import { defineQuestion } from './question.ts';
+import { reports } from './kubernetes-messages.ts';
+import { isAboutContainer, newestEvent } from './object-events.ts';
+import { defineQuestion, type WhySource } from './question.ts';
 import { restartCauses } from './wording/pod-restarted.ts';
 
 /** After this time the kubelet, too, forgets the back-off of a container. */
@@ -15,7 +17,8 @@ export const podRestarted = defineQuestion<Pod>({
   kinds: ['Pod'],
   cause: 'container-crashes',
   answer(pod, source) {
-    const restarted = pod.status.containerStatuses?.filter(({ lastState }) => lastState?.terminated !== undefined) ?? [];
+    const restarted =
+      pod.status.containerStatuses?.filter((each) => each.lastState?.terminated !== undefined && !wasReplaced(pod, each, source)) ?? [];
     const looping = restarted.find((each) => isLooping(each, source.dateMs));
     const status = looping ?? restarted[0];
     const end = status?.lastState?.terminated;
@@ -32,6 +35,14 @@ export const podRestarted = defineQuestion<Pod>({
     };
   },
 });
+
+/** The kubelet ended the last run because the user changed the image, and the new one still runs. */
+function wasReplaced(pod: Pod, { name, state, lastState }: ContainerStatus, source: WhySource): boolean {
+  const { startedAt, finishedAt } = lastState?.terminated ?? {};
+  const { message = '', lastTimestamp } = newestEvent(source, pod, ['Killing'], isAboutContainer(name)) ?? {};
+  if (!state?.running || !startedAt || !finishedAt || !lastTimestamp) return false;
+  return reports(message, 'killed-for-change') && startedAt < lastTimestamp && lastTimestamp <= finishedAt;
+}
 
 /** After its first restart, only a longer run tells an accident from a loop. */
 export function mayEndAgain(status: ContainerStatus, dateMs: number): boolean {

@@ -21,6 +21,7 @@ const clauses: readonly (readonly [reason: RegExp, one: string, several: string]
 export function unfitText(reasons: string): string {
   return reasons
     .replace(/^0\/\d+ nodes are available: /, '')
+    .replace(/(not found)\. not found/, '$1')
     .split(/, (?=\d+ )/)
     .map(clauseOf)
     .join(', and ');

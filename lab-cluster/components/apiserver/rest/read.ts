@@ -239,7 +239,12 @@ export function listAnswer(call: ResourceCall, server: Server, page: PageOfObjec
     ...(next === undefined || next.remaining === 0 ? {} : { remainingItemCount: next.remaining }),
   };
   const body = representList(kind, { metadata, items }, form, server.sim.clock, server.release);
-  const decision = objectsListed({ count: items.length, plural: kind.plural, areDeleted: call.route.verb === 'deletecollection' });
+  const decision = objectsListed({
+    count: items.length,
+    plural: kind.plural,
+    areDeleted: call.route.verb === 'deletecollection',
+    selector: call.request.query?.['labelSelector']?.toString(),
+  });
   return { response: { code: 200, body }, end: serveEnd(call, decision, 200, revision) };
 }
 

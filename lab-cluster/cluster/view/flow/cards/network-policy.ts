@@ -8,6 +8,7 @@ import { policyPodOf } from '../../../../components/network/policy/policy-state.
 import { defineCard } from '../card.ts';
 import { messageOf } from '../messages.ts';
 import { PLUGIN_CAVEAT } from '../packet/policy-steps.ts';
+import { allowedText } from '../policy-rules.ts';
 import { pluralOf } from '../span-tree.ts';
 import { cell, countCell, nameOf, say, strong } from '../wording.ts';
 
@@ -42,9 +43,7 @@ export const networkPolicy = defineCard({
       type,
       rules: policy?.spec[type === 'Ingress' ? 'ingress' : 'egress']?.length ?? 0,
     }));
-    const allowed = sides.map(({ type, rules }) =>
-      rules === 0 ? `no ${type.toLowerCase()}` : `only ${type.toLowerCase()} that matches its ${rules === 1 ? 'rule' : `${rules} rules`}`,
-    );
+    const allowed = policy ? sides.map(({ type }) => allowedText(policy.spec, type)) : [];
     const title = `NetworkPolicy ${nameOf(topic)}`;
     const enforces =
       count === 0

@@ -1,11 +1,13 @@
 // kube-proxy writes the packet rules of a Service on each node.
 import type { Pod } from '../../../../api/core/pod/types.ts';
+import type { Service } from '../../../../api/core/service/types.ts';
 import { counted, listed } from '../../../../base/text/phrases.ts';
 import { changedChainTable } from '../../chain-rows.ts';
 import { actorOf } from '../actors.ts';
 import { defineCard, lastOf } from '../card.ts';
 import { messageOf } from '../messages.ts';
 import { podAt, ruleTable, RULE_NAMES } from '../rule-table.ts';
+import type { SpanTree } from '../span-tree.ts';
 import { distinct, nameOf, say, strong } from '../wording.ts';
 import { hasPodWork } from './endpoints.ts';
 import { decisionCells } from './observed.ts';
@@ -45,7 +47,9 @@ export const proxyRules = defineCard({
     const count = table?.rows.length ?? 0;
     const pods = source.listAt<Pod>('pods', span.endUs);
     const areTerminating = count > 0 && table?.rows.every(({ endpoint }) => podAt(pods, endpoint)?.metadata.deletionTimestamp);
+    const entry = detail && !isSeveral ? entryWords(tree, detail.service) : {};
     const notes = [
+      entry.note,
       areTerminating ? 'With no ready pod left, Terminating pods still get traffic.' : '',
       count > 3 ? `These are the first 3 of ${count} rules.` : '',
     ];
@@ -65,13 +69,43 @@ export const proxyRules = defineCard({
     return {
       span: span.id,
       actors: [actorOf(tree, span), ...newest.filter((each) => each !== span).map((each) => actorOf(tree, each))],
-      sentence: say`${strong('kube-proxy')} ${isRemoved ? 'removed' : isNew ? 'wrote' : 'updated'} the ${RULE_NAMES[mode]} of ${service} on ${place}.${isEmpty && !isSeveral ? ' With no ready pod, they reject connections.' : ''}`,
+      sentence: say`${strong('kube-proxy')} ${isRemoved ? 'removed' : isNew ? 'wrote' : 'updated'} the ${RULE_NAMES[mode]} of ${service} on ${place}.${isEmpty && !isSeveral ? ' With no ready pod, they reject connections.' : ''}${entry.ports ?? ''}`,
       evidence: table && count > 0 ? ruleTable(table, pods) : { cells: decisionCells(tree, span, '') },
       note: notes.filter(Boolean).join(' '),
       messages: event ? [messageOf(tree, event, ...labels)] : [messageOf(tree, span, `${isRemoved ? 'remove' : 'write'} rules`, 'rules')],
     };
   },
 });
+
+/** How clients reach a Service that the user has just written. */
+function entryWords(tree: SpanTree, service: string): { readonly ports?: string; readonly note?: string } {
+  const writes = tree.userWrites();
+  const write = writes.find(({ object, verb }) => object === `services/${service}` && verb !== 'delete');
+  const { before, after } = write ? tree.versions<Service>(write) : {};
+  if (!after?.spec.clusterIP) return {};
+  const { clusterIP, type, sessionAffinity, externalTrafficPolicy, internalTrafficPolicy } = after.spec;
+  const [old = [], next = []] = [before, after].map((each) =>
+    each?.spec.ports?.flatMap(({ nodePort }) => (nodePort ? [`${nodePort}`] : [])),
+  );
+  const opened = type === 'NodePort' ? next.filter((port) => !old.includes(port)) : [];
+  const closed = old.filter((port) => !next.includes(port));
+  const ports = (numbers: readonly string[]): string => `${numbers.length > 1 ? 'ports' : 'port'} ${listed(numbers, 3)}`;
+  const notes = [
+    writes.length === 1 && `The Service ${before?.spec.clusterIP === clusterIP ? 'keeps its' : 'has the stable'} cluster IP ${clusterIP}.`,
+    sessionAffinity === 'ClientIP' && 'With sessionAffinity, a client stays with its first pod.',
+    [externalTrafficPolicy, internalTrafficPolicy].includes('Local') &&
+      `A node sends ${externalTrafficPolicy === 'Local' ? 'external' : 'internal'} traffic only to its own pods.`,
+  ];
+  return {
+    ports:
+      opened.length > 0
+        ? ` The Service now has the node ${ports(opened)}.`
+        : closed.length > 0
+          ? ` The Service no longer has the node ${ports(closed)}.`
+          : '',
+    note: notes.filter(Boolean).join(' '),
+  };
+}
 
 function changeOf(changes: readonly ServiceChange[]): ServiceChange['effect'] {
   const [effect = 'other', ...others] = distinct(changes.map((change) => change.effect));

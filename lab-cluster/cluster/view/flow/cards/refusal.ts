@@ -24,8 +24,17 @@ export const refusal = defineCard({
     const isEnding = tree.facts(serve, requestRefused)?.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating');
     const isRoutine = !LASTING.has(span.code) || /\/(?:status|token)$/.test(span.object) || isEnding;
     if (isRoutine && span.component !== 'kubectl') return [];
+    // A drain retries an eviction until the end.
+    const keepsPlace = span.component === 'kubectl' && !span.object.endsWith('/eviction');
     return refusalsIn(tree).get(requestKey(span)) === span
-      ? [{ span, topic: `${span.component} ${span.verb} ${pluralOf(span.object)} ${span.code} ${refusalOf(tree, serve).fact}`, writes: [] }]
+      ? [
+          {
+            span,
+            topic: `${span.component} ${span.verb} ${pluralOf(span.object)} ${span.code} ${refusalOf(tree, serve).fact}`,
+            writes: [],
+            keepsPlace,
+          },
+        ]
       : [];
   },
   describe(acts, tree) {

@@ -16,6 +16,7 @@ import { podRejection } from './pod-rejection.ts';
 import { podStart } from './pod-start.ts';
 import { podStop } from './pod-stop.ts';
 import { proxyRules } from './proxy-rules.ts';
+import { quietWrite } from './quiet-write.ts';
 import { refusal } from './refusal.ts';
 import { preemption } from './preemption.ts';
 import { scheduling } from './scheduling.ts';
@@ -47,6 +48,7 @@ export const cards: readonly Card[] = [
   dnsLookup,
   networkPolicy,
   standingRule,
+  quietWrite,
   nodeRequest,
   refusal,
   eviction,

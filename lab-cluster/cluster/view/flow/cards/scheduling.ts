@@ -1,4 +1,5 @@
 // The scheduler chooses a node for a pod. Of pods with the same rules, the step shows the one that had the least choice.
+import { spellMilli } from '../../../../api/shared/quantities/quantity.ts';
 import { readsAlike } from '../../../../base/sim/decision.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { type Act, type Acts, defineCard } from '../card.ts';
@@ -34,7 +35,8 @@ export const scheduling = defineCard({
     const labels = isBound ? [`bind pod to ${node}`, 'bind'] : [`choose ${node}`, 'choose'];
     const others = distinct(acts.filter((each) => each.span.object !== span.object).map(nodeOf)).sort();
     const rest = count > 1 && `The ${count === 2 ? 'other pod' : 'others'} went to ${listed(others)}.`;
-    const usual = write && !isBound ? 'It binds the pod to the node once the claim is ready.' : `${tree.words(span).decided}.`;
+    const usual =
+      write && !isBound ? 'It binds the pod to the node once the claim is ready.' : `${roomText(tree, act)}${tree.words(span).decided}.`;
     const pods = count === 1 ? `pod ${nameOf(span.object)}` : `${act === acts[0] ? 'the first' : 'one'} of ${count} pods`;
     return {
       span: span.id,
@@ -48,6 +50,14 @@ export const scheduling = defineCard({
     };
   },
 });
+
+/** Empty for a pod without requests. */
+function roomText(tree: SpanTree, { span }: Act): string {
+  const { milliCpu = 0, memoryBytes = 0 } = schedulerInput(tree, span)?.pod ?? {};
+  const requests = Object.entries({ cpu: milliCpu, memory: memoryBytes * 1000 }).filter(([, milli]) => milli > 0);
+  const amounts = requests.map(([name, milli]) => `${spellMilli(name, milli)} ${name === 'cpu' ? 'CPU' : name}`);
+  return amounts.length > 0 ? `A node fits if it has room for the requests, ${listed(amounts)}; limits do not count. ` : '';
+}
 
 /** Rules about other pods, such as anti-affinity, do not restrict the first pod. */
 function exampleOf(acts: Acts, tree: SpanTree) {

@@ -1,8 +1,12 @@
 // The runtime serves exec, attach or port-forward.
+import type { SpanRow } from '../../picture-types.ts';
 import { subjectOf } from '../actors.ts';
 import { defineCard } from '../card.ts';
+import { securityText, variableSentences } from '../container-settings.ts';
 import { messageOf } from '../messages.ts';
-import { kubeletAndRuntime } from '../pod-work.ts';
+import { suppliesText } from '../pod-evidence.ts';
+import { kubeletAndRuntime, podAt } from '../pod-work.ts';
+import type { SpanTree } from '../span-tree.ts';
 import { nameOf, say } from '../wording.ts';
 import { decisionCells } from './observed.ts';
 
@@ -19,10 +23,12 @@ export const session = defineCard({
     const call = messageOf(tree, span);
     const isFailed = span.code > 0;
     const failure = span.verb === 'connect' ? 'could not connect you to' : `reported exit code ${span.code} from`;
+    const { security, note } = span.verb === 'exec' ? surroundings(tree, span) : {};
     return {
       ...(isFailed && { isFailed }),
       actors: [runtime, kubelet],
-      sentence: say`${subjectOf(runtime)} ${isFailed ? failure : (DEEDS[span.verb] ?? '')} pod ${nameOf(pod)}.`,
+      sentence: say`${subjectOf(runtime)} ${isFailed ? failure : (DEEDS[span.verb] ?? '')} pod ${nameOf(pod)}.${security ? ` The securityContext runs commands ${security}.` : ''}`,
+      note,
       evidence: { cells: decisionCells(tree, span) },
       messages: [
         { ...call, span: span.cause, from: { part: 'api' }, to: kubelet },
@@ -32,3 +38,21 @@ export const session = defineCard({
     };
   },
 });
+
+/** What a command inherits from its container. */
+function surroundings(tree: SpanTree, span: SpanRow): { readonly security?: string; readonly note?: string } {
+  const pod = podAt(tree, span);
+  const container = pod?.spec.containers.concat(pod.spec.initContainers ?? []).find(({ name }) => name === span.object.split('/')[3]);
+  if (pod === undefined || container === undefined) return {};
+  const start = tree.source
+    .podRecords(pod.metadata.uid)
+    .filter((record) => record.kind === 'start')
+    .findLast(({ name, atUs }) => name === container.name && atUs <= span.startUs);
+  const rule = container.securityContext?.readOnlyRootFilesystem
+    ? `With readOnlyRootFilesystem, container ${container.name} can write files only to its volumes.`
+    : `The command sees the files and variables of container ${container.name}.`;
+  const supplies = suppliesText(pod, [{ name: container.name, sources: start?.sources }], () =>
+    Object.values(variableSentences(container)).filter(Boolean),
+  );
+  return { security: securityText(pod, container), note: `${rule} ${supplies}`.trim() };
+}
