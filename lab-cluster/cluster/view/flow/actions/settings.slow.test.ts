@@ -78,5 +78,12 @@ testActions({
     action: 'kubectl set image pod/app app=busybox',
     has: ['✗ Pod app'],
   },
+  'a custom resource without an operator is only stored': {
+    setup: apply(`apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: cups.example.com}
+spec: {group: example.com, scope: Namespaced, names: {kind: Cup, plural: cups},
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}`),
+    action: apply('apiVersion: example.com/v1\nkind: Cup\nmetadata: {name: tea}'),
+    says: ['No controller acts on Cup tea'],
+  },
   'a list names its selector': { setup: CLIENT, action: 'kubectl get pods -l run=other', says: ['that match run=other, and found none'] },
 });

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
 import { upperFirst } from '../../../../base/text/phrases.ts';
 import { visitReferences } from '../../../../components/apiserver/authz/pod-references.ts';
-import { defineCard } from '../card.ts';
+import { defineCard, writtenObjects } from '../card.ts';
 import { isWork, pluralOf, type SpanTree, type Write } from '../span-tree.ts';
 import { cell, distinct, say, titleOfAll } from '../wording.ts';
 
@@ -41,6 +41,11 @@ const LESSONS = {
     name: 'New kind',
     tell: (title) => `With ${title}, the API server stores and serves a new kind of object.`,
     note: 'A definition adds no behaviour. That needs a controller.',
+  },
+  custom: {
+    name: 'Unused',
+    tell: (title) => `No controller acts on ${title} here, so only the stored data exists.`,
+    note: 'A custom resource has an effect only if an operator watches its kind. kubelab simulates only some operators.',
   },
   podMetadata: {
     name: 'No restart',
@@ -85,7 +90,7 @@ export const quietWrite = defineCard({
   },
   describe(acts, tree) {
     const lesson: Lesson = LESSONS[acts[0].topic as Topic];
-    const objects = acts.flatMap(({ writes }) => writes.map(({ object }) => object));
+    const objects = writtenObjects(acts);
     const title = titleOfAll(objects, tree.source.catalog);
     const cells = [cell(objects.length > 1 ? 'Objects' : 'Object', upperFirst(title))];
     return { name: lesson.name, sentence: say`${lesson.tell(title)}`, evidence: { cells }, note: lesson.note, messages: [] };
@@ -98,7 +103,7 @@ function ofDeletion(tree: SpanTree, write: Write, all: readonly Write[]): Topic 
   if (before?.kind !== 'Pod' || before.metadata.ownerReferences?.length) return undefined;
   const creation = all.find(({ object, verb }) => object === write.object && verb === 'create');
   if (creation === undefined) return 'barePod';
-  return creation === all[0] && all.length === 2 ? 'temporaryPod' : undefined;
+  return creation === all[0] ? 'temporaryPod' : undefined;
 }
 
 /** `isQuiet`: no component has written anything because of the action. */
@@ -120,7 +125,7 @@ function ofStored(tree: SpanTree, write: Write, isQuiet: boolean): Topic | undef
     case 'customresourcedefinitions':
       return isEstablished(tree, write) ? 'definition' : undefined;
     default:
-      return undefined;
+      return isQuiet && isOnlyStored(tree, write) ? 'custom' : undefined;
   }
 }
 
@@ -137,6 +142,13 @@ function isUsed({ source }: SpanTree, { object, commit }: Write): boolean {
   for (const pod of source.listAt<Pod>('pods', commit.endUs))
     visitReferences(pod, (plural, name) => used.add(`${plural}/${pod.metadata.namespace}/${name}`));
   return used.has(object);
+}
+
+function isOnlyStored({ source }: SpanTree, { object, commit: { endUs } }: Write): boolean {
+  const plural = pluralOf(object);
+  // A route is also assumed to work if its backend is.
+  if (plural.endsWith('.k8s.io') || !source.objectAt(`customresourcedefinitions/${plural}`, endUs)) return false;
+  return source.why(object, endUs)?.verdict === 'assumed';
 }
 
 function isEstablished({ source, spans }: SpanTree, { object }: Write): boolean {
