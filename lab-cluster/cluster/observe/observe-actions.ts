@@ -57,6 +57,8 @@ export function latestAction(actions: readonly ActionRow[]): ActionRow | undefin
 function isIncidental({ verb, object, startUs }: SpanRow, store: ClusterParts['store']): boolean {
   if (!object.startsWith('pods/') || (verb !== 'delete' && !object.endsWith('/attach'))) return false;
   const pod = store.objectAt(object.split('/', 3).join('/'), startUs) as Pod | undefined;
+  // `kubectl run -i` attaches to the pod that it has just created.
+  if (verb !== 'delete' && pod?.spec.containers.some(({ stdinOnce }) => stdinOnce)) return true;
   return (
     pod?.spec.containers.some((container) => isTestCommand([...(container.command ?? []), ...(container.args ?? [])], container)) === true
   );

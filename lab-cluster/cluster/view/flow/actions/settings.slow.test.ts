@@ -36,7 +36,7 @@ testActions({
     says: ['No controller owns pod client'],
   },
   'run --rm is one action': {
-    action: 'kubectl run once --image=busybox --rm -i --restart=Never -- date',
+    action: 'kubectl run once --image=busybox --rm -i --restart=Never -- sleep 3',
     says: [/start pod once.*succeeded.*because of --rm.*is gone/s],
   },
   'a start tells requests, the downward API and the user': {

@@ -40,10 +40,11 @@ export function plainEnding(tree: SpanTree, steps: readonly StepDraft[], isAnswe
 
 /** Empty unless the flow ends with a failure, and one of the user's writes was refused. */
 export function refusalSentence(tree: SpanTree, steps: readonly StepDraft[]): Phrase {
-  const isRefused = tree.spans.some(
+  const refused = tree.spans.filter(
     ({ kind, verb, code, cause }) => kind === 'request' && verb !== 'get' && code >= 400 && tree.get(cause)?.kind === 'input',
   );
-  return isRefused && steps.at(-1)?.isFailed ? say`A part of your action was refused.` : [];
+  const isTold = refused.some(({ id }) => steps.some((step) => step.isFailed && (step === steps.at(-1) || step.spans.includes(id))));
+  return isTold ? say`A part of your action was refused.` : [];
 }
 
 /** Names what the user deleted, or else the lost pods that no controller replaces. Empty without any. */
