@@ -48,7 +48,7 @@ import { collectEpisode, episodeAround, episodeTitle } from './view/episode.ts';
 import { collectFileEpisode, fileTitle, type SentFile } from './view/file-episode.ts';
 import type { ActionRow, ClusterPicture, Episode, Explanation, SpanRow, Verdicts } from './view/picture-types.ts';
 import type { PacketWalk } from '../components/network/packet-walk-types.ts';
-import { spanRow, storedRow } from './view/span-row.ts';
+import { LazyRow, spanRow, storedRow } from './view/span-row.ts';
 import { type Why, whyOf } from './view/why/why.ts';
 import { DiagramObserver } from './observe/observe-diagram.ts';
 import { ApplicationObserver } from './observe/observe-application.ts';
@@ -386,7 +386,7 @@ export class RunningCluster implements Cluster {
     const record = this.#kernel.trace.get(root);
     if (record === undefined) return { root, title: 'no longer in the trace', startUs: 0, spans: [], truncated: true };
     const step = spanRow(record);
-    const later = withRefusals(this.#kernel.trace, this.eachSpan(record.startUs, this.nowUs, step.background));
+    const later = withRefusals(this.#kernel.trace, this.#rows(record.startUs, this.nowUs, step.background));
     const file = this.#roots.fileAt(root);
     if (file !== undefined) return collectFileEpisode(file, step, later, limit, this.#store.catalog);
     if (step.kind === 'input') return collectEpisode(step, later, limit, this.#store.catalog);
@@ -395,7 +395,7 @@ export class RunningCluster implements Cluster {
 
   spans(fromUs: Micros, toUs: Micros, limit: number, background: boolean): readonly SpanRow[] {
     const rows: SpanRow[] = [];
-    for (const row of this.eachSpan(fromUs, toUs, background)) {
+    for (const row of this.#rows(fromUs, toUs, background)) {
       if (rows.length >= limit) break;
       rows.push(row);
     }
@@ -403,6 +403,10 @@ export class RunningCluster implements Cluster {
   }
 
   *eachSpan(fromUs: Micros, toUs: Micros, background: boolean): Iterable<SpanRow> {
+    for (const record of this.#kernel.trace.between(fromUs, toUs, background)) yield new LazyRow(record, record.end);
+  }
+
+  *#rows(fromUs: Micros, toUs: Micros, background: boolean): Iterable<SpanRow> {
     for (const record of this.#kernel.trace.between(fromUs, toUs, background)) yield spanRow(record);
   }
 

@@ -56,6 +56,7 @@ export class LazyRow implements SpanRow {
   readonly background: boolean;
   readonly webhook?: WebhookDetail;
   readonly #end: SpanEnd;
+  #texts: ReturnType<typeof spanTexts> | undefined;
 
   constructor(span: Omit<SpanRecord, 'end'>, end: SpanEnd, cause = span.cause) {
     this.id = span.id;
@@ -75,18 +76,18 @@ export class LazyRow implements SpanRow {
   }
 
   get did(): string {
-    return spanTexts(this.#end).did;
+    return (this.#texts ??= spanTexts(this.#end)).did;
   }
 
   get saw(): string {
-    return spanTexts(this.#end).saw;
+    return (this.#texts ??= spanTexts(this.#end)).saw;
   }
 
   get decided(): string {
-    return spanTexts(this.#end).decided;
+    return (this.#texts ??= spanTexts(this.#end)).decided;
   }
 
   get wrote(): string {
-    return spanTexts(this.#end).wrote;
+    return (this.#texts ??= spanTexts(this.#end)).wrote;
   }
 }
