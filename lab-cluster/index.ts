@@ -46,6 +46,7 @@ export { type Write, writesSince } from './features/debug/write.ts';
 export { applyLasting, type LastingFault, lastingFaults } from './cluster/faults/lasting-faults.ts';
 export { probeWaits } from './cluster/observe/probe-watch.ts';
 export { rootCauses } from './cluster/observe/root-causes.ts';
+export { sharedAssumptions } from './cluster/view/why/settled/shared-assumptions.ts';
 export { loadTry } from './features/try/load-try.ts';
 export type { TryReport } from './features/try/try-types.ts';
 export { loadRehearsal } from './features/rehearsal/load-rehearsal.ts';

@@ -3,10 +3,9 @@ import { counted, listed } from '../base/text/phrases.ts';
 import { grouped } from '../clients/application/surroundings.ts';
 import { workloadOf } from '../clients/application/workload.ts';
 import { whyLines } from '../features/cluster-commands/why-lines.ts';
-import { type Cluster, hasFinding, type KubeObject, rootCauses, type Why } from '../index.ts';
+import { type Cluster, hasFinding, type KubeObject, rootCauses, sharedAssumptions, type Why } from '../index.ts';
 import type { RunScreen } from './run-screen.ts';
 import { withoutControllerLines } from './without-controller.ts';
-import { sharedAssumptions } from '../cluster/view/why/settled/shared-assumptions.ts';
 
 /** A user solves the first problems first, and often the others with them. */
 const MAX_PROBLEMS = 20;
