@@ -15,6 +15,12 @@ test('shows the group of a CRD, and no field of its schema', () => {
   expect(storedValue(undefined, object('CustomResourceDefinition', { schema: { type: 'string' } }))).toBe('group: example.com, …');
 });
 
+test('shows a role and a taint as one value', () => {
+  expect(storedValue(undefined, object('RoleBinding', { roleRef: { kind: 'Role', name: 'reader' } }))).toBe('roleRef: reader, …');
+  const tainted = object('Node', { spec: { taints: [{ key: 'a', value: 'b', effect: 'NoSchedule' }] } });
+  expect(storedValue(object('Node', { spec: {} }), tainted)).toBe('taint: a=b:NoSchedule');
+});
+
 test('skips the empty fields of a new object', () => {
   expect(storedValue(undefined, object('PersistentVolume', { hostPath: { type: '', path: '/data' } }))).toBe('path: /data, …');
 });

@@ -19,7 +19,8 @@ export function storedValue(before: KubeObject | undefined, after: KubeObject): 
   const changes: (readonly [field: string, old: unknown, value: unknown])[] = [];
   const compare = (field: string, old: unknown, value: unknown): void => {
     if (old === value || changes.length >= MAX_FIELDS || field.endsWith('last-applied-configuration')) return;
-    if (before === undefined && (value === '' || field === 'apiGroup')) return;
+    if (before === undefined && value === '') return;
+    if (before === undefined && field === 'roleRef') return void changes.unshift([field, old, Reflect.get(Object(value), 'name') ?? value]);
     if (field === 'taints' && after.kind === 'Node' && !deepEqual(old, value)) {
       const [lost, gained] = [firstTaintBeyond(old, value), firstTaintBeyond(value, old)];
       if (lost !== gained) return void changes.push(['taint', lost, gained]);
