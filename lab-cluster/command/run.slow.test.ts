@@ -92,7 +92,7 @@ describe('kubelab run', () => {
     const { code, out, err } = await kubelab(deployment, '--fail', 'node-1');
     expect({ code, err }).toEqual({ code: 0, err: '' });
     const text = out.join('\n');
-    const steps = ['switch off Node node-1', 'no heartbeat from node-1 for 50 s', 'its toleration time is over', 'running and ready'];
+    const steps = ['switch off Node node-1', 'no heartbeat from node-1 for 50 s', '→ delete it → deleted pod', 'running and ready'];
     expect(steps.map((step) => text.lastIndexOf(step))).toEqual(steps.map((step) => text.lastIndexOf(step)).toSorted((a, b) => a - b));
     expect(text).toContain('node-1 switched off; idle again at');
     expect(text).toMatch(

@@ -120,7 +120,7 @@ function* ensure(tools: ServiceTools, ctx: Context, key: string, service: Servic
     ...(loadBalancerIP === undefined ? {} : { ip: loadBalancerIP }),
   });
   if (!answer.ok || answer.loadBalancer === undefined) {
-    const message = answer.ok ? 'the provider returned no load balancer' : answer.message;
+    const message = answer.ok ? 'service status returned by EnsureLoadBalancer is nil' : answer.message;
     recorder.event(
       ctx,
       service,

@@ -15,6 +15,7 @@ import type { Client } from '../client/client.ts';
 import { createInformer, type StartableInformer } from '../client/informer.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import { type ClaimReference, claimReferences, type VolumeUse } from './volume-use.ts';
+import type { FilterCause } from './table-types.ts';
 
 /** A claim whose storage class binds or creates its volume only for the node that the pod gets. */
 export interface DelayedClaim {
@@ -39,6 +40,7 @@ export interface DriverUse {
 export interface PodClaims {
   /** Why no node can take the pod yet. */
   readonly problem?: string;
+  readonly cause?: FilterCause | undefined;
   readonly bound: readonly PersistentVolume[];
   /** Whether a claim is bound to a volume that does not exist. */
   readonly lacksVolume: boolean;
@@ -104,7 +106,8 @@ export class Claims {
     for (const reference of references) {
       const claim = this.claims.get(reference.key);
       const problem = problemOf(pod, reference, claim);
-      if (problem !== undefined || claim === undefined) return { ...NO_CLAIMS, problem: problem ?? '' };
+      const cause = claim || reference.isEphemeral ? undefined : ({ name: 'missing-claim', claim: reference.name } as const);
+      if (problem !== undefined || claim === undefined) return { ...NO_CLAIMS, problem: problem ?? '', cause };
       claims.push(claim);
     }
     const bound: PersistentVolume[] = [];
@@ -118,7 +121,8 @@ export class Claims {
         continue;
       }
       const storageClass = this.#classes.get(storageClassOf(claim));
-      if (storageClass?.volumeBindingMode !== 'WaitForFirstConsumer' || claim.spec.volumeName) return { ...NO_CLAIMS, problem: UNBOUND };
+      if (storageClass?.volumeBindingMode !== 'WaitForFirstConsumer' || claim.spec.volumeName)
+        return { ...NO_CLAIMS, problem: UNBOUND, cause: { name: 'unbound-claim' } };
       delayed.push(this.#delayedClaim(claim, storageClass));
     }
     return { bound, lacksVolume, delayed, rivals: this.#rivals(pod, claims), drivers: this.#drivers(claims) };

@@ -43,7 +43,7 @@ function tableOf({ input, profile }: DecisionDetail): SchedulerTable {
       row.verdicts.push(
         refusal === undefined
           ? { plugin: plugin.name, phase, passed: true }
-          : { plugin: plugin.name, phase, passed: false, reason: refusal.reasons.join(', ') },
+          : { plugin: plugin.name, phase, passed: false, reason: refusal.reasons.join(', '), cause: refusal.cause },
       );
     },
     scored(node, plugin, weighted) {

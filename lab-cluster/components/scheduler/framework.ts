@@ -12,6 +12,7 @@ import type { NodeInfo } from './node-info.ts';
 import type { PodInfo } from './pod-info.ts';
 import type { Snapshot } from './snapshot.ts';
 import type { PlacedCounts } from './placed-counts.ts';
+import type { FilterCause } from './table-types.ts';
 
 export const MAX_SCORE = 100;
 
@@ -41,6 +42,7 @@ export interface CycleInput {
 /** Why a node cannot run the pod. From `beforeFilter`, it applies to all nodes. */
 export interface Refusal {
   readonly reasons: readonly string[];
+  readonly cause?: FilterCause | undefined;
   /** Whether the eviction of other pods could help. */
   readonly resolvable: boolean;
   /** The end of upstream's message, if it is not the result of preemption. */

@@ -6,10 +6,16 @@ import type { PersistentVolume } from '../../api/core/persistent-volume/types.ts
 import { compareQuantities } from '../../api/shared/quantities/quantity.ts';
 import type { StorageClass } from '../../api/storage/storage-class/kind.ts';
 import type { DelayedClaim, PodClaims } from './claims.ts';
+import type { FilterCause } from './table-types.ts';
 
 export interface VolumePlan {
   readonly bindings: readonly { readonly claim: PersistentVolumeClaim; readonly volume: PersistentVolume }[];
   readonly provisions: readonly PersistentVolumeClaim[];
+}
+
+interface NoPlan {
+  readonly reasons: readonly string[];
+  readonly cause: FilterCause | undefined;
 }
 
 const OUT_OF_REACH = "node(s) didn't match PersistentVolume's node affinity";
@@ -18,13 +24,16 @@ const NO_BOUND_VOLUME = 'node(s) unavailable due to one or more pvc(s) bound to 
 const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
 
 /** Returns the reasons why the node cannot have the volumes, or the plan. */
-export function planVolumes({ bound, lacksVolume, delayed }: PodClaims, node: VolumeNode): VolumePlan | readonly string[] {
+export function planVolumes({ bound, lacksVolume, delayed }: PodClaims, node: VolumeNode): VolumePlan | NoPlan {
   const reasons: string[] = [];
-  if (!bound.every((volume) => canReach(node, volume))) reasons.push(OUT_OF_REACH);
+  const isInReach = bound.every((volume) => canReach(node, volume));
+  if (!isInReach) reasons.push(OUT_OF_REACH);
   const plan = planDelayed(delayed, node);
   if (plan === undefined) reasons.push(NO_VOLUME);
   if (lacksVolume) reasons.push(NO_BOUND_VOLUME);
-  return reasons.length > 0 || plan === undefined ? reasons : plan;
+  if (!isInReach) return { reasons, cause: { name: 'volume-out-of-reach' } };
+  if (plan === undefined) return { reasons, cause: { name: 'no-volume' } };
+  return lacksVolume ? { reasons, cause: undefined } : plan;
 }
 
 function planDelayed(delayed: readonly DelayedClaim[], node: VolumeNode): VolumePlan | undefined {

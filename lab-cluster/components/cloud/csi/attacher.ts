@@ -70,7 +70,7 @@ export function* finishVolume({ client, informers }: DriverTools, ctx: Context, 
   if (volume?.metadata.deletionTimestamp === undefined || volume.metadata.finalizers?.includes(FINALIZER) !== true)
     return done(nothingToDo);
   const isAttached = [...informers.informer(volumeAttachments).list()].some(({ spec }) => spec.source.persistentVolumeName === name);
-  if (isAttached) return retry('its disk is still attached');
+  if (isAttached) return retry(`persistentvolume ${name} is still attached`);
   const freed = yield* removeFinalizer(client, ctx, persistentVolumes, volume, FINALIZER);
   return freed.ok || freed.status.reason === 'NotFound' ? done(volumeLetGo) : retry(freed.status);
 }

@@ -87,7 +87,7 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
     );
   if (service.metadata.deletionTimestamp !== undefined) return done(objectLeaving({ kind: 'service', key }));
   const present = presentSlices(tools, key);
-  if (present === undefined) return retry('the informer does not show the last write yet');
+  if (present === undefined) return retry('EndpointSlice informer cache is out of date');
   const zoneOf = (node: string): string | undefined => tools.informer(nodes).get(node)?.metadata.labels?.[zoneLabel];
   const groups = groupsOf(service, tools.memory.of(key), zoneOf);
   const labels = labelsOf(service);

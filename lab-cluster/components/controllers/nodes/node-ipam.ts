@@ -50,7 +50,7 @@ export const nodeIpamController = defineController<Memory>({
     const number = firstFree(tools, name);
     if (number === undefined) {
       tools.recorder.event(ctx, node, 'Normal', 'CIDRNotAvailable', `Node ${name} status is now: CIDRNotAvailable`);
-      return retry('no range of pod addresses is free', podRangeLacking(name));
+      return retry('there are no remaining CIDRs left to allocate in the accepted range', podRangeLacking(name));
     }
     const cidr = rangeText(rangesOf(tools), number);
     tools.memory.assigned.set(number, name);

@@ -11,8 +11,16 @@ import { mayHelpAffinity } from './inter-pod-affinity-hint.ts';
 import { createShapeMatcher, type ShapeMatcher } from './shape-matcher.ts';
 
 const notNear: Refusal = { reasons: ["node(s) didn't match pod affinity rules"], resolvable: false };
-const tooNear: Refusal = { reasons: ["node(s) didn't match pod anti-affinity rules"], resolvable: true };
-const rejectedByPods: Refusal = { reasons: ["node(s) didn't satisfy existing pods anti-affinity rules"], resolvable: true };
+const tooNear: Refusal = {
+  reasons: ["node(s) didn't match pod anti-affinity rules"],
+  cause: { name: 'own-anti-affinity' },
+  resolvable: true,
+};
+const rejectedByPods: Refusal = {
+  reasons: ["node(s) didn't satisfy existing pods anti-affinity rules"],
+  cause: { name: 'other-anti-affinity' },
+  resolvable: true,
+};
 
 export interface InterPodAffinityArgs {
   /** How much the required affinity of a placed pod counts when it matches the new pod. The default is 1. */

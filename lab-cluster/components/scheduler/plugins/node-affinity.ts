@@ -8,7 +8,11 @@ import type { Labels } from '../../../api/shared/selectors/selector.ts';
 import { definePlugin, type Refusal, scaleByHighest, type SchedulerPlugin, SKIP } from '../framework.ts';
 
 const refusal: Refusal = { reasons: ["node(s) didn't match Pod's node affinity/selector"], resolvable: false };
-const enforced: Refusal = { reasons: ["node(s) didn't match scheduler-enforced node affinity"], resolvable: false };
+const enforced: Refusal = {
+  reasons: ["node(s) didn't match scheduler-enforced node affinity"],
+  cause: { name: 'enforced-affinity' },
+  resolvable: false,
+};
 const conflict: Refusal = { reasons: ['pod affinity terms conflict'], resolvable: false, epilogue: 'not found' };
 
 export interface NodeAffinityArgs {

@@ -43,22 +43,24 @@ export function createNodeResourcesFit(args: NodeResourcesFitArgs = {}): Schedul
 
 /** All insufficient resources of the node. Undefined if there are none. */
 function refuse({ pod, devices }: CycleInput, node: NodeInfo, isIgnored: (name: string) => boolean): Refusal | undefined {
-  const reasons: string[] = [];
+  const resources: string[] = [];
   let resolvable = true;
   const check = (name: string, asked: number, allocatable: number, used: number): void => {
     if (asked === 0 || asked <= allocatable - used) return;
-    reasons.push(`Insufficient ${name}`);
+    resources.push(name);
     // The request exceeds the whole node, so evictions would not help.
     if (asked > allocatable) resolvable = false;
   };
-  if (node.podCount >= node.allocatablePods) reasons.push('Too many pods');
   check('cpu', pod.milliCpu, node.allocatableMilliCpu, node.milliCpu);
   check('memory', pod.memoryBytes, node.allocatableMemoryBytes, node.memoryBytes);
   const needsClaim = (name: string): boolean => devices?.extended.has(name) === true && !node.allocatableOthers[name];
   for (const name in pod.others)
     if (!isIgnored(name) && !needsClaim(name))
       check(name, pod.others[name] ?? 0, node.allocatableOthers[name] ?? 0, node.others[name] ?? 0);
-  return reasons.length === 0 ? undefined : { reasons, resolvable };
+  const isFull = node.podCount >= node.allocatablePods;
+  if (!isFull && resources.length === 0) return undefined;
+  const reasons = [...(isFull ? ['Too many pods'] : []), ...resources.map((name) => `Insufficient ${name}`)];
+  return { reasons, cause: { name: 'insufficient', resources }, resolvable };
 }
 
 /** Any removed pod may help. A node helps if the pod fits when it is empty, and if it has more than before. */

@@ -10,12 +10,12 @@ export const volumeBinding = definePlugin<PodClaims, PodClaims>({
   retriedAfter: ['node-added', 'node-changed', 'claim-changed'],
   beforeFilter({ claims }) {
     if (claims === undefined) return SKIP;
-    const { problem } = claims;
-    return problem === undefined ? { state: claims } : { refusal: { reasons: [problem], resolvable: false, epilogue: 'not found' } };
+    const { problem, cause } = claims;
+    return problem === undefined ? { state: claims } : { refusal: { reasons: [problem], cause, resolvable: false, epilogue: 'not found' } };
   },
   filter(claims, { name, labels }) {
     const plan = planVolumes(claims, { name, labels });
-    return 'bindings' in plan ? undefined : { reasons: plan, resolvable: false };
+    return 'bindings' in plan ? undefined : { ...plan, resolvable: false };
   },
   beforeScore: ({ claims, release }) =>
     claims?.delayed[0] !== undefined && release?.has('StorageCapacityScoring') === true ? { state: claims } : SKIP,

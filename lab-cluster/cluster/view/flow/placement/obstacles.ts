@@ -7,7 +7,7 @@ import { toleratesAny } from '../../../../api/core/pod/placement.ts';
 import { spellMilli } from '../../../../api/shared/quantities/quantity.ts';
 import { selectorText } from '../../../../api/shared/selectors/selector.ts';
 import { listed } from '../../../../base/text/phrases.ts';
-import type { PluginVerdict } from '../../../../components/scheduler/table-types.ts';
+import type { FilterCause, PluginVerdict } from '../../../../components/scheduler/table-types.ts';
 
 export interface Obstacle {
   /** What follows the name of one node, and of several. */
@@ -24,8 +24,7 @@ export interface Obstacle {
 interface Refused {
   readonly info: PodInfo;
   readonly node: KubeNode | undefined;
-  /** In kube-scheduler's own words. */
-  readonly reason: string;
+  readonly cause: FilterCause | undefined;
 }
 
 const VERBS = { has: 'have', is: 'are', lacks: 'lack', runs: 'run', does: 'do', uses: 'use', cannot: 'cannot', would: 'would' } as const;
@@ -43,15 +42,13 @@ const FILTERS: Readonly<Record<string, (refused: Refused) => Obstacle | undefine
   NodePorts: ({ info }) => phrase('uses', `its hostPort ${info.hostPorts.map(({ port }) => port).join(' or ')} already`, 'hostPort in use'),
   NodeResourcesFit: lackOfRoom,
   NodeVolumeLimits: () => phrase('cannot', 'attach more volumes', 'too many volumes'),
-  VolumeRestrictions: ({ reason }) =>
-    reason.includes('ReadWriteOncePod') ? ofPod('another pod uses its ReadWriteOncePod claim', 'claim in use') : undefined,
+  VolumeRestrictions: () => ofPod('another pod uses its ReadWriteOncePod claim', 'claim in use'),
   VolumeZone: () => phrase('is', 'outside the zone of its volume', 'wrong zone'),
-  VolumeBinding({ reason }) {
-    const [, missing] = /^persistentvolumeclaim "(.*)" not found$/.exec(reason) ?? [];
-    if (missing) return ofPod(`its claim ${missing} does not exist`, 'no such claim');
-    if (reason.includes('node affinity')) return phrase('cannot', 'reach its volume (nodeAffinity)', 'cannot reach the volume');
-    if (reason.includes('volumes to bind')) return phrase('has', 'no free volume for its claim', 'no volume');
-    return reason.includes('unbound immediate') ? ofPod('its claim is not bound to a volume', 'claim not bound') : undefined;
+  VolumeBinding({ cause }) {
+    if (cause?.name === 'missing-claim') return ofPod(`its claim ${cause.claim} does not exist`, 'no such claim');
+    if (cause?.name === 'volume-out-of-reach') return phrase('cannot', 'reach its volume (nodeAffinity)', 'cannot reach the volume');
+    if (cause?.name === 'no-volume') return phrase('has', 'no free volume for its claim', 'no volume');
+    return cause?.name === 'unbound-claim' ? ofPod('its claim is not bound to a volume', 'claim not bound') : undefined;
   },
   TaintToleration({ info, node }) {
     const taint = node?.spec.taints?.find(
@@ -64,17 +61,17 @@ const FILTERS: Readonly<Record<string, (refused: Refused) => Obstacle | undefine
       }
     );
   },
-  NodeAffinity({ info, node, reason }) {
-    if (reason.includes('scheduler-enforced')) return undefined;
+  NodeAffinity({ info, node, cause }) {
+    if (cause?.name === 'enforced-affinity') return undefined;
     const { nodeSelector = {}, affinity } = info.pod.spec;
     const label = Object.entries(nodeSelector).find(([key, value]) => node?.metadata.labels?.[key] !== value);
     if (label) return phrase('lacks', `the label ${label.join('=')} of its nodeSelector`, 'lacks the label');
     const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
     return phrase('does', `not match its node affinity ${nodeTermsText(terms)}`, 'node affinity');
   },
-  InterPodAffinity({ info, reason }) {
-    if (reason.includes('existing pods')) return phrase('is', 'ruled out by the anti-affinity of another pod', 'anti-affinity');
-    if (reason.includes('anti-affinity'))
+  InterPodAffinity({ info, cause }) {
+    if (cause?.name === 'other-anti-affinity') return phrase('is', 'ruled out by the anti-affinity of another pod', 'anti-affinity');
+    if (cause?.name === 'own-anti-affinity')
       return phrase('has', `a pod with ${podTermsText(info.requiredAntiAffinity)}, which its anti-affinity forbids`, 'anti-affinity');
     const terms = info.pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
     return phrase('has', `no pod with ${podTermsText(terms)}, which its pod affinity requires`, 'pod affinity');
@@ -88,17 +85,13 @@ const FILTERS: Readonly<Record<string, (refused: Refused) => Obstacle | undefine
   },
 };
 
-export function obstacleOf({ plugin, reason = '' }: PluginVerdict, info: PodInfo, node: KubeNode | undefined): Obstacle {
-  const text = reason.replace('node(s) ', '');
-  return (
-    FILTERS[plugin]?.({ info, node, reason }) ??
-    (text === reason ? ofPod(`${plugin} reports: ${text}`, text) : { one: text, many: text, short: text })
-  );
+export function obstacleOf({ plugin, cause, reason = '' }: PluginVerdict, info: PodInfo, node: KubeNode | undefined): Obstacle {
+  return FILTERS[plugin]?.({ info, node, cause }) ?? ofPod(`${plugin} reports: ${reason}`, reason);
 }
 
-function lackOfRoom({ info, reason }: Refused): Obstacle {
+function lackOfRoom({ info, cause }: Refused): Obstacle {
   const requests: Readonly<Record<string, number>> = { ...info.others, cpu: info.milliCpu, memory: info.memoryBytes * 1000 };
-  const scarce = Object.entries(requests).filter(([name]) => reason.split(', ').includes(`Insufficient ${name}`));
+  const scarce = Object.entries(requests).filter(([name]) => cause?.name === 'insufficient' && cause.resources.includes(name));
   if (scarce.length === 0) return phrase('runs', 'the maximum number of pods', 'too many pods');
   const short = `too little free ${listed(scarce.map(([name]) => (name === 'cpu' ? 'CPU' : name)))}`;
   return phrase('has', `${short} for its request of ${listed(scarce.map(([name, milli]) => spellMilli(name, milli)))}`, short);
