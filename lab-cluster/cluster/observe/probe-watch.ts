@@ -1,4 +1,5 @@
 // Says how long a cluster must still run before a verdict: probes are background work, so a cluster is idle before they fail.
+import { lastingStatuses } from '../../api/core/pod/readiness.ts';
 import type { KubeEvent } from '../../api/core/event/types.ts';
 import type { Container } from '../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
@@ -53,7 +54,7 @@ function hasUnjudgedFailure(cluster: Cluster, objects: readonly KubeObject[]): b
     return objects.filter(({ metadata }) => owners.has(metadata.uid));
   };
   const dateMs = kernel.calendar.dateUs(kernel.nowUs) / 1000;
-  if (ownersOf(({ status }) => status.containerStatuses?.some((each) => mayEndAgain(each, dateMs)) === true).length > 0) return true;
+  if (ownersOf((pod) => lastingStatuses(pod).some((each) => mayEndAgain(each, dateMs))).length > 0) return true;
   return ownersOf(({ metadata }) => uids.has(metadata.uid)).some(
     (object) => !isLasting(cluster.why(`${store.catalog.kindOf(object.apiVersion, object.kind)?.collection}/${keyOf(object)}`)),
   );

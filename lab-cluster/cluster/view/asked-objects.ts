@@ -1,5 +1,5 @@
 // Chooses the objects that the screens ask "why?" about. A status only decides which come first, and never the verdict.
-import { isPodReady } from '../../api/core/pod/readiness.ts';
+import { isPodReady, lastingStatuses } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
@@ -24,7 +24,7 @@ export function askedObjects(
   const { around } = application;
   const [failing, waiting] = [new Set(written.filter(reportsFailure)), new Set<KubeObject>()];
   for (const pod of around.ofKind<Pod>('Pod')) {
-    const hasRestarted = pod.status.containerStatuses?.some(({ restartCount }) => restartCount > 0) === true;
+    const hasRestarted = lastingStatuses(pod).some(({ restartCount }) => restartCount > 0);
     if (isPodReady(pod) && !hasRestarted) continue;
     (podHealth(pod).health === 'broken' ? failing : waiting).add(around.topOwner(pod));
   }

@@ -1,7 +1,7 @@
 // Whether a pod is ready, available or finished. Models pkg/api/v1/pod/util.go.
 import type { Now } from '../../../base/sim/sim.ts';
 import type { Condition } from '../../shared/object/object.ts';
-import type { Pod } from './types.ts';
+import type { ContainerStatus, Pod } from './types.ts';
 
 export function podCondition(pod: Pod, type: string): Condition | undefined {
   return pod.status?.conditions?.find((condition) => condition.type === type);
@@ -27,4 +27,13 @@ export function isPodTerminal(pod: Pod): boolean {
 /** Whether the pod counts as a replica: it has not finished and is not being deleted. */
 export function isPodActive(pod: Pod): boolean {
   return !isPodTerminal(pod) && pod.metadata.deletionTimestamp === undefined;
+}
+
+/** Of its main containers and sidecars. */
+export function lastingStatuses({ spec, status }: Pod): readonly ContainerStatus[] {
+  const main = status?.containerStatuses ?? [];
+  const sidecars = status?.initContainerStatuses?.filter(({ name }) =>
+    spec.initContainers?.some((each) => each.name === name && each.restartPolicy === 'Always'),
+  );
+  return sidecars?.length ? [...main, ...sidecars] : main;
 }

@@ -1,6 +1,6 @@
 // Finds the pods that a workload owns, directly or through its ReplicaSets.
 import type { ReplicaSet } from '../../../api/apps/replica-set/kind.ts';
-import { isPodReady } from '../../../api/core/pod/readiness.ts';
+import { isPodReady, lastingStatuses } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
@@ -44,6 +44,6 @@ export function unreadyPods(source: WhySource, workload: KubeObject): readonly P
   return [...unready.filter(isFailing), ...unready.filter((pod) => !isFailing(pod))];
 }
 
-export function restartsOf({ status }: Pod): number {
-  return status.containerStatuses?.reduce((most, { restartCount }) => Math.max(most, restartCount), 0) ?? 0;
+export function restartsOf(pod: Pod): number {
+  return lastingStatuses(pod).reduce((most, { restartCount }) => Math.max(most, restartCount), 0);
 }

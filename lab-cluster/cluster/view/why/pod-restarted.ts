@@ -1,4 +1,5 @@
 // Why has a pod restarted that works now? Its container ended before.
+import { lastingStatuses } from '../../../api/core/pod/readiness.ts';
 import type { ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { containerEnd } from './container-end.ts';
@@ -17,8 +18,7 @@ export const podRestarted = defineQuestion<Pod>({
   kinds: ['Pod'],
   cause: 'container-crashes',
   answer(pod, source) {
-    const restarted =
-      pod.status.containerStatuses?.filter((each) => each.lastState?.terminated !== undefined && !wasReplaced(pod, each, source)) ?? [];
+    const restarted = lastingStatuses(pod).filter((each) => each.lastState?.terminated !== undefined && !wasReplaced(pod, each, source));
     const looping = restarted.find((each) => isLooping(each, source.dateMs));
     const status = looping ?? restarted[0];
     const end = status?.lastState?.terminated;

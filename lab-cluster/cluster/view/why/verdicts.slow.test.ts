@@ -338,3 +338,10 @@ test('a first restart looks like a crash loop only in a young container, and unt
   expect(verdictAfter('sleep 20')).toBe('works');
   expect(verdictAfter(`kubectl rollout restart -n sound deploy/once; sleep 70; ${kill}`)).toBe('works');
 });
+
+test('a sidecar that keeps ending is a problem between its ends too', () => {
+  const sidecar = '{name: side, image: busybox, restartPolicy: Always, command: [sleep, "20"]}';
+  const pod = `{apiVersion: v1, kind: Pod, metadata: {name: sided}, spec: {initContainers: [${sidecar}], containers: [{name: web, image: nginx}]}}`;
+  new ScriptRunner(cluster, { files: {} }).run(`printf '%s\\n' --- '${pod}' | kubectl apply -n sound -f -; sleep 32`);
+  expect(why('pods/sound/sided')).toMatchObject({ verdict: 'broken', cause: { container: 'side' } });
+});

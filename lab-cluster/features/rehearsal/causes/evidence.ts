@@ -1,4 +1,5 @@
 // Reads what several causes and repairs need: hooks, budgets, events, and the mistakes that the model knows.
+import { lastingStatuses } from '../../../api/core/pod/readiness.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { LabelSelector } from '../../../api/shared/selectors/label-selector.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -7,7 +8,6 @@ import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { Mistake } from '../../../clients/application/model-types.ts';
 import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
 import type { Run } from '../run/run.ts';
-import { lastingStatuses } from '../run/workloads.ts';
 import { defineWording, type Explanation } from './cause.ts';
 import { type Ruled, rulingOn } from '../../../cluster/view/why/settled/ruling.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';

@@ -1,8 +1,8 @@
 // A container is restarted again and again. That explains the losses of its workload better than anything that a scenario does.
+import { lastingStatuses } from '../../../api/core/pod/readiness.ts';
 import { reports } from '../../../cluster/view/why/kubernetes-messages.ts';
 import { defineCause, defineWording } from './cause.ts';
 import { eventsOf, fromAnswer, fromMistake, restartedPods } from './evidence.ts';
-import { lastingStatuses } from '../run/workloads.ts';
 import { probeKillIn } from '../../../cluster/view/why/settled/probe-kill.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
 

@@ -1,5 +1,6 @@
 // A new pod counts as ready before its program has opened the port.
-import { lastingStatuses, serverOf } from '../run/workloads.ts';
+import { lastingStatuses } from '../../../api/core/pod/readiness.ts';
+import { serverOf } from '../run/workloads.ts';
 import { defineCause, defineWording, isLoss } from './cause.ts';
 
 const words = defineWording({

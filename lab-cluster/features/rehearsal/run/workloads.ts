@@ -37,12 +37,6 @@ export function isComplete(workload: Workload, podsOf: () => readonly Pod[]): bo
   return pods.length === wanted && pods.every((pod) => isPodReady(pod) && pod.metadata.deletionTimestamp === undefined);
 }
 
-/** Of its main containers and sidecars. */
-export function lastingStatuses(pod: Pod): NonNullable<Pod['status']['containerStatuses']> {
-  const all = [...(pod.status?.containerStatuses ?? []), ...(pod.status?.initContainerStatuses ?? [])];
-  return all.filter(({ name }) => lastingContainers(pod).some((container) => container.name === name));
-}
-
 export function isUnschedulable({ status }: Pod): boolean {
   return status?.conditions?.some(({ reason }) => reason === 'Unschedulable') === true;
 }

@@ -1,7 +1,7 @@
 // Every run starts the application. This scenario then watches whether it keeps running.
+import { lastingStatuses } from '../../../api/core/pod/readiness.ts';
 import type { Workload } from '../../../clients/application/workload.ts';
 import { underTraffic } from '../run/traffic.ts';
-import { lastingStatuses } from '../run/workloads.ts';
 import { defineScenario } from './scenario.ts';
 
 const MIN_SECONDS = 60;
