@@ -65,14 +65,12 @@ function reportOf({ deployment, current, acts }: DeploymentPass, sets: readonly 
     strategy: deployment.spec.strategy,
     minReadySeconds: deployment.spec.minReadySeconds ?? 0,
     setCount: sets.length,
-    firstSets: sets
-      .slice(0, MAX_NAMED)
-      .map((set) => ({
-        name: set.metadata.name,
-        uid: set.metadata.uid,
-        size: replicasOf(set),
-        available: set.status.availableReplicas ?? 0,
-      })),
+    firstSets: sets.slice(0, MAX_NAMED).map((set) => ({
+      name: set.metadata.name,
+      uid: set.metadata.uid,
+      size: replicasOf(set),
+      available: set.status.availableReplicas ?? 0,
+    })),
     current: current?.metadata.uid,
     oldPods: wantedReplicas(sets) - newPods,
     newPods,

@@ -15,7 +15,7 @@ export interface SlicePlan {
   readonly remove: readonly EndpointSlice[];
 }
 
-export const endpointsPerSlice = 100;
+const endpointsPerSlice = 100;
 
 interface PlanRules {
   /** Whether a slice needs an update even if its endpoints are correct. */

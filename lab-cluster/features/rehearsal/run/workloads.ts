@@ -1,5 +1,4 @@
 // Reads from stored workloads what scenarios and causes need to know.
-import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
