@@ -35,7 +35,7 @@ export function verdictRows(application: Application, catalog: Catalog, source?:
   const findings: JudgedRows['findings'][number][] = [];
   for (const object of written) {
     const why = source && asked?.has(object) ? whyOf(source, object) : undefined;
-    if (why?.standing !== undefined || why?.cause?.name === 'starting') findings.push({ key: keyOf(object), object, why });
+    if (why !== undefined && hasFound(why)) findings.push({ key: keyOf(object), object, why });
     const rows = problemRows(object, why, { application, keyOf, source });
     // The mistakes of a deleted object no longer matter, but its deletion can hang.
     problems.push(...(isLeaving(object) ? rows.filter(({ note }) => note !== undefined) : rows));
@@ -46,6 +46,11 @@ export function verdictRows(application: Application, catalog: Catalog, source?:
       assumptions.push({ object: keyOf(object), title: `${object.kind} ${object.metadata.name}`, ...assumed });
   }
   return { problems, assumptions, findings, parts: parts.length === 0 ? undefined : parts };
+}
+
+/** A risk without a cause is a recent restart, which time alone can clear. */
+function hasFound({ standing, cause, assumptions = [] }: Why): boolean {
+  return standing !== undefined || (cause ? cause.name === 'starting' : assumptions.some(({ name }) => name === 'despite-risk'));
 }
 
 /** The sentences are those of `why`, if it was asked. */

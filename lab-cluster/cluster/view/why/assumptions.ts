@@ -10,6 +10,7 @@ import type { Assumption } from '../../../clients/application/model-types.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
 import { containerOf } from './mistakes.ts';
 import { ownedBy, podsBehind } from './owned-pods.ts';
+import { unprovenRestart } from './pod-restarted.ts';
 import type { Finding, Remark, WhySource } from './question.ts';
 import type { WhyAssumption } from './why-types.ts';
 import { sentence } from './words.ts';
@@ -33,6 +34,13 @@ export function assumptionsOf(object: KubeObject, source: WhySource): readonly A
     ...ofSchedule(object, source),
   ];
   return distinctAssumptions(all);
+}
+
+/** For a workload that has no problem now. */
+export function restartAssumptions(object: KubeObject, source: WhySource): readonly Assumed[] {
+  const pods = workloadOf(object) === undefined ? [] : podsBehind(object, source);
+  const [status] = pods.flatMap((pod) => unprovenRestart(pod, source) ?? []);
+  return status === undefined ? [] : [{ name: 'despite-risk', ...runAssumptions.endedOnce({ container: status.name }) }];
 }
 
 /** Adds what the finding and the risks assume. */

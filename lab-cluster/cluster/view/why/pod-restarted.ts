@@ -12,6 +12,8 @@ import { restartCauses } from './wording/pod-restarted.ts';
 const RECOVERED_MS = 600_000;
 /** After a longer run, the first end of a container is an accident. */
 const FIRST_RUN_MS = 60_000;
+/** A tick promises this much time. */
+const PROMISED_MS = 300_000;
 const MARGIN_MS = 10_000;
 
 export const podRestarted = defineQuestion<Pod>({
@@ -45,8 +47,15 @@ function wasReplaced(pod: Pod, { name, state, lastState }: ContainerStatus, sour
 }
 
 /** After its first restart, only a longer run tells an accident from a loop. */
-export function mayEndAgain(status: ContainerStatus, dateMs: number): boolean {
-  return status.restartCount === 1 && status.state?.running !== undefined && isLooping(status, dateMs, Infinity);
+export function mayEndAgain(status: ContainerStatus, dateMs: number, firstRunMs = Infinity): boolean {
+  return status.restartCount === 1 && status.state?.running !== undefined && isLooping(status, dateMs, firstRunMs);
+}
+
+/** A container that has ended once, and would soon end again if that was no accident. */
+export function unprovenRestart(pod: Pod, source: WhySource): ContainerStatus | undefined {
+  return lastingStatuses(pod).find(
+    (each) => mayEndAgain(each, source.dateMs, PROMISED_MS) && each.lastState?.terminated && !wasReplaced(pod, each, source),
+  );
 }
 
 /** A container has recovered when it has run clearly longer than last time. After several restarts, that takes twice as long. */

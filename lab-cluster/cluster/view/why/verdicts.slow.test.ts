@@ -336,7 +336,8 @@ test('a first restart looks like a crash loop only in a young container, and unt
   const kill = 'kubectl exec -n sound deploy/once -- sh -c "kill 1"; sleep 5';
   expect(verdictAfter(`kubectl create deployment -n sound once --image nginx; sleep 10; ${kill}`)).toBe('broken');
   expect(verdictAfter('sleep 20')).toBe('works');
-  expect(verdictAfter(`kubectl rollout restart -n sound deploy/once; sleep 70; ${kill}`)).toBe('works');
+  expect(verdictAfter(`kubectl rollout restart -n sound deploy/once; sleep 70; ${kill}`)).toBe('assumed');
+  expect(verdictAfter('sleep 90')).toBe('works');
 });
 
 test('a sidecar that keeps ending is a problem between its ends too', () => {

@@ -6,7 +6,7 @@ import type { Repair } from '../../../clients/application/model-types.ts';
 import { withDistinctKind } from '../namesake.ts';
 import { objectTexts } from '../object-texts.ts';
 import { faultsOf } from './active-faults.ts';
-import { assumptionsOf, assumptionsOfAnswer } from './assumptions.ts';
+import { assumptionsOf, assumptionsOfAnswer, restartAssumptions } from './assumptions.ts';
 import { causeOfFinding } from './cause-of-finding.ts';
 import { chainOf, mistakeIdentityOf } from './cause.ts';
 import { withCause } from './causes/find-cause.ts';
@@ -61,12 +61,13 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
   const named = faults.map(({ id, title }) => `Fault ${id} is active: ${title}.`);
   const remarks = remarksOf(stored, finding, source, (other) => inquiry.findingOf(other, 1));
   const isFound = finding !== undefined && finding.isAssumed !== true && finding.isHarmless !== true;
-  const general = assumptionsOf(stored, source);
+  const lasting = assumptionsOf(stored, source);
+  const general = finding === undefined || finding.isPast ? [...lasting, ...restartAssumptions(stored, source)] : lasting;
   const assumptions = assumptionsOfAnswer(general, finding, remarks);
   const facts = finding ?? (remarks[0] && { ...remarks[0].facts });
   const cause = facts && causeOfFinding(facts, stored, source);
   const remarked = remarks.flatMap((remark) => remark.facts?.mistake ?? []).map(mistakeIdentityOf);
-  const hasGap = general.some((each) => each.name !== 'stand-in' && each.name !== 'substitute' && each.name !== 'not-run');
+  const hasGap = lasting.some((each) => each.name !== 'stand-in' && each.name !== 'substitute' && each.name !== 'not-run');
   const common = {
     verdict: assumptions.length > 0 ? 'assumed' : 'works',
     assumed: assumptions.map(({ text }) => text),

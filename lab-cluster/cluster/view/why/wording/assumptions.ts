@@ -4,6 +4,10 @@ import { type Diagnosed, wordsOf } from '../diagnosis.ts';
 import { inNamespace, quoted } from '../words.ts';
 
 export const runAssumptions = defineAssumptions({
+  endedOnce: ({ container }: { container: string }) => ({
+    text: `container ${container} has ended once, and has not yet run longer than before`,
+    next: 'Let more time pass to see whether it ends again',
+  }),
   notRun: (cronJob: { name: string; namespace?: string }) => ({
     text: 'no run of it has finished yet',
     summary: 'A CronJob was not run',
