@@ -1,8 +1,12 @@
 // A probe reaches its threshold. The kubelet then changes the container's readiness, or stops the container.
 import type { Probe } from '../../../api/core/pod/spec/container.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { podSynced, probeReason } from '../../../components/node/kubelet/decisions.ts';
 import type { ProbeVerdict } from '../../../components/node/kubelet/pass-facts.ts';
 import type { SpanRow } from '../picture-types.ts';
+import { isWorkload } from './ending/subjects.ts';
 import { messageOf } from './messages.ts';
 import { hookCell, signalCell } from './pod-evidence.ts';
 import {
@@ -31,8 +35,20 @@ export function probeActs(tree: SpanTree, span: SpanRow, verdict: ProbeVerdict):
   }
   if (!hasPassed && !hadPassed && passesLater(tree, span, name)) return [];
   const deed = `saw the ${probe} probe ${hasPassed ? 'pass' : 'fail'} in`;
-  const isMinor = hasPassed && !hadPassed && probe === 'readiness';
+  const isMinor = hasPassed && !hadPassed && probe === 'readiness' && !changesProbe(tree, name);
   return [{ span, topic, writes: tree.writes(span), variant, deed, isMinor, describe: () => describeReport(tree, span, verdict) }];
+}
+
+/** The user has added or changed the container's readiness probe, so its result is the point of the action. */
+function changesProbe(tree: SpanTree, container: string): boolean {
+  type Workload = KubeObject & { readonly spec?: { readonly template?: { readonly spec?: Partial<Pod['spec']> } } };
+  const probeOf = (workload: Workload | undefined): Probe | undefined =>
+    workload?.spec?.template?.spec?.containers?.find(({ name }) => name === container)?.readinessProbe;
+  return tree
+    .userWrites()
+    .filter(({ verb, object }) => verb === 'update' && isWorkload(object))
+    .map((write) => tree.versions<Workload>(write))
+    .some(({ before, after }) => !deepEqual(probeOf(before), probeOf(after)));
 }
 
 /** A server that starts slowly fails its first probes. */

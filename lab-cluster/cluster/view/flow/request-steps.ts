@@ -6,6 +6,7 @@ import type { SpanRow } from '../picture-types.ts';
 import { collectionTitle, targetOf } from '../titles.ts';
 import { actorName, actorOf, subjectOf } from './actors.ts';
 import type { StepDraft } from './card.ts';
+import { clientWork } from './client-work.ts';
 import { gatesOf, statusText, detailOf, furtherSentences, gateFacts, refusalOf } from './gates.ts';
 import { messageOf, requestVerb } from './messages.ts';
 import { endOf, isRead, type SpanTree, type Write } from './span-tree.ts';
@@ -99,6 +100,8 @@ function clientStep(tree: SpanTree, request: SpanRow, { file, others = [], unsen
   const { access } = (serve && detailOf(tree, serve).question) ?? {};
   const wish = cordon ? `${cordon} ${name}` : `${verb} ${title}`;
   const asked = access ? `whether ${userText(access.user.name)} may ${accessText(access)}` : `to ${wish}`;
+  const work = isOwn ? clientWork(tree, file) : undefined;
+  const notes = [work?.note, objects.length > 0 && otherRequests(objects.length, titleOfAll(objects, catalog))];
   const isSent = isOwn && !access && (verb === 'create' || tree.get(request.cause)?.verb === 'apply');
   return {
     span: request.id,
@@ -106,7 +109,7 @@ function clientStep(tree: SpanTree, request: SpanRow, { file, others = [], unsen
     atUs: request.startUs,
     actors: isOwn ? [actor, { part: 'you' }] : [actor],
     name: actorName(actor),
-    sentence: say`${subjectOf(actor)} ${isSent ? `sent your ${kindOf(request.object, catalog)} to the API server` : `asked the API server ${asked}`}.`,
+    sentence: say`${subjectOf(actor)} ${isSent ? `sent your ${kindOf(request.object, catalog)} to the API server` : `asked the API server ${asked}`}.${furtherSentences([work?.fact])}`,
     evidence: {
       cells: [
         file === undefined ? cell('Object', title) : cell(isCommand(file) ? 'Command' : 'File', brief(file, 40)),
@@ -114,10 +117,10 @@ function clientStep(tree: SpanTree, request: SpanRow, { file, others = [], unsen
         ...(unsent > 0 ? [cell('Not sent', `${counted(unsent, 'object')}, unchanged or rejected`, 'skipped')] : []),
       ],
     },
-    note: objects.length === 0 ? undefined : otherRequests(objects.length, titleOfAll(objects, catalog)),
+    note: notes.filter(Boolean).join(' '),
     messages: [cordon || isList ? { ...message, labels: [wish, cordon ?? verb] } : message],
     objects: name === '' ? [] : [[plural, namespace, name].filter(Boolean).join('/')],
-    ...(!access && { isRoutine: true }),
+    ...(!access && !work && { isRoutine: true }),
   };
 }
 

@@ -69,6 +69,7 @@ testActions({
     setup: WEB,
     action: "kubectl create ingress web --rule='shop.example/app*=web:80'",
     says: ['Ingress web asks to send shop.example/app to Service web:80.'],
+    has: ['needs a controller of its class'],
   },
   'names the rule of a new HTTPRoute': {
     setup: `kubectl apply -f gateway-api/; ${WEB}`,
@@ -76,6 +77,18 @@ testActions({
       'apiVersion: gateway.networking.k8s.io/v1\nkind: HTTPRoute\nmetadata: {name: shop}\nspec: {parentRefs: [{name: gw}], hostnames: [shop.example], rules: [{backendRefs: [{name: web, port: 80}]}]}',
     ),
     says: ['HTTPRoute shop asks to send shop.example/ to Service web:80.'],
+  },
+  'ends a rollout with the rules for the new pod only': {
+    setup: `kubectl create deployment web --image=nginx:1.27; ${EXPOSE}`,
+    action: 'kubectl set env deployment/web A=b',
+    has: ['100%'],
+    lacks: ['50%'],
+  },
+  'shows a new probe pass, and the final endpoints of each Service': {
+    setup: `${WEB}${EXPOSE} --name=second`,
+    action: `kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","readinessProbe":{"httpGet":{"port":80}}}]}}}}'`,
+    seconds: 60,
+    says: ['its readiness probe passed', 'now lists 3 pods each'],
   },
   'tells the endpoints of two Services apart': {
     setup: WEB + CLIENT,

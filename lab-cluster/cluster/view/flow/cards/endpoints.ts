@@ -7,7 +7,7 @@ import type { Pod } from '../../../../api/core/pod/types.ts';
 import { matchesLabels } from '../../../../api/shared/selectors/selector.ts';
 import { counted, listed } from '../../../../base/text/phrases.ts';
 import { actorOf, subjectOf } from '../actors.ts';
-import { type Act, defineCard, lastOf, resultUs } from '../card.ts';
+import { type Act, defineCard, latestUs } from '../card.ts';
 import { currentSelector, type EndpointChange, endpointChanges, formerSelector, takesTraffic } from '../endpoint-change.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import type { SpanTree } from '../span-tree.ts';
@@ -72,7 +72,7 @@ export const endpoints = defineCard({
     const services = distinct(acts.map((act) => act.span.object));
     const own = acts.filter((act) => act.span.object === services[0]) as EndpointAct[];
     const { span, writes, change } = own.at(-1) as EndpointAct;
-    const atUs = resultUs(lastOf(acts));
+    const atUs = latestUs(acts);
     const slices = slicesOf(tree, span.object, atUs);
     const ready = slices.flatMap((slice) => slice.endpoints?.filter(takesTraffic) ?? []);
     const ports = distinct(slices.flatMap((slice) => slice.ports?.map(({ port }) => String(port)) ?? []));

@@ -13,6 +13,8 @@ import { hasPodWork } from './endpoints.ts';
 import { decisionCells } from './observed.ts';
 import { rulesWritten, type ServiceChange } from '../../../../components/node/kube-proxy/decisions.ts';
 
+const firstAdditions = new WeakMap<SpanTree, number>();
+
 export const proxyRules = defineCard({
   role: 'follower',
   find(span, tree) {
@@ -22,7 +24,8 @@ export const proxyRules = defineCard({
     const change = changeOf(sync.changes);
     // A pod that is still starting, or already stopping, changes no route.
     if (change === 'idle' && hasPodWork(tree)) return [];
-    const isMinor = change === 'removed' || change === 'fewer';
+    // A step that shows new rules also takes in later removals. Otherwise it would end with a pod that is gone.
+    const isMinor = change === 'removed' || (change === 'fewer' && span.startUs <= firstAdditionUs(tree));
     return [{ span, topic: `${sync.mode} ${isMinor ? change : ''}`, writes: [], isMinor }];
   },
   describe(acts, tree) {
@@ -76,6 +79,16 @@ export const proxyRules = defineCard({
     };
   },
 });
+
+function firstAdditionUs(tree: SpanTree): number {
+  const adds = ({ effect, service }: ServiceChange): boolean => effect === 'other' && !service.startsWith('kube-system/');
+  const timeUs =
+    firstAdditions.get(tree) ??
+    tree.spans.find((span) => span.kind === 'sync' && tree.facts(span, rulesWritten)?.changes.some(adds))?.startUs ??
+    Infinity;
+  firstAdditions.set(tree, timeUs);
+  return timeUs;
+}
 
 /** How clients reach a Service that the user has just written. */
 function entryWords(tree: SpanTree, service: string): { readonly ports?: string; readonly note?: string } {

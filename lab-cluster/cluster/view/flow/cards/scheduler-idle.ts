@@ -73,21 +73,27 @@ function skippedPod(pod: Pod, name: string): Idleness | undefined {
     : skipped('schedulerName', schedulerName, 'The pod stays Pending, without any event, until a scheduler of that name takes it.');
 }
 
+/** To the cluster, a drain that kubectl refuses is only a cordon. */
+function drainRule(pods: readonly Pod[]): string {
+  const evicted = pods.filter((pod) => !['DaemonSet', 'Node'].includes(controllerOf(pod)?.kind ?? ''));
+  const bare = evicted.find((pod) => controllerOf(pod) === undefined);
+  const flags = [
+    bare && `--force (${nameOf(bare.metadata.name)} has no controller)`,
+    evicted.some(({ spec }) => spec.volumes?.some(({ emptyDir }) => emptyDir)) && '--delete-emptydir-data',
+    pods.some((pod) => controllerOf(pod)?.kind === 'DaemonSet') && '--ignore-daemonsets',
+  ].flatMap((flag) => flag || []);
+  return flags.length === 0 ? 'kubectl drain also evicts them.' : `kubectl drain refuses to evict them without ${listed(flags)}.`;
+}
+
 function changedNode(tree: SpanTree, watch: SpanRow, before: KubeNode, after: KubeNode): Idleness | undefined {
   const { name } = after.metadata;
   const added = taintsBeyond(after.spec.taints, before.spec.taints);
   const removed = taintsBeyond(before.spec.taints, after.spec.taints);
+  const hosted = tree.source.listAt<Pod>('pods', watch.startUs).filter((pod) => pod.spec.nodeName === name && !isPodTerminal(pod));
   // A DaemonSet does follow the labels of nodes.
-  const pods = tree.source
-    .listAt<Pod>('pods', watch.startUs)
-    .filter(
-      (pod) =>
-        pod.spec.nodeName === name &&
-        !isPodTerminal(pod) &&
-        !pod.metadata.deletionTimestamp &&
-        pod.metadata.namespace !== 'kube-system' &&
-        controllerOf(pod)?.kind !== 'DaemonSet',
-    );
+  const pods = hosted.filter(
+    (pod) => !pod.metadata.deletionTimestamp && pod.metadata.namespace !== 'kube-system' && controllerOf(pod)?.kind !== 'DaemonSet',
+  );
   const staying = (some: readonly Pod[]) => ({
     'Stays there':
       listed(
@@ -100,7 +106,7 @@ function changedNode(tree: SpanTree, watch: SpanRow, before: KubeNode, after: Ku
     return {
       did: `keeps new pods off ${name}, because it is cordoned. Running pods stay`,
       cells: { Node: 'unschedulable: true', ...staying(pods) },
-      note: 'A cordon moves no pod. kubectl drain also evicts them.',
+      note: `A cordon moves no pod. ${drainRule(hosted)}`,
     };
   if (added.length > 0) {
     const deed = added.some(({ effect }) => effect === 'NoSchedule') ? 'keeps' : 'tries to keep';

@@ -27,6 +27,7 @@ interface Stored {
 interface Effect {
   readonly name: string;
   readonly actor?: Actor;
+  readonly note?: string;
   sentence(stored: Stored): string | undefined;
 }
 
@@ -41,8 +42,14 @@ const EFFECTS = new Map<string, Effect>([
     'limitranges',
     { name: 'Admission', sentence: () => 'Existing pods keep their resources, because a LimitRange applies only when a pod is admitted.' },
   ],
-  ['ingresses', ROUTE],
-  ['httproutes.gateway.networking.k8s.io', ROUTE],
+  [
+    'ingresses',
+    { ...ROUTE, note: 'An Ingress is only data. It needs a controller of its class, which reads the rules and routes the requests.' },
+  ],
+  [
+    'httproutes.gateway.networking.k8s.io',
+    { ...ROUTE, note: 'A route is only data. It needs a Gateway that accepts it, whose proxy routes the requests.' },
+  ],
   ['namespaces', { name: 'Admission', sentence: securityEffect }],
   ['services', { name: 'DNS', actor: CORE_DNS, sentence: nameEffect }],
 ]);
@@ -51,7 +58,7 @@ export const standingRule = defineCard({
   find: () => undefined,
   expected(tree) {
     const writes = tree.userWrites();
-    const isRoute = ({ object }: Write): boolean => EFFECTS.get(pluralOf(object)) === ROUTE;
+    const isRoute = ({ object }: Write): boolean => EFFECTS.get(pluralOf(object))?.name === ROUTE.name;
     return (writes.length > MAX_WRITES ? writes.filter(isRoute).slice(0, MAX_WRITES) : writes).flatMap((write) => {
       const topic = sentenceOf(tree, write, writes.at(-1)?.commit.endUs ?? 0);
       return topic === undefined ? [] : [{ span: write.serve, topic, writes: [write], isMinor: writes.length > 1 && !isRoute(write) }];
@@ -59,9 +66,9 @@ export const standingRule = defineCard({
   },
   describe([{ span, topic, writes }], tree) {
     const object = writes[0]?.object ?? span.object;
-    const { name = '', actor = actorOf(tree, span) } = EFFECTS.get(pluralOf(object)) ?? {};
+    const { name = '', note, actor = actorOf(tree, span) } = EFFECTS.get(pluralOf(object)) ?? {};
     const cells = [cell('Object', titleOf(object, tree.source.catalog)), cell('Affects', 'later requests')];
-    return { name, actors: [actor], sentence: say`${topic}`, evidence: { cells }, messages: [] };
+    return { name, actors: [actor], sentence: say`${topic}`, evidence: { cells }, note, messages: [] };
   },
 });
 

@@ -14,7 +14,7 @@ export function plainEnding(tree: SpanTree, steps: readonly StepDraft[], isAnswe
   const gone = goneSentence(tree);
   const refusal = refusalSentence(tree, steps);
   if (gone.length > 0) {
-    const evidence = { cells: [countCell('Removed', removed.size, 'object')] };
+    const evidence = { cells: [countCell(removed.size > 1 ? 'Removed in all' : 'Removed', removed.size, 'object')] };
     return refusal.length > 0 ? { sentence: say`${refusal} ${gone}`, evidence, isFailed: true } : { sentence: gone, evidence };
   }
   if (!isAnswered) {
