@@ -88,8 +88,8 @@ export interface CarriedRequest {
 
 /** What an Ingress controller or the proxy of a Gateway chose for a request. */
 export interface ProxyChoice {
-  /** Absent if no rule matches. */
-  readonly route?: { readonly kind: 'Ingress' | 'HTTPRoute'; readonly key: string };
+  /** Absent if no rule matches. The configuration of a Gateway's proxy has no UIDs. */
+  readonly route?: { readonly kind: 'Ingress' | 'HTTPRoute'; readonly key: string; readonly uid?: string | undefined };
   /**
    * `namespace/name` of a Service. The proxy of a Gateway knows only the backend's place in the route. Absent if the proxy answers by
    * itself, for example with a redirect.

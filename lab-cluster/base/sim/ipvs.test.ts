@@ -10,6 +10,7 @@ const web: VirtualServer = {
   protocol: 'tcp',
   address: '10.96.0.10',
   port: 80,
+  serviceUid: 'uid',
   service: '',
   scheduler: 'rr',
   persistentSeconds: 0,

@@ -71,7 +71,7 @@ export type Target =
 export interface RulePurpose {
   readonly type: 'cluster IP' | 'external IP' | 'loadbalancer IP' | 'node port' | 'endpoint' | 'no endpoints' | 'no local endpoints';
   /** `service` is `namespace/name`, and `text` adds the name of the port. */
-  readonly name: { readonly service: string; readonly text: string };
+  readonly name: { readonly service: string; readonly uid: string; readonly text: string };
 }
 
 /** A verdict in a map or a random choice. `comment` says what it means, `label` is what nft prints beside it. */

@@ -7,6 +7,7 @@ export interface VirtualServer {
   readonly port: number;
   /** The Service, for explanations: `default/web:http`. */
   readonly service: string;
+  readonly serviceUid: string;
   /** How it chooses a real server: `rr`, `lc`, `sh` and others. */
   readonly scheduler: string;
   /** How long a client keeps its real server. 0: for one connection. */

@@ -18,7 +18,14 @@ export type Passage =
   | { readonly type: 'arrives' | 'lookup' | 'answers' | 'ends' }
   | { readonly type: 'returns'; readonly to: string }
   | { readonly type: 'forwards'; readonly node: string; readonly place: string }
-  | { readonly type: 'picks'; readonly pod: string; readonly count: number; readonly service: string };
+  | {
+      readonly type: 'picks';
+      readonly pod: string;
+      readonly podUid: string | undefined;
+      readonly count: number;
+      readonly service: string;
+      readonly serviceUid: string | undefined;
+    };
 
 export const packetPassed = defineDecision<{
   readonly passage: Passage;

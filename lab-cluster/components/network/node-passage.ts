@@ -127,7 +127,7 @@ function forwardHostPort(at: Machine, packet: Packet, notes: WalkNotes): Packet 
 function balance(at: Machine, virtual: VirtualServer, packet: Packet, nowUs: number, notes: WalkNotes): Packet | undefined {
   const server = chooseServer(at, virtual, packet.source, nowUs);
   if (server === undefined) {
-    notes.end('refused', { type: 'noRealServer', node: at.name, service: virtual.service });
+    notes.end('refused', { type: 'noRealServer', node: at.name, service: virtual.service, uid: virtual.serviceUid });
     return undefined;
   }
   const next = { ...packet, destination: server.address, destinationPort: server.port };
@@ -139,6 +139,7 @@ function balance(at: Machine, virtual: VirtualServer, packet: Packet, nowUs: num
     count: virtual.servers.length,
     scheduler: virtual.scheduler,
     service: virtual.service,
+    uid: virtual.serviceUid,
   };
   notes.hop(at.name, at.name, 'IPVS', act, next, { rule: virtualText(virtual), assignedBy: 'CNI, published in the EndpointSlice' });
   notes.choice({

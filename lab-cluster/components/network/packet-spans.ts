@@ -99,7 +99,9 @@ function passageOf(group: readonly PacketHop[], next: PacketHop | undefined, { c
   // The sender may be a pod too, so only later hops count.
   const server = hops.slice(hops.indexOf(first)).findLast((hop) => hop.direction === 'out' && isServer(hop));
   if (server !== undefined && chain !== undefined && group.some(({ title }) => title === chain.chain)) {
-    return { type: 'picks', pod: server.place, count: chain.rows.length, service: chain.service };
+    const podUid = server.act?.type === 'answers' || server.act?.type === 'closed' ? server.act.uid : undefined;
+    const [serviceUid] = group.flatMap(({ act }) => (act && 'service' in act ? [act.uid] : []));
+    return { type: 'picks', pod: server.place, podUid, count: chain.rows.length, service: chain.service, serviceUid };
   }
   return next === undefined ? { type: 'ends' } : { type: 'forwards', node: next.node, place: next.place };
 }

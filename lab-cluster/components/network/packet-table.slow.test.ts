@@ -52,7 +52,15 @@ function lab({ mode, type, internal, external, affinity, policy }: Setting): Set
     for (const app of number < 3 ? ['web', 'client'] : ['client']) {
       const key = `default/${app}-${number}`;
       const added = cni.tryAdd(node, `${key}/uid`);
-      pods.push({ key, namespace: 'default', labels: { app }, address: added.ok ? added.address : '', nodeName: node.name, ports: [] });
+      pods.push({
+        key,
+        uid: 'uid',
+        namespace: 'default',
+        labels: { app },
+        address: added.ok ? added.address : '',
+        nodeName: node.name,
+        ports: [],
+      });
     }
     return node;
   });

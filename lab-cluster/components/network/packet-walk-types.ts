@@ -98,6 +98,8 @@ export interface PacketTarget {
   readonly kind: 'Service' | 'pod' | 'host';
   /** `namespace/name`, a host name, or `address:port`. */
   readonly name: string;
+  /** Absent if the sender knows only a name or an address. */
+  readonly uid?: string;
   readonly isDatagram?: true;
 }
 

@@ -33,8 +33,11 @@ export function planRequest(service: Service, { port: wanted, from = internet, n
   const key = keyOf(service);
   const ports = service.spec.ports ?? [];
   const port = wanted === undefined ? ports[0] : ports.find((each) => each.port === wanted);
-  const heading: Heading = { title: `Request to Service ${key} from ${senderText(from)}`, target: { kind: 'Service', name: key } };
-  if (port === undefined) return cannot(heading, { type: 'noPort', service: key, port: wanted });
+  const heading: Heading = {
+    title: `Request to Service ${key} from ${senderText(from)}`,
+    target: { kind: 'Service', name: key, uid: service.metadata.uid },
+  };
+  if (port === undefined) return cannot(heading, { type: 'noPort', service: key, uid: service.metadata.uid, port: wanted });
   const protocol = (port.protocol ?? 'TCP').toLowerCase() as Protocol;
   if (from.kind === 'internet') return fromInternet(service, port, { heading, protocol, nodeAddresses });
   if (from.kind === 'pod') {
@@ -43,16 +46,19 @@ export function planRequest(service: Service, { port: wanted, from = internet, n
   }
   const { clusterIP = 'None' } = service.spec;
   // Programs of a node ask its own DNS server, which does not know the names of Services.
-  if (clusterIP === 'None') return cannot(heading, { type: 'noClusterIp', service: key });
+  if (clusterIP === 'None') return cannot(heading, { type: 'noClusterIp', service: key, uid: service.metadata.uid });
   return { ok: true, request: { ...heading, from, to: clusterIP, port: port.port, protocol } };
 }
 
 /** A request to the address of a pod. Default port: the first one that its containers declare, otherwise 80. */
 export function planPodRequest(pod: Pod, { port, from = internet }: Omit<RequestOptions, 'nodeAddresses'>): Planned {
   const key = keyOf(pod);
-  const heading: Heading = { title: `Request to pod ${key} from ${senderText(from)}`, target: { kind: 'pod', name: key } };
+  const heading: Heading = {
+    title: `Request to pod ${key} from ${senderText(from)}`,
+    target: { kind: 'pod', name: key, uid: pod.metadata.uid },
+  };
   const to = pod.status.podIP;
-  if (to === undefined || isPodTerminal(pod)) return cannot(heading, { type: 'notRunning', pod: key });
+  if (to === undefined || isPodTerminal(pod)) return cannot(heading, { type: 'notRunning', pod: key, uid: pod.metadata.uid });
   const [declared] = pod.spec.containers.flatMap(({ ports = [] }) => ports);
   const protocol = (port === undefined ? (declared?.protocol ?? 'TCP') : 'TCP').toLowerCase() as Protocol;
   return { ok: true, request: { ...heading, from, to, port: port ?? declared?.containerPort ?? 80, protocol } };
@@ -81,14 +87,14 @@ function fromInternet(
   if (type === 'LoadBalancer' && ingress !== undefined)
     return { ok: true, request: { ...heading, from, to: ingress, port: port.port, protocol } };
   if (type === 'LoadBalancer') {
-    return cannot(heading, { type: 'pending', service: key });
+    return cannot(heading, { type: 'pending', service: key, uid: service.metadata.uid });
   }
   const [node] = nodeAddresses;
   if (type === 'NodePort' && port.nodePort !== undefined && node !== undefined) {
     return { ok: true, request: { ...heading, from, to: node, port: port.nodePort, protocol } };
   }
   if (type === 'NodePort') return cannot(heading, { type: 'noNodes', port: port.nodePort });
-  return cannot(heading, { type: 'internal', service: key, serviceType: type, address: service.spec.clusterIP });
+  return cannot(heading, { type: 'internal', service: key, uid: service.metadata.uid, serviceType: type, address: service.spec.clusterIP });
 }
 
 function cannot(heading: Heading, end: WalkEnd): Planned {

@@ -35,7 +35,7 @@ export function describeRule(tried: TriedRule, all: readonly TriedRule[], packet
   if (target.chain === 'KUBE-MARK-MASQ' || target.chain === 'mark-for-masquerade') return plain(markAct(chain), '');
   if (purpose?.type === 'endpoint') return { act: choiceAct(tried, all), assignedBy: '', isChoice: true };
   if (purpose?.type === 'node port')
-    return plain({ type: 'nodePort', port: packetPort(tried), service: purpose.name.service }, 'kube-apiserver');
+    return plain({ type: 'nodePort', port: packetPort(tried), service: purpose.name.service, uid: purpose.name.uid }, 'kube-apiserver');
   if (chain === 'KUBE-SERVICES' && target.chain !== 'KUBE-NODEPORTS') return purpose ? portal(purpose) : plain({ type: 'checksSets' }, '');
   if (chain.startsWith('KUBE-EXT-') && target.chain.startsWith('KUBE-SVL-')) return plain({ type: 'staysLocal' }, '');
   return undefined;
@@ -51,7 +51,9 @@ function describeVerdict({ rule, drawn }: TriedRule, { comment, target, purpose 
   if (target.kind === 'drop') return plain({ type: 'drops', comment }, '');
   if (target.kind === 'goto' && target.chain === 'reject-chain') return plain({ type: 'rejects', comment }, '');
   if (purpose === undefined) return undefined;
-  return purpose.type === 'node port' ? plain({ type: 'nodePort', service: purpose.name.service }, 'kube-apiserver') : portal(purpose);
+  return purpose.type === 'node port'
+    ? plain({ type: 'nodePort', service: purpose.name.service, uid: purpose.name.uid }, 'kube-apiserver')
+    : portal(purpose);
 }
 
 function plain(act: HopAct, assignedBy: string): RuleWords {
@@ -66,7 +68,7 @@ function markAct(chain: string): HopAct {
 
 function portal(purpose: RulePurpose): RuleWords {
   return {
-    act: { type: 'portal', kind: addressKind(purpose), service: purpose.name.text },
+    act: { type: 'portal', kind: addressKind(purpose), service: purpose.name.text, uid: purpose.name.uid },
     assignedBy: assignerOf(purpose),
     owner: { type: 'service', purpose },
     isChoice: false,

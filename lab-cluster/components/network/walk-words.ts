@@ -8,11 +8,19 @@ type Case<Table> = {
 
 type Side = 'ingress' | 'egress';
 
+/** The UID of the Service or pod that a case names. Undefined for a process of a machine. */
+interface Identified {
+  readonly uid: string | undefined;
+}
+
 /** The policies that select a pod. All names are `namespace/name`. */
 export interface Isolation {
   readonly side: Side;
   readonly pod: string;
+  readonly podUid: string;
   readonly policies: readonly string[];
+  /** In the order of `policies`. */
+  readonly policyUids: readonly string[];
 }
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth'];
@@ -35,8 +43,8 @@ const HOPS = {
   noRoute: (at: { address: string }) => `has no route to ${at.address}`,
   arp: (at: { address: string; node?: string; isService?: boolean }) =>
     `asks its network who has ${at.address}: ${at.node ?? 'no machine'} answers`,
-  portal: (at: { kind: string; service: string }) => `this address is the ${at.kind} of Service ${at.service}`,
-  nodePort: (at: { port?: string; service: string }) =>
+  portal: (at: Identified & { kind: string; service: string }) => `this address is the ${at.kind} of Service ${at.service}`,
+  nodePort: (at: Identified & { port?: string; service: string }) =>
     `${at.port === undefined ? 'this port' : `port ${at.port}`} of every node belongs to Service ${at.service}`,
   checksSets: () => 'checks whether this address and port belong to a Service',
   staysLocal: () => 'stays on this node: externalTrafficPolicy is Local',
@@ -48,7 +56,7 @@ const HOPS = {
     `${ordinal(at.index)} rule matches: drew ${at.drawn.toFixed(3)}, below its probability ${at.probability.toFixed(3)}`,
   drawnEndpoint: (at: { drawn: number; endpoint: string; count: number }) =>
     `drew ${at.drawn.toFixed(3)}: chooses ${at.endpoint}, one of ${at.count}`,
-  ipvs(at: { endpoint: string; count: number; scheduler: string; service: string }) {
+  ipvs(at: Identified & { endpoint: string; count: number; scheduler: string; service: string }) {
     const choice = at.scheduler === 'rr' ? 'the next' : `by the scheduler ${at.scheduler} one`;
     return `forwards to ${at.endpoint}, ${at.count === 1 ? 'the only endpoint' : `${choice} of ${at.count} endpoints`} of Service ${at.service}`;
   },
@@ -63,9 +71,9 @@ const HOPS = {
   overlay: (at: { range: string; node: string; from: string; address: string }) =>
     `${at.range} is the range of ${at.node}: the overlay carries it there, inside a VXLAN packet from ${at.from} to ${at.address}`,
   toNode: (at: { node: string; address: string }) => `sent to ${at.node} at ${at.address}`,
-  answers: (at: { protocol?: string; port: number; isItself?: boolean; onlyAccepts?: boolean }) =>
+  answers: (at: Partial<Identified> & { protocol?: string; port: number; isItself?: boolean; onlyAccepts?: boolean }) =>
     `${at.onlyAccepts ? 'accepts the connection' : 'answers'} on ${portText(at)}${at.isItself ? ', calling itself through its Service' : ''}`,
-  closed: (at: { port: number }) => `no process listens on port ${at.port}`,
+  closed: (at: Identified & { port: number }) => `no process listens on port ${at.port}`,
   noSandbox: () => 'has the address, but its network no longer exists',
   restores: (at: { address: string; port: number }) => `connection tracking restores ${at.address}:${at.port} as the sender`,
   returns: (at: { node: string; address: string }) => `sends it to ${at.node}, through which ${at.address} is reached`,
@@ -77,13 +85,15 @@ const HOPS = {
 
 const ENDS = {
   noTarget: (at: { plural: string; key: string }) => `${at.plural} "${at.key}" not found`,
-  noPort: (at: { service: string; port: number | undefined }) =>
+  noPort: (at: Identified & { service: string; port: number | undefined }) =>
     `Service ${at.service} has no port${at.port === undefined ? '' : ` ${at.port}`}.`,
-  noClusterIp: (at: { service: string }) => `Service ${at.service} has no cluster IP, and a node does not use the cluster's DNS.`,
-  notRunning: (at: { pod: string }) => `Pod ${at.pod} has no address: its containers do not run.`,
-  pending: (at: { service: string }) => `The load balancer of ${at.service} is still pending: nothing has given it an address yet.`,
+  noClusterIp: (at: Identified & { service: string }) =>
+    `Service ${at.service} has no cluster IP, and a node does not use the cluster's DNS.`,
+  notRunning: (at: Identified & { pod: string }) => `Pod ${at.pod} has no address: its containers do not run.`,
+  pending: (at: Identified & { service: string }) =>
+    `The load balancer of ${at.service} is still pending: nothing has given it an address yet.`,
   noNodes: (at: { port: number | undefined }) => `The cluster has no node to which a request to port ${at.port ?? ''} can be sent.`,
-  internal: (at: { service: string; serviceType: string | undefined; address: string | undefined }) =>
+  internal: (at: Identified & { service: string; serviceType: string | undefined; address: string | undefined }) =>
     `Service ${at.service} is of type ${at.serviceType}: its address ${at.address} can be reached only inside the cluster.`,
   noSender: (at: { pod: string }) => `Pod ${at.pod} has no address, so it cannot send.`,
   noMachine: (at: { node: string }) => `No machine has the name ${at.node}.`,
@@ -106,7 +116,7 @@ const ENDS = {
   link: (at: { from: string; to: string; isCut: boolean; loss: number }) =>
     `The link between ${at.from} and ${at.to} ${at.isCut ? 'is cut' : `loses ${Math.round(at.loss * 100)}% of its packets`}, so the packet is lost.`,
   noForwarding: (at: { node: string }) => `${at.node} drops the packet without a reply: net.ipv4.ip_forward is 0 there.`,
-  noRealServer: (at: { node: string; service: string }) =>
+  noRealServer: (at: Identified & { node: string; service: string }) =>
     `${at.node} refuses the connection: ${at.service} has no endpoints that this node may use.`,
   staleRule: (at: { node: string; address: string }) =>
     `No pod on ${at.node} has ${at.address} any more: the rules are older than the pods.`,
@@ -116,19 +126,19 @@ const ENDS = {
   policy: (at: Isolation & { node: string; protocol: string; source: string; address: string; port: number; comment: string }) =>
     `${at.node} dropped ${at.protocol.toUpperCase()} from ${at.source} to ${at.address}:${at.port}: ${at.comment}.`,
   upstreamDown: (at: { address: string }) => `The DNS server at ${at.address} does not answer.`,
-  coreDnsDown: (at: { pod: string | undefined }) => `CoreDNS in pod ${at.pod} does not answer.`,
+  coreDnsDown: (at: Identified & { pod: string | undefined }) => `CoreDNS in pod ${at.pod} does not answer.`,
   noSite: (at: { address: string }) => `No site of the simulated internet has the address ${at.address}.`,
   siteClosed: (at: { site: string; protocol: string; port: number }) => `${at.site} does not answer on ${portText(at)}.`,
   siteAnswered: (at: { site: string }) => `${at.site} answered, which is a site of the simulated internet.`,
-  answered: (at: { pod: string | undefined; node: string; page: string }) =>
+  answered: (at: Identified & { pod: string | undefined; node: string; page: string }) =>
     `${at.pod === undefined ? 'process' : `Pod ${at.pod}`} on ${at.node} answered${at.page && `: “${at.page}”`}.`,
-  loopback: (at: { pod: string; port: number }) =>
+  loopback: (at: Identified & { pod: string; port: number }) =>
     `Pod ${at.pod} listens on port ${at.port} only at 127.0.0.1: make its program listen at 0.0.0.0.`,
-  podClosed: (at: { pod: string; port: number }) =>
+  podClosed: (at: Identified & { pod: string; port: number }) =>
     `Nothing in pod ${at.pod} listens on port ${at.port}: check targetPort against the container.`,
   nodeClosed: (at: { node: string; address: string; port: number; hasRules: boolean }) =>
     `No rule on ${at.node} forwards ${at.address}:${at.port}, and no process there listens on it${at.hasRules ? '' : '; kube-proxy has written no rules there'}.`,
-  noSandbox: (at: { pod: string; address: string }) => `Pod ${at.pod} has ${at.address}, but its sandbox no longer runs.`,
+  noSandbox: (at: Identified & { pod: string; address: string }) => `Pod ${at.pod} has ${at.address}, but its sandbox no longer runs.`,
   lost: () => 'The packet was lost.',
 };
 

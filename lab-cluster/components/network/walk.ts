@@ -271,6 +271,7 @@ class Walk {
     const { packet } = passage;
     const owner = podNetworkOf(machine).get(packet.destination);
     const key = owner?.split('/').slice(0, 2).join('/');
+    const uid = owner?.split('/')[2];
     const place = key ?? machine.name;
     const title = key === undefined ? `process on ${machine.name}` : podName(key);
     const assignedBy = key === undefined ? 'the machines’ network' : `CNI on ${machine.name}`;
@@ -278,20 +279,20 @@ class Walk {
     const { destination: ip, destinationPort: port, protocol } = packet;
     const question = { ip, port, protocol, path: this.#request.path ?? '/', client: packet.source };
     if (port === DNS_PORT && nameServersOf(machine).has(ip) && this.#network.isOut?.('cluster DNS') === true)
-      return notes.end('dropped', { type: 'coreDnsDown', pod: key });
+      return notes.end('dropped', { type: 'coreDnsDown', pod: key, uid });
     const answer = this.#network.answers(machine, question);
     if (answer.kind === 'open') {
       this.delivery = { machine, packet };
-      notes.hop(place, machine.name, title, { type: 'answers', port, isItself: key !== undefined && key === sender }, packet, {
+      notes.hop(place, machine.name, title, { type: 'answers', uid, port, isItself: key !== undefined && key === sender }, packet, {
         assignedBy,
       });
-      notes.end('answered', { type: 'answered', pod: key, node: machine.name, page: headline(answer.page) });
+      notes.end('answered', { type: 'answered', pod: key, uid, node: machine.name, page: headline(answer.page) });
     } else if (answer.kind === 'closed' || key === undefined) {
-      notes.hop(place, machine.name, title, { type: 'closed', port }, packet, { assignedBy });
-      notes.end('refused', refusedBecause(machine, key, packet));
+      notes.hop(place, machine.name, title, { type: 'closed', uid, port }, packet, { assignedBy });
+      notes.end('refused', refusedBecause(machine, key, uid, packet));
     } else {
       notes.hop(place, machine.name, title, { type: 'noSandbox' }, packet, { assignedBy });
-      return notes.end('dropped', { type: 'noSandbox', pod: key, address: ip });
+      return notes.end('dropped', { type: 'noSandbox', pod: key, uid, address: ip });
     }
     this.#back(passage, title);
   }
@@ -378,10 +379,15 @@ function headline(page: string | undefined): string {
   return line.slice(0, 60);
 }
 
-function refusedBecause(machine: Machine, pod: string | undefined, { destination, destinationPort, protocol }: Packet): WalkEnd {
+function refusedBecause(
+  machine: Machine,
+  pod: string | undefined,
+  uid: string | undefined,
+  { destination, destinationPort, protocol }: Packet,
+): WalkEnd {
   if (pod !== undefined && isLoopbackOnlyAt(machine, destination, destinationPort, protocol))
-    return { type: 'loopback', pod, port: destinationPort };
-  if (pod !== undefined) return { type: 'podClosed', pod, port: destinationPort };
+    return { type: 'loopback', pod, uid, port: destinationPort };
+  if (pod !== undefined) return { type: 'podClosed', pod, uid, port: destinationPort };
   return {
     type: 'nodeClosed',
     node: machine.name,

@@ -15,7 +15,7 @@ const dns = pod('kube-system/coredns', '10.244.2.4', { 'k8s-app': 'kube-dns' }, 
 
 function pod(key: string, address: string, labels: Record<string, string>, nodeName = 'node-1'): PolicyPod {
   const ports = [{ name: 'http', protocol: 'tcp', port: 8080 }];
-  return { key, namespace: key.split('/')[0] ?? '', address, labels, nodeName, ports };
+  return { uid: 'uid', key, namespace: key.split('/')[0] ?? '', address, labels, nodeName, ports };
 }
 
 function policy(spec: Partial<NetworkPolicySpec>, name = 'p'): NetworkPolicy {

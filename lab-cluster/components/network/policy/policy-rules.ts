@@ -103,7 +103,13 @@ function podChain(pod: PolicyPod, direction: Direction, policies: readonly Netwo
   const itself = { source: { range: pod.address }, destination: { range: pod.address } };
   const traffic = `traffic ${direction === 'ingress' ? 'to' : 'from'} pod ${pod.key}`;
   const drop: Rule = { matches: [comment(`no rule of ${namesOf(policies)} allows ${traffic}`)], target: { kind: 'drop' } };
-  isolations.set(drop, { side: direction, pod: pod.key, policies: policies.map((policy) => keyOf(policy)) });
+  isolations.set(drop, {
+    side: direction,
+    pod: pod.key,
+    podUid: pod.uid,
+    policies: policies.map((policy) => keyOf(policy)),
+    policyUids: policies.map(({ metadata }) => metadata.uid),
+  });
   return {
     name: `KUBE-POD${direction === 'ingress' ? 'IN' : 'OUT'}-${shortHash(pod.key)}`,
     rules: [

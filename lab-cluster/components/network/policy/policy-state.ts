@@ -18,6 +18,7 @@ export interface PolicyState {
 export interface PolicyPod {
   /** `namespace/name` */
   readonly key: string;
+  readonly uid: string;
   readonly namespace: string;
   readonly labels: Labels;
   /** Empty while the pod starts and its status has none yet. */
@@ -32,6 +33,7 @@ export function policyPodOf(pod: Pod): PolicyPod | undefined {
   const containers = [...(spec.initContainers ?? []), ...spec.containers];
   return {
     key: keyOf(pod),
+    uid: metadata.uid,
     namespace: metadata.namespace ?? '',
     labels: metadata.labels ?? {},
     address: status.podIP ?? '',

@@ -86,6 +86,7 @@ function addPort(sets: Sets, plan: PortPlan, scheduler: string): readonly Virtua
     address,
     port: at,
     service: name.text,
+    serviceUid: name.uid,
     scheduler,
     persistentSeconds: plan.affinitySeconds,
     servers: isLocal ? local : cluster,

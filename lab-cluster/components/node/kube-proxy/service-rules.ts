@@ -64,7 +64,7 @@ export function portPlans(service: Service, slices: readonly EndpointSlice[], si
 }
 
 export interface PortPlan {
-  readonly name: ServicePortName;
+  readonly name: ServicePortName & { readonly uid: string };
   readonly protocol: Protocol;
   readonly clusterIp: string;
   readonly port: number;
@@ -87,7 +87,7 @@ function portPlan(service: Service, port: ServicePort, slices: readonly Endpoint
   const endpoints = endpointsOf(slices, port.name ?? '', protocol);
   const ingress = spec.type === 'LoadBalancer' ? (status.loadBalancer.ingress ?? []) : [];
   return {
-    name: servicePortName(keyOf(service), port.name ?? '', protocol),
+    name: { ...servicePortName(keyOf(service), port.name ?? '', protocol), uid: service.metadata.uid },
     protocol,
     clusterIp: spec.clusterIP ?? '',
     port: port.port,

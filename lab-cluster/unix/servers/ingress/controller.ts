@@ -222,7 +222,7 @@ function choiceOf({ host, request: { path } }: Visit, route: Route | undefined):
 }
 
 function routeOf({ ingress }: Backend): NonNullable<ProxyChoice['route']> {
-  return { kind: 'Ingress', key: keyOf(ingress) };
+  return { kind: 'Ingress', key: keyOf(ingress), uid: ingress.metadata.uid };
 }
 
 /** The controller's ConfigMap gives some annotations a default. */
