@@ -83,6 +83,19 @@ test('a drill shows the arrows of a step without their texts', async () => {
   expect(found()).toEqual([true, false, false]);
 });
 
+test('the verdict on a workload points at what holds it up, and not at a controller manager that works', async () => {
+  const flow = flowTo('node-1');
+  const late = webPod('late', '', unschedulable);
+  const verdict = { actors: [{ part: 'controllers' }], messages: [], objects: [late.workload], isVerdict: true, isFailed: true } as const;
+  const { set } = await show({ flow: { ...flow, steps: flow.steps.map((step) => ({ ...step, ...verdict })) }, step: 1 });
+  const acting = () => values('[aria-label$="acts now"]', 'data-component');
+  expect(acting()).toEqual([]);
+  await set({ picture: pictureWith({ pods: [late] }) });
+  expect(acting()).toEqual(['kube-scheduler']);
+  await set({ picture: pictureWith({ pods: [webPod('bad', 'node-2', crashing)] }) });
+  expect(find('.kl-acting').closest('[data-object]')?.getAttribute('data-object')).toContain('bad');
+});
+
 test('says that etcd has no quorum, and that a pod waits for a node', async () => {
   await show({ picture: pictureWith({ ...noQuorum, pods: [webPod('late', '', unschedulable)] }) });
   expect(labelOf('etcd')).toContain('no quorum');

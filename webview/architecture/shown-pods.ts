@@ -37,13 +37,16 @@ function podOf(row: PodRow): ShownPod {
   const owner = nameOf(row.workload) || row.name;
   const words = podWords(row);
   const healthy = row.version ? [`${row.ip}, ${row.version} version`, `${row.version} version`] : [row.ip];
+  const tile = tileOf(row);
+  // Under the name of its Job, a completed pod would say that the Job is complete.
+  const brief = tile.state === 'completed' && name !== owner ? [`Pod …${name.slice(-6)}`] : [`Pod ${owner}`, owner];
   return {
     key: podObject(row),
     workload: row.workload,
-    names: [`Pod ${name}`, name, name.replace('-…-', '…'), ...(row.workload.startsWith('nodes/') ? [] : [`Pod ${owner}`, owner])],
+    names: [`Pod ${name}`, name, name.replace('-…-', '…'), ...(row.workload.startsWith('nodes/') ? [] : brief)],
     notes: (words === '' ? healthy : [words, podShortWords(row)]).filter(Boolean),
     label: `Pod ${podLabel(row)}`,
-    tile: tileOf(row),
+    tile,
     isLost: row.lost !== undefined,
     isAssumed: row.isAssumed === true,
     isHidden: false,

@@ -11,7 +11,16 @@ import './card-styles.ts';
 import { evidenceOf, evidencePart, hexagon } from './evidence.ts';
 
 /** The card takes the first of these forms in which its content fits. The explanation has what that form leaves out. */
-const fullForms = ['', 'snug', 'snug small', 'snug no-note', 'snug small no-note', 'snug no-note one-row one-cell'];
+const fullForms = [
+  '',
+  'snug',
+  'snug small',
+  'snug no-note',
+  'snug small no-note',
+  'snug small no-note no-heads',
+  'snug no-note one-row one-cell',
+  'snug small no-note one-row one-cell',
+];
 const flatForms = [
   '',
   'small',

@@ -57,7 +57,7 @@ addStyles(`
 .card[data-fit~=no-note] :is(.card-note,.card-foot:not(:has(.link))),.card.card[data-fit~=one-row] .minor,.card[data-fit~=no-evidence] .evidence{display:none}
 .card[data-fit~=one-row][data-fit~=small] button.cell .cell-value{display:none}
 .card[data-fit~=one-row][data-fit~=small] button.cell{margin-block:-1px;justify-content:center}
-.card[data-fit~=one-cell] :is(.spare,.heads){display:none}
+.card[data-fit~=one-cell] :is(.spare,.heads),.card[data-fit~=no-heads] .heads{display:none}
 .card[data-fit~=excerpt] .cell:not(.spare) .cell-title{display:inline-flex;margin-right:3px;font-weight:600}
 .card[data-fit~=excerpt] .cell:not(.spare){display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2;overflow:hidden}
 .card[data-fit~=clamped] .card-sentence{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:var(--lines,5);overflow:hidden}

@@ -4,6 +4,7 @@ import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import type { EvidenceRow, Phrase } from '../../lab-cluster/clients/drawing/flow-types.ts';
 import { hexagonSvg } from '../../lab-cluster/clients/drawing/paint/marks.ts';
 import { PARTS } from '../../lab-cluster/clients/drawing/part-table.ts';
+import { sentenceText } from '../../lab-cluster/clients/drawing/sequence/texts.ts';
 import { shortNamesIn } from '../elements/short-name.ts';
 import type { Answer, CardEvidence, Cell, Deed } from '../store/answer.ts';
 import { icon } from '../theme/icons.ts';
@@ -42,7 +43,7 @@ function cell({ title, value, count, mark, badge, time, button }: Cell, classes:
     sign === nothing && time === undefined ? html`<span class="quiet">${shortNamesIn(title)}</span>` : html`<b>${shortNamesIn(title)}</b>`;
   // A screen reader would read the card again every second.
   const clock = time && html`<span class="number ${time.isDue ? 'due' : 'quiet'}" role="timer" aria-live="off">${time.text}</span>`;
-  const isBrief = value.length === 1 && typeof value[0] === 'string' && value[0].length <= 12;
+  const isBrief = sentenceText(value).length <= 12;
   const content = html`<span class="cell-title">${sign}${name} ${clock}</span>
     <span class="cell-value ${isBrief ? 'brief' : ''}">${count === undefined ? nothing : html`<b class="count">${count}</b> `}${phrase(value)}</span>`;
   return button === undefined
@@ -64,8 +65,14 @@ function phrase(pieces: Phrase): unknown {
   return pieces.map((piece) => {
     // A number stays on the line of its unit.
     if (typeof piece === 'string') return shortNamesIn(piece.replace(/(?<=\d) (?=(?:m?s|[kMG]B)\b)/g, '\u00a0'));
-    return 'code' in piece ? html`<span class="monospace">${shortNamesIn(piece.code)}</span>` : html`<b>${shortNamesIn(piece.strong)}</b>`;
+    return 'code' in piece ? html`<span class="monospace">${breakable(piece.code)}</span>` : html`<b>${shortNamesIn(piece.strong)}</b>`;
   });
+}
+
+/** A long path wraps after a slash. */
+function breakable(code: string): unknown {
+  if (!code.startsWith('/')) return shortNamesIn(code);
+  return code.split(/(?<=.\/)/).map((part, index) => html`${index === 0 ? nothing : html`<wbr>`}${shortNamesIn(part)}`);
 }
 
 addStyles(`
@@ -86,6 +93,8 @@ body[data-vscode-theme-kind^=vscode-high-contrast] .cell{background:none}
 .cell-title>:is(b,.due){font-size:max(12px,1em)}
 .cell-value{overflow-wrap:anywhere}
 .cell-value.brief{overflow-wrap:normal}
+.cell-value.brief:has(b:not(.count)){white-space:nowrap}
+.cell:has(wbr~wbr~wbr){flex-shrink:4;min-width:40%}
 .cell .count{font-size:20px;line-height:22px;margin-right:3px;vertical-align:-2px}
 button.cell{min-height:24px;transition:border-color .15s}
 button.cell:hover{border-color:var(--acc)}

@@ -130,6 +130,6 @@ addStyles(`
 .keys{margin:0;font-size:12px;line-height:17px;display:flex;flex-wrap:wrap;gap:6px 12px}
 .keys span{white-space:nowrap}
 .needs td:first-child{white-space:nowrap;max-width:150px;overflow:hidden;text-overflow:ellipsis}
-.refusal{display:flex;gap:6px;margin:0;overflow-wrap:anywhere}
+p.refusal{display:flex;gap:6px;margin:0;overflow-wrap:anywhere}
 kbd{font:12px/16px var(--mono);color:var(--fg)}
 `);

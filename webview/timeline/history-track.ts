@@ -2,6 +2,7 @@
 import { html, nothing } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
+import { withShortNames } from '../../lab-cluster/clients/drawing/short-names.ts';
 import { ViewElement } from '../elements/view-element.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { minutes } from '../store/format.ts';
@@ -66,10 +67,10 @@ export class HistoryTrack extends ViewElement {
     const options = repeat(
       this.view.allActions,
       ({ root }) => root,
-      ({ root, kind, title, startUs }) => html`<option value=${root}>${minutes(startUs)} ${title}${remarks[kind]}</option>`,
+      ({ root, kind, title, startUs }) => html`<option value=${root}>${minutes(startUs)} ${withShortNames(title)}${remarks[kind]}</option>`,
     );
     return html`<span class="action-list" title="All actions and reads">${icon('history')}<select aria-label="All actions and reads" @change=${pick}>
-      <option value="" disabled selected>Show the steps of</option>${options}</select></span>`;
+      <option value="" hidden selected></option><optgroup label="Show the steps of">${options}</optgroup></select></span>`;
   }
 
   #mark({ kind, label, labels, timeUs, root, x, width }: PlacedMark) {

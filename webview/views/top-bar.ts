@@ -1,5 +1,6 @@
 // The bar at the top: the tabs, what the user looks at, the switch between the two diagrams, and the menu.
 import { html, nothing, type TemplateResult } from 'lit';
+import { withShortNames } from '../../lab-cluster/clients/drawing/short-names.ts';
 import '../menus/more-menu.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { troubledTabs } from '../store/current-problem.ts';
@@ -27,7 +28,7 @@ export function topBar(
   const release = title === '' && view.preview === undefined ? view.lab?.kubernetes : undefined;
   return html`<div class="top-bar">
     ${tabList(tab, troubledTabs(view), conductor.chooseTab)}
-    <span class="replay-title ellipsis" title=${release?.detail ?? (title || nothing)}>${release ? `Kubernetes ${release.minor}` : title}</span>
+    <span class="replay-title ellipsis" title=${release?.detail ?? (title || nothing)}>${release ? `Kubernetes ${release.minor}` : withShortNames(title)}</span>
     ${hasSwitch ? html`<span class="switch" role="group" aria-label="Kind of diagram">${choice('Diagram', false)}${choice('Sequence', true)}</span>` : nothing}
     <kl-more .conductor=${conductor} .view=${view}></kl-more>
   </div>`;
@@ -42,7 +43,8 @@ function titleOf(view: ViewState): string {
 
 addStyles(`
 .top-bar{display:flex;align-items:center;gap:4px;height:var(--top);padding:0 4px 0 3px;border-bottom:1px solid var(--line);white-space:nowrap}
-.replay-title{flex:1;text-align:center;font-size:11px;color:var(--mute)}
+.replay-title{flex:1;text-align:center;font-size:11px;line-height:13px;color:var(--mute)}
+@media (min-width:480px){.top-bar .replay-title{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2;white-space:normal;overflow-wrap:anywhere}}
 .switch{display:flex;padding:1px;border-radius:6px;background:var(--tint2);box-shadow:0 0 0 1px var(--bd)}
 .switch button{height:24px;padding:0 9px;border-radius:5px;color:var(--kl-muted)}
 .switch [aria-pressed=true]{background:var(--pressed);color:var(--kl-strong);box-shadow:inset 0 0 0 1px var(--ring)}

@@ -38,7 +38,10 @@ export function addCaptions(sheet: Sheet, arrows: readonly Arrow[]): void {
   const hasOnlyWorkers = [...sheet.open, ...sheet.folded].every((machine) => !cluster.planes.includes(machine));
   const title: TextLook = { ink: 'runText', face: 'strong', size: plan.hasTitleRow ? 12 : 11 };
   const right = (plan.fold ?? plan.nodes.at(-1)?.frame ?? row).right;
-  addCaption(sheet, 'nodes', hasOnlyWorkers ? ['Worker nodes', 'Nodes'] : ['Nodes'], title, (width) => [at(right - 8 - width, row.y - 9)]);
+  // Right after the number of a step, the title would read as a count of nodes.
+  const apart: Places = (width) =>
+    [at(right - 8 - width, row.y - 9)].filter(({ x, y }) => !sheet.current || sheet.isFree(boxAt(x - 16, y - 6, 16, 12)));
+  addCaption(sheet, 'nodes', hasOnlyWorkers ? ['Worker nodes', 'Nodes'] : ['Nodes'], title, apart);
   const corner: Places = (width) => [
     at(cluster.cloud ? row.right - 2 - width : balancer.right + 10, balancer.midY + (cluster.cloud ? 10 : 0)),
   ];

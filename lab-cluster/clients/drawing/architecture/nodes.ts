@@ -64,7 +64,9 @@ function addNode(sheet: Sheet, machine: ShownMachine, node: NodePlan): void {
   addPods(sheet, machine, node.pods);
   // In a packet's way, this box also stands for the rest of the node's network, such as its NetworkPolicies.
   const actor = sheet.actingAs('proxy', name);
-  const words = actor?.name ? { names: [actor.name, 'Network'], jobs: [] } : { news: actor ? ['rules'] : [] };
+  // The arrow of a lost packet still ends here in the verdict.
+  const standIn = (sheet.current?.isVerdict && sheet.current.isFailed && sheet.isPacket ? sheet.involvedAs('proxy', name) : actor)?.name;
+  const words = standIn ? { names: [standIn, 'Network'], jobs: [] } : { news: actor ? ['rules'] : [] };
   addBox(sheet, { kind: 'proxy', process: machine.proxy, box: node.proxy, machine: name, ...words });
 }
 

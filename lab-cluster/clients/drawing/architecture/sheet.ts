@@ -11,6 +11,7 @@ import { type Area, areaAt } from './area.ts';
 import type { FloorPlan, PlanePlan } from './floor-plan.ts';
 import type { NodePlan } from './node-plan.ts';
 import { seat } from './seating.ts';
+import { withVerdictPlace } from './verdict-place.ts';
 
 const LAYERS = ['frames', 'wires', 'bodies', 'arrows', 'marks'] as const;
 
@@ -42,7 +43,7 @@ export class Sheet {
   constructor(scene: ArchitectureScene) {
     this.scene = scene;
     this.cluster = scene.cluster;
-    this.steps = scene.flow?.steps.slice(0, scene.step ?? 0) ?? [];
+    this.steps = scene.flow?.steps.slice(0, scene.step ?? 0).map((step) => withVerdictPlace(scene.cluster, step)) ?? [];
     this.current = this.steps.at(-1);
     this.isPacket = this.current !== undefined && scene.flow?.kind === 'packet';
     const { plan, open, folded } = seat(scene, this.current);
