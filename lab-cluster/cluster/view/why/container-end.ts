@@ -17,6 +17,8 @@ export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, 
   if (end.reason === RESTARTING_ALL) return restartOfAll(pod);
   if (end.reason === 'OOMKilled') return outOfMemory(name, container, pod);
   if (wasStoppedByProbe(pod, name, end, source)) return failedProbeEnd(pod, name, source);
+  if (wasStoppedByHook(pod, name, end, source))
+    return { ...endCauses.killedByHook({ name }), cause: 'hook-fails', field: ['lifecycle', 'postStart'], hasCause: true };
   if (end.reason === 'StartError') {
     const error = startErrorOf(end.message ?? '');
     return {
@@ -73,6 +75,11 @@ const STOPPED_CODES: ReadonlySet<number> = new Set([0, 137, 143]);
 function wasStoppedByProbe(pod: Pod, name: string, { exitCode }: ContainerStateTerminated, source: WhySource): boolean {
   const event = newestEvent(source, pod, ['Killing'], isAboutContainer(name));
   return STOPPED_CODES.has(exitCode) && reports(event?.message ?? '', 'killed-by-probe');
+}
+
+/** Simplified: a hook that has failed once is taken for the cause of later stops, too. */
+function wasStoppedByHook(pod: Pod, name: string, { exitCode }: ContainerStateTerminated, source: WhySource): boolean {
+  return STOPPED_CODES.has(exitCode) && newestEvent(source, pod, ['FailedPostStartHook'], isAboutContainer(name)) !== undefined;
 }
 
 function outOfMemory(name: string, container: Container | undefined, { spec }: Pod): Ground {

@@ -22,7 +22,7 @@ export type AdmissionAct =
   | { readonly type: 'limits'; readonly by: RuleSource; readonly requests: Amounts; readonly limits: Amounts }
   | { readonly type: 'class'; readonly by: RuleSource; readonly kind: string }
   | { readonly type: 'priority'; readonly by: RuleSource; readonly value: number; readonly isDefault: boolean }
-  | ({ readonly type: 'quota' } & QuotaUse)
+  | { readonly type: 'quota'; readonly by: RuleSource; readonly uses: readonly Omit<QuotaUse, 'by'>[] }
   | { readonly type: 'secure' | 'insecure'; readonly level: string }
   | { readonly type: 'policyChange'; readonly policy: string; readonly path: string }
   | { readonly type: 'policyIgnored'; readonly policy: string };
@@ -64,8 +64,10 @@ export function actWords(act: AdmissionAct): AdmissionWords {
         fact: `${act.isDefault ? 'the default ' : ''}PriorityClass ${act.by.name} set the priority to ${act.value}`,
         short: 'Priority set',
       };
-    case 'quota':
-      return { fact: `ResourceQuota ${act.by.name} now counts ${act.used} of ${act.hard} ${act.resource}`, short: 'Within the quota' };
+    case 'quota': {
+      const uses = act.uses.map(({ used, hard, resource }) => `${used} of ${hard} ${resource}`);
+      return { fact: `ResourceQuota ${act.by.name} now counts ${listed(uses, 3)}`, short: 'Within the quota' };
+    }
     case 'secure':
       return { fact: `it meets the Pod Security level ${act.level}`, short: 'PodSecurity allows it' };
     case 'insecure': {

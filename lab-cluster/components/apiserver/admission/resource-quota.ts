@@ -167,7 +167,8 @@ function checkRequest(
       const parts = [asked, used, hard].map((list) => printList(maskList(list, exceeded)));
       return refuse(`exceeded quota: ${quota.metadata.name}, requested: ${parts[0]}, used: ${parts[1]}, limited: ${parts[2]}`);
     }
-    if (!request.dryRun) request.detail.noteAct({ type: 'quota', ...limit, used: next[resource] ?? '0' });
+    const uses = Object.keys(asked).map((name) => ({ resource: name, used: next[name] ?? '0', hard: hard[name] ?? '0' }));
+    if (!request.dryRun) request.detail.noteAct({ type: 'quota', by: limit.by, uses });
     charged.push({ ...quota, status: { ...quota.status, used: next } });
   }
   return { ok: true, value: charged };

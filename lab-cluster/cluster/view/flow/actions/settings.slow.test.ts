@@ -14,6 +14,17 @@ const LOCKED = apply(
 );
 
 testActions({
+  'a quota counts each resource of a pod': {
+    setup: 'kubectl create quota few --hard=pods=2,requests.cpu=1',
+    action: LOCKED,
+    says: ['1 of 2 pods and 250m of 1 requests.cpu'],
+  },
+  'the verdict names a failed hook during the back-off': {
+    options: { kubernetes: '1.34' },
+    action: apply(pod('app', 'image: nginx, lifecycle: {postStart: {exec: {command: ["false"]}}}')),
+    seconds: 60,
+    says: [/keeps restarting: .* its postStart hook failed/],
+  },
   'a new Secret is unused and not encrypted': {
     action: SECRET,
     says: ['not encrypted', 'No pod refers to Secret login'],

@@ -76,6 +76,10 @@ export const endCauses = defineCauses({
     because: `container ${name} was OOMKilled${memory === undefined ? '' : `: it needed more memory than its limit of ${memory}`}`,
     next: safe(`Raise resources.limits.memory of the ${memory === own ? 'container' : 'pod'}, or make the program use less`),
   }),
+  killedByHook: ({ name }: { name: string }) => ({
+    because: `the kubelet stopped container ${name}, because its postStart hook failed`,
+    next: safe('Correct lifecycle.postStart of the container, then create the pod again'),
+  }),
   killedByProbe: ({ name, report, metadata }: { name: string; report: string | undefined; metadata: ObjectMeta }) => ({
     because: `the kubelet restarts container ${name}, because its ${lowerFirst(report ?? 'liveness probe failed')}`,
     steps: ['After failureThreshold failures in a row, the kubelet stops the container and starts it again'],
