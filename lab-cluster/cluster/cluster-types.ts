@@ -20,6 +20,7 @@ import type { ChosenParts } from './wiring/chosen-parts.ts';
 import type { ClusterKeys, KeyRisk } from './wiring/cluster-keys.ts';
 import type { ComputerCalls, ReplyInput } from './inputs/computer-calls.ts';
 import type { ControlPlaneChange } from './wiring/control-plane-changes.ts';
+import type { ReadingCommand } from './view/flow/command-step.ts';
 import type { SentFile } from './view/file-episode.ts';
 import type { Why } from './view/why/why.ts';
 import type { DiagramObserver } from './observe/observe-diagram.ts';
@@ -306,6 +307,8 @@ export interface Cluster {
   /** When a user's command last read the paused cluster, which leaves no span, and the number of inputs before it. */
   readonly pausedRead: { readonly atUs: Micros; readonly inputs: number } | undefined;
   episode(root: SpanId, limit: number): Episode;
+  /** The command whose listed read is `root`. */
+  readingCommand(root: SpanId): ReadingCommand | undefined;
   /** The file or command whose first write is `root`, if it made several. */
   sentFile(root: SpanId): SentFile | undefined;
   spans(fromUs: Micros, toUs: Micros, limit: number, background: boolean): readonly SpanRow[];

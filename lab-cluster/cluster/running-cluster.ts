@@ -45,6 +45,7 @@ import { type Extent, type SavedState, saveState } from './saved/saved-state.ts'
 import type { Kernel } from '../base/sim/kernel.ts';
 import type { Context, Micros, NetFault, SpanId, Stream } from '../base/sim/sim.ts';
 import { collectEpisode, episodeAround, episodeTitle } from './view/episode.ts';
+import type { ReadingCommand } from './view/flow/command-step.ts';
 import { collectFileEpisode, fileTitle, type SentFile } from './view/file-episode.ts';
 import type { ActionRow, ClusterPicture, Episode, Explanation, SpanRow, Verdicts } from './view/picture-types.ts';
 import type { PacketWalk } from '../components/network/packet-walk-types.ts';
@@ -378,6 +379,10 @@ export class RunningCluster implements Cluster {
     return newest;
   }
 
+  readingCommand(root: SpanId): ReadingCommand | undefined {
+    return this.#roots.reads.commandAt(root);
+  }
+
   sentFile(root: SpanId): SentFile | undefined {
     return this.#roots.fileAt(root);
   }
@@ -419,7 +424,10 @@ export class RunningCluster implements Cluster {
     const { request, file } = splitFileMark(input.request);
     this.#waiting.set(input, describeRequest(request));
     this.#kernel.input(actionOf(request), objectOf(request), (ctx) => {
-      if (request.method !== 'GET') this.#roots.push(ctx.span, file);
+      if (request.method !== 'GET') {
+        this.#roots.push(ctx.span, file);
+        this.#roots.reads.noteWrite(request, this.nowUs);
+      }
       const answered = (response: ApiResponse, fault: NetFault | undefined): void => {
         this.#waiting.delete(input);
         if (request.method === 'GET') this.#roots.reads.note(ctx.span, request, response.code, this.nowUs);

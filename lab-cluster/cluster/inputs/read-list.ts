@@ -1,10 +1,12 @@
 // Remembers the reads that a user asked for, one for each command, and all reads that the API server refused.
-import { readingSession } from '../../api/shared/requests/reading-command.ts';
+import { APPLY, commandOf } from '../../api/shared/requests/reading-command.ts';
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import type { Micros, SpanId } from '../../base/sim/sim.ts';
 import { NewestEntries } from '../newest-entries.ts';
+import type { ReadingCommand } from '../view/flow/command-step.ts';
 
 const MAX_READS = 200;
+const MAX_REQUESTS = 20;
 /** A client that is refused again within this time is retrying. */
 const RETRY_US = 1_000_000;
 const DISCOVERY = /^\/(?:api(?:\/[^/]+)?|apis(?:\/[^/]+){0,2}|openapi\/.*|version)\/?$/;
@@ -13,27 +15,55 @@ interface ListedRead {
   root: SpanId;
   isRefused: boolean;
   isMetrics: boolean;
+  command: (ReadingCommand & { readonly session: string; readonly roots: SpanId[] }) | undefined;
+  /** It belongs to an apply that has something to write. */
+  isPreparation: boolean;
 }
 
 export class ReadList {
   readonly #entries = new NewestEntries<ListedRead>(MAX_READS);
   #sender: string | undefined;
   #atUs = 0;
+  #writer: { readonly session: string; readonly atUs: Micros } | undefined;
 
   /** Of one command, the first refusal counts, then the request for a log, then the first request. */
   note(root: SpanId, request: ApiRequest, code: number, nowUs: Micros): void {
     const isRefused = code === 401 || code === 403;
-    const session = readingSession(request);
+    const command = commandOf(request);
+    const session = command?.session;
+    const hasWritten = this.#writer !== undefined && this.#writer.session === session && nowUs - this.#writer.atUs <= RETRY_US;
+    if (command?.name === APPLY && !isRefused && (hasWritten || code === 404)) return this.noteWrite(request, nowUs);
     if (!isRefused && (session === undefined || DISCOVERY.test(request.path))) return;
     const sender = session ?? request.path;
     const last = sender === this.#sender && nowUs - this.#atUs <= RETRY_US ? this.#entries.newest : undefined;
     [this.#sender, this.#atUs] = [sender, nowUs];
-    const read = { root, isRefused, isMetrics: request.path.startsWith('/apis/metrics.k8s.io/') && !DISCOVERY.test(request.path) };
+    const read = {
+      root,
+      isRefused,
+      isPreparation: false,
+      command: command && { ...command, roots: [root] },
+      isMetrics: request.path.startsWith('/apis/metrics.k8s.io/') && !DISCOVERY.test(request.path),
+    };
     if (last === undefined) this.#entries.push(read);
     else if (!last.isRefused && (isRefused || request.path.endsWith('/log'))) Object.assign(last, read);
+    else if (code < 400 && !request.query?.['watch'] && last.command && last.command.roots.length < MAX_REQUESTS)
+      last.command.roots.push(root);
+  }
+
+  /** The reads of an apply are an action only while it has nothing to write. */
+  noteWrite(request: ApiRequest, nowUs: Micros): void {
+    const command = commandOf(request);
+    if (command?.name !== APPLY) return;
+    this.#writer = { session: command.session, atUs: nowUs };
+    for (const read of this.#entries.newestFirst())
+      if (read.command?.name === APPLY && read.command.session === command.session && !read.isRefused) read.isPreparation = true;
+  }
+
+  commandAt(root: SpanId): ReadingCommand | undefined {
+    return [...this.newestFirst()].find((read) => read.root === root)?.command;
   }
 
   newestFirst(): Iterable<Readonly<ListedRead>> {
-    return this.#entries.newestFirst();
+    return [...this.#entries.newestFirst()].filter(({ isPreparation }) => !isPreparation);
   }
 }

@@ -21,6 +21,13 @@ export function flowOf(cluster: Cluster, root: SpanId, { everyMessage, file, has
     walk && (kernel.trace.get(walk.span)?.kind === 'packet' || (walk.span === root && walk.lookup))
       ? completeWalk(cluster, walk).flow
       : undefined;
-  const flow = ofPacket ?? actionFlow(flowSource(cluster), root, { file: file ?? cluster.sentFile(root), everyMessage, hasEnded });
+  const flow =
+    ofPacket ??
+    actionFlow(flowSource(cluster), root, {
+      file: file ?? cluster.sentFile(root),
+      command: cluster.readingCommand(root),
+      everyMessage,
+      hasEnded,
+    });
   return { ...flow, title: cluster.parts.ownWork.titleOf(root) ?? flow.title };
 }

@@ -8,6 +8,7 @@ import type { StepDraft } from './card.ts';
 import { observed } from './cards/observed.ts';
 import { withCaveats } from './caveats.ts';
 import { spansAround, spansOfAction } from './collect-spans.ts';
+import { commandStep, type ReadingCommand } from './command-step.ts';
 import { withDirectWrite } from './direct-write.ts';
 import { withEnding } from './ending/ending.ts';
 import type { FlowSource } from './flow-source.ts';
@@ -25,15 +26,16 @@ const MAX_MESSAGES = 2000;
 
 interface Options {
   readonly file?: (Pick<SentFile, 'name' | 'roots'> & { readonly objects?: number }) | undefined;
+  readonly command?: ReadingCommand | undefined;
   readonly hasEnded?: boolean | undefined;
   readonly everyMessage?: boolean | undefined;
 }
 
-export function actionFlow(source: FlowSource, root: SpanId, { file, everyMessage, hasEnded = false }: Options): Flow {
+export function actionFlow(source: FlowSource, root: SpanId, { file, command, everyMessage, hasEnded = false }: Options): Flow {
   const span = source.span(root);
   if (span === undefined) return { kind: 'action', root, title: 'no longer in the trace', startUs: 0, steps: [], isTruncated: true };
-  const tree = span.kind === 'input' ? spansOfAction(source, span, file?.roots ?? [root]) : spansAround(source, span);
-  const opening = openingSteps(tree, file);
+  const tree = span.kind === 'input' ? spansOfAction(source, span, (file ?? command)?.roots ?? [root]) : spansAround(source, span);
+  const opening = openingSteps(tree, { file, command });
   const drafts = [...opening, ...foldSteps(tree, new Set(opening.flatMap(({ spans }) => spans)), USUAL_STEPS - opening.length)];
   const steps = numbered(withCaveats(withEnding(tree, span.kind === 'input' ? drafts : withFocus(tree, span, drafts), { hasEnded })));
   const arrows = everyMessage === true ? tree.spans.filter((each) => hasArrow(tree, each)) : undefined;
@@ -57,11 +59,12 @@ export function numbered(drafts: readonly StepDraft[]): readonly FlowStep[] {
   });
 }
 
-function openingSteps(tree: SpanTree, file: Options['file']): readonly StepDraft[] {
+function openingSteps(tree: SpanTree, { file, command }: Options): readonly StepDraft[] {
   const inputs = tree.spans.filter(({ kind }) => kind === 'input');
   const requests = inputs.flatMap((input) => tree.children(input, 'request')).filter(({ component }) => component === 'kubectl');
   const main = mainRequest(tree, requests);
   if (main === undefined) return inputs.slice(0, 1).flatMap((input) => withDirectWrite(tree, input, inputStep(tree, input)));
+  if (command) return [...requestSteps(tree, main), ...commandStep(tree, command)];
   const isSent = tree.source.nowUs - (inputs.at(-1)?.startUs ?? 0) > SENDING_US;
   const unsent = file?.objects !== undefined && isSent && !isCommand(file.name) ? file.objects - file.roots.length : 0;
   return requestSteps(tree, main, { file: file?.name, unsent, others: requests.filter((request) => request !== main) });

@@ -1,7 +1,19 @@
 // Tests the flows of actions whose point is what the client does.
-import { CLIENT, testActions } from '../../../../testing/fixtures/flow-actions.ts';
+import { CLIENT, testActions, WEB } from '../../../../testing/fixtures/flow-actions.ts';
 
 testActions({
+  'describe also reads Events': { setup: CLIENT, action: 'kubectl describe pod client', says: ['also read events'] },
+  'a history comes from ReplicaSets': { setup: WEB, action: 'kubectl rollout history deploy/web', says: ['also read replicasets'] },
+  'an unchanged apply only reads': {
+    setup: 'kubectl apply -f first-app.yaml',
+    action: 'kubectl apply -f first-app.yaml',
+    says: ['sent no change'],
+  },
+  'the reads of an apply that writes are no action': {
+    setup: 'kubectl apply -f first-app.yaml; kubectl scale deploy --all --replicas=1',
+    action: 'kubectl apply -f first-app.yaml',
+    says: ['stored the changed Deployment'],
+  },
   'a Job from a CronJob is a copy': {
     setup: "kubectl create cronjob report --image=busybox --schedule='0 5 * * *' -- true",
     action: 'kubectl create job now --from=cronjob/report',
