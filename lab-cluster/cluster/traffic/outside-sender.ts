@@ -87,7 +87,7 @@ export function* sendOne(
   const { from, to }: Way = isRehearsal ? rehearsalWay(sim, parts, plan, index) : { from: { kind: 'internet' }, to: plan.outside?.[index] };
   const service = keyOf(plan.entry);
   const watch = new RequestWatch(parts.packets.requests, sim.clock, { from, origin: 'program', service, isSteady: true });
-  if (to === undefined) return watch.unresolved('unknown host', `Service ${service} has no ready pod.`, 0);
+  if (to === undefined) return watch.unresolved('unknown host', { type: 'noReadyPod', service }, 0);
   const network = { ...clusterNetwork(parts), skipsPolicies: from.kind === 'node' };
   const { walk, delivery } = routePacket(network, { title: '', from, to: to.address, port: to.port, protocol: 'tcp' }, sim.rng);
   watch.sent(yield* sendQuietly(sim, walk), network);

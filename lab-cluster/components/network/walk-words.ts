@@ -116,6 +116,7 @@ const ENDS = {
   link: (at: { from: string; to: string; isCut: boolean; loss: number }) =>
     `The link between ${at.from} and ${at.to} ${at.isCut ? 'is cut' : `loses ${Math.round(at.loss * 100)}% of its packets`}, so the packet is lost.`,
   noForwarding: (at: { node: string }) => `${at.node} drops the packet without a reply: net.ipv4.ip_forward is 0 there.`,
+  noReadyPod: ({ service }: { service: string }) => `Service ${service} has no ready pod.`,
   noRealServer: (at: Identified & { node: string; service: string }) =>
     `${at.node} refuses the connection: ${at.service} has no endpoints that this node may use.`,
   staleRule: (at: { node: string; address: string }) =>

@@ -241,7 +241,7 @@ test.each([
   ['deployments/scratch/web', 'works', /loses its data with its pod: .* volume files, an emptyDir/, /PersistentVolumeClaim/],
   ['services/scratch/web', 'works', /separate databases: it selects 2 pods of postgres/, /one pod/],
   ['deployments/unbound/web', 'assumed', /may fail: in RoleBinding view, the namespace bots has no ServiceAccount/, /subject to unbound/],
-  ['deployments/stale/web', 'works', /runs with old values: ConfigMap files has changed LEVEL/, /rollout restart/],
+  ['deployments/stale/web', 'works', /runs with old values: LEVEL changed in ConfigMap files/, /rollout restart/],
 ])('%s has the verdict %s, with its cause and repair', (path, verdict, text, next) => {
   expect(why(path)).toMatchObject({
     verdict,

@@ -44,7 +44,7 @@ function* list(call: ResourceCall, server: Server): Task<Answer> {
   const body = representList(kind, plain, form.value, server.sim.clock, server.release);
   return {
     response: { code: 200, body },
-    end: serveEnd(call, objectsListed({ count: items.length, plural: kind.plural, areDeleted: false }), 200),
+    end: serveEnd(call, objectsListed({ count: items.length, plural: kind.plural, areDeleted: false, selector: undefined }), 200),
   };
 }
 

@@ -17,7 +17,10 @@ export function verdictStep(journey: Journey, steps: readonly StepDraft[], backe
   const atUs = Math.max(sender.timeUs, ...steps.map((step) => step.atUs));
   const isFailed = steps.at(-1)?.isFailed === true;
   const result = isFailed ? 'failed' : walk.reply?.result === 'pending' ? 'connected' : walk.assumed ? 'assumed' : 'answered';
-  const server = judged(journey, serverOf(journey, backend), Math.min(atUs, source.nowUs));
+  const judgedUs = Math.min(atUs, source.nowUs);
+  // A name that did not resolve leaves only the sender to judge.
+  const server =
+    judged(journey, serverOf(journey, backend), judgedUs) ?? (isFailed ? judged(journey, sender.actor.pod, judgedUs) : undefined);
   const isRepeated = result === 'assumed' && server?.why?.verdict === 'assumed' && !server.why.hasRisk;
   return {
     span: steps.at(-1)?.span ?? walk.span,

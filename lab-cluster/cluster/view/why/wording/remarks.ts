@@ -37,10 +37,10 @@ export const remarkedCauses = defineCauses({
     containerName: string;
     harm: Harm;
   }) {
-    const changed = `${kind} ${originName} has changed ${listed(names)}`;
+    const changed = `${listed(names)} changed in ${kind} ${originName}`;
     return {
       state: 'runs with old values',
-      because: `${changed} since container ${containerName} started, and a container reads its variables only then`,
+      because: `${changed} after container ${containerName} started, and a container reads its variables only then`,
       next: harmful(harm, 'Replace the pods, for example with kubectl rollout restart'),
     };
   },
