@@ -63,7 +63,7 @@ export class OwnWork {
     const { name, ownerReferences } = next.metadata;
     const owner = ownerReferences?.[0];
     if (plural === 'pods') {
-      const verb = this.#podChange(object, next as Pod, before() as Pod | undefined);
+      const verb = this.#podChange(object, next as Pod, before() as Pod | undefined, span);
       return verb && { title: `${verb} Pod ${name}`, topic: `${verb} ${owner?.uid ?? object}` };
     }
     if (plural === 'jobs' && owner?.kind === 'CronJob' && before() === undefined)
@@ -73,7 +73,7 @@ export class OwnWork {
     return { title: `autoscale ${next.kind} ${name} to ${replicas}`, topic: `${object} ${replicas}` };
   }
 
-  #podChange(object: string, pod: Pod, before: Pod | undefined): 'evict' | 'restart' | 'unready' | 'ready' | undefined {
+  #podChange(object: string, pod: Pod, before: Pod | undefined, commit: SpanId): 'evict' | 'restart' | 'unready' | 'ready' | undefined {
     if (before === undefined || isEvicted(before)) return undefined;
     if (isEvicted(pod)) return 'evict';
     if (pod.metadata.deletionTimestamp !== undefined) return undefined;
@@ -81,6 +81,9 @@ export class OwnWork {
     if (holds(pod, 'Ready')) return this.#unready.delete(object) ? 'ready' : undefined;
     // A container that has ended is told by its restart.
     if (!holds(before, 'Ready') || pod.status?.containerStatuses?.some(({ state }) => state?.running === undefined)) return undefined;
+    // A kubelet that has just started reports its pods as unready, although no probe has failed.
+    const work = this.#decisive(this.#workBehind(commit));
+    if (work?.kind === 'sync' && podChangeOf(work.end) !== 'unready') return undefined;
     this.#unready.add(object);
     return 'unready';
   }

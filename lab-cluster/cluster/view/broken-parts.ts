@@ -8,6 +8,7 @@ import { grouped } from '../../clients/application/surroundings.ts';
 import { kindsWithPods } from '../../clients/application/workload.ts';
 import { podHealth } from './pod-health.ts';
 import { ownedBy, restartsOf } from './why/owned-pods.ts';
+import { droppedRequest } from './why/packet-lost.ts';
 import type { WhySource } from './why/question.ts';
 import { type Why, whyOf } from './why/why.ts';
 import { workloadCounts } from './workload-counts.ts';
@@ -20,9 +21,12 @@ export function brokenParts(owner: KubeObject, why: Why, source: WhySource): rea
   if (!kindsWithPods.includes(owner.kind)) return [];
   const [sets, jobs] = [ownedBy(source, 'replicasets', owner), ownedBy(source, 'jobs', owner)];
   const isBroken = why.verdict === 'broken';
-  const pods = [owner, ...sets, ...jobs]
+  const all = [owner, ...sets, ...jobs]
     .flatMap((each) => ownedBy<Pod>(source, 'pods', each))
-    .filter((pod) => pod.status.phase !== 'Succeeded' && (isBroken || !isPodReady(pod) || restartsOf(pod) > 0));
+    .filter((pod) => pod.status.phase !== 'Succeeded');
+  // A lost request is a problem of its pod alone.
+  const hasLoss = (pod: Pod): boolean => all.length <= MAX_ASKED_SINGLY && droppedRequest(pod, source) !== undefined;
+  const pods = all.filter((pod) => isBroken || !isPodReady(pod) || restartsOf(pod) > 0 || hasLoss(pod));
   const classes = pods.length <= MAX_ASKED_SINGLY ? pods.map((pod) => [pod]) : grouped(pods, (pod) => [classOf(pod)]).values();
   const controllers = [
     ...sets.filter((set) => isBroken && workloadCounts(set).wanted > 0),

@@ -94,7 +94,7 @@ function verdictNotice(row: ProblemRow, { pods }: Picture): Notice {
   if (pod === undefined) return { ...notice, advice: repair, saw: note.title };
   // The events and the countdown are those of the pod.
   const text = problemText({ ...row, title: nameOf(object), because: row.headline ?? row.because });
-  return { ...notice, object: podObject(pod), text, advice: repair, saw: note.log ?? `Pod status ${pod.healthReason || pod.status}` };
+  return { ...notice, object: podObject(pod), text, advice: repair, saw: note.log ?? `Pod status ${pod.status}` };
 }
 
 /** A drill shows only the status that kubectl prints. A workload stands for its pods. */

@@ -32,7 +32,7 @@ function withAbsentProxy(found: Finding, source: WhySource): Finding {
 }
 
 /** A refused request is no problem of a pod: its program has got a clear error, and often only waits for a server. */
-function droppedRequest(pod: Pod, source: WhySource): Finding | undefined {
+export function droppedRequest(pod: Pod, source: WhySource): Finding | undefined {
   const { spec, status } = pod;
   const sent = source.lostRequestOf(pod);
   if (sent?.isUnexplained === true) return findingOf('sender', sent, source);

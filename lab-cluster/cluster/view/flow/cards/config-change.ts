@@ -65,7 +65,7 @@ function configActs(tree: SpanTree, write: Write, source: ConfigKeys, pod: Pod):
     note: isKept
       ? 'A new pod cannot start without it, unless its reference is optional.'
       : files.length > 0
-        ? 'The kubelet refreshes mounted files at its periodic sync. The program must read them again itself.'
+        ? 'Files follow at a pod’s periodic sync, so each pod has its own delay. The program must read them again.'
         : `A change to ${sourceTitle(source)} restarts no pod.`,
     messages:
       typeof update === 'number' ? [{ span: serve.id, timeUs: atUs, kind: 'reply', from: actorOf(tree, serve), to: kubelet, labels }] : [],
