@@ -18,6 +18,8 @@ export interface Act {
   readonly isMinor?: boolean;
   /** It is a later round of an earlier act, even if that is not among its causes. */
   readonly isRepeated?: boolean;
+  /** The repetition also takes in those of its effects that already have a step from a later round than the first. */
+  readonly repeatsEffects?: boolean;
   /** A failure that ends nothing, because the client went on with its other requests. It stays at its time. */
   readonly keepsPlace?: boolean;
   /** A controller has stopped or given up. The failures that end the flow come first, because they explain that. */

@@ -24,6 +24,7 @@ interface Found {
   /** The acts of loops among its causes, and its own. */
   readonly loops: readonly string[];
   readonly isRepeated: boolean;
+  readonly repeatsEffects?: boolean;
 }
 
 interface Group {
@@ -92,8 +93,9 @@ function findActs(tree: SpanTree, told: ReadonlySet<SpanId>): readonly Found[] {
       const before = parent?.loops ?? [];
       const own = card.role === 'loop' ? acts.map(({ topic }) => `${topic} ${span.object}`) : [];
       const isRepeated = parent?.isRepeated === true || acts.some((act) => act.isRepeated) || own.some((loop) => before.includes(loop));
+      const repeatsEffects = parent?.repeatsEffects === true || acts.some((act) => act.repeatsEffects);
       for (const act of acts) {
-        const found = { card, act, parent, isRepeated, loops: isRepeated ? before : [...before, ...own] };
+        const found = { card, act, parent, isRepeated, repeatsEffects, loops: isRepeated ? before : [...before, ...own] };
         all.push(found);
         nearest.set(span.id, found);
       }
@@ -123,8 +125,8 @@ function grouped(all: readonly Found[], tree: SpanTree): readonly Group[] {
   for (const found of all) {
     const { card, act } = found;
     const isSummary = hasRepeats && card.role === 'follower';
-    const isRepeat =
-      found.isRepeated && !isSummary && card.role !== 'failure' && (act.isRepeated === true || firstRound.has(roundOf(found)));
+    const isTold = firstRound.has(roundOf(found)) || (found.repeatsEffects === true && groups.has(keyOf(found)));
+    const isRepeat = found.isRepeated && !isSummary && card.role !== 'failure' && (act.isRepeated === true || isTold);
     const key = isRepeat ? 'repetition' : isSummary ? `${cards.indexOf(card)}` : keyOf(found) + orderOf(found);
     const known = groups.get(key);
     const group = known ?? { card: isRepeat ? repetition : card, acts: [act], parent: groupOf.get(found.parent), orderUs: 0 };

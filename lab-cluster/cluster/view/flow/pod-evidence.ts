@@ -94,10 +94,13 @@ export function suppliesText(
   const shared = mounts.filter(({ paths }) => paths.length === starts.length && starts.length > 1);
   const own = mounts.filter((mount) => !shared.includes(mount)).map(({ title, paths }) => `${title} at ${paths[0]}`);
   const sources = distinct(starts.flatMap((start) => start.sources?.filter(({ revision }) => revision > 0).map(sourceTitle) ?? []));
+  // A container starts without a source only if the reference is optional.
+  const missing = distinct(starts.flatMap((start) => start.sources?.filter(({ revision }) => revision === 0).map(sourceTitle) ?? []));
   const supplies = [
     starts.length > 1 && `The ${starts.length} containers share ${listed(['one IP address', ...shared.map(({ title }) => title)], 3)}.`,
     own.length > 0 && `${starts.length > 1 ? 'The pod' : 'It'} mounts ${listed(own, 2)}.`,
     sources.length > 0 && `Variables come from ${listed(sources, 2)}.`,
+    missing.length > 0 && `It started without variables from the optional ${listed(missing, 2)}, which did not exist.`,
   ].filter(Boolean);
   const further = pod ? distinct(started.flatMap((container) => settings(pod, container))) : [];
   return [...supplies, ...further.slice(0, Math.max(0, MAX_SENTENCES - supplies.length))].join(' ');

@@ -1,4 +1,6 @@
 // The step that answers a request which stores nothing: a list, a log, metrics, a token, or a question about permissions.
+import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
 import { counted } from '../../../base/text/phrases.ts';
 import type { Actor, EvidenceCell } from '../../../clients/drawing/flow-types.ts';
 import { accessText, denialText, permissionText, userText } from '../../../components/apiserver/authz/permission.ts';
@@ -51,7 +53,7 @@ function fromOthers(tree: SpanTree, serve: SpanRow): Answer | undefined {
     return {
       did: `${log.isFollowed ? 'streams' : 'read'} the log of container ${log.container}${log.isPrevious ? '’s previous run' : ''} from the node’s disk`,
       cells: [cell('Object', titleOf(serve.object, tree.source.catalog)), cell('Sent', counted(log.characters, 'character'))],
-      note: 'Logs are files on the node, and never in etcd. The API server only passes them on.',
+      note: `Logs are files on the node, and never in etcd. ${hasFinished(tree, serve) ? 'This pod has finished, but keeps its log until it is deleted.' : 'The API server only passes them on.'}`,
       from: { actor: { part: 'kubelet', machine: log.node }, what: 'log' },
     };
   const usage = tree.facts(serve, usageRead);
@@ -64,6 +66,11 @@ function fromOthers(tree: SpanTree, serve: SpanRow): Answer | undefined {
     };
   const { did } = tree.words(serve);
   return did === undefined ? undefined : { did, cells: [cell('Answer', String(serve.code))] };
+}
+
+function hasFinished({ source }: SpanTree, { object, startUs }: SpanRow): boolean {
+  const pod = source.objectAt<Pod>(object.split('/', 3).join('/'), startUs);
+  return pod !== undefined && isPodTerminal(pod);
 }
 
 function aboutUser(tree: SpanTree, serve: SpanRow): Answer | undefined {

@@ -1,4 +1,5 @@
 // Reads the facts that Kubernetes reports only in a message. A message can quote names and paths, so each pattern is a whole phrase.
+import { compareQuantities, isQuantity } from '../../../api/shared/quantities/quantity.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import type { MistakeName } from '../../../clients/application/mistake-names.ts';
 import type { ObservedName } from './cause-names.ts';
@@ -126,4 +127,18 @@ export function exceededQuotaIn(message: string): Readonly<Record<'name' | 'reso
 
 export function lackingResourceIn(message: string): string | undefined {
   return /\d Insufficient ([\w./-]*\w)/.exec(message)?.[1];
+}
+
+/** The resource of which a refused object asks for more than the whole quota. */
+export function beyondWholeQuota(message: string): string | undefined {
+  const [, requested = '', limited = ''] = /requested: (\S+), used: \S+, limited: (\S+)/.exec(message) ?? [];
+  // Both lists have the same resources in the same order.
+  const limits = limited.split(',').map((pair) => pair.split('=')[1]);
+  return requested
+    .split(',')
+    .map((pair) => pair.split('='))
+    .find(([, amount = ''], index) => {
+      const limit = limits[index] ?? '';
+      return isQuantity(amount) && isQuantity(limit) && compareQuantities(amount, limit) > 0;
+    })?.[0];
 }

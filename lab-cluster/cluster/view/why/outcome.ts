@@ -1,4 +1,5 @@
 // Says what an object has reached: the state of one without a problem, and what still serves while a rollout is stuck.
+import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
 import type { ReplicaSet } from '../../../api/apps/replica-set/kind.ts';
 import type { CronJob } from '../../../api/batch/cron-job/types.ts';
 import { trueCondition } from '../../../api/batch/job/finished.ts';
@@ -44,6 +45,8 @@ export function healthyState(object: KubeObject, source: WhySource): string | un
       return status.lastSuccessfulTime === undefined ? undefined : `has run successfully, and its schedule is ${spec.schedule}`;
     }
     case 'Service': {
+      if (awaitsEndpoints(object, () => source.list<EndpointSlice>('endpointslices', object.metadata.namespace)))
+        return 'has no selector and no endpoints, so it reaches nothing yet';
       const pods = (object as Service).spec.type === 'ExternalName' ? [] : podsBehind(object, source).filter(isPodReady);
       return pods.length === 0 ? undefined : `selects ${counted(pods.length, 'ready pod')}`;
     }
@@ -73,4 +76,16 @@ export function stuckRollout(object: KubeObject, { cause, subject }: Facts, sour
   if (ready === 0) return 'The rollout is stuck. No old pod is ready.';
   const serving = ready < old.length ? `${ready} of the ${old.length} old pods` : ready === 1 ? 'The old pod' : `The ${ready} old pods`;
   return `The rollout is stuck. ${serving} still ${ready === 1 ? 'serves' : 'serve'}.`;
+}
+
+/** A Service without a selector, for which nobody has provided an address. */
+export function awaitsEndpoints(object: KubeObject, slices: () => readonly EndpointSlice[]): boolean {
+  if (object.kind !== 'Service' || object.apiVersion !== 'v1') return false;
+  const { selector = {}, type } = (object as Service).spec;
+  if (type === 'ExternalName' || Object.keys(selector).length > 0) return false;
+  const { name, namespace } = object.metadata;
+  return !slices().some(
+    ({ metadata, endpoints }) =>
+      metadata.namespace === namespace && metadata.labels?.['kubernetes.io/service-name'] === name && endpoints?.length,
+  );
 }

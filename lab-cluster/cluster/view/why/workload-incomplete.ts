@@ -5,7 +5,7 @@ import { type Workload, conditionOf } from '../loop-row.ts';
 import { workloadCounts } from '../workload-counts.ts';
 import { absentController } from './absent-component.ts';
 import { creationFailure } from './creation-failure.ts';
-import { reports } from './kubernetes-messages.ts';
+import { beyondWholeQuota, reports } from './kubernetes-messages.ts';
 import { unreadyPods } from './owned-pods.ts';
 import { type Ask, defineQuestion, type Finding, type Ground, type WhySource } from './question.ts';
 import { workloadCauses } from './wording/workload-incomplete.ts';
@@ -58,6 +58,8 @@ function refusedPods(workload: Workload, source: WhySource): Ground | undefined 
 function refusedSurge(workload: Workload, source: WhySource): Ground | undefined {
   const refused = workload.kind === 'Deployment' ? refusedPods(workload, source) : undefined;
   if (refused?.symptom?.lines?.some((line) => reports(line, 'quota-exceeded')) !== true) return refused;
+  const resource = beyondWholeQuota(refused.symptom.lines.join(' '));
+  if (resource !== undefined) return { ...workloadCauses.podBeyondQuota({ refused, resource }), cause: 'pods-refused' };
   return { ...workloadCauses.noRoomForSurge({ refused, workload }), cause: 'pods-refused' };
 }
 

@@ -49,7 +49,7 @@ testActions({
   'shows the alias of an ExternalName Service for nslookup': {
     setup: `${CLIENT}kubectl create service externalname docs --external-name=example.com`,
     action: 'kubectl exec client -- nslookup docs',
-    says: ['alias of example.com, because Service docs has the type ExternalName'],
+    says: ['alias of example.com, because Service docs has the type ExternalName', /alias.*\n.*reported exit code/],
   },
   'shows the second hop of a node port': {
     setup: 'kubectl create deploy web --image=nginx; kubectl create service nodeport web --tcp=80:80 --node-port=30080',

@@ -174,6 +174,7 @@ testActions({
     action: `kubectl patch pvc data-db-0 -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'`,
     seconds: 100,
     says: ['grew the file system of claim data-db-0 to 2Gi'],
+    has: ['allowVolumeExpansion'],
   },
   'a deleted pod of a StatefulSet comes back with its name and its claim': {
     setup: DATABASE,

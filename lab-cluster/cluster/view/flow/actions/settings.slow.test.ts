@@ -12,8 +12,73 @@ const LOCKED = apply(
     'securityContext: {runAsUser: 5, runAsGroup: 6}',
   ),
 );
+const MANUAL_SERVICE = apply('apiVersion: v1\nkind: Service\nmetadata: {name: outer}\nspec: {ports: [{port: 80}]}');
+const LOCAL_CLAIM = apply(
+  'apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: near}\nprovisioner: kubernetes.io/no-provisioner\nvolumeBindingMode: WaitForFirstConsumer',
+  `apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: disk}\nspec: {storageClassName: near, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, local: {path: /tmp},
+    nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node-2]}]}]}}}`,
+  'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: data}\nspec: {storageClassName: near, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
+);
+const CLAIM_USER = apply(pod('app', 'image: nginx', 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]'));
+const NEAR_QUOTA = `kubectl create quota few --hard=requests.cpu=1\n${apply(workload('Deployment', 'web', 'image: nginx, resources: {requests: {cpu: 500m}}', 'replicas: 1'))}`;
 
 testActions({
+  'a Service without a selector reaches nothing': {
+    action: MANUAL_SERVICE,
+    says: ['no selector and no endpoints'],
+    lacks: ['no known problem'],
+  },
+  'a Service without a selector can have endpoints': {
+    action: 'kubectl label service kubernetes team=a',
+    says: ['Service kubernetes has no known problem'],
+  },
+  'a new pod exceeds the whole quota': {
+    setup: NEAR_QUOTA,
+    action: 'kubectl set resources deploy web --requests=cpu=1500m',
+    seconds: 40,
+    says: ['alone exceeds the quota for requests.cpu'],
+    has: ['ReplicaSets want: 2 (1 old, 1 new)'],
+  },
+  'a new pod fits the quota only without the old one': {
+    setup: NEAR_QUOTA,
+    action: 'kubectl set resources deploy web --requests=cpu=1',
+    says: ['needs room for one more pod'],
+  },
+  'a limit in the output of a probe is a sentence of its own': {
+    action: apply(pod('app', 'image: acme/shop:1, readinessProbe: {exec: {command: [ls, /var/ready]}}')),
+    seconds: 70,
+    says: ['directory. kubelab: '],
+    lacks: ['them..'],
+  },
+  'an assumed workload has its ready count': {
+    action: 'kubectl create deploy shop --image=acme/shop:1',
+    says: ['has 1 of 1 pod ready, but is only assumed to work'],
+  },
+  'a container starts without an optional source': {
+    action: apply(pod('app', `${SLEEPER}, envFrom: [{configMapRef: {name: extra, optional: true}}]`)),
+    has: ['optional ConfigMap extra, which did not exist'],
+  },
+  'a local volume decides the node': {
+    setup: LOCAL_CLAIM,
+    action: CLAIM_USER,
+    has: ['nodeAffinity of volume disk (kubernetes.io/hostname in node-2)'],
+  },
+  'a claim outlives its pod': { setup: LOCAL_CLAIM + CLAIM_USER, action: 'kubectl delete pod app', says: ['Claims and their data stay'] },
+  'a finished pod keeps its log': {
+    setup: 'kubectl run once --image=busybox --restart=Never -- echo hi',
+    action: 'kubectl logs once',
+    has: ['This pod has finished'],
+  },
+  'a policy that drops a packet says whom it allows': {
+    setup:
+      WEB +
+      CLIENT +
+      apply(
+        'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: door}\nspec: {podSelector: {}, ingress: [{from: [{podSelector: {matchLabels: {team: a}}}]}]}',
+      ),
+    action: 'kubectl exec client -- wget -T 2 -qO- web',
+    has: ['only ingress from pods with team=a'],
+  },
   'a quota counts each resource of a pod': {
     setup: 'kubectl create quota few --hard=pods=2,requests.cpu=1',
     action: LOCKED,

@@ -210,8 +210,8 @@ testActions({
   },
   'Replace deletes the running Job': {
     action: cronJob('sleep 150', 'concurrencyPolicy: Replace'),
-    seconds: 90,
-    says: ['concurrencyPolicy is Replace', '1 more Job'],
+    seconds: 150,
+    says: [/deleted Job .* concurrencyPolicy is Replace/, 'collector deleted pod', '2 more Jobs'],
   },
   'a history limit deletes finished Jobs': {
     action: cronJob('true', 'successfulJobsHistoryLimit: 1'),

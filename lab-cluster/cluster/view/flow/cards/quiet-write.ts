@@ -62,6 +62,11 @@ const LESSONS = {
     tell: (title) => `No controller owns ${title}, so no replacement is created.`,
     note: 'A Deployment would create a new pod.',
   },
+  barePodWithClaim: {
+    name: 'No owner',
+    tell: (title) => `No controller owns ${title}, so no replacement is created. Claims and their data stay.`,
+    note: 'A PersistentVolumeClaim outlives its pods. A new pod can mount it again.',
+  },
   temporaryPod: {
     name: 'kubectl',
     tell: (title) => `kubectl then deleted ${title}, because of --rm.`,
@@ -102,8 +107,16 @@ function ofDeletion(tree: SpanTree, write: Write, all: readonly Write[]): Topic 
   if (before?.kind === 'Service') return (before as Service).spec.selector && 'serviceGone';
   if (before?.kind !== 'Pod' || before.metadata.ownerReferences?.length) return undefined;
   const creation = all.find(({ object, verb }) => object === write.object && verb === 'create');
-  if (creation === undefined) return 'barePod';
+  if (creation === undefined) return leavesClaims(tree, before as Pod, write) ? 'barePodWithClaim' : 'barePod';
   return creation === all[0] ? 'temporaryPod' : undefined;
+}
+
+function leavesClaims({ source }: SpanTree, { metadata, spec: { volumes = [] } }: Pod, { commit }: Write): boolean {
+  const claims = volumes
+    .flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [])
+    .map((name) => source.objectAt(`persistentvolumeclaims/${metadata.namespace}/${name}`, commit.endUs)?.metadata);
+  if (claims.length === 0 || volumes.some(({ ephemeral }) => ephemeral)) return false;
+  return claims.every((claim) => claim && !claim.deletionTimestamp && !claim.ownerReferences?.length);
 }
 
 /** `isQuiet`: no component has written anything because of the action. */

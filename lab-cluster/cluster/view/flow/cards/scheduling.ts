@@ -1,13 +1,15 @@
 // The scheduler chooses a node for a pod. Of pods with the same rules, the step shows the one that had the least choice.
+import type { PersistentVolume } from '../../../../api/core/persistent-volume/types.ts';
 import { spellMilli } from '../../../../api/shared/quantities/quantity.ts';
 import { readsAlike } from '../../../../base/sim/decision.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { type Act, type Acts, defineCard } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import { nodeTable } from '../placement/node-table.ts';
+import { nodeTermsText } from '../placement/obstacles.ts';
 import { choiceWords } from '../placement/placement-reason.ts';
 import { placementOf, placementRules, schedulerInput } from '../placement/placement.ts';
-import type { SpanTree } from '../span-tree.ts';
+import type { SpanTree, Write } from '../span-tree.ts';
 import { distinct, nameOf, say, strong } from '../wording.ts';
 import { podPlaced } from '../../../../components/scheduler/decisions.ts';
 
@@ -36,7 +38,9 @@ export const scheduling = defineCard({
     const others = distinct(acts.filter((each) => each.span.object !== span.object).map(nodeOf)).sort();
     const rest = count > 1 && `The ${count === 2 ? 'other pod' : 'others'} went to ${listed(others)}.`;
     const usual =
-      write && !isBound ? 'It binds the pod to the node once the claim is ready.' : `${roomText(tree, act)}${tree.words(span).decided}.`;
+      write && !isBound
+        ? `${reachText(tree, write)}It binds the pod to the node once the claim is ready.`
+        : `${roomText(tree, act)}${tree.words(span).decided}.`;
     const pods = count === 1 ? `pod ${nameOf(span.object)}` : `${act === acts[0] ? 'the first' : 'one'} of ${count} pods`;
     return {
       span: span.id,
@@ -50,6 +54,13 @@ export const scheduling = defineCard({
     };
   },
 });
+
+/** Empty unless the write reserves a volume that only some nodes can reach. */
+function reachText(tree: SpanTree, write: Write): string {
+  const volume = write.object.startsWith('persistentvolumes/') ? tree.versions<PersistentVolume>(write).after : undefined;
+  const terms = volume?.spec.nodeAffinity?.required?.nodeSelectorTerms;
+  return terms ? `It follows the nodeAffinity of volume ${nameOf(write.object)} ${nodeTermsText(terms)}. ` : '';
+}
 
 /** Empty for a pod without requests. */
 function roomText(tree: SpanTree, { span }: Act): string {

@@ -26,7 +26,7 @@ function growthActs(tree: SpanTree, { object, serve }: Write, { metadata, spec: 
       name: 'kubelet',
       sentence: kubeletSentence({ host }, `grew the file system of claim ${name} to ${capacity}`),
       evidence: { cells: [cell('Pod', nameOf(metadata.name)), cell('Capacity', capacity, 'passed')] },
-      note: 'The pod needs no restart. Only now does the claim show its new size.',
+      note: 'This needs allowVolumeExpansion in the StorageClass, but no restart. Only now does the claim show its new size.',
       messages: [
         { span: serve.id, timeUs: atUs, kind: 'request', from: kubelet, to: actorOf(tree, serve), labels: ['new capacity', 'status'] },
       ],

@@ -5,7 +5,10 @@ import type { Micros } from '../../../../base/sim/sim.ts';
 import { counted, upperFirst } from '../../../../base/text/phrases.ts';
 import type { Actor, EvidenceCell, Phrase } from '../../../../clients/drawing/flow-types.ts';
 import { objectTexts } from '../../object-texts.ts';
+import { awaitsEndpoints } from '../../why/outcome.ts';
 import type { Why } from '../../why/why.ts';
+import { sentence } from '../../why/words.ts';
+import { workloadCounts } from '../../workload-counts.ts';
 import type { StepDraft } from '../card.ts';
 import type { FlowSource } from '../flow-source.ts';
 import type { SpanTree } from '../span-tree.ts';
@@ -52,26 +55,32 @@ export function verdictOn(tree: SpanTree, steps: readonly StepDraft[], worst: Ju
   };
 }
 
-export function sentenceOn(source: FlowSource, { object, why }: Judged): Phrase {
+export function sentenceOn(source: FlowSource, { object, stored, why }: Judged): Phrase {
   const title = strong(upperFirst(titleOf(object, source.catalog)));
   if (why === undefined) return say`This is the state of ${title} afterwards.`;
   const outcome = why.outcome === undefined ? '' : ` ${why.outcome}`;
   if (why.short !== undefined)
-    return say`${title}${shortNames(`${outcome ? '' : ` ${why.short.ownState}`}: ${why.short.headline}`)}.${outcome}`;
-  return why.verdict === 'assumed' && !why.hasRisk ? say`${title} is only assumed to work.` : say`${shortNames(why.text)}${outcome}`;
+    return say`${title}${shortNames(`${outcome ? '' : ` ${why.short.ownState}`}: ${sentence(why.short.headline)}`)}${outcome}`;
+  return why.verdict === 'assumed' && !why.hasRisk
+    ? say`${title} ${readyClause(stored)}is only assumed to work.`
+    : say`${shortNames(why.text)}${outcome}`;
+}
+
+function readyClause(stored: KubeObject): string {
+  if (stored.apiVersion !== 'apps/v1' || stored.kind === 'ControllerRevision') return '';
+  const { ready, wanted } = workloadCounts(stored);
+  return wanted === 0 ? '' : `has ${ready} of ${counted(wanted, 'pod')} ready, but `;
 }
 
 function reasonCells({ symptom, cause }: NonNullable<Why['short']>, isStuck: boolean): readonly EvidenceCell[] {
   return [cell('Reason', shortNames(symptom), isStuck ? 'failed' : undefined), ...(cause ? [cell('Cause', shortNames(cause))] : [])];
 }
 
-export function stateCell({ catalog }: FlowSource, { object, stored, why }: Judged): EvidenceCell {
+export function stateCell(source: FlowSource, { object, stored, atUs, why }: Judged): EvidenceCell {
+  const title = upperFirst(titleOf(object, source.catalog));
   const mark = why?.verdict === 'broken' ? 'failed' : why?.verdict === 'works' && !why.short && !why.hasRisk ? 'passed' : undefined;
-  return cell(
-    upperFirst(titleOf(object, catalog)),
-    shortNames(why === undefined ? objectTexts(stored).state : (why.short?.ownState ?? plainState(why))),
-    mark,
-  );
+  if (mark === 'passed' && awaitsEndpoints(stored, () => source.listAt('endpointslices', atUs))) return cell(title, 'no endpoints');
+  return cell(title, shortNames(why === undefined ? objectTexts(stored).state : (why.short?.ownState ?? plainState(why))), mark);
 }
 
 function plainState({ verdict, isProblem, hasRisk }: Why): string {

@@ -5,7 +5,7 @@ import type { StepDraft } from '../card.ts';
 import { brief, cell, code, durationText, nameOf, say, strong, shortNames } from '../wording.ts';
 import { type Journey, placeName, podActor, type Stop, stepAt, traffic, actAt } from './journey.ts';
 import { lossReason, verdictText } from '../../../../components/network/walk-words.ts';
-import { policyDrop } from './policy-steps.ts';
+import { allowedSentence, policyDrop } from './policy-steps.ts';
 import type { ProxyChoice } from '../../../../unix/network.ts';
 import type { Service } from '../../../../api/core/service/types.ts';
 import { listed } from '../../../../base/text/phrases.ts';
@@ -30,7 +30,10 @@ export function lossStep(journey: Journey): StepDraft {
       ? say`${placeName(actor)} ${isRefused ? 'refused the connection' : 'dropped the packet'}, because ${shortNames(reason)}${isTargetPort ? ', the Service’s targetPort' : ''}.`
       : say`The ${strong('request')} ${lost}. ${missingPort(journey) ?? shortNames(walk.verdict)}`,
     evidence: { cells: [...(destination ? [cell('To', code(destination))] : []), cell('Result', walk.outcome, 'failed')] },
-    note: walk.outcome === 'dropped' ? 'No reply comes, so the sender waits until it times out.' : undefined,
+    note:
+      walk.outcome === 'dropped'
+        ? `${allowedSentence(journey) ?? ''} No reply comes, so the sender waits until it times out.`.trim()
+        : undefined,
     ...blocked,
     messages: (back.length > 0 ? back : own).map((message) => ({ ...message, isFailed: true })),
     isFailed: true,

@@ -1,9 +1,11 @@
 // The steps in which a NetworkPolicy allows or drops a packet.
+import type { NetworkPolicy } from '../../../../api/networking/network-policy/kind.ts';
 import type { Actor } from '../../../../clients/drawing/flow-types.ts';
 import { lossReason, policyNames, type WalkEnd } from '../../../../components/network/walk-words.ts';
 import type { StepDraft } from '../card.ts';
+import { allowedText } from '../policy-rules.ts';
 import { cell, code, distinct, nameOf, say, strong } from '../wording.ts';
-import { type Stop, stepAt } from './journey.ts';
+import { type Journey, type Stop, stepAt } from './journey.ts';
 
 export const PLUGIN_CAVEAT = 'The network plugin does this; it is drawn in kube-proxy’s place.';
 
@@ -47,6 +49,13 @@ export function policyDrop(
     },
     caveat: PLUGIN_CAVEAT,
   };
+}
+
+/** Whom the policy that dropped a packet lets through. Undefined for several policies, or one without rules. */
+export function allowedSentence({ source, walk: { end }, sender }: Journey): string | undefined {
+  if (end?.type !== 'policy' || end.policies.length !== 1) return undefined;
+  const spec = source.objectAt<NetworkPolicy>(`networkpolicies/${end.policies[0]}`, sender.timeUs)?.spec;
+  return spec?.[end.side]?.length ? `It allows ${allowedText(spec, end.side === 'ingress' ? 'Ingress' : 'Egress')}.` : undefined;
 }
 
 function pluginOn(machine: string): Actor {

@@ -59,7 +59,7 @@ export const readinessCauses = defineCauses({
       because:
         report === undefined
           ? `the first ${word} probe of container ${name} has not succeeded yet`
-          : `container ${name}: ${lowerFirst(report)}`,
+          : `container ${name}: ${lowerFirst(withSeparateLimit(report))}`,
       steps: [`The kubelet probes it every ${probe.periodSeconds ?? 10} s: ${probeText(probe)}`, ...delay, ...ports],
       next: inCluster(
         `Check the path and port of ${word}Probe, and what the container prints`,
@@ -68,6 +68,11 @@ export const readinessCauses = defineCauses({
     };
   },
 });
+
+/** A probe's output can end with a line in which kubelab explains a limit. */
+function withSeparateLimit(report: string): string {
+  return report.replace(/(?<=\w)\s+(?=kubelab: )/, '. ');
+}
 
 function declaredPorts(container: Container | undefined): readonly string[] {
   const ports = (container?.ports ?? []).map(({ containerPort }) => String(containerPort));

@@ -27,6 +27,10 @@ export const workloadCauses = defineCauses({
     because: 'no node matches its nodeSelector and node affinity and has only taints that it tolerates',
     next: inCluster('Compare its template with the labels and taints of the nodes', 'kubectl describe nodes'),
   }),
+  podBeyondQuota: ({ refused, resource }: { refused: Ground; resource: string }) => ({
+    because: `${wordsOf(refused).because}; one new pod alone exceeds the quota for ${resource}`,
+    next: safe('Ask for less in the pod template, or raise the quota'),
+  }),
   noRoomForSurge: ({ refused, workload }: { refused: Ground; workload: Workload }) => ({
     because: `${wordsOf(refused).because}; a rolling update needs room for one more pod before it deletes an old one`,
     next: harmful(

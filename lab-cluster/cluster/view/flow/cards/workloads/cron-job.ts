@@ -58,7 +58,8 @@ function deedOfAct(pass: Pass<CronFacts>, act: CronAct): Deed {
         : 'The oldest finished Jobs go first, with their pods and logs.',
     labels: [`delete ${counted(objects.length, 'Job')}`, 'delete'],
   });
-  return { ...describe([object]), rule: `${field} ${value}`, writes, sum: (acts) => describe(writtenObjects(acts)) };
+  const deed = { ...describe([object]), rule: `${field} ${value}`, writes };
+  return field === 'concurrencyPolicy' ? { ...deed, repeatsEffects: true } : { ...deed, sum: (acts) => describe(writtenObjects(acts)) };
 }
 
 function withoutRun({ facts, all, edit }: Pass<CronFacts>): readonly Deed[] {

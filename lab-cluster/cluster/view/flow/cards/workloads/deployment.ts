@@ -191,7 +191,7 @@ function holding(pass: DeploymentPass, { unavailable }: ActOf<'hold'>): Deed | u
     atUs,
     did: `kept ${counted(facts.oldPods, 'old pod')}`,
     because: `${countedAre(unavailable, 'new pod')} not available and maxUnavailable is ${boundsOf(facts).maxUnavailable}`,
-    cells: [haveCell(facts), boundCell(facts, 'maxSurge'), boundCell(facts, 'maxUnavailable')],
+    cells: [sizesCell(facts), boundCell(facts, 'maxSurge'), boundCell(facts, 'maxUnavailable')],
     note: `The rollout continues when a new pod ${facts.minReadySeconds > 0 ? `has been ready for ${facts.minReadySeconds} s (minReadySeconds)` : 'is ready'}.`,
     labels: ['wait for the new pods', 'wait'],
   };
@@ -204,7 +204,7 @@ function timeOut(pass: DeploymentPass, { seconds }: ActOf<'time-out'>): Deed {
     isFailed: true,
     did: 'reported ProgressDeadlineExceeded',
     because: `the rollout made no progress for ${seconds} s`,
-    cells: [cell('progressDeadlineSeconds', String(seconds)), haveCell(pass.facts), cell('Progressing', 'False', 'failed')],
+    cells: [cell('progressDeadlineSeconds', String(seconds)), sizesCell(pass.facts), cell('Progressing', 'False', 'failed')],
     note: 'It only reports this. Kubernetes does not roll back by itself.',
     labels: ['report the timeout', 'status'],
   };
@@ -267,6 +267,11 @@ function isUndo({ all }: DeploymentPass): boolean {
 
 function haveCell({ oldPods, newPods }: DeploymentFacts): EvidenceCell {
   return { title: 'Have', count: oldPods + newPods, value: [`(${oldPods} old, ${newPods} new)`] };
+}
+
+/** In a stalled rollout, a ReplicaSet may be unable to create the pods that it wants. */
+function sizesCell(facts: DeploymentFacts): EvidenceCell {
+  return { ...haveCell(facts), title: 'ReplicaSets want' };
 }
 
 type Bound = 'maxSurge' | 'maxUnavailable';

@@ -33,6 +33,8 @@ export interface Deed extends Description {
   readonly preparations?: readonly { readonly write: Write; readonly labels: readonly string[] }[];
   readonly atUs?: Micros;
   readonly isFailed?: boolean;
+  /** Its effects are told only the first time, although that is not in the first round. */
+  readonly repeatsEffects?: boolean;
   /** Ends the sentence of its repetition: `2 at a time`. */
   readonly pace?: string | undefined;
   /** Describes all deeds of this rule as one, with sums. */
@@ -124,6 +126,7 @@ function* actsOfWorkload<Facts>(
           topic,
           round,
           isRepeated,
+          repeatsEffects: isRepeated && deed.repeatsEffects === true,
           followsFailures,
           writes: deed.writes ?? [],
           ...(deed.atUs !== undefined && { atUs: deed.atUs }),
