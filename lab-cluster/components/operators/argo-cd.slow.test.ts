@@ -83,5 +83,7 @@ test('a chart is a limit of the simulation, and a missing folder is a mistake', 
   expect(verdict()).toBe('assumed');
   client.patch(`${APPLICATIONS}/chart`, { spec: { source: { chart: null, path: 'gone' } } }, 'merge');
   client.run(1);
+  expect(verdict()).toBe('waiting');
+  client.run(60);
   expect(verdict()).toBe('broken');
 });
