@@ -4,7 +4,7 @@ import path from 'node:path';
 import { deploymentText } from '../manifests.ts';
 import { clusterPage, pastBar } from './cluster-page.ts';
 import type { Step } from './step.ts';
-import { editorTab, openFile, statusItem, typeOver } from './workbench-actions.ts';
+import { editorTab, openFile, typeOver } from './workbench-actions.ts';
 
 const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: books\nspec:\n  selector:\n    app: "books"\n  ports: [{ port: 80 }]\n';
 
@@ -26,7 +26,8 @@ export const preview: readonly Step[] = [
       await openFile(page, 'books/server.yaml');
       await link.click();
       await editorTab(page, 'entrance.yaml').and(page.locator('.active')).waitFor();
-      await statusItem(page, 'Ln 7,').waitFor();
+      // VS Code can notice the click in the view late, and then its status bar shows no line.
+      await page.locator('.monaco-editor .active-line-number').filter({ hasText: /^7$/ }).first().waitFor();
       await typeOver(page, 'boks', 'app: books');
       await link.waitFor({ state: 'detached' });
       await page.keyboard.press('Control+s');
