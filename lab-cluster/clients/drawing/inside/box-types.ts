@@ -1,0 +1,71 @@
+// What all open boxes share: their address, the point that the card makes, and the pokes. Plain data.
+import type { PartKind, Phrase } from '../flow-types.ts';
+
+export interface BoxAddress {
+  /** A `container` is one of docker's, on the user's computer. */
+  readonly kind: 'pod' | 'node' | 'controller' | 'scheduler' | 'container';
+  /** `namespace/name` of a pod, or the name of a node, controller or container. Without a name, the reader chooses the controller. */
+  readonly name: string;
+  /** What a controller, the scheduler or a node follows, as `plural/namespace/name`. Without it, the reader chooses. */
+  readonly follows?: string;
+  /** A pod shows its Linux side. */
+  readonly isLinux?: boolean;
+}
+
+export interface BoxLink {
+  readonly label: string;
+  readonly address: BoxAddress;
+}
+
+/** A field of a manifest. */
+export interface ManifestPlace {
+  /** `plural/namespace/name`. For a pod, the editor finds the field in its owner's template. */
+  readonly object: string;
+  readonly path: readonly (string | number)[];
+}
+
+/** Each is an ordinary action. Objects are named `plural/namespace/name`. */
+export type PokeDeed =
+  /** Applied at once, without a question. */
+  | { readonly fault: string; readonly target: string; readonly parameters?: Readonly<Record<string, string>> }
+  | { readonly repair: number }
+  | { readonly skipToUs: number }
+  /** A PATCH is a strategic merge patch. With `rewindToUs`, the cluster first continues from that instant. */
+  | {
+      readonly requests: readonly { readonly method: 'PATCH' | 'DELETE'; readonly path: string; readonly body?: unknown }[];
+      readonly rewindToUs?: number;
+    }
+  | { readonly command: 'openShell' | 'followLogs' | 'scale' | 'restartWorkload' | 'sendTraffic'; readonly object: string }
+  | { readonly edit: ManifestPlace }
+  | { readonly describeImage: string }
+  | { readonly addNode: true }
+  | { readonly open: BoxAddress };
+
+export type Poke = PokeDeed & { readonly label: string };
+
+/** What the card says. */
+export interface Point {
+  readonly tone: 'plain' | 'waiting' | 'bad' | 'assumed';
+  /** The hexagon before the sentence. */
+  readonly badge: PartKind;
+  readonly sentence: Phrase;
+  readonly note: string;
+  /** At most two, the more important first. In the past, the view keeps only those that rewind or change nothing. */
+  readonly pokes: readonly Poke[];
+}
+
+/** The data of each kind of box extends this. */
+export interface BoxBase {
+  /** With the name that the reader chose. */
+  readonly address: BoxAddress;
+  readonly atUs: number;
+  /** The last crumb, with the full name: `Pod web-66d47686b4-5g6g7`, `ReplicaSet`. */
+  readonly title: string;
+  /** The crumb before it: a pod's node. */
+  readonly parent?: BoxLink | undefined;
+  /** The last crumb chooses among these. */
+  readonly choices?: readonly BoxLink[] | undefined;
+  /** What Why? explains and the small map marks: `plural/namespace/name`, or the process of a component. */
+  readonly subject: { readonly object: string } | { readonly component: string };
+  readonly point: Point;
+}

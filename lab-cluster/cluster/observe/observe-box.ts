@@ -1,0 +1,11 @@
+// Reads the inside of a box at one moment, for the cluster view and the command.
+import type { BoxAddress } from '../../clients/drawing/inside/box-types.ts';
+import type { Box } from '../../clients/drawing/inside/box.ts';
+import type { Cluster } from '../cluster-types.ts';
+
+/** Undefined if the cluster has no record of the box at that moment. Without `timeUs`, the moment is now. */
+type BoxReader = (cluster: Cluster, address: BoxAddress, timeUs?: number) => Box | undefined;
+
+const readers: Partial<Record<BoxAddress['kind'], BoxReader>> = {};
+
+export const boxOf: BoxReader = (cluster, address, timeUs) => readers[address.kind]?.(cluster, address, timeUs);
