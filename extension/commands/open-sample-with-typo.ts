@@ -1,4 +1,4 @@
-// Opens the second sample, whose misspelt field shows how the editor reports and fixes an error.
+// Opens a sample whose misspelt field shows how the editor reports and fixes an error.
 import { defineCommand } from './command.ts';
 import { openSample } from './open-sample.ts';
 

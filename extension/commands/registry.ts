@@ -36,6 +36,7 @@ import { openClusterView } from './open-cluster-view.ts';
 import { openLesson } from './open-lesson.ts';
 import { openLessonText } from './open-lesson-text.ts';
 import { openManual } from './open-manual.ts';
+import { openProductionSample } from './open-production-sample.ts';
 import { openSample } from './open-sample.ts';
 import { openSampleChart, openSampleOverlay } from './open-sample-source.ts';
 import { openSampleWithTypo } from './open-sample-with-typo.ts';
@@ -202,6 +203,7 @@ export const commands: readonly Command[] = [
   importObjects,
   openManual,
   openSample,
+  openProductionSample,
   openSampleWithTypo,
   openSampleChart,
   openSampleOverlay,

@@ -113,7 +113,7 @@ test('judges an image that the project builds, and does not pass while a remote 
   );
 });
 
-test('the first sample survives drains and the loss of a zone', async () => {
-  const { code, text } = await kubelabTest('walkthroughs/samples/first-app.yaml', '--only', 'drain,zone-loss');
+test('the sample for production survives drains and the loss of a zone', async () => {
+  const { code, text } = await kubelabTest('walkthroughs/samples/production-app.yaml', '--only', 'drain,zone-loss');
   expect(code, text).toBe(0);
 });

@@ -16,6 +16,7 @@ const SAMPLE_FOLDER = 'walkthroughs/samples';
 /** The file or folder of each sample, and in a folder the file that opens. */
 const SAMPLES: Readonly<Record<string, readonly [source: string, first?: string]>> = {
   'A Deployment with its Service': ['first-app.yaml'],
+  'The same, ready for production': ['production-app.yaml'],
   'A Deployment with a typo': ['deployment.yaml'],
   'A single pod': ['pod.yaml'],
   'An application in its own namespace': ['my-app.yaml'],

@@ -17,19 +17,19 @@ export const firstApply: readonly Step[] = [
     },
   },
   {
-    name: 'the first Apply starts a cluster and plays its twelve steps in the Architecture tab, until a click ends the replay',
+    name: 'the first Apply starts a cluster and plays its eleven steps in the Architecture tab, until a click ends the replay',
     async act({ page, shoot }) {
       await runCommand(page, 'Open a Sample Manifest');
       await editorTab(page, 'first-app.yaml').waitFor();
       await until(
         'the first CodeLens',
         () => codeLens(page, 'Apply').first().innerText(),
-        (text) => /Apply\sfile\s\(3\sobjects\)/.test(text),
+        (text) => /Apply\sfile\s\(2\sobjects\)/.test(text),
       );
-      await clickLens(page, 'Apply file (3 objects)');
+      await clickLens(page, 'Apply file (2 objects)');
       await editorTab(page, 'Cluster').waitFor();
       const frame = await clusterView(page);
-      await frame.locator('.step-track[data-steps="12"]').waitFor();
+      await frame.locator('.step-track[data-steps="11"]').waitFor();
       await frame.getByRole('tab', { name: 'Architecture', selected: true }).waitFor();
       await frame.getByText('Replay: apply first-app.yaml').waitFor();
       await until(
@@ -64,7 +64,7 @@ export const firstApply: readonly Step[] = [
 
 export const sampleWithTypo: readonly Step[] = [
   {
-    name: 'the second sample has a misspelt field, which is underlined, and its hover shows the reason',
+    name: 'another sample has a misspelt field, which is underlined, and its hover shows the reason',
     async act(context) {
       const { page } = context;
       await runCommand(page, 'Open a Sample with a Typo');

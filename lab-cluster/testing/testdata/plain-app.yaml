@@ -1,4 +1,4 @@
-# The first sample without its probe, preStop hook and spreading.
+# The first sample with a named port and resource requests.
 # Its pods stop at once, which keeps scenarios short.
 apiVersion: apps/v1
 kind: Deployment
