@@ -11,6 +11,7 @@ import { type Life, type ProcessSpec, type Runnable, createLife, driveTask } fro
 import { createRng } from './rng.ts';
 import type { Context, Micros, Sim, StreamHandlers, Timer } from './sim.ts';
 import { Lane } from './lane.ts';
+import { recordRunChange, type RunChange, type RunState } from './process-history.ts';
 import { ProcessClock } from './process-clock.ts';
 import { ShiftedCalendar } from './shifted-calendar.ts';
 import { TraceStore } from './trace-store.ts';
@@ -182,6 +183,7 @@ class KernelState implements Kernel {
     const life = this.#processes.get(name)?.life;
     if (life === undefined || life.postponed !== undefined) return false;
     life.postponed = [];
+    this.#record('process', name, 'running', 'paused');
     this.#cuts.note(name, true);
     this.#network.startTimeouts();
     return true;
@@ -192,6 +194,7 @@ class KernelState implements Kernel {
     const postponed = life?.postponed;
     if (life === undefined || postponed === undefined) return false;
     life.postponed = undefined;
+    this.#record('process', name, 'paused', 'running');
     this.#cuts.note(name, false);
     for (const { background, act } of postponed) this.#queue.push(this.nowUs, life, background, act);
     return true;
@@ -236,6 +239,7 @@ class KernelState implements Kernel {
   switchOff(machine: Machine, causeOf: (process: string) => Context = () => OUTSIDE): boolean {
     if (this.#off.has(machine)) return false;
     this.#off.add(machine);
+    this.#record('machine', machine.name, 'running', 'stopped');
     this.#changedUs.set(machine, this.nowUs);
     for (const entry of this.#processes.values()) {
       if (entry.machine !== machine || entry.life === undefined) continue;
@@ -254,6 +258,7 @@ class KernelState implements Kernel {
 
   switchOn(machine: Machine, causeOf: (process: string) => Context = () => OUTSIDE): boolean {
     if (!this.#off.delete(machine)) return false;
+    this.#record('machine', machine.name, 'stopped', 'running');
     this.#changedUs.set(machine, this.nowUs);
     this.#network.hasPower(machine);
     if (!this.#unplugged.has(machine)) this.#network.reconnect(machine);
@@ -338,10 +343,15 @@ class KernelState implements Kernel {
   #end(entry: ProcessEntry, cause: Context): Life | undefined {
     const { life } = entry;
     if (life === undefined) return undefined;
+    this.#record('process', life.name, life.postponed === undefined ? 'running' : 'paused', 'stopped');
     this.#endLife(life, cause);
     this.#setLife(entry, undefined);
     entry.endedBy = cause;
     return life;
+  }
+
+  #record(of: RunChange['of'], name: string, from: RunState, to: RunState): void {
+    recordRunChange(this, { of, name, atUs: this.nowUs, from, to });
   }
 
   #setLife(entry: ProcessEntry, life: Life | undefined): void {
@@ -360,6 +370,7 @@ class KernelState implements Kernel {
   #begin(entry: ProcessEntry, startedBy: Context): void {
     const life = createLife(entry.spec.name, entry.machine, startedBy, this.nowUs);
     this.#setLife(entry, life);
+    this.#record('process', life.name, 'stopped', 'running');
     entry.endedBy = undefined;
     entry.lives++;
     const streamName = this.#newStream(life.name);
@@ -390,6 +401,7 @@ class KernelState implements Kernel {
     const later = (next: Runnable): void => void this.#ready.push(next);
     return {
       name,
+      process: life.name,
       machine: life.machine,
       startedBy: life.startedBy,
       isAlive: () => life.alive,

@@ -183,6 +183,8 @@ export interface Trace {
 export interface Sim {
   /** Name of the process, also in the trace: `kube-scheduler`, `kubelet/node-1`. */
   readonly name: string;
+  /** The name of the whole process, also in a `child`. */
+  readonly process: string;
   /** The machine this process runs on. */
   readonly machine: Machine;
   /** The step that started or restarted this process. It is the cause of what the process does first. */

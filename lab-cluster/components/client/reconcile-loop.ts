@@ -45,9 +45,12 @@ export function startReconcileLoop(sim: Sim, loop: ReconcileLoop): void {
 
 function* work(sim: Sim, { queue, nameOf, objectOf, reconcile }: ReconcileLoop): Task<void> {
   for (;;) {
-    const { key, ctx } = yield* queue.take();
-    const span = sim.trace.start('reconcile', ctx, { object: nameOf(key), verb: 'reconcile' });
+    const { key, ctx, turn } = yield* queue.take();
+    turn.object = nameOf(key);
+    const span = sim.trace.start('reconcile', ctx, { object: turn.object, verb: 'reconcile' });
     const object = objectOf?.(key);
+    turn.pass = span.span;
+    turn.cached = Number(object?.metadata.resourceVersion ?? 0);
     const outcome = yield* reconcile(span, key);
     const report = withInput(outcome.report, object);
     sim.trace.end(span, outcome.kind === 'retry' ? { ...report, retryReason: outcome.why } : report);

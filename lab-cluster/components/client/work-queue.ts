@@ -3,11 +3,14 @@
 import { merged } from '../../base/sim/further-causes.ts';
 import type { Context, Sim, Task, Timer } from '../../base/sim/sim.ts';
 import { sleep } from '../../base/sim/task.ts';
+import { QueueRecorder, type Turn } from './queue-records.ts';
 
 export interface WorkItem {
   readonly key: string;
   /** The first cause of this pass. Later ones for the same key are its further causes. */
   readonly ctx: Context;
+  /** For observers. The worker notes its pass here. */
+  readonly turn: Turn;
 }
 
 export interface WorkQueue {
@@ -56,6 +59,7 @@ interface Waiting {
 class KeyQueue implements WorkQueue {
   readonly #sim: Sim;
   readonly #delays: RetryDelays;
+  readonly #records: QueueRecorder;
   /** Keys that need a pass, with its cause. */
   readonly #dirty = new Map<string, Context>();
   readonly #processing = new Set<string>();
@@ -69,6 +73,7 @@ class KeyQueue implements WorkQueue {
   constructor(sim: Sim, delays: RetryDelays) {
     this.#sim = sim;
     this.#delays = delays;
+    this.#records = new QueueRecorder(sim);
   }
 
   get length(): number {
@@ -76,6 +81,7 @@ class KeyQueue implements WorkQueue {
   }
 
   add(key: string, ctx: Context): void {
+    this.#records.turnOf(key, ctx.span).queuedUs ??= this.#sim.clock.nowUs;
     const known = this.#dirty.get(key);
     if (known !== undefined) {
       // A foreground cause explains the pass better than a heartbeat that came first.
@@ -88,17 +94,20 @@ class KeyQueue implements WorkQueue {
     this.#wake();
   }
 
-  addAfter(key: string, delayMs: number, ctx: Context, wait: 'foreground' | 'background' = 'foreground'): void {
+  addAfter(key: string, delayMs: number, ctx: Context, wait: 'foreground' | 'background' = 'foreground', failures = 0): void {
     if (delayMs <= 0) return this.add(key, ctx);
     const { clock } = this.#sim;
     const delayUs = Math.round(delayMs * 1000);
     const atUs = clock.nowUs + delayUs;
+    const turn = this.#records.turnOf(key, ctx.span);
     const known = this.#waiting.get(key);
     if (known !== undefined && known.atUs <= atUs) {
       known.ctx = merged(known.ctx, ctx);
       return;
     }
     known?.timer.cancel();
+    const replaced = turn.wait?.replaced ?? turn.wait;
+    turn.wait = { reason: failures > 0 ? 'back-off' : 'timer', sinceUs: clock.nowUs, dueUs: atUs, failures, replaced };
     const timer = clock.after(delayUs, ctx.background || wait === 'background', () => {
       this.#waiting.delete(key);
       this.add(key, waiting.ctx);
@@ -112,7 +121,7 @@ class KeyQueue implements WorkQueue {
     const count = this.#failures.get(key) ?? 0;
     this.#failures.set(key, count + 1);
     const delayMs = Math.min(this.#delays.firstMs * 2 ** count, this.#delays.maxMs);
-    this.addAfter(key, delayMs, ctx, delayMs > foregroundMostMs ? 'background' : 'foreground');
+    this.addAfter(key, delayMs, ctx, delayMs > foregroundMostMs ? 'background' : 'foreground', count + 1);
   }
 
   forget(key: string): void {
@@ -124,6 +133,7 @@ class KeyQueue implements WorkQueue {
   }
 
   *take(): Task<WorkItem> {
+    this.#records.workingUs ??= this.#sim.clock.nowUs;
     for (;;) {
       if (this.length === 0) yield (resume) => this.#idle.push(resume);
       const next = this.#dirty.get(this.#ready[this.#readyFrom] ?? '');
@@ -153,7 +163,7 @@ class KeyQueue implements WorkQueue {
     // Cancel the timer, because this pass decides again when the key is due.
     this.#waiting.get(key)?.timer.cancel();
     this.#waiting.delete(key);
-    return { key, ctx };
+    return { key, ctx, turn: this.#records.close(key, this.#sim.clock.nowUs, ctx) };
   }
 
   /**

@@ -15,7 +15,7 @@ export interface DecisionDetail {
   readonly profile: Profile;
 }
 
-function isDecisionDetail(detail: unknown): detail is DecisionDetail {
+export function isDecisionDetail(detail: unknown): detail is DecisionDetail {
   return typeof detail === 'object' && detail !== null && (detail as { kind?: unknown }).kind === 'scheduling-decision';
 }
 

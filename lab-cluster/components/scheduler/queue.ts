@@ -4,7 +4,8 @@
 import { alongWith } from '../../base/sim/further-causes.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
-import type { Context, Micros, Sim, Timer } from '../../base/sim/sim.ts';
+import type { Context, Micros, Sim, SpanId, Timer } from '../../base/sim/sim.ts';
+import { QueueRecorder, type Turn } from '../client/queue-records.ts';
 import { type ChangeDetail, type ClusterChange, definePlugin, type SchedulerPlugin } from './framework.ts';
 
 export interface QueuedPod {
@@ -19,6 +20,8 @@ export interface QueuedPod {
   /** The end of the waiting time after a failure. */
   readyUs: Micros;
   readonly order: number;
+  /** The record of its latest stay in the queue. */
+  turn: Turn | undefined;
 }
 
 /** How long a pod waits after its first failure, and at most. */
@@ -44,6 +47,8 @@ const needsNode: ReadonlySet<SchedulerPlugin> = new Set([definePlugin({ name: ''
 type Place = 'active' | 'backoff' | 'failed' | 'unschedulable';
 
 export class SchedulingQueue {
+  /** For observers. Its keys are the UIDs of pods. */
+  readonly records: QueueRecorder;
   readonly #sim: Sim;
   readonly #wake: () => void;
   readonly #backOff: BackOffTimes;
@@ -62,6 +67,7 @@ export class SchedulingQueue {
 
   /** Calls `wake` when a pod can be taken. */
   constructor(sim: Sim, wake: () => void, backOff: BackOffTimes = defaultBackOff) {
+    this.records = new QueueRecorder(sim);
     this.#sim = sim;
     this.#wake = wake;
     this.#backOff = backOff;
@@ -77,7 +83,7 @@ export class SchedulingQueue {
     const known = this.#places.get(uid);
     if (known === undefined) {
       const { nowUs } = this.#sim.clock;
-      this.#activate({ pod, ctx, attempts: 0, rejectedBy: noPlugins, sinceUs: nowUs, readyUs: 0, order: this.#nextOrder++ });
+      this.#activate({ pod, ctx, attempts: 0, rejectedBy: noPlugins, sinceUs: nowUs, readyUs: 0, order: this.#nextOrder++, turn: undefined });
       return;
     }
     const changed =
@@ -92,6 +98,7 @@ export class SchedulingQueue {
     if (known === undefined) return;
     this.#leave(known.queued, known.place);
     this.#places.delete(podUid);
+    this.records.close(podUid, this.#sim.clock.nowUs, known.queued.ctx);
   }
 
   /** Removes and returns the next pod, or undefined if there is none. Pods in back-off are taken early if no other pod is waiting. */
@@ -167,12 +174,25 @@ export class SchedulingQueue {
     // The event that first queued the pod stays a cause of each retry.
     queued.ctx = alongWith(ctx, queued.ctx.causes?.[0] ?? queued.ctx.span);
     if (queued.readyUs <= this.#sim.clock.nowUs) return this.#activate(queued);
+    this.#recordQueued(queued);
     this.#places.set(uid, { queued, place: 'backoff' });
     insertSorted(this.#waiting, 0, queued, isReadyBefore);
     this.#wake();
   }
 
+  #turnOf(queued: QueuedPod, cause?: SpanId): Turn {
+    const { uid, namespace, name } = queued.pod.metadata;
+    const turn = this.records.turnOf(uid, cause);
+    turn.object ??= `pods/${namespace}/${name}`;
+    return turn;
+  }
+
+  #recordQueued(queued: QueuedPod): void {
+    this.#turnOf(queued, queued.ctx.span).queuedUs ??= this.#sim.clock.nowUs;
+  }
+
   #activate(queued: QueuedPod): void {
+    this.#recordQueued(queued);
     this.#insert(queued);
     this.#wake();
   }
@@ -186,11 +206,15 @@ export class SchedulingQueue {
     queued.sinceUs = this.#sim.clock.nowUs;
     queued.readyUs = queued.sinceUs + backOffUs(queued.attempts, this.#backOff);
     this.#places.set(queued.pod.metadata.uid, { queued, place });
+    const { sinceUs, readyUs, attempts: failures } = queued;
+    this.#turnOf(queued).wait =
+      place === 'unschedulable' ? { reason: place, sinceUs, dueUs: sinceUs + FLUSH_US, failures } : { reason: 'back-off', sinceUs, dueUs: readyUs, failures };
   }
 
   #taken(queued: QueuedPod): QueuedPod {
     this.#places.delete(queued.pod.metadata.uid);
     queued.attempts += 1;
+    queued.turn = this.records.close(queued.pod.metadata.uid, this.#sim.clock.nowUs, queued.ctx);
     return queued;
   }
 

@@ -31,6 +31,7 @@ export function scheduleNext(state: SchedulerState): boolean {
   const { sim, cache } = state;
   const { pod } = queued;
   const span = sim.trace.start('decide', queued.ctx, { verb: 'schedule', object: nameOf(pod) });
+  if (queued.turn !== undefined) queued.turn.pass = span.span;
   const input = inputFor(state, pod);
   const decision = decide(profile, input, undefined, state.memos);
   const { size } = input.snapshot;

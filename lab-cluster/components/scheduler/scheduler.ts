@@ -119,6 +119,7 @@ function run(sim: Sim, options: SchedulerOptions, settings: Settings): void {
       const election = { name: LEASE, client, recorder: createEventRecorder(sim, client, { component: DEFAULT_NAME }), releases: true };
       yield* waitForLeadership(sim, { ...election, contest: options.contest ?? 'none' });
       synced = true;
+      state.queue.records.workingUs = sim.clock.nowUs;
       if (state.queue.size > 0) work();
     })(),
   );
