@@ -92,7 +92,18 @@ export class QueueRecorder implements QueueRecords {
   turnOf(key: string, cause: SpanId = 0): Turn {
     let turn = this.#open.get(key);
     if (turn === undefined) {
-      turn = { key, object: undefined, cause, further: undefined, unlisted: 0, wait: undefined, queuedUs: undefined, leftUs: undefined, pass: 0, cached: 0 };
+      turn = {
+        key,
+        object: undefined,
+        cause,
+        further: undefined,
+        unlisted: 0,
+        wait: undefined,
+        queuedUs: undefined,
+        leftUs: undefined,
+        pass: 0,
+        cached: 0,
+      };
       this.#open.set(key, turn);
     } else if (cause !== 0 && cause !== turn.cause && turn.further?.includes(cause) !== true) {
       if (turn.further === undefined) turn.further = [cause];

@@ -83,7 +83,16 @@ export class SchedulingQueue {
     const known = this.#places.get(uid);
     if (known === undefined) {
       const { nowUs } = this.#sim.clock;
-      this.#activate({ pod, ctx, attempts: 0, rejectedBy: noPlugins, sinceUs: nowUs, readyUs: 0, order: this.#nextOrder++, turn: undefined });
+      this.#activate({
+        pod,
+        ctx,
+        attempts: 0,
+        rejectedBy: noPlugins,
+        sinceUs: nowUs,
+        readyUs: 0,
+        order: this.#nextOrder++,
+        turn: undefined,
+      });
       return;
     }
     const changed =
@@ -208,7 +217,9 @@ export class SchedulingQueue {
     this.#places.set(queued.pod.metadata.uid, { queued, place });
     const { sinceUs, readyUs, attempts: failures } = queued;
     this.#turnOf(queued).wait =
-      place === 'unschedulable' ? { reason: place, sinceUs, dueUs: sinceUs + FLUSH_US, failures } : { reason: 'back-off', sinceUs, dueUs: readyUs, failures };
+      place === 'unschedulable'
+        ? { reason: place, sinceUs, dueUs: sinceUs + FLUSH_US, failures }
+        : { reason: 'back-off', sinceUs, dueUs: readyUs, failures };
   }
 
   #taken(queued: QueuedPod): QueuedPod {

@@ -32,8 +32,12 @@ export type PokeDeed =
   | { readonly skipToUs: number }
   /** A PATCH is a strategic merge patch. With `rewindToUs`, the cluster first continues from that instant. */
   | {
-      readonly requests: readonly { readonly method: 'PATCH' | 'DELETE'; readonly path: string; readonly body?: unknown }[];
+      readonly requests: readonly { readonly method: 'POST' | 'PATCH' | 'DELETE'; readonly path: string; readonly body?: unknown }[];
       readonly rewindToUs?: number;
+      /** All enter the cluster at one instant. Otherwise each waits for the answer to the one before. */
+      readonly isAtOnce?: true;
+      /** This fault begins before the first request, and is repaired after the last answer. */
+      readonly during?: { readonly fault: string; readonly target: string };
     }
   | { readonly command: 'openShell' | 'followLogs' | 'scale' | 'restartWorkload' | 'sendTraffic'; readonly object: string }
   | { readonly edit: ManifestPlace }
