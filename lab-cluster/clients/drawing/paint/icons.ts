@@ -52,6 +52,13 @@ export const ICONS = {
   skip: 'M2.5 4l4.5 4-4.5 4zM9 4l4.5 4L9 12z',
   crown: 'M3 12.5 2 5l3.5 2.7L8 3l2.5 4.7L14 5l-1 7.5z',
   bolt: 'M9 2 4 9h4l-1 5 5-7H8z',
+  up: 'm4.5 9.5 3.5-3.5 3.5 3.5',
+  open: `${ring(7, 7, 4.8)}M10.6 10.6 14 14M5 7h4M7 5v4`,
+  folder: 'M2 3.5h4.5L8 5.5h6v7H2z',
+  play: 'M5 3l8 5-8 5z',
+  plug: 'M6 2v3M10 2v3M4 5h8v2.5a4 4 0 0 1-8 0zM8 11.5V14',
+  swap: 'M2.5 5.5h11L11 3M13.5 10.5h-11L5 13',
+  kernel: 'M4 4h8v8H4zM6.5 1.5V4M9.5 1.5V4M6.5 12v2.5M9.5 12v2.5M1.5 6.5H4M1.5 9.5H4M12 6.5h2.5M12 9.5h2.5',
 } as const;
 
 export type Icon = keyof typeof ICONS;

@@ -8,7 +8,7 @@ const hued = (name: string): string[] => HUES.slice(1).map((hue) => `${name}${hu
 const bodies = ['paper', 'frame', 'raised', 'requestFace', 'badFace', ...hued('face')];
 
 const ROLES = ['store', 'decide', 'run', 'traffic', 'human', 'lit'];
-const boxes = (role: string): string[] => ['plane', 'machine', `${role}Face`, `${role}Calm`, `${role}Bright`];
+const boxes = (role: string): string[] => ['plane', 'machine', `${role}Face`, `${role}Calm`, `${role}Bright`, `${role}Soft`];
 
 const BACKGROUNDS: Readonly<Record<string, readonly string[]>> = {
   text: [...bodies, 'label', 'badLabel', ...hued('chip')],
@@ -21,8 +21,8 @@ const BACKGROUNDS: Readonly<Record<string, readonly string[]>> = {
   onRole: ROLES,
   job: ['hub', ...ROLES.flatMap(boxes)],
   faintText: ['paper'],
-  okText: ['paper', 'machine'],
-  warnText: ['machine', 'warnFace', 'hub'],
+  okText: ['okSoft', 'paper', 'machine'],
+  warnText: ['machine', 'warnFace', 'warnSoft', 'hub'],
   ...Object.fromEntries(ROLES.map((role) => [`${role}Text`, boxes(role)])),
   ...Object.fromEntries(hued('line').map((ink) => [ink, ['paper']])),
 };

@@ -70,7 +70,9 @@ export function inksOf(theme: Theme): ReadonlyMap<string, string> {
   return inks;
 }
 
-function plainInks({ isLight, isHighContrast, background, foreground, description, link, red, yellow, blue, green, border, mix }: Theme) {
+function plainInks(theme: Theme) {
+  const { isLight, isHighContrast, background, foreground, description, link, red, yellow, blue, green, border, mix } = theme;
+  const rim = (colour: string): string => (isHighContrast ? colour : mix(colour, 58, background));
   const tint = (colour: string, percent: number): string => (isHighContrast ? background : mix(colour, percent, background));
   const strong = isHighContrast ? foreground : mix(foreground, isLight ? 50 : 45, isLight ? '#000000' : '#ffffff');
   const role = (name: Role): string => ROLE_COLOURS[name][isLight ? 'light' : 'dark'];
@@ -111,6 +113,12 @@ function plainInks({ isLight, isHighContrast, background, foreground, descriptio
     warn: yellow,
     warnText: isLight ? '#7a5400' : '#e5c04a',
     warnFace: tint(yellow, 10),
+    warnSoft: tint(yellow, 19),
+    okSoft: tint(green, 18),
+    okRim: rim(green),
+    warnRim: rim(yellow),
+    badRim: rim(red),
+    actingRim: isHighContrast ? theme.activeBorder : CLEAR,
     job: isHighContrast ? foreground : mix(description, 40, foreground),
     faintText: isHighContrast ? foreground : mix(foreground, 74, background),
     faintLine: mix(foreground, isHighContrast ? 62 : 22, background),
@@ -132,6 +140,7 @@ function roleInks({ isLight, isHighContrast, background, activeBorder, mix }: Th
     Face: face(1),
     Calm: face(0.4),
     Bright: face(2),
+    Soft: face(isLight ? 3.6 : 1.6),
     Rim: line(48),
     Line: line(64),
     Low: line(31),

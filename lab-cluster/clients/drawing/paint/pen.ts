@@ -16,7 +16,7 @@ export interface Style {
   readonly opacity?: number;
 }
 
-type DataName = 'object' | 'problem' | 'open' | 'fold' | 'component' | 'step' | 'span' | 'action' | 'edge';
+type DataName = 'object' | 'problem' | 'open' | 'fold' | 'component' | 'step' | 'span' | 'action' | 'edge' | 'part';
 
 interface Group {
   readonly hover?: string;
@@ -40,6 +40,10 @@ export class Pen {
 
   get markup(): string {
     return this.#markup;
+  }
+
+  get texts(): readonly PaintedText[] {
+    return this.#texts;
   }
 
   /** For markup without any text of the user. */

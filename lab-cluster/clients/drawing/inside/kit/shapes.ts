@@ -1,0 +1,84 @@
+// The shapes that all open boxes share: bodies, named boxes, chips, signs of state, and bands that stretch.
+import { type Area, areaAt, at } from '../../architecture/area.ts';
+import { grown } from '../../layout/boxes.ts';
+import type { Box, Point } from '../../layout-types.ts';
+import type { Icon } from '../../paint/icons.ts';
+import { paintHexagon } from '../../paint/marks.ts';
+import type { Said, Tone, Words } from '../lane-types.ts';
+import { type Canvas, NAME, ON_SOLID, STRONG, toned } from './canvas.ts';
+import { shadesOf } from './tones.ts';
+
+export type BodyForm = 'plain' | 'acting' | 'soft' | 'solid' | 'outline' | 'due';
+
+export interface NamedBox {
+  readonly tone: Tone;
+  readonly icon: Icon;
+  readonly name: Words;
+  readonly detail?: Said | undefined;
+  /** A component has a hexagon, and an object a bare icon. */
+  readonly isComponent?: boolean | undefined;
+  readonly form?: BodyForm | undefined;
+}
+
+export function paintBody({ pen }: Canvas, box: Box, tone: Tone, form: BodyForm = 'plain', radius = 8): void {
+  const { line, solid, face, soft, rim, dashes } = shadesOf(tone);
+  if (form === 'acting') for (const by of [2, 4]) pen.rect(grown(box, by), radius + by, { fill: soft, opacity: 0.5 });
+  const styles = {
+    plain: { fill: face, stroke: rim, dashes },
+    acting: { fill: face, stroke: line, width: 2, dashes },
+    soft: { fill: soft, stroke: rim, dashes },
+    solid: { fill: solid },
+    outline: { fill: 'paper', stroke: line, dashes },
+    due: { fill: 'paper', stroke: line, dashes: '3 3' },
+  } as const;
+  pen.rect(box, radius, styles[form]);
+  if (form === 'acting') pen.rect(box, radius, { stroke: 'actingRim', width: 3 });
+}
+
+/** From 28 px of height the detail stands under the name, and from 40 px under the icon too. */
+export function paintNamed(canvas: Canvas, box: Area, { tone, icon, name, detail, isComponent, form }: NamedBox): void {
+  const isDeep = detail !== undefined && box.height >= 40;
+  const isStacked = detail !== undefined && box.height >= 28 && !isDeep;
+  const y = isDeep ? box.midY - 8 : box.midY;
+  const x = box.x + (isComponent ? 28 : 24);
+  const width = box.right - x - 4;
+  paintBody(canvas, box, tone, form);
+  if (isComponent) paintHexagon(canvas.pen, icon, at(box.x + 15, y), shadesOf(tone).line, { size: Math.min(20, box.height - 5) });
+  else canvas.pen.icon(icon, at(box.x + 13, y), shadesOf(tone).line, { size: 14, width: 1.4 });
+  canvas.within(box, () => {
+    const isLarge = isComponent && canvas.widthOf(name, NAME) <= width;
+    const used = canvas.text(name, x, isStacked ? y - 6.5 : y, width, { ...(isLarge ? NAME : STRONG), cut: 'middle' });
+    const look = { ...toned(detail?.tone), cut: 'middle' } as const;
+    if (isDeep) canvas.text(detail.words, box.x + 8, y + 18, box.width - 12, look);
+    else if (isStacked) canvas.text(detail.words, x, y + 6, width, look);
+    else canvas.text(detail?.words, box.right - 8, y, width - used - 12, { ...look, anchor: 'end', cut: 'all' });
+  });
+}
+
+export function paintChip(canvas: Canvas, box: Area, words: Words, tone: Tone, form: BodyForm = 'outline'): void {
+  paintBody(canvas, box, tone, form, 5);
+  const look = form === 'solid' ? ON_SOLID : toned(tone);
+  canvas.within(box, () => canvas.text(words, box.midX, box.midY, box.width - 6, { ...look, anchor: 'middle', cut: 'middle' }));
+}
+
+/** 12 px wide. Each state has its own shape, so colour is never the only sign. */
+export function paintSign(canvas: Canvas, centre: Point, tone: Tone): void {
+  const { line } = shadesOf(tone);
+  if (tone === 'assumed') canvas.text('?', centre.x, centre.y, 12, { ...STRONG, anchor: 'middle' });
+  else if (tone === 'bad') canvas.pen.icon('cross', centre, line, { size: 14, width: 2 });
+  else if (tone === 'warn') canvas.pen.icon('cronJob', centre, line, { size: 12, width: 2 });
+  else canvas.pen.disc(centre, 3.5, tone === 'idle' ? { stroke: line } : { fill: line });
+}
+
+/** Horizontal bands, centred in `height`. Each grows from its least to its most height. Returns the area of a band by its index. */
+export function stackedBands(
+  height: number,
+  least: readonly number[],
+  most: readonly number[],
+): (index: number, x?: number, width?: number) => Area {
+  const total = (list: readonly number[]): number => list.reduce((sum, each) => sum + each, 0);
+  const share = Math.max(0, Math.min(1, (height - 16 - total(least)) / (total(most) - total(least) || 1)));
+  const heights = least.map((low, index) => low + ((most[index] ?? low) - low) * share);
+  const topOf = (index: number): number => Math.round(Math.max(2, (height - total(heights)) / 2) + total(heights.slice(0, index)));
+  return (index, x = 0, width = 0) => areaAt(x, topOf(index), width, topOf(index + 1) - topOf(index));
+}

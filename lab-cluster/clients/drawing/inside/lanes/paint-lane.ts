@@ -1,0 +1,142 @@
+// Paints what happened in one lane: bars, marks, notes and a curve. Words take only the room that marks leave.
+import { type Area, areaAt, at } from '../../architecture/area.ts';
+import { pair, short } from '../../paint/geometry.ts';
+import { paintArrow } from '../../paint/marks.ts';
+import { type Canvas, MUTED, ON_SOLID, type TextLook, toned } from '../kit/canvas.ts';
+import { paintBody, paintSign } from '../kit/shapes.ts';
+import { isTrouble, shadesOf } from '../kit/tones.ts';
+import type { Lane, LaneBar, LaneCurve, LaneMark, Lanes, Words } from '../lane-types.ts';
+import type { TimeScale } from '../painted-types.ts';
+import { xOfTime } from './time-scale.ts';
+
+export interface Track {
+  readonly canvas: Canvas;
+  readonly lanes: Lanes;
+  readonly scale: TimeScale;
+  readonly row: Area;
+}
+
+type Stretch = readonly [left: number, right: number];
+
+interface PlacedMark {
+  readonly mark: LaneMark;
+  readonly x: number;
+  readonly radius: number;
+}
+
+export function paintLane(track: Track, lane: Lane): void {
+  const { canvas, lanes, scale, row } = track;
+  const handle = xOfTime(scale, lanes.atUs);
+  canvas.pen.path(`M${pair(at(scale.left, lane.curve ? row.bottom - 2 : row.midY))}H${short(scale.right)}`, { stroke: 'hairline' });
+  if (lane.curve) paintCurve(track, lane.curve);
+  const bars = (lane.bars ?? []).filter(({ fromUs, toUs = Infinity }) => fromUs <= scale.toUs && toUs > scale.fromUs);
+  const stretches = bars.map((bar) => [bar, paintBar(track, bar)] as const);
+  canvas.pen.path(`M${pair(at(handle, row.y))}v${row.height}`, { stroke: 'strong', width: 1.3 });
+  const marks = placeMarks(track, lane.marks ?? []);
+  const taken: Stretch[] = [[handle - 1, handle + 1], ...marks.map(({ x, radius }): Stretch => [x - radius, x + radius])];
+  const write = (words: Words | undefined, [left, right]: Stretch, look: TextLook, isOnLine: boolean): void => {
+    const text = canvas.fit(words, right - left - 5, { ...look, cut: 'all' });
+    if (text === '') return;
+    const width = canvas.widthOf(text, look);
+    const x = isOnLine ? left + Math.min(6, (right - left - width) / 2) : (left + right - width) / 2;
+    if (isOnLine) canvas.pen.rect(areaAt(x - 2, row.midY - 7, width + 4, 14), 3, { fill: 'frame' });
+    canvas.text(text, x, row.midY, width, look);
+    taken.push([x - 2, x + width + 2]);
+  };
+  // A later bar covers an earlier one.
+  for (const [{ form, tone, words, fromUs }, [left, right]] of stretches.reverse()) {
+    const isSolid = form === 'solid' && fromUs <= lanes.nowUs;
+    const look = isSolid ? ON_SOLID : isTrouble(tone) || tone === 'good' ? toned(tone) : shadesOf(tone).dashes ? MUTED : {};
+    const end = isSolid ? Math.min(right, xOfTime(scale, lanes.nowUs)) : form === 'deadline' ? right - 8 : right;
+    write(words, widestFree([left, end], taken), look, form === 'deadline');
+    taken.push([left, right]);
+  }
+  for (const { fromUs, words, tone } of lane.notes ?? []) {
+    if (fromUs >= scale.fromUs) write(words, widestFree([xOfTime(scale, fromUs), scale.right], taken), toned(tone), true);
+  }
+  for (const placed of marks) paintMark(track, placed);
+}
+
+function widestFree([left, right]: Stretch, taken: readonly Stretch[]): Stretch {
+  let best: Stretch = [left, left];
+  let start = left;
+  for (const [from, to] of [...taken, [right, right] as const].sort((a, b) => a[0] - b[0])) {
+    if (Math.min(from, right) - start > best[1] - best[0]) best = [start, Math.min(from, right)];
+    start = Math.max(start, to);
+  }
+  return best;
+}
+
+function paintBar({ canvas, lanes, scale, row }: Track, { fromUs, toUs = lanes.nowUs, tone, form }: LaneBar): Stretch {
+  const [left, right] = [xOfTime(scale, fromUs), xOfTime(scale, toUs)];
+  const height = Math.min(20, row.height - 3);
+  const upTo = (x: number): Area => areaAt(left, row.midY - height / 2, Math.max(2, x - left - 1), height);
+  if (form === 'deadline') {
+    const ink = shadesOf(tone).line;
+    canvas.pen.path(`M${pair(at(left, row.midY - 5))}v10`, { stroke: ink, width: 1.6 });
+    if (right - left > 6) paintArrow(canvas.pen, [at(left, row.midY), at(right, row.midY)], { ink });
+  } else {
+    if (toUs > lanes.nowUs) paintBody(canvas, upTo(right), tone, 'due', 4);
+    if (fromUs <= lanes.nowUs) paintBody(canvas, upTo(Math.min(right, xOfTime(scale, lanes.nowUs))), tone, form ?? 'soft', 4);
+  }
+  return [left, right];
+}
+
+/** Where marks crowd, the weightier and then the later one stays. A counted failure shrinks to a cross before it goes. */
+function placeMarks({ lanes, scale, row }: Track, marks: readonly LaneMark[]): readonly PlacedMark[] {
+  const weight = ({ kind, isDecisive, atUs }: LaneMark): number =>
+    atUs > lanes.nowUs ? 0 : isDecisive || kind === 'kill' ? 3 : kind === 'fail' ? 2 : 1;
+  const visible = marks.filter(({ atUs }) => atUs >= scale.fromUs && atUs <= scale.toUs);
+  const placed: PlacedMark[] = [];
+  for (const whole of visible.sort((a, b) => weight(b) - weight(a) || b.atUs - a.atUs)) {
+    const x = xOfTime(scale, whole.atUs);
+    const small = {
+      mark: { ...whole, count: undefined },
+      x,
+      radius: whole.kind === 'kill' ? 6 : whole.kind === 'request' || whole.kind === 'event' ? 3 : 4.5,
+    };
+    const isCounted = whole.kind === 'fail' && whole.count !== undefined && whole.count < 100;
+    const forms = isCounted ? [{ mark: whole, x, radius: Math.min(8, row.height / 2 - 1) }, small] : [small];
+    const form = forms.find(({ radius }) => placed.every((other) => Math.abs(other.x - x) >= other.radius + radius));
+    if (form) placed.push(form);
+  }
+  return placed;
+}
+
+function paintMark({ canvas, lanes, row }: Track, { mark: { kind, count, isDecisive, atUs }, x, radius }: PlacedMark): void {
+  const { pen } = canvas;
+  const centre = at(x, row.midY);
+  const isDue = atUs > lanes.nowUs;
+  if (count !== undefined) {
+    const isFilled = isDecisive && !isDue;
+    pen.disc(centre, radius, { fill: isFilled ? 'bad' : 'paper', stroke: 'bad', dashes: isDue ? '2.5 2.5' : undefined });
+    canvas.text(String(count), x, row.midY, 2 * radius, { ...(isFilled ? ON_SOLID : toned('bad')), anchor: 'middle', cut: 'all' });
+  } else if (isDue) pen.disc(centre, 3.5, { fill: 'paper', stroke: kind === 'kill' ? 'bad' : 'edge' });
+  else if (kind === 'assumed') paintSign(canvas, centre, 'assumed');
+  else if (kind === 'pass') pen.icon('tick', centre, 'ok', { size: 11, width: 2.4 });
+  else if (kind === 'request' || kind === 'event') pen.disc(centre, radius - 0.5, { fill: kind === 'request' ? 'traffic' : 'store' });
+  else if (kind === 'kill') {
+    pen.disc(centre, radius, { fill: 'bad', stroke: 'frame' });
+    pen.icon('cross', centre, 'onRole', { size: 10, width: 2.6 });
+  } else pen.icon('cross', centre, kind === 'fail' ? 'bad' : 'edge', { size: 12, width: 2.2 });
+}
+
+function paintCurve({ canvas: { pen }, scale, row }: Track, { runs, limit }: LaneCurve): void {
+  const [top, base] = [row.y + 8, row.bottom - 2];
+  const most = limit?.value ?? Math.max(...runs.flat().map(({ value }) => value));
+  for (const run of runs) {
+    const points = run.flatMap((point, index) => {
+      // A point outside the scale moves along its line to the edge.
+      const atUs = Math.max(scale.fromUs, Math.min(scale.toUs, point.atUs));
+      const inner = run[index + Math.sign(atUs - point.atUs)];
+      const share = inner && (atUs === point.atUs ? 0 : (atUs - point.atUs) / (inner.atUs - point.atUs));
+      if (inner === undefined || share === undefined || Math.abs(share) > 1) return [];
+      return at(xOfTime(scale, atUs), base - (base - top) * Math.min(1, (point.value + share * (inner.value - point.value)) / (most || 1)));
+    });
+    const [first, last] = [points[0], points.at(-1)];
+    if (first === undefined || last === undefined) continue;
+    pen.path(`M${[at(first.x, base), ...points, at(last.x, base)].map(pair).join('L')}z`, { fill: 'runSoft', stroke: 'run' });
+    if (limit && last.y <= top) pen.disc(last, 3, { fill: 'bad' });
+  }
+  if (limit) pen.path(`M${pair(at(scale.left, top))}H${short(scale.right)}`, { stroke: 'bad', dashes: '4 3' });
+}

@@ -1,0 +1,130 @@
+// Paints the lanes of any box: the timeline, unfolded, with one scale and one handle.
+import { type Area, areaAt, at } from '../../architecture/area.ts';
+import { pair, short } from '../../paint/geometry.ts';
+import { paintArrow } from '../../paint/marks.ts';
+import { Canvas, inFull, MUTED, ON_SOLID, STRONG, toned } from '../kit/canvas.ts';
+import { shadesOf } from '../kit/tones.ts';
+import type { Lanes } from '../lane-types.ts';
+import type { Painted, Room, TimeScale } from '../painted-types.ts';
+import { chooseLanes, rowsOf, type ShownLane } from './choose-lanes.ts';
+import { laneText } from './lane-text.ts';
+import { paintLane, type Track } from './paint-lane.ts';
+import { timeOnScale, xOfTime } from './time-scale.ts';
+
+/** `height` is the most that the lanes may take, without the axis. 88 px hold four lanes. */
+export interface LanesRoom extends Room {
+  /** Shows every lane, however high that is. */
+  readonly isUnfolded?: boolean | undefined;
+  /** Adds 40 px with the named moments and the handle. */
+  readonly hasAxis?: boolean | undefined;
+}
+
+export interface PaintedLanes extends Painted {
+  readonly scale: TimeScale;
+}
+
+const MIN_ROW = 17;
+const MAX_ROW = 26;
+const PADDING = 3;
+const SWITCH = 14;
+const AXIS = 40;
+
+export function paintLanes(lanes: Lanes, room: LanesRoom): PaintedLanes {
+  const canvas = new Canvas(room);
+  const { pen, width } = canvas;
+  const isWide = width >= 800;
+  const scale = { fromUs: lanes.fromUs, toUs: lanes.toUs, left: isWide ? 132 : 98, right: width - (isWide ? 104 : 80) };
+  const fitting = chooseLanes(lanes.lanes, Math.max(1, Math.floor((room.height - 2 * PADDING - SWITCH) / MIN_ROW)));
+  const shown = room.isUnfolded ? lanes.lanes : fitting.shown;
+  const hasSwitch = !room.isSaved && (room.isUnfolded ? fitting.shown !== lanes.lanes : fitting.hidden > 0);
+  const around = 2 * PADDING + (hasSwitch ? SWITCH : 0);
+  const rowHeight = Math.max(MIN_ROW, Math.min(MAX_ROW, Math.floor((room.height - around) / Math.max(1, rowsOf(shown)))));
+  const height = shown.length === 0 ? 0 : around + rowHeight * rowsOf(shown);
+  const bottom = height + (room.hasAxis ? 12 : 0);
+  pen.rect(areaAt(0, 0, width, height), 0, { fill: 'frame' });
+  pen.path(`M0 .5H${width}${room.hasAxis ? `M0 ${height + 0.5}H${width}` : ''}`, { stroke: 'hairline' });
+  if (lanes.band) {
+    const left = xOfTime(scale, lanes.band.fromUs);
+    const { soft, rim } = shadesOf(lanes.band.tone);
+    pen.rect(areaAt(left, 2, xOfTime(scale, lanes.band.toUs) - left, height - 4), 4, { fill: soft, stroke: rim });
+  }
+  const isOnScale = ({ atUs }: { readonly atUs: number }): boolean => atUs >= scale.fromUs && atUs <= scale.toUs;
+  const moments = lanes.moments.filter(isOnScale);
+  pen.path(moments.map(({ atUs }) => `M${short(xOfTime(scale, atUs))} 3V${bottom}`).join(''), { stroke: 'quiet', dashes: '1 3' });
+  pen.path(`M${short(xOfTime(scale, lanes.atUs))} 1V${bottom}`, { stroke: 'strong', width: 1.3 });
+  const rows = new Map<string, Area>();
+  for (const [index, lane] of shown.entries()) {
+    const row = areaAt(2, PADDING + rowHeight * rowsOf(shown.slice(0, index)), width - 4, rowHeight * rowsOf([lane]));
+    rows.set(lane.id, row);
+    paintRow({ canvas, lanes, scale, row }, lane);
+  }
+  for (const link of lanes.links?.filter(isOnScale) ?? []) {
+    const [from, to, x] = [rows.get(link.from), rows.get(link.to), xOfTime(scale, link.atUs)];
+    if (from === undefined || to === undefined || from === to || link.atUs > lanes.nowUs) continue;
+    const down = Math.sign(to.y - from.y);
+    paintArrow(pen, [at(x, from.midY + down * 7), at(x, to.midY - down * 5)], { ink: shadesOf(link.tone).line, head: 5 });
+  }
+  if (hasSwitch) {
+    const box = areaAt(2, height - PADDING - SWITCH, scale.left - 8, SWITCH);
+    const words = room.isUnfolded ? 'Fewer lanes' : `+${fitting.hidden} ${fitting.hidden === 1 ? 'lane' : 'lanes'}`;
+    const label = room.isUnfolded ? 'Show fewer lanes' : `${words}: show all lanes`;
+    canvas.part({ id: 'lanes', label, box, action: { kind: 'toggle-lanes' } }, () =>
+      canvas.text(words, 10, box.midY, box.width - 8, { ink: 'link' }),
+    );
+  }
+  if (room.hasAxis) paintAxis(canvas, { ...lanes, moments }, scale, bottom);
+  const lines = [
+    ...lanes.lanes.map((lane) => laneText(lanes, lane)),
+    ...lanes.moments.map(({ atUs, words }) => `${atUs > lanes.nowUs ? 'Due at' : 'At'} ${timeOnScale(scale, atUs)}: ${inFull(words)}`),
+  ];
+  return { ...canvas.finish({ lines, height: height + (room.hasAxis ? AXIS : 0) }), scale };
+}
+
+function paintRow(track: Track, lane: ShownLane): void {
+  const { canvas, lanes, scale, row } = track;
+  const label = (lane.folded ?? [lane]).map((each) => laneText(lanes, each)).join('. ');
+  const unfolds = lane.folded !== undefined && !canvas.room.isSaved;
+  // Only the name is a part, because the rest of the row drags the handle.
+  const box = areaAt(row.x, row.y, scale.left - 10, row.height);
+  canvas.part({ id: `lane/${lane.id}`, label, box, action: unfolds ? { kind: 'toggle-lanes' } : undefined }, () => {
+    const x = lane.isIndented ? 20 : 10;
+    const used = canvas.text(
+      lane.name,
+      x,
+      row.midY,
+      box.right - x,
+      unfolds ? { ink: 'link' } : { ...(!lane.isIndented && STRONG), cut: 'middle' },
+    );
+    if (unfolds) canvas.pen.icon('down', at(x + used + 8, row.midY), 'link', { size: 12 });
+  });
+  const [x, width] = [row.right - 5, row.right - scale.right - 13];
+  if (lane.curve?.limit) {
+    canvas.text('limit', x, row.y + 8, width, { ...toned('bad'), anchor: 'end' });
+    canvas.text(lane.curve.limit.text, x, row.y + 21, width, { ...MUTED, anchor: 'end' });
+  } else canvas.text(lane.summary?.words, x, row.midY, width, { ...toned(lane.summary?.tone), anchor: 'end' });
+  paintLane(track, lane);
+}
+
+function paintAxis(canvas: Canvas, { moments, atUs, nowUs }: Lanes, scale: TimeScale, y: number): void {
+  const { pen } = canvas;
+  const start = `M${pair(at(scale.left, y))}`;
+  pen.path(`${start}H${short(scale.right)}`, { stroke: 'edge', width: 1.4, dashes: '.1 4' });
+  pen.path(`${start}H${short(xOfTime(scale, nowUs))}`, { stroke: 'storeLine', width: 3 });
+  let free = scale.right + 16;
+  for (const moment of [...moments].sort((a, b) => b.atUs - a.atUs)) {
+    const x = xOfTime(scale, moment.atUs);
+    const { line } = shadesOf(moment.tone);
+    pen.disc(at(x, y), 4, { fill: moment.atUs > nowUs ? 'paper' : line, stroke: line, width: 1.5 });
+    const text = free < x ? '' : canvas.fit(moment.words, Math.min(140, free - scale.left + 16), { cut: 'all' });
+    if (text === '') continue;
+    const width = canvas.widthOf(text);
+    const left = Math.min(free - width, Math.max(scale.left - 16, x - width / 2));
+    canvas.text(text, left, y + 17, width, MUTED);
+    free = left - 8;
+  }
+  const clock = timeOnScale(scale, atUs);
+  const width = canvas.widthOf(clock, ON_SOLID) + 12;
+  const handle = areaAt(xOfTime(scale, atUs) - width / 2, y - 8, width, 16);
+  pen.rect(handle, 8, { fill: 'strong' });
+  canvas.text(clock, handle.midX, y, width, { ...ON_SOLID, anchor: 'middle' });
+}
