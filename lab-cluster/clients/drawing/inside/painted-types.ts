@@ -1,5 +1,6 @@
 // What each painter of an open box gets, and what it returns.
 import type { Box, Measure } from '../layout-types.ts';
+import type { BoxAddress, ManifestPlace } from './box-types.ts';
 
 export interface Room {
   /** In CSS pixels. The picture of a box needs 500 × 190, which is what a window of 500 × 400 leaves it. */
@@ -30,6 +31,9 @@ export interface BoxPart {
   /** The tooltip, and what a screen reader says. */
   readonly label: string;
   readonly box: Box;
+  readonly place?: ManifestPlace | undefined;
+  /** A click opens this box. */
+  readonly opens?: BoxAddress | undefined;
   /** What a click does instead of selecting the part. */
   readonly action?: PartAction | undefined;
 }
@@ -37,11 +41,7 @@ export interface BoxPart {
 export type PartAction =
   /** A fold such as "+2" selects the next part that it hides. */
   | { readonly kind: 'select'; readonly id: string }
-  | { readonly kind: 'toggle-linux' }
-  | { readonly kind: 'toggle-lanes' }
-  | { readonly kind: 'open-node'; readonly name: string }
-  | { readonly kind: 'open-pod'; readonly key: string }
-  | { readonly kind: 'open-scheduler' };
+  | { readonly kind: 'toggle-lanes' };
 
 export interface PlacedText {
   readonly text: string;
