@@ -1,4 +1,4 @@
-// Says whom the rules of a NetworkPolicy let through.
+// Says which peers the rules of a NetworkPolicy let through.
 import type { NetworkPolicyPeer, NetworkPolicySpec } from '../../../api/networking/network-policy/kind.ts';
 import { selectorText } from '../../../api/shared/selectors/selector.ts';
 import { listed } from '../../../base/text/phrases.ts';

@@ -78,7 +78,7 @@ export function stuckRollout(object: KubeObject, { cause, subject }: Facts, sour
   return `The rollout is stuck. ${serving} still ${ready === 1 ? 'serves' : 'serve'}.`;
 }
 
-/** A Service without a selector, for which nobody has provided an address. */
+/** A Service that has no selector and no endpoints. */
 export function awaitsEndpoints(object: KubeObject, slices: () => readonly EndpointSlice[]): boolean {
   if (object.kind !== 'Service' || object.apiVersion !== 'v1') return false;
   const { selector = {}, type } = (object as Service).spec;

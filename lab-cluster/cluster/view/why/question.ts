@@ -81,7 +81,7 @@ export interface WhySource {
   application(): Application;
   /** All objects of a resource, or those of one namespace. */
   list<T extends KubeObject>(plural: string, namespace?: string): readonly T[];
-  /** The last lines that a container printed before it ended last. Empty if nobody knows them. */
+  /** The last lines that a container printed before it ended last. Empty if they are unknown. */
   lastWords(pod: Pod, container: string): readonly string[];
   /** What the start conditions of its image say about the newest run of a container. */
   readonly startProblem?: (pod: Pod, container: string) => StartProblem | undefined;

@@ -69,7 +69,7 @@ testActions({
     action: 'kubectl logs once',
     has: ['This pod has finished'],
   },
-  'a policy that drops a packet says whom it allows': {
+  'a policy that drops a packet names the peers that it allows': {
     setup:
       WEB +
       CLIENT +
