@@ -4,7 +4,7 @@ import { type Manifests, manifestDocuments } from './manifests.ts';
 import { fileSelector } from '../host/places.ts';
 import { warningCode } from '../manual/manual-link.ts';
 import { explainedDiagnostic, originalTextHover } from './original-texts.ts';
-import type { Problem } from '../../lab-cluster/clients/manifests/manifest-types.ts';
+import type { Problem, TextChange } from '../../lab-cluster/clients/manifests/manifest-types.ts';
 
 /** More problems in one file would slow down the editor. */
 const maxShown = 1000;
@@ -25,11 +25,30 @@ export function createDiagnostics(manifests: Manifests): vscode.Disposable {
       problems.slice(0, maxShown).map((problem) => diagnosticOf(document, problem)),
     );
   };
+  // Fix All reads the file many times, so its edit is computed only once the user chooses it.
+  const unresolved = new WeakMap<vscode.CodeAction, vscode.TextDocument>();
+  const fixAll = (document: vscode.TextDocument, kind: vscode.CodeActionKind): vscode.CodeAction => {
+    const action = new vscode.CodeAction('Fix all auto-fixable problems', kind);
+    unresolved.set(action, document);
+    return action;
+  };
   const fixes: vscode.CodeActionProvider = {
     provideCodeActions: (document, range, context) => {
+      const certain = new Set(
+        manifests.of(document)?.problems.flatMap(({ fixes: [fix] }) => (fix?.isCertain === true ? fix.changes[0]?.start : [])),
+      );
+      // VS Code asks in this way for its command Fix All, and for `editor.codeActionsOnSave`.
+      if (context.only?.value.startsWith('source') === true)
+        return certain.size > 0 ? [fixAll(document, vscode.CodeActionKind.SourceFixAll)] : [];
       const ours = context.diagnostics.filter((diagnostic) => diagnostic.source === 'kubelab');
       if (ours.length === 0) return [];
-      return manifests.problemsIn(document, range).flatMap((problem) => actionsFor(document, problem, ours));
+      const own = manifests.problemsIn(document, range).flatMap((problem) => actionsFor(document, problem, ours));
+      return own.length > 0 && certain.size > 1 ? [...own, fixAll(document, vscode.CodeActionKind.QuickFix)] : own;
+    },
+    resolveCodeAction: async (action) => {
+      const document = unresolved.get(action);
+      if (document !== undefined) action.edit = editOf(document, await manifests.fixAll(document));
+      return action;
     },
   };
   return vscode.Disposable.from(
@@ -42,7 +61,9 @@ export function createDiagnostics(manifests: Manifests): vscode.Disposable {
       errors.delete(uri);
       warnings.delete(uri);
     }),
-    vscode.languages.registerCodeActionsProvider(manifestDocuments(), fixes, { providedCodeActionKinds: [vscode.CodeActionKind.QuickFix] }),
+    vscode.languages.registerCodeActionsProvider(manifestDocuments(), fixes, {
+      providedCodeActionKinds: [vscode.CodeActionKind.QuickFix, vscode.CodeActionKind.SourceFixAll],
+    }),
   );
 }
 
@@ -57,13 +78,16 @@ function diagnosticOf(document: vscode.TextDocument, problem: Problem): vscode.D
 function actionsFor(document: vscode.TextDocument, problem: Problem, diagnostics: readonly vscode.Diagnostic[]): vscode.CodeAction[] {
   return problem.fixes.map((fix, index) => {
     const action = new vscode.CodeAction(fix.title, vscode.CodeActionKind.QuickFix);
-    const edit = new vscode.WorkspaceEdit();
-    for (const change of fix.changes) {
-      edit.replace(document.uri, new vscode.Range(document.positionAt(change.start), document.positionAt(change.end)), change.text);
-    }
-    action.edit = edit;
+    action.edit = editOf(document, fix.changes);
     action.diagnostics = diagnostics.filter((diagnostic) => diagnostic.message === (problem.explanation ?? problem.message));
     action.isPreferred = index === 0 && fix.isLastResort !== true;
     return action;
   });
+}
+
+function editOf(document: vscode.TextDocument, changes: readonly TextChange[]): vscode.WorkspaceEdit {
+  const edit = new vscode.WorkspaceEdit();
+  for (const { start, end, text } of changes)
+    edit.replace(document.uri, new vscode.Range(document.positionAt(start), document.positionAt(end)), text);
+  return edit;
 }

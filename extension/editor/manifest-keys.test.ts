@@ -57,6 +57,26 @@ test('keeps a JSON manifest valid through its quick fixes, and completes no YAML
     expect((await finish(languages.ask('provideCompletionItems', document, user.rangeOf('labels').end))) ?? []).toEqual([]);
   }));
 
+test.each([undefined, { value: 'source.fixAll' }])('Fix All repairs the certain mistakes in one edit, when asked for %j', (only) =>
+  withUser({ files: manifests, hasCluster: false }, async (user) => {
+    const { languages, workspace } = user.window;
+    await user.opens('pod.json');
+    await user.waits(0.3);
+    const { document } = user.editor;
+    const context = { only, diagnostics: languages.api.getDiagnostics(document.uri) };
+    const actions = await languages.ask<api.CodeAction[]>('provideCodeActions', document, user.rangeOf('lables'), context);
+    const all = actions?.at(-1) ?? expect.fail('no action');
+    await finish(languages.resolve(all));
+    await user.does('fixes', () => workspace.applyEdit(all.edit as never));
+    const fixed = { name: 'web', imagePullPolicy: 'Always', ports: [{ containerPort: 80 }], env: [{ name: 'A', value: 'true' }] };
+    expect(JSON.parse(document.getText())).toEqual({
+      ...pod,
+      metadata: { name: 'web', labels: { a: 'b' } },
+      spec: { containers: [fixed] },
+    });
+  }),
+);
+
 test('tells the menus which closed files belong to other tools before any is opened, and follows their changes', () => {
   const parts = {
     'values-test.yaml': 'a: 1\n',

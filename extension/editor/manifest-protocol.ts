@@ -84,6 +84,7 @@ export interface ManifestMethods extends SearchMethods, SourceMethods {
   read: { params: { readonly file: string; readonly text: SentText }; result: string };
   /** Cancels the reading of a file that has changed meanwhile. Its answer is `lost`. */
   cancel: { params: { readonly file: string }; result: null };
+  fixAll: { params: { readonly file: string; readonly text: string; readonly isJson: boolean }; result: readonly TextChange[] };
   forget: { params: { readonly file: string }; result: null };
   setRelease: { params: ReleaseChoice; result: null };
   /** `configureWarnings` must follow. The result says whether the open files must be read again. */

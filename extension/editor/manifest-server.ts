@@ -14,7 +14,7 @@ import { placeOf, underline } from '../../lab-cluster/clients/manifests/field-ra
 import { parseYaml } from '../../lab-cluster/clients/kubectl/yaml-documents.ts';
 import { type FileRole, roleOf } from '../../lab-cluster/clients/manifests/file-role.ts';
 import { liveScheme } from '../../lab-cluster/clients/manifests/live-edit.ts';
-import { ManifestReader } from '../../lab-cluster/clients/manifests/manifest-reader.ts';
+import { finished, ManifestReader } from '../../lab-cluster/clients/manifests/manifest-reader.ts';
 import type { SourceFiles } from '../../lab-cluster/clients/rendering/rendering.ts';
 import { loadSources } from '../../lab-cluster/clients/sources/load-sources.ts';
 import { sourceAt } from '../../lab-cluster/clients/sources/source-of.ts';
@@ -153,6 +153,7 @@ function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarni
       open.cancel(file);
       return null;
     },
+    fixAll: ({ file, text, isJson }) => finished(texts.fixAll(file, text, isJson)),
     forget: ({ file }) => {
       open.forget(file);
       warnings.close(file);

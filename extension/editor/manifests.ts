@@ -142,6 +142,13 @@ export class Manifests implements vscode.Disposable {
     return problems.map((problem) => ({ ...problem, fixes: jsonFixes(document.getText(), problem.fixes) }));
   }
 
+  /** The changes of all certain fixes. Empty if the document has changed meanwhile. */
+  async fixAll(document: vscode.TextDocument): Promise<readonly TextChange[]> {
+    const [text, { version }] = [document.getText(), document];
+    const changes = await this.#reader.call('fixAll', { file: document.uri.toString(), text, isJson: document.languageId === 'json' });
+    return version === document.version ? changes : [];
+  }
+
   /** Reads the documents with custom resources again, because a definition has changed. */
   readCustomAgain(): void {
     for (const document of vscode.workspace.textDocuments) {

@@ -1,10 +1,12 @@
 // Keeps the text and the reading of each open file in the worker, and applies the user's edits to the text. So a keystroke sends neither
 // the whole file nor the whole reading between the threads.
+import { jsonFixes } from './json-fixes.ts';
 import type { ReadingAnswer, SentText } from './manifest-protocol.ts';
 import type { FileRole } from '../../lab-cluster/clients/manifests/file-role.ts';
 import type { ManifestReader } from '../../lab-cluster/clients/manifests/manifest-reader.ts';
 import type { Reading, TextChange } from '../../lab-cluster/clients/manifests/manifest-types.ts';
 import { changeBetween } from '../../lab-cluster/clients/manifests/reading-change.ts';
+import { fixAll } from '../../lab-cluster/clients/manifests/rewrite/fix-all.ts';
 import type { Fill } from '../../lab-cluster/clients/project/project-types.ts';
 import { filledText } from '../../lab-cluster/clients/project/values/fills.ts';
 import { mayHavePlaceholder } from '../../lab-cluster/clients/project/values/placeholders.ts';
@@ -51,6 +53,16 @@ export class OpenManifests {
     const fills = before.fills.length > 0 || mayAddPlaceholder(text, sent.edits) ? yield* before.fill(text) : [];
     const reading = yield* this.#read(file, { ...before, text, fills });
     return { change: changeBetween(before.reading, reading, text.length - before.text.length) };
+  }
+
+  /** The changes of Fix All for this text of an open file. */
+  *fixAll(file: string, text: string, isJson: boolean): Generator<void, readonly TextChange[]> {
+    const [reader, role, fill] = [this.#reader.another(), this.#roleOf(file), this.#fillerOf(file)];
+    return yield* fixAll(text, function* (now) {
+      const fills = yield* fill(now);
+      const { documents, problems } = writtenReading(yield* reader.read(file, filledText(now, fills), role), fills);
+      return { documents, problems: isJson ? problems.map((problem) => ({ ...problem, fixes: jsonFixes(now, problem.fixes) })) : problems };
+    });
   }
 
   /** The text that was last read to its end, with its variables filled. */

@@ -125,7 +125,11 @@ export class Problems {
 
   /** Asks for the fix again, because its positions belong to one version of the text. */
   async #apply(problem: api.Diagnostic, title: string): Promise<void> {
-    const { edit, command } = (await this.#fixesFor(problem)).find((fix) => fix.title === title) ?? {};
+    const { languages, document } = this.#context;
+    const chosen = (await this.#fixesFor(problem)).find((fix) => fix.title === title);
+    if (chosen === undefined) return;
+    await languages.ask('actions', document, (provider) => provider.resolveCodeAction?.(chosen, NO_CANCELLATION));
+    const { edit, command } = chosen;
     this.#view.focus();
     if (edit instanceof WorkspaceEdit) await this.#context.documents.workspace.applyEdit(edit);
     if (command !== undefined) await this.#context.host.executeCommand(command.command, ...(command.arguments ?? []));

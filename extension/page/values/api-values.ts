@@ -152,7 +152,7 @@ function fileError(code: string): (what: string | Uri) => FileSystemError {
 
 export const NO_CANCELLATION: api.CancellationToken = { isCancellationRequested: false, onCancellationRequested: new EventEmitter().event };
 
-export const CodeActionKind = { QuickFix: { value: 'quickfix' } };
+export const CodeActionKind = { QuickFix: { value: 'quickfix' }, SourceFixAll: { value: 'source.fixAll' } };
 export const CompletionItemKind = { Class: 6, Property: 9, Value: 11, Snippet: 14, Reference: 17 };
 export const DiagnosticSeverity = { Error: 0, Warning: 1, Information: 2 };
 export const EndOfLine = { LF: 1, CRLF: 2 };

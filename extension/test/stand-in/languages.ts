@@ -17,7 +17,7 @@ type Feature =
   | 'prepareRename'
   | 'provideRenameEdits';
 type Provider = Partial<Record<Feature, (document: TextDocument, ...args: unknown[]) => unknown>> &
-  Pick<api.CodeLensProvider, 'onDidChangeCodeLenses'>;
+  Pick<api.CodeLensProvider, 'onDidChangeCodeLenses'> & { resolveCodeAction?(action: api.CodeAction): unknown };
 type Selector = readonly api.DocumentFilter[];
 
 export class Languages {
@@ -54,6 +54,10 @@ export class Languages {
     provider.onDidChangeCodeLenses?.(() => this.#askForLenses());
     return this.#screen.track('language provider', () => this.#providers.delete(provider));
   };
+
+  async resolve(action: api.CodeAction): Promise<void> {
+    for (const [provider] of this.#providers) await provider.resolveCodeAction?.(action);
+  }
 
   readonly api = {
     registerCodeLensProvider: this.#register,

@@ -13,22 +13,31 @@ import type { Mistake } from './explain/mistake-types.ts';
 import { unmatchedLabels } from './explain/rule-sentences.ts';
 import { isWrongType } from './explain/shapes.ts';
 import { firstLine, placeOf, type Range, rangeOf, underline } from './field-ranges.ts';
-import type { Problem } from './manifest-types.ts';
+import type { Fix, Problem } from './manifest-types.ts';
 import { quickFixes } from './quick-fixes.ts';
+import { Rewrites } from './rewrite/rewrites.ts';
 
 /** Only the first mistakes of a document get fixes, because each costs a search in its text. */
 const MAX_FIXED = 50;
 
 /** `value`: the parsed document. */
 export function findingProblems(text: string, document: YamlDocument, value: unknown, mistakes: readonly Mistake[]): readonly Problem[] {
+  const rewrites = new Rewrites(text, document, value);
+  const fixesOf = (mistake: Mistake): readonly Fix[] => {
+    const inPlace = intentFixes(text, document, mistake);
+    const keeping = [
+      ...rewrites.conversion(mistake),
+      ...rewrites.otherForm(mistake),
+      ...(inPlace.length > 0 ? inPlace : rewrites.move(mistake)),
+    ];
+    const isExplained = keeping.length > 0 && mistake.intent.type === 'unknown' && mistake.finding.reason === 'UnknownField';
+    return isExplained ? keeping : [...keeping, ...quickFixes(text, document, value, mistake)];
+  };
   return mistakes.map((mistake, index) => {
     const { finding } = mistake;
     const { node, complete } = placeOf(document, finding.path);
     const explanation = explainMistake(mistake, complete && isScalar(node) ? node.source : undefined);
-    const all =
-      index < MAX_FIXED && finding.otherReleaseOf === undefined
-        ? [...intentFixes(text, document, mistake), ...quickFixes(text, document, value, mistake)]
-        : [];
+    const all = index < MAX_FIXED && finding.otherReleaseOf === undefined && finding.isOfOtherVersion !== true ? fixesOf(mistake) : [];
     const fixes = all.filter(({ title }, at) => all.findIndex((other) => other.title === title) === at);
     const range = markOf(text, document, mistake) ?? wholeStart(text, document);
     // The notes about kinds that cannot be checked, and about other versions, are our own.

@@ -92,6 +92,11 @@ export class ManifestReader {
     });
   }
 
+  /** A reader with the same rules and its own cache, for texts that are only tried. */
+  another(): ManifestReader {
+    return new ManifestReader(this.#check, this.#definitions, this.#purpose);
+  }
+
   forget(file: string): void {
     this.#files.delete(file);
   }

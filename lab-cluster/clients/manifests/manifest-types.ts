@@ -17,6 +17,8 @@ export interface Fix {
   readonly changes: readonly TextChange[];
   /** It only hides the problem, so Auto Fix must not choose it. */
   readonly isLastResort?: boolean;
+  /** It keeps every value, and the author can have meant nothing else. Fix All applies it, if it is the problem's first fix. */
+  readonly isCertain?: boolean;
 }
 
 export interface Problem {

@@ -15,6 +15,7 @@ test.each([
   ['Add `containers`', manifest('Pod', 'a').trimEnd(), '\nspec:\n  containers:\n'],
   ['Add `selector`', web.replace(/ {2}selector:\n.*\n.*\n/, ''), '  selector:\n    matchLabels:\n      app: web'],
   ['Add `path: a`', pod('  volumes:\n    - name: v\n      configMap: { name: c, items: [{ key: k }] }\n'), '{ path: a, key: k }'],
+  ['Add `limits`', pod('      resources:\n        requests: { cpu: 1, a.io/gpu: 2 }\n'), 'limits:\n          a.io/gpu: 2'],
   ['Add `ports`', manifest('Service', 'a', 'spec:\n  selector: { app: a }'), '  ports:\n    - port: 80'],
   ['Add `restartPolicy: Never`', job, '      restartPolicy: Never'],
   ['Add `accessModes`', claim('resources: { requests: { storage: 1Gi } }'), '- ReadWriteOnce'],

@@ -20,8 +20,7 @@ import type { Fix } from './manifest-types.ts';
 import { removeField, setField } from './yaml-edits.ts';
 
 /** A field and its corrected value. */
-interface Correction {
-  readonly title: string;
+interface Correction extends Pick<Fix, 'title' | 'isCertain'> {
   readonly path: FieldPath;
   readonly value: unknown;
 }
@@ -30,25 +29,27 @@ interface Correction {
 export function quickFixes(text: string, document: YamlDocument, value: unknown, { finding, intent, kind: type }: Mistake): readonly Fix[] {
   const root = finding.path[0] === 'items' ? finding.path.slice(0, 2) : [];
   const object = valueAt(value, root);
-  if (!isMap(object) || finding.isOfOtherVersion === true) return [];
+  if (!isMap(object)) return [];
   if (finding.reason === 'UnknownField') {
-    // Without its `sops` field, an encrypted file can never be decrypted.
-    const change = intent.type !== 'rename' && finding.path.at(-1) !== 'sops' ? removeField(text, document, finding.path) : undefined;
-    return change === undefined
-      ? []
-      : [{ title: `Remove \`${finding.path.at(-1)}\``, changes: [change], ...(intent.type !== 'unknown' && { isLastResort: true }) }];
+    // Where the meaning is known, a removal would lose what the author wanted.
+    const isSurplus =
+      intent.type === 'unknown' ||
+      (intent.type === 'foreign' && intent.isSurplus === true) ||
+      (intent.type === 'move' && valueAt(value, finding.path) === null);
+    const change = isSurplus ? removeField(text, document, finding.path) : undefined;
+    return change === undefined ? [] : [{ title: `Remove \`${finding.path.at(-1)}\``, changes: [change], isLastResort: true }];
   }
   const { node } = placeOf(document, finding.path);
   // `1.10` is the number 1.1, but its author means the text.
   const written = isScalar(node) ? node.source : undefined;
   return corrections(type, object, { ...finding, path: finding.path.slice(root.length) }, written).flatMap(
-    ({ title, path, value: corrected }) => {
+    ({ path, value: corrected, ...fix }) => {
       const whole = [...root, ...path];
       const place = placeOf(document, whole);
       const isItem = place.complete && typeof path.at(-1) === 'number' && typeof corrected === 'string';
       const change =
         isItem && place.value ? { ...place.value, text: JSON.stringify(corrected) } : setField(text, document, whole, corrected);
-      return change === undefined ? [] : [{ title, changes: [change] }];
+      return change === undefined ? [] : [{ ...fix, changes: [change] }];
     },
   );
 }
@@ -113,7 +114,9 @@ function typeCorrections(kind: Typed, object: JsonMap, path: FieldPath, written:
     const merged = Object.fromEntries(entries);
     return isMergeable && Object.keys(merged).length === entries.length ? [{ title: 'Remove the dashes', path, value: merged }] : [];
   }
-  return written !== undefined && type === 'string' ? [{ title: `Put \`${written}\` in quotes`, path, value: written }] : [];
+  return written !== undefined && type === 'string'
+    ? [{ title: `Put \`${written}\` in quotes`, path, value: written, isCertain: true }]
+    : [];
 }
 
 function mountCorrections(object: JsonMap, path: FieldPath): readonly Correction[] {
@@ -178,6 +181,8 @@ function exampleOf(type: Typed, object: JsonMap, path: FieldPath, field: FieldFa
   const name = dotted(path);
   const known = knownExample(path);
   if (known !== undefined) return known;
+  if (name.endsWith('.resources.limits'))
+    return Object.fromEntries(entriesAt(object, [...path.slice(0, -1), 'requests']).filter(([key]) => /\/|^hugepages-/.test(key)));
   const own = nameOf(object) || 'example';
   const labels = valueAt(object, ['spec', 'template', 'metadata', 'labels']) ?? { app: own };
   if (name === 'spec.selector') return field.hasFields ? { matchLabels: labels } : labels;

@@ -109,7 +109,7 @@ function copiedSpacesAdvice(text: string): SyntaxAdvice | undefined {
     message: 'These are non-breaking spaces, probably copied from a web page. YAML needs ordinary spaces.',
     explanation: 'Replace all non-breaking spaces with ordinary ones. They probably come from a web page.',
     range: { start: found.index, end: found.index + found[0].length },
-    fixes: [{ title: 'Replace the non-breaking spaces of this document', changes }],
+    fixes: [{ title: 'Replace the non-breaking spaces of this document', changes, isCertain: true }],
   };
 }
 

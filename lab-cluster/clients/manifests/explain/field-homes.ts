@@ -1,7 +1,7 @@
 // Searches the schema for the place where a misplaced field belongs.
 import { fieldAt, fieldsAt, formAt } from '../../../api/field-lookup.ts';
 import { isMap, valueAt } from '../../kubectl/values.ts';
-import { dotted, entriesAt } from '../assist/known-objects.ts';
+import { dotted, entriesAt, itemPaths } from '../assist/known-objects.ts';
 import { usualKeys } from '../assist/usual-values.ts';
 import type { FieldPath } from '../field-ranges.ts';
 import type { Site } from './mistake-types.ts';
@@ -21,6 +21,18 @@ interface Candidate {
 
 /** The path of the nearest map that takes the field. Maps that the object already has count as nearer. */
 export function homeOf(site: Site): FieldPath | undefined {
+  return homesOf(site)[0];
+}
+
+/** False if the field could also be meant for another map, or for another item of a list. */
+export function isOnlyHome(site: Site): boolean {
+  const [home, another] = homesOf(site);
+  const isChosen = (at: number): boolean =>
+    home?.[at] === 0 && !isBelow(site.path, home.slice(0, at + 1)) && itemPaths(site.object, home.slice(0, at)).length !== 1;
+  return home !== undefined && another === undefined && !home.some((_, at) => isChosen(at));
+}
+
+function homesOf(site: Site): readonly FieldPath[] {
   const { kind, object, path } = site;
   const parent = path.slice(0, -1);
   const strays = entriesAt(object, parent).flatMap(([key]) => (hasField(kind, parent, key) ? [] : [key]));
@@ -33,7 +45,7 @@ export function homeOf(site: Site): FieldPath | undefined {
     return steps + added.length + 2 * unusual - Number(isNeeded) - company / 2;
   };
   const homes = candidatesOf(site).filter((candidate) => takesField(site, candidate, strays));
-  return homes.sort((a, b) => distance(a) - distance(b))[0]?.path;
+  return homes.sort((a, b) => distance(a) - distance(b)).map((home) => home.path);
 }
 
 function candidatesOf({ kind, object, path: field }: Site): readonly Candidate[] {

@@ -4,10 +4,11 @@ import { type Typed, typedOf } from '../../../api/field-lookup.ts';
 import type { ManifestProblem } from '../../../api/manifest-problem.ts';
 import { printPath } from '../../../api/shared/schema/field-path.ts';
 import { grouped } from '../../application/surroundings.ts';
-import { isMap, stringAt, valueAt } from '../../kubectl/values.ts';
+import { stringAt, valueAt } from '../../kubectl/values.ts';
 import { entriesAt, kindOf } from '../assist/known-objects.ts';
 import type { FieldPath } from '../field-ranges.ts';
 import type { CheckObject } from '../manifest-types.ts';
+import { EditedObject } from '../rewrite/edited-object.ts';
 import { joined, withoutConsequences } from './consequences.ts';
 import { intentOf, UNKNOWN } from './intents.ts';
 import type { Mistake } from './mistake-types.ts';
@@ -82,47 +83,26 @@ function itemMistakes(list: unknown, findings: readonly ManifestProblem[], check
 }
 
 /** The object as its author probably meant it. */
-class Draft {
-  object: unknown;
+class Draft extends EditedObject {
   /** The places whose value is unknown, because it could not be corrected. */
   readonly gaps: FieldPath[] = [];
-  readonly #moves: { readonly from: FieldPath; readonly to: FieldPath }[] = [];
-
-  constructor(object: unknown) {
-    this.object = object;
-  }
-
-  writtenPath(path: FieldPath): (string | number)[] {
-    return this.#moves.reduceRight((now, { from, to }) => (isBelow(now, to) ? [...from, ...now.slice(to.length)] : now), [...path]);
-  }
 
   correct({ path, intent }: Mistake): void {
     const [parent, value] = [path.slice(0, -1), valueAt(this.object, path)];
     if (value === undefined) return;
-    this.object = withValue(this.object, path, intent.type === 'replace' ? intent.value : undefined);
+    this.set(path, intent.type === 'replace' ? intent.value : undefined);
     if (intent.type === 'rename') this.#move(path, [...parent, intent.name], value);
     else if (intent.type === 'move') this.#move(path, [...intent.home, ...path.slice(-1)], value);
     else if (intent.type === 'unwrap') for (const [key, inner] of entriesAt(value, [])) this.#move([...path, key], [...parent, key], inner);
     else if (intent.type !== 'replace') this.gaps.push(path, ...(intent.type === 'foreign' ? intent.successors : []));
-    else if (Array.isArray(intent.value)) this.#moves.push({ from: path, to: [...path, 0] });
+    else if (Array.isArray(intent.value)) this.noteMove(path, [...path, 0]);
     else if (Array.isArray(value))
-      for (const at of value.keys())
-        for (const [key] of entriesAt(value, [at])) this.#moves.push({ from: [...path, at, key], to: [...path, key] });
+      for (const at of value.keys()) for (const [key] of entriesAt(value, [at])) this.noteMove([...path, at, key], [...path, key]);
   }
 
   #move(from: FieldPath, to: FieldPath, value: unknown): void {
-    this.object = withValue(this.object, to, value);
-    this.#moves.push({ from, to });
+    this.set(to, value);
+    this.noteMove(from, to);
     if (value === null) this.gaps.push(to);
   }
-}
-
-/** A copy with another value at `path`. Undefined removes a field, and leaves null in a list, so that the other items keep their index. */
-function withValue(object: unknown, [step, ...rest]: FieldPath, value: unknown): unknown {
-  if (step === undefined) return value;
-  const inner = withValue(valueAt(object, [step]), rest, value);
-  if (typeof step === 'number') return Object.assign([], Array.isArray(object) ? object : [], { [step]: inner ?? null });
-  const copy = { ...(isMap(object) ? object : {}), [step]: inner };
-  if (inner === undefined) delete copy[step];
-  return copy;
 }

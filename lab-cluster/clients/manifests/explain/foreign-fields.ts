@@ -57,6 +57,8 @@ const ROWS: readonly Row[] = [
   [/^Job:spec\.(?:schedule|jobTemplate)$/, 'template', () => 'A Job has no `schedule` or `jobTemplate`. Use `kind: CronJob`.'],
 ];
 
+const SURPLUS = /^(?:DaemonSet:spec\.replicas|Deployment:spec\.(?:serviceName|podManagementPolicy))$/;
+
 const RENAMED: readonly (readonly [field: RegExp, name: string])[] = [
   [/^Ingress:spec\.backend$/, 'defaultBackend'],
   [/:spec\.updateStrategy$/, 'strategy'],
@@ -95,7 +97,12 @@ export function foreignIntent({ kind, object, path }: Site): Intent | undefined 
     return typeof value === 'string' || typeof value === 'number' ? String(value) : undefined;
   };
   const successors = successor ? [[...parent, ...successor.split('.')]] : [];
-  return { type: 'foreign', sentence: sentence(sibling(String(path.at(-1))) ?? '…', sibling), successors };
+  return {
+    type: 'foreign',
+    sentence: sentence(sibling(String(path.at(-1))) ?? '…', sibling),
+    successors,
+    isSurplus: SURPLUS.test(`${kind.kind}:${field}`),
+  };
 }
 
 /** The name that this kind has for the same thing. */

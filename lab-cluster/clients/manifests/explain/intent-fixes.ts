@@ -1,33 +1,50 @@
-// Quick fixes that carry out what the author meant: rename a field, move it, remove a level, or replace a value.
+// Quick fixes that carry out what the author meant: rename a field, add or remove a level, or replace a value.
 import { isScalar } from 'yaml';
 import { valueAt } from '../../kubectl/values.ts';
 import type { YamlDocument } from '../../kubectl/yaml-documents.ts';
-import { dotted } from '../assist/known-objects.ts';
+import { dotted, entriesAt } from '../assist/known-objects.ts';
 import { type FieldPath, placeOf, type Range } from '../field-ranges.ts';
 import { blockOf, hasDash, type Line, linesOf, shifted } from '../layout/lines.ts';
 import type { Fix } from '../manifest-types.ts';
-import { removeField, setField } from '../yaml-edits.ts';
+import { isOnlyHome } from './field-homes.ts';
+import { isTypo } from './intents.ts';
 import type { Mistake } from './mistake-types.ts';
-import { isBelow, isWrongType } from './shapes.ts';
-import { placeName } from './words.ts';
+import { couldBeAt, isBelow, isWrongType } from './shapes.ts';
 
 export function intentFixes(text: string, document: YamlDocument, mistake: Mistake): readonly Fix[] {
   const { intent, finding } = mistake;
   const { key, value, node, complete } = placeOf(document, finding.path);
   if (!complete) return dotted(finding.path) === 'metadata.name' && node === document.contents ? metadataFixes(text, mistake) : [];
-  if (intent.type === 'rename') return key ? [replacement(text, key, intent.name)] : [];
+  if (intent.type === 'rename') {
+    // A second key of that name would replace the first one.
+    if (key === undefined || placeOf(document, [...finding.path.slice(0, -1), intent.name]).complete) return [];
+    const isCertain =
+      isTypo(String(mistake.path.at(-1)), intent.name) &&
+      couldBeAt(mistake.kind, [...mistake.path.slice(0, -1), intent.name], valueAt(mistake.object, mistake.path));
+    return [{ ...replacement(text, key, intent.name), isCertain }];
+  }
   if (intent.type === 'move') return moveFixes(text, document, mistake, intent.home);
   if (intent.type === 'unwrap') {
     const [line, ...inner] = blockAt(linesOf(text), document, mistake);
-    if (line === undefined || inner[0] === undefined || line.value !== '') return [];
+    const isTaken = entriesAt(mistake.object, mistake.path).some(
+      ([name]) => placeOf(document, [...finding.path.slice(0, -1), name]).complete,
+    );
+    if (isTaken || line === undefined || inner[0] === undefined || line.value !== '') return [];
     const removal = { start: line.start, end: text.indexOf('\n', line.end) + 1, text: '' };
-    return [{ title: `Remove the line \`${line.key}:\``, changes: [removal, ...shifted(inner, line.indent - inner[0].indent)] }];
+    return [
+      { title: `Remove the line \`${line.key}:\``, changes: [removal, ...shifted(inner, line.indent - inner[0].indent)], isCertain: true },
+    ];
   }
   if (intent.type !== 'replace' || value === undefined || !isScalar(node) || typeof node.value !== 'string') return [];
-  if (typeof intent.value === 'string') return [replacement(text, value, intent.value)];
+  if (typeof intent.value === 'string') {
+    // `128MB` may be meant as `128M` or `128Mi`, and an unknown kind may be a custom one.
+    const isCertain =
+      finding.severity === 'error' && !isWrongType(finding) && (dotted(mistake.path) === 'apiVersion' || isTypo(node.value, intent.value));
+    return [{ ...replacement(text, value, intent.value), isCertain }];
+  }
   if (!isWrongType(finding) || typeof intent.value === 'object') return [];
   const written = /^0[0-7]{3}$/.test(node.value) ? node.value : JSON.stringify(intent.value);
-  return [{ title: `Change to \`${written}\``, changes: [{ ...value, text: written }] }];
+  return [{ title: `Change to \`${written}\``, changes: [{ ...value, text: written }], isCertain: true }];
 }
 
 function metadataFixes(text: string, { kind }: Mistake): readonly Fix[] {
@@ -49,7 +66,7 @@ function blockAt(lines: readonly Line[], document: YamlDocument, { finding }: Mi
 }
 
 function moveFixes(text: string, document: YamlDocument, mistake: Mistake, home: FieldPath): readonly Fix[] {
-  const { path, object, finding, others } = mistake;
+  const { path, object, others } = mistake;
   const [parent, lines] = [path.slice(0, -1), linesOf(text)];
   const blocks = [mistake, ...others].map((each) => blockAt(lines, document, each));
   const [first, ...rest] = blocks.flat();
@@ -59,12 +76,13 @@ function moveFixes(text: string, document: YamlDocument, mistake: Mistake, home:
   if (isNew && !levels.includes(0) && rest.every((line, at) => line.index === first.index + at + 1)) {
     const head = levels.map((level, depth) => `${' '.repeat(first.indent + 2 * depth)}${level}:\n`).join('');
     const insertion = { start: first.start, end: first.start, text: head + '  '.repeat(levels.length) };
-    return [{ title: `Insert \`${dotted(levels)}:\` above \`${first.key}\``, changes: [insertion, ...shifted(rest, 2 * levels.length)] }];
+    return [
+      {
+        title: `Insert \`${dotted(levels)}:\` above \`${first.key}\``,
+        changes: [insertion, ...shifted(rest, 2 * levels.length)],
+        isCertain: isOnlyHome(mistake),
+      },
+    ];
   }
-  // The value is written anew, which would lose its comments and anchors.
-  const removal = others.length === 0 && isBelow(finding.path, path) ? removeField(text, document, path) : undefined;
-  if (removal === undefined || /(?:^|\s)[#&*]/.test(text.slice(removal.start, removal.end))) return [];
-  const addition = setField(text, document, [...home, ...path.slice(-1)], valueAt(object, path));
-  if (addition === undefined || (addition.end >= removal.start && addition.start <= removal.end)) return [];
-  return [{ title: `Move \`${first.key}\` to ${placeName(home)}`, changes: [removal, addition] }];
+  return [];
 }

@@ -24,7 +24,15 @@ export function separatorRepairs(lines: readonly Line[], line: Line): readonly R
   const message = `A space is missing after \`${key}:\`.`;
   if (separator.endsWith(':'))
     return [
-      { message, sentence: `Add a space after ${code(`${key}:`)}.`, title: `Insert a space after \`${key}:\``, range, changes, doubt: 0 },
+      {
+        message,
+        sentence: `Add a space after ${code(`${key}:`)}.`,
+        title: `Insert a space after \`${key}:\``,
+        range,
+        changes,
+        doubt: 0,
+        isCertain: true,
+      },
     ];
   const sign = separator.trim();
   const sentence =

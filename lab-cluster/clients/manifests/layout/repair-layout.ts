@@ -264,13 +264,13 @@ function quotesValue(kind: Typed, text: string, { sentence }: Repair): boolean {
   return [...sentence.matchAll(/`(.*?):?`/g)].some(([, word = '']) => /\w/.test(word) && word !== 'key: value' && !isKey(word));
 }
 
-function problemOf({ sentence, range, title, changes, isLastResort }: Repair, code: string, message: string): Problem {
+function problemOf({ sentence, range, title, changes, isLastResort, isCertain }: Repair, code: string, message: string): Problem {
   return {
     ...range,
     severity: 'error',
     code,
     message,
     explanation: sentence,
-    fixes: [{ title, changes, ...(isLastResort && { isLastResort }) }],
+    fixes: [{ title, changes, ...(isLastResort && { isLastResort }), ...(isCertain && { isCertain }) }],
   };
 }

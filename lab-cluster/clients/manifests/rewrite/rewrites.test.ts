@@ -1,0 +1,128 @@
+// Tests that conversions, moves and Fix All give a valid manifest with the author's values and comments.
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { checkManifest } from '../../../api/check-manifest.ts';
+import { changed, deployment, manifest, pod } from '../assist/testing.ts';
+import { finished, ManifestReader } from '../manifest-reader.ts';
+import { fixAll } from './fix-all.ts';
+
+const read = (text: string) => new ManifestReader(checkManifest).read('a.yaml', text);
+const errorsIn = (text: string) => finished(read(text)).problems.filter(({ severity }) => severity === 'error');
+const titlesIn = (text: string) => errorsIn(text).flatMap(({ fixes }) => fixes.map(({ title }) => title));
+const allFixed = (text: string) => changed(text, finished(fixAll(text, read)));
+
+const paths = 'spec:\n  rules:\n  - http:\n      paths:\n      # the shop\n      - path: /\n        backend:\n';
+const ingress = (version: string, port = '80') =>
+  manifest('Ingress', 'a', `${paths}          serviceName: "till" # why\n          servicePort: ${port}`, version);
+const autoscaler = (version: string, fields: string) =>
+  manifest(
+    'HorizontalPodAutoscaler',
+    'a',
+    `spec:\n  scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: a }\n  maxReplicas: 4\n  ${fields}`,
+    `autoscaling/${version}`,
+  );
+const oldWeb = deployment('web', 'app: web')
+  .replace('apps/v1', 'extensions/v1beta1')
+  .replace(/ {2}selector:\n.*\n.*\n/, '');
+const names = 'spec:\n  group: a.io\n  version: v1\n  names: { kind: Boat, plural: boats }\n';
+const schema =
+  '  validation:\n    openAPIV3Schema:\n      properties:\n        spec:\n          properties:\n            masts: { type: integer } # why';
+const hook = 'webhooks:\n- name: a.b.io\n  clientConfig: { url: "https://example.com" }';
+
+test.each([
+  ['Convert to `networking.k8s.io/v1`', ingress('extensions/v1beta1', 'http'), 'port:\n              name: http\n'],
+  [
+    'Convert to `networking.k8s.io/v1`',
+    ingress('networking.k8s.io/v1').replace('path: /', 'pathType: ImplementationSpecific'),
+    'service:\n            name: "till" # why\n            port:\n              number: 80\n',
+  ],
+  ['Convert to `autoscaling/v2`', autoscaler('v2', 'targetCPUUtilizationPercentage: 40'), 'averageUtilization: 40'],
+  ['Convert to `autoscaling/v2`', autoscaler('v1', 'behavior: { scaleUp: { selectPolicy: Min } }'), 'autoscaling/v2'],
+  [
+    'Convert to `autoscaling/v2`',
+    autoscaler('v2beta1', 'metrics:\n  - type: Pods\n    pods:\n      metricName: hits\n      targetAverageValue: 1k'),
+    'averageValue: 1k',
+  ],
+  ['Convert to `apps/v1`', oldWeb, 'spec:\n  selector:\n    matchLabels:\n      app: web\n  template:'],
+  ['Convert to `apps/v1`', oldWeb.replace('Deployment', 'DaemonSet'), 'type: OnDelete'],
+  [
+    'Convert to `policy/v1`',
+    manifest('PodDisruptionBudget', 'a', 'spec:\n  selector: {} # why\n  minAvailable: 1', 'policy/v1beta1'),
+    'spec:\n  minAvailable: 1\n',
+  ],
+  [
+    'Convert to `apiextensions.k8s.io/v1`',
+    manifest('CustomResourceDefinition', 'boats.a.io', names + schema, 'apiextensions.k8s.io/v1beta1'),
+    'preserve-unknown-fields: true',
+  ],
+  [
+    'Convert to `admissionregistration.k8s.io/v1`',
+    manifest('MutatingWebhookConfiguration', 'a', hook, 'admissionregistration.k8s.io/v1beta1'),
+    'failurePolicy: Ignore',
+  ],
+  [
+    'Write each variable as `name` and `value`',
+    pod('      env:\n        A: b # why\n        C: d\n'),
+    '- name: A\n          value: b # why\n        - name: C',
+  ],
+  [
+    'Write each variable as `name` and `value`',
+    pod('      env:\n        - A=b=c\n        - { name: D }\n'),
+    'value: "b=c"\n        - { name: D }',
+  ],
+  ['Write each port as `containerPort`', pod('      ports:\n        - 80\n'), '- containerPort: 80'],
+  ['Write each Secret as `name`', pod('  imagePullSecrets: login\n'), '- name: login'],
+  ['Make it a list of words', pod('      command: sleep 10\n'), '- sleep\n        - "10"'],
+  ['Put the value under `path`', pod('  volumes:\n    - name: v\n      hostPath: /data\n'), 'hostPath:\n        path: /data'],
+  [
+    'Move `storage` to `resources.requests`',
+    manifest('PersistentVolumeClaim', 'a', 'spec:\n  accessModes: [ReadWriteOnce]\n  capacity:\n    storage: 7Gi'),
+    'requests:\n      storage: 7Gi',
+  ],
+  [
+    'Change the kind to Deployment',
+    deployment('web', 'app: web').replace('apps/v1', 'v1').replace('Deployment', 'Pod'),
+    'kind: Deployment',
+  ],
+  [
+    'Move `fsGroup`',
+    pod('      securityContext:\n        fsGroup: 7 # why\n        privileged: false\n'),
+    '\n  securityContext:\n    fsGroup: 7 # why\n',
+  ],
+])('%s (%#)', (title, broken, expected) => {
+  for (const text of [broken, broken.replaceAll('\n', '\r\n')]) {
+    const [fix] = errorsIn(text).flatMap(({ fixes }) => fixes);
+    expect(fix?.title).toContain(title);
+    expect(titlesIn(text).join()).not.toContain('Remove `');
+    const fixed = changed(text, fix?.changes ?? []);
+    expect(fixed).toContain(text === broken ? expected : expected.replaceAll('\n', '\r\n'));
+    expect(fixed.match(/#.*/g)).toEqual(text.match(/#.*/g));
+    expect(errorsIn(fixed)).toEqual([]);
+  }
+});
+
+test('converts JSON and the items of a List like single YAML documents', () => {
+  const text = ingress('extensions/v1beta1');
+  const converted: unknown = parse(allFixed(text));
+  expect(JSON.parse(allFixed(JSON.stringify(parse(text), null, 2)))).toEqual(converted);
+  const item = `- ${text.trimEnd().replaceAll('\n', '\n  ')}\n`;
+  expect(parse(allFixed(`apiVersion: v1\nkind: List\nitems:\n${item}${item}`))).toMatchObject({ items: [converted, converted] });
+});
+
+test('Fix All repairs mistakes that depend on each other, in all documents', () => {
+  const web = `${oldWeb.replace('spec:', 'spec:\n  replcas: "2"')}          env:\n            VERSION: 1.10\n`;
+  const fixed = allFixed(`${web}---\n${ingress('extensions/v1beta1')}`);
+  expect(errorsIn(fixed)).toEqual([]);
+  expect(fixed).toMatch(/replicas: 2\n.*value: "1\.10"\n.*name: "till"/s);
+});
+
+test.each([
+  ['remove a value', pod('      colour: red\n')],
+  ['replace a value', pod('      imagee: redis\n')],
+  ['invent a value', pod('    - name: b\n')],
+  ['choose between selector and labels', deployment('web', 'app: web', 'app: wbe')],
+  ['choose a container', pod('    - { name: b, image: redis }\n  hostname: a\n  workingDir: /a\n')],
+])('Fix All does not %s', (_, text) => {
+  expect(errorsIn(text)).not.toEqual([]);
+  expect(allFixed(text)).toBe(text);
+});
