@@ -40,6 +40,8 @@ export type PokeDeed =
       readonly during?: { readonly fault: string; readonly target: string };
     }
   | { readonly command: 'openShell' | 'followLogs' | 'scale' | 'restartWorkload' | 'sendTraffic'; readonly object: string }
+  /** Rewinds to `beforeUs`, applies the strategic merge patch to the workload, waits for the rollout, and deletes a new pod. */
+  | { readonly retry: { readonly beforeUs: number; readonly object: string; readonly patch: object } }
   | { readonly edit: ManifestPlace }
   | { readonly describeImage: string }
   | { readonly addNode: true }

@@ -1,4 +1,5 @@
 // The life of a pod as typed facts for its lanes, and the point of its card. All lists are oldest first.
+import type { Point } from './box-types.ts';
 
 export type ProbeName = 'startup' | 'readiness' | 'liveness';
 export type ProgramFault = 'hang' | 'fail' | 'leak';
@@ -10,7 +11,7 @@ export interface Period {
 }
 
 export interface PodHistory {
-  /** The scale, fitted to the incident. It includes the box's moment and what is due next. Periods can reach beyond it. */
+  /** The scale, fitted to the incident. Periods can reach beyond it, and so can the box's moment once the pod has ended. */
   readonly fromUs: number;
   readonly untilUs: number;
   /** The present. For a moment in the past, the history goes on after it. */
@@ -101,28 +102,10 @@ export interface ValuePeriod extends Period {
   readonly isStale: boolean;
 }
 
-export interface PodPoint {
+export interface PodPoint extends Point {
   /** It chooses the lanes. `problem`: any other cause that the judge has found. */
   readonly topic:
     | ('plain' | 'parts' | 'assumed' | 'starting' | 'finished' | 'problem' | 'linux')
     | ('fault' | 'probe' | 'restarted' | 'crash' | 'memory' | 'config')
     | ('race' | 'preStop' | 'sigkill' | 'stopping');
-  readonly tone: 'neutral' | 'good' | 'warning' | 'bad' | 'assumed';
-  /** Plain and strong text in turns. The first is plain, and may be empty. */
-  readonly sentence: readonly string[];
-  readonly note: string;
-  /** At most two. */
-  readonly pokes: readonly PodPoke[];
 }
-
-export type PodPoke = { readonly label: string } & (
-  | { readonly action: 'fault'; readonly fault: string; readonly target: string }
-  | { readonly action: 'repair'; readonly fault: string; readonly target: string }
-  | { readonly action: 'delete' }
-  | { readonly action: 'skip'; readonly untilUs: number }
-  | { readonly action: 'edit'; readonly object: string; readonly path: readonly (string | number)[] }
-  | { readonly action: 'describe-image'; readonly image: string }
-  | { readonly action: 'shell'; readonly container: string }
-  /** Rewinds to `beforeUs`, applies the strategic merge patch to `object`, waits for the rollout, and deletes a new pod. */
-  | { readonly action: 'retry'; readonly beforeUs: number; readonly object: string; readonly patch: object }
-);

@@ -2,11 +2,12 @@
 // Times are microseconds of the simulation. States and counts are those of the pod's status, as `kubectl describe` shows them.
 import type { Look } from '../diagram-types.ts';
 import type { PodHistory, PodPoint, ProbeName, ProgramFault } from './pod-history-types.ts';
+import type { BoxBase } from './box-types.ts';
 
 /** A field of `PodBox.manifest`. Empty if the manifest does not have the part, such as a debug container. */
 export type ManifestPath = readonly (string | number)[];
 
-export interface PodBox {
+export interface PodBox extends BoxBase {
   readonly kind: 'pod';
   /** `pods/namespace/name`. */
   readonly key: string;
@@ -16,7 +17,6 @@ export interface PodBox {
   readonly look: Look | undefined;
   /** The key of the object that the user has written: the top owner, or the pod. */
   readonly manifest: string;
-  readonly atUs: number;
   readonly node: string | undefined;
   /** The columns of `kubectl get pods`. `status` is `Deleted` once the object is gone. */
   readonly status: string;
@@ -42,10 +42,9 @@ export interface PodBox {
   readonly networkPath: ManifestPath;
   readonly services: readonly PodService[];
   /** Undefined unless the pod has a sandbox. */
-  readonly pause: { readonly nodePid: number } | undefined;
+  readonly pause: { readonly nodePid: number | undefined } | undefined;
   readonly history: PodHistory;
   readonly point: PodPoint;
-  readonly linuxPoint: PodPoint;
 }
 
 export interface PodContainer {
@@ -196,9 +195,9 @@ export interface ContainerLinux {
   readonly securityProfile: 'default' | 'unconfined' | 'custom';
   /** As in /proc/PID/attr/current. */
   readonly securityLabel: string;
-  /** In its PID namespace. Undefined if the records do not say. */
+  /** In its PID namespace. Both are undefined if the records do not say. */
   readonly pid: number | undefined;
-  readonly nodePid: number;
+  readonly nodePid: number | undefined;
 }
 
 type LinuxNamespace = 'cgroup' | 'ipc' | 'mnt' | 'net' | 'pid' | 'time' | 'user' | 'uts';
