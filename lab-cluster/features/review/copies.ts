@@ -36,6 +36,8 @@ export interface Copies {
   readonly solution: string;
   /** A new copy of what the learner has left. */
   own(): Copy;
+  /** A new copy from before the command with this index. Its files are those of the end. */
+  before(command: number): Copy;
   /** The same starting state after the solution. `revision` is that of the start. Undefined if the solution misses a goal. */
   solved(): { readonly copy: Copy; readonly revision: number } | undefined;
 }
@@ -44,21 +46,29 @@ export function copiesOf(work: Work, source: WorkSource, options: ReplayOptions)
   if ('folder' in source) {
     const lesson = answeredLesson(source.folder, work).copy;
     const { goals = [], solution = '' } = lesson.tasks[0] ?? {};
-    return createCopies(work, { goals, solution }, (part) => drillCopy(lesson, replayLesson(part, lesson, options)));
+    return createCopies(work, { goals, solution }, (part, command) =>
+      drillCopy(lesson, replayLesson(part, lesson, { ...options, command })),
+    );
   }
   const task = taskOf(source, work.seed ?? 0);
-  return createCopies(work, task, (part) => taskCopy(task, replayTask(part, task, source.samples, options)));
+  return createCopies(work, task, (part, command) => taskCopy(task, replayTask(part, task, source.samples, { ...options, command })));
 }
 
-function createCopies(work: Work, { goals, solution }: Pick<Copies, 'goals' | 'solution'>, copyOf: (work: Work) => Copy): Copies {
+function createCopies(
+  work: Work,
+  { goals, solution }: Pick<Copies, 'goals' | 'solution'>,
+  copyOf: (work: Work, command?: number) => Copy,
+): Copies {
+  const start = { ...work, runs: work.runs.slice(0, 1).map((run) => ({ ...run, entries: [], to: run.from })) };
+  const before: Copies['before'] = (command) => (command === 0 ? copyOf(start) : copyOf(work, command - 1));
   const solved: Copies['solved'] = () => {
-    const { files: _, runs, ...rest } = work;
-    const copy = copyOf({ ...rest, runs: runs.slice(0, 1).map((run) => ({ ...run, entries: [], to: run.from })) });
+    const { files: _, ...withoutFiles } = start;
+    const copy = copyOf(withoutFiles);
     const { revision } = copy.cluster;
     copy.type(strict(solution));
     return copy.grade().every(({ isMet }) => isMet) ? { copy, revision } : undefined;
   };
-  return { goals, solution, own: () => copyOf(work), solved };
+  return { goals, solution, own: () => copyOf(work), before, solved };
 }
 
 function taskCopy(task: ExamTask, { desk, isExact }: { readonly desk: Desk; readonly isExact: boolean }): Copy {

@@ -45,7 +45,9 @@ export interface Stop {
 /** A change after which a copy of the learner's cluster has met every goal. */
 export interface Repair {
   readonly parts: readonly RepairPart[];
-  /** For a change of one field. Markdown. */
+  /** Set if the change meets only this many of the missed goals. */
+  readonly gainedGoals?: number;
+  /** For a change of one field, or of flags. Markdown. */
   readonly sentence?: string | undefined;
   /** The commands with which the wrong values came in. */
   readonly origins: readonly { readonly command: number; readonly text: string }[];

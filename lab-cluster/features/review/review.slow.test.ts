@@ -114,3 +114,24 @@ test('reveals the fault of a drill, and blames no command for it', () => {
   const repair = review.findRepair();
   expect([changedIn(repair), repair?.origins]).toEqual([['Service web removed app: wbe', 'Service web added app: web'], []]);
 });
+
+test('names the flag that a rollback lacked, and not a harmless one', () => {
+  const task = taskWith([{ object: 'deployment/web', has: { spec: { template: { spec: { containers: [{ image: 'nginx:1.25' }] } } } } }], {
+    start:
+      'kubectl create deployment web --image=nginx:1.25; for v in 6 7; do sleep 9; kubectl set image deploy/web nginx=nginx:1.2$v; done',
+    solution: 'kubectl rollout undo deployment/web --to-revision=1',
+  });
+  const undo = 'k rollout undo deploy $app -o name';
+  const repair = reviewOf(task, 'app=web', undo, 'k get pods').findRepair();
+  expect(changedIn(repair)).toEqual([`Your command removed ${undo}`, `Your command added ${undo} --to-revision=1`]);
+  expect(repair?.origins).toEqual([{ command: 1, text: '--to-revision=1 is missing' }]);
+});
+
+test('names a wrong flag also if another goal stays open', () => {
+  const create = 'kubectl create configmap a --from-literal';
+  const goals = [{ object: 'configmap/a', has: { data: { b: 'c' } } }, { run: 'test -d folder' }];
+  expect(reviewOf(taskWith(goals, { solution: `${create}=b=c; mkdir folder` }), `${create} b=d`).findRepair()).toMatchObject({
+    sentence: 'In your command, `--from-literal b=d` should be `--from-literal=b=c`.',
+    gainedGoals: 1,
+  });
+});

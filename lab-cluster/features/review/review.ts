@@ -1,6 +1,6 @@
 // Reviews the work on one exam task or drill, by comparing copies of the learner's cluster with a solved one. It changes no score.
 import { readWork } from '../hand-in/read-work.ts';
-import type { Work, WorkSource } from '../hand-in/work.ts';
+import { commandsOf, type Work, type WorkSource } from '../hand-in/work.ts';
 import { type Copies, type Copy, copiesOf } from './copies.ts';
 import { type Change, candidatesOf } from './repair/candidates.ts';
 import { originsOf, shortValue } from './repair/origins.ts';
@@ -8,6 +8,7 @@ import { proveRepair } from './repair/prove-repair.ts';
 import { partOf } from './repair/repair-diff.ts';
 import { requestPairOf } from './request-path.ts';
 import type { Findings, Repair } from './review-types.ts';
+import { flagRepair } from './flags/flag-repair.ts';
 
 /** The solution explains a larger change better. */
 const MAX_CHANGED_LINES = 24;
@@ -36,12 +37,21 @@ export class Review {
     this.findings = { goals, hint: own.hint };
   }
 
-  /** It takes much longer than the findings. Undefined if no small change has met every goal. */
+  /** It takes much longer than the findings. Undefined if no small change has helped. */
   findRepair(): Repair | undefined {
     const [copies, own, solved] = [this.#copies, this.#own, this.#solved];
     // A drill that ended during a rollout needs only time, so any change would seem to repair it.
     own.type('true');
-    if (solved === undefined || own.grade().every(({ isMet }) => isMet)) return undefined;
+    const met = own.grade().map(({ isMet }) => isMet);
+    if (solved === undefined || !met.includes(false)) return undefined;
+    const flags = flagRepair(copies, commandsOf(this.#work), met, this.#nowMs);
+    if (flags !== undefined && flags.gainedGoals === undefined) return flags;
+    const whole = this.#repairOfState(solved);
+    return whole && flags ? { ...whole, sentence: flags.sentence, origins: [...flags.origins, ...whole.origins] } : (whole ?? flags);
+  }
+
+  #repairOfState(solved: NonNullable<ReturnType<Copies['solved']>>): Repair | undefined {
+    const [copies, own] = [this.#copies, this.#own];
     const missed = this.findings.goals.flatMap(({ found, miss, request }) => {
       const settings = request?.yours.stops.flatMap((stop) =>
         stop.settings.flatMap(({ text, differs }) => (differs ? [stop.title, text] : [])),

@@ -26,19 +26,21 @@ export function commandsPane({ send }: HomeContext, { commands = [], repair }: T
     ${first > 0 ? html`<p>These are the last ${MAX_COMMANDS}.</p>` : nothing}${tip}</div>`;
 }
 
-export function repairPane({ parts }: Repair, maxPoints: number): TemplateResult {
+export function repairPane({ parts, gainedGoals }: Repair, maxPoints: number): TemplateResult {
   const count = (change: string): number => parts.flatMap(({ lines }) => lines).filter((line) => line.change === change).length;
   const [added, removed] = [count('added'), count('removed')];
   const size = Math.max(added, removed);
   const verb = removed === 0 ? 'add' : added === 0 ? 'remove' : 'change';
   const title = count('command') > 0 ? 'What was left to do' : `${size === 1 ? 'One line' : `${size} lines`} to ${verb}`;
+  const result =
+    gainedGoals === undefined ? `${maxPoints} of ${counted(maxPoints, 'point')}` : `it meets ${counted(gainedGoals, 'more goal')}`;
   const blocks = parts.map(
     (part) => html`${parts.length > 1 ? html`<small class="part">${part.title}</small>` : nothing}
       <div class="lines" role="group" aria-label=${part.title}>${part.lines.map(lineView)}</div>
       ${part.isRecreated ? html`<p>Kubernetes does not allow this change in place. Use <code>kubectl replace --force</code>.</p>` : nothing}`,
   );
   return html`<div><div class="row section-head"><h2>${title}</h2>${parts.length === 1 ? html`<small>${parts[0]?.title}</small>` : nothing}</div>${blocks}
-    <p class="row">${icon('check', 'ok')}Tried on a copy of your cluster: ${maxPoints} of ${counted(maxPoints, 'point')}.</p></div>`;
+    <p class="row">${icon('check', 'ok')}Tried on a copy of your cluster: ${result}.</p></div>`;
 }
 
 export function searchingPane(): TemplateResult {
