@@ -104,6 +104,8 @@ export interface Learner {
   readonly path?: string | undefined;
   /** The step that the learner has left before its end. */
   readonly stopped?: { readonly step: string; readonly task: number } | undefined;
+  /** The learner has followed a link to homework, or has handed in before. Only then do the pages offer Hand in. */
+  readonly hasClass?: boolean | undefined;
   /** A mock exam that has not ended. */
   readonly runningExam?: ExamName | undefined;
 }

@@ -115,6 +115,11 @@ describe('Practise today', () => {
     ]);
   });
 
+  test('offers a missed exam task to a learner who has skipped all lessons', () => {
+    const proposals = proposalsOf(index, learnerOf([attempt('task/claim', 3, 0)], []), today);
+    expect(proposals.map(({ step, reason }) => `${step.id}: ${reason}`)).toEqual(['task/claim: You did not solve it 3 days ago.']);
+  });
+
   test('repeats a solved task after 2, 7 and 21 days, and then no more', () => {
     const days = [0];
     for (let day = 0; day < 100; day++) {
@@ -124,13 +129,14 @@ describe('Practise today', () => {
     expect(days).toEqual([0, 2, 9, 30]);
   });
 
-  test('has at most three different steps from finished lessons, and names no goal, after any absence', () =>
+  test('has at most three different steps that were tried or taught, and names no goal, after any absence', () =>
     forAll(fc.tuple(anyLearner, fc.integer({ min: -5, max: 400 })), ([learner, away]) => {
       const proposals = proposalsOf(index, learner, { ...today, nowMs: today.nowMs + away * DAY_MS });
       expect(new Set(proposals.map(({ step }) => step)).size).toBe(proposals.length);
       expect(proposals.length).toBeLessThanOrEqual(3);
       for (const { step, reason } of proposals) {
-        expect(Object.keys(learner.records)).toContain(findStep(index, step.lesson)?.recordId);
+        const isTried = learner.attempts.some(({ results }) => results[0]?.step === step.id);
+        expect(isTried || Object.hasOwn(learner.records, findStep(index, step.lesson)?.recordId ?? '')).toBe(true);
         expect(reason).not.toMatch(/SECRET|-\d|\b[01] days/);
       }
     }));

@@ -28,11 +28,12 @@ interface Facts {
 /** At most one of each kind, however long the learner was away. */
 export function proposalsOf(index: CourseIndex, learner: Learner, today: Today): readonly Proposal[] {
   const facts: Facts = { index, learner, today, exam: chosenPath(index, learner)?.exam, latest: latestResults(learner) };
-  const isTaught = ({ id, lesson }: Step): boolean => {
+  const isKnown = ({ id, lesson }: Step): boolean => {
     const teaching = findStep(index, lesson);
-    return teaching === undefined ? facts.latest.has(id) : learner.records[teaching.recordId]?.isFinished === true;
+    // Many candidates begin with the tasks, and skip the lessons.
+    return facts.latest.has(id) || (teaching !== undefined && learner.records[teaching.recordId]?.isFinished === true);
   };
-  let steps = index.steps.filter((step) => step.kind !== 'lesson' && step.id !== learner.stopped?.step && isTaught(step));
+  let steps = index.steps.filter((step) => step.kind !== 'lesson' && step.id !== learner.stopped?.step && isKnown(step));
   return [latestMiss, weakestDomain, repeat].flatMap((propose) => {
     const proposal = propose(steps, facts);
     steps = steps.filter((step) => step !== proposal?.step);
