@@ -82,7 +82,9 @@ Measures this version of kubelab, and prints a table.
                   starts      the first of these waits, up to the start of a lesson, in four rounds. It runs only if it is named
                   page        the page: its bytes, and the time to the first running pod, beside the extension
                   home        the web app: bytes and time until Home is usable, and the time to the first running pod
-  --site FOLDER   also measure an older web app in the part home. FOLDER is its dist/page
+                  lessons     the web app: the waits for lesson 1 and the next one, and the CPU time of drawn traffic, also throttled
+                  unused      the extension's memory in a project without manifests, beside VS Code without it
+  --site FOLDER   also measure an older web app in the parts home and lessons. FOLDER is its dist/page
   --quick         smaller sizes and shorter times
   --before FILE   also measure another version, in the parts scale, nodes, containers, idle, day, presets, run, hidden, paint, view, data, sizes,
                   releases, rehearsal, keystroke, waits and starts.
@@ -143,6 +145,8 @@ const parts = {
   vscode: async () => (await import('./bench/vscode.mjs')).measureVscode({ quick, say }),
   page: async () => (await import('./bench/page.mjs')).measurePage({ quick, say }),
   home: async () => (await import('./bench/home.mjs')).measureHome({ quick, olderSite }),
+  lessons: async () => (await import('./bench/lessons.mjs')).measureLessons({ quick, say, olderSite }),
+  unused: async () => (await import('./bench/unused.mjs')).measureUnused({ quick, say }),
   waits: async () => (await import('./bench/waits.mjs')).measureWaits({ quick, say, other }),
 };
 

@@ -31,7 +31,7 @@ export async function measureVscode({ quick, say }) {
 }
 
 async function measureActivation({ browser, drive, rounds, say }) {
-  const empty = await packEmptyExtension();
+  const empty = await packSmallExtension();
   const ours = [];
   const theirs = [];
   for (let round = 1; round <= rounds; round += 1) {
@@ -59,8 +59,8 @@ async function measureActivation({ browser, drive, rounds, say }) {
   ];
 }
 
-/** Packages an empty extension with the same activation event as ours. */
-async function packEmptyExtension() {
+/** Packages an extension, by default an empty one with the same activation event as ours. */
+export async function packSmallExtension(code = 'exports.activate = () => {};\n', event = 'onLanguage:yaml') {
   const folder = await mkdtemp(path.join(tmpdir(), 'kubelab-empty-'));
   const manifest = {
     name: 'empty',
@@ -70,11 +70,11 @@ async function packEmptyExtension() {
     license: 'Apache-2.0',
     engines: { vscode: '^1.100.0' },
     main: './main.cjs',
-    activationEvents: ['onLanguage:yaml'],
+    activationEvents: [event],
   };
   await mkdir(folder, { recursive: true });
   await writeFile(path.join(folder, 'package.json'), JSON.stringify(manifest));
-  await writeFile(path.join(folder, 'main.cjs'), 'exports.activate = () => {};\n');
+  await writeFile(path.join(folder, 'main.cjs'), code);
   const file = path.join(folder, 'empty.vsix');
   const vsce = packageProgram('@vscode/vsce', 'vsce');
   await mustRun(vsce, ['package', '--no-dependencies', '--skip-license', '--allow-missing-repository', '--out', file], { cwd: folder });
