@@ -54,6 +54,7 @@ import { createWaitingNotice } from './views/waiting-notice.ts';
 import { createBookmarksView } from './views/bookmarks-view.ts';
 import { showFailure } from './bug-report.ts';
 import { KubernetesVersion } from './project/kubernetes-version.ts';
+import { chooseClusterFor } from './lessons/own-file.ts';
 
 export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCourse, arrangement?: Arrangement): App {
   const file = (name: string): string => shippedPath(extension, `dist/${name}`);
@@ -99,6 +100,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     log: (...lines) => log.append(...lines),
     showLog: () => log.show(),
     ensureCluster,
+    chooseClusterFor: (uri) => chooseClusterFor(app, uri),
     confirm,
     get warnings() {
       return warnings;
@@ -114,7 +116,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     vscode.Disposable.from(...connectStore(lab, store, mapper)),
     vscode.Disposable.from(lab, starter, keeper, terminals, addresses, log, reader, refusals, diffs, kubernetes),
     vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings, app.projects, app.manual),
-    ...createViews(app, new KindNotes(reader), files),
+    ...createViews(app, new KindNotes(lab), files),
     manifests,
     registerLinkHandler(),
     registerTerminalLinks((place) => app.manual.show(place)),

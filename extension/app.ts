@@ -78,6 +78,8 @@ export interface App {
   showLog(): void;
   /** Starts the cluster if it is not running, and shows the progress. Returns false if it did not start, after an error message. */
   ensureCluster(): Promise<boolean>;
+  /** Asks before the user's own file or folder enters a lesson's cluster, and may switch clusters. Returns false after Cancel. */
+  chooseClusterFor(uri: vscode.Uri | undefined): Promise<boolean>;
   /** Asks the question in a dialog. Returns true if the user clicks its button. */
   confirm(question: Question): Promise<boolean>;
   /** The namespace of objects that name none. */

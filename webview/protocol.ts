@@ -110,6 +110,8 @@ export interface LessonStrip {
   readonly picture?: Tab;
   /** The parts that the course has explained so far. The others are drawn faint. */
   readonly taught?: readonly PartKind[];
+  /** A goal is about them. The view switches them on when the lesson begins, and off when it ends. */
+  readonly showsSystemPods?: boolean;
   /** The lesson page is on screen, so the view needs no strip. */
   readonly isPageVisible?: boolean;
 }

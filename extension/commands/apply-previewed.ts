@@ -16,7 +16,7 @@ export async function applyPreviewed(
   { title, manifests, files, built, leftOut }: PreviewManifests,
   looks: LabMethods['keepLooks']['params']['looks'],
 ): Promise<boolean> {
-  if (!(await app.ensureCluster())) return false;
+  if (!(await app.chooseClusterFor(files[0] && vscode.Uri.parse(files[0].uri))) || !(await app.ensureCluster())) return false;
   await app.lab.call('keepLooks', { looks });
   app.log('', `$ kubectl apply ${built === undefined ? files.map(({ name }) => `-f ${name}`).join(' ') : `-k ${title}`}`);
   const api = apiForFile(app.api, { id: Date.now(), objects: manifests.length, name: title });

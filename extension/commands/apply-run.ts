@@ -28,6 +28,7 @@ export interface ManifestText {
 }
 
 export async function applyText(app: App, manifest: ManifestText): Promise<void> {
+  if (!(await app.chooseClusterFor(manifest.document?.uri))) return;
   const sent = await send(app, manifest, 'apply');
   if (sent === undefined) return;
   if (sent.outcomes.some(({ ok }) => ok)) void vscode.commands.executeCommand('setContext', walkthroughKeys.applied, true);

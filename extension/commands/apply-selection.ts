@@ -17,6 +17,6 @@ export const applySelection = defineCommand({
     const { document, selection } = editor;
     const text = selection.isEmpty ? (await lensText(app, undefined))?.text : document.getText(selection);
     if (text === undefined) void showInformation('Select a manifest, or place the cursor in one.');
-    else await applyText(app, { text, source: sourceName(document) });
+    else if (await app.chooseClusterFor(document.uri)) await applyText(app, { text, source: sourceName(document) });
   },
 });

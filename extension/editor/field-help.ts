@@ -17,6 +17,7 @@ import type { Answer, Position } from './manifest-protocol.ts';
 import { yamlDocuments } from './manifests.ts';
 import { isLessonFile } from './lesson-file.ts';
 import type { WorkspaceFiles } from './workspace-files.ts';
+import { needsNoReader } from './foreign-file.ts';
 
 /** Completion lists this many objects of each kind in the cluster. */
 const maxListed = 1000;
@@ -96,7 +97,7 @@ async function ask<T>(
   call: (question: Position) => Promise<Answer<T>>,
 ): Promise<T | undefined> {
   const at = textAt(document, position);
-  if (at === undefined) return undefined;
+  if (at === undefined || needsNoReader(app.reader, document)) return undefined;
   const question = { ...at, file: document.uri.toString(), namespace: app.namespace };
   const first = await call(question);
   if ('result' in first) return first.result;

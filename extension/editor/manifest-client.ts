@@ -17,6 +17,10 @@ export class ManifestClient {
     this.#file = file;
   }
 
+  get isStarted(): boolean {
+    return this.#channel !== undefined;
+  }
+
   async call<M extends ManifestMethod>(method: M, params: ManifestMethods[M]['params']): Promise<ManifestMethods[M]['result']> {
     return (await this.#open().call(method, params)) as ManifestMethods[M]['result'];
   }

@@ -105,8 +105,6 @@ export interface ManifestMethods extends SearchMethods, SourceMethods {
   objects: { params: { readonly text: string; readonly source: string }; result: ReadObjects };
   /** Finds the positions of the fields that a server rejected, in the text of one manifest. */
   refused: { params: { readonly text: string; readonly status: Status }; result: readonly Problem[] };
-  /** Kind → what the cluster does not simulate of it. Complete kinds are absent. */
-  kindNotes: { params: null; result: Readonly<Record<string, string>> };
   render: { params: { readonly object: unknown }; result: string };
   help: { params: Position; result: Answer<FieldHelp | null> };
   complete: { params: Position; result: Answer<Completions> };

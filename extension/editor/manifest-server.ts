@@ -1,7 +1,6 @@
 // Answers the requests about manifests, with the rules of the API server. It runs in a worker.
-import { checkManifest, chosenRelease, simplificationOf } from '../../lab-cluster/index.ts';
+import { checkManifest, chosenRelease } from '../../lab-cluster/index.ts';
 import { readObjects } from '../../lab-cluster/clients/kubectl/read-objects.ts';
-import { apiVersionOf, storedResources } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { textOf } from '../lab/errors.ts';
 import { completionsAt } from '../../lab-cluster/clients/manifests/assist/completion.ts';
 import { definitionsAt, rangeOfField } from '../../lab-cluster/clients/manifests/assist/definition.ts';
@@ -161,13 +160,6 @@ function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarni
     },
     objects: ({ text, source }) => readObjects(text, source),
     refused: ({ text, status }) => refusedProblems(text, status),
-    kindNotes: () =>
-      Object.fromEntries(
-        storedResources.flatMap((resource) => {
-          const note = simplificationOf(apiVersionOf(resource), resource.kind);
-          return note === undefined ? [] : [[resource.kind, note] as const];
-        }),
-      ),
     render: ({ object }) => reader.render(object),
     help: (at) => workspace.answer(at, ({ catalogFor }) => helpAt(at.text, at.offset, catalogFor)),
     complete: (at) => workspace.answer(at, (around) => completionsAt(at.text, at.offset, around)),

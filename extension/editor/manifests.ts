@@ -9,6 +9,7 @@ import type { ReadingAnswer, SentText } from './manifest-protocol.ts';
 import type { Problem, Reading, TextChange } from '../../lab-cluster/clients/manifests/manifest-types.ts';
 import { liveScheme } from '../../lab-cluster/clients/manifests/live-edit.ts';
 import { changedReading } from '../../lab-cluster/clients/manifests/reading-change.ts';
+import { needsNoReader } from './foreign-file.ts';
 
 /** Other extensions give the language `helm` to all YAML files in a folder named templates. */
 const yamlLanguages = ['yaml', 'helm', lessonYaml];
@@ -81,6 +82,7 @@ export class Manifests implements vscode.Disposable {
   constructor(reader: ManifestClient) {
     this.#reader = reader;
     this.#subscriptions.push(
+      reader.onStart(() => this.start()),
       vscode.workspace.onDidOpenTextDocument((document) => this.#track(document)),
       vscode.workspace.onDidChangeTextDocument((event) => this.#note(event)),
       vscode.workspace.onDidCloseTextDocument((document) => this.#untrack(document)),
@@ -176,7 +178,7 @@ export class Manifests implements vscode.Disposable {
     if (vscode.languages.match(manifestDocuments(), document) === 0 || isLessonFile(document)) return;
     if (document.languageId === 'json' && !document.getText(new vscode.Range(0, 0, jsonHeadLines, 0)).includes('"apiVersion"')) return;
     const key = document.uri.toString();
-    if (this.#tracked.has(key)) return;
+    if (this.#tracked.has(key) || needsNoReader(this.#reader, document)) return;
     const tracked: TrackedDocument = {
       timer: undefined,
       isReading: false,
@@ -192,7 +194,7 @@ export class Manifests implements vscode.Disposable {
 
   #note({ document, contentChanges }: vscode.TextDocumentChangeEvent): void {
     const tracked = this.#tracked.get(document.uri.toString());
-    // A JSON file or a lesson.yaml may just have become a manifest.
+    // Any other file may just have become a manifest.
     if (tracked === undefined) return this.#track(document);
     // VS Code also fires this event when a document is saved.
     if (tracked.version === document.version) return;

@@ -392,7 +392,8 @@ export class MockExams implements vscode.Disposable {
   }
 
   #post(): void {
-    if (this.panel.isOpen) this.panel.post(this.#page());
+    const { hasClass } = this.#parts.progress.learner;
+    if (this.panel.isOpen) this.panel.post({ ...this.#page(), ...(hasClass && { hasClass }) });
   }
 
   #page(): ExamPage {

@@ -16,14 +16,13 @@ import { type Draft, lessonDraft, sittingDraft } from './drafts.ts';
 import { hasSeenSolution, OpenedSolutions } from './opened-solutions.ts';
 import { saveFile } from './save-file.ts';
 import { type KeptWork, WorkStore } from './work-store.ts';
+import { globalKeys } from '../home/saved-learner.ts';
 
 interface HandInParts extends Pick<HomeParts, 'services' | 'catalog' | 'progress'> {
   readonly home: Home;
   readonly running: () => RunningLesson | undefined;
   readonly showRunning: () => Promise<void>;
 }
-
-const nameKey = 'kubelab.handIn.name';
 
 export class HandIns implements vscode.Disposable {
   readonly #parts: HandInParts;
@@ -49,6 +48,7 @@ export class HandIns implements vscode.Disposable {
       home.panel.onVisibility(() => void (home.panel.isVisible ? this.#show() : this.#subject && home.post({ handIn: null }))),
       home.panel.onMessage((message) => {
         if (message.type === 'saveHandIn') void this.#show(plainName(message.name));
+        else if (message.type === 'hasClass') parts.progress.noteClass(message.hasClass);
         else if (message.type === 'leaveHandIn') void parts.showRunning();
       }),
     );
@@ -89,14 +89,15 @@ export class HandIns implements vscode.Disposable {
     const running = this.#runningAs(subject);
     const place = running?.drill === undefined && running?.isOver === false ? `task ${running.state.current + 1}` : undefined;
     const back = running && `Go back to ${place ?? `the ${running.lesson.kind}`}`;
-    if (subject === this.#subject) home.post({ handIn: { ...state, back, name: services.extension.globalState.get(nameKey, '') } });
+    if (subject === this.#subject)
+      home.post({ handIn: { ...state, back, name: services.extension.globalState.get(globalKeys.handInName, '') } });
   }
 
   #save({ content }: Draft, name: string): Promise<string | undefined> {
     if (name === '') throw new Error('Enter your name, so that your teacher knows whose work this is.');
     const text = writeHandIn({ name, savedMs: Date.now(), ...content });
     if (utf8Length(text) > HAND_IN_LIMITS.bytes) throw new Error(TOO_LARGE);
-    void this.#parts.services.extension.globalState.update(nameKey, name);
+    void this.#parts.services.extension.globalState.update(globalKeys.handInName, name);
     return saveFile(`${nameOf(content.step)} ${name}`, { name: 'Kubelab hand-ins', extension: HAND_IN_EXTENSION }, text);
   }
 

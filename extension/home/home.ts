@@ -78,6 +78,12 @@ export class Home implements vscode.Disposable {
     return step === undefined ? openPlayground() : openStep(step);
   }
 
+  /** Call this with an address that came from outside. Teachers set homework with a link to a step or to the exams. */
+  noteGivenLink(hash: string): void {
+    const page = readRoute(hash)?.page;
+    if (page === 'step' || page === 'exams') this.#parts.progress.noteClass(true);
+  }
+
   /** A link may come from a stranger, so it asks before it replaces a cluster with unfinished work. */
   async openLink(hash: string): Promise<unknown> {
     const { services, catalog, progress } = this.#parts;

@@ -62,7 +62,7 @@ export class LeftClusterStore {
 }
 
 /** Of the system's namespaces, only the cards that a line joins to the learner's stay. Logs are not stored. */
-function withoutDetails(diagram: Diagram): Diagram {
+export function withoutDetails(diagram: Diagram): Diagram {
   const system = new Set(diagram.namespaces.filter(({ isSystem }) => isSystem).map(({ name }) => name));
   const own = new Set(diagram.cards.filter(({ namespace, role }) => role !== 'outside' && !system.has(namespace)).map((card) => card.key));
   const near = new Set([...own, 'outside', ...diagram.lines.flatMap(({ from, to }) => (own.has(from) || own.has(to) ? [from, to] : []))]);

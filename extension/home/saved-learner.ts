@@ -9,6 +9,8 @@ export const globalKeys = {
   progress: 'kubelab.course.progress.v1',
   attempts: 'kubelab.course.attempts.v1',
   path: 'kubelab.course.path',
+  hasClass: 'kubelab.course.hasClass',
+  handInName: 'kubelab.handIn.name',
 } as const;
 
 /** Each workspace has its own clusters. */
@@ -27,6 +29,7 @@ export function savedLearner(globalState: Saved, workspaceState: Saved): Learner
     attempts: attemptsIn(globalState.get(globalKeys.attempts)),
     path: typeof path === 'string' ? path : undefined,
     stopped: typeof step === 'string' && typeof task === 'number' ? { step, task } : undefined,
+    ...((globalState.get(globalKeys.hasClass) ?? globalState.get(globalKeys.handInName) !== undefined) === true && { hasClass: true }),
     runningExam: exam === 'CKA' || exam === 'CKAD' ? exam : undefined,
   };
 }

@@ -1,15 +1,14 @@
-// Loads the notes on what the cluster does not simulate of each kind. They come from the manifest worker, because only that loads the
-// registry of kinds.
-import type { ManifestClient } from '../editor/manifest-client.ts';
+// Loads the notes on what the cluster does not simulate of each kind. They come from its worker, which has the registry of kinds.
+import type { LabClient } from '../lab/lab-client.ts';
 import { Emitter } from '../lab/emitter.ts';
 
 export class KindNotes {
-  readonly #reader: ManifestClient;
+  readonly #lab: LabClient;
   readonly #loads = new Emitter<void>();
   #notes: Readonly<Record<string, string>> | undefined;
 
-  constructor(reader: ManifestClient) {
-    this.#reader = reader;
+  constructor(lab: LabClient) {
+    this.#lab = lab;
   }
 
   readonly onLoad = this.#loads.event;
@@ -22,7 +21,7 @@ export class KindNotes {
   async load(): Promise<void> {
     if (this.#notes !== undefined) return;
     // If the worker crashes, the notes are loaded when the next cluster starts.
-    this.#notes = await this.#reader.call('kindNotes', null).catch(() => undefined);
+    this.#notes = await this.#lab.call('kindNotes', null).catch(() => undefined);
     if (this.#notes !== undefined) this.#loads.fire();
   }
 }

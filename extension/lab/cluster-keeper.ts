@@ -31,6 +31,7 @@ export class ClusterKeeper implements vscode.Disposable {
   /** Windows that share a storage folder have the numbers 1, 2 … and a cluster each. */
   #window: number;
   #isKept = false;
+  #isBackFromCourse = false;
   readonly #changes = new Emitter<void>();
 
   /** Fires when `running` changes. */
@@ -56,6 +57,7 @@ export class ClusterKeeper implements vscode.Disposable {
     const before = this.running;
     if (JSON.stringify(running) === JSON.stringify(before)) return;
     void this.#memory.update(runningKey, running);
+    this.#isBackFromCourse = before?.shelf === 'lesson-cluster' && running === undefined;
     const [earlier, owner] = [ownerOf(before), ownerOf(running)];
     if (before !== undefined && earlier !== owner && (earlier === 'practice' || (earlier === 'lesson' && this.#isKept)))
       this.setAside(before);
@@ -71,6 +73,11 @@ export class ClusterKeeper implements vscode.Disposable {
 
   setAside(running: Running): void {
     void this.#memory.update(waitingKey, [running, ...this.waiting.filter((other) => ownerOf(other) !== ownerOf(running))]);
+  }
+
+  /** True from the end of a lesson or exam until the next start. The user's cluster then continues with its history. */
+  get isBackFromCourse(): boolean {
+    return this.#isBackFromCourse;
   }
 
   /** Whether the running cluster is saved in its folder. */
@@ -103,6 +110,7 @@ export class ClusterKeeper implements vscode.Disposable {
   /** Call this with a new worker, before its cluster starts. Returns the options of the saved cluster, if the start continues one. */
   async open(shelf: Shelf, { afresh }: { readonly afresh: boolean }): Promise<LabOptions | undefined> {
     const window = this.#window;
+    const hasHistory = this.#isBackFromCourse && shelf === 'cluster';
     const isExpected = !afresh && this.running?.shelf === shelf;
     let result = await this.#lock(shelf, { afresh });
     while (result.outcome === 'unreadable') {
@@ -133,7 +141,7 @@ export class ClusterKeeper implements vscode.Disposable {
     // VS Code gives a window another storage folder while an earlier extension host of the workspace still runs.
     else if (isExpected && result.options === undefined && result.pastProblem === undefined && window === this.#window)
       void this.#warn(`A new cluster starts, because ${this.#whyNoneIsSaved}`);
-    if (result.options !== undefined) this.#sayOnce();
+    if (result.options !== undefined && !hasHistory) this.#sayOnce();
     return result.options;
   }
 

@@ -56,7 +56,7 @@ export function createClusterStarter({ lab, keeper, kubernetes, log, continueLes
       if (link !== undefined) return start('link-cluster', false);
       // The report that explains a rehearsal's cluster does not outlast a reload.
       if (lesson === undefined) return start(shelf === 'lesson-cluster' ? shelf : 'cluster', false);
-      // The cluster's worker loads while another one reads the lesson.
+      // The cluster's worker loads while the course reads the lesson's files.
       lab.expectStart();
       await continueLesson(lesson);
       return lab.isRunning || start('cluster', false);
@@ -76,6 +76,7 @@ export function createClusterStarter({ lab, keeper, kubernetes, log, continueLes
     // A rehearsal or a link brings its own options and date. With today's date, its new pods would seem stuck for years.
     const release = shelf === 'rehearsal-cluster' || shelf === 'link-cluster' ? undefined : await kubernetes.forNewCluster();
     const wanted = release === undefined ? { workers: 1, ...kubernetes.usual } : options();
+    const withHistory = keeper.isBackFromCourse && shelf === 'cluster' && !afresh;
     const open = async (): Promise<void> => {
       const kept = await keeper.open(shelf, { afresh });
       if (isIsolated || shelf === 'link-cluster' || keeper.linkFolder !== undefined) await lab.call('isolate', null);
@@ -84,7 +85,9 @@ export function createClusterStarter({ lab, keeper, kubernetes, log, continueLes
         for (const text of gateWarnings(chosenRelease(release?.choice ?? {}))) void showWarning(`.kubelab/config.yaml: ${text}.`);
     };
     try {
-      await withBootProgress(lab, async () => lab.start({ ...wanted, ...release?.choice, images: await readImages(log) }, open));
+      await withBootProgress(lab, async () =>
+        lab.start({ ...wanted, ...release?.choice, images: await readImages(log) }, open, { withHistory }),
+      );
       return true;
     } catch (error) {
       log(`The cluster did not start: ${bugIn(error) ?? textOf(error)}`);

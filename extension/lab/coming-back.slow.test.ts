@@ -85,7 +85,7 @@ test('a lesson asks before it replaces a waiting cluster that has objects from t
       await presses(user, { type: 'start', id: 'lessons/paint', task: 0 }, 1);
     };
     await starts();
-    await user.runs('applyFile', user.uri('own.yaml'));
+    await user.answers('Apply Here').runs('applyFile', user.uri('own.yaml'));
     await presses(user, { type: 'leave' });
     await starts();
     expect(user.transcript).toContain('Replace the cluster of your last lesson?');

@@ -8,6 +8,7 @@ import type { WorkerChannel } from './worker-channel.ts';
 /** Methods that replace the cluster with one of another timeline. */
 const rewindMethods: ReadonlySet<LabMethod> = new Set([
   'rewind',
+  'undoRestart',
   'undoInLesson',
   'openWork',
   'restore',
@@ -155,14 +156,22 @@ export class LabClient {
     return this.#nextWorker.borrow().call('smallCluster', params) as Promise<LabMethods['smallCluster']['result']>;
   }
 
+  /** The worker that will run a lesson also reads it. Another one would first have to load the same code. */
+  readLesson(params: LabMethods['readLesson']['params']): Promise<LabMethods['readLesson']['result']> {
+    return this.#nextWorker.borrow().call('readLesson', params) as Promise<LabMethods['readLesson']['result']>;
+  }
+
   /** Ends the worker that waits for a start. */
   dispose(): void {
     this.#nextWorker.dispose();
   }
 
   /** Starts a cluster unless there is one. Resolves when it is running. `prepare` can call the new worker before the start. */
-  start(options: LabOptions, prepare?: () => Promise<unknown>): Promise<void> {
-    this.#starting ??= this.#startWorker(prepare, () => this.call('start', options));
+  start(options: LabOptions, prepare?: () => Promise<unknown>, { withHistory = false } = {}): Promise<void> {
+    this.#starting ??= this.#startWorker(prepare, async () => {
+      await this.call('start', options);
+      if (withHistory) await this.call('undoRestart', null);
+    });
     return this.#starting;
   }
 

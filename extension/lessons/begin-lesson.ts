@@ -47,7 +47,10 @@ export async function beginLesson(
     // A solution may write the file, and the learner may have removed it before a reload.
     const isCertain = noted === undefined && (open === undefined || Object.hasOwn(lesson.files, open));
     // A lesson that continues does not open a page that the learner has closed.
-    if (!isCertain && (await started).isContinued && !panel.isOpen) return;
+    if (!isCertain && (await started).isContinued && !panel.isOpen) {
+      if (panel.hasCoveredTab && !services.terminals.needsTrust) await layout.openTerminal(files.folder, { preserveFocus: true });
+      return;
+    }
     const file = open !== undefined && (isCertain || (await host.files.exists(files.pathOf(open)))) ? files.pathOf(open) : undefined;
     await layout.arrange(files.folder, file, lesson.kind, started);
   };

@@ -17,6 +17,7 @@ import { isInside } from './folder-paths.ts';
 import type { LessonWorker } from './lesson-worker.ts';
 import { problemOffset } from './problem-place.ts';
 import { pathSuffix, readWorkspacePaths } from './workspace-paths.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 
 export interface CatalogEntry extends CourseEntry {
   readonly folder: string;
@@ -54,7 +55,7 @@ export class Catalog implements vscode.Disposable {
   #workspacePaths: readonly PathFile[] = [];
   #index: CourseIndex | undefined;
   #scanning = Promise.resolve();
-  /** A start or reset reads its lesson again. By then the reader has often ended, and a new one would first have to load. */
+  /** A start or reset reads its lesson again. */
   #lastLoaded: LoadedLesson | undefined;
 
   constructor(extension: vscode.ExtensionContext, worker: LessonWorker) {
@@ -109,12 +110,12 @@ export class Catalog implements vscode.Disposable {
     return this.all.find((entry) => entry.id === id);
   }
 
-  /** `typed`: the text of a lesson.yaml with changes that are not saved. */
-  async load(folderPath: string, typed?: string): Promise<LoadedLesson | { readonly problems: readonly string[] }> {
+  /** `typed`: the text of a lesson.yaml with changes that are not saved. Pass `lab` for a lesson that is about to start. */
+  async load(folderPath: string, typed?: string, lab?: LabClient): Promise<LoadedLesson | { readonly problems: readonly string[] }> {
     try {
       const folder = { ...(await readFolder(folderPath)), ...(typed !== undefined && { [lessonFile]: typed }) };
       if (this.#lastLoaded !== undefined && JSON.stringify(this.#lastLoaded.folder) === JSON.stringify(folder)) return this.#lastLoaded;
-      const read = await this.#worker.call('readLesson', { folder });
+      const read = await (lab?.readLesson({ folder }) ?? this.#worker.call('readLesson', { folder }));
       return 'lesson' in read ? (this.#lastLoaded = { lesson: read.lesson, folder }) : read;
     } catch (error) {
       return { problems: [textOf(error)] };

@@ -22,7 +22,7 @@ async function starts(user: User, id: string): Promise<void> {
 test('asks before leaving a lesson whose cluster has the user’s objects and could not be saved', () =>
   withUser(options, async (user) => {
     await starts(user, 'lessons/brush');
-    await user.runs('applyFile', user.uri('own.yaml'));
+    await user.answers('Apply Here').runs('applyFile', user.uri('own.yaml'));
     await user.does('fills the disk', () =>
       user.thread('The cluster').emit('message', { event: 'saving', works: false, text: 'the disk is full' }),
     );
@@ -37,11 +37,11 @@ test('asks before leaving a lesson whose cluster has the user’s objects and co
 test('asks before a recording replaces a waiting cluster that has the user’s objects', () =>
   withUser(options, async (user) => {
     await starts(user, 'lessons/brush');
-    await user.runs('applyFile', user.uri('own.yaml'));
+    await user.answers('Apply Here').runs('applyFile', user.uri('own.yaml'));
     await presses(user, { type: 'leave' });
     const { teacher } = user.app.course.load();
     await user.runs('recordLesson');
-    expect(user.transcript.match(/dialog: .*\?/g)).toEqual(['dialog: Replace the cluster of your last lesson?']);
+    expect(user.transcript.match(/dialog: .*\?/g)?.slice(1)).toEqual(['dialog: Replace the cluster of your last lesson?']);
     expect([teacher.isRecording, user.app.keeper.waiting.length]).toEqual([false, 1]);
     await user.answers('Replace Cluster', 'Mine', 'First').runs('recordLesson');
     expect(teacher.isRecording).toBe(true);

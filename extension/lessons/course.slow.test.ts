@@ -169,7 +169,7 @@ scenario('skip-and-reset', 'a skip and a reset keep a copy of the edits, and ask
   await presses(user, { type: 'openReplaced', file: 'paint.yaml' });
   user.seesDiff(/colour/);
   await user.types('echo mine > extra.txt');
-  await user.runs('applyFile', user.uri('own.yaml'));
+  await user.answers('Apply Here').runs('applyFile', user.uri('own.yaml'));
   await user.runs('skipTask');
   await user.runs('resetLesson');
   await user.answers('Replace Cluster').runs('resetLesson');

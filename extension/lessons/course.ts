@@ -158,6 +158,7 @@ export class Course implements vscode.Disposable {
           lesson,
           record: this.progress.of(entry.id),
           hasClock: this.progress.hasClock,
+          hasClass: this.progress.learner.hasClass,
           running,
           ...(isPreview && { isPreview }),
         };
@@ -185,7 +186,7 @@ export class Course implements vscode.Disposable {
       this.#place = { at: 'lesson' };
       if (task !== undefined) await this.#running?.act({ type: 'showTask', task });
     } else {
-      const loaded = await this.#catalog.load(entry.folder);
+      const loaded = await this.#catalog.load(entry.folder, undefined, this.#services.lab);
       if (this.#isStarting) return;
       this.#place = 'lesson' in loaded ? { at: 'reading', entry, lesson: loaded.lesson } : { at: 'broken', entry, ...loaded };
     }
@@ -292,7 +293,7 @@ export class Course implements vscode.Disposable {
       if (noted === undefined && !(await this.#mayReplaceCluster(`The ${entry.kind}`))) return;
       this.#place = { at: 'starting', entry };
       await (noted === undefined ? this.#reveal() : this.#update());
-      const loaded = await this.#catalog.load(entry.folder, typedText(entry.folder));
+      const loaded = await this.#catalog.load(entry.folder, typedText(entry.folder), this.#services.lab);
       if ('lesson' in loaded) {
         const begin = (): Promise<void> => this.#begin({ ...loaded, entry, task: task < loaded.lesson.tasks.length ? task : 0, noted });
         await (loaded.lesson.kind === 'drill' ? this.#services.clusterView.whileDrillStarts(begin) : begin());

@@ -11,12 +11,12 @@ import { type EditorLayout, isClusterView, isLessonPage, isTerminal } from '../v
 import { isInside } from './folder-paths.ts';
 import type { PagePanel } from './page-panel.ts';
 import type { CourseServices } from './services.ts';
-import { readUserLayout, restoreUserLayout, type UserLayout } from './user-layout.ts';
+import { earlierIfSameTabs, readUserLayout, restoreUserLayout, type UserLayout } from './user-layout.ts';
 
 /** The page has a layout of its own. */
 export type Layout = Pick<LessonLayout, keyof LessonLayout>;
 export type CreateLayout = (services: CourseServices, page: LessonPanel) => Layout;
-export type LessonPanel = Pick<PagePanel<never, never>, 'isOpen' | 'viewColumn' | 'reveal'>;
+export type LessonPanel = Pick<PagePanel<never, never>, 'isOpen' | 'hasCoveredTab' | 'viewColumn' | 'reveal'>;
 
 interface Area {
   readonly widthPx: number;
@@ -57,6 +57,8 @@ export class LessonLayout implements vscode.Disposable {
   /** The width of the page when it was last seen directly beside the cluster view and the terminal. */
   #pagePx: number | undefined;
   #hadThirdColumn = false;
+  /** The column of the page takes its width from all others. */
+  #beforePage: UserLayout | undefined;
   readonly #subscription = vscode.window.tabGroups.onDidChangeTabGroups(() => void this.#keepWidths());
 
   constructor(services: CourseServices, page: LessonPanel) {
@@ -177,6 +179,7 @@ export class LessonLayout implements vscode.Disposable {
     const before = `page ${shape()}`;
     const hasFileColumn = before === lessonShape(true);
     const isMissing = hasFileColumn || before === lessonShape(false);
+    this.#beforePage = await readUserLayout();
     this.#page.reveal(await this.#services.columns.forLesson());
     if (isMissing) await setColumns(await editorArea(), hasFileColumn, this.#kind);
   }
@@ -200,6 +203,10 @@ export class LessonLayout implements vscode.Disposable {
   async openTerminal(folder: string, { preserveFocus }: { readonly preserveFocus: boolean }): Promise<void> {
     const { columns, terminals } = this.#services;
     const place = { folder: host.uriOf(folder), preserveFocus };
+    this.#folder ??= place.folder;
+    // A reload ends the terminal, and leaves its group empty.
+    const empty = vscode.window.tabGroups.all.find(({ tabs, viewColumn }, _, all) => tabs.length === 0 && viewColumn === all.length);
+    if (empty !== undefined && !terminals.has(place.folder)) return terminals.open({ ...place, viewColumn: empty.viewColumn });
     const wanted = `${shape()} terminal`;
     const hasFileColumn = wanted === lessonShape(true);
     if (terminals.has(place.folder) || !(hasFileColumn || wanted === lessonShape(false))) return terminals.open(place);
@@ -218,7 +225,7 @@ export class LessonLayout implements vscode.Disposable {
 
   /** A new cluster view takes long to load, so one that is alone in the last column stays. Returns the groups that have stayed. */
   async #clearGroups(): Promise<string | undefined> {
-    if (!hasLessonGroups()) this.#before ??= await readUserLayout();
+    if (!hasLessonGroups()) this.#before ??= earlierIfSameTabs(this.#beforePage, await readUserLayout());
     const groups = shape();
     const isAlone = vscode.window.tabGroups.all.some(({ tabs }) => tabs.length === 1 && tabs.every(isClusterView));
     const isKept = isAlone && this.#folder === undefined && /^page (?:file )?cluster$/.test(groups);

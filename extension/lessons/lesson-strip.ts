@@ -1,6 +1,7 @@
 // What the strip in the cluster view says about the running lesson. Pure.
 import { counted, entryName, resultText, type RunningPage } from '../../webview/lesson/protocol.ts';
 import type { LessonStrip } from '../../webview/protocol.ts';
+import { stringAt, valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 
 /** The strip names the task on the lesson page. While that page is hidden, it has the current task with its question. */
 export function stripOf(page: RunningPage, { isPageVisible }: { readonly isPageVisible: boolean }): LessonStrip {
@@ -9,7 +10,12 @@ export function stripOf(page: RunningPage, { isPageVisible }: { readonly isPageV
   const task = state.current < taskCount ? lesson.tasks[index] : undefined;
   // The page after the last task still explains that task.
   const { picture, taught } = task ?? lesson.tasks[taskCount - 1] ?? {};
-  const view = { isPageVisible, ...(picture !== undefined && { picture }), ...(taught !== undefined && { taught }) };
+  const view = {
+    isPageVisible,
+    ...(drill === undefined && isAboutSystemPods(lesson) && { showsSystemPods: true }),
+    ...(picture !== undefined && { picture }),
+    ...(taught !== undefined && { taught }),
+  };
   if (task === undefined || drill?.end !== undefined) return { ...view, place: resultText(page), title: entry.title, hidesCauses: false };
   const { question } = task;
   const isAsking = question !== undefined && state.tasks[state.current]?.answer === undefined && !isPageVisible;
@@ -26,4 +32,9 @@ export function stripOf(page: RunningPage, { isPageVisible }: { readonly isPageV
     hidesCauses: drill !== undefined,
     ...(isAsking && { question: { ask: question.ask, choices: question.choices.map(({ text }) => text) } }),
   };
+}
+
+function isAboutSystemPods({ tasks }: RunningPage['lesson']): boolean {
+  const selections = tasks.flatMap(({ goals }) => goals.map(({ check }) => valueAt(check, ['fields', 'selection'])));
+  return selections.some((each) => stringAt(each, 'plural') === 'pods' && stringAt(each, 'namespace') === 'kube-system');
 }

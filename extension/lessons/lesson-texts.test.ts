@@ -39,7 +39,12 @@ test.each<[string, number, number | undefined, boolean, object]>([
 });
 
 test('the strip of a lesson that names no picture has none', () => {
-  const page = { entry, lesson: { tasks: [{ title: 'First' }] }, shown: 0, state: { current: 0, tasks: [{}] } } as unknown as RunningPage;
+  const page = {
+    entry,
+    lesson: { tasks: [{ title: 'First', goals: [] }] },
+    shown: 0,
+    state: { current: 0, tasks: [{}] },
+  } as unknown as RunningPage;
   expect(stripOf(page, { isPageVisible: true })).not.toHaveProperty('picture');
 });
 
@@ -69,4 +74,13 @@ test.each([
   ['/a/../c', false],
 ])('%s is inside /a: %s', (file, expected) => {
   expect(isInside('/a', file)).toBe(expected);
+});
+
+test.each([
+  ['kube-system', true],
+  ['default', undefined],
+])('a goal about pods in %s shows the system pods: %s', (namespace, shows) => {
+  const tasks = [{ goals: [] }, { goals: [{ check: { key: 'object', fields: { selection: { plural: 'pods', namespace } } } }] }];
+  const page = { entry, lesson: { tasks }, shown: 0, state: { current: 0, tasks: [{}] } } as unknown as RunningPage;
+  expect(stripOf(page, { isPageVisible: true }).showsSystemPods).toBe(shows);
 });

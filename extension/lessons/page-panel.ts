@@ -51,9 +51,14 @@ export class PagePanel<Page, FromPage> implements vscode.Disposable {
     return this.#panel !== undefined;
   }
 
+  get hasCoveredTab(): boolean {
+    return coveredTabs(this.#kind.type).length > 0;
+  }
+
   reveal(viewColumn?: vscode.ViewColumn): void {
     if (this.#panel !== undefined) return this.#panel.reveal(viewColumn);
-    closeHiddenTabs(this.#kind.type);
+    // A new panel would stand beside it.
+    if (this.hasCoveredTab) void vscode.window.tabGroups.close(coveredTabs(this.#kind.type), true);
     // Open folds and typed text survive while a file covers the page.
     const options = { retainContextWhenHidden: true, enableFindWidget: true };
     this.use(vscode.window.createWebviewPanel(this.#kind.type, this.#kind.name, viewColumn ?? vscode.ViewColumn.One, options));
@@ -94,11 +99,9 @@ export class PagePanel<Page, FromPage> implements vscode.Disposable {
   }
 }
 
-/** After a reload, VS Code hands a covered tab to the extension only when the user clicks it. A new panel would stand beside it. */
-function closeHiddenTabs(type: string): void {
-  const { tabGroups } = vscode.window;
-  const hidden = tabGroups.all
+/** After a reload, VS Code hands a covered tab to the extension only when the user clicks it. */
+function coveredTabs(type: string): readonly vscode.Tab[] {
+  return vscode.window.tabGroups.all
     .flatMap(({ tabs, activeTab }) => tabs.filter((tab) => tab !== activeTab))
     .filter(({ input }) => input instanceof vscode.TabInputWebview && input.viewType.endsWith(type));
-  if (hidden.length > 0) void tabGroups.close(hidden, true);
 }

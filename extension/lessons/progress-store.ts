@@ -70,6 +70,10 @@ export class ProgressStore {
     this.note(id, { ...record, task: Math.max(record.task, this.of(id).task) });
   }
 
+  noteClass(hasClass: boolean): void {
+    this.#set(this.#memory, globalKeys.hasClass, hasClass);
+  }
+
   choosePath(name: string): void {
     this.#set(this.#memory, globalKeys.path, name);
   }

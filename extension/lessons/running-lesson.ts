@@ -15,6 +15,7 @@ import type { AttemptNotes, NotedLesson } from './noted-lesson.ts';
 import { reloadFiles, revealText, saveFiles } from './open-files.ts';
 import type { CourseServices } from './services.ts';
 import { UnfoldedHint } from './unfolded-hint.ts';
+import { withoutDetails } from '../home/left-cluster.ts';
 
 /** A report of a broken lesson has at most this many of the learner's commands. */
 const maxCommands = 100;
@@ -60,6 +61,7 @@ export class RunningLesson implements vscode.Disposable {
   #missingFile: string | undefined;
   #replaced: readonly string[];
   #whatIf: WhatIf | undefined;
+  readonly #goals = new Map<number, RunningPage['goal']>();
   #hintRequests = 0;
   #isBusy = false;
   #isSkipping = false;
@@ -159,6 +161,7 @@ export class RunningLesson implements vscode.Disposable {
       replaced: this.#replaced,
       copies: this.files.copiedNames,
       whatIf: this.#whatIf,
+      goal: this.#goals.get(shown),
       isBusy: this.#isBusy,
       hintRequests: this.#hintRequests,
     };
@@ -182,6 +185,7 @@ export class RunningLesson implements vscode.Disposable {
 
   async act(action: LessonAction): Promise<void> {
     if (action.type === 'opened') return this.#noteHelp(action.hint);
+    if (action.type === 'drawGoal') return this.#drawGoal(this.shown);
     if (this.#isBusy) return;
     const isSlow = ['answer', 'skip', 'undo', 'whatIf'].includes(action.type);
     this.#isBusy = isSlow;
@@ -203,7 +207,7 @@ export class RunningLesson implements vscode.Disposable {
     this.#subscriptions.dispose();
   }
 
-  async #act(action: Exclude<LessonAction, { type: 'opened' }>): Promise<unknown> {
+  async #act(action: Exclude<LessonAction, { type: 'opened' | 'drawGoal' }>): Promise<unknown> {
     const { lab, clusterView } = this.#parts.services;
     const { files, layout } = this.#parts;
     switch (action.type) {
@@ -259,6 +263,13 @@ export class RunningLesson implements vscode.Disposable {
     const hints = [...new Set([...this.attempt.hints, `${this.#state.current}/${hint}`])];
     const solutions = [...new Set([...(this.attempt.solutions ?? []), this.#state.current])];
     this.attempt = { ...this.attempt, ...(hint === undefined ? { usedSolution: true, solutions } : { hints }) };
+    this.#parts.onChange();
+  }
+
+  async #drawGoal(task: number): Promise<void> {
+    if (this.#goals.has(task)) return;
+    this.#goals.set(task, undefined);
+    this.#goals.set(task, await this.#parts.services.lab.call('goalDiagram', { task }).then(withoutDetails, textOf));
     this.#parts.onChange();
   }
 

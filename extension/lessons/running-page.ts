@@ -22,6 +22,7 @@ export function runningPage(
   return {
     ...page,
     attempt,
+    hasClass: learner.hasClass,
     missingTerminal: isOver ? undefined : terminals.whyMissing(host.uriOf(files.folder)),
     state: { ...state, tasks },
     skipped: tasks.filter(({ status }) => status === 'skipped').length,

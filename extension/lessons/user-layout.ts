@@ -31,6 +31,15 @@ export async function readUserLayout(): Promise<UserLayout> {
   };
 }
 
+/** The earlier layout, unless the user has opened, closed or moved a file or the cluster view since then. */
+export function earlierIfSameTabs(earlier: UserLayout | undefined, present: UserLayout): UserLayout {
+  const tabsOf = ({ groups }: UserLayout): string =>
+    JSON.stringify(
+      groups.flatMap(({ files, hasClusterView }) => (files.length > 0 || hasClusterView ? [files.toSorted(), hasClusterView] : [])),
+    );
+  return earlier !== undefined && tabsOf(earlier) === tabsOf(present) ? earlier : present;
+}
+
 /** All tabs must be in one group. Files that the user has closed meanwhile stay closed, and a group without tabs is left out. */
 export async function restoreUserLayout({ layout, groups }: UserLayout, showClusterView: (column: number) => void): Promise<void> {
   const open = groups.map((group) => ({ ...group, files: group.files.filter((uri) => tabOf(uri) !== undefined) }));

@@ -176,6 +176,7 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
   #send(verb: Verb, member: Membership, { before, isWholeFolder }: Sending): Promise<boolean> {
     return this.#once(member.home, async () => {
       const { lab, reader } = this.#app;
+      if (verb === 'apply' && !(await this.#app.chooseClusterFor(host.uriOf(member.home)))) return false;
       // A saved cluster may have a release of this chart, so it starts before the questions. A chart with an error starts none.
       const guess = { target: this.#open.planOf(member).target, unsaved: unsavedTexts() };
       const starts =

@@ -6,11 +6,14 @@ import type { App } from '../app.ts';
 import type { SourceEditor } from './source-editor.ts';
 import type { SourceSupport } from './source-support.ts';
 import { mayBePart, pathOf, projectOf, renderedScheme, unsavedTexts } from './uris.ts';
+import { host } from '#host';
+import { needsNoReader } from '../editor/foreign-file.ts';
 
 /** The key of the user's choices in the workspace's state. */
 const CHOICES = 'sourceChoices';
 /** A line of the terminal that may have installed a chart or applied an overlay. */
 const APPLIES_SOURCE = /\bhelm\s|kustomize\b|\bapply\b.*\s-k\b/;
+const SOURCE_FILES = ['Chart.yaml', 'kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
 export class SourceLoader implements SourceSupport, vscode.Disposable {
   readonly #app: () => App;
@@ -86,10 +89,23 @@ export class SourceLoader implements SourceSupport, vscode.Disposable {
     if (!mayBePart(document.uri)) return;
     this.#pending.add(document);
     // After a crash of the worker, the file counts as a plain one.
-    await this.editorFor(document.uri)
+    await this.#mayHaveSource(document)
+      .then((mayHave) => (mayHave ? this.editorFor(document.uri) : undefined))
       .then((editor) => editor?.findMembers())
       .catch(() => undefined);
     this.#pending.delete(document);
+  }
+
+  /** The question itself would start the worker, which a project without charts and overlays may never need. */
+  async #mayHaveSource(document: vscode.TextDocument): Promise<boolean> {
+    const { reader } = this.#app();
+    const { uri } = document;
+    if (reader.isStarted || this.#saved() !== undefined || (/\.ya?ml$/.test(uri.path) && !needsNoReader(reader, document))) return true;
+    for (let path = host.pathOf(uri); path !== host.path.dirname(path); path = host.path.dirname(path)) {
+      const beside = SOURCE_FILES.map((name) => host.files.exists(host.path.join(host.path.dirname(path), name)));
+      if ((await Promise.all(beside)).includes(true)) return true;
+    }
+    return (await host.findFiles(`**/{${SOURCE_FILES.join()}}`, '**/node_modules/**', 1)).length > 0;
   }
 
   async #noteLine(line: string, folder: vscode.Uri): Promise<void> {

@@ -10,6 +10,8 @@ import { missingAt, missingText } from '../cluster/time/snapshots/missing.ts';
 import type { Snapshot } from '../cluster/time/snapshots/snapshot.ts';
 import { startSnapshot } from '../cluster/time/snapshots/start-snapshot.ts';
 
+const MAX_UNASKED_EVENTS = 60_000;
+
 export interface Surroundings {
   readonly time: {
     readonly bookmarks: Bookmarks;
@@ -37,6 +39,15 @@ export async function arriveAtSaved(around: Surroundings, bookmark: Bookmark): P
   const { missing, ...arrival } = await time.inSlices(startSnapshot(settings, await keptSnapshot(around, bookmark, kept)));
   const losses = missingText([...missing, ...missingAt(bookmark, kept.state)]);
   return { ...arrival, note: `Its stored state was opened without its history, because ${reason}. ${losses}` };
+}
+
+/** Undefined unless the log leads exactly to the state that was saved at the restart, within about two seconds. */
+export async function arriveAtRestart(around: Surroundings, restart: Bookmark): Promise<Arrival | undefined> {
+  const { release, options, last } = around.past.readRecording(restart.id);
+  const isShort = last.eventCount - (options.eventsBefore ?? 0) <= MAX_UNASKED_EVENTS;
+  if (!restart.isExact || release !== RELEASE || !isShort) return undefined;
+  const arrival = await replaySaved(around, restart);
+  return arrival.cluster.revision === restart.revision ? arrival : undefined;
 }
 
 /** Rejects if the bookmark's file cannot be read. */

@@ -18,7 +18,7 @@ import {
 } from '../index.ts';
 import { type Arrival, Cancelled, type Goal } from './arrival.ts';
 import { type Bookmark, Bookmarks } from './bookmarks.ts';
-import { arriveAtSaved, arriveBefore, keptSnapshot, restartAfter, type Surroundings } from './earlier-runs.ts';
+import { arriveAtRestart, arriveAtSaved, arriveBefore, keptSnapshot, restartAfter, type Surroundings } from './earlier-runs.ts';
 import { Keeper } from './keeper.ts';
 import { LessonFeed } from './lesson-feed.ts';
 import type { BookmarkRow, Past } from './lab-messages.ts';
@@ -123,6 +123,24 @@ export class TimeTravel implements LabFeature {
     };
     const left = await this.travel(build, 'return');
     return { left, note };
+  }
+
+  /** Replaces a cluster that has just continued from its saved state with the history that led to that state, if it can. */
+  async undoRestart(): Promise<void> {
+    const [around, { cluster }] = [this.#surroundings(), this.#lab];
+    const [id] = around?.past.restarts ?? [];
+    if (around === undefined || id === undefined) return;
+    const { newestEpisode } = cluster;
+    const build = async (): Promise<Arrival> => {
+      const arrival = await arriveAtRestart(around, this.bookmarks.get(id));
+      if (arrival === undefined || cluster.newestEpisode !== newestEpisode) throw new Cancelled();
+      return arrival;
+    };
+    // After any failure the restarted cluster stays, and the bookmark leads to its history.
+    await this.travel(build, undefined).then(
+      () => this.bookmarks.remove(id),
+      () => undefined,
+    );
   }
 
   /** Undefined if the bookmark is on disk, and cannot be read. */

@@ -1,6 +1,7 @@
 // Runs a throwaway cluster, so that V8 has compiled the code of a start and of kubectl before the user's cluster needs it.
 import { bootLimitUs, createBootCheck, createCluster, ScriptRunner } from '../index.ts';
 import type { Platform } from './pace.ts';
+import type { LabRequest } from './protocol.ts';
 
 const COMMANDS = [
   'kubectl get nodes',
@@ -10,14 +11,18 @@ const COMMANDS = [
 ];
 const EVENTS_BETWEEN_PAUSES = 64;
 
-/** Returns a function that ends it. */
-export function startWarmUp(platform: Platform): () => void {
-  const steps = warmUp();
+/** Returns a function to call with each request. It ends the warm-up, except while the user only reads a lesson. */
+export function startWarmUp(platform: Platform): (request?: Pick<LabRequest, 'method'>) => void {
+  let steps: ReturnType<typeof warmUp> | undefined = warmUp();
   const step = (): void => {
-    if (steps.next().done !== true) cancel = platform.after(0, step);
+    if (steps?.next().done === false) cancel = platform.after(0, step);
   };
   let cancel = platform.after(0, step);
-  return () => cancel();
+  return (request) => {
+    if (steps === undefined || request?.method === 'readLesson') return;
+    cancel();
+    steps = undefined;
+  };
 }
 
 /** The caller may abandon it at any yield. Returns the exit codes of its commands. */

@@ -43,5 +43,8 @@ const host = new LabHost((message) => scope.postMessage(message), platform, {
   keepsSpares: true,
   ...(keepsClusters && { openSaved: storedClusters(holdFolder, platform) }),
 });
-scope.onmessage = (event: MessageEvent<LabRequest>) => void (files.receive(event.data) || host.receive(event.data));
-if (warmsUp) scope.addEventListener('message', startWarmUp(platform), { once: true });
+const noteRequest = warmsUp ? startWarmUp(platform) : undefined;
+scope.onmessage = ({ data }: MessageEvent<LabRequest>) => {
+  noteRequest?.(data);
+  if (!files.receive(data)) void host.receive(data);
+};

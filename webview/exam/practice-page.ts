@@ -23,7 +23,7 @@ export function practicePage(page: PracticePage, send: Send): TemplateResult {
     ${footer(
       button('Start over', () => send({ type: 'practise', name, seed: page.seed }), 'link'),
       page.hasReview ? button('Review my last exam', () => send({ type: 'review' }), 'link') : nothing,
-      handInLink(task.results && page.attempt, send),
+      handInLink(page, task.results && page.attempt, send),
       button('Back to my files', () => send({ type: 'leave' }), 'link'),
     )}`;
 }

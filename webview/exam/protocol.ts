@@ -65,6 +65,7 @@ export interface GradedTask {
 
 export interface ReviewPage {
   readonly kind: 'review';
+  readonly hasClass?: boolean | undefined;
   /** The id under which Home remembers the exam. */
   readonly attempt?: string;
   readonly exam: ExamName;
@@ -78,6 +79,7 @@ export interface ReviewPage {
 
 export interface PracticePage {
   readonly kind: 'practice';
+  readonly hasClass?: boolean | undefined;
   /** The id under which Home remembers its checks. */
   readonly attempt?: string;
   /** What follows it on the learner's path. */

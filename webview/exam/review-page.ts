@@ -21,7 +21,7 @@ export function reviewPage(page: ReviewPage, send: Send): TemplateResult {
     ${footer(
       button('Review my tasks', () => send({ type: 'go', route: `#/review/${page.attempt}${missed < 0 ? '' : `/${missed + 1}`}` })),
       button('Take another exam', () => send({ type: 'intro', exam }), 'link'),
-      handInLink(page.attempt, send),
+      handInLink(page, page.attempt, send),
       button('Back to my files', () => send({ type: 'leave' }), 'link'),
     )}`;
 }

@@ -16,6 +16,7 @@ import {
   numbered,
   placeOf,
   text,
+  topLine,
   traceSteps,
 } from './parts.ts';
 import type { Send } from './parts.ts';
@@ -35,7 +36,7 @@ export function drillPage(page: RunningPage, drill: DrillState, ageMs: number, s
   const { points, maxPoints } = drill.score;
   const asked = question && (progress.answer === undefined ? openQuestion(question, send) : answeredQuestion(question, progress));
   const hasMoreHints = progress.hints.some((hint) => !drill.hints.includes(hint));
-  return html`<p class="small split"><span>${placeOf(entry)}</span><span>${entryName(entry)}</span></p>${clock(page, drill, ageMs, send)}
+  return html`${topLine(placeOf(entry), entryName(entry), send)}${clock(page, drill, ageMs, send)}
     ${heading(entry.title)}${notices(page, send)}${text(task.text, send)}${asked}${fileLink(task, send)}
     <p class="strong score">${points} of ${counted(maxPoints, 'point')}${drill.hints.length === 0 ? '' : ` (hints cost ${drill.hints.length})`}</p><progress max=${maxPoints} value=${points} aria-label="Points"></progress>
     ${goalList(task, progress.goals, { showsFound: false, showsPoints: true })}
@@ -45,7 +46,7 @@ export function drillPage(page: RunningPage, drill: DrillState, ageMs: number, s
       button('Reset drill', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
       button('Undo', () => send({ type: 'undo' }), 'link'),
       button('End and see why', () => send({ type: 'giveUp' }), 'link'),
-      handInLink(entry, send),
+      handInLink(page, entry, send),
       versionMark(page),
     )}`;
 }
@@ -82,7 +83,7 @@ function postMortem(page: RunningPage, drill: DrillState, task: LessonTask, prog
     ${progress.trace.length === 0 ? nothing : html`<h2>The steps that led to the fault</h2>${traceSteps(progress.trace, 0, send)}`}
     ${fold('Your points', html`${goalList(task, progress.goals, { showsFound: true, showsPoints: true })}${cost}`)}${docsLink(lesson)}
     ${earlierFiles(page, send)}${footer(
-      handInLink(entry, send),
+      handInLink(page, entry, send),
       leaveLink(send),
       button('Report a problem', () => send({ type: 'report' }), 'link'),
     )}`;

@@ -21,7 +21,7 @@ parser.renderer.rules['fence'] = (tokens, index, _options, { canRun, waitsForAns
   const isCommand = info.trim() === 'sh';
   const note = isCommand && waitsForAnswer ? '<span class="small waits">Answer first</span>' : '';
   const button = isCommand && canRun ? `<button class="run" aria-label="Run ${code}" title="Run in the terminal">Run</button>` : note;
-  return `<div class="block"><pre><code>${codeHtml(content)}</code></pre>${button}</div>\n`;
+  return `<div class="block"><pre><code>${linesHtml(content)}</code></pre>${button}</div>\n`;
 };
 
 parser.renderer.rules['code_inline'] = (tokens, index, _options, { canCopy = false }: Partial<BlockOptions>) => {
@@ -39,8 +39,13 @@ export function blockHtml(text: string, options: BlockOptions): string {
   return parser.render(text, options).replace(COPY_WITH_PUNCTUATION, '<span class="unbroken">$&</span>');
 }
 
+/** Each line is an element, so that the styles can mark where it wraps. The text stays the same for Run and for copying. */
+export function linesHtml(text: string): string {
+  return codeHtml(text).replace(/[^\n]*\n|[^\n]+/g, '<span class="line">$&</span>');
+}
+
 /** Lines break between words, because a browser would also break `--replicas` after its dashes. */
-export function codeHtml(text: string): string {
+function codeHtml(text: string): string {
   return escapeHtml(text.trimEnd()).replace(/\S+/g, (word) => (word.includes('-') ? `<span>${word}</span>` : word));
 }
 

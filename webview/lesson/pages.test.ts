@@ -7,13 +7,13 @@ import { Story } from '../testing/outline.ts';
 import { announcement } from './announcement.ts';
 import type { DrillState, Page, ReadingPage, RunningPage } from './protocol.ts';
 
-/** The golden file has what is new on each page, and what each new button sends. */
+/** The golden file has what is new on each page, and what each new button sends. The learner in `help` has no class. */
 async function tell(name: string, pages: Readonly<Record<string, Page>>, selector = 'main>*'): Promise<void> {
   const lesson = await openLesson();
   const story = new Story();
   let known: readonly string[] = [];
   for (const [title, page] of Object.entries(pages)) {
-    await lesson.show(page);
+    await lesson.show(Object.assign({ hasClass: name !== 'help' }, page));
     story.changes(title, selector);
     const buttons = [];
     for (const each of [...document.querySelectorAll('button')].filter((found) => found.closest('form') === null)) {

@@ -1,12 +1,12 @@
 // Small parts that several pages of the course use: texts, buttons, folds, goals, the causal trace and the card of the next lesson.
 import { html, nothing, type TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
-import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
+import type { Learner, Step } from '../../lab-cluster/features/paths/course-types.ts';
 import type { Goal, GoalState, Lesson, TraceStep } from '../../lab-cluster/index.ts';
 import { stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
 import { hashOf } from '../home/routes.ts';
 import { icon } from '../theme/icons.ts';
-import { blockHtml, codeHtml, inlineHtml } from './markdown.ts';
+import { blockHtml, inlineHtml, linesHtml } from './markdown.ts';
 import { type CourseEntry, counted, entryName, type FromPage } from './protocol.ts';
 
 export type Send = (message: FromPage) => void;
@@ -55,7 +55,7 @@ export function fold(title: string, content: unknown, { isHint = false, onOpen }
 }
 
 export function code(script: string): TemplateResult {
-  return html`<div class="block"><pre><code>${unsafeHTML(codeHtml(script))}</code></pre></div>`;
+  return html`<div class="block"><pre><code>${unsafeHTML(linesHtml(script))}</code></pre></div>`;
 }
 
 export function banner(message: string, kind: 'passed' | 'partly'): TemplateResult {
@@ -150,14 +150,25 @@ export function nextCard(next: Step | undefined, send: (message: Go) => void): T
 }
 
 /** `subject`: a lesson or drill, or the id of a graded attempt. */
-export function handInLink(subject: CourseEntry | string | undefined, send: (message: Go) => void): Part {
-  if (subject === undefined) return nothing;
+export function handInLink(
+  { hasClass }: Pick<Learner, 'hasClass'>,
+  subject: CourseEntry | string | undefined,
+  send: (message: Go) => void,
+): Part {
+  const isTeachers = typeof subject === 'object' && subject.id.startsWith('workspace/');
+  if (subject === undefined || (hasClass !== true && !isTeachers)) return nothing;
   const route = hashOf({ page: 'hand-in', subject: typeof subject === 'string' ? subject : stepIdOf(subject) });
   return button('Hand in', () => send({ type: 'go', route }), 'link');
 }
 
 export function leaveLink(send: Send): TemplateResult {
   return button('Back to my files', () => send({ type: 'leave' }), 'link');
+}
+
+/** The first line of a running step. Its button stays in sight, while the footer is often below the edge. */
+export function topLine(place: string, progress: string, send: (message: { readonly type: 'leave' }) => void): TemplateResult {
+  return html`<p class="small split top"><span title=${place}>${place}</span><span>${progress}</span>
+    <button class="link" title="Return to your own cluster. You can continue later." @click=${() => send({ type: 'leave' })}>Leave</button></p>`;
 }
 
 export function footer(...links: readonly Part[]): TemplateResult {

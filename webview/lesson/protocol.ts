@@ -1,6 +1,7 @@
 // The messages between the lesson page and the extension. The extension decides what the page shows, and sends all of it at every change.
 import type { Analogy, Lesson, LessonState, Role, WhatIf } from '../../lab-cluster/index.ts';
 import type { LessonRecord, Score, Step } from '../../lab-cluster/features/paths/course-types.ts';
+import type { Diagram } from '../../lab-cluster/clients/drawing/diagram-types.ts';
 
 export type { LessonRecord };
 
@@ -43,6 +44,7 @@ export interface DrillState {
 /** A lesson without a cluster: its overview, or the whole text once it is finished. */
 export interface ReadingPage {
   readonly kind: 'reading';
+  readonly hasClass?: boolean | undefined;
   readonly entry: CourseEntry;
   readonly lesson: Lesson;
   readonly record: LessonRecord;
@@ -58,6 +60,7 @@ export type MissingTerminal = 'untrusted' | 'hidden' | 'ended';
 
 export interface RunningPage {
   readonly kind: 'running';
+  readonly hasClass?: boolean | undefined;
   /** Differs for each start of a lesson. */
   readonly attempt: number;
   readonly entry: CourseEntry;
@@ -86,6 +89,8 @@ export interface RunningPage {
   /** All files that have a copy, also from earlier attempts. */
   readonly copies: readonly string[];
   readonly whatIf: WhatIf | undefined;
+  /** What the cluster looks like after the shown task, once the learner has asked. A text says why it cannot be drawn. */
+  readonly goal?: Diagram | string | undefined;
   readonly isBusy: boolean;
   /** How often the learner has run Show a Hint for the shown task. Each time, the page unfolds one more. */
   readonly hintRequests?: number;
@@ -109,6 +114,7 @@ export type LessonAction =
   | { readonly type: 'showStep'; readonly task: number; readonly step: number }
   /** The learner has opened a hint of the current task, or without `hint` its solution. */
   | { readonly type: 'opened'; readonly hint?: number }
+  | { readonly type: 'drawGoal' }
   | { readonly type: 'skip' | 'undo' | 'showHint' | 'buyHint' | 'giveUp' };
 
 export type FromPage =

@@ -31,7 +31,7 @@ export function readingPage(page: ReadingPage, send: Send): TemplateResult {
     ${heading(entry.title)}${text(lesson.problem ?? '')}<p>${inline(entry.summary)}</p>
     ${best === undefined ? nothing : html`<p class="muted">${best}</p>`}
     ${isDrill ? clockChoice(page, send) : nothing}${startButtons(page, send)}${record.isFinished || page.isPreview ? [reference(page), docsLink(lesson)] : overview}
-    ${footer(record.doneTasks.length > 0 || record.score !== undefined ? handInLink(entry, send) : nothing, running === undefined ? nothing : button(`Back to ${running}`, () => send({ type: 'open' }), 'link'))}`;
+    ${footer(record.doneTasks.length > 0 || record.score !== undefined ? handInLink(page, entry, send) : nothing, running === undefined ? nothing : button(`Back to ${running}`, () => send({ type: 'open' }), 'link'))}`;
 }
 
 function startButtons({ entry, lesson, record }: ReadingPage, send: Send): TemplateResult {

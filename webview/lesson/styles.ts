@@ -29,13 +29,19 @@ b,strong,.strong,legend{font-weight:600}
 .small{font-size:.93em;margin:0}
 .split{display:flex;justify-content:space-between;align-items:baseline;gap:12px}
 .split>:last-child{flex:none}
+.top>*{flex:none}
+.top>:first-child{flex:1;min-width:0;overflow:hidden;white-space:nowrap;text-overflow:ellipsis}
+.top .link{margin-top:-6px}
 a{text-decoration:underline}
 code{font:.93em var(--mono);color:inherit;background:var(--tint);padding:1px 3px;border-radius:3px}
 .block{display:flex;align-items:flex-start;margin:0 0 10px;background:var(--tint);border:1px solid var(--line);border-radius:4px}
 pre{flex:1;min-width:0;margin:0;padding:6px 8px;white-space:pre-wrap;line-height:1.4}
 pre code{display:block;line-height:inherit;padding:0;background:none}
 code span{display:inline-block}
-pre span{vertical-align:top}
+pre span{vertical-align:top;text-indent:0}
+/* Each further row of a wrapped line begins with an arrow. */
+pre .line{display:block;position:relative;overflow:clip;padding-left:2ch;text-indent:-2ch}
+pre .line::before{content:"${'↳'.repeat(12)}"/"";position:absolute;left:0;top:1.4em;width:1ch;text-indent:0;color:var(--mute)}
 button{font:inherit;color:inherit;background:none;border:0;padding:0;min-height:24px;cursor:pointer;text-align:left}
 :focus-visible{outline:2px solid var(--vscode-focusBorder)!important;outline-offset:1px}
 h1:focus-visible{outline:none!important}
@@ -68,6 +74,7 @@ details{border-top:1px solid var(--line)}
 summary{display:flex;align-items:center;gap:6px;min-height:32px;cursor:pointer;list-style:none}
 details[open]>summary>.icon{rotate:90deg}
 .folded>details{border-top:0;margin-top:-6px}
+kl-left-cluster{display:block;position:relative;height:260px;margin:-12px -16px 0;color:var(--mute)}
 fieldset{border:0;margin:0 0 6px;padding:0;min-width:0}
 legend{padding:0;margin-bottom:8px}
 input{flex:none;width:14px;height:14px;margin:0;accent-color:var(--vscode-button-background)}

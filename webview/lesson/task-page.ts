@@ -21,6 +21,7 @@ import {
   review,
   text,
   textBeforeAnswer,
+  topLine,
   traceSteps,
 } from './parts.ts';
 import type { Part, Send } from './parts.ts';
@@ -28,6 +29,7 @@ import { resultText, type RunningPage } from './protocol.ts';
 import { answeredQuestion, openQuestion } from './question-part.ts';
 import { whatIfPart } from './what-if-part.ts';
 import { solutionView } from '../solution/solution.ts';
+import { goalPicture } from './goal-picture.ts';
 
 const statusWords: Readonly<Record<TaskState['status'], string>> = { ahead: 'ahead', current: 'current', done: 'done', skipped: 'skipped' };
 
@@ -38,13 +40,13 @@ export function taskPage(page: RunningPage, send: Send): TemplateResult {
   if (task === undefined || progress === undefined) return passPage(page, send);
   const body = progress.status === 'current' ? currentTask : progress.status === 'ahead' ? taskAhead : finishedTask;
   const isCurrent = progress.status === 'current';
-  return html`<p class="small split"><span>${placeOf(entry)}</span><span>${shown < page.taskCount ? `Task ${shown + 1} of ${page.taskCount}` : 'Optional task'}</span></p>
+  return html`${topLine(placeOf(entry), shown < page.taskCount ? `Task ${shown + 1} of ${page.taskCount}` : 'Optional task', send)}
     ${segments(page, send)}${shown === 0 && isCurrent ? problemOf(lesson) : nothing}${heading(task.title)}${notices(page, send)}${keyed(progress.status, body(page, task, progress, send))}
     ${earlierFiles(page, send)}${footer(
       button('Reset lesson', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
       isCurrent ? button('Undo', () => send({ type: 'undo' }), 'link') : nothing,
       isCurrent ? button('Skip task', () => send({ type: 'skip' }), 'link') : nothing,
-      handInLink(entry, send),
+      handInLink(page, entry, send),
       versionMark(page),
     )}`;
 }
@@ -95,7 +97,7 @@ function currentTask(page: RunningPage, task: LessonTask, progress: TaskState, s
   // A command would show the outcome before the answer.
   return html`${isAsking ? textBeforeAnswer(task.text) : text(task.text, send)}${asked}${fileLink(task, send)}
     ${applyButton(task, isAsking, send)}
-    ${isAsking ? nothing : goalList(task, progress.goals, { showsFound: true, showsPoints: false })}${hints(page, task, progress, send)}
+    ${isAsking ? nothing : goalList(task, progress.goals, { showsFound: true, showsPoints: false })}${hints(page, task, progress, send)}${isAsking ? nothing : goalPicture(page, task, send)}
     ${solution.trim() === '' || isAsking ? nothing : fold('Solution', solutionView(solution), { onOpen: () => send({ type: 'opened' }) })}${analogy(page, send)}
     ${isAsking ? nothing : whatIfPart(page, send)}`;
 }
@@ -200,7 +202,7 @@ function passPage(page: RunningPage, send: Send): TemplateResult {
     )}
     ${earlierFiles(page, send)}${footer(
       button('Do it again', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
-      handInLink(entry, send),
+      handInLink(page, entry, send),
       leaveLink(send),
       button('Report a problem', () => send({ type: 'report' }), 'link'),
     )}`;

@@ -150,7 +150,12 @@ function reduceApplication(state: ViewState, action: ApplicationAction): ViewSta
         tabs: { ...state.tabs, tab: action.tab, isChosen: true, isVisiting: false },
       };
     case 'lesson':
-      return { ...state, lesson: action.strip, tabs: withLesson(state.tabs, action.strip) };
+      return {
+        ...state,
+        ...(action.strip?.showsSystemPods !== state.lesson?.showsSystemPods && { showsSystemPods: action.strip?.showsSystemPods === true }),
+        lesson: action.strip,
+        tabs: withLesson(state.tabs, action.strip),
+      };
     case 'visit':
       return visiting(state);
     case 'application':

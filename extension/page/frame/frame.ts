@@ -139,7 +139,7 @@ export class Frame {
       [
         button(side, 'text', side.active?.label ?? 'Lesson'),
         button(this.#editor, 'file', 'Editor'),
-        button(picture, 'scheduler', 'Picture'),
+        button(picture, 'scheduler', 'Cluster view'),
         button(terminals, 'terminal', 'Terminal'),
       ],
       this.switcher,

@@ -43,7 +43,7 @@ test('the areas fill each screen, and follow the colours of the system or the sw
   await tab.press(/^Run/);
   await tab.untilTerminalShows('app=web');
   expect(await lesson.owner().isVisible()).toBe(true);
-  await page.getByRole('navigation').getByRole('button', { name: 'Picture' }).click();
+  await page.getByRole('navigation').getByRole('button', { name: 'Cluster view' }).click();
   await cluster.getByText('Lesson, task 1').waitFor();
   await audit(tab, 'the picture on a phone');
   await page.getByRole('navigation').getByRole('button', { name: 'Editor' }).click();

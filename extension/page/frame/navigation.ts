@@ -54,6 +54,8 @@ export class Navigation {
     const { address, course, home } = this.#shell;
     // The clock of an exam keeps running, so a visit without an address returns to it.
     const isExam = location.hash === '' && sittingKindOf(this.#app.keeper.running?.lesson) === 'exam';
+    const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+    if (arrival?.type === 'navigate' && !isEmbedded()) this.#app.course.load().home.noteGivenLink(arrival.name.replace(/^[^#]*/, ''));
     this.#hasStarted = true;
     this.#isBehind = home.isShown;
     this.open(() => this.#places.restore());
@@ -150,7 +152,7 @@ export class Navigation {
     await places.untilOwnClusterRuns();
     if (exam !== undefined) return (!isClicked && (await places.restoreScore())) || exams.open(exam);
     if (!isClicked && !(await places.mayLeaveLink())) return undefined;
-    // The cluster's worker and view load while another worker reads the lesson.
+    // The cluster's worker and view load while the course reads the lesson's files.
     this.#app.lab.expectStart();
     if (places.isEmpty && /^#\/(?:lesson|drill)\//.test(address)) this.#app.clusterView.show(true);
     return isClicked ? home.open(address) : home.openLink(address);

@@ -13,6 +13,7 @@ import { isSameRelease, type Plan } from '../plan.ts';
 import { unsavedTexts } from '../uris.ts';
 import { askForStandIns, whileReading } from './folder-questions.ts';
 import { type FolderPlan, type FolderServices, type PlacedOutcome, sendPlan } from './send-plan.ts';
+import { host } from '#host';
 
 interface Options {
   /** Runs when the cluster is ready. */
@@ -33,6 +34,7 @@ export function isLearning({ lab, keeper, warnings }: App): boolean {
 export async function applyFolder(services: FolderServices, request: ProjectRequest, options: Options): Promise<boolean> {
   const { app } = services;
   const title = folderTitle(request);
+  if (!(await app.chooseClusterFor(request.paths.map((path) => host.uriOf(path))[0]))) return false;
   const isBare = isLearning(app);
   const read = await planFor(app, isBare ? { ...request, isLiteral: true } : request);
   if (!canSend(read)) return options.applyAlone?.() ?? showRefusal(app, title, read);

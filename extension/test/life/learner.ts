@@ -85,6 +85,9 @@ export class Learner {
   async handIn(step: string): Promise<void> {
     const { screen } = this;
     const name = `Ada ${step.replace(/\W/g, ' ')}`;
+    await screen.openHome('Teach');
+    const offer = 'Show Hand in now';
+    if ((await screen.see('home', '.teach', /hand-ins/)).includes(offer)) await screen.click('home', 'button', offer);
     await screen.openHome('Exams');
     if (step === 'exam') {
       await screen.click('home', '.past-exam');

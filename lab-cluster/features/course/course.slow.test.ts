@@ -36,7 +36,7 @@ describe('a check', () => {
     [{ object: 'pod/client', where: 'object.spec.missing == 1' }, 'Pod client has no spec.missing, but the goal needs 1.'],
     [
       { object: 'deploy/web', where: 'object.status.readyReplicas >= 6' },
-      'Deployment web has status.readyReplicas 2, but the goal needs at least 6.',
+      'Deployment web has 2 ready pods, but the goal needs at least 6.',
     ],
     [{ object: 'pod/client', condition: 'Ready=False' }, expect.stringMatching(/^Pod client: Running on node-\d, 1 of 1 container ready/)],
     [{ object: 'pods', condition: 'Ready', where: "object.metadata.name == 'cache'" }, 'No Pod meets this goal.'],

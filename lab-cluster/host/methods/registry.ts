@@ -23,6 +23,9 @@ import { completeLesson } from './complete-lesson.ts';
 import { draftLesson } from './draft-lesson.ts';
 import { endDrill } from './end-drill.ts';
 import { endLesson } from './end-lesson.ts';
+import { kindNotes } from './kind-notes.ts';
+import { undoRestart } from './undo-restart.ts';
+import { goalDiagram } from './goal-diagram.ts';
 import { readLesson } from './read-lesson.ts';
 import { readPath } from './read-path.ts';
 import { skipTask } from './skip-task.ts';
@@ -224,6 +227,9 @@ export const methods = [
   exampleWork,
   packet,
   timeline,
+  kindNotes,
+  undoRestart,
+  goalDiagram,
   readLesson,
   readPath,
   startLesson,

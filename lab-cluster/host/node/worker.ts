@@ -33,4 +33,4 @@ const host = new LabHost((message) => port.postMessage(message), nodePlatform, {
   },
 });
 port.on('message', (request: LabRequest) => void host.receive(request));
-if ((workerData as { readonly warmsUp?: boolean } | undefined)?.warmsUp === true) port.once('message', startWarmUp(nodePlatform));
+if ((workerData as { readonly warmsUp?: boolean } | undefined)?.warmsUp === true) port.on('message', startWarmUp(nodePlatform));

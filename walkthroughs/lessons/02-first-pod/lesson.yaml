@@ -71,13 +71,9 @@ tasks:
 
   - title: Read the pod's events
     text: |
-      Components report what they did as **events**. Show the details of your pod, and read the table `Events` at the end:
+      Components report what they did as **events**. `kubectl describe` takes a kind and a name, as in `kubectl describe node node-1`.
 
-      ```sh
-      kubectl describe pod hello
-      ```
-
-      The column `From` names the component.
+      Use it on your pod, and read the table `Events` at the end. The column `From` names the component.
     goals:
       - title: You have seen the events of hello
         printed: Successfully assigned default/hello
@@ -89,17 +85,15 @@ tasks:
       - when: { printed: 'READY\s+STATUS' }
         say: "`get` prints one line for each pod. `describe` prints the details, with the events."
         mistake: kubectl get pod hello
-      - say: Click **Run**, and look at the last lines in the terminal.
+      - say: Run `kubectl describe pod hello`, and look at the last lines in the terminal.
     solution: kubectl describe pod hello
     explanation: "`Scheduled` came from the scheduler. `Pulling`, `Created` and `Started` came from the kubelet. When a pod does not start, look here first. If you describe several pods at once, add `--show-events`."
 
   - title: Read its log
     text: |
-      Events say what Kubernetes did. The **log** has what the program itself printed:
+      Events say what Kubernetes did. The **log** has what the program itself printed.
 
-      ```sh
-      kubectl logs hello
-      ```
+      Find out what nginx said when it started. Type the command yourself: `kubectl logs` takes the name of a pod.
     goals:
       - title: You have read the log of hello
         requested: read
@@ -110,7 +104,7 @@ tasks:
       - when: { requested: get, resource: pods, code: 404 }
         say: "`logs` takes only the pod's name, which is `hello`. Leave out the word `pod`."
         mistake: kubectl logs pod hello
-      - say: Click **Run**. The lines come from nginx.
+      - say: Run `kubectl logs hello`. The lines come from nginx.
     solution: kubectl logs hello
     explanation: The log is a file on the pod's node. The API server fetched it from the kubelet there, so you did not have to know the node. If a pod has several containers, `-c NAME` chooses one.
 
@@ -159,11 +153,7 @@ tasks:
 
   - title: Delete the pod
     text: |
-      Delete your first pod, and watch its node in the cluster view:
-
-      ```sh
-      kubectl delete pod hello
-      ```
+      Delete your first pod, and watch its node in the cluster view. Like `describe`, `kubectl delete` needs a kind and a name.
     question:
       ask: Will the pod come back after you delete it?
       choices:
@@ -182,7 +172,7 @@ tasks:
       - when: { printed: "doesn't have a resource type" }
         say: "kubectl needs the kind before the name: `pod hello`."
         mistake: kubectl delete hello
-      - say: Run the command, or click **More…** above the manifest in `hello.yaml` and choose **Delete**.
+      - say: Run `kubectl delete pod hello`, or click **More…** above the manifest in `hello.yaml` and choose **Delete**.
     solution: kubectl delete pod hello
     explanation: The kubelet stops the container, and the API server removes the record. Nothing replaces a pod that you created yourself. The lesson *Desired state* changes that.
 

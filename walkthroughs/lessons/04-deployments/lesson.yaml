@@ -19,7 +19,7 @@ tasks:
     text: |
       Four pods run nginx 1.27. The part of an image's name after the colon is its **tag**, usually the version.
 
-      Scroll to the last line of `web.yaml`, change the image to `nginx:1.28`, and click **Apply**. Watch the card of `web`: pods of the old version turn round and grey.
+      Release nginx 1.28: find the place in `web.yaml`, change it, and click **Apply**. Watch the card of `web`: pods of the old version turn round and grey.
     analogy: deployment-controller
     question:
       ask: How do the four pods get the new version?
@@ -65,11 +65,7 @@ tasks:
 
   - title: Find the old version
     text: |
-      A Deployment does not own its pods directly. It has one ReplicaSet for each version of its template. List them, and compare the columns `DESIRED` and `IMAGES`:
-
-      ```sh
-      kubectl get replicasets -o wide
-      ```
+      A Deployment does not own its pods directly. It has one ReplicaSet for each version of its template. List them as you listed pods, and add `-o wide`. Compare the columns `DESIRED` and `IMAGES`.
     analogy: ReplicaSet
     goals:
       - title: You have listed the ReplicaSets
@@ -80,7 +76,7 @@ tasks:
       - when: { printed: 'READY\s+STATUS' }
         say: Those are the pods. Ask for `replicasets`, or `rs` for short.
         mistake: kubectl get pods
-      - say: Click **Run**. The option `-o wide` adds columns, and `--no-headers` leaves out their names.
+      - say: Run `kubectl get replicasets -o wide`. The option `-o wide` adds columns, and `--no-headers` leaves out their names.
     solution: kubectl get replicasets -o wide
     explanation: |
       The column `DESIRED` shows that the rollout scaled the new ReplicaSet up to 4, and the old one down to 0. The empty one stays as a **revision** that you can return to.

@@ -150,7 +150,7 @@ tasks:
       - when: { printed: No resources found }
         say: The pods are in `kube-system`, and their label is `k8s-app=kube-dns`.
         mistake: kubectl delete pods -n kube-system -l app=coredns
-      - say: Click **Run**. To watch the pods, choose **⋯ > Show system pods** in the cluster view.
+      - say: Click **Run**, and watch the pods of CoreDNS in the cluster view.
     solution: kubectl delete pods -n kube-system -l k8s-app=kube-dns
     explanation: Such a typo can hide for weeks. A `rollout restart` after each change reveals it at once, and keeps an old pod running while the new ones fail.
 

@@ -29,9 +29,10 @@ const MARGINS = 20;
 @customElement('kl-left-cluster')
 export class LeftClusterElement extends PictureElement {
   @property({ attribute: false }) picture: LeftCluster | undefined;
+  @property() caption = 'Your cluster, as you left it';
 
   protected override render(): TemplateResult {
-    return html`<small>Your cluster, as you left it</small><div class="picture-area">${this.#drawing()}</div>`;
+    return html`<small>${this.caption}</small><div class="picture-area">${this.#drawing()}</div>`;
   }
 
   #drawing(): TemplateResult | typeof nothing {

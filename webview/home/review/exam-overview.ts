@@ -29,7 +29,7 @@ export function examOverview(context: HomeContext, attempt: Attempt, review: Rev
       <small>${name} mock exam, ${dayText(attempt.atMs, todayOf(context))} · seed ${attempt.seed}</small>
       <h1>${isPassed ? 'You passed, with' : 'Not passed yet:'} ${percent} %</h1>
       <p class="muted">You solved ${results.filter(isSolved).length} of ${results.length} tasks completely${time}. The pass mark is ${PASS_PERCENT} %.</p></div>
-      <a class="button second" href=${context.href({ page: 'hand-in', subject: attempt.id })}>Hand in</a>
+      ${context.state.memory.hasClass ? html`<a class="button second" href=${context.href({ page: 'hand-in', subject: attempt.id })}>Hand in</a>` : undefined}
       <button class="button ${missed < 0 ? '' : 'second'}" @click=${() => context.send({ type: 'exam', exam: name })}>Take another exam</button>
       ${missed < 0 ? nothing : html`<a class="button" href=${taskHref(context, attempt, missed)}>Review the first missed task</a>`}</div>
     <div class="review"><div><h2 class="section-head">Score by domain</h2>${details === undefined ? html`<p class="muted">${review?.note}</p>` : details.domains.map(domainRow)}</div>

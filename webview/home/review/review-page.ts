@@ -152,6 +152,6 @@ function actions({ context, attempt, index, step, review }: Shown): TemplateResu
     ${step && html`<button class="button large" @click=${act('again')}>${icon('again')}Try again${step.kind === 'task' ? ' with new values' : ''}</button>`}
     ${review?.task?.commands && html`<button class="button large second" title="Opens a copy. Your score stays." @click=${act('cluster')}>${icon('terminal')}Open my cluster</button>`}
     ${step && attempt.exam && html`<button class="link same" @click=${act('same')}>Retry with the same values</button>`}
-    ${step?.kind === 'task' ? html`<a class="link" href=${context.href({ page: 'hand-in', subject: attempt.id })}>Hand in</a>` : nothing}
+    ${step?.kind === 'task' && context.state.memory.hasClass ? html`<a class="link" href=${context.href({ page: 'hand-in', subject: attempt.id })}>Hand in</a>` : nothing}
     <span class="grow"></span>${next < 0 ? last : link(taskHref(context, attempt, next), 'Next missed task')}</div>`;
 }

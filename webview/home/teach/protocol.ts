@@ -43,4 +43,8 @@ export type ClassAction = { readonly type: 'teach' } & (
   | { readonly action: 'openCluster'; readonly row: number; readonly task?: string | undefined }
 );
 
-export type FromHomework = ClassAction | { readonly type: 'saveHandIn'; readonly name: string } | { readonly type: 'leaveHandIn' };
+export type FromHomework =
+  | { readonly type: 'hasClass'; readonly hasClass: boolean }
+  | ClassAction
+  | { readonly type: 'saveHandIn'; readonly name: string }
+  | { readonly type: 'leaveHandIn' };

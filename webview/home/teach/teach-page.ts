@@ -19,6 +19,7 @@ export function teachPage(context: HomeContext): TemplateResult {
 
 function emptyPage(context: HomeContext): TemplateResult {
   const { state, send } = context;
+  const { hasClass = false } = state.memory;
   const example = html`<button class="link" @click=${() => send({ type: 'teach', action: 'example' })}>See an example class</button>`;
   return html`<div class="row page-head">
       <div class="grow"><h1>Teach</h1><p class="muted">Send a link to any step. Learners click Hand in, and send you one file.</p></div>
@@ -28,7 +29,9 @@ function emptyPage(context: HomeContext): TemplateResult {
       <span>You can also ${fileChooser(context)}.</span>
       <span class="muted">They are graded on this computer. ${privacyNote(context)}</span>
       ${state.teach?.isExample ? html`<span role="status">Simulating an example class…</span>` : example}
-    </div>`;
+    </div>
+    <p class="muted smaller">Are you a learner? Hand in appears once you open your teacher’s link.
+      <button class="link" @click=${() => send({ type: 'hasClass', hasClass: !hasClass })}>${hasClass ? 'Hide Hand in' : 'Show Hand in now'}</button></p>`;
 }
 
 function classPage(context: HomeContext, tables: readonly ClassTable[]): TemplateResult {

@@ -72,10 +72,16 @@ function expressionFlaw(candidate: KubeObject, where: string, words: Words, { ab
   const miss = {
     about,
     wanted,
-    actual: routesRead(failed, candidate) || fieldsRead(failed, candidate) || 'other settings',
+    actual: readyPodsRead(failed, candidate) || routesRead(failed, candidate) || fieldsRead(failed, candidate) || 'other settings',
     ...(/object\.\??status/.test(failed) && { suspect }),
   };
   return { text: contrast(`${about} has ${miss.actual}`, miss), miss };
+}
+
+/** `2 ready pods`. Empty unless the expression reads only that number. Beginners meet such goals before they know any field. */
+function readyPodsRead(expression: string, candidate: KubeObject): string {
+  if (!WORKLOADS.has(candidate.kind) || !/^\s*object\.status\.(?:readyReplicas|numberReady) *[<=>]+ *\d+\s*$/.test(expression)) return '';
+  return counted(workloadCounts(candidate as CountedWorkload).ready, 'ready pod');
 }
 
 /** `the route shop.example/ to shop:80`. Empty unless the expression reads only the rules of an Ingress. */
