@@ -27,8 +27,14 @@ const TOKEN = /\\\n|#.*|\d?[<>]+&?|&&|\|\||[;|&\n]|(?:'[^']*'|"(?:[^"\\]|\\.)*"|
 const HERE_DOCUMENT = /(<<-? *['"]?(\w+).*\n)((?:.*\n)*?\t*\2$)/gm;
 
 export function callsIn(line: string): readonly Call[] {
-  const calls: Call[] = [];
   const code = line.replace(HERE_DOCUMENT, (_all, head: string, _end, body: string) => head + ' '.repeat(body.length));
+  const substituted = [...code.matchAll(/(?<=\$\()[^()]+(?=\))/g)].flatMap(({ 0: text, index }) => scan(line, ' '.repeat(index) + text));
+  return [...scan(line, code), ...substituted.map((call) => ({ ...call, isCaptured: true }))];
+}
+
+/** `code` is the line with spaces in place of what does not count. */
+function scan(line: string, code: string): readonly Call[] {
+  const calls: Call[] = [];
   let [words, isOpen, isCaptured]: [Word[], boolean, boolean] = [[], true, false];
   for (const { 0: text, index: start } of `${code}\n`.matchAll(TOKEN)) {
     isCaptured ||= /^(?:\||>+)$/.test(text);

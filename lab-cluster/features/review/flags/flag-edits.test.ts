@@ -12,6 +12,7 @@ test.each([
   ['kubectl run a --image b -- ls -l', 'kubectl run a --image=c --command -- ls', 'kubectl run a --image=c --command -- ls -l'],
   ['cd; helm install a b --set "x=1 2" > f', 'helm install a b \\\n --set x=3', 'cd; helm install a b --set x=3 > f'],
   ['kubectl logs a | sort > f', 'kubectl logs a -p | sort -r > f', 'kubectl logs a -p | sort -r > f'],
+  ['a=$(kubeadm token create)', 'b=$(kubeadm token create --ttl 0)', 'a=$(kubeadm token create --ttl 0)'],
 ])('corrects %s', (line, solution, corrected) => {
   expect(correctedLine(line, 0, flagEdits([{ line, exitCode: 0 }], solution))).toBe(corrected);
 });

@@ -11,7 +11,7 @@ const LIMITS = { copies: 12, events: 1_000_000, ms: 20_000, pauseSeconds: 30 };
 /** The exit code after Ctrl+C. */
 const INTERRUPTED = 130;
 /** Later commands depend on these, and a copy's shell is new. */
-const SETS_SHELL = /^(?:(?:cd|export|alias)\b|\w+=(?:"[^"]*"|'[^']*'|\S*)$)/;
+const SETS_SHELL = /^(?:(?:cd|export|alias)\b[^;&|\n]*|\w+=(?:"[^"]*"|'[^']*'|\$\(.*\)|\S*))$/;
 
 /** `met`: for each goal, whether the learner has met it. Undefined unless other flags meet these goals and more. */
 export function flagRepair(
@@ -62,7 +62,7 @@ function scriptFrom(first: number, commands: readonly TimedCommand[], edits: rea
     const corrected = correctedLine(line, index, edits);
     const typed = `eval ${quoted(corrected)} </dev/null`;
     const calls = callsIn(line);
-    if (index < first) return calls.length === 1 && SETS_SHELL.test(line) ? [typed] : [];
+    if (index < first) return SETS_SHELL.test(line) ? [typed] : [];
     const needsPerson = calls.some((call) => /^(?:vim?|nano|exit|kubectl edit)(?: |$)/.test(partsOf(call).operands.join(' ')));
     const isLeftOut = corrected === line && (exitCode === INTERRUPTED || needsPerson || calls.every(isLook));
     const seconds = Math.min(LIMITS.pauseSeconds, Math.ceil((atMs - (commands[index - 1]?.atMs ?? 0)) / 1000));
