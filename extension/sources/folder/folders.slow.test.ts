@@ -151,6 +151,6 @@ scenario(
     await user.quietly(() => user.runs('openLesson', 'lessons/paint'));
     await user.quietly(() => presses(user, { type: 'start', id: 'lessons/paint', task: 0 }, 1));
     expect(user.app.lab.lesson).toBeDefined();
-    await user.runs('applySource', user.uri('k8s'));
+    await user.answers('Apply Here').runs('applySource', user.uri('k8s'));
   },
 );
