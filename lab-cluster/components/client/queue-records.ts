@@ -39,6 +39,8 @@ export interface QueueRecords {
   readonly process: string;
   readonly machine: string;
   readonly createdUs: Micros;
+  /** How many queues the component has had before. Only the latest are kept. */
+  readonly run: number;
   /** When its workers began. Before that, the process fills its cache or waits for the Lease. */
   readonly workingUs: Micros | undefined;
   /** Turns that ended before this may be missing. */
@@ -65,6 +67,7 @@ export class QueueRecorder implements QueueRecords {
   readonly process: string;
   readonly machine: string;
   readonly createdUs: Micros;
+  readonly run: number;
   workingUs: Micros | undefined = undefined;
   keptFromUs = 0;
   readonly #open = new Map<string, Turn>();
@@ -77,6 +80,7 @@ export class QueueRecorder implements QueueRecords {
     this.machine = sim.machine.name;
     this.createdUs = sim.clock.nowUs;
     const book = bookOf(sim);
+    this.run = (book.get(sim.name)?.at(-1)?.run ?? -1) + 1;
     const runs = [...(book.get(sim.name) ?? []), this].slice(-MAX_RUNS);
     book.set(sim.name, runs);
     if (book.size <= MAX_COMPONENTS) return;

@@ -101,7 +101,7 @@ function* send<T>({ sim, transport, limiter }: Caller, ctx: Context, fields: Spa
     const span = sim.trace.start('request', ctx, fields);
     const sent = yield* transport.send(request, span);
     const result = resultOf<T>(sent);
-    sim.trace.end(span, spanEndOf(sent, result));
+    sim.trace.end(span, spanEndOf(request, sent, result));
     const waitMs = sent.ok && retries < MAX_RETRIES ? throttledMs(sent.value) : undefined;
     if (waitMs === undefined) return result;
     yield* sleep(sim, waitMs, ctx.background);
@@ -185,9 +185,12 @@ function unreachableStatus(fault: NetFault): Status {
   return { apiVersion: 'v1', kind: 'Status', metadata: {}, status: 'Failure', reason: 'ServiceUnavailable', message, code: 0 };
 }
 
-function spanEndOf(sent: CallResult<ApiResponse>, result: Result<unknown>): SpanEnd {
+function spanEndOf({ body }: ApiRequest, sent: CallResult<ApiResponse>, result: Result<unknown>): SpanEnd {
   const code = sent.ok ? sent.value.code : 0;
-  if (!result.ok) return { ...requestFailed({ message: result.status.message ?? '' }), code };
+  if (!result.ok) {
+    const basedOn = code === 409 ? Number((body as Partial<KubeObject> | undefined)?.metadata?.resourceVersion) : 0;
+    return { ...requestFailed({ message: result.status.message ?? '', ...(basedOn > 0 && { basedOn }) }), code };
+  }
   const revision = Number((result.value as KubeObject | undefined)?.metadata?.resourceVersion);
   return revision > 0 ? { code, revision } : { code };
 }

@@ -3,8 +3,8 @@ import { defineDecision } from '../../../base/sim/decision.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { ExitRecord } from '../pod-records.ts';
 
-/** `message` is the runtime's answer to the kubelet. */
-export const callFailed = defineDecision<{ readonly message: string }>({
+/** `message` is the runtime's answer to the kubelet. `isOfPlugin`: the CNI plugin failed. */
+export const callFailed = defineDecision<{ readonly message: string; readonly isOfPlugin?: true }>({
   name: 'runtime.failed',
   outcome: () => 'failed',
   words: ({ message }) => ({ decided: message }),

@@ -47,7 +47,7 @@ export function runSandbox(
             );
     if (!network.ok) {
       const message = `failed to setup network for sandbox "${id}": ${network.message}`;
-      endPodSpan(daemon, span, config.podUid, callFailed({ message }), 1);
+      endPodSpan(daemon, span, config.podUid, callFailed({ message, isOfPlugin: true }), 1);
       return done({ ok: false, error: { code: 'Unknown', message } }, span);
     }
     const sandbox: CriSandbox = { id, config, ip: network.address, state: 'ready', createdAtUs: sim.clock.nowUs };

@@ -1,0 +1,93 @@
+// Gives the readers of a controller, the scheduler and a node their view of a cluster.
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import { NETFILTER_SLOT, type Ruleset } from '../../base/sim/netfilter.ts';
+import { runChanges } from '../../base/sim/process-history.ts';
+import type { Micros } from '../../base/sim/sim.ts';
+import type { BoxAddress } from '../../clients/drawing/inside/box-types.ts';
+import type { LoopBox } from '../../clients/drawing/inside/loop/loop-types.ts';
+import type { NodeBox } from '../../clients/drawing/inside/node/node-types.ts';
+import { queueRecords } from '../../components/client/queue-records.ts';
+import { readCniConfiguration } from '../../components/node/cni-files.ts';
+import type { ProxyRuleset } from '../../components/node/kube-proxy/proxy-ruleset.ts';
+import { runtimeOf } from '../../components/node/runtime/products/registry.ts';
+import { explainDecision, isDecisionDetail } from '../../components/scheduler/explain.ts';
+import { nodeNamed } from '../../components/scheduler/snapshot.ts';
+import type { Cluster } from '../cluster-types.ts';
+import { readLoop } from '../view/inside/loop/loop-box.ts';
+import type { LoopSource } from '../view/inside/loop/loop-source.ts';
+import type { MachineSource } from '../view/inside/machine-source.ts';
+import { readNode } from '../view/inside/node/node-box.ts';
+import type { ClusterPicture } from '../view/picture-types.ts';
+import { instanceName } from '../wiring/machines.ts';
+import { nodeSpans } from './node-spans.ts';
+
+export function observeLoop(cluster: Cluster, address: BoxAddress, timeUs?: Micros): LoopBox | undefined {
+  const { kernel, store } = cluster.parts;
+  const machines = new Map(kernel.processes().map(({ name, machine }) => [name, machine.name]));
+  const source: LoopSource = {
+    ...machineSource(cluster, timeUs),
+    queues: queueRecords(kernel),
+    machineOf: (process) => machines.get(process),
+    spansAfter: ({ id, startUs }, toUs) => kernel.trace.between(startUs, toUs, id % 2 === 1),
+    versions: (object, revision) => store.versionsAround(object, revision),
+    revisionOf: (object, atUs) => Number(store.objectAt(object, atUs)?.metadata.resourceVersion ?? 0),
+    scheduling({ end: { detail } }) {
+      const table = explainDecision(detail);
+      return table && isDecisionDetail(detail)
+        ? { pod: detail.input.pod, table, node: (name) => nodeNamed(detail.input.snapshot, name) }
+        : undefined;
+    },
+  };
+  return readLoop(source, address);
+}
+
+export function observeNode(cluster: Cluster, address: BoxAddress, timeUs?: Micros): NodeBox | undefined {
+  const { kernel, machines } = cluster.parts;
+  const { name } = address;
+  const machine = machines.nodes.find((each) => each.name === name);
+  if (machine === undefined) return undefined;
+  const ruleset = machine.kernel.get(NETFILTER_SLOT) as (ProxyRuleset & Ruleset) | undefined;
+  const mode = ruleset?.format === 'nftables' ? 'nftables' : ruleset?.ipvs ? 'ipvs' : 'iptables';
+  return readNode(
+    {
+      ...machineSource(cluster, timeUs),
+      name,
+      product: runtimeOf(machine),
+      plugin: readCniConfiguration(machine)?.types[0],
+      rules: ruleset && { mode, blocks: ruleset.blocks },
+      spans: nodeSpans(kernel, name),
+    },
+    address,
+  );
+}
+
+function machineSource(cluster: Cluster, timeUs: Micros | undefined): MachineSource {
+  const { kernel, store, machines } = cluster.parts;
+  const { nowUs, faults } = cluster;
+  const atUs = Math.min(timeUs ?? nowUs, nowUs);
+  const pastUs = atUs < nowUs ? atUs : undefined;
+  const processes = kernel.processes();
+  const stateOf: MachineSource['stateOf'] = (of, name) => {
+    const next = runChanges(kernel, of, name).find((change) => change.atUs > atUs);
+    if (next !== undefined) return next.from;
+    if (of === 'machine') return kernel.machines.some((machine) => machine.name === name && kernel.isOn(machine)) ? 'running' : 'stopped';
+    const process = processes.find((each) => each.name === name);
+    return process?.isPaused ? 'paused' : process?.up ? 'running' : 'stopped';
+  };
+  const apiServers = ['kube-apiserver', ...machines.controlPlanes.map((machine) => instanceName(machines, 'kube-apiserver', machine))];
+  let picture: ClusterPicture | undefined;
+  return {
+    atUs,
+    nowUs,
+    catalog: store.catalogAt(pastUs),
+    faults: faults.marks(pastUs),
+    isApiDown: apiServers.every((name) => stateOf('process', name) !== 'running'),
+    span: (id) => kernel.trace.get(id),
+    object: <T extends KubeObject>(object: string) => store.objectAt(object, pastUs) as T | undefined,
+    list: (plural) => store.listAt(plural, pastUs),
+    picture: () => (picture ??= cluster.picture(pastUs)),
+    why: (object) => (faults.hidesCauses ? undefined : cluster.why(object, pastUs)),
+    stateOf,
+    changesOf: (of, name) => runChanges(kernel, of, name),
+  };
+}

@@ -1,0 +1,40 @@
+// The Service rules in a node's kernel at a moment, with one of them as an example.
+import type { NodeBox, ServiceRules } from '../../../../clients/drawing/inside/node/node-types.ts';
+import { rulesWritten } from '../../../../components/node/kube-proxy/decisions.ts';
+import type { ServiceBlock } from '../../../../components/node/kube-proxy/service-block.ts';
+import { hasEnded } from '../machine-source.ts';
+import { type NodeSource, processesOf } from './node-source.ts';
+
+export function rulesAt(source: NodeSource, podIp: string): NodeBox['rules'] {
+  const { atUs, name, rules } = source;
+  if (source.stateOf('machine', name) === 'stopped') return 'none';
+  const switches = source.changesOf('machine', name);
+  const syncs = source.spans.filter(({ end }) => rulesWritten.factsOf(end) !== undefined);
+  if (syncs.every((span) => hasEnded(span, atUs)) && switches.every((change) => change.atUs <= atUs))
+    return rules ? { mode: rules.mode, services: rules.blocks.length, example: exampleOf(rules.blocks, podIp) } : 'none';
+  // A reboot clears the kernel.
+  const bootUs = switches.findLast((change) => change.atUs <= atUs)?.atUs ?? 0;
+  const sync = rulesWritten.factsOf(syncs.findLast((span) => hasEnded(span, atUs) && span.startUs >= bootUs)?.end);
+  if (sync)
+    return {
+      mode: sync.mode,
+      services: sync.services,
+      example: exampleOf(
+        sync.changes.flatMap(({ next }) => next ?? []),
+        podIp,
+      ),
+    };
+  const hasRun = source.changesOf('process', processesOf(source).proxy).some((change) => change.atUs >= bootUs && change.atUs <= atUs);
+  return hasRun ? 'unrecorded' : 'none';
+}
+
+/** A Service of the followed pod, or else one of the user's. */
+function exampleOf(blocks: readonly ServiceBlock[], podIp: string): ServiceRules['example'] {
+  const block =
+    blocks.find(({ addresses }) => addresses.some((address) => address.startsWith(`${podIp}:`))) ??
+    blocks.find(({ key }) => key !== 'default/kubernetes' && !key.startsWith('kube-system/')) ??
+    blocks[0];
+  if (block === undefined) return undefined;
+  const { clusterIP, ports } = block.service.spec;
+  return { service: block.key, address: `${clusterIP}:${ports?.[0]?.port}`, endpoints: block.readyEndpoints };
+}
