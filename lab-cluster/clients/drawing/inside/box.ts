@@ -1,4 +1,5 @@
 // The data of any open box at one moment.
-import type { BoxBase } from './box-types.ts';
+import type { LoopBox } from './loop/loop-types.ts';
+import type { NodeBox } from './node/node-types.ts';
 
-export type Box = BoxBase;
+export type Box = LoopBox | NodeBox;
