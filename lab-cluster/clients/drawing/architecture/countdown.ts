@@ -1,6 +1,7 @@
 // Paints the next thing that is due after a fault, above its node, with the button Skip ahead.
 import { pair, short } from '../paint/geometry.ts';
 import { type Run, widthOf } from '../paint/words.ts';
+import { minutesLeft } from '../time-left.ts';
 import type { Countdown } from './architecture-types.ts';
 import { areaAt, at } from './area.ts';
 import { STRONG } from './component-box.ts';
@@ -16,8 +17,7 @@ export function mainCountdown(countdowns: readonly Countdown[]): Countdown | und
 
 /** `5:32` */
 export function timeLeft({ scene }: Sheet, { atUs }: Countdown): string {
-  const seconds = Math.max(0, Math.ceil((atUs - scene.nowUs) / 1_000_000));
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+  return minutesLeft(atUs - scene.nowUs);
 }
 
 export function addCountdown(sheet: Sheet): void {

@@ -1,5 +1,6 @@
 // The history of an open box, as lanes on one time scale. Plain data; all times are virtual microseconds.
 import type { Role } from '../paint/inks.ts';
+import type { ManifestPlace } from './box-types.ts';
 
 /** Wordings of one text, the longest first. The painter takes the first that fits, and screen readers get the longest. */
 export type Words = string | readonly string[];
@@ -30,6 +31,7 @@ export interface Lanes {
 export interface Lane {
   readonly id: string;
   readonly name: Words;
+  readonly place?: ManifestPlace | undefined;
   /** It belongs to the lane above, as a probe to its container. */
   readonly isIndented?: boolean | undefined;
   /** At the right end: `every 5 s`, `4 kills`. */

@@ -4,11 +4,15 @@ import type { Lanes } from './lane-types.ts';
 import { paintLoop } from './loop/paint-loop.ts';
 import { paintNode } from './node/paint-node.ts';
 import type { Painted, Room } from './painted-types.ts';
+import { paintLinux } from './pod/paint-linux.ts';
+import { paintPod } from './pod/paint-pod.ts';
+import { podLanes } from './pod/pod-lanes.ts';
 
 export function paintBox(box: Box, room: Room): Painted {
+  if (box.kind === 'pod') return box.address.isLinux ? paintLinux(box, room) : paintPod(box, room);
   return box.kind === 'node' ? paintNode(box, room) : paintLoop(box, room);
 }
 
 export function lanesOf(box: Box): Lanes {
-  return box.lanes;
+  return box.kind === 'pod' ? podLanes(box) : box.lanes;
 }

@@ -40,8 +40,7 @@ export interface BoxPart {
 
 export type PartAction =
   /** A fold such as "+2" selects the next part that it hides. */
-  | { readonly kind: 'select'; readonly id: string }
-  | { readonly kind: 'toggle-lanes' };
+  { readonly kind: 'select'; readonly id: string } | { readonly kind: 'toggle-lanes' };
 
 export interface PlacedText {
   readonly text: string;

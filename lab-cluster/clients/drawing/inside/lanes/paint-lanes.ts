@@ -86,7 +86,7 @@ function paintRow(track: Track, lane: ShownLane): void {
   const unfolds = lane.folded !== undefined && !canvas.room.isSaved;
   // Only the name is a part, because the rest of the row drags the handle.
   const box = areaAt(row.x, row.y, scale.left - 10, row.height);
-  canvas.part({ id: `lane/${lane.id}`, label, box, action: unfolds ? { kind: 'toggle-lanes' } : undefined }, () => {
+  canvas.part({ id: `lane/${lane.id}`, label, box, place: lane.place, action: unfolds ? { kind: 'toggle-lanes' } : undefined }, () => {
     const x = lane.isIndented ? 20 : 10;
     const used = canvas.text(
       lane.name,

@@ -1,0 +1,159 @@
+// The lanes of one container: its memory, its runs, its probes and its back-off.
+import { counted } from '../../../../base/text/phrases.ts';
+import type { Lane, LaneBar, LaneLink, LaneMark, Said } from '../lane-types.ts';
+import type { ContainerHistory, ContainerRun, Period, ProbeBeat, RunPhase } from '../pod-history-types.ts';
+import type { PodBox, PodContainer, PodProbe } from '../pod-types.ts';
+import { amountText, periodText } from './amounts.ts';
+import { containerId, fieldAt, isFailingProbe, ROLE_NAMES } from './states.ts';
+
+export type BarLook = Omit<LaneBar, 'fromUs' | 'toUs'>;
+
+export const READY_LANE = 'ready';
+
+const PHASES: Readonly<Record<Exclude<RunPhase, 'running'>, BarLook>> = {
+  postStart: { tone: 'run', words: ['postStart hook', 'postStart'], form: 'solid' },
+  starting: { tone: 'run', words: 'starting' },
+  broken: { tone: 'warn', words: ['running, but failing', 'failing'] },
+  preStop: { tone: 'run', words: ['preStop hook', 'preStop'], form: 'solid' },
+  SIGTERM: { tone: 'warn', words: ['SIGTERM: shuts down', 'SIGTERM'] },
+  'SIGTERM ignored': { tone: 'warn', words: ['SIGTERM ignored', 'ignored'] },
+};
+
+const PROBE_ORDER = ['startup', 'liveness', 'readiness'];
+
+export function barOver({ fromUs, untilUs }: Period, look: BarLook): LaneBar {
+  return { fromUs, toUs: untilUs, ...look };
+}
+
+export function isOnScale({ history }: PodBox, { fromUs, untilUs = Infinity }: Period): boolean {
+  return fromUs <= history.untilUs && untilUs > history.fromUs;
+}
+
+export function containerLanes(pod: PodBox, container: PodContainer, history: ContainerHistory): readonly Lane[] {
+  const id = containerId(container);
+  const isFocus = container.name === pod.focus;
+  const { runs, pulls } = history;
+  const { limit } = container.memory;
+  const lanes: Lane[] = [];
+  if (isFocus && (pod.point.topic === 'memory' || container.faults.includes('leak')) && runs.some(({ memory }) => memory.length > 0)) {
+    const curve = {
+      runs: runs.map(({ memory }) => memory.map(({ atUs, bytes }) => ({ atUs, value: bytes }))),
+      limit: limit === undefined ? undefined : { value: limit, text: amountText('memory', limit) },
+    };
+    lanes.push({ id: `${id}/memory`, name: 'Memory', need: 'needed', place: fieldAt(pod, container.memory.path), curve });
+  }
+  lanes.push({
+    id,
+    name: container.name,
+    place: fieldAt(pod, container.path),
+    need: isFocus || container.isFailing ? 'needed' : pod.point.topic === 'parts' || pod.point.topic === 'starting' ? undefined : 'spare',
+    summary: runSummary(pod, container),
+    bars: [
+      ...pulls.map((pull) =>
+        barOver(pull, pull.hasFailed ? { tone: 'bad', words: 'pull failed' } : { tone: 'idle', words: ['pull image', 'pull'] }),
+      ),
+      ...runs.flatMap((run) => run.phases.map((period) => barOver(period, phaseLook(container, run, period.phase)))),
+    ],
+    marks: [
+      ...pulls.flatMap(({ hasFailed, untilUs }): LaneMark[] =>
+        hasFailed && untilUs !== undefined ? [{ atUs: untilUs, kind: 'fail', label: 'pull failed' }] : [],
+      ),
+      ...runs.flatMap(exitMarks),
+    ],
+    notes:
+      runs.length + pulls.length === 0 && container.state === 'waiting' && container.restarts === 0
+        ? [{ fromUs: pod.history.fromUs, words: 'has not started' }]
+        : [],
+  });
+  const probes = runs.length === 0 ? [] : [...container.probes].sort((a, b) => PROBE_ORDER.indexOf(a.probe) - PROBE_ORDER.indexOf(b.probe));
+  lanes.push(...probes.map((probe) => probeLane(pod, container, probe, history)).filter(({ marks }) => marks?.length));
+  const backOffs = history.backOffs.filter((period) => isOnScale(pod, period));
+  if (backOffs.length > 0) {
+    const bars = backOffs.map((period) => {
+      const wait = periodText(period.untilUs - period.fromUs);
+      return barOver(period, { tone: 'warn', words: [`waits ${wait}`, wait] });
+    });
+    const words = backOffs.at(-1)?.before === 'pull' ? 'then pulls' : ['then restarts', 'to restart'];
+    lanes.push({
+      id: `${id}/back-off`,
+      name: 'back-off',
+      isIndented: true,
+      need: isFocus ? 'needed' : undefined,
+      summary: { words },
+      bars,
+    });
+  }
+  return lanes;
+}
+
+/** The failure that reaches the threshold points at its effect. */
+export function probeLinks(pod: PodBox, container: PodContainer, { probes }: ContainerHistory): readonly LaneLink[] {
+  const id = containerId(container);
+  const wasReady = (atUs: number): boolean => pod.history.ready.some(({ fromUs, untilUs = Infinity }) => fromUs < atUs && atUs <= untilUs);
+  return probes
+    .filter(({ decides, result, probe, atUs }) => decides && result === 'failed' && (probe !== 'readiness' || wasReady(atUs)))
+    .map(({ atUs, probe }) => ({ atUs, from: `${id}/${probe}`, to: probe === 'readiness' ? READY_LANE : id, tone: 'bad' }));
+}
+
+function runSummary({ containers }: PodBox, { restarts, role, state, exit, isFailing }: PodContainer): Said | undefined {
+  if (restarts > 0) return { words: [counted(restarts, 'restart'), `${restarts}×`], tone: isFailing ? 'bad' : 'warn' };
+  if (state === 'terminated' && exit && (role !== 'init' || isFailing))
+    return { words: `exit ${exit.code}`, tone: isFailing ? 'bad' : undefined };
+  return { words: containers.length > 1 ? ROLE_NAMES[role] : '0 restarts' };
+}
+
+function phaseLook({ isAssumed, role }: PodContainer, { exit, attempt }: ContainerRun, phase: RunPhase): BarLook {
+  if (phase !== 'running') return isAssumed && phase === 'starting' ? { ...PHASES.starting, tone: 'assumed' } : PHASES[phase];
+  if (isAssumed) return { tone: 'assumed', words: ['assumed to run', 'assumed'] };
+  if (exit?.by === 'itself') return { tone: 'run', words: [`ran, exit ${exit.code}`, `exit ${exit.code}`] };
+  if (attempt > 0) return { tone: 'run', words: ['new container', 'new'] };
+  return { tone: 'run', words: role === 'sidecar' ? ['running beside the app', 'running'] : 'running' };
+}
+
+function exitMarks({ exit, untilUs }: ContainerRun): readonly LaneMark[] {
+  if (exit === undefined || untilUs === undefined || exit.by === 'stop' || (exit.by === 'itself' && exit.code === 0)) return [];
+  return [{ atUs: untilUs, kind: 'kill', label: `ended with exit code ${exit.code} (${exit.reason})` }];
+}
+
+function probeLane(pod: PodBox, container: PodContainer, probe: PodProbe, history: ContainerHistory): Lane {
+  const { failureThreshold, nextUs, decidesUs } = probe;
+  const beats = history.probes.filter((beat) => beat.probe === probe.probe);
+  // Failures of a startup probe that passes in the end are an ordinary start.
+  const isHarmless = ({ atUs }: ProbeBeat): boolean =>
+    probe.probe === 'startup' &&
+    beats.find((later) => later.atUs >= atUs && (later.decides || later.result === 'passed'))?.result === 'passed';
+  const marks = beats.map((beat): LaneMark => {
+    const { atUs, result, count } = beat;
+    if (result === 'passed' || result === 'assumed') return { atUs, kind: result === 'passed' ? 'pass' : 'assumed' };
+    if (result === 'errored' || isHarmless(beat)) return { atUs, kind: 'miss' };
+    return count > failureThreshold ? { atUs, kind: 'fail' } : { atUs, kind: 'fail', count, isDecisive: count === failureThreshold };
+  });
+  const hasFailed = isFailingProbe(probe) || marks.some(({ kind }) => kind === 'fail');
+  const notes: (Said & { fromUs: number })[] = [];
+  if (nextUs !== undefined && nextUs > pod.history.nowUs && nextUs !== decidesUs) marks.push({ atUs: nextUs, kind: 'event' });
+  if (decidesUs !== undefined && decidesUs > pod.history.nowUs) {
+    marks.push({ atUs: decidesUs, kind: 'fail', count: failureThreshold, isDecisive: true });
+    if (probe.probe !== 'readiness')
+      notes.push({
+        fromUs: decidesUs,
+        words: pod.restartPolicy === 'Never' ? 'would stop it' : ['would restart it', 'restart'],
+        tone: 'bad',
+      });
+  }
+  const [last, before] = [beats.at(-1), beats.at(-2)];
+  if (probe.probe === 'startup' && last?.result === 'passed') {
+    const passed = before?.result === 'failed' && !before.decides ? `passed at try ${before.count + 1} of ${failureThreshold}` : 'passed';
+    notes.push({ fromUs: last.atUs, words: [...(container.probes.length > 1 ? [`${passed}, so the other probes begin`] : []), passed] });
+  }
+  return {
+    id: `${containerId(container)}/${probe.probe}`,
+    name: probe.probe,
+    place: fieldAt(pod, probe.path),
+    isIndented: true,
+    summary: { words: [`every ${probe.periodS} s`, `${probe.periodS} s`] },
+    need: hasFailed && pod.history.deletion === undefined ? 'needed' : container.name === pod.focus ? undefined : 'spare',
+    passingProbeOf: !hasFailed && (probe.result === 'passed' || probe.result === 'assumed') ? container.name : undefined,
+    marks,
+    notes,
+  };
+}

@@ -1,0 +1,131 @@
+// Chooses what stands inside a container's column. What explains a failure stays at every density.
+import { upperFirst } from '../../../../base/text/phrases.ts';
+import { type Canvas, MUTED, NAME, type TextLook, toned, wordingsOf } from '../kit/canvas.ts';
+import { isTrouble } from '../kit/tones.ts';
+import type { Words } from '../lane-types.ts';
+import type { PodBox, PodContainer } from '../pod-types.ts';
+import type { Resource } from './amounts.ts';
+import type { Density } from './densities.ts';
+import { FAULT_TEXTS, userText } from './pod-text.ts';
+import { containerId, containerStatus, isFailingProbe, isOutOfMemory, ROLE_NAMES } from './states.ts';
+
+export interface MeterRow {
+  readonly height: number;
+  readonly resource: Resource;
+  /** The request and the limit stand under the bar. */
+  readonly hasScale: boolean;
+}
+
+export type ContainerRow = MeterRow | { readonly height: number; readonly words: Words; readonly look: TextLook };
+
+export interface ColumnSpace {
+  readonly canvas: Canvas;
+  readonly pod: PodBox;
+  readonly density: Density;
+  /** For text. */
+  readonly width: number;
+  readonly isWide: boolean;
+}
+
+export const LINE_HEIGHT = 14;
+/** The icon, the sign of the state, and their gaps. */
+export const TITLE_MARKS = 40;
+
+const MIN_METER_WIDTH = 80;
+
+/** Empty if the state has no room beside the name. */
+export function stateInTitle({ canvas, pod, width }: Pick<ColumnSpace, 'canvas' | 'pod' | 'width'>, container: PodContainer): string {
+  const { words, tone } = containerStatus(pod, container);
+  return canvas.fit(words, width - TITLE_MARKS - canvas.widthOf(container.name, NAME), { ...toned(tone), cut: 'all' });
+}
+
+/** With several containers, the problem needs the width of the whole pod. */
+export function isProblemInColumn({ problem, containers }: PodBox): boolean {
+  return problem?.container !== undefined && containers.length === 1;
+}
+
+export function containerRows(space: ColumnSpace, container: PodContainer): readonly ContainerRow[] {
+  const { canvas, pod, density, width, isWide } = space;
+  const { image, role, state, exit } = container;
+  const status = containerStatus(pod, container);
+  const rows: ContainerRow[] = [];
+  const add = (words: Words | undefined, look: TextLook, lines = 1): void => {
+    if (words === undefined) return;
+    for (const line of lines === 1 ? [words] : canvas.wrap(words, width, lines, look))
+      rows.push({ height: LINE_HEIGHT, words: line, look });
+  };
+  if (stateInTitle(space, container) === '' && status.tone !== 'good') add(status.words, toned(status.tone));
+  if (!density.hasCaptions && role !== 'main' && !(isWide && isTrouble(status.tone) && density.troubles < 3))
+    add([`${ROLE_NAMES[role]} container`, ROLE_NAMES[role]], { ink: 'runText' });
+  const shortImage = image.replace(/@.*/, '').replace(/.*\//, '');
+  if (isWide && failsToPull(container)) add(image, { ...toned('bad'), cut: 'middle' }, Math.min(2, density.troubles));
+  else if (density.extras.includes('image')) add([image, shortImage, shortImage.replace(/:.*/, '')], MUTED);
+  if (density.extras.includes('user') || (isWide && status.tone === 'bad' && density.troubles > 1))
+    add(processWords(container), container.isAssumed ? MUTED : {});
+  if (isWide) {
+    for (const { words, look, lines } of symptomsOf(pod, container).slice(0, density.troubles))
+      add(words, look, Math.min(lines, density.lines));
+  }
+  const isDone = role === 'init' && state === 'terminated' && exit?.code === 0;
+  if (isDone && !isWide) {
+    if (density.extras.includes('cpu')) add(['Ran once, before the app.', 'Ran once.'], MUTED, 3);
+  } else if (width >= MIN_METER_WIDTH) rows.push(...meterRows(space, container, 'memory'), ...meterRows(space, container, 'cpu'));
+  return rows;
+}
+
+export function failsToPull({ reason }: PodContainer): boolean {
+  return ['ErrImagePull', 'ImagePullBackOff', 'ErrImageNeverPull', 'InvalidImageName'].includes(reason);
+}
+
+function processWords({ process, isAssumed, state, exit }: PodContainer): Words | undefined {
+  if (process) return [`runs ${process.name} as ${userText(process.uid)}`, `runs as ${userText(process.uid)}`, userText(process.uid)];
+  if (state === 'running') return isAssumed ? ['its program is not simulated', 'not simulated', ''] : undefined;
+  return (
+    exit && [...(state === 'waiting' ? [`no process · last exit code ${exit.code}`] : []), `exit code ${exit.code}`, `exit ${exit.code}`]
+  );
+}
+
+/** The most telling one first. */
+function symptomsOf(
+  pod: PodBox,
+  container: PodContainer,
+): readonly { readonly words: Words; readonly look: TextLook; readonly lines: number }[] {
+  const { lastLine, stopping, probes, faults, message } = container;
+  const { tone } = containerStatus(pod, container);
+  const problem = pod.problem?.container === container.name ? pod.problem.text : undefined;
+  const warning = (words: Words) => ({ words, look: toned('warn'), lines: 3 });
+  const failures = new Map<string, readonly string[]>();
+  for (const { probe, action, failure = 'fails' } of probes.filter(isFailingProbe)) {
+    const text = `${action} ${failure}`;
+    failures.set(text, [...(failures.get(text) ?? []), probe]);
+  }
+  const cause =
+    problem === undefined
+      ? tone === 'bad' && pod.problem === undefined
+        ? message
+        : ''
+      : isProblemInColumn(pod)
+        ? upperFirst(problem)
+        : '';
+  return [
+    { words: cause, look: toned(tone === 'bad' ? 'bad' : 'warn'), lines: 6 },
+    ...(stopping?.step === 'SIGTERM ignored' ? [warning('the process ignores SIGTERM')] : []),
+    ...(stopping?.step === 'preStop' ? [{ words: 'has had no SIGTERM yet', look: {}, lines: 1 }] : []),
+    ...[...failures].flatMap(([text, same]) => (problem?.includes(text) ? [] : warning(`${same.join(', ')}: ${text}`))),
+    ...(lastLine === undefined || problem?.includes(lastLine)
+      ? []
+      : [{ words: `log: ${lastLine}`, look: { face: 'mono' } as const, lines: 3 }]),
+    ...faults.map((fault) => warning(FAULT_TEXTS[fault])),
+  ].filter(({ words }) => wordingsOf(words)[0]);
+}
+
+function meterRows({ canvas, pod, density, isWide }: ColumnSpace, container: PodContainer, resource: Resource): readonly MeterRow[] {
+  const { limit, request, used } = container[resource];
+  const isFailing = resource === 'memory' && (isOutOfMemory(container) || container.faults.includes('leak'));
+  const mayDecide = pod.life === 'unscheduled' && request !== undefined && density.troubles > 2;
+  const isNeeded = isFailing || mayDecide || canvas.room.selected === `${containerId(container)}/${resource}`;
+  const isEmpty = used === 'none' && limit === undefined && request === undefined;
+  if (!(isWide && isNeeded) && (isEmpty || !density.extras.includes(resource))) return [];
+  const hasScale = isWide && density.hasMeterScales;
+  return [{ resource, hasScale, height: limit === undefined ? 18 : hasScale ? 41 : 28 }];
+}
