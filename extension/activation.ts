@@ -19,6 +19,7 @@ import { WorkspaceFiles } from './editor/workspace-files.ts';
 import { sittingKindOf } from './exams/running-exam.ts';
 import { ClusterVerdicts } from './kube/cluster-verdicts.ts';
 import { KindNotes } from './kube/kind-notes.ts';
+import { CurrentNamespace } from './kube/current-namespace.ts';
 import { LiveStore } from './kube/live-store.ts';
 import { definitionsPlural } from './kube/resources.ts';
 import { RestMapper } from '../lab-cluster/clients/kubectl/resources.ts';
@@ -39,7 +40,6 @@ import { confirm, showInformation } from './notifications.ts';
 import { createConfigDiagnostics } from './project/config-diagnostics.ts';
 import { ProjectWorker } from './project/project-worker.ts';
 import { createRehearsalLoader } from './rehearsal/rehearsal-loader.ts';
-import { readSetting } from './settings.ts';
 import { SourceLoader } from './sources/source-loader.ts';
 import { Terminals } from './terminal/terminals.ts';
 import { ClusterView } from './views/cluster-view.ts';
@@ -70,7 +70,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const columns = arrangement?.columns ?? new EditorColumns(extension.workspaceState);
   const diffs = new DiffDocuments(columns);
   const addresses = new ServiceAddresses(lab, () => host.hasPorts && vscode.workspace.isTrusted);
-  const documents = new ObjectDocuments({ api, store, reader, clock: lab, columns, addresses, kubernetes });
+  const documents = new ObjectDocuments({ api, store, reader, lab, columns, addresses, kubernetes });
   const clusterView = new ClusterView({ extension, lab, documents, columns, addresses, reader, manifests });
   const log = createLog();
   const liveFiles = new LiveFiles({ api, store, reader, refusals, diffs, columns, log: (...lines) => log.append(...lines) });
@@ -89,6 +89,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     ...editor,
     projects: new ProjectWorker(file('host/node.cjs'), kubernetes),
     terminals,
+    namespaces: new CurrentNamespace(lab),
     addresses,
     clusterView,
     debug: new DebugSupport(() => app, lab, manifests),
@@ -106,7 +107,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
       return warnings;
     },
     get namespace() {
-      return readSetting(vscode.workspace.getConfiguration(), 'kubelab.namespace');
+      return app.namespaces.name;
     },
   };
   const links = createLinkLoader(app);
@@ -136,9 +137,10 @@ export function registerCommands<Services extends App>(app: Services, all: reado
 /** Everything that the user sees, besides the cluster view and the status bar. */
 function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonly vscode.Disposable[] {
   const { lab, store, manifests, addresses, clusterView, reader, documents, verdicts, sources } = app;
-  const explorer = createExplorer({ lab, store, picture: clusterView, notes, addresses, verdicts });
+  const explorer = createExplorer({ lab, namespaces: app.namespaces, store, picture: clusterView, notes, addresses, verdicts });
   return [
     verdicts,
+    app.namespaces,
     new ProblemList({ verdicts, reader, manifests, documents, clusterView }),
     explorer,
     new SharedSelection(app, explorer),

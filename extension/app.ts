@@ -10,6 +10,7 @@ import type { ManifestClient } from './editor/manifest-client.ts';
 import type { Manifests } from './editor/manifests.ts';
 import type { Refusals } from './editor/refusals.ts';
 import type { ClusterVerdicts } from './kube/cluster-verdicts.ts';
+import type { CurrentNamespace } from './kube/current-namespace.ts';
 import type { LiveStore } from './kube/live-store.ts';
 import type { ClusterKeeper } from './lab/cluster-keeper.ts';
 import type { ClusterStarter } from './lab/cluster-starter.ts';
@@ -84,4 +85,5 @@ export interface App {
   confirm(question: Question): Promise<boolean>;
   /** The namespace of objects that name none. */
   readonly namespace: string;
+  readonly namespaces: CurrentNamespace;
 }

@@ -59,7 +59,7 @@ describe('package.json', () => {
     expect(ids).toEqual(expect.arrayContaining(called));
   });
 
-  test('refers to icons that exist', () => {
-    expect(contributes.viewsContainers.activitybar.every(({ icon }) => existsSync(path.join(root, icon)))).toBe(true);
+  test('has one icon in the activity bar', () => {
+    expect(contributes.viewsContainers.activitybar.map(({ icon }) => existsSync(path.join(root, icon)))).toEqual([true]);
   });
 });

@@ -40,7 +40,7 @@ export function activate(extension: vscode.ExtensionContext): Exports | Thenable
 function start(extension: vscode.ExtensionContext): Exports {
   const courseFile = shippedPath(extension, 'dist/extension/course.cjs');
   const shared = createApp(extension, () => (createRequire(courseFile)(courseFile) as { readonly Course: typeof Course }).Course);
-  const { lab, clusterView } = shared;
+  const { lab } = shared;
   const kubectl = new KubectlServer(lab, extension, (line) => shared.log(line));
   const forwards = new Forwards(lab, shared.api, (line) => shared.log(line));
   const app = Object.assign(shared, { kubectl, forwards });
@@ -48,11 +48,14 @@ function start(extension: vscode.ExtensionContext): Exports {
     kubectl,
     forwards,
     createAccessNotices(app),
-    createStatusBar(lab, shared.keeper, clusterView, kubectl),
+    createStatusBar(app),
     vscode.workspace.onDidGrantWorkspaceTrust(() => reachComputer(app)),
     ...registerCommands(app, portCommands),
   );
-  stopCluster = () => lab.stop();
+  stopCluster = () => {
+    lab.isWindowClosing = true;
+    return lab.stop();
+  };
   welcome(app).catch((error: unknown) => app.log(`The sample did not open: ${textOf(error)}`));
   return { app };
 }

@@ -78,7 +78,11 @@ export const settings = {
     description:
       'Memory for time travel in a new cluster. Half of it holds old revisions, of which the oldest are thinned out to keyframes. The other half holds the inputs that a rewind replays. On disk, the bookmarks and timelines of a workspace may take as much again.',
   },
-  'kubelab.namespace': { type: 'string', default: 'default', description: 'Namespace for manifests that do not name one.' },
+  'kubelab.namespace': {
+    type: 'string',
+    default: 'default',
+    description: 'Namespace for manifests that do not name one, unless you have chosen one with Use Namespace or kubectl.',
+  },
   'kubelab.pageUrl': {
     type: 'string',
     default: '',

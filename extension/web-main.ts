@@ -12,6 +12,6 @@ export async function activate(extension: vscode.ExtensionContext, arrangement?:
   void vscode.commands.executeCommand('setContext', 'kubelab.inBrowser', true);
   await prepareHost(extension);
   const app = createApp(extension, () => Course, arrangement);
-  extension.subscriptions.push(createStatusBar(app.lab, app.keeper, app.clusterView));
+  extension.subscriptions.push(createStatusBar(app, { isBrief: arrangement !== undefined }));
   return { app };
 }

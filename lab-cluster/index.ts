@@ -173,6 +173,8 @@ export {
   type SatTask,
   type Sitting,
 } from './features/exam/sitting.ts';
+export { changedFields } from './api/shared/object/field-pattern.ts';
+export { humanDuration } from './api/shared/time/age.ts';
 export { selectorText } from './api/shared/selectors/selector.ts';
 export { CONTROL_PLANE_NODES } from './cluster/saved/saved-control-plane.ts';
 export { objectOf } from './cluster/inputs/kubectl-process.ts';

@@ -9,7 +9,7 @@ export const applyFault = defineCommand({
   menus: [
     {
       menu: 'view/item/context',
-      when: 'view == kubelab.explorer && viewItem =~ /^(component\\.up|object\\.nodes)$/',
+      when: 'view == kubelab.explorer && viewItem =~ /^(component\\.up|object\\.nodes(_cordoned)?)$/',
       group: '5_machine@0',
     },
   ],

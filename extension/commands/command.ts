@@ -55,5 +55,6 @@ export const when = {
   manifest,
   /** A closed file counts until it has been read, soon after the start. Any file may hold the values of a chart. */
   maybeManifest: `(${yaml} && (!(resourcePath in kubelab.nonManifestPaths) || resourcePath in kubelab.sourceFiles) || ${manifest})`,
+  nodeRow: 'view == kubelab.explorer && viewItem =~ /^object\\.nodes(_cordoned)?$/',
   trusted: 'isWorkspaceTrusted',
 } as const;

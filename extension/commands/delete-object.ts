@@ -1,5 +1,4 @@
 // Deletes an object of the cluster. If the cluster would delete other objects with it, it asks the user first.
-import { vscode } from '../vscode.ts';
 import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
 import { objectPath, qualified } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -8,19 +7,20 @@ import { showError } from '../notifications.ts';
 import { defineCommand } from './command.ts';
 import { confirmDeletion } from './confirm-deletion.ts';
 import { objectTarget } from './targets.ts';
+import { flashKubectl, kubectlLine } from '../kube/kubectl-line.ts';
 
 export const deleteObject = defineCommand({
   id: 'kubelab.delete',
   title: 'Delete Object',
   icon: '$(trash)',
   picker: { name: 'change', hint: 'a pod, a Deployment or any other resource' },
-  menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^object\\.(?!events|nodes)/', group: '9_delete@1' }],
+  menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^object\\.(?!nodes)/', group: '9_delete@1' }],
   async run(app, argument) {
     const ref = await objectTarget(app, argument, 'Delete an object');
     const resource = ref && resourceByPlural(ref.plural);
     if (ref === undefined || resource === undefined || !(await confirmDeletion(app, [ref]))) return;
-    const namespace = ref.namespace === undefined ? '' : ` -n ${ref.namespace}`;
-    app.log('', `$ kubectl delete ${resource.kind.toLowerCase()} ${ref.name}${namespace}`);
+    const line = kubectlLine('delete', ref);
+    app.log('', `$ ${line}`);
     const response = await app.api.request({
       method: 'DELETE',
       path: objectPath(resource, ref.namespace, ref.name),
@@ -34,7 +34,7 @@ export const deleteObject = defineCommand({
     }
     const where = ref.namespace === undefined ? '' : ` from ${ref.namespace} namespace`;
     app.log(`${qualified(resource.kind.toLowerCase(), resource)} "${ref.name}" deleted${where}`);
-    vscode.window.setStatusBarMessage(`$(check) ${resource.kind} ${ref.name} deleted`, 5000);
+    flashKubectl(line, 'check');
     // Users delete to see how the cluster reacts.
     if (app.clusterView.isOpen) await app.clusterView.showNewestEpisode();
   },

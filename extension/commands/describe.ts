@@ -1,6 +1,7 @@
 // Shows the description of an object, with its events, as `kubectl describe` prints it.
 import { defineCommand } from './command.ts';
 import { objectTarget } from './targets.ts';
+import { kubectlLine, showKubectl } from '../kube/kubectl-line.ts';
 
 export const describe = defineCommand({
   id: 'kubelab.describe',
@@ -10,6 +11,8 @@ export const describe = defineCommand({
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
     const ref = await objectTarget(app, argument, 'Describe an object');
-    if (ref !== undefined) await app.documents.openDescription(ref);
+    if (ref === undefined) return;
+    showKubectl(app, kubectlLine('describe', ref));
+    await app.documents.openDescription(ref);
   },
 });

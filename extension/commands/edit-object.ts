@@ -1,16 +1,19 @@
 // Opens an object of the cluster as YAML that the user can change. Saving it updates the object.
 import { defineCommand } from './command.ts';
 import { objectTarget } from './targets.ts';
+import { kubectlLine, showKubectl } from '../kube/kubectl-line.ts';
 
 export const editObject = defineCommand({
   id: 'kubelab.editObject',
   title: 'Edit Object',
   icon: '$(edit)',
   picker: { name: 'change', hint: 'kubectl edit: change the image or any other field' },
-  menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^object\\.(?!events)/', group: '3_change@1' }],
+  menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '3_change@1' }],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
     const ref = await objectTarget(app, argument, 'Edit an object');
-    if (ref !== undefined) await app.liveFiles.open(ref);
+    if (ref === undefined) return;
+    showKubectl(app, kubectlLine('edit', ref));
+    await app.liveFiles.open(ref);
   },
 });

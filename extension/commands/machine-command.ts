@@ -3,7 +3,7 @@ import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import { clockText } from '../../webview/protocol.ts';
 import { walkthroughKeys } from '../views/walkthrough.ts';
-import { type Command, defineCommand } from './command.ts';
+import { type Command, defineCommand, moreActions, when } from './command.ts';
 import { objectTarget, pickObject } from './targets.ts';
 
 type Changes = LabMethods['changeMachine'];
@@ -35,7 +35,7 @@ export function defineMachineCommand({ part, order, ...described }: MachineComma
   const { title } = described;
   return defineCommand({
     ...described,
-    menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == object.nodes', group: `5_machine@${order}` }],
+    menus: [{ menu: part === 'power' ? 'view/item/context' : moreActions.id, when: when.nodeRow, group: `5_machine@${order}` }],
     async run(app, argument) {
       if (!(await app.ensureCluster())) return;
       const node = await (argument === undefined || argument === null

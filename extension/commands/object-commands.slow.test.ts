@@ -5,6 +5,7 @@ import { deploymentText, podText, serviceText, together } from '../test/manifest
 import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { Uri } from '../test/stand-in/values.ts';
+import { labClock } from '../../webview/protocol.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
 const web = { plural: 'deployments', namespace: 'default', name: 'web' };
@@ -34,6 +35,7 @@ const needCluster = [
   ...['addControlPlane', 'removeControlPlane', 'killComponent', 'restartComponent', 'switchMachine', 'takeBackup', 'installGatewayApi'],
   ...['applyFault', 'repairFault', 'repairAllFaults', 'showFaultReport', 'browseEtcd', 'openEtcdKey', 'addBreakpoint', 'runBack'],
   ...['sendPacket', 'sendPacketFrom', 'openService', 'openShell', 'forwardPort', 'openTerminal', 'serve', 'replaceKeys'],
+  ...['cordon', 'uncordon', 'drain', 'useNamespace', 'showEvents'],
   ...['sendTraffic', 'stopTraffic', 'applyFile', 'deleteFile', 'diffDocument', 'openSession', 'importObjects'],
 ];
 
@@ -128,7 +130,7 @@ scenario('workloads', 'a workload is scaled, restarted and rolled back as with k
   await user.runs('restartWorkload', web);
   await user.runs('undoRollout', web);
   await user.runs('restartWorkload', 'object::daemonsets/kube-system/kube-proxy');
-  await user.runs('undoRollout', 'object::daemonsets/kube-system/kube-proxy');
+  await user.answers('Revision 1').runs('undoRollout', 'object::daemonsets/kube-system/kube-proxy');
 });
 
 scenario('workers', 'a worker is added, and removed from its row or from a list', {}, async (user) => {
@@ -174,6 +176,8 @@ scenario('time', 'time is paused, stepped, skipped and sped up, and the status b
   const glances = async (): Promise<void> => {
     await user.waits(0.5);
     user.seesStatusBar();
+    const { state } = user.app.lab;
+    if (state !== null) user.sees('clock', `${labClock(state)} at speed ${state.speed}`);
   };
   await user.runs('pause');
   await glances();

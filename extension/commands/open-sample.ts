@@ -12,20 +12,25 @@ export const openSample = defineCommand({
   title: 'Open a Sample Manifest',
   picker: { name: 'samples', hint: 'an example Deployment and Service' },
   async run(app, argument) {
-    const name = typeof argument === 'string' ? argument : firstSample;
-    const content = await sampleText(app, name);
-    const [namesake] = await host.findFiles(name, undefined, 1);
-    // The user's own file may have the same name.
-    const document =
-      namesake !== undefined && (await textOf(namesake)) === content
-        ? await vscode.workspace.openTextDocument(namesake)
-        : await vscode.workspace.openTextDocument({ language: 'yaml', content });
+    const document = await sampleDocument(app, typeof argument === 'string' ? argument : firstSample);
     await vscode.window.showTextDocument(document, { viewColumn: await app.columns.forFiles(), preview: false });
   },
 });
 
-export function sampleText({ extension }: App, name: string): Promise<string> {
-  return textOf(vscode.Uri.joinPath(extension.extensionUri, 'walkthroughs', 'samples', name));
+/** If one of the `editors` has the sample's text, no second copy is made. */
+export async function sampleDocument(
+  { extension }: App,
+  name: string,
+  editors: readonly vscode.TextEditor[] = [],
+): Promise<vscode.TextDocument> {
+  const content = await textOf(vscode.Uri.joinPath(extension.extensionUri, 'walkthroughs', 'samples', name));
+  const shown = editors.find(({ document }) => document.getText() === content);
+  if (shown !== undefined) return shown.document;
+  const [namesake] = await host.findFiles(name, undefined, 1);
+  // The user's own file may have the same name.
+  return namesake !== undefined && (await textOf(namesake)) === content
+    ? vscode.workspace.openTextDocument(namesake)
+    : vscode.workspace.openTextDocument({ language: 'yaml', content });
 }
 
 async function textOf(file: vscode.Uri): Promise<string> {

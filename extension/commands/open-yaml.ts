@@ -1,6 +1,7 @@
 // Opens an object of the cluster as read-only YAML.
 import { defineCommand } from './command.ts';
 import { objectTarget } from './targets.ts';
+import { kubectlLine, showKubectl } from '../kube/kubectl-line.ts';
 
 export const openYaml = defineCommand({
   id: 'kubelab.openYaml',
@@ -10,6 +11,8 @@ export const openYaml = defineCommand({
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
     const ref = await objectTarget(app, argument, 'Open an object as YAML');
-    if (ref !== undefined) await app.documents.openYaml(ref);
+    if (ref === undefined) return;
+    showKubectl(app, kubectlLine('get', ref, '-o', 'yaml'));
+    await app.documents.openYaml(ref);
   },
 });

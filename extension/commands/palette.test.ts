@@ -33,7 +33,8 @@ const palette = [
   .filter(({ when }) => when !== 'false')
   .toSorted((a, b) => a.title.localeCompare(b.title, 'en'));
 
-const KINDS = 'pods deployments replicasets statefulsets daemonsets jobs services ingresses nodes events configmaps'.split(' ');
+const KINDS =
+  'pods deployments replicasets statefulsets daemonsets jobs services ingresses nodes nodes_cordoned namespaces configmaps'.split(' ');
 /** All other keys are true or false. */
 const VALUES: Readonly<Record<string, readonly unknown[]>> = {
   'kubelab.exam': [undefined, 'exam'],
@@ -104,6 +105,8 @@ test('"node" finds switching one off and adding one, and only commands that send
 test.each([
   ['breakpoint', 'Inspect and Debug'],
   ['preview', 'Manifests and Charts'],
+  ['drain', 'Change an Object'],
+  ['CKAD', 'Lessons and Teaching'],
   ['backup', 'Save or Share'],
 ])('"%s" finds the picker "%s"', (word, picker) => {
   expect(titlesWith(word)).toEqual([expect.stringContaining(picker)]);
@@ -125,7 +128,8 @@ test('a command that is in no palette, picker or menu has a CodeLens, a row or a
     .at(-1)
     ?.filter((command) => command.menus === undefined);
   const lost = unlisted?.map(({ id }) => id).filter((id) => !callers.some((text) => text.includes(id.replace('kubelab.', ''))));
-  expect(lost).toEqual([]);
+  // The timeline has replaced these two. They stay for the key bindings of users.
+  expect(lost?.filter((id) => id !== 'kubelab.fork' && id !== 'kubelab.restore')).toEqual([]);
 });
 
 test('every released id is registered, and takes its arguments without a picker', () =>

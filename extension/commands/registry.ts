@@ -6,6 +6,7 @@ import { applyFault } from './apply-fault.ts';
 import { repairAllFaults } from './repair-all-faults.ts';
 import { repairFault } from './repair-fault.ts';
 import { takeBackup } from './take-backup.ts';
+import { showEvents } from './show-events.ts';
 import { showFaultReport } from './show-fault-report.ts';
 import { applyFile } from './apply-file.ts';
 import { applySource } from './apply-source.ts';
@@ -22,6 +23,7 @@ import { deleteObject } from './delete-object.ts';
 import { describe } from './describe.ts';
 import { diffDocument } from './diff-document.ts';
 import { diffSource } from './diff-source.ts';
+import { drain } from './drain.ts';
 import { editObject } from './edit-object.ts';
 import { endExam } from './end-exam.ts';
 import { explain } from './explain.ts';
@@ -79,6 +81,7 @@ import { start } from './start.ts';
 import { startExam } from './start-exam.ts';
 import { startPreset } from './start-preset.ts';
 import { addBreakpoint } from './add-breakpoint.ts';
+import { cordon } from './cordon.ts';
 import { debugCluster } from './debug-cluster.ts';
 import { runBack } from './run-back.ts';
 import { step } from './step.ts';
@@ -88,7 +91,9 @@ import { undoFileChanges } from './undo-file-changes.ts';
 import { undoInLesson } from './undo-in-lesson.ts';
 import { switchCluster } from './switch-cluster.ts';
 import { switchMachine } from './switch-machine.ts';
+import { uncordon } from './uncordon.ts';
 import { undoRollout } from './undo-rollout.ts';
+import { useNamespace } from './use-namespace.ts';
 import { why } from './why.ts';
 import { lookAt } from './look-at.ts';
 import { fork } from './fork.ts';
@@ -159,7 +164,12 @@ export const commands: readonly Command[] = [
   restartWorkload,
   undoRollout,
   deleteObject,
+  cordon,
+  uncordon,
+  drain,
+  useNamespace,
   describe,
+  showEvents,
   openYaml,
   explain,
   showHistory,

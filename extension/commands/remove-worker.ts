@@ -2,7 +2,7 @@
 import type { App } from '../app.ts';
 import { nodesId, parseNodeId } from '../views/tree-node.ts';
 import { vscode } from '../vscode.ts';
-import { defineCommand } from './command.ts';
+import { defineCommand, when } from './command.ts';
 import { objectTarget } from './targets.ts';
 import { hasCluster } from './picker-conditions.ts';
 
@@ -14,7 +14,7 @@ export const removeWorker = defineCommand({
   picker: { name: 'cluster', hint: 'delete the node and its disk', when: hasCluster },
   menus: [
     { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == section.nodes', group: '1_nodes@2' },
-    { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == object.nodes', group: '5_machine@9' },
+    { menu: 'view/item/context', when: when.nodeRow, group: '5_machine@9' },
   ],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

@@ -4,7 +4,7 @@ import { showPacketPath } from './packet-path.ts';
 import { objectTarget, pickObject } from './targets.ts';
 
 const title = 'Send a Request from a Pod or Node';
-const isSender = /^(pods|nodes)$/;
+const isSender = /^(pods|nodes|nodes_cordoned)$/;
 
 export const sendPacketFrom = defineCommand({
   id: 'kubelab.sendPacketFrom',

@@ -1,4 +1,4 @@
-// Replays the user's newest request in the cluster view, step by step.
+// Replays the user's newest request in the cluster view, step by step. With the name of a file, its newest request.
 import { defineCommand, when } from './command.ts';
 
 export const showTrace = defineCommand({
@@ -6,9 +6,9 @@ export const showTrace = defineCommand({
   title: 'Replay the Last Action',
   palette: when.running,
   keywords: 'Step by Step, Sequence Diagram',
-  async run(app) {
+  async run(app, file) {
     if (!(await app.ensureCluster())) return;
     app.clusterView.show();
-    await app.clusterView.showNewestEpisode({ isAsked: true });
+    await app.clusterView.showNewestEpisode({ isAsked: true }, typeof file === 'string' ? file : undefined);
   },
 });

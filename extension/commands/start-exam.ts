@@ -11,7 +11,7 @@ const exams = [
 export const startExam = defineCommand({
   id: 'kubelab.startExam',
   title: 'Start a Mock Exam',
-  keywords: 'CKA, CKAD',
+  picker: { name: 'lessons', hint: 'CKA or CKAD, with a clock' },
   isForExams: true,
   async run(app, name, seed) {
     const named = sittingKindOf(app.keeper.running?.lesson) === 'exam' ? exams[0] : exams.find(({ label }) => label === name);

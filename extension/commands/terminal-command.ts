@@ -4,6 +4,7 @@ import type { ContainerRef } from '../pods/container-ref.ts';
 import { PodTerminal, type StartContent } from '../pods/pod-terminal.ts';
 import { type Command, defineCommand, when } from './command.ts';
 import { containerTarget } from './container-target.ts';
+import { showKubectl } from '../kube/kubectl-line.ts';
 
 interface TerminalCommand extends Pick<Command, 'id' | 'title' | 'keywords' | 'menus'> {
   /** The name of a theme icon, which the terminal has too. */
@@ -27,7 +28,7 @@ export function defineTerminalCommand({ icon, withInit, start, prefix, kubectl, 
       if (!(await app.ensureCluster())) return;
       const container = await containerTarget(app, argument, { title, withInit });
       if (container === undefined) return;
-      app.log('', `$ kubectl ${kubectl.verb} ${container.pod} -c ${container.container} -n ${container.namespace}${kubectl.end}`);
+      showKubectl(app, `kubectl ${kubectl.verb} ${container.pod} -c ${container.container} -n ${container.namespace}${kubectl.end}`);
       const pty = new PodTerminal({ lab: app.lab, api: app.api, container, hasShell: kubectl.verb.startsWith('exec') }, start);
       vscode.window.createTerminal({ name: `${prefix}${nameOf(container)}`, pty, iconPath: new vscode.ThemeIcon(icon) }).show();
     },

@@ -1,13 +1,15 @@
-// Returns a workload to an earlier template, as `kubectl rollout undo` does. If there are several, the user picks one.
+// Returns a workload to an earlier template, as `kubectl rollout undo` does. The list says what each revision would change.
 import { vscode } from '../vscode.ts';
 import type { ObjectList } from '../../lab-cluster/index.ts';
 import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
+import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { type Revision, revisionsOf } from '../../lab-cluster/clients/kubectl/revisions.ts';
-import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
+import { isMap, valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { showInformation } from '../notifications.ts';
 import { defineCommand } from './command.ts';
 import { changeWorkload, rollingWorkloads, rowsOf, workloadTarget } from './workload-change.ts';
+import { templateChanges } from '../kube/template-changes.ts';
 
 const title = 'Undo a rollout';
 
@@ -16,7 +18,7 @@ export const undoRollout = defineCommand({
   title: 'Undo Rollout',
   picker: { name: 'change', hint: 'roll back to an earlier revision' },
   menus: [{ menu: 'view/item/context', when: rowsOf(rollingWorkloads), group: '3_change@4' }],
-  async run(app, argument) {
+  async run(app, argument, which) {
     const target = await workloadTarget(app, argument, title, rollingWorkloads);
     if (target === undefined) return;
     const { ref, resource, object } = target;
@@ -31,16 +33,29 @@ export const undoRollout = defineCommand({
       void showInformation(`${resource.kind} ${ref.name} has no earlier revision. Changing its pod template creates one.`);
       return;
     }
-    const revision = revisions.length === 1 ? revisions[0] : await pickRevision(revisions);
+    const changesOf = ({ template }: Revision): string => templateChanges(object.spec?.template, template);
+    // A button or a key binding that names the workload needs no question if there is no choice.
+    const isDecided = which === 'previous' || (revisions.length === 1 && isMap(argument));
+    const revision = isDecided ? revisions[0] : await pickRevision(ref, revisions, changesOf);
     if (revision === undefined) return;
     const { number, patchType, patch } = revision;
     const kubectl = { verb: 'rollout undo', flags: `--to-revision=${number}` };
     await changeWorkload(app, target, { kubectl, done: 'rolled back', patchType, patch });
+    if (isDecided) void showInformation(`${ref.name} is rolling back to revision ${number} (${changesOf(revision)}).`);
   },
 });
 
-async function pickRevision(revisions: readonly Revision[]): Promise<Revision | undefined> {
-  const items = revisions.map((revision) => ({ label: `Revision ${revision.number}`, description: revision.images.join(', '), revision }));
-  return (await vscode.window.showQuickPick(items, { title, placeHolder: 'Roll back to which revision?', matchOnDescription: true }))
-    ?.revision;
+async function pickRevision(
+  ref: ObjectRef,
+  revisions: readonly Revision[],
+  changesOf: (revision: Revision) => string,
+): Promise<Revision | undefined> {
+  const items = revisions.map((revision) => ({
+    label: `Revision ${revision.number}`,
+    description: revision.record.metadata.annotations?.['kubernetes.io/change-cause'] ?? revision.images.join(', '),
+    detail: changesOf(revision),
+    revision,
+  }));
+  const placeHolder = `Roll ${ref.name} back to which revision? Each says what it would change.`;
+  return (await vscode.window.showQuickPick(items, { title, placeHolder, matchOnDescription: true, matchOnDetail: true }))?.revision;
 }

@@ -1,13 +1,13 @@
 // What the commands that change a workload have in common: finding the workload, sending a patch, and reporting the result.
-import { vscode } from '../vscode.ts';
-import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
-import { objectName, refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
+import { objectName } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
 import { type ObjectRef, objectPath, type Resource, resourceByPlural } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { App } from '../app.ts';
 import { keyText, ownersOf } from '../kube/owners.ts';
 import type { Workload } from '../kube/shapes.ts';
 import { readObject } from '../pods/container-ref.ts';
 import { objectTarget, pickObject } from './targets.ts';
+import { kubectlLine } from '../kube/kubectl-line.ts';
+import { type PatchOrder, sendChange } from './send-change.ts';
 
 /** The workloads that roll out changes of their template. */
 export const rollingWorkloads = ['deployments', 'statefulsets', 'daemonsets'];
@@ -40,29 +40,21 @@ export async function workloadTarget(
   return { ref, resource, object: await readObject<Workload>(app.api, ref) };
 }
 
-interface WorkloadChange {
+interface WorkloadChange extends Pick<PatchOrder, 'patchType' | 'patch'> {
   /** The same in kubectl: the words before and after the name of the workload. */
   readonly kubectl: { readonly verb: string; readonly flags?: string };
   /** The word that kubectl prints after the name, such as `scaled`. */
   readonly done: string;
-  readonly patchType: 'merge-patch' | 'strategic-merge-patch' | 'json-patch';
-  readonly patch: unknown;
   readonly subresource?: 'scale';
 }
 
 /** Rejects with the words of kubectl if the API server refuses the change. */
 export async function changeWorkload(app: App, { ref, resource }: WorkloadTarget, change: WorkloadChange): Promise<void> {
   const { verb, flags } = change.kubectl;
-  app.log('', `$ kubectl ${verb} ${resource.kind.toLowerCase()}/${ref.name}${flags === undefined ? '' : ` ${flags}`} -n ${ref.namespace}`);
-  const response = await app.api.request({
-    method: 'PATCH',
+  await sendChange(app, {
+    ...change,
+    line: kubectlLine(verb, ref, ...(flags === undefined ? [] : [flags])),
+    printed: `${objectName(resource, ref.name)} ${change.done}`,
     path: `${objectPath(resource, ref.namespace, ref.name)}${change.subresource === undefined ? '' : `/${change.subresource}`}`,
-    headers: { 'user-agent': 'kubectl', 'content-type': `application/${change.patchType}+json` },
-    body: change.patch,
   });
-  const line = isFailure(response) ? refusal(response.body) : `${objectName(resource, ref.name)} ${change.done}`;
-  app.log(line);
-  if (isFailure(response)) throw new Error(line);
-  vscode.window.setStatusBarMessage(`$(check) ${line}`, 5000);
-  if (app.clusterView.isOpen) await app.clusterView.showNewestEpisode();
 }

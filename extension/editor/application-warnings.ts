@@ -74,6 +74,7 @@ export class ApplicationWarnings implements vscode.Disposable {
         else follow('cluster');
         revision = now;
       }),
+      app.namespaces.onChange(() => follow('settings')),
       vscode.workspace.onDidGrantWorkspaceTrust(forgetImages),
       vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('kubelab') && follow('settings')),
     );

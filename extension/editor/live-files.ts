@@ -19,6 +19,7 @@ import type { Columns } from '../views/editor-columns.ts';
 import { LiveObject, type Resolution } from './live-object.ts';
 import type { ManifestClient } from './manifest-client.ts';
 import type { Refusals } from './refusals.ts';
+import { kubectlLine } from '../kube/kubectl-line.ts';
 
 const refreshMs = 300;
 const heading = '# This object is in the cluster, not in a file. Saving updates it.\n';
@@ -118,7 +119,7 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
     const result = await object.save(await this.#parse(uri, content), resolution);
     const document = vscode.workspace.textDocuments.find((candidate) => this.#known(candidate.uri) === file);
     const name = objectName(resource, ref.name);
-    this.#sources.log('', `$ kubectl edit ${name}${ref.namespace === undefined ? '' : ` -n ${ref.namespace}`}`);
+    this.#sources.log('', `$ ${kubectlLine('edit', ref)}`);
     if (result.type === 'saved') {
       const line = result.isChanged ? `${name} edited` : 'Edit cancelled, no changes made.';
       this.#sources.log(line);

@@ -3,6 +3,7 @@ import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
 import { etcdView } from '../views/registry.ts';
+import { untilWindowCloses } from '../views/tree-changes.ts';
 
 type KeyRow = LabMethods['etcdKeys']['result']['rows'][number];
 /** A row, or the last line of a long folder. */
@@ -30,7 +31,7 @@ class KeyBrowser implements vscode.TreeDataProvider<Element>, vscode.TextDocumen
   #revision: number | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  readonly onDidChangeTreeData = this.#treeChanged.event;
+  readonly onDidChangeTreeData = untilWindowCloses(() => this.#app.lab, this.#treeChanged.event);
   readonly onDidChange = this.#documentChanged.event;
 
   constructor(app: App) {

@@ -15,6 +15,8 @@ interface Wish {
   readonly fault?: string;
   readonly target?: string;
   readonly parameters?: Readonly<Record<string, string>>;
+  /** The caller has said what will happen, so no dialog asks. */
+  readonly isExplained?: boolean;
 }
 
 const otherValue = 'Another value…';
@@ -28,8 +30,10 @@ export async function askAndApply(app: App, argument: unknown): Promise<void> {
   const parameters = wish.parameters ?? (await pickParameters(app, kind, target));
   if (parameters === undefined) return;
   const order = { fault: kind.name, target, parameters };
-  const [planned] = (await app.lab.call('fault', { action: 'forecast', ...order })).faults;
-  if (planned === undefined || !(await confirmForecast(app, planned))) return;
+  if (wish.isExplained !== true) {
+    const [planned] = (await app.lab.call('fault', { action: 'forecast', ...order })).faults;
+    if (planned === undefined || !(await confirmForecast(app, planned))) return;
+  }
   const [applied] = (await app.lab.call('fault', { action: 'apply', ...order })).faults;
   if (applied === undefined) return;
   vscode.window.setStatusBarMessage(`$(zap) Fault ${applied.id}: ${applied.title}`, 8000);

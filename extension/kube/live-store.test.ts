@@ -122,7 +122,6 @@ describe('live store', () => {
     expect(store.onNode('node-1').map((object) => object.metadata.name)).toEqual(['b']);
     watch?.listener.frames(frames('MODIFIED', pod('a', 'node-1')));
     expect(store.onNode('node-1').map((object) => object.metadata.name)).toEqual(['b', 'a']);
-    expect(store.newest('pods', 'default', 1).map((object) => object.metadata.name)).toEqual(['a']);
     watch?.listener.frames(frames('DELETED', pod('b', 'node-1')));
     expect(store.onNode('node-1')).toHaveLength(1);
   });

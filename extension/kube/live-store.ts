@@ -136,21 +136,6 @@ export class LiveStore {
     return undefined;
   }
 
-  /** The most recently changed objects of a namespace, newest first. */
-  newest(plural: string, namespace: string, limit: number): readonly KubeObject[] {
-    const held = this.#held.get(plural);
-    const keys = held?.index.get(`namespace:${namespace}`);
-    if (held === undefined || keys === undefined) return [];
-    // A change removes a key and adds it again, so the last keys are the newest.
-    let skip = keys.size - limit;
-    const found: KubeObject[] = [];
-    for (const key of keys) {
-      const object = skip-- > 0 ? undefined : held.objects.get(key);
-      if (object !== undefined) found.push(object);
-    }
-    return found.reverse();
-  }
-
   ownedBy(plural: string, uid: string): readonly KubeObject[] {
     return this.#indexed(plural, `owner:${uid}`);
   }

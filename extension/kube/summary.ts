@@ -151,7 +151,7 @@ function printable(pod: Pod): Printable {
   return { ...pod, spec, status: pod.status ?? {} } as unknown as Printable;
 }
 
-function podRestarts(pod: Pod): number {
+export function podRestarts(pod: Pod): number {
   return (pod.status?.containerStatuses ?? []).reduce((sum, container) => sum + container.restartCount, 0);
 }
 

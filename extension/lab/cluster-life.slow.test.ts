@@ -185,7 +185,7 @@ scenario(
         user.thread('The cluster').emit('message', { event: 'state', state: { ...user.app.lab.state, ...change } }),
       );
       await user.waits(0.5);
-      user.sees('status bar', user.window.dialogs.statusBar[2]);
+      user.sees('status bar', user.window.dialogs.statusBar[0]);
     }
     await user.quietly(async () => {
       await user.begins('start');

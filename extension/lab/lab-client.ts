@@ -52,6 +52,8 @@ export class NoCluster extends Error {
 }
 
 export class LabClient {
+  /** True while the cluster stops because its window closes. */
+  isWindowClosing = false;
   readonly #nextWorker: PreparedWorker<LabEvent>;
   readonly #isTrusted: () => boolean;
   readonly #states = new Emitter<LabState | null>();

@@ -22,7 +22,7 @@ scenario('serve', 'a served cluster keeps its address after a reset, until the u
   await user.runs('serve');
   await user.clicks('Copy KUBECONFIG');
   await user.waits(0.5);
-  user.sees('status bar', ...user.window.dialogs.statusBar.slice(5));
+  user.sees('status bar', ...user.window.dialogs.statusBar);
   const { served } = user.app.kubectl;
   const cache = user.installation.path('workspace-storage/serve/cache');
   mkdirSync(cache, { recursive: true });

@@ -7,6 +7,7 @@ import type { Course } from './course.ts';
 import type { CreateLayout } from './lesson-layout.ts';
 import type { LessonRow } from './lesson-rows.ts';
 import type { CourseServices } from './services.ts';
+import { untilWindowCloses } from '../views/tree-changes.ts';
 
 export type LoadCourse = () => typeof Course;
 
@@ -32,7 +33,7 @@ export class CourseLoader implements vscode.Disposable {
     this.#services = services;
     this.#view = vscode.window.createTreeView<LessonRow>(lessonsViewId, {
       treeDataProvider: {
-        onDidChangeTreeData: this.#changes.event,
+        onDidChangeTreeData: untilWindowCloses(() => services().lab, this.#changes.event),
         getChildren: (row) => [...(row?.children ?? this.load().tree.rows)],
         getTreeItem: (row) => this.load().tree.item(row),
         getParent: (row) => this.load().tree.parent(row),

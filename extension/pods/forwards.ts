@@ -1,4 +1,4 @@
-// The forwarded ports of this window, with their item in the status bar. They stop and continue with the cluster.
+// The forwarded ports of this window. They stop and continue with the cluster.
 import { vscode } from '../vscode.ts';
 import type { KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -6,6 +6,7 @@ import { type ClusterMemo, createMemo } from '../lab/cluster-memo.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import { podOf } from './container-ref.ts';
 import { type ForwardTarget, PortForward } from './port-forward.ts';
+import { Emitter } from '../lab/emitter.ts';
 
 interface ForwardOrder extends Omit<ForwardTarget, 'findPod'> {
   /** A pod, or an object that has pods. */
@@ -17,11 +18,13 @@ interface ForwardOrder extends Omit<ForwardTarget, 'findPod'> {
 export class Forwards implements vscode.Disposable {
   readonly #lab: LabClient;
   readonly #log: (line: string) => void;
-  readonly #item = vscode.window.createStatusBarItem('kubelab.forwards', vscode.StatusBarAlignment.Left, 8);
+  readonly #changes = new Emitter<void>();
   readonly #subscription: { dispose(): void };
   readonly #open = new Map<PortForward, ForwardOrder>();
   readonly #api: KubeApi;
   readonly #memo: ClusterMemo<ForwardOrder>;
+
+  readonly onChange = this.#changes.event;
 
   constructor(lab: LabClient, api: KubeApi, log: (line: string) => void) {
     this.#lab = lab;
@@ -31,8 +34,6 @@ export class Forwards implements vscode.Disposable {
       for (const order of orders)
         if (vscode.workspace.isTrusted && lab.isRunning && lab.state?.isIsolated !== true) await this.start(order);
     });
-    this.#item.name = 'Kubelab: forwarded ports';
-    this.#item.command = 'kubelab.showForwards';
     this.#subscription = lab.onState((state) => {
       if (state === null) this.#stopAll();
     });
@@ -58,7 +59,7 @@ export class Forwards implements vscode.Disposable {
     await forward.listen(order.localPort === undefined ? [] : [order.localPort]);
     this.#open.set(forward, { ...order, localPort: forward.localPort });
     this.#memo.save([...this.#open.values()]);
-    this.#update();
+    this.#changes.fire();
     return forward;
   }
 
@@ -66,28 +67,18 @@ export class Forwards implements vscode.Disposable {
     forward.close();
     this.#open.delete(forward);
     this.#memo.save([...this.#open.values()]);
-    this.#update();
+    this.#changes.fire();
   }
 
   dispose(): void {
     this.#stopAll();
     this.#subscription.dispose();
     this.#memo.dispose();
-    this.#item.dispose();
   }
 
   #stopAll(): void {
     for (const forward of this.list) forward.close();
     this.#open.clear();
-    this.#update();
-  }
-
-  #update(): void {
-    const [first, ...others] = this.list;
-    if (first === undefined) return this.#item.hide();
-    this.#item.text = `$(radio-tower) ${others.length === 0 ? first.target.name : `${others.length + 1} forwarded ports`}`;
-    const lines = this.list.map(({ address, target }) => `${address} is forwarded to ${target.name}`);
-    this.#item.tooltip = [...lines, 'Click to open or stop a forwarded port.'].join('\n');
-    this.#item.show();
+    this.#changes.fire();
   }
 }

@@ -94,7 +94,7 @@ scenario('logs', 'a log follows the runs of its container until the pod or the c
   await user.runs('stop');
 });
 
-scenario('forwards', 'a forwarded port leads to its pod, and has an item in the status bar until it is stopped', {}, async (user) => {
+scenario('forwards', 'a forwarded port leads to its pod, and shows in the status bar until it is stopped', {}, async (user) => {
   const ports = '          ports: [{ containerPort: 80, name: http }, { containerPort: 443 }]\n';
   const bare = podText('bare', '{ containers: [{ name: c, image: nginx }] }');
   await user.has(

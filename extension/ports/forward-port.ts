@@ -8,6 +8,7 @@ import { openInBrowser } from '../pods/open-in-browser.ts';
 import { defineCommand, when } from '../commands/command.ts';
 import { type PodTarget, podMenus, podTarget } from '../commands/container-target.ts';
 import type { DesktopApp } from './desktop-app.ts';
+import { kubectlLine, showKubectl } from '../kube/kubectl-line.ts';
 
 const title = 'Forward a port';
 
@@ -30,7 +31,8 @@ export const forwardPort = defineCommand({
       port: chosen.port,
       ref,
     });
-    app.log('', `# ${forward.address} is forwarded to ${forward.target.name}`);
+    showKubectl(app, kubectlLine('port-forward', ref, `${forward.localPort}:${chosen.shown}`));
+    app.log(`# ${forward.address} is forwarded to ${forward.target.name}`);
     openInBrowser(forward);
   },
 });

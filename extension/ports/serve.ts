@@ -33,7 +33,7 @@ export async function serveThen(app: DesktopApp, then: (served: Served) => void)
 async function offerTerminal(app: DesktopApp, { server, kubeconfig }: Served): Promise<void> {
   const warnings = terminalWarnings();
   if (app.clusterView.isVisible && warnings === '') {
-    // The status bar also gets an item that opens a terminal and names the kubeconfig.
+    // The status bar keeps showing the port, and its tooltip names the kubeconfig.
     vscode.window.setStatusBarMessage(`$(check) kubectl reaches this cluster at ${server}`, 8000);
     return;
   }

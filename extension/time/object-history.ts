@@ -37,7 +37,7 @@ export async function showHistory(app: App, object: string): Promise<void> {
     ...(change === 'changed' && !version.isStatusOnly ? [undoTo(previous, 'Undo to the Previous Version')] : []),
     ...(span === 0 ? [] : [trace]),
     { label: '$(eye) Look at the Cluster at That Time', act: () => lookAt(app, { timeUs: version.timeUs }) },
-    { label: '$(git-branch) Fork from Here', description: 'The whole cluster goes back', act: () => fork(app, { revision }) },
+    { label: '$(git-branch) Continue from Here', description: 'The whole cluster goes back', act: () => fork(app, { revision }) },
   ];
   await (await vscode.window.showQuickPick(actions, { title: `${object}, revision ${revision}`, placeHolder: headline(version) }))?.act();
 }

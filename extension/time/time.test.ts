@@ -38,7 +38,7 @@ scenario('look', 'Look shows a chosen point of the past, and rejects one in the 
   await user.runs('lookAt', { timeUs: 2_000_000 });
   await user.dismissesMessages();
   await user.runs('lookAt', { timeUs: 2_000_000 });
-  await user.clicks('Fork from There');
+  await user.clicks('Continue from There');
 });
 
 scenario('travel', 'rewind, fork and restore bring back an earlier state, and Go Back returns', {}, async (user) => {
@@ -121,7 +121,7 @@ scenario('object-history', 'the history of an object shows its versions, and wri
   expect(await colour(user)).toBe('red');
   await user.has(`${configMapText('paint', 'green')}immutable: true\n`, 1);
   await user.answers('created by you', 'Undo to This Version').runs('showHistory', paint);
-  for (const action of ['Show the Write', 'Look at the Cluster', 'Fork from Here'])
+  for (const action of ['Show the Write', 'Look at the Cluster', 'Continue from Here'])
     await user.answers('changed by you', action).runs('showHistory', paint);
   await user.has(deploymentText('web', 1), 1);
   await user.answers('status changed').runs('showHistory', 'object::deployments/default/web');

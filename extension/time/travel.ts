@@ -23,8 +23,8 @@ export async function lookAt(app: App, argument?: unknown): Promise<void> {
 
 /** The past before a restart is on disk, and only a replay shows it. */
 async function offerFork(app: App, point: Point): Promise<void> {
-  const text = `The cluster was restarted after ${pointText(point)}. A fork replays that period, and a bookmark keeps the present.`;
-  if ((await showInformation(text, 'Fork from There')) !== undefined && app.lab.isRunning)
+  const text = `The cluster was restarted after ${pointText(point)}. Continuing from there replays that period, and a bookmark keeps the present.`;
+  if ((await showInformation(text, 'Continue from There')) !== undefined && app.lab.isRunning)
     await vscode.commands.executeCommand('kubelab.fork', point);
 }
 

@@ -4,6 +4,7 @@ import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
 import { clockText } from '../../webview/protocol.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import { bookmarksView } from './registry.ts';
+import { untilWindowCloses } from './tree-changes.ts';
 
 export function createBookmarksView(lab: LabClient): vscode.Disposable {
   let rows: readonly BookmarkRow[] = [];
@@ -17,7 +18,11 @@ export function createBookmarksView(lab: LabClient): vscode.Disposable {
     [rows, shown] = [next, text];
     if (view === undefined) {
       const changes = new vscode.EventEmitter<undefined>();
-      const tree = { onDidChangeTreeData: changes.event, getChildren: (row?: BookmarkRow) => (row ? [] : [...rows]), getTreeItem: itemOf };
+      const tree = {
+        onDidChangeTreeData: untilWindowCloses(() => lab, changes.event),
+        getChildren: (row?: BookmarkRow) => (row ? [] : [...rows]),
+        getTreeItem: itemOf,
+      };
       view = { changes, provider: vscode.window.registerTreeDataProvider(bookmarksView.id, tree) };
     }
     view.changes.fire(undefined);

@@ -106,7 +106,7 @@ scenario(
     seesMessages(user);
     await sends(user, { type: 'call', id: 5, method: 'follow', params: { on: true, cursor: { at: 'past', timeUs } } });
     await user.waits(0.5);
-    user.seesStatusBar();
+    expect(user.app.clusterView.showsPast).toBe(true);
     await user.does('returns to the present, as after a step of a lesson', () => user.app.clusterView.showLive());
     const tab = user.window.tabs.all.find(({ label }) => label === 'Cluster');
     const { methods } = user.thread('The cluster');
@@ -116,11 +116,7 @@ scenario(
       user.window.tabs.changes.fire({ opened: [] });
     });
     await user.waits(0.5);
-    expect([methods, user.app.clusterView.showsPast, user.window.dialogs.statusBar.join().includes('now')]).toEqual([
-      ['follow', 'followApplication'],
-      false,
-      false,
-    ]);
+    expect([methods, user.app.clusterView.showsPast]).toEqual([['follow', 'followApplication'], false]);
     await user.does('returns to the present once more', () => user.app.clusterView.showLive());
     await user.runs('explain', 'node:node-1');
   },

@@ -255,8 +255,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   }
 
   /** Replays the newest request. `isFirst` marks the first Apply of this profile, whose replay plays in the Architecture tab. */
-  async showNewestEpisode(options: { readonly isFirst?: true; readonly isAsked?: true } = {}): Promise<void> {
-    const [newest] = await this.#lab.call('episodes', { limit: 1 });
+  async showNewestEpisode(options: { readonly isFirst?: true; readonly isAsked?: true } = {}, file = ''): Promise<void> {
+    const episodes = await this.#lab.call('episodes', { limit: file === '' ? 1 : 100 });
+    const newest = episodes.find(({ title }) => title.includes(file)) ?? episodes[0];
     if (newest === undefined) return;
     this.#deliver({ type: 'showEpisode', episode: await this.#lab.call('episode', { root: newest.root, limit: maxSpans }), ...options });
   }

@@ -77,6 +77,16 @@ export class EditorColumns implements vscode.Disposable {
     return vscode.ViewColumn.Beside;
   }
 
+  /** Makes room for a file below the walkthrough, and for the cluster view beside both. The user's own columns stay as they are. */
+  async aroundWalkthrough(): Promise<{ readonly file: vscode.ViewColumn; readonly view?: vscode.ViewColumn }> {
+    const [first, ...others] = fromLeftToRight();
+    if (first === undefined || first.tabs.length === 0 || first.tabs.some(isClusterView)) return { file: await this.forFiles() };
+    if (others.length > 0) return { file: await this.besideFiles() };
+    const groups = [{ size: 0.5, groups: [{ size: 0.6 }, { size: 0.4 }] }, { size: 0.5 }];
+    await vscode.commands.executeCommand('vscode.setEditorLayout', { orientation: 0, groups });
+    return { file: vscode.ViewColumn.Two, view: vscode.ViewColumn.Two + 1 };
+  }
+
   /** A rehearsal shares the column of the cluster view, because three columns would be too narrow. */
   forRehearsal(): vscode.ViewColumn {
     return fromLeftToRight().find((group) => group.tabs.some(isClusterView))?.viewColumn ?? vscode.ViewColumn.Beside;

@@ -1,8 +1,8 @@
 // Tests the explorer as the user sees it: which rows it has, and that each change of the cluster reaches them.
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { boatDefinitionText, boatText, configMapText, deploymentText, podText, serviceText, together } from '../test/manifests.ts';
 import { finish } from '../test/stand-in/clock.ts';
-import { scenariosIn } from '../test/stand-in/scenario.ts';
+import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
@@ -35,7 +35,7 @@ scenario('explorer', 'the explorer shows the objects of the cluster, and follows
   user.seesTree('explorer');
   await user.quietly(() => user.runs('start'));
   user.seesTree('explorer');
-  await changes(user, together(deploymentText('web', 2), serviceText('web', 'ClusterIP'), configMapText('paint'), ...others), 10);
+  await changes(user, together(deploymentText('web', 2), serviceText('web', 'NodePort'), configMapText('paint'), ...others), 10);
   for (const group of ['Configuration', 'Storage', 'Access']) await user.expands('explorer', 'default', group);
   user.seesTree('explorer');
   await user.expands('explorer', 'once');
@@ -65,9 +65,9 @@ scenario('explorer', 'the explorer shows the objects of the cluster, and follows
   user.seesTree('explorer', 'default', 'web');
   await hovers(user, 'default', 'web');
   await hovers(user, 'default', 'huge');
-  await user.expands('explorer', 'default', 'Events');
+  await user.clicksRow('explorer', 'default', 'Events');
   await changes(user, podText('last', '{ nodeSelector: { a: b }, containers: [{ name: c, image: nginx }] }'), 0.1);
-  user.sees('newest events', ...user.tree('explorer').lines(user.tree('explorer').row('default', 'Events')).slice(0, 4));
+  user.sees('newest events', ...user.editor.document.getText().split('\n').slice(0, 10));
   await changes(user, boatDefinitionText(9), 1);
   await changes(user, boatText, 0.1);
   user.sees(
@@ -104,6 +104,23 @@ scenario('explorer', 'the explorer shows the objects of the cluster, and follows
   expect(user.tree('explorer').title).toBe('View');
   user.seesTree('explorer');
 });
+
+test('the ages of pods and events follow the clock, and no tree refreshes while the window closes', () =>
+  withUser({}, async (user) => {
+    await user.has(deploymentText('web', 1));
+    await user.showsTree('explorer');
+    await user.expands('explorer', 'web');
+    await user.runs('showEvents');
+    await user.runs('addBookmark', 'here');
+    await user.call('skip', { ms: 180_000 });
+    await user.waits(2);
+    expect(user.tree('explorer').row('web', '…').item.description).toBe('Pod · 1/1 · node-1 · 3m');
+    expect(user.editor.document.getText()).toMatch(/MESSAGE\n3m\d+s +Pod\/web-\S+ +.*Started/);
+    const refreshed: string[] = [];
+    for (const [id, { provider }] of user.window.trees.all) provider.onDidChangeTreeData?.(() => refreshed.push(id));
+    await user.reload();
+    expect(refreshed).toEqual([]);
+  }));
 
 scenario('hidden-explorer', 'a hidden explorer asks the cluster nothing, and ends its watches after 30 s', {}, async (user) => {
   const { methods } = user.thread('The cluster');

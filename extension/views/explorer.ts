@@ -5,6 +5,7 @@ import type { Why } from '../../lab-cluster/index.ts';
 import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { ClusterVerdicts } from '../kube/cluster-verdicts.ts';
 import type { KindNotes } from '../kube/kind-notes.ts';
+import type { CurrentNamespace } from '../kube/current-namespace.ts';
 import type { LiveStore } from '../kube/live-store.ts';
 import { refOf } from '../kube/owners.ts';
 import { customPlurals } from '../kube/resources.ts';
@@ -20,6 +21,7 @@ import { watchedByTree } from './tree-groups.ts';
 import { TreeModel, treeSource } from './tree-model.ts';
 import { controlPlaneId, nodeId, nodesId, objectId, rootId, type TreeNode } from './tree-node.ts';
 import { detailsOf } from './tree-rows.ts';
+import { untilWindowCloses } from './tree-changes.ts';
 
 const refreshMs = 250;
 /** The watches stay open for this time after the view is hidden, because users often return to it soon. */
@@ -38,6 +40,7 @@ export interface Picture {
 
 interface Sources {
   readonly lab: LabClient;
+  readonly namespaces: CurrentNamespace;
   readonly store: LiveStore;
   readonly picture: Picture;
   readonly notes: KindNotes;
@@ -52,7 +55,7 @@ export interface Explorer extends vscode.Disposable {
   onSelected(listener: (ref: ObjectRef) => void): Subscription;
 }
 
-export function createExplorer({ lab, store, picture, notes, addresses, verdicts }: Sources): Explorer {
+export function createExplorer({ lab, namespaces, store, picture, notes, addresses, verdicts }: Sources): Explorer {
   const components = new Components(lab);
   const faults = new ActiveFaults(lab);
   const model = new TreeModel(
@@ -67,7 +70,7 @@ export function createExplorer({ lab, store, picture, notes, addresses, verdicts
   );
   const provider = new ExplorerProvider(
     model,
-    () => lab.isRunning,
+    lab,
     () => untilListed(store),
     (ref) => (picture.hidesCauses ? Promise.resolve(undefined) : lab.call('why', { object: refText(ref) })),
   );
@@ -75,6 +78,7 @@ export function createExplorer({ lab, store, picture, notes, addresses, verdicts
   const title = view.title ?? '';
   const watching = watchWhileVisible(view, store, [components, faults]);
   const subscriptions = [
+    followCluster(model, provider, { lab, namespaces }),
     store.onChange((changes) => provider.refresh(model.affected(changes))),
     verdicts.onChange((objects) => provider.refresh(model.affectedByVerdicts(objects))),
     components.onChange(() =>
@@ -94,19 +98,37 @@ export function createExplorer({ lab, store, picture, notes, addresses, verdicts
       void notes.load();
     }),
     notes.onLoad(() => provider.refreshAll()),
-    lab.onState((state) => {
-      if (state === null) provider.refreshAll();
-      else if (state.kubernetes?.version !== model.version) {
-        model.version = state.kubernetes?.version;
-        provider.refresh(new Set([controlPlaneId]));
-      }
-    }),
   ];
   const all = vscode.Disposable.from(view, provider, components, faults, watching, ...subscriptions);
-  return { ...selectionOf(view, model), dispose: () => void all.dispose() };
+  return { ...selectionOf(view, model, provider), dispose: () => void all.dispose() };
 }
 
-function selectionOf(view: vscode.TreeView<string>, model: TreeModel): Omit<Explorer, 'dispose'> {
+/** Gives the model what no watched object has: the version, the date and the namespace in use. */
+function followCluster(
+  model: TreeModel,
+  provider: ExplorerProvider,
+  { lab, namespaces }: Pick<Sources, 'lab' | 'namespaces'>,
+): vscode.Disposable {
+  model.namespace = namespaces.name;
+  return vscode.Disposable.from(
+    namespaces.onChange(() => {
+      model.namespace = namespaces.name;
+      provider.refresh(new Set([rootId]));
+    }),
+    lab.onState((state) => {
+      if (state === null) return provider.refreshAll();
+      if (Math.abs(state.dateMs - model.nowMs) >= 1000) {
+        model.nowMs = state.dateMs;
+        provider.refreshAges();
+      }
+      if (state.kubernetes?.version === model.version) return;
+      model.version = state.kubernetes?.version;
+      provider.refresh(new Set([controlPlaneId]));
+    }),
+  );
+}
+
+function selectionOf(view: vscode.TreeView<string>, model: TreeModel, provider: ExplorerProvider): Omit<Explorer, 'dispose'> {
   /** VS Code reports these selections like those of the user. */
   const revealed = new Set<string>();
   return {
@@ -116,7 +138,7 @@ function selectionOf(view: vscode.TreeView<string>, model: TreeModel): Omit<Expl
       if (id === undefined || view.selection[0] === id) return;
       revealed.add(id);
       // The row may disappear meanwhile.
-      view.reveal(id, { select: true, focus: false }).then(undefined, () => revealed.delete(id));
+      provider.keepStill(() => view.reveal(id, { select: true, focus: false })).catch(() => revealed.delete(id));
     },
     onSelected: (listener) =>
       view.onDidChangeSelection(({ selection: [id] }) => {
@@ -177,7 +199,7 @@ function watchWhileVisible(
 
 class ExplorerProvider implements vscode.TreeDataProvider<string> {
   readonly #model: TreeModel;
-  readonly #isRunning: () => boolean;
+  readonly #lab: LabClient;
   readonly #untilListed: () => Promise<void>;
   readonly #why: (ref: ObjectRef) => Promise<Why | undefined>;
   readonly #changed = new vscode.EventEmitter<string[] | undefined>();
@@ -185,26 +207,23 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
   readonly #shown = new Set<string>();
   /** The rows that have unfolded by themselves. They stay open, because a crashing pod would open and close them again and again. */
   readonly #unfolded = new Set<string>();
+  /** The ages that the rows of pods show. */
+  readonly #ages = new Map<string, { readonly pod: ObjectRef; readonly age: string }>();
   readonly #queue = new RefreshQueue(refreshMs, (ids) => this.#fireChanged(ids));
 
-  constructor(
-    model: TreeModel,
-    isRunning: () => boolean,
-    untilListed: () => Promise<void>,
-    why: (ref: ObjectRef) => Promise<Why | undefined>,
-  ) {
+  constructor(model: TreeModel, lab: LabClient, untilListed: () => Promise<void>, why: (ref: ObjectRef) => Promise<Why | undefined>) {
     this.#model = model;
     this.#why = why;
     this.#untilListed = untilListed;
-    this.#isRunning = isRunning;
+    this.#lab = lab;
   }
 
-  readonly onDidChangeTreeData = this.#changed.event;
+  readonly onDidChangeTreeData = untilWindowCloses(() => this.#lab, this.#changed.event);
 
   /** VS Code loses rows if their parent is refreshed while it first shows them. So the first rows wait for all objects. */
   async getChildren(id?: string): Promise<string[]> {
-    if (id === undefined && this.#isRunning()) await this.#untilListed();
-    if (!this.#isRunning()) return [];
+    if (id === undefined && this.#lab.isRunning) await this.#untilListed();
+    if (!this.#lab.isRunning) return [];
     const children = [...this.#model.children(id)];
     this.#shown.add(rootId);
     for (const child of children) {
@@ -223,6 +242,9 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
     const row = this.#model.row(id);
     // The object was deleted after VS Code requested the children. The parent is refreshed soon.
     if (row === undefined) return new vscode.TreeItem('…');
+    if (row.pod !== undefined && row.ref !== undefined) this.#ages.set(id, { pod: row.ref, age: row.pod.age });
+    // To reveal a row, VS Code reads it before its parent lists it, and expects the same id both times.
+    if (!this.#shown.has(id) && row.open === 'open') this.#unfolded.add(id);
     const depth = this.#model.depth(id);
     if (!this.#unfolded.has(id)) return itemOf(id, row, depth);
     // VS Code keeps a row closed as long as it knows its id.
@@ -247,7 +269,21 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
     for (const id of ids) if (this.#shown.has(id)) this.#queue.add(id);
   }
 
+  refreshAges(): void {
+    for (const [id, { pod, age }] of this.#ages) {
+      if (this.#model.ageOf(pod) === age) continue;
+      this.#ages.delete(id);
+      this.#queue.add(id);
+    }
+  }
+
+  /** VS Code cannot reveal a row if its parent is outdated, or is refreshed meanwhile. It then logs an error. */
+  keepStill(reveal: () => PromiseLike<void>): Promise<void> {
+    return this.#queue.hold(reveal);
+  }
+
   refreshAll(): void {
+    this.#ages.clear();
     this.#forgetDeleted();
     this.#shown.clear();
     this.#queue.clear();
@@ -278,7 +314,7 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
   }
 
   #forgetDeleted(): void {
-    for (const id of this.#unfolded) if (!this.#isRunning() || this.#model.row(id) === undefined) this.#unfolded.delete(id);
+    for (const id of this.#unfolded) if (!this.#lab.isRunning || this.#model.row(id) === undefined) this.#unfolded.delete(id);
   }
 }
 
@@ -289,8 +325,8 @@ function hasAdvice({ isProblem, hasRisk, verdict, next }: Why): boolean {
 
 /** It adds the state that a shortened row leaves out. */
 function tooltipOf(row: TreeNode, { description }: vscode.TreeItem): string {
-  const isComplete =
-    description === detailsOf(row) || row.tooltip.includes(row.description.replace(/^≈ |(?:, )?(?:assumed|failing)$/g, ''));
+  const clauses = row.description.replace(/^≈ |(?:, )?(?:assumed|failing)$/g, '').split(', ');
+  const isComplete = description === detailsOf(row) || clauses.every((clause) => row.tooltip.includes(clause));
   return isComplete ? row.tooltip : `${row.tooltip}\n${row.description}`.trim();
 }
 
@@ -310,6 +346,7 @@ function itemOf(id: string, row: TreeNode, depth: number): vscode.TreeItem {
   // VS Code asks `resolveTreeItem` only for rows without a tooltip.
   if (row.tooltip !== '' && row.ref === undefined) item.tooltip = tooltipOf(row, item);
   item.accessibilityInformation = { label: `${row.spoken ?? row.label} ${detailsOf(row).replace(/(?: [\u00b7\u2248])+ /g, ', ')}`.trim() };
+  if (row.context === 'events') item.command = { command: 'kubelab.showEvents', title: 'Show Events', arguments: [id] };
   if (row.ref !== undefined && row.open === 'none') {
     item.command = { command: 'kubelab.openYaml', title: 'Open YAML', arguments: [id] };
   }

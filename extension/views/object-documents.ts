@@ -1,4 +1,5 @@
-// Shows objects of the cluster as read-only documents: their present or earlier YAML, and their description. Open documents are updated.
+// Shows objects of the cluster as read-only documents: their present or earlier YAML, their description, and events.
+// Open documents are updated.
 import type { KubernetesVersion } from '../project/kubernetes-version.ts';
 import { vscode } from '../vscode.ts';
 import { chosenRelease, type KubeObject, type ObjectList } from '../../lab-cluster/index.ts';
@@ -10,24 +11,23 @@ import type { Change, LiveStore } from '../kube/live-store.ts';
 import type { KubeEvent } from '../kube/shapes.ts';
 import { collectionPath, objectPath, type ObjectRef, parseRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
+import type { Subscription } from '../lab/emitter.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import { textOf } from '../lab/errors.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
 import type { Columns } from './editor-columns.ts';
 import { throttle } from '../lab/throttle.ts';
+import { eventTable } from './event-table.ts';
 
 const scheme = 'kubelab';
 const refreshMs = 500;
-
-/** Provides the date in the cluster, from which ages are computed. */
-export interface Clock {
-  nowMs(): number;
-}
+const EVENTS_PATH = /^\/events\/events in (.*)\.log$/;
 
 interface Sources {
   readonly api: KubeApi;
   readonly store: LiveStore;
   readonly reader: ManifestClient;
-  readonly clock: Clock;
+  readonly lab: LabClient;
   readonly columns: Columns;
   readonly addresses: ServiceAddresses;
   readonly kubernetes: KubernetesVersion;
@@ -36,7 +36,10 @@ interface Sources {
 export class ObjectDocuments implements vscode.TextDocumentContentProvider, vscode.Disposable {
   readonly #api: KubeApi;
   readonly #reader: ManifestClient;
-  readonly #clock: Clock;
+  readonly #lab: LabClient;
+  readonly #store: LiveStore;
+  /** Exists while a table of events is open. */
+  #heldEvents: Subscription | undefined;
   readonly #columns: Columns;
   readonly #addresses: ServiceAddresses;
   readonly #kubernetes: KubernetesVersion;
@@ -45,17 +48,22 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
   readonly #touched = new Set<string>();
   readonly #flush = throttle(refreshMs, () => this.#send());
 
-  constructor({ api, store, reader, clock, columns, addresses, kubernetes }: Sources) {
+  constructor({ api, store, reader, lab, columns, addresses, kubernetes }: Sources) {
     this.#kubernetes = kubernetes;
     this.#columns = columns;
     this.#addresses = addresses;
     this.#api = api;
     this.#reader = reader;
-    this.#clock = clock;
+    this.#lab = lab;
+    this.#store = store;
     this.#subscriptions = [
       vscode.workspace.registerTextDocumentContentProvider(scheme, this),
       vscode.Disposable.from(
         store.onChange((changes) => this.#note(changes)),
+        store.onListed(() => this.#touchEvents()),
+        // The ages follow the clock.
+        lab.onState(() => this.#touchEvents()),
+        vscode.workspace.onDidCloseTextDocument((closed) => this.#releaseEvents(closed)),
         addresses.onChange(() => this.#touch((path) => path.startsWith('/describe/services/'))),
       ),
     ];
@@ -72,7 +80,14 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
     await this.#open(vscode.Uri.from({ scheme, path: `/describe/${refText(ref)}.txt` }), 'plaintext');
   }
 
+  /** The ending of the name makes VS Code colour the warnings. */
+  async openEvents(namespace: string): Promise<void> {
+    await this.#open(vscode.Uri.from({ scheme, path: `/events/events in ${namespace}.log` }));
+  }
+
   async provideTextDocumentContent(uri: vscode.Uri): Promise<string> {
+    const namespace = EVENTS_PATH.exec(uri.path)?.[1];
+    if (namespace !== undefined) return this.#events(namespace);
     const revision = /^revision=(\d+)$/.exec(uri.query)?.[1];
     const [, view = '', text = ''] = /^\/(yaml|describe)\/(.*?)(?:@\d+)?\.(?:yaml|txt)$/.exec(uri.path) ?? [];
     const ref = parseRef(text);
@@ -90,7 +105,7 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
       return describe(
         this.#api,
         ref,
-        this.#clock.nowMs(),
+        this.#lab.nowMs(),
         this.#addresses.of(`${ref.namespace}/${ref.name}`),
         chosenRelease(this.#kubernetes.usual),
       );
@@ -98,7 +113,25 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
     return typeof object === 'string' ? object : this.#reader.call('render', { object });
   }
 
+  #events(namespace: string): string {
+    this.#heldEvents ??= this.#store.hold('events');
+    if (!this.#store.isListed('events')) return this.#lab.isRunning ? '# Reading the events…\n' : '# No cluster is running.\n';
+    return eventTable(namespace, this.#store.inNamespace('events', namespace), this.#lab.nowMs());
+  }
+
+  #touchEvents(): void {
+    if (this.#heldEvents !== undefined) this.#touch((path) => EVENTS_PATH.test(path));
+  }
+
+  #releaseEvents(closed: vscode.TextDocument): void {
+    const isTable = ({ uri }: vscode.TextDocument): boolean => uri.scheme === scheme && EVENTS_PATH.test(uri.path);
+    if (vscode.workspace.textDocuments.some((document) => document !== closed && isTable(document))) return;
+    this.#heldEvents?.dispose();
+    this.#heldEvents = undefined;
+  }
+
   dispose(): void {
+    this.#heldEvents?.dispose();
     this.#flush.dispose();
     vscode.Disposable.from(...this.#subscriptions, this.#changed).dispose();
   }
@@ -124,14 +157,15 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
     return { ...object, apiVersion: object.apiVersion ?? resource.version, kind: object.kind ?? resource.kind };
   }
 
-  async #open(uri: vscode.Uri, language: string): Promise<void> {
+  async #open(uri: vscode.Uri, language?: string): Promise<void> {
     const document = await vscode.workspace.openTextDocument(uri);
-    if (document.languageId !== language) await vscode.languages.setTextDocumentLanguage(document, language);
+    if (language !== undefined && document.languageId !== language) await vscode.languages.setTextDocumentLanguage(document, language);
     this.#changed.fire(uri);
     await vscode.window.showTextDocument(document, { preview: true, viewColumn: await this.#columns.forFiles() });
   }
 
   #note(changes: readonly Change[]): void {
+    if (changes.some(({ plural }) => plural === 'events')) this.#touchEvents();
     const shown = changes.map(pathOfChanged);
     this.#touch((path) => shown.some((part) => path.includes(part)));
   }

@@ -70,3 +70,16 @@ test('refreshes no pending row after the whole tree was refreshed', () => {
   vi.advanceTimersByTime(5000);
   expect(refreshed).toEqual([]);
 });
+
+test('refreshes the pending rows before a row is revealed, and the next ones only after it', async () => {
+  const { refreshed, queue } = setup();
+  queue.add('a');
+  void queue.hold(() => new Promise((resolve) => setTimeout(resolve, 1000)));
+  expect(refreshed).toEqual([['a']]);
+  queue.requested('a');
+  queue.add('b');
+  await vi.advanceTimersByTimeAsync(999);
+  expect(refreshed).toEqual([['a']]);
+  await vi.advanceTimersByTimeAsync(300);
+  expect(refreshed).toEqual([['a'], ['b']]);
+});

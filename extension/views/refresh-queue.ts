@@ -11,6 +11,7 @@ export class RefreshQueue {
   /** The rows of the last refresh, until VS Code has requested one of them. */
   #awaited = new Set<string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
+  #holds = 0;
   readonly #flush;
 
   /** `refresh` receives each added id once, and returns the ids of the rows that it refreshed. */
@@ -35,13 +36,28 @@ export class RefreshQueue {
     this.#continue();
   }
 
+  /** Refreshes the pending rows at once, and no others until `work` has ended. */
+  async hold(work: () => PromiseLike<unknown>): Promise<void> {
+    this.#continue();
+    this.#send();
+    this.#holds++;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    try {
+      await Promise.race([work(), new Promise((resolve) => (timer = setTimeout(resolve, maxWaitMs)))]);
+    } finally {
+      clearTimeout(timer);
+      this.#holds--;
+      if (this.#pending.size > 0) this.#flush();
+    }
+  }
+
   dispose(): void {
     clearTimeout(this.#timer);
     this.#flush.dispose();
   }
 
   #send(): void {
-    if (this.#pending.size === 0 || this.#awaited.size > 0) return;
+    if (this.#pending.size === 0 || this.#awaited.size > 0 || this.#holds > 0) return;
     const ids = [...this.#pending];
     this.#pending.clear();
     this.#awaited = new Set(this.#refresh(ids));

@@ -41,10 +41,7 @@ export const bookmarksView = { id: 'kubelab.bookmarks', when: 'kubelab.hasOwnBoo
 /** `when` is the context key that is true once the user has asked for the view. */
 export const etcdView = { id: 'kubelab.etcd', when: 'kubelab.browsesEtcd' } as const;
 
-export const containers = [
-  { id: 'kubelab', title: 'Kubelab', icon: 'media/activity-bar.svg' },
-  { id: 'kubelab-course', title: 'Lessons', icon: 'media/lesson-dark.svg' },
-] as const;
+export const containers = [{ id: 'kubelab', title: 'Kubelab', icon: 'media/activity-bar.svg' }] as const;
 
 export const views = [
   {
@@ -57,7 +54,16 @@ export const views = [
   },
   { container: 'kubelab', ...bookmarksView, name: 'Bookmarks', initialSize: 1, icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
   { container: 'kubelab', ...etcdView, name: 'Keys in etcd', initialSize: 3, icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
-  { container: 'kubelab-course', id: lessonsViewId, name: 'Lessons', icon: 'media/lesson-dark.svg', contextualTitle: 'Lessons' },
+  // Home has the lessons, so this view waits until the user asks for it.
+  {
+    container: 'kubelab',
+    id: lessonsViewId,
+    name: 'Lessons',
+    visibility: 'hidden',
+    initialSize: 3,
+    icon: 'media/lesson-dark.svg',
+    contextualTitle: 'Kubelab',
+  },
 ] as const;
 
 /** The text of a view while it is empty. */

@@ -18,9 +18,6 @@ test.each<[string, string, string, Health, number, string]>([
   ['shop', 'Service', '127.0.0.1:28080, 198.51.100.1:80', 'ok', 1, 'shop Service · 127.0.0.1:28080'],
   ['frontend', 'Service', 'has no endpoints', 'bad', 3, 'frontend Service · no endpoints'],
   ['shippingservice', 'Service', 'has a wrong target port', 'bad', 1, 'shippingservice Service · failing'],
-  ['…-pzb4v', 'Pod', 'ImagePullBackOff, 2 restarts', 'bad', 3, '…-pzb4v Pod · ImagePullBackOff'],
-  ['…-pzb4v', 'Pod', '0/1 ContainerCreating', 'busy', 3, '…-pzb4v Pod ContainerCreating'],
-  ['coredns-66bc5c9577-6gfw6', 'Pod', '0/1 Running', 'busy', 2, 'coredns-…-6gfw6 Pod · 0/1'],
   ['control-plane-2', 'Node', 'Ready, cordoned, 5 pods', 'ok', 1, 'control-plane-2 Node · cordoned'],
   ['cloud-controller-manager', 'Component', '', 'ok', 1, 'cloud-controller-manager Comp.'],
   ['cloud-controller-manager', 'Component', 'down', 'bad', 1, 'cloud-controller… down · Comp.'],
@@ -34,11 +31,20 @@ test.each<[string, string, string, Health, number, string]>([
     1,
     'etcd-1 Comp. · follower, term 2, cut off from the leader',
   ],
-  ['Failed', 'Event', 'web-7dc4c8cb6b-g9tkl: ErrImageNeverPull', 'bad', 2, 'Failed Event · web-…-g9tkl…'],
-  ['FailedComputeMetricsReplicas', 'Event', 'web: invalid metrics', 'bad', 2, 'FailedComputeMetricsReplicas Event'],
-  ['Pulled', 'Event', 'web: the image is present, and in use', 'plain', 2, 'Pulled Event · web: the image is…'],
+  ['shop', 'Service', 'node port 30080, 10.96.1.1:80', 'ok', 1, 'shop Service · node port 30080'],
   ['x'.repeat(40), 'ConfigMap', '1 key', 'plain', 2, `${'x'.repeat(40)} ConfigMap · 1 key`],
 ])('words the row of %s, a %s with the state "%s"', (label, kind, description, health, depth, expected) => {
   const row = { ...clusterWideRow, label, kind, description, health, ...(kind === 'Component' && { component: label }) };
   expect(Object.values(wordingOf(row, depth)).join(' ')).toBe(expected);
+});
+
+test.each<[string, string, Health, number, string, string]>([
+  ['…-pzb4v', '1/1 Running', 'ok', 0, 'node-1', '…-pzb4v Pod · 1/1 · node-1 · 5m'],
+  ['…-pzb4v', '1/1 Running, 2 restarts', 'ok', 2, 'node-1', '…-pzb4v Pod · 1/1 · ↻2 · node-1 · 5m'],
+  ['…-pzb4v', 'ImagePullBackOff, 2 restarts', 'bad', 2, 'node-1', '…-pzb4v Pod · ImagePullBackOff · ↻2 · node-1 · 5m'],
+  ['…-pzb4v', '0/1 ContainerCreating', 'busy', 0, 'node-1', '…-pzb4v Pod · ContainerCreating · node-1 · 5m'],
+  ['coredns-66bc5c9577-6gfw6', '0/1 Running', 'busy', 0, '', 'coredns-…-6gfw6 Pod · 0/1 · 5m'],
+])('the row of pod %s with the state "%s" keeps its restarts, node and age', (label, description, health, restarts, node, expected) => {
+  const row = { ...clusterWideRow, label, kind: 'Pod', description, health, pod: { node, restarts, age: '5m' } };
+  expect(Object.values(wordingOf(row, 2)).join(' ')).toBe(expected);
 });

@@ -48,6 +48,7 @@ const STEPS: readonly (readonly [RegExp, string])[] = [
   [LAST_CLAUSE, ''],
   [LAST_CLAUSE, ''],
   [/^has /, ''],
+  [/^node ports? /, ':'],
   [/^127\.0\.0\.1:/, 'local port '],
   [/^[\d.]+:(?=\d+,)/, 'ports '],
   [/^[\d.]+:/, 'port '],
@@ -62,14 +63,23 @@ export function wordingOf(row: TreeNode, depth: number): Wording {
   const fits = ({ label, details }: Wording): boolean =>
     tableMeasure(label, 13, 'regular') + tableMeasure(details, 11.7, 'regular') <= ROW_PX - depth * INDENT_PX;
   if (row.kind === undefined || fits(full)) return full;
-  if (row.kind === 'Event') {
-    const wordings = wordCuts(withShortNames(row.description)).map((text) => ({ ...full, details: `Event · ${text}` }));
-    return wordings.find(fits) ?? { ...full, details: 'Event' };
-  }
+  if (row.pod !== undefined) return podWording(row, row.pod, fits);
   if (row.component !== undefined) return componentWordings(row).find(fits) ?? { ...full, details: `Comp. · ${row.description}` };
-  const short = row.kind === 'Pod' ? withShortNames(row.label) : row.label;
-  const wordings = objectTexts(row, row.kind).flatMap((details) => [row.label, short].map((label) => ({ label, details })));
+  const wordings = objectTexts(row, row.kind).map((details) => ({ ...full, details }));
   return wordings.find(fits) ?? full;
+}
+
+/** Restarts, node and age always follow. If the state leaves them no room, they show when the user widens the side bar. */
+function podWording(row: TreeNode, { node, age, restarts }: NonNullable<TreeNode['pod']>, fits: (wording: Wording) => boolean): Wording {
+  const facts = [restarts > 0 ? `↻${restarts}` : '', node, age].filter((fact) => fact !== '');
+  const withFacts = ({ label, details }: Wording): Wording => ({ label, details: [details, ...facts].join(' · ') });
+  const labelled = (details: string): readonly Wording[] => [row.label, withShortNames(row.label)].map((label) => ({ label, details }));
+  const description = row.description.replace(/, \d+ restarts?/, '');
+  // The count of ready containers implies "Running". Every other state keeps its word.
+  const count = description.replace(/(?<=\d) Running(?:, assumed)?$/, '');
+  const whole = [`Pod · ${description}`, `Pod · ${count}`, `Pod ${count}`].flatMap(labelled);
+  const cut = objectTexts({ ...row, description: count }, 'Pod').flatMap(labelled);
+  return whole.map(withFacts).find(fits) ?? withFacts(cut.find(fits) ?? { label: row.label, details: `Pod · ${description}` });
 }
 
 function objectTexts({ description, health }: TreeNode, kind: string): readonly string[] {

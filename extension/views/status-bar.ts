@@ -1,140 +1,112 @@
-// The items in the status bar: whose cluster runs, its version, state, time, speed and port for kubectl. They change at most twice a second.
+// The item in the status bar. It says whose cluster runs, and adds only what is unusual, because the cluster view has the clock and the speed.
 import { vscode } from '../vscode.ts';
 import type { LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
-import type { ClusterKeeper } from '../lab/cluster-keeper.ts';
+import type { App } from '../app.ts';
 import { type Owner, ownerLabel, ownerOf } from '../lab/cluster-owner.ts';
 import type { Subscription } from '../lab/emitter.ts';
-import type { LabClient } from '../lab/lab-client.ts';
 import { throttle } from '../lab/throttle.ts';
-import { speedText } from '../lab/virtual-time.ts';
-import { labClock } from '../../webview/protocol.ts';
 import { NEWEST_RELEASE } from '../../lab-cluster/index.ts';
 
 const updateMs = 500;
 export const ownerItemId = 'kubelab.status.owner';
-const itemNames = {
-  [ownerItemId]: 'whose cluster',
-  'kubelab.status.version': 'Kubernetes version',
-  'kubelab.status.0': 'state',
-  'kubelab.status.1': 'virtual time',
-  'kubelab.status.2': 'speed',
-  'kubelab.status.3': 'served to kubectl',
-};
 
-interface ItemText {
-  readonly text: string;
+interface Remark {
+  readonly text?: string;
   readonly tooltip: string;
-  readonly command: string;
 }
 
-/** Says whether the cluster view shows the past. The status bar always shows the present, and then adds "now". */
-export interface Picture {
-  readonly showsPast: boolean;
-  onShowsPast(listener: (showsPast: boolean) => void): Subscription;
-}
-
-type Served = Pick<LabMethods['serve']['result'], 'server' | 'kubeconfig'>;
-
-/** A browser has none. */
-interface KubectlServer {
-  readonly served: Served | undefined;
+interface Changing {
   onChange(listener: () => void): Subscription;
 }
 
-export function createStatusBar(lab: LabClient, keeper: ClusterKeeper, picture: Picture, kubectl?: KubectlServer): vscode.Disposable {
-  const items = Object.entries(itemNames).map(([id, name], index) => {
-    const item = vscode.window.createStatusBarItem(id, vscode.StatusBarAlignment.Left, 13 - index);
-    item.name = `Kubelab: ${name}`;
-    return item;
-  });
+/** A browser has no ports. */
+interface Sources extends Pick<App, 'lab' | 'keeper' | 'namespaces'> {
+  readonly kubectl?: Changing & { readonly served: Pick<LabMethods['serve']['result'], 'server' | 'kubeconfig'> | undefined };
+  readonly forwards?: Changing & { readonly list: readonly { readonly address: string; readonly target: { readonly name: string } }[] };
+}
+
+/** `isBrief` leaves the remarks to the tooltip. The page has the item in its top bar, where a longer text would move the buttons. */
+export function createStatusBar(sources: Sources, { isBrief = false } = {}): vscode.Disposable {
+  const { lab, keeper, namespaces, kubectl, forwards } = sources;
+  const item = vscode.window.createStatusBarItem(ownerItemId, vscode.StatusBarAlignment.Left, 13);
+  item.name = 'Kubelab';
   let shown = '';
   const update = throttle(updateMs, () => {
-    const noted = ownerOf(keeper.running);
-    // An exam is noted only when it has started.
-    const owner = lab.hasExam && noted !== 'practice' ? 'exam' : noted;
-    // Without a cluster there are no items, so that they do not disturb other work.
-    const texts =
-      lab.state === null
-        ? []
-        : [
-            ownerItem(owner, ownerLabel(owner, keeper.running)),
-            versionItem(lab.state, owner),
-            ...statusTexts(lab.state, kubectl?.served, picture.showsPast),
-          ];
-    const signature = JSON.stringify(texts);
+    const content = lab.state && contentOf(sources, lab.state, isBrief);
+    const signature = JSON.stringify(content);
     if (signature === shown) return;
     shown = signature;
-    items.forEach((item, index) => {
-      const text = texts[index];
-      if (text === undefined) {
-        item.hide();
-        return;
-      }
-      Object.assign(item, text);
-      item.show();
-    });
+    // Without a cluster there is no item, so that it does not disturb other work.
+    if (content === null) item.hide();
+    else Object.assign(item, content).show();
   });
   return vscode.Disposable.from(
-    ...items,
+    item,
     { dispose: () => update.dispose() },
-    vscode.Disposable.from(
-      lab.onState(() => update()),
-      keeper.onChange(() => update()),
-      ...(kubectl === undefined ? [] : [kubectl.onChange(() => update())]),
-      picture.onShowsPast(() => update()),
-    ),
+    lab.onState(() => update()),
+    ...[keeper, namespaces, kubectl, forwards].flatMap((source) => source?.onChange(() => update()) ?? []),
   );
 }
 
-function ownerItem(owner: Owner, text: string): ItemText {
-  if (owner === 'exam')
-    return { text, tooltip: 'Your own cluster waits until the exam ends. Click to show the exam.', command: 'kubelab.startExam' };
-  const tooltip = owner === 'user' ? 'This is your own cluster. Click to switch to another.' : 'Click to switch to your own cluster.';
-  return { text, tooltip, command: 'kubelab.switchCluster' };
-}
-
-function versionItem({ kubernetes }: LabState, owner: Owner): ItemText | undefined {
-  if (kubernetes === undefined) return undefined;
-  const { minor, detail } = kubernetes;
-  const text = `v${minor}`;
-  if (owner !== 'user') return { text, tooltip: detail, command: 'kubelab.openClusterView' };
-  const offer = minor === NEWEST_RELEASE.minor ? 'another version' : `${NEWEST_RELEASE.minor} or another version`;
-  return { text, tooltip: `${detail} Click to start a new cluster with ${offer}.`, command: 'kubelab.startPreset' };
-}
-
-/** `showsPast`: the cluster view shows the past. */
-function statusTexts(state: LabState, served: Served | undefined, showsPast: boolean): readonly ItemText[] {
-  const view = 'kubelab.openClusterView';
-  if (state.phase === 'failed') return [{ text: '$(error) failed', tooltip: state.failure, command: 'kubelab.start' }];
-  if (state.phase === 'starting') {
-    const step = state.boot.find((part) => !part.done);
-    return [{ text: '$(loading~spin) starting', tooltip: step === undefined ? '' : `${step.part}: ${step.text}`, command: view }];
-  }
-  const [waiting] = state.waiting;
-  const word = state.paused ? (waiting === undefined ? 'paused' : 'paused, request waiting') : state.idle ? 'idle' : 'working';
-  const now = showsPast ? 'now ' : '';
-  const tooltip =
-    waiting === undefined
-      ? showsPast
-        ? 'The cluster view shows the past; this is the cluster as it is now'
-        : 'Open the cluster view'
-      : `${state.paused ? 'Waiting until time is resumed (click the clock)' : 'Waiting'}: ${state.waiting.join(', ')}`;
-  return [
-    { text: `${now}${word}`, tooltip, command: view },
-    {
-      text: `${state.paused ? '$(debug-pause)' : '$(clock)'} ${now}${labClock(state)}`,
-      tooltip: state.paused ? 'Virtual time is paused: click to resume' : 'Virtual time since the cluster started: click to pause',
-      command: state.paused ? 'kubelab.resume' : 'kubelab.pause',
-    },
-    { text: `$(dashboard) ${speedText(state.speed)}`, tooltip: 'Speed of virtual time', command: 'kubelab.speed' },
-    ...(served === undefined ? [] : [servedItem(served)]),
+function contentOf(sources: Sources, state: LabState, isBrief: boolean): Pick<vscode.StatusBarItem, 'text' | 'tooltip' | 'command'> {
+  const { lab, keeper, namespaces } = sources;
+  const noted = ownerOf(keeper.running);
+  // An exam is noted only when it has started.
+  const owner = lab.hasExam && noted !== 'practice' ? 'exam' : noted;
+  const { name } = namespaces;
+  const { tooltip, command } = clickOf(owner, state);
+  const remarks: readonly Remark[] = [
+    ...stateRemarks(state),
+    ...(name === 'default' ? [] : [{ text: `namespace ${name}`, tooltip: `Manifests without a namespace go to ${name}.` }]),
+    ...portRemarks(sources),
+    ...versionRemarks(state, owner),
   ];
+  return {
+    text: [ownerLabel(owner, keeper.running), ...(isBrief ? [] : remarks.flatMap(({ text }) => text ?? []))].join(' · '),
+    tooltip: [tooltip, ...remarks.map((remark) => remark.tooltip)].join('\n'),
+    command,
+  };
 }
 
-function servedItem({ server, kubeconfig }: Served): ItemText {
-  return {
-    text: `$(plug) kubectl :${new URL(server).port}`,
-    tooltip: `kubectl reaches this cluster at ${server} with KUBECONFIG=${kubeconfig}. Click to open a terminal for it.`,
-    command: 'kubelab.openTerminal',
-  };
+function clickOf(owner: Owner, { phase }: LabState): { readonly tooltip: string; readonly command: string } {
+  if (owner === 'exam')
+    return { tooltip: 'Your own cluster waits until the exam ends. Click to show the exam.', command: 'kubelab.startExam' };
+  if (owner !== 'user') return { tooltip: 'Click to switch to your own cluster.', command: 'kubelab.switchCluster' };
+  if (phase === 'failed') return { tooltip: 'Click to start the cluster again.', command: 'kubelab.start' };
+  return { tooltip: 'This is your own cluster. Click to switch to another.', command: 'kubelab.switchCluster' };
+}
+
+function stateRemarks({ phase, failure, paused, waiting }: LabState): readonly Remark[] {
+  if (phase === 'failed') return [{ text: '$(error) failed', tooltip: failure }];
+  if (phase === 'starting') return [{ text: '$(loading~spin) starting', tooltip: 'The cluster is starting.' }];
+  if (!paused) return [];
+  if (waiting.length === 0) return [{ text: 'paused', tooltip: 'Virtual time is paused until you run “Kubelab: Resume Time”.' }];
+  return [{ text: 'paused, request waiting', tooltip: `Waiting until you run “Kubelab: Resume Time”: ${waiting.join(', ')}` }];
+}
+
+function versionRemarks({ kubernetes }: LabState, owner: Owner): readonly Remark[] {
+  if (kubernetes === undefined) return [];
+  const hasNewer = owner === 'user' && kubernetes.minor !== NEWEST_RELEASE.minor;
+  return [{ tooltip: `${kubernetes.detail}${hasNewer ? ` “New Cluster from a Preset…” offers ${NEWEST_RELEASE.minor}.` : ''}` }];
+}
+
+/** An open port of this computer must stay in sight. */
+function portRemarks({ kubectl, forwards }: Sources): readonly Remark[] {
+  const remarks: Remark[] = [];
+  if (kubectl?.served !== undefined) {
+    const { server, kubeconfig } = kubectl.served;
+    remarks.push({
+      text: `kubectl :${new URL(server).port}`,
+      tooltip: `kubectl reaches this cluster at ${server} with KUBECONFIG=${kubeconfig}.`,
+    });
+  }
+  const all = forwards?.list ?? [];
+  if (all[0] !== undefined) {
+    const lines = all.map(({ address, target }) => `${address} is forwarded to ${target.name}`);
+    remarks.push({
+      text: `$(radio-tower) ${all.length === 1 ? all[0].target.name : `${all.length} forwarded ports`}`,
+      tooltip: [...lines, '“Kubelab: Test the Network… > Show Forwarded Ports” opens or stops a port.'].join('\n'),
+    });
+  }
+  return remarks;
 }

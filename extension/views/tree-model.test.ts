@@ -102,7 +102,7 @@ function filledTree() {
 }
 
 describe('explorer tree', () => {
-  test('has workloads below their namespace, and ReplicaSets and pods below their owner', () => {
+  test('has workloads below their namespace, and pods directly below their Deployment', () => {
     const { model, send } = filledTree();
     send('pods', 'ADDED', pod('web-1-a', 'node-1'));
     expect(model.children()).toEqual([
@@ -113,9 +113,30 @@ describe('explorer tree', () => {
       'section:cluster-wide',
     ]);
     expect(model.children('namespace:default')).toEqual(['object::deployments/default/web']);
-    expect(model.children('object::deployments/default/web')).toEqual(['object::replicasets/default/web-1']);
-    expect(model.children('object::replicasets/default/web-1')).toEqual(['object::pods/default/web-1-a']);
+    expect(model.children('object::deployments/default/web')).toEqual(['object::pods/default/web-1-a']);
     expect(model.children('node:node-1')).toEqual(['component:kubelet/node-1', 'object:node-1:pods/default/web-1-a']);
+  });
+
+  test('shows ReplicaSets only while several have or want pods', () => {
+    const { model, send } = filledTree();
+    const [web, old, oldPod] = ['object::deployments/default/web', 'object::replicasets/default/web-1', 'object::pods/default/web-1-a'];
+    const next = (replicas: number): object => ({ ...replicaSet, metadata: meta('web-2', ['Deployment', 'web']), spec: { replicas } });
+    send('pods', 'ADDED', pod('web-1-a'));
+    send('replicasets', 'ADDED', next(0));
+    expect([model.children(web), model.children(old), model.parent(oldPod)]).toEqual([[oldPod], [], web]);
+    expect(send('replicasets', 'MODIFIED', next(1))).toContain(web);
+    send('replicasets', 'MODIFIED', { ...replicaSet, spec: { replicas: 0 } });
+    expect([model.children(web).length, model.children(old), model.parent(oldPod)]).toEqual([2, [oldPod], old]);
+    expect(send('pods', 'DELETED', pod('web-1-a'))).toContain(web);
+    expect(model.children(web)).toEqual([]);
+  });
+
+  test('lists kube-public once it has a workload', () => {
+    const { model, send } = filledTree();
+    send('namespaces', 'ADDED', { kind: 'Namespace', metadata: { name: 'kube-public' } });
+    expect(model.children()).not.toContain('namespace:kube-public');
+    expect(send('deployments', 'ADDED', { ...deployment(1), metadata: { name: 'a', namespace: 'kube-public' } })).toContain('root');
+    expect(model.children()).toContain('namespace:kube-public');
   });
 
   test('lists the kubelet of a control plane below its node', () => {
@@ -190,9 +211,9 @@ describe('explorer tree', () => {
     expect(model.row('component:kube-apiserver')).toMatchObject({ description: '', context: 'component.up' });
   });
 
-  test('refreshes the ReplicaSet of a new pod, the node of a scheduled one, and for other changes only the rows of the pod', () => {
+  test('refreshes the Deployment of a new pod, the node of a scheduled one, and for other changes only the rows of the pod', () => {
     const { send } = filledTree();
-    expect([...send('pods', 'ADDED', pod('web-1-a'))]).toEqual(['object::replicasets/default/web-1']);
+    expect([...send('pods', 'ADDED', pod('web-1-a'))]).toEqual(['object::deployments/default/web']);
     expect([...send('pods', 'MODIFIED', pod('web-1-a', 'node-1'))]).toEqual(['object::pods/default/web-1-a', 'node:node-1']);
     expect([...send('pods', 'MODIFIED', pod('web-1-a', 'node-1'))]).toEqual([
       'object::pods/default/web-1-a',
@@ -227,7 +248,7 @@ describe('explorer tree', () => {
   test('lists 300 pods, and the number of the others', () => {
     const { model, send } = filledTree();
     send('pods', 'ADDED', ...Array.from({ length: 10_000 }, (_, index) => pod(`web-1-${index}`, 'node-1')));
-    const children = model.children('object::replicasets/default/web-1');
+    const children = model.children('object::deployments/default/web');
     expect(children).toHaveLength(301);
     expect(model.row(children.at(-1) ?? '')).toMatchObject({ label: '9700 more' });
   });

@@ -5,7 +5,7 @@ import { changedService, slicesPlural } from '../kube/endpoints.ts';
 import { type Change, isBroken, type LiveStore } from '../kube/live-store.ts';
 import { keyText, ownerOf, ownersOf, refOf } from '../kube/owners.ts';
 import { type ObjectRef, parseRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
-import type { KubeEvent, Node, Pod } from '../kube/shapes.ts';
+import type { Node, Pod, Workload } from '../kube/shapes.ts';
 import { type Surroundings, summarize } from '../kube/summary.ts';
 import { clusterWidePlurals, folders, type Group, groupOf, isFolderGroup, mainGroups, pluralsIn } from './tree-groups.ts';
 import {
@@ -30,7 +30,6 @@ import {
   componentRow,
   controlPlaneRow,
   isInstance,
-  eventRow,
   faultRow,
   faultsRow,
   groupRow,
@@ -42,6 +41,7 @@ import {
   nodesRow,
   objectRow,
   podRow,
+  roughAge,
   withFaults,
   withProblemCount,
   withVerdict,
@@ -49,7 +49,8 @@ import {
 
 /** A row shows at most this many children, and then a row with the number of the others. */
 const maxChildren = 300;
-const maxEvents = 50;
+/** Only the cluster uses these. They get a row when the user works in them. */
+const QUIET_NAMESPACES: ReadonlySet<string | undefined> = new Set(['kube-node-lease', 'kube-public']);
 
 export interface TreeSource {
   get(plural: string, key: string): KubeObject | undefined;
@@ -59,8 +60,6 @@ export interface TreeSource {
   /** Objects that have no owner with a row in the explorer. */
   unowned(plural: string, namespace: string): readonly KubeObject[];
   countUnowned(plural: string, namespace: string): number;
-  /** The most recently changed objects, newest first. */
-  newest(plural: string, namespace: string, limit: number): readonly KubeObject[];
   ownedBy(plural: string, uid: string): readonly KubeObject[];
   surroundingsOf(object: KubeObject): Surroundings;
   onNode(node: string): readonly KubeObject[];
@@ -85,7 +84,6 @@ export function treeSource(
     countInNamespace: (plural, namespace) => store.countInNamespace(plural, namespace),
     unowned: (plural, namespace) => store.unowned(plural, namespace),
     countUnowned: (plural, namespace) => store.countUnowned(plural, namespace),
-    newest: (plural, namespace, limit) => store.newest(plural, namespace, limit),
     ownedBy: (plural, uid) => store.ownedBy(plural, uid),
     surroundingsOf: (object) => store.surroundingsOf(object),
     onNode: (node) => store.onNode(node),
@@ -108,6 +106,10 @@ const noVerdicts: VerdictSource = {
 export class TreeModel {
   /** That of the API server. */
   version: string | undefined;
+  /** The date in the cluster. */
+  nowMs = 0;
+  /** That of manifests that name none. */
+  namespace = 'default';
   readonly #verdicts: VerdictSource;
   readonly #source: TreeSource;
   readonly #faults: () => readonly FaultMark[];
@@ -189,8 +191,14 @@ export class TreeModel {
     if (group === undefined) return kindId(plural);
     const object = group === 'workloads' ? this.#source.get(plural, keyText(node.ref)) : undefined;
     const owner = object && ownerOf(object);
-    if (owner !== undefined) return objectId(owner);
+    if (owner !== undefined) return objectId(this.#flatDeploymentOf(owner) ?? owner);
     return isFolderGroup(group) ? groupId(namespace, group) : namespaceId(namespace);
+  }
+
+  /** The age that the row of a pod shows. Undefined if the pod is gone. */
+  ageOf(pod: ObjectRef): string | undefined {
+    const object = this.#source.get('pods', keyText(pod));
+    return object && roughAge(object, this.nowMs);
   }
 
   /** The number of rows above `id`. */
@@ -224,6 +232,7 @@ export class TreeModel {
       const service = changedService(change);
       if (service !== undefined) ids.add(objectId(service));
       if (change.plural === slicesPlural) continue;
+      if (change.type !== 'changed' && QUIET_NAMESPACES.has(change.object.metadata.namespace)) ids.add(rootId);
       if (change.type === 'changed') this.#addChanged(change.object, change.previous, change.plural, ids);
       else for (const parent of this.#parents(change.plural, change.object)) ids.add(parent);
     }
@@ -251,8 +260,7 @@ export class TreeModel {
     const assumptions = [ref, ...owners].flatMap((each) => this.#verdicts.assumptionOf(refText(each)) ?? []);
     const problems = this.#verdicts.problemsOf(refText(ref));
     const state = this.#verdicts.brokenState(refText(ref));
-    // An event has no verdict.
-    const health = ref.plural === 'events' ? row.health : shownHealth(row.health, state !== undefined, this.#verdicts);
+    const health = shownHealth(row.health, state !== undefined, this.#verdicts);
     const judged = {
       ...withVerdict(row, problems, assumptions[0]),
       health,
@@ -272,7 +280,9 @@ export class TreeModel {
       for (const pod of this.#source.onNode(name)) ids.add(objectId(refOf('pods', pod))).add(objectId(refOf('pods', pod), name));
     } else if (plural === 'namespaces') ids.add(namespaceId(object.metadata.name));
     else ids.add(objectId(refOf(plural, object)));
-    if (plural === 'events') for (const parent of this.#parents(plural, object)) ids.add(parent);
+    if (plural === 'replicasets' && previous !== undefined && wantsPods(previous) !== wantsPods(object)) {
+      for (const parent of this.#parents(plural, object)) ids.add(parent);
+    }
     if (plural !== 'pods') return;
     if (previous !== undefined && isBroken(previous) !== isBroken(object)) {
       for (const owner of ownersOf(object, this.#source)) ids.add(objectId(owner));
@@ -304,7 +314,27 @@ export class TreeModel {
 
   #ownerRows(object: KubeObject, namespace: string): readonly string[] {
     const owner = ownerOf(object);
-    return owner === undefined ? this.#groupRows(namespace, 'workloads') : [objectId(owner)];
+    return owner === undefined ? this.#groupRows(namespace, 'workloads') : [objectId(this.#deploymentOf(owner) ?? owner)];
+  }
+
+  /** Undefined for all but the ReplicaSet of a Deployment. */
+  #deploymentOf(ref: ObjectRef): ObjectRef | undefined {
+    const set = ref.plural === 'replicasets' ? this.#source.get(ref.plural, keyText(ref)) : undefined;
+    const owner = set && ownerOf(set);
+    return owner?.plural === 'deployments' ? owner : undefined;
+  }
+
+  /** The Deployment that lists the pods of this ReplicaSet itself. During a rollout, each ReplicaSet lists its own. */
+  #flatDeploymentOf(set: ObjectRef): ObjectRef | undefined {
+    const ref = this.#deploymentOf(set);
+    const deployment = ref && this.#source.get(ref.plural, keyText(ref));
+    return deployment !== undefined && this.#activeSets(deployment).length <= 1 ? ref : undefined;
+  }
+
+  /** The ReplicaSets that have or want pods, with the newest first. */
+  #activeSets({ metadata }: KubeObject): readonly KubeObject[] {
+    const sets = this.#source.ownedBy('replicasets', metadata.uid);
+    return sets.filter((set) => wantsPods(set) || this.#hasChildren(set)).sort((a, b) => revisionOf(b) - revisionOf(a));
   }
 
   /** The row of the group, and also the namespace's row if the group appears or disappears. */
@@ -324,7 +354,9 @@ export class TreeModel {
 
   /** The user's namespaces come before those of the system. */
   #namespaces(): readonly string[] {
+    const isUsed = (name: string): boolean => name === this.namespace || mainGroups.some((group) => this.#sizeOfGroup(name, group) > 0);
     return names(this.#source.list('namespaces'))
+      .filter((name) => !QUIET_NAMESPACES.has(name) || isUsed(name))
       .sort((a, b) => Number(isSystemNamespace(a)) - Number(isSystemNamespace(b)))
       .map(namespaceId);
   }
@@ -349,7 +381,7 @@ export class TreeModel {
   }
 
   #ofGroup(namespace: string, group: Group): readonly string[] {
-    if (group === 'events') return this.#source.newest('events', namespace, maxEvents).map((event) => objectId(refOf('events', event)));
+    if (group === 'events') return [];
     return pluralsIn(group).flatMap((plural) => {
       const objects = group === 'workloads' ? this.#source.unowned(plural, namespace) : this.#source.inNamespace(plural, namespace);
       return inOrder(objects).map((object) => objectId(refOf(plural, object)));
@@ -365,12 +397,17 @@ export class TreeModel {
 
   #ofObject(ref: ObjectRef): readonly string[] {
     const object = this.#source.get(ref.plural, keyText(ref));
-    if (object === undefined || ref.namespace === undefined) return [];
+    // VS Code may still ask a row that is about to leave, and rejects a pod that has two parents.
+    if (object === undefined || ref.namespace === undefined || this.#flatDeploymentOf(ref) !== undefined) return [];
+    return this.#ownedRows(object, ref.plural === 'deployments');
+  }
+
+  #ownedRows(owner: KubeObject, isDeployment = false): readonly string[] {
     return pluralsIn('workloads').flatMap((plural) => {
-      const owned = inOrder(this.#source.ownedBy(plural, object.metadata.uid));
-      // The newest ReplicaSet of a Deployment comes first.
-      const sorted = plural === 'replicasets' ? [...owned].sort((a, b) => revisionOf(b) - revisionOf(a)) : owned;
-      return sorted.map((each) => objectId(refOf(plural, each)));
+      const idOf = (object: KubeObject): string => objectId(refOf(plural, object));
+      if (plural !== 'replicasets' || !isDeployment) return inOrder(this.#source.ownedBy(plural, owner.metadata.uid)).map(idOf);
+      const sets = this.#activeSets(owner);
+      return sets.length > 1 ? sets.map(idOf) : sets.flatMap((set) => this.#ownedRows(set));
     });
   }
 
@@ -400,17 +437,20 @@ export class TreeModel {
     const namespace = this.#source.get('namespaces', name);
     if (namespace === undefined) return undefined;
     const isEmpty = [...mainGroups, ...folders].every((group) => this.#sizeOfGroup(name, group) === 0);
-    const row = namespaceRow(namespace, isEmpty ? 'none' : isSystemNamespace(name) ? 'closed' : 'open');
+    const row = namespaceRow(
+      namespace,
+      isEmpty ? 'none' : isSystemNamespace(name) ? 'closed' : 'open',
+      name === this.namespace && name !== 'default',
+    );
     return this.#counted(row, (ref) => (ref.plural === 'namespaces' ? ref.name : ref.namespace) === name);
   }
 
   #objectRow(ref: ObjectRef, below: string): TreeNode | undefined {
     const object = this.#source.get(ref.plural, keyText(ref));
     if (object === undefined) return undefined;
-    if (ref.plural === 'events') return eventRow(object as KubeEvent, ref);
     if (ref.plural === 'pods') {
       const pod = object as Pod;
-      return podRow(pod, ref, this.#source.get('nodes', pod.spec?.nodeName ?? '') as Node | undefined, below);
+      return podRow(pod, ref, this.#source.get('nodes', pod.spec?.nodeName ?? '') as Node | undefined, below, this.nowMs);
     }
     const canOpen = ref.plural === 'deployments' || this.#hasChildren(object);
     const localAddresses = ref.plural === 'services' ? this.#source.localAddresses(keyText(ref)) : [];
@@ -443,6 +483,10 @@ function names(objects: readonly KubeObject[]): string[] {
 
 function inOrder(objects: readonly KubeObject[]): readonly KubeObject[] {
   return [...objects].sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : a.metadata.name > b.metadata.name ? 1 : 0));
+}
+
+function wantsPods({ spec }: Workload): boolean {
+  return spec?.replicas !== 0;
 }
 
 function revisionOf(object: KubeObject): number {

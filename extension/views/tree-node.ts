@@ -19,6 +19,8 @@ export interface TreeNode {
   readonly context: string;
   readonly ref?: ObjectRef;
   readonly component?: string;
+  /** `node` is empty for a pod without a node, and below its node. */
+  readonly pod?: { readonly node: string; readonly age: string; readonly restarts: number };
 }
 
 /** The parts of a row's id. */

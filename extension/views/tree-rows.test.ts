@@ -64,7 +64,7 @@ test.each([
   ['Job', 'web-1', 'web-1-abc'],
 ])('a pod below the %s %s has the label %s', (kind, name, label) => {
   const metadata = { name: pod.name, ownerReferences: [{ kind, name, controller: true }] };
-  expect(podRow({ kind: 'Pod', metadata } as never, pod, undefined, '').label).toBe(label);
+  expect(podRow({ kind: 'Pod', metadata } as never, pod, undefined, '', 0).label).toBe(label);
 });
 
 test('marks an assumed state at its start, where a narrow side bar still shows the sign', () => {

@@ -11,8 +11,8 @@ import {
 } from '../../lab-cluster/index.ts';
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
-import type { KubeEvent, Node, Pod } from '../kube/shapes.ts';
-import { countOf, type Surroundings, summarize, summarizePod, withoutServiceType } from '../kube/summary.ts';
+import type { Node, Pod, Service } from '../kube/shapes.ts';
+import { countOf, podRestarts, type Surroundings, summarize, summarizePod, withoutServiceType } from '../kube/summary.ts';
 import { assumedLines } from '../kube/verdict-texts.ts';
 import type { TreeComponent } from './member-rows.ts';
 import type { Folder } from './tree-groups.ts';
@@ -33,7 +33,6 @@ const icons: Readonly<Record<string, string>> = {
   services: 'globe',
   configmaps: 'symbol-file',
   secrets: 'lock',
-  events: 'info',
   nodes: 'server',
 };
 
@@ -154,7 +153,7 @@ export function componentRow(component: TreeComponent): TreeNode {
   };
 }
 
-export function nodeRow(node: KubeObject, pods: number): TreeNode {
+export function nodeRow(node: Node, pods: number): TreeNode {
   const { name } = node.metadata;
   const { text, health, reason } = summarize(node);
   return {
@@ -165,15 +164,15 @@ export function nodeRow(node: KubeObject, pods: number): TreeNode {
     icon: 'server',
     health,
     open: 'closed',
-    context: 'object.nodes',
+    context: node.spec?.unschedulable ? 'object.nodes_cordoned' : 'object.nodes',
     ref: { plural: 'nodes', name },
   };
 }
 
-export function namespaceRow(namespace: KubeObject, open: TreeNode['open']): TreeNode {
+export function namespaceRow(namespace: KubeObject, open: TreeNode['open'], isInUse = false): TreeNode {
   const { name } = namespace.metadata;
   const { text, health } = summarize(namespace);
-  const description = text || (open === 'none' ? 'empty' : '');
+  const description = text || (isInUse ? 'in use' : open === 'none' ? 'empty' : '');
   const ref = { plural: 'namespaces', name };
   return {
     ...plainRow,
@@ -189,7 +188,10 @@ export function namespaceRow(namespace: KubeObject, open: TreeNode['open']): Tre
 }
 
 export function groupRow(folder: Folder, count: number): TreeNode {
-  return { ...plainRow, ...folderLooks[folder], description: String(count), open: 'closed', context: 'group' };
+  const row = { ...plainRow, ...folderLooks[folder], description: String(count) };
+  return folder === 'events'
+    ? { ...row, tooltip: 'Open the events as a live table', context: 'events' }
+    : { ...row, open: 'closed', context: 'group' };
 }
 
 /** A closed row unfolds if one of its pods is broken. The row of that pod has the reason. */
@@ -199,17 +201,27 @@ export function objectRow(object: KubeObject, ref: ObjectRef, open: TreeNode['op
   const { localAddresses = [], brokenPod } = surroundings;
   const unfolds = health === 'bad' && brokenPod !== undefined;
   const local = localAddresses.map((address) => address.replace(/^\w+:\/\//, ''));
+  const { type, ports = [] } = (ref.plural === 'services' ? (object as Service).spec : undefined) ?? {};
+  const numbers = [...new Set(ports.flatMap(({ nodePort }) => nodePort ?? []))];
+  const nodePorts = numbers.length === 0 ? [] : [`node port${numbers.length === 1 ? '' : 's'} ${numbers.join(',')}`];
+  // The way in from outside comes first.
+  const addresses = type === 'NodePort' ? [...nodePorts, withoutServiceType(text)] : [withoutServiceType(text), ...nodePorts];
   return {
     label: shortName(object, 'Deployment'),
     spoken: ref.name,
     kind,
     description:
       health === 'ok'
-        ? [...local, withoutServiceType(text)].join(', ')
+        ? [...local, ...addresses].join(', ')
         : unfolds
           ? text.replace(/, .*/, kind === 'ReplicaSet' ? '' : ', failing')
-          : text,
-    tooltip: [`${kind} ${ref.name}`, text, reason, ...localAddresses.map((address) => `From this computer: ${address}`)]
+          : [text, ...nodePorts].join(', '),
+    tooltip: [
+      `${kind} ${ref.name}`,
+      [text, ...nodePorts].join(', '),
+      reason,
+      ...localAddresses.map((address) => `From this computer: ${address}`),
+    ]
       .filter((line) => line !== '')
       .join('\n'),
     icon: icons[ref.plural] ?? 'symbol-object',
@@ -221,7 +233,11 @@ export function objectRow(object: KubeObject, ref: ObjectRef, open: TreeNode['op
 }
 
 /** `below`: the node above the row. If it is empty, the row is below the pod's owner, and the label leaves out the owner's name. */
-export function podRow(pod: Pod, ref: ObjectRef, node: Node | undefined, below: string): TreeNode {
+export function podRow(pod: Pod, ref: ObjectRef, node: Node | undefined, below: string, nowMs: number): TreeNode {
+  const age = roughAge(pod, nowMs);
+  const facts = Object.entries({ Node: pod.spec?.nodeName, IP: pod.status?.podIP, Age: age }).flatMap(([name, value]) =>
+    value ? [`${name}: ${value}`] : [],
+  );
   const { text, health, reason } = summarizePod(pod, node);
   // The row of the node above already shows that the node is not ready.
   const words = below === '' ? text : text.replace(/^node NotReady, /, '');
@@ -230,29 +246,22 @@ export function podRow(pod: Pod, ref: ObjectRef, node: Node | undefined, below: 
     kind: 'Pod',
     spoken: ref.name,
     description: health === 'bad' ? words.replace(/^0\/1 /, '') : words,
-    tooltip: [`Pod ${ref.name}`, text, reason].filter((line) => line !== '').join('\n'),
+    tooltip: [`Pod ${ref.name}`, text, facts.join(' · '), reason].filter((line) => line !== '').join('\n'),
     icon: icons['pods'] ?? '',
     health,
     open: 'none',
     context: 'object.pods',
+    pod: { node: below === '' ? (pod.spec?.nodeName ?? '') : '', age, restarts: podRestarts(pod) },
     ref,
   };
 }
 
-export function eventRow(event: KubeEvent, ref: ObjectRef): TreeNode {
-  const { text, health } = summarize(event);
-  const icon = event.type === 'Warning' ? 'warning' : (icons['events'] ?? '');
-  return {
-    label: event.reason ?? ref.name,
-    kind: 'Event',
-    description: text,
-    tooltip: text,
-    icon,
-    health,
-    open: 'none',
-    context: 'object.events',
-    ref,
-  };
+/** Whole units from a minute on, because each new text refreshes the row and closes its tooltip. */
+export function roughAge({ metadata }: KubeObject, nowMs: number): string {
+  const minutes = Math.floor((nowMs - Date.parse(metadata.creationTimestamp ?? '')) / 60_000);
+  if (Number.isNaN(minutes)) return '';
+  if (minutes < 120) return minutes < 1 ? '<1m' : `${minutes}m`;
+  return minutes < 48 * 60 ? `${Math.floor(minutes / 60)}h` : `${Math.floor(minutes / (24 * 60))}d`;
 }
 
 export function moreRow(hidden: number): TreeNode {
@@ -260,8 +269,10 @@ export function moreRow(hidden: number): TreeNode {
 }
 
 /** The text beside the label. Components have long names, so their state comes before their kind. */
-export function detailsOf({ kind = '', description, component }: TreeNode): string {
-  return (component === undefined ? [kind, description] : [description, kind]).filter((part) => part !== '').join(' · ');
+export function detailsOf({ kind = '', description, component, pod }: TreeNode): string {
+  return (component === undefined ? [kind, description, pod?.node ?? '', pod?.age ?? ''] : [description, kind])
+    .filter((part) => part !== '')
+    .join(' · ');
 }
 
 /** Leaves out the owner's name, which is in the row above. */

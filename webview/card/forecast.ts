@@ -52,8 +52,8 @@ function faultAnswer(view: ViewData, fault: FaultMark, answer: Answer): Answer {
   }
   const lost = view.picture.nodes.find(({ name, ready }) => ready === 'Unknown' && isAt(fault, name));
   if (lost !== undefined) {
-    const { text, cells } = lostNode(view.picture, lost.name);
-    return { ...common, text, evidence: withCells([{ title: 'Fault', time: ago(fault.beganUs), value: [fault.title] }, ...cells]) };
+    const { cells, ...words } = lostNode(view.picture, lost.name);
+    return { ...common, ...words, evidence: withCells([{ title: 'Fault', time: ago(fault.beganUs), value: [fault.title] }, ...cells]) };
   }
   // A later action, such as the repair of another fault, may have made the forecast wrong.
   if (!isNewestAction(view, fault))
@@ -75,7 +75,7 @@ function faultAnswer(view: ViewData, fault: FaultMark, answer: Answer): Answer {
   };
 }
 
-function lostNode(picture: Picture, node: string): { readonly text: string; readonly cells: readonly Cell[] } {
+function lostNode(picture: Picture, node: string): { readonly text: string; readonly tone?: ''; readonly cells: readonly Cell[] } {
   const pods = podsOn(picture, node).filter((pod) => !isSystem(pod) && (pod.terminating || pod.health !== 'ended'));
   const leaving = pods.filter(({ terminating }) => terminating);
   const notReady: Cell = { title: 'NotReady', mark: 'failed', value: ['It gets no new pods'] };
@@ -90,11 +90,14 @@ function lostNode(picture: Picture, node: string): { readonly text: string; read
   const isReplaced = leaving.every(({ workload }) =>
     picture.loops.some(({ key, actual, desired }) => key === workload && desired > 0 && actual >= desired),
   );
-  const effect = isReplaced ? ` ${isOne ? 'Its workload runs' : 'Their workloads run'} on other nodes.` : '';
-  return {
-    text: `**${plural(leaving.length, 'pod')} on ${node} ${isOne ? 'is' : 'are'} being deleted.**${effect}`,
-    cells: [notReady, { title: 'Terminating', mark: 'failed', value: ['Until its kubelet answers'] }],
-  };
+  const deleted = `${plural(leaving.length, 'pod')} on ${node} ${isOne ? 'is' : 'are'} being deleted.`;
+  const cells: readonly Cell[] = [notReady, { title: 'Terminating', mark: 'failed', value: ['Until its kubelet answers'] }];
+  if (!isReplaced) return { text: `**${deleted}**`, cells };
+  const [first, ...others] = picture.loops.filter(({ key }) => leaving.some(({ workload }) => workload === key));
+  const subject = others.length === 0 ? `${first?.name} has` : `${others.length + 1} workloads have`;
+  // The node is still lost, so the card is at best neutral.
+  const isCalm = leaving.length === pods.length && picture.loops.every((loop) => isSystem(loop) || loop.health === 'ready');
+  return { text: `**${subject} recovered** on other nodes. ${deleted}`, cells, ...(isCalm && { tone: '' }) };
 }
 
 function isAt({ machines, processes }: FaultMark, node: string): boolean {

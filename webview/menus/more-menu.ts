@@ -11,9 +11,6 @@ import { type MenuItem, menuList, setOpenMenu } from './menu-list.ts';
 import { shownTab } from '../store/tabs.ts';
 import { bookmarksOf, isPast, type ViewData } from '../store/view-data.ts';
 
-/** “Continue from here” keeps each old future as a bookmark. “All bookmarks” has the older ones. */
-const maxFutures = 4;
-
 @customElement('kl-more')
 export class MoreMenu extends ViewElement {
   @property({ attribute: false }) conductor!: Conductor;
@@ -48,16 +45,15 @@ export class MoreMenu extends ViewElement {
       { label: 'Undo last change', act: act.undo },
       { label: 'Advance ten seconds', keys: 'Shift+→', act: () => act.skip(10_000) },
     ];
-    const futures = bookmarksOf(view)
-      .filter(({ isHere }) => !isHere)
-      .slice(-maxFutures);
+    // “All bookmarks” has the older timelines, and those before a restart.
+    const left = bookmarksOf(view).findLast(({ isHere, isFork, isRestart }) => !isHere && isFork && isRestart !== true);
     return [
       text,
       ...(shownTab(view) === 'cluster' ? [system] : []),
       save,
       { label: 'Past requests', keys: '/', act: () => act.showRequests() },
       ...(isPast(view) ? [{ label: 'Restore etcd to this revision', act: act.restoreHere }] : live),
-      ...futures.map((mark) => ({ label: `Return to “${mark.name}”`, act: () => act.goToBookmark(mark) })),
+      ...(left === undefined ? [] : [{ label: 'Return to the timeline you left', act: () => act.goToBookmark(left) }]),
       { label: 'Bookmark this moment', keys: 'B', act: act.bookmark },
       { label: 'All bookmarks', act: act.showBookmarks },
       { label: 'Follow selection or last change', keys: 'F', act: act.followSelection },

@@ -24,11 +24,16 @@ export function walkthroughPainters(): Readonly<Record<string, Painter>> {
   const request = playScenario({ setup: APPLY, action: 'kubelab packet service/web' }, files);
   const packet = request.walk && completeWalk(request.cluster, request.walk).flow;
   const failure = playScenario({ setup: APPLY, action: 'kubelab fault apply switch-off node-1', seconds: 70 }, files);
+  const recovery = playScenario(
+    { setup: `${APPLY}; sleep 10; kubelab fault apply switch-off node-1; sleep 380`, action: 'kubelab fault repair all', seconds: 60 },
+    files,
+  );
   return {
     sample: (theme) => svgFile(application, { theme, title: 'first-app.yaml', width: 440, height: 520 }),
     replay: architecture(cluster, { flow, step: scheduling?.number, nowUs: scheduling?.atUs }),
     request: architecture(request.cluster, { flow: packet, step: packet?.steps.find(({ actors }) => actors[0].part === 'proxy')?.number }),
     failure: architecture(failure.cluster, {}),
+    recovery: architecture(recovery.cluster, {}),
     open: architecture(cluster, { taught: ['you', 'kubectl', 'api', 'pod'] }),
   };
 }

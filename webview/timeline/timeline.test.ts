@@ -58,7 +58,7 @@ test('an action opens its steps, Continue from here forks at a step, and the men
   await click(button('Step 3'));
   await press('ArrowRight');
   expect([values('.step[aria-current]', 'data-number'), texts('.replay-title')]).toEqual([['4'], ['Replay: apply Deployment web']]);
-  for (const name of ['Continue from here', 'More', 'Return to “before”']) await click(button(name));
+  for (const name of ['Continue from here', 'More', 'Return to the timeline you left']) await click(button(name));
   expect([view.asked(), texts('.live')]).toEqual([[`fork {"timeUs":${scalingFlow.steps[3]?.atUs}}`, 'goToBookmark {"id":7}'], ['Live']]);
 });
 

@@ -13,6 +13,7 @@ export function createArrangement(places: Places, showManual: Arrangement['manua
       forLesson: () => Promise.resolve(ViewColumn.One),
       forFiles: () => Promise.resolve(ViewColumn.Two),
       besideFiles: () => Promise.resolve(ViewColumn.Two),
+      aroundWalkthrough: () => Promise.resolve({ file: ViewColumn.Two }),
       forClusterView: () => ViewColumn.Beside,
       forRehearsal: () => ViewColumn.Beside,
       whileArranging: (arrange) => arrange(),

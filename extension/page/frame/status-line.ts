@@ -13,9 +13,6 @@ interface StatusItem {
   dispose(): void;
 }
 
-/** The bar above the picture shows the state, the time and the speed already. */
-const REPEATED = 'kubelab.status.';
-
 export class StatusLine {
   readonly element = Object.assign(document.createElement('div'), { className: 'status-line' });
   readonly #execute: (command: string) => unknown;
@@ -54,7 +51,7 @@ export class StatusLine {
       set text(next) {
         setText(next);
       },
-      show: () => this.#change(() => id.startsWith(REPEATED) || this.#items.add(item)),
+      show: () => this.#change(() => this.#items.add(item)),
       hide,
       dispose: hide,
     };

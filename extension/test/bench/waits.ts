@@ -23,6 +23,7 @@ const prompt: Sign = { selector: '.xterm-rows', text: '\\$\\s*$' };
 const object = (name: string): Sign => ({ selector: `[data-object*="/default/${name}"]` });
 const lacks = (sign: Sign): Sign => ({ ...sign, isAbsent: true });
 const onPage = (text: string): Sign => ({ selector: 'main.page[aria-busy=false]', text });
+const onClock = (text: string): Sign => ({ selector: 'kl-cluster-view .clock', text });
 const inStatusBar = (text: string): Sign => ({ selector: '.part.statusbar', text });
 
 /** Returns the milliseconds of each wait, by its title. */
@@ -89,11 +90,11 @@ async function goBack(page: Page, watch: Watch): Promise<void> {
   };
   await leaveWebview(page);
   await page.keyboard.press('F6');
-  await whenShown(page, [inStatusBar('00:0[1-9]:\\d\\d')]);
+  await whenShown(page, [onClock('[1-9]:\\d\\d')]);
   await undo('Undo after a minute', 'first');
   await leaveWebview(page);
   await page.keyboard.press('F7');
-  await whenShown(page, [inStatusBar('01:0\\d:\\d\\d')]);
+  await whenShown(page, [onClock('1:0\\d:\\d\\d')]);
   await page.waitForTimeout(HOUR_REST_MS);
   await undo('Undo after an hour', 'second');
   await unfold(frame, 'What if?');
@@ -108,7 +109,7 @@ async function goBack(page: Page, watch: Watch): Promise<void> {
   await leaveWebview(page);
   await runCommand(page, 'Kubelab: Rewind Time', 'Another instant');
   await page.locator('.quick-input-widget').filter({ hasText: 'A time before' }).locator('.quick-input-box input').fill('30:00');
-  await watch.enter('a rewind to the middle of that hour', [nodes, { selector: 'kl-cluster-view .clock', text: '30:0\\d' }]);
+  await watch.enter('a rewind to the middle of that hour', [nodes, onClock('30:0\\d')]);
 }
 
 /** A webview that has the focus can swallow keys. */

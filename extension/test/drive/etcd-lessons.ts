@@ -1,7 +1,7 @@
 // Takes two lessons with clicks and the terminal: etcd loses its quorum and is restored, and the cluster goes back in time.
 import { sliceOf } from '../../../lab-cluster/testing/slice.ts';
-import type { Page } from 'playwright-core';
-import { clusterPage, podLabels, returnToLive } from './cluster-page.ts';
+import type { Frame, Page } from 'playwright-core';
+import { clusterPage, pastBar, podLabels, returnToLive, timelineButton } from './cluster-page.ts';
 import { answer, inspect, lessonPage, press, startLesson, typeInTerminal, untilText } from './lesson.ts';
 import type { Step } from './step.ts';
 import { runCommand, until } from './workbench-actions.ts';
@@ -55,15 +55,20 @@ const quorum: readonly Step[] = [
 
 const timeTravel: readonly Step[] = [
   {
-    name: 'the commands for rewind, look and undo finish the tasks of a lesson',
+    name: 'a rewind, a look at the past and an undo finish the tasks of a lesson',
     async act(context) {
       const { page } = context;
       await page.setViewportSize({ width: 1366, height: 768 });
       await startLesson(page, 'lessons', 33);
       await goToInstant(page, 'Kubelab: Rewind Time', '1:10');
       await nextTask(page);
-      await goToInstant(page, 'Kubelab: Look at a Past Revision', '0:50');
-      await untilPods(page, 4);
+      const cluster = await clusterPage(page);
+      const stepBack = (): Promise<readonly string[]> =>
+        cluster
+          .getByRole('slider')
+          .press('ArrowLeft')
+          .then(() => podLabels(cluster, 'web'));
+      await until('four pods in the past', stepBack, (labels) => labels.length === 4);
       await inspect(context, '16-look');
       await answer(page, 'Four');
       await nextTask(page);
@@ -78,11 +83,14 @@ const timeTravel: readonly Step[] = [
       await returnToLive(await clusterPage(page));
       await press(await lessonPage(page), /^Run/);
       await untilPods(page, 0);
-      await runCommand(page, 'Kubelab: Restore a Past Revision', 'before:');
+      const cluster = await lookBeforeLastAction(page);
+      await cluster.getByRole('button', { name: 'More', exact: true }).click();
+      await cluster.getByRole('menuitem', { name: 'Restore etcd to this revision' }).click();
       await nextTask(page);
       await typeInTerminal(page, 'kubectl scale deployment web --replicas=6');
       await untilPods(page, 6);
-      await runCommand(page, 'Kubelab: Fork from a Past Instant', 'before:');
+      await timelineButton(await lookBeforeLastAction(page), 'Continue from here').click();
+      await pastBar(cluster).waitFor({ state: 'detached' });
       await untilPods(page, 2);
       await inspect(context, '17-fork');
       await answer(page, 'A bookmark keeps it');
@@ -105,6 +113,15 @@ async function runTask(page: Page): Promise<void> {
 
 async function goToInstant(page: Page, command: string, instant: string): Promise<void> {
   await runCommand(page, command, 'Another instant', { prompt: 'A time before', text: instant });
+}
+
+async function lookBeforeLastAction(page: Page): Promise<Frame> {
+  const cluster = await clusterPage(page);
+  await returnToLive(cluster);
+  await cluster.getByRole('slider').press('PageUp');
+  await untilPods(page, 2);
+  await cluster.getByRole('slider').press('ArrowLeft');
+  return cluster;
 }
 
 async function untilPods(page: Page, count: number): Promise<void> {

@@ -37,7 +37,7 @@ export const faults: readonly Step[] = [
       await shoot('22-not-ready-dark');
       await timelineButton(view, 'Skip ahead').click();
       await timelineButton(view, 'Run cluster').click();
-      await card(view, '1 pod on node-1 is being deleted. Its workload runs on other nodes.').waitFor();
+      await card(view, 'web has recovered on other nodes. 1 pod on node-1 is being deleted.').waitFor();
       await shoot('22-evicted-dark');
     },
   },

@@ -5,6 +5,7 @@ import { firstPages } from './first-pages.ts';
 import { homePage, startFirstLesson } from './home.ts';
 import {
   enterScript,
+  clickLessonRow,
   inspect,
   lessonPage,
   lessonText,
@@ -17,7 +18,7 @@ import {
   untilText,
 } from './lesson.ts';
 import { type Step, takeScreenshots } from './step.ts';
-import { clickLens, closeTab, expandRow, openSideBar, runCommand, treeRow, typeOver } from './workbench-actions.ts';
+import { clickLens, closeTab, openSideBar, runCommand, treeRow, typeOver } from './workbench-actions.ts';
 
 const first = lessonText('lessons', 1);
 const withFile = lessonText('lessons', 3);
@@ -171,10 +172,7 @@ export const firstLesson: readonly Step[] = [
       const { page } = context;
       const drill = lessonText('drills', 1);
       const frame = await lessonPage(page);
-      await page.locator('.part.sidebar .monaco-list').first().press('End');
-      await expandRow(page, 'Drills');
-      await page.locator('.part.sidebar .monaco-list-row[aria-level="2"]').filter({ hasText: drill.chapter }).last().click();
-      await treeRow(page, drill.title).click();
+      await clickLessonRow(page, 'drills', 1);
       await frame.getByRole('checkbox').check();
       await press(frame, 'Start drill');
       await frame.getByRole('timer').waitFor();

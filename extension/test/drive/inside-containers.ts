@@ -124,7 +124,7 @@ export const insideContainers: readonly Step[] = [
       const { page } = context;
       // nginx needs no declared port, so the command asks for one.
       await runCommand(page, 'Forward a Port', 'shop-', { prompt: 'Which port does', text: '80' });
-      await statusItem(page, /shop-/).waitFor();
+      await statusItem(page, /cluster.*shop-/).waitFor();
       await takeAll(context, 'forward');
       await page.keyboard.press('Escape');
       const list = async (): Promise<void> => {

@@ -42,10 +42,10 @@ export function lessonPage(page: Page): Promise<Frame> {
   return webview(page, 'main.page');
 }
 
-export async function startLesson(page: Page, part: CoursePart, number: number): Promise<void> {
+export async function clickLessonRow(page: Page, part: CoursePart, number: number): Promise<void> {
   const { title, chapter } = lessonText(part, number);
   await openSideBar(page, 'Lessons');
-  // The tooltip of the icon would cover a row.
+  // The wheel scrolls what is under the mouse.
   await page.mouse.move(200, 600);
   // The tree draws only the rows in sight, so all chapters are collapsed first.
   await page.locator('.part.sidebar .monaco-list-row').first().waitFor();
@@ -58,6 +58,11 @@ export async function startLesson(page: Page, part: CoursePart, number: number):
   const row = page.locator(`.part.sidebar .monaco-list-row:not([aria-level="1"]):is([aria-label="${title}"], [aria-label^="${title},"])`);
   for (let turns = 0; turns < 20 && (await row.count()) === 0; turns++) await page.mouse.wheel(0, 200);
   await row.first().click();
+}
+
+export async function startLesson(page: Page, part: CoursePart, number: number): Promise<void> {
+  const { title } = lessonText(part, number);
+  await clickLessonRow(page, part, number);
   const frame = await lessonPage(page);
   await frame.getByRole('heading', { name: title }).waitFor();
   await press(frame, /^Start (?:lesson|drill)$/);

@@ -7,6 +7,7 @@ import {
   editorTab,
   expandRow,
   runCommand,
+  statusItem,
   treeRowNamed,
   treeRow,
   treeRows,
@@ -39,13 +40,26 @@ export const runningDeployment: readonly Step[] = [
       const frame = await clusterPage(page);
       const before = await readyPods(frame, 'web', 3);
       await expandRow(page, /^web\s*Deployment/);
-      await expandRow(page, 'ReplicaSet');
       const victim = /web-[\w-]+/.exec(before[0] ?? '')?.[0] ?? '';
       await chooseInMenu(page, treeRowNamed(page, victim), 'Delete Object');
+      await statusItem(page, `kubectl delete pod/${victim}`).waitFor();
       const isReplaced = (labels: readonly string[]): boolean => labels.length === 3 && !labels.some((label) => label.includes(victim));
       await until(`${victim} replaced`, () => podLabels(frame, 'web'), isReplaced);
       await readyPods(frame, 'web', 3);
       await takeScreenshots(context, '10-replaced');
+    },
+  },
+  {
+    name: 'a pod shows its node and age, and the events open as a table',
+    async act({ page, shoot }) {
+      await treeRow(page, /node-\d · <?\d+m/).waitFor();
+      await treeRowNamed(page, 'Events').click();
+      await page
+        .locator('.monaco-editor .view-line')
+        .filter({ hasText: /AGE\s+OBJECT\s+MESSAGE/ })
+        .waitFor();
+      await shoot('10-events-dark');
+      await closeTab(page, 'events in default');
     },
   },
   {

@@ -16,7 +16,7 @@ export const keptCluster: readonly Step[] = [
       await clickLens(page, 'Apply');
       await isReady();
       await reload(page);
-      await statusItem(page, /\d\d:\d\d:\d\d/).waitFor();
+      await statusItem(page, 'My cluster').waitFor();
       await isReady();
     },
   },

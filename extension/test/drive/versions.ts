@@ -3,13 +3,15 @@ import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deploymentText } from '../manifests.ts';
 import type { Step } from './step.ts';
-import { openFile, runCommand, statusItem } from './workbench-actions.ts';
+import { openFile, openSideBar, runCommand, treeRow } from './workbench-actions.ts';
 
 export const versions: readonly Step[] = [
   {
-    name: 'the status bar shows the version of the cluster, and a note says from which version a field works',
+    name: 'the tree shows the version of the cluster, and a note says from which version a field works',
     async act({ page, folder, shoot }) {
-      await statusItem(page, /v1\.\d\d/).waitFor();
+      await openSideBar(page, 'Kubelab');
+      await page.locator('.part.sidebar .monaco-list').first().press('Home');
+      await treeRow(page, /Control plane.*v1\.\d\d/).waitFor();
       // The list draws only the rows in sight, and the warnings of other open files would come first.
       await runCommand(page, 'View: Close All Editors');
       const file = path.join(folder, 'till.yaml');

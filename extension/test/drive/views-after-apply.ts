@@ -1,6 +1,6 @@
 // Steps after the first Apply: they check the tree, the cluster view, its replay, past states and its text view.
 import { card, clusterPage, inOrder, pauseAtStep, returnToLive } from './cluster-page.ts';
-import { expandRow, openSideBar, runCommand, statusItem, treeRows, until } from './workbench-actions.ts';
+import { expandRow, openSideBar, runCommand, treeRows, until } from './workbench-actions.ts';
 import { type Step, takeScreenshots } from './step.ts';
 
 /** The components that create the pods of a Deployment, in causal order. */
@@ -53,7 +53,7 @@ export const viewsAfterApply: readonly Step[] = [
     },
   },
   {
-    name: 'the cluster view marks a past state as past, and the tree and the status bar then say that they show the present',
+    name: 'the cluster view marks a past state as past, and the tree then says that it shows the present',
     async act(context) {
       const { page } = context;
       const frame = await clusterPage(page);
@@ -65,11 +65,9 @@ export const viewsAfterApply: readonly Step[] = [
       await page.mouse.up();
       await card(frame, /as it was .* ago/).waitFor();
       await page.locator('.part.sidebar > .title').getByText('Resources (now)').waitFor();
-      await statusItem(page, /now (idle|working|paused)/).waitFor();
       await takeScreenshots(context, '06-past');
       await returnToLive(frame);
       await page.locator('.part.sidebar > .title').getByText('Resources (now)').waitFor({ state: 'hidden' });
-      await statusItem(page, /now (idle|working|paused)/).waitFor({ state: 'hidden' });
     },
   },
   {

@@ -161,14 +161,36 @@ export async function quickFix(page: Page, text: string): Promise<void> {
   await row.click();
 }
 
-/** Opens the side bar's view container with this title. */
+/** Opens the side bar's view container with this title, or the Lessons view. Of the two trees of Kubelab, the other one is collapsed. */
 export async function openSideBar(page: Page, title: string): Promise<void> {
-  const item = page
-    .locator('.part.activitybar .action-item')
-    .filter({ has: page.locator(`[aria-label^="${title}"]`) })
-    .first();
-  await item.waitFor();
+  const iconOf = (name: string): Locator =>
+    page
+      .locator('.part.activitybar .action-item')
+      .filter({ has: page.locator(`[aria-label^="${name}"]`) })
+      .first();
+  const paneOf = (name: string): Locator =>
+    page.locator('.part.sidebar .pane').filter({ has: page.locator('.pane-header:visible .title').filter({ hasText: name }) });
+  const turn = async (name: string, isOpen: boolean): Promise<void> => {
+    const header = paneOf(name).locator('.pane-header');
+    if ((await header.getAttribute('aria-expanded')) !== String(isOpen)) await header.click({ position: { x: 10, y: 10 } });
+    await paneOf(name)
+      .locator('.pane-body')
+      .waitFor({ state: isOpen ? 'attached' : 'detached' });
+  };
+  await iconOf(title === 'Lessons' ? 'Kubelab' : title).waitFor();
+  const item = iconOf(title);
+  // The benchmarks also run earlier releases, in which the lessons have an icon.
+  if ((await item.count()) === 0) {
+    await (await findInPalette(page, '>Focus on Lessons View', 'Focus on Lessons View')).click();
+    await paneOf('Lessons').locator('.monaco-list-row').first().waitFor();
+    return turn('Resources', false);
+  }
   if (!(await item.evaluate((element) => element.classList.contains('checked')))) await item.locator('a').first().click();
+  if (title !== 'Kubelab') return;
+  await page.locator('.part.sidebar > .title h2').filter({ hasText: title }).waitFor();
+  if ((await paneOf('Lessons').count()) === 0) return;
+  await turn('Resources', true);
+  await turn('Lessons', false);
 }
 
 export function statusItem(page: Page, text: string | RegExp): Locator {

@@ -3,7 +3,8 @@ import type { Task } from '../../base/sim/sim.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Bytes, OpenFile, Process } from '../../unix/program.ts';
 import { copyStreams } from '../kubectl/client-session.ts';
-import { noteIgnoredOptions, type OpenLogin, shellWord, SSH_FAILED, takeOptions, withSession } from './ssh.ts';
+import { noteIgnoredOptions, type OpenLogin, SSH_FAILED, takeOptions, withSession } from './ssh.ts';
+import { shellWord } from '../../base/text/shell-word.ts';
 
 interface Place {
   /** Undefined: the machine that runs scp. */

@@ -95,7 +95,3 @@ export function* withSession(process: Process, open: OpenLogin, login: Login, us
   if (session.exitCode === undefined) yield* process.complain(toBytes(`Connection to ${login.host} closed by remote host.\n`));
   return session.exitCode ?? SSH_FAILED;
 }
-
-export function shellWord(word: string): string {
-  return `'${word.replaceAll("'", "'\\''")}'`;
-}

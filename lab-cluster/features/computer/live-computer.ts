@@ -2,7 +2,13 @@
 // as in `sleep`, follows the cluster's time.
 import { yamlText } from '../../api/shared/yaml/yaml-text.ts';
 import { contextName } from '../../cluster/presets/local-cluster.ts';
-import { adminKubeconfig, initialKubeconfig, kubeconfigObject, SECTIONS } from '../../clients/kubectl/config/kubeconfig.ts';
+import {
+  adminKubeconfig,
+  contextNamespace,
+  initialKubeconfig,
+  kubeconfigObject,
+  SECTIONS,
+} from '../../clients/kubectl/config/kubeconfig.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { Micros, Task, Timer } from '../../base/sim/sim.ts';
 import { toBytes } from '../../unix/bytes.ts';
@@ -89,7 +95,10 @@ export class LiveComputer {
   open(number: number, options: TerminalOptions, note = ''): void {
     const { system } = this.#computer;
     if (this.#computer.readText(`${HOME}/.bashrc`) === undefined) this.#computer.writeText(`${HOME}/.bashrc`, BASHRC);
-    const post = (change: TerminalChange): void => this.#host.post(number, change);
+    const post = (change: TerminalChange): void => {
+      const namespace = change.type === 'line' ? contextNamespace(this.#computer.readText(`${HOME}/.kube/config`) ?? '') : undefined;
+      this.#host.post(number, { ...change, ...(namespace !== undefined && { namespace }) });
+    };
     const terminal = new LiveTerminal(
       {
         system,

@@ -91,8 +91,8 @@ export interface TerminalAnswer {
 
 export type TerminalChange =
   | { readonly type: 'output'; readonly text: string }
-  /** A typed command has ended. It may have several lines. */
-  | { readonly type: 'line'; readonly line: string; readonly exitCode: number }
+  /** A typed command has ended. It may have several lines. `namespace` is that of the current context in ~/.kube/config. */
+  | { readonly type: 'line'; readonly line: string; readonly exitCode: number; readonly namespace?: string }
   /** Programs have used these paths. A line may send several such messages, and a background job also after its line. */
   | { readonly type: 'paths'; readonly paths: readonly NamedPath[] }
   | { readonly type: 'question'; readonly number: number; readonly question: TerminalQuestion }

@@ -42,7 +42,7 @@ tasks:
       - when: { printed: 'unknown command "rewind"' }
         say: The commands for time are in the editor, not in the terminal. Press `F1`, and type `Rewind`.
         mistake: kubelab rewind 1:10
-      - say: "**Look at a Past Revision** only shows the past. Use **Rewind Time**."
+      - say: "Dragging along the timeline only shows the past. Use **Rewind Time**."
     solution: |
       # In the editor: F1, "Kubelab: Rewind Time", "Another instant…", 1:10.
       # A script cannot rewind, so it creates the Secret again.
@@ -51,20 +51,20 @@ tasks:
 
   - title: Look
     text: |
-      Looking changes nothing. Run **Kubelab: Time Travel… > Look at a Past Revision**, choose **Another instant…**, and type `0:50`.
+      Looking changes nothing. Drag slowly to the left along the timeline, at the bottom of the cluster view.
 
-      Count the pods of `web` in the cluster view. After a reload of the window, the command offers a fork, which shows the same.
+      Count the pods of `web` as you go. A reload of the window empties the timeline; **Reset lesson** then fills it again.
     question:
-      ask: How many did it have at 0:50?
+      ask: How many pods did it have at first?
       choices:
         - text: Two
-          why: It has two now. Look at the instant 0:50.
+          why: It has two now. Drag further back, until the number changes.
         - text: Three
-          why: It was never set to three. Look at the instant 0:50.
+          why: It was never set to three. Drag further back, until the number changes.
         - text: Four
           right: true
           why: It was scaled down to two at 0:55.
-    explanation: The cluster went on while you looked. You can also drag along the timeline at the bottom of the cluster view. **Live** returns to the present.
+    explanation: The cluster went on while you looked. **Live** returns to the present.
 
   - title: Undo one object
     text: |
@@ -99,7 +99,7 @@ tasks:
       kubectl delete deployment web
       ```
 
-      Then run **Kubelab: Time Travel… > Restore a Past Revision**. Choose the first row, which is the instant before your deletion.
+      Then drag the timeline to just before the dot of your deletion. In the menu **⋯** at the top of the view, choose **Restore etcd to this revision**.
     goals:
       - title: You have deleted web
         once: { not: { object: deployment/web } }
@@ -110,7 +110,7 @@ tasks:
     hints:
       - say: Use **Restore**, not **Rewind**. After a rewind you have never deleted `web`, so the first goal opens again.
     solution: |
-      # In the editor: delete web, then "Kubelab: Time Travel… > Restore a Past Revision".
+      # In the editor: delete web, drag the timeline back, then "Restore etcd to this revision".
       # A script does the same with a backup.
       kubelab fault backup before
       kubectl delete deployment web
@@ -124,7 +124,7 @@ tasks:
     text: |
       Type `kubectl scale deployment web --replicas=6` in the terminal.
 
-      Then run **Kubelab: Time Travel… > Fork from a Past Instant**, and choose the first row. Read the notification.
+      Then drag the timeline to just before that command's dot, and click **Continue from here**. That is a *fork*. Now open **⋯ > All bookmarks**.
     question:
       ask: What has become of the cluster with six pods?
       choices:
@@ -135,7 +135,7 @@ tasks:
           why: "**Kubelab: Time Travel… > Continue from a Bookmark** switches between the two timelines."
         - text: It keeps running beside this one
           why: Only one timeline runs. The other waits at its bookmark.
-    explanation: "**Continue from here** in the cluster view also forks, at the moment that you are looking at. To share a timeline, run **Kubelab: Save or Share… > Save Session to a File**. With **Kubelab: Save or Share… > Open a Session File**, a colleague gets the same cluster and its past. The file also holds your Secrets."
+    explanation: "**⋯ > Return to the timeline you left** brings the six pods back. To share a timeline, run **Kubelab: Save or Share… > Save Session to a File**. With **Kubelab: Save or Share… > Open a Session File**, a colleague gets the same cluster and its past. The file also holds your Secrets."
 
   - title: Pause at a write
     text: |

@@ -100,6 +100,17 @@ export function kubeconfigObject(config: Kubeconfig): JsonMap {
   };
 }
 
+/** The namespace of the current context in the text of a kubeconfig. Undefined if it has none, or if the text is invalid. */
+export function contextNamespace(text: string): string | undefined {
+  const read = text.includes('namespace') ? readYaml(text) : undefined;
+  const config = read?.ok === true && isMap(read.value) ? read.value : {};
+  const current = [config['contexts']]
+    .flat()
+    .filter(isMap)
+    .findLast(({ name }) => name === config['current-context']);
+  return stringAt(current?.['context'], 'namespace') || undefined;
+}
+
 function loadFile(process: Process, path: string): KubeconfigFile {
   const exists = process.files.facts(toBytes(path)).ok;
   const read = readYaml(exists ? readText(process, path) : '');

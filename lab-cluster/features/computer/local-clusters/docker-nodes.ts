@@ -4,13 +4,13 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { hexOf } from '../../../base/text/byte-text.ts';
 import { CommandError } from '../../../base/text/commands/command-error.ts';
 import { sha256 } from '../../../base/text/digest.ts';
-import { shellWord } from '../../../clients/ssh/ssh.ts';
 import { localNode } from '../../../cluster/presets/local-cluster.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Program } from '../../../unix/program.ts';
 import type { ComputerLink } from '../computer-link.ts';
 import { type Caller, fail, onNode, runProgram, say } from './context.ts';
 import { loadArchive, savedImage } from './node-images.ts';
+import { shellWord } from '../../../base/text/shell-word.ts';
 
 const POWER = new Map(
   Object.entries({ stop: ['switchOff'], kill: ['switchOff'], start: ['switchOn'], restart: ['switchOff', 'switchOn'] } as const),

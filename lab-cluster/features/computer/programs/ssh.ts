@@ -4,7 +4,8 @@ import { defineTool, type Tool } from '../../../unix/tool.ts';
 import { type ComputerLink, machinesOf } from '../computer-link.ts';
 import { printChoices } from './choices.ts';
 import { runSshClient } from '../../../clients/ssh/clients.ts';
-import { runOnNode, shellWord } from '../../../clients/ssh/ssh.ts';
+import { runOnNode } from '../../../clients/ssh/ssh.ts';
+import { shellWord } from '../../../base/text/shell-word.ts';
 
 const DEFAULT_NODE = 'node-1';
 

@@ -1,7 +1,6 @@
 // `minikube image` and `docker-env`: the ways in which images reach the nodes without a registry.
 import type { Machine } from '../../../../base/sim/machine.ts';
 import type { Task } from '../../../../base/sim/sim.ts';
-import { shellWord } from '../../../../clients/ssh/ssh.ts';
 import { parseImageReference } from '../../../../components/node/images/image-reference.ts';
 import { imageStore } from '../../../../components/node/runtime/container-table.ts';
 import { toBytes } from '../../../../unix/bytes.ts';
@@ -9,6 +8,7 @@ import { type Context, defineCommand, defineGroup, fail, nodeNamed, note, onNode
 import { dockerHost } from '../docker-nodes.ts';
 import { loadArchive, savedImage } from '../node-images.ts';
 import { needProfile, runningNode } from './profile.ts';
+import { shellWord } from '../../../../base/text/shell-word.ts';
 
 const IMAGES = { usage: 'IMAGE...', argumentCount: [1, Infinity] } as const;
 

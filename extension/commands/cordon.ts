@@ -1,0 +1,11 @@
+// Keeps new pods off a node, as `kubectl cordon` does. Its pods keep running.
+import { defineCommand } from './command.ts';
+import { markNode, nodeTarget } from './node-maintenance.ts';
+
+export const cordon = defineCommand({
+  id: 'kubelab.cordon',
+  title: 'Cordon Node',
+  picker: { name: 'change', hint: 'kubectl cordon: keep new pods off it' },
+  menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == object.nodes', group: '3_change@2' }],
+  run: async (app, argument) => markNode(app, await nodeTarget(app, argument, 'Cordon a node'), 'cordon'),
+});
