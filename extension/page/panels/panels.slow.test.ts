@@ -51,7 +51,7 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
   await panel('cluster').getByRole('menuitem', { name: 'Open YAML' }).press('Enter');
   await page.locator('.cm-line', { hasText: 'namespace: default' }).waitFor();
 
-  await run(/^Start a Mock Exam/, /developers/);
+  await run(/^Lessons and Teaching/, /^Start a Mock Exam/, /developers/);
   await panel('exam').getByRole('button', { name: 'Start the exam' }).waitFor();
   expect(tab.errors).toEqual([]);
 });

@@ -13,6 +13,7 @@ import type { Step } from './step.ts';
 import { twoWindows } from './two-windows.ts';
 import { warnings } from './warnings.ts';
 import { versions } from './versions.ts';
+import { walkthroughSample } from './first-pages.ts';
 
 export const userSession: readonly Step[] = [
   ...warnings,
@@ -29,5 +30,6 @@ export const userSession: readonly Step[] = [
   ...charts,
   ...standIns,
   ...versions,
+  walkthroughSample,
   ...consoleErrors,
 ];
