@@ -1,5 +1,6 @@
 // Tests that each action of the tree shows a kubectl command, and that typing this command does the same.
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { boatDefinitionText, boatText, configMapText, deploymentText, podText, together } from '../test/manifests.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
@@ -69,15 +70,11 @@ test('the command of a look prints what the click shows', () =>
       .tree('explorer')
       .row('default')
       .children?.find(({ item }) => item.contextValue?.includes('boats'));
-    const lines = (text: string): readonly string[] =>
-      text
-        .split('\n')
-        .map((line) => line.trim())
-        .sort();
     for (const row of ['object::configmaps/default/paint', 'namespace:default', boat?.element])
       for (const command of ['describe', 'openYaml']) {
         const printed = await printedBy(user, await shownBy(user, command, row));
-        expect(lines(user.editor.document.getText())).toEqual(lines(printed));
+        const read = (text: string): unknown => (command === 'openYaml' ? parse(text) : text);
+        expect(read(user.editor.document.getText())).toEqual(read(printed));
       }
     const events = (await printedBy(user, await shownBy(user, 'showEvents'))).trim().split('\n').slice(1);
     const table = user.editor.document.getText().trim().replace(/ +/g, ' ');

@@ -16,8 +16,8 @@ export function eventTable(namespace: string, events: readonly KubeEvent[], nowM
   if (events.length === 0) return `${heading}No events found in ${namespace} namespace.\n`;
   // Most events count in whole seconds, so the order of the writes decides within a second.
   const newest = events
-    .map((event) => ({ event, atMs: lastSeenMs(event), revision: Number(event.metadata.resourceVersion) }))
-    .sort((a, b) => Math.floor(b.atMs / 1000) - Math.floor(a.atMs / 1000) || b.revision - a.revision)
+    .map((event) => ({ event, atMs: Math.floor(lastSeenMs(event) / 1000) * 1000, revision: Number(event.metadata.resourceVersion) }))
+    .sort((a, b) => b.atMs - a.atMs || b.revision - a.revision)
     .slice(0, MAX_ROWS);
   const rows = newest.map(({ event, atMs }) => [humanDuration(Math.max(0, nowMs - atMs) * 1000), ...eventCells(event)]);
   const more = events.length > MAX_ROWS ? `… and ${countOf(events.length - MAX_ROWS, 'older event')}\n` : '';
@@ -39,5 +39,5 @@ function eventCells({
   const times = series?.count ?? count ?? 1;
   const notes = [reason, times > 1 && `${times} times`].filter(Boolean).join(', ');
   const text = `${type === 'Warning' ? 'Warning: ' : ''}${message}${notes && ` (${notes})`}`;
-  return [`${kind}/${name}`, text].map((cell) => printable(cell.replace(/\s+/g, ' ')));
+  return [`${kind}/${name}`, text].map((cell) => printable(cell.replace(/\s+/g, ' ').trim()));
 }

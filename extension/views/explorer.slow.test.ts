@@ -115,7 +115,7 @@ test('the ages of pods and events follow the clock, and no tree refreshes while 
     await user.call('skip', { ms: 180_000 });
     await user.waits(2);
     expect(user.tree('explorer').row('web', '…').item.description).toBe('Pod · 1/1 · node-1 · 3m');
-    expect(user.editor.document.getText()).toMatch(/MESSAGE\n3m\d+s +Pod\/web-\S+ +.*Started/);
+    expect(user.editor.document.getText()).toMatch(/\n3m\d+s +Pod\/web-\S+ +.*Started[^]*Scheduled/);
     const refreshed: string[] = [];
     for (const [id, { provider }] of user.window.trees.all) provider.onDidChangeTreeData?.(() => refreshed.push(id));
     await user.reload();
