@@ -86,6 +86,11 @@ test('the command of a look prints what the click shows', () =>
     expect([log !== '', user.terminal.raw.replaceAll('\r', '').includes(log)]).toEqual([true, true]);
     const host = await printedBy(user, `echo hostname | ${await shownBy(user, 'openShell', WEB)}`, terminal);
     expect(user.terminal.name).toBe(`${host.trim()} (web)`);
+    await user.withoutTime(() => user.answers('80').runs('forwardPort', WEB));
+    const forward = user.window.screen.lines.findLast((line) => line.includes('$ kubectl port-forward'))?.replace(/.*\$ /, '');
+    await user.types(`${forward} &`, terminal);
+    await user.waits(1);
+    expect(await printedBy(user, `curl -s 127.0.0.1:${user.app.forwards.list[0]?.localPort}`, terminal)).toContain('Welcome to nginx');
   }));
 
 test('Drain runs kubectl in the terminal, and asks only if a pod or its data would be lost', () =>

@@ -100,7 +100,10 @@ scenario('forwards', 'a forwarded port leads to its pod, and shows in the status
   await user.has(
     together(deploymentText('web', 1, 'nginx', ports), serviceText('web', 'ClusterIP', '[{ port: 8080, targetPort: http }]'), bare),
   );
-  const seesItem = (): void => user.sees('status bar', ...user.window.dialogs.statusBar.filter((line) => line.includes('forwarded')));
+  const seesItem = async (): Promise<void> => {
+    await user.quietly(() => user.waits(0.5));
+    user.sees('status bar', ...user.window.dialogs.statusBar.filter((line) => line.includes('forwarded')));
+  };
   await user.runs('showForwards');
   await user.quietly(() => user.runs('forwardPort'));
   await user.runs('forwardPort', row('deployments', 'web'));
@@ -113,11 +116,11 @@ scenario('forwards', 'a forwarded port leads to its pod, and shows in the status
   await user.runs('openService', row('services', 'web'));
   await visits(user, address, 'proxy.example.com');
   user.window.env.remoteName = undefined;
-  seesItem();
+  await seesItem();
   await user.answers('443').runs('forwardPort', row('deployments', 'web'));
   user.window.changeSetting('kubelab.namespace', 'other');
   await user.answers('0', '65536', 'http', '65535').runs('forwardPort', row('pods', 'bare'));
-  seesItem();
+  await seesItem();
   const closed = user.app.forwards.list[2]?.address ?? '';
   await user.runs('delete', row('pods', 'bare'));
   await user.waits(3);
@@ -125,9 +128,9 @@ scenario('forwards', 'a forwarded port leads to its pod, and shows in the status
   await user.runs('showForwards');
   await user.answers('Open web:443').runs('showForwards');
   await user.answers('Stop web:8080').runs('showForwards');
-  seesItem();
+  await seesItem();
   await user.runs('stop');
-  seesItem();
+  await seesItem();
   expect(user.app.forwards.list).toEqual([]);
 });
 
