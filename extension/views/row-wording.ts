@@ -14,7 +14,7 @@ interface Wording {
 const ROW_PX = 217;
 const INDENT_PX = 8;
 
-/** The short names of kubectl. */
+/** The short names of kubectl, or a word that fits as well. */
 const SHORT_KINDS: Readonly<Record<string, string>> = {
   CertificateSigningRequest: 'csr',
   ConfigMap: 'cm',
@@ -22,7 +22,7 @@ const SHORT_KINDS: Readonly<Record<string, string>> = {
   CustomResourceDefinition: 'crd',
   DaemonSet: 'ds',
   Deployment: 'deploy',
-  HorizontalPodAutoscaler: 'hpa',
+  HorizontalPodAutoscaler: 'Autoscaler',
   Ingress: 'ing',
   LimitRange: 'limits',
   Namespace: 'ns',
@@ -97,7 +97,9 @@ function objectTexts({ description, health }: TreeNode, kind: string): readonly 
     ]);
   // In a stuck rollout all old pods are ready, so the count alone would look healthy.
   const honest = /^(\d+)\/\1, failing$/.test(description) ? [description] : states;
-  return [honest, ...marks.map((mark) => [mark])].flatMap(withKinds);
+  const all = [honest, ...marks.map((mark) => [mark])].flatMap(withKinds);
+  // The sign alone would be a riddle.
+  return sign === '' ? all : [...all.map((text) => text.replace(/ ≈$/, ' · assumed')), '≈ assumed'];
 }
 
 /** Any part of a component's state may be its problem, so the name is shortened instead. */

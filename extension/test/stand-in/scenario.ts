@@ -63,6 +63,7 @@ function loadLazyParts(): Promise<unknown> {
 function withoutChance(text: string): string {
   return text
     .replace(/(127\.0\.0\.1|localhost|kubectl |here ):\d{4,5}\b/g, '$1:PORT')
+    .replace(/(kubectl port-forward \S+ -n \S+ )\d+:/g, '$1PORT:')
     .replace(/\bport \d+ on /g, 'port PORT on ')
     .replace(/\(\d+ KiB\)/g, '(SIZE)')
     .replace(/hash [\da-f]{16}/g, 'hash HASH')
