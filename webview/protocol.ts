@@ -4,6 +4,7 @@ import type { DiagramDelta } from '../lab-cluster/clients/drawing/diagram-delta.
 import type { Diagram, Traffic } from '../lab-cluster/clients/drawing/diagram-types.ts';
 import type { PartKind } from '../lab-cluster/clients/drawing/flow-types.ts';
 import type { Cursor, LabMethods, LabState, ServicePort } from '../lab-cluster/host/protocol.ts';
+import type { BoxAddress, ManifestPlace } from '../lab-cluster/clients/drawing/inside/box-types.ts';
 
 /** Methods of the lab that the view may call. The extension passes the calls on. */
 export type ViewMethod =
@@ -28,6 +29,8 @@ export type ViewMethod =
   | 'flow'
   | 'flows'
   | 'explain'
+  | 'box'
+  | 'poke'
   | 'packet'
   | 'etcdKeys'
   | 'activity'
@@ -61,7 +64,7 @@ export interface Preview {
 }
 
 export interface SavedPicture {
-  readonly kind: 'application' | 'architecture' | 'sequence';
+  readonly kind: 'application' | 'architecture' | 'sequence' | 'inside';
   readonly svg: string;
 }
 
@@ -108,6 +111,8 @@ export interface LessonStrip {
   readonly hidesCauses: boolean;
   /** The picture that teaches the task. The view shows it when the task begins. */
   readonly picture?: Tab;
+  /** The box that teaches the task. The view opens it as soon as it exists. */
+  readonly box?: BoxAddress;
   /** The parts that the course has explained so far. The others are drawn faint. */
   readonly taught?: readonly PartKind[];
   /** A goal is about them. The view switches them on when the lesson begins, and off when it ends. */
@@ -143,6 +148,10 @@ export type FromView =
   | { readonly type: 'savePicture'; readonly pictures: readonly SavedPicture[] }
   /** The user selected an object in a picture. */
   | { readonly type: 'selected'; readonly object: string }
+  | { readonly type: 'boxShown'; readonly address: BoxAddress | undefined }
+  /** Shows the line of a part of the open box. */
+  | { readonly type: 'showField'; readonly place: ManifestPlace; readonly purpose: 'look' | 'edit' }
+  | { readonly type: 'describeImage'; readonly image: string }
   /** A replay has begun or ended. Its instants are none that the user has chosen. */
   | { readonly type: 'replay'; readonly isPlaying: boolean }
   /** A replay has played the usual first steps of a request slowly. */
@@ -179,6 +188,8 @@ export type ToView =
   | { readonly type: 'showStep'; readonly span: SpanId }
   /** Shows the cluster as it was at an instant. */
   | { readonly type: 'showPast'; readonly timeUs: number }
+  /** Opens a box at the moment on screen. A text names an object or a component. */
+  | { readonly type: 'showBox'; readonly box: BoxAddress | string }
   /** Shows the present in the tab Application. */
   | { readonly type: 'showApplication' }
   /** The learner has continued the lesson. */

@@ -95,6 +95,7 @@ import { uncordon } from './uncordon.ts';
 import { undoRollout } from './undo-rollout.ts';
 import { useNamespace } from './use-namespace.ts';
 import { why } from './why.ts';
+import { lookInside } from './look-inside.ts';
 import { lookAt } from './look-at.ts';
 import { fork } from './fork.ts';
 import { restore } from './restore.ts';
@@ -172,6 +173,7 @@ export const commands: readonly Command[] = [
   showEvents,
   openYaml,
   explain,
+  lookInside,
   showHistory,
   showDeletedHistory,
   showRequests,

@@ -1,11 +1,11 @@
-// Saves what the cluster view shows as an SVG file: the application, the architecture diagram or the sequence diagram.
+// Saves what the cluster view shows as an SVG file: the application, the architecture diagram, the sequence diagram or an open box.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import type { SavedPicture } from '../../webview/protocol.ts';
 import { showInformation } from '../notifications.ts';
 import { defineCommand } from './command.ts';
 
-const labels = { application: 'Application', architecture: 'Architecture diagram', sequence: 'Sequence diagram' };
+const labels = { application: 'Application', architecture: 'Architecture diagram', sequence: 'Sequence diagram', inside: 'Open box' };
 
 export const savePicture = defineCommand({
   id: 'kubelab.savePicture',

@@ -27,6 +27,7 @@ export const why = defineCommand({
 });
 
 const explainButton = 'Explain in the Cluster View';
+const insideButton = 'Look Inside';
 const manualButton = 'Open the Manual';
 const copyButton = 'Copy Command';
 
@@ -35,12 +36,14 @@ async function show(app: App, ref: ObjectRef, { isProblem, text, steps, next, fa
   const [reference] = referencesIn(next);
   const cause = isProblem && !app.clusterView.hidesCauses ? await app.sources.loaded?.causeOf(ref) : undefined;
   const openButton = cause && `Open ${cause.name}, line ${cause.range.start.line + 1}`;
-  const buttons = [openButton, explainButton, command && copyButton, reference && manualButton].filter((button) => button !== undefined);
+  const hasInside = (ref.plural === 'pods' || ref.plural === 'nodes') && !app.clusterView.hidesCauses;
+  const buttons = [openButton, explainButton, hasInside ? insideButton : undefined, command && copyButton, reference && manualButton].filter((button) => button !== undefined);
   const others = furtherAssumptions(answer).map((each) => `≈ Assumed: ${each}`);
   const message = [text, ...(isProblem ? faults : steps), ...others, withPageLabels(next)].filter((part) => part !== '').join(' ');
   const picked = await (isProblem ? showWarning : showInformation)(message, ...buttons);
   if (cause !== undefined && picked === openButton) await showLine(cause.uri, cause.range.start.line + 1, await app.columns.forFiles());
   if (picked === explainButton) await app.clusterView.select(refText(ref));
+  if (picked === insideButton) app.clusterView.showBox(refText(ref));
   if (picked === manualButton) app.manual.show(reference?.page);
   if (picked === copyButton && command !== undefined) await vscode.env.clipboard.writeText(command);
 }

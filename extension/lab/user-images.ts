@@ -6,8 +6,8 @@ import { host } from '#host';
 import { textOf } from './errors.ts';
 import { loadImageReader } from './load-image-reader.ts';
 
-const FOLDER = '.kubelab/images';
-const FILES = `${FOLDER}/*.{yaml,yml}`;
+export const IMAGE_FOLDER = '.kubelab/images';
+const FILES = `${IMAGE_FOLDER}/*.{yaml,yml}`;
 const MAX_FILES = 1_000;
 
 export interface UserImages {
@@ -37,6 +37,6 @@ export async function readUserImages(): Promise<UserImages> {
 /** A search passes through the window and starts a process. After a reload, the cluster would wait long for that. */
 async function mayHaveImages(): Promise<boolean> {
   const mayHave = async ({ uri }: vscode.WorkspaceFolder): Promise<boolean> =>
-    host.diskFolder(uri) === undefined || host.files.exists(host.path.join(host.pathOf(uri), FOLDER));
+    host.diskFolder(uri) === undefined || host.files.exists(host.path.join(host.pathOf(uri), IMAGE_FOLDER));
   return (await Promise.all((vscode.workspace.workspaceFolders ?? []).map(mayHave))).includes(true);
 }

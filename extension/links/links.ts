@@ -37,7 +37,7 @@ export class Links implements LinkSupport {
   async make(): Promise<MadeLink | undefined> {
     const app = this.#app;
     if (!(await app.ensureCluster())) return undefined;
-    const timeUs = app.clusterView.heldUs;
+    const { heldUs: timeUs, shownBox: box } = app.clusterView;
     const isShared = (action: { readonly timeUs: number }): boolean => timeUs === undefined || action.timeUs <= timeUs;
     const used = { commands: this.#work.commands.filter(isShared), paths: this.#work.paths.filter(isShared) };
     const commands = used.commands.map(({ line }) => line.slice(0, LINK_LIMITS.commandCharacters));
@@ -46,7 +46,7 @@ export class Links implements LinkSupport {
       const written = await withReplay(
         app,
         'Creating the link',
-        app.lab.call('makeLink', { ...files, commands, ...(timeUs !== undefined && { timeUs }) }),
+        app.lab.call('makeLink', { ...files, commands, ...(box && { box }), ...(timeUs !== undefined && { timeUs }) }),
       );
       return written && describeLink(written, { files: Object.keys(files.files), commands, leftOut, isPast: timeUs !== undefined });
     } catch (error) {
@@ -123,6 +123,7 @@ export class Links implements LinkSupport {
     const printed = outcome.type === 'script' ? [printable(outcome.output)] : [];
     app.log('', '# A shared link', ...link.commands.map((line) => `$ ${printable(line)}`), ...printed, text);
     await this.#show(files, link, { text, isWarning });
+    if (link.box !== undefined) app.clusterView.showBox(link.box);
     return true;
   }
 

@@ -24,6 +24,7 @@ import { clusterViewType } from './registry.ts';
 import { showPage } from './show-page.ts';
 import { componentId } from './tree-node.ts';
 import { ViewOutbox } from './view-outbox.ts';
+import type { BoxAddress } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
 
 /** How many spans of an episode are sent to the page. The page requests more if it needs them. */
 const maxSpans = 500;
@@ -50,6 +51,8 @@ interface Services {
 
 export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Disposable {
   readonly places: FilePlaces;
+  /** The box that is open in the view. */
+  shownBox: BoxAddress | undefined;
   readonly #extensionUri: vscode.Uri;
   readonly #globalState: vscode.Memento;
   readonly #lab: LabClient;
@@ -76,6 +79,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   #faultyLines: FaultyLines = {};
   readonly #relay: ApplicationRelay;
   readonly #selections = new Emitter<string>();
+  readonly #boxWishes = new Emitter<Extract<FromView, { type: 'showField' | 'describeImage' }>>();
   #previewOwner: PreviewOwner | undefined;
   #preview: Preview | undefined;
 
@@ -154,6 +158,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   /** Fires with the object that the user has selected in a picture. */
   readonly onSelected = this.#selections.event;
+
+  /** Fires when an open box needs the editor. */
+  readonly onBoxWish = this.#boxWishes.event;
 
   get hasPreview(): boolean {
     return this.#previewOwner !== undefined;
@@ -240,6 +247,12 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   showApplication(): void {
     this.#deliver({ type: 'showApplication' });
+  }
+
+  /** A text names an object or a component. */
+  showBox(box: BoxAddress | string): void {
+    if (this.hidesCauses) throw new Error('The inside shows the causes. You can open it when the drill or exam has ended.');
+    this.#deliver({ type: 'showBox', box });
   }
 
   showFault(): void {
@@ -368,6 +381,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   #stopListening(): void {
     if (!this.#listening) return;
     this.#outbox = undefined;
+    this.shownBox = undefined;
     this.#setPast(undefined);
     this.#previewOwner?.setVisible(false);
     this.#lab.call('follow', { on: false }).catch(() => undefined);
@@ -451,6 +465,12 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       case 'selected':
         this.#selections.fire(message.object);
         return;
+      case 'boxShown':
+        this.shownBox = message.address;
+        return;
+      case 'showField':
+      case 'describeImage':
+        return this.#boxWishes.fire(message);
       case 'replay':
         this.#isReplaying = message.isPlaying;
         return;

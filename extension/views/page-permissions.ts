@@ -24,6 +24,8 @@ export const allowedMethods: ReadonlySet<string> = new Set<ViewMethod>([
   'flow',
   'flows',
   'explain',
+  'box',
+  'poke',
   'packet',
   'etcdKeys',
   'activity',

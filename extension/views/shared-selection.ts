@@ -6,6 +6,9 @@ import { manifestFiles } from '../editor/manifests.ts';
 import { keyText, ownersOf } from '../kube/owners.ts';
 import { refOfManifest } from '../kube/resources.ts';
 import type { Explorer } from './explorer.ts';
+import type { FromView } from '../../webview/protocol.ts';
+import { textOf } from '../lab/errors.ts';
+import { showError } from '../notifications.ts';
 
 export class SharedSelection implements vscode.Disposable {
   readonly #app: App;
@@ -24,6 +27,7 @@ export class SharedSelection implements vscode.Disposable {
         if (ref !== undefined) explorer.reveal(ref);
         this.#markManifest(ref);
       }),
+      clusterView.onBoxWish((wish) => void this.#followBox(wish).catch((error: unknown) => showError(textOf(error)))),
       explorer.onSelected((ref) => {
         this.#markManifest(undefined);
         clusterView.highlight(refText(ref));
@@ -35,6 +39,13 @@ export class SharedSelection implements vscode.Disposable {
   dispose(): void {
     this.#markManifest(undefined);
     this.#subscriptions.dispose();
+  }
+
+  async #followBox(wish: Extract<FromView, { type: 'showField' | 'describeImage' }>): Promise<void> {
+    if (wish.type === 'describeImage') return (await import('../inside/describe-image.ts')).describeImage(this.#app, wish.image);
+    const shown = await (await import('../inside/show-field.ts')).showField(this.#app, wish);
+    this.#markManifest(undefined);
+    shown?.editor.setDecorations((this.#mark = createMark()), [shown.range]);
   }
 
   /** A pod has the manifest of its workload. Without `ref`, the mark goes. */

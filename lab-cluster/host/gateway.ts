@@ -11,6 +11,7 @@ export const LAB_PATH = '/kubelab/v1/';
 export const SERVED_METHODS = [
   'why',
   'chooseFlow',
+  'box',
   'packet',
   'setMachine',
   'setComponent',

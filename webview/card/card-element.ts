@@ -9,6 +9,7 @@ import type { Conductor } from '../store/conductor.ts';
 import { icon, type IconName } from '../theme/icons.ts';
 import './card-styles.ts';
 import { evidenceOf, evidencePart, hexagon } from './evidence.ts';
+import type { BoxAddress } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
 
 /** The card takes the first of these forms in which its content fits. The explanation has what that form leaves out. */
 const fullForms = [
@@ -44,6 +45,8 @@ export class CardElement extends ViewElement {
   /** Undefined if the user cannot open or close the explanation. */
   @property({ attribute: false }) isExplained: boolean | undefined;
   @property({ type: Boolean }) canClose = false;
+  /** The box in which the step happens. */
+  @property({ attribute: false }) opens: BoxAddress | undefined;
   /** Changes with the size and the font. */
   @property() room = '';
 
@@ -63,7 +66,7 @@ export class CardElement extends ViewElement {
     return html`<section class="card ${this.shape} ${tone} ${step?.kind ?? ''}" aria-label="Card" aria-live=${isBusy ? 'off' : 'polite'}
       data-number=${step?.number ?? nothing}>
       <div class="card-head"><span class="card-sign">${signOf(answer)}</span><p class="card-sentence">${marked(answer.text)}${caveat}</p>
-        <span class="card-buttons">${this.#pager()}${this.#why()}${this.canClose ? tool('Clear selection (Esc)', 'close', conductor.clear) : nothing}</span>
+        <span class="card-buttons">${this.#pager()}${this.#open()}${this.#why()}${this.canClose ? tool('Clear selection (Esc)', 'close', conductor.clear) : nothing}</span>
       </div>
       <div class="card-body">${evidencePart(evidenceOf(answer), conductor.accept)}${note === '' && links.length === 0 ? nothing : foot}</div>
     </section>`;
@@ -74,6 +77,12 @@ export class CardElement extends ViewElement {
     if (of === 1) return nothing;
     const turn = (by: number) => () => this.conductor.showProblem((index + by + of) % of);
     return html`${tool('Previous problem', 'previous', turn(-1))}<span class="card-place number">${index + 1} of ${of}</span>${tool('Next problem', 'next', turn(1))}`;
+  }
+
+  #open() {
+    const { opens } = this;
+    if (opens === undefined) return nothing;
+    return html`<button class="link card-open" title="Look inside the ${opens.kind} (O)" @click=${() => this.conductor.boxes.open(opens)}>Open</button>`;
   }
 
   #why() {

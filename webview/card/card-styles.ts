@@ -20,7 +20,7 @@ addStyles(`
 .card-buttons{display:flex;align-items:center;flex:none;margin:-2px -4px -2px 0}
 .card-buttons .bar-button{height:24px}
 .card-place,.card-note,.card-caveat{color:var(--kl-muted);font-size:11px;line-height:14px}
-.why-button{padding:0 4px;border-radius:4px}
+.why-button,.card-open{padding:0 4px;border-radius:4px}
 .card .why-button[aria-expanded=true]{background:var(--pressed);color:var(--kl-strong);box-shadow:inset 0 0 0 1px var(--ring)}
 .card-body{display:flex;flex-direction:column;gap:inherit;flex:1 0 auto}
 .card-body:not(:has(*)){display:none}

@@ -61,7 +61,7 @@ function markSign(mark: Cell['mark']) {
   return html`<span class=${mark} role="img" aria-label=${mark}>${icon(mark === 'passed' ? 'check' : 'close', 'size-12')}</span>`;
 }
 
-function phrase(pieces: Phrase): unknown {
+export function phrase(pieces: Phrase): unknown {
   return pieces.map((piece) => {
     // A number stays on the line of its unit.
     if (typeof piece === 'string') return shortNamesIn(piece.replace(/(?<=\d) (?=(?:m?s|[kMG]B)\b)/g, '\u00a0'));

@@ -42,6 +42,8 @@ export function createFakeEditor(scene: Scene): EditorApi & { send(message: ToVi
       case 'flows':
       case 'activity':
         return [];
+      case 'box':
+        return undefined;
       case 'flow':
         return scene.flow;
       case 'etcdKeys':

@@ -4,6 +4,7 @@ import type { Tab } from '../protocol.ts';
 import { shownFlow, subjectKey } from '../store/subject.ts';
 import type { ClusterView } from '../views/cluster-view.ts';
 import type { LiveLab } from './live-lab-types.ts';
+import type { BoxAddress } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
 
 export interface Wish {
   readonly tab?: Tab;
@@ -13,6 +14,7 @@ export interface Wish {
   /** Keeps the packet that was just sent. */
   readonly packet?: boolean;
   readonly open?: boolean;
+  readonly box?: BoxAddress;
   readonly sequence?: boolean;
   readonly text?: boolean;
   readonly taught?: readonly PartKind[];
@@ -47,6 +49,10 @@ export async function show(view: ClusterView, live: LiveLab | undefined, wish: W
       (select !== 'etcd' || state.keys.listing !== undefined) && (wish.tab !== 'application' || state.application !== undefined);
     return isCurrent && hasData && JSON.stringify(state.goal) === JSON.stringify(state.cursor) && state.explained === subjectKey(state);
   });
+  if (wish.box !== undefined) {
+    conductor.boxes.open(wish.box);
+    await until(() => store.state.opened?.box !== undefined && document.querySelector('kl-lanes') !== null);
+  }
   await view.updateComplete;
   return steps.length;
 }

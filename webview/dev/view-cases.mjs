@@ -1,5 +1,6 @@
 // The states of the cluster view that `npm run view` checks, and what it does in the view as a user.
 import assert from 'node:assert/strict';
+import { inBoxes } from './box-cases.mjs';
 import { hashOf, stories } from './cluster-stories.mjs';
 
 const cuts = ['etcd-0@etcd-1', 'etcd-0@etcd-2', 'etcd-1@etcd-2'].map((link) => `fault~cut-link@${link}`);
@@ -221,4 +222,5 @@ export const cases = [
   { hash: hashOf('workers=3'), states: inRunningCluster },
   { hash: hashOf('members=3'), states: withProblems },
   { hash: hashOf('workers=3'), states: inApplication },
+  { hash: hashOf('workers=2'), states: inBoxes },
 ];

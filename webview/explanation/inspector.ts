@@ -2,13 +2,15 @@
 import { html, nothing } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import type { Conductor } from '../store/conductor.ts';
-import { answerOf, explanationColumns, subjectKey } from '../store/subject.ts';
+import { answerOf, currentStep, explanationColumns, questionOf, subjectKey } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { addStyles } from '../theme/styles.ts';
 import { ScrollMemory } from '../elements/scroll-memory.ts';
 import { ViewElement } from '../elements/view-element.ts';
 import { evidenceOf, evidencePart } from '../card/evidence.ts';
 import { marked, section } from './inspector-parts.ts';
+import { boxFor, boxOfStep } from '../store/opened-box.ts';
+import { icon } from '../theme/icons.ts';
 
 @customElement('kl-inspector')
 export class InspectorElement extends ViewElement {
@@ -28,9 +30,18 @@ export class InspectorElement extends ViewElement {
     const [first, second] = explanationColumns(state, { actions: conductor, width, canExplain });
     return html`<div class="inspector explanation ${width >= 560 ? 'wide' : ''}" tabindex="0" role="region" aria-label="Explanation"
       @scroll=${this.#keepScroll}>
-      <div>${this.repeatsCard ? this.#card() : nothing}${first}</div>
+      <div>${this.repeatsCard ? this.#card() : nothing}${first}${this.#inside()}</div>
       <div>${second}</div>
     </div>`;
+  }
+
+  #inside() {
+    const { state, conductor } = this;
+    const [question, step] = [questionOf(state), currentStep(state)];
+    const address = question !== undefined && 'object' in question ? boxFor(question.object ?? '') : step && boxOfStep(step);
+    if (address === undefined || state.preview !== undefined || state.opened?.box !== undefined) return nothing;
+    const what = address.kind === 'pod' && address.name === '' ? 'its pod' : `the ${address.kind}`;
+    return section('', html`<button class="text-button" @click=${() => conductor.boxes.open(address)}>${icon('inside')}Look inside ${what}</button>`);
   }
 
   #card() {

@@ -30,7 +30,7 @@ export interface PanelLayout {
 
 /** A narrower panel has the track of the timeline in a row of its own, and a higher card. */
 export const narrowBelow = 480;
-const lowBelow = 560;
+export const lowBelow = 560;
 /** In a lower panel, a card with evidence would push the pods out of sight. */
 const crampedBelow = 369;
 const cardHeights: Readonly<Record<CardShape, number>> = { usual: 120, roomy: 146, short: 70, line: 40, side: 0, column: 0 };
@@ -48,7 +48,7 @@ export function layoutPanel(input: PanelInput): PanelLayout {
   const isBeside = isExplained && tab === 'cluster' && !isLow && width >= 900;
   const aside =
     card === 'side' || card === 'column' ? asideWidths[card] : hasSequence ? asideWidths.sequence : isBeside ? asideWidths.explanation : 0;
-  const topHeight = isLow ? 30 : 34;
+  const topHeight = topHeightOf(height);
   const timeHeight = width < narrowBelow ? 64 : isLow ? 36 : 42;
   const cardHeight = cardHeights[card] + (width < narrowBelow ? 24 : 0);
   const middle = Math.max(0, height - topHeight - timeHeight);
@@ -69,6 +69,10 @@ export function layoutPanel(input: PanelInput): PanelLayout {
     explanation: isExplained || card === 'column' ? { area, width: area === 'aside' ? aside : picture.width } : undefined,
     grid: `"top top" max-content ${rows} "time time" ${timeHeight}px / ${picture.width}px ${aside}px`,
   };
+}
+
+export function topHeightOf(height: number): number {
+  return height < lowBelow ? 30 : 34;
 }
 
 /** The Application picture needs its height for cards and notes. */

@@ -10,6 +10,7 @@ import { ViewElement } from '../elements/view-element.ts';
 import { type MenuItem, menuList, setOpenMenu } from './menu-list.ts';
 import { shownTab } from '../store/tabs.ts';
 import { bookmarksOf, isPast, type ViewData } from '../store/view-data.ts';
+import { speeds, speedText } from '../timeline/speeds.ts';
 
 @customElement('kl-more')
 export class MoreMenu extends ViewElement {
@@ -38,6 +39,11 @@ export class MoreMenu extends ViewElement {
       label: `${view.showsSystemPods ? 'Hide' : 'Show'} system pods`,
       act: () => act.setSwitches({ showsSystemPods: !view.showsSystemPods }),
     };
+    const speed = {
+      label: 'Speed…',
+      keys: speedText(view.lab?.speed ?? 1),
+      act: () => this.#show(speeds.map((each) => ({ label: speedText(each), act: () => act.setSpeed(each) }))),
+    };
     const faults = view.lesson?.hidesCauses === true ? [] : (view.picture.faults ?? []);
     const live = [
       ...faults.map(({ id, repair }) => ({ label: repair, act: () => act.repairFault(id) })),
@@ -49,7 +55,7 @@ export class MoreMenu extends ViewElement {
     const left = bookmarksOf(view).findLast(({ isHere, isFork, isRestart }) => !isHere && isFork && isRestart !== true);
     return [
       text,
-      ...(shownTab(view) === 'cluster' ? [system] : []),
+      ...(view.opened?.box !== undefined ? [speed] : shownTab(view) === 'cluster' ? [system] : []),
       save,
       { label: 'Past requests', keys: '/', act: () => act.showRequests() },
       ...(isPast(view) ? [{ label: 'Restore etcd to this revision', act: act.restoreHere }] : live),

@@ -16,12 +16,15 @@ import { overviewText, verdictCounts } from './attention.ts';
 import { clusterNow } from './reduce.ts';
 import { loadSaved, saveChanges } from './saved-view.ts';
 import { savedPicture } from './saved-picture.ts';
-import { sceneOf, selectionOf } from './subject.ts';
+import { explainsSelection, sceneOf, selectionOf } from './subject.ts';
 import { mayReplayVisit } from './tabs.ts';
 import type { UserActions } from './user-actions.ts';
 import { bookmarksOf, dueOf, type Scroll, type Switches, type ViewData } from './view-data.ts';
 import type { ViewStore } from './view-store.ts';
 import { Replays } from './replays.ts';
+import { Boxes } from './boxes.ts';
+import { boxFor } from './opened-box.ts';
+import type { BoxAddress } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
 
 const reactionMs = 500;
 /** The lab rejects a longer skip. The next run of a CronJob can be further away. */
@@ -33,6 +36,7 @@ export class Conductor implements UserActions {
   readonly #explainer: ReturnType<typeof createExplainer>;
   readonly #poller: Poller;
   readonly replays: Replays;
+  readonly boxes: Boxes;
   readonly #cursor: CursorMover;
   readonly #application: CursorMover;
   #phase = '';
@@ -49,6 +53,7 @@ export class Conductor implements UserActions {
     this.#explainer = createExplainer(store, host);
     this.#poller = new Poller(store, host);
     this.replays = new Replays(store, host, this.#fail);
+    this.boxes = new Boxes(store, host, { fail: this.#fail, stopReplay: () => this.replays.stop(), skipTo: this.skipTo });
     this.#cursor = new CursorMover(store, clusterFeed(host), this.#fail);
     this.#application = new CursorMover(store, applicationFeed(host), this.#fail);
     this.loadFlows = createFlowLoader(host, (flows) => store.dispatch({ do: 'flows', flows }));
@@ -106,7 +111,10 @@ export class Conductor implements UserActions {
         return this.savePicture();
       case 'highlight':
         return this.#highlight(message.object, message.isCursor === true);
+      case 'showBox':
+        return this.#showBox(message.box);
       case 'select':
+        this.boxes.close();
         this.closePreview();
         this.#store.dispatch({ do: 'select', selection: { kind: 'object', object: message.object } });
         return this.#explainer.give(message.explanation);
@@ -196,10 +204,19 @@ export class Conductor implements UserActions {
       this.selectObject(object);
   }
 
+  /** A component without an inside shows its explanation. */
+  #showBox(box: BoxAddress | string): void {
+    const address = typeof box === 'string' ? boxFor(box) : box;
+    if (address !== undefined) return this.boxes.open(address);
+    this.boxes.close();
+    if (typeof box === 'string') this.selectComponent(box);
+    this.#store.dispatch({ do: 'explain', on: true });
+  }
+
   /** The fault outlasts a visit, so the Architecture tab stays. */
   #showForecast(): void {
-    const { tabs } = this.#store.state;
-    if (mayReplayVisit(tabs)) this.#store.dispatch({ do: 'restore', part: { tabs: { ...tabs, tab: 'cluster' } } });
+    const { tabs, opened } = this.#store.state;
+    if (mayReplayVisit(tabs) && opened === undefined) this.#store.dispatch({ do: 'restore', part: { tabs: { ...tabs, tab: 'cluster' } } });
   }
 
   #visitIf(isNeeded: boolean): void {
@@ -306,7 +323,11 @@ export class Conductor implements UserActions {
   /** Opens and closes the explanation. */
   readonly why = (): void => {
     this.replays.stop();
-    this.#store.dispatch({ do: 'explain', on: !this.#store.state.isExplained });
+    const { state } = this.#store;
+    const subject = state.opened?.box?.subject;
+    const on = !(subject === undefined ? state.isExplained : explainsSelection(state));
+    if (on && subject !== undefined) this.select('object' in subject ? { kind: 'object', ...subject } : { kind: 'component', ...subject });
+    this.#store.dispatch({ do: 'explain', on });
   };
 
   readonly sendPacket = (order: PacketOrder): void => {
@@ -332,6 +353,7 @@ export class Conductor implements UserActions {
   };
 
   readonly #showPacket = (walk: PacketWalk): void => {
+    this.boxes.close();
     this.replays.stop();
     this.#store.dispatch({ do: 'scene', scene: { kind: 'packet', walk } });
     this.#visitIf((walk.followed?.legs.length ?? 0) === 0);

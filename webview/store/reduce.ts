@@ -11,8 +11,10 @@ import type { Scroll, Switches, Timeline } from './view-data.ts';
 import { initialState, type ViewState } from './view-state.ts';
 import type { Flow } from '../../lab-cluster/clients/drawing/flow-types.ts';
 import { isPacket } from './episodes.ts';
+import { type BoxAction, lessonBox, reduceBox, withLessonBox } from './reduce-box.ts';
 
 export type Action =
+  | BoxAction
   | { readonly do: 'lab'; readonly state: LabState | null }
   | { readonly do: 'picture'; readonly delta: PictureDelta; readonly cursor: Cursor }
   | { readonly do: 'episode'; readonly episode: Episode }
@@ -61,13 +63,13 @@ export type Action =
   | { readonly do: 'restore'; readonly part: Partial<ViewState> };
 
 export function reduce(state: ViewState, action: Action): ViewState {
-  const next = applyAction(state, action);
+  const next = action.do === 'box' || action.do === 'openBox' ? reduceBox(state, action) : applyAction(state, action);
   // An old diagram must not appear when the user returns to its tab.
   const isCurrent = next.preview === undefined && needsDiagram(next) === needsDiagram(state);
   return next.application === undefined || isCurrent ? next : { ...next, application: undefined };
 }
 
-function applyAction(state: ViewState, action: Action): ViewState {
+function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): ViewState {
   switch (action.do) {
     case 'lab':
       return applyLab(state, action.state);
@@ -82,7 +84,7 @@ function applyAction(state: ViewState, action: Action): ViewState {
     case 'flow':
       return applyFlow(state, action.flow);
     case 'replay':
-      return applyStep({ ...withoutRequests(state), flow: action.flow, subject: clusterNow }, action.step);
+      return applyStep({ ...withoutRequests(state), flow: action.flow, subject: clusterNow, opened: undefined }, action.step);
     case 'scene':
       return withSubject(withoutRequests(state), action.scene);
     case 'step':
@@ -147,11 +149,12 @@ function reduceApplication(state: ViewState, action: ApplicationAction): ViewSta
     case 'tab':
       return {
         ...withoutRequests(withPreview(state, undefined)),
+        opened: undefined,
         tabs: { ...state.tabs, tab: action.tab, isChosen: true, isVisiting: false },
       };
     case 'lesson':
       return {
-        ...state,
+        ...withLessonBox(state, action.strip),
         ...(action.strip?.showsSystemPods !== state.lesson?.showsSystemPods && { showsSystemPods: action.strip?.showsSystemPods === true }),
         lesson: action.strip,
         tabs: withLesson(state.tabs, action.strip),
@@ -190,7 +193,7 @@ function withPreview(state: ViewState, preview: Preview | undefined): ViewState 
   const added = preview.diagram.problems.findIndex(({ key }) => !known.has(key));
   return isSame && added < 0
     ? { ...state, preview }
-    : withSubject({ ...withoutRequests(state), preview }, { kind: 'preview', problem: Math.max(0, added), selected: '' });
+    : withSubject({ ...withoutRequests(state), preview, opened: undefined }, { kind: 'preview', problem: Math.max(0, added), selected: '' });
 }
 
 export const clusterNow = { kind: 'cluster-now', problem: 0 } as const;
@@ -219,7 +222,7 @@ function select(state: ViewState, selection: Selection | undefined): ViewState {
     return withSubject(state, { ...scene, selected: selection?.kind === 'object' ? selection.object : '' });
   }
   const needsCluster = selection?.kind === 'component' || (selection?.kind === 'object' && isMachinery(selection.object));
-  return withSubject(needsCluster ? visiting(state) : state, selection === undefined ? scene : { ...selection, scene });
+  return withSubject(needsCluster && state.opened?.box === undefined ? visiting(state) : state, selection === undefined ? scene : { ...selection, scene });
 }
 
 function isShowingNow({ subject }: ViewState): boolean {
@@ -247,6 +250,7 @@ function applyLab(state: ViewState, lab: LabState | null): ViewState {
       endedClusters: state.endedClusters + Number(hasEnded),
       // A page that has seen no cluster yet has its selection from before a reload.
       ...(!hasEnded && selection !== undefined && { subject: { ...selection, scene: clusterNow } }),
+      opened: hasEnded ? lessonBox(state.lesson) : state.opened,
       showsSequence: state.showsSequence,
       hasPorts: state.hasPorts,
       knowsOpening: state.knowsOpening,

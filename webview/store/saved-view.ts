@@ -8,6 +8,8 @@ import { pictureOf, selectionOf, shownFlow } from './subject.ts';
 import type { Scroll, ViewData } from './view-data.ts';
 import type { ViewState } from './view-state.ts';
 import type { ViewStore } from './view-store.ts';
+import type { BoxAddress } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
+import { isBoxAddress } from '../../lab-cluster/clients/drawing/inside/box-address.ts';
 
 interface SavedView {
   readonly selection?: { readonly kind: 'object'; readonly object: string } | { readonly kind: 'component'; readonly component: string };
@@ -17,6 +19,7 @@ interface SavedView {
   readonly flowStep?: number;
   /** The action of the replay. */
   readonly root?: SpanId;
+  readonly box?: BoxAddress;
   readonly textView?: boolean;
   readonly showsSequence?: true;
   readonly showsSystemPods?: true;
@@ -35,6 +38,7 @@ export function toSaved(state: ViewState): SavedView {
     goal: state.goal,
     flowStep: pictureOf(state).step,
     ...(flow !== undefined && { root: flow.root }),
+    ...(state.opened?.box !== undefined && state.opened.isOfLesson !== true && { box: state.opened.address }),
     textView: state.textView,
     ...(state.showsSequence && { showsSequence: true }),
     ...(state.showsSystemPods && { showsSystemPods: true }),
@@ -56,6 +60,7 @@ export function loadSaved(value: unknown): { readonly part: Partial<ViewState>; 
   const subject = subjectOf(saved, scene);
   const part = {
     ...(subject === undefined ? {} : { subject }),
+    ...(isBoxAddress(saved.box) && { opened: { address: saved.box, isRestored: true } }),
     ...(saved.showsSequence === true && { showsSequence: true }),
     ...(saved.showsSystemPods === true && { showsSystemPods: true }),
     ...(typeof saved.textView === 'boolean' ? { textView: saved.textView } : {}),

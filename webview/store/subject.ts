@@ -21,6 +21,11 @@ export function selectionOf({ subject }: Pick<ViewState, 'subject'>): Selection 
   return 'scene' in subject ? subject : undefined;
 }
 
+/** An open box shows the explanation only then. */
+export function explainsSelection(state: ViewState): boolean {
+  return state.isExplained && selectionOf(state) !== undefined;
+}
+
 /** The selected object or component, or empty. */
 export function selectedName(state: Pick<ViewState, 'subject'>): string {
   const selection = selectionOf(state);

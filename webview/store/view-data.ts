@@ -7,6 +7,7 @@ import { type DrawingChoices, firstChoices } from './drawing-choices.ts';
 import { firstTabs, type Tabs } from './tabs.ts';
 import { emptyPicture, type Picture } from './picture.ts';
 import type { Flow } from '../../lab-cluster/clients/drawing/flow-types.ts';
+import type { OpenedBox } from './opened-box.ts';
 
 export interface Timeline {
   readonly fromUs: Micros;
@@ -28,6 +29,8 @@ export interface Application {
 
 export interface ViewData {
   readonly tabs: Tabs;
+  /** It replaces the picture, the card and the timeline. The subject and its moment stay. */
+  readonly opened: OpenedBox | undefined;
   /** Read it with `shownApplication`. */
   readonly application: Application | undefined;
   /** Set only while the preview is the subject. */
@@ -101,6 +104,7 @@ export const live: Cursor = { at: 'live' };
 
 export const initialData: ViewData = {
   tabs: firstTabs,
+  opened: undefined,
   application: undefined,
   preview: undefined,
   drawing: firstChoices,

@@ -2,7 +2,7 @@
 import { html, nothing } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
-import type { LabState, Speed } from '../../lab-cluster/host/protocol.ts';
+import type { LabState } from '../../lab-cluster/host/protocol.ts';
 import { ViewElement } from '../elements/view-element.ts';
 import { narrowBelow } from '../layout/panel.ts';
 import type { Conductor } from '../store/conductor.ts';
@@ -14,9 +14,9 @@ import { icon, type IconName } from '../theme/icons.ts';
 import { measuredFont } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
 import './history-track.ts';
+import { speeds, speedText } from './speeds.ts';
 import { stepTrack, stepWidth } from './step-track.ts';
 
-const speeds: readonly Speed[] = [0.01, 0.1, 1, 10, 60, 1000, 'max'];
 /** Padding, the three buttons, and the gaps beside the track. */
 const startWidth = 92;
 const endPadding = { usual: 45, tight: 31 };
@@ -69,17 +69,16 @@ export class TimelineElement extends ViewElement {
   #present({ speed, paused, timeUs, revision, waiting }: LabState) {
     const { conductor, state, width } = this;
     const pick = ({ target }: Event) => conductor.setSpeed(Number((target as HTMLSelectElement).value) || 'max');
-    const label = (each: Speed) => (each === 'max' ? each : `${each}×`);
     const options = [...new Set([...speeds, speed])].map(
-      (each) => html`<option value=${each} .selected=${live(each === speed)}>${label(each)}</option>`,
+      (each) => html`<option value=${each} .selected=${live(each === speed)}>${speedText(each)}</option>`,
     );
     const clock = shownClock(state);
     // Lessons also wait for things without a deadline, such as new metrics.
     const canSkip = dueOf(state).length > 0 || state.lesson !== undefined;
-    const isCrowded = width < 800 && canSkip && minutes(timeUs).length + label(speed).length > 7;
+    const isCrowded = width < 800 && canSkip && minutes(timeUs).length + speedText(speed).length > 7;
     return html`${canSkip ? tool('Skip ahead', 'S', 'skip', conductor.skipAhead) : nothing}
       <span class="clock" title="Virtual time ${clock}, revision ${count(revision)}">${minutes(timeUs)}${width >= 800 ? /\.\d+$/.exec(clock) : ''}</span>
-      <span class="speed"><span aria-hidden="true">${label(speed)}</span>${icon('down', 'size-12')}<select aria-label="Speed" @change=${pick}>${options}</select></span>
+      <span class="speed"><span aria-hidden="true">${speedText(speed)}</span>${icon('down', 'size-12')}<select aria-label="Speed" @change=${pick}>${options}</select></span>
       <span class="live"><i class="dot ${paused ? 'paused' : ''} ${waiting.length > 0 ? 'waits' : ''}"></i>
         <span class=${isCrowded ? 'screen-reader' : nothing}>${paused ? 'Paused' : 'Live'}</span></span>`;
   }
@@ -96,7 +95,7 @@ function endTextWidth(size: number): number {
   return Math.ceil(measuredFont().width('Continue from here', size) + measuredFont().width('Live', size));
 }
 
-function tool(label: string, key: string, shape: IconName, act: () => void) {
+export function tool(label: string, key: string, shape: IconName, act: () => void) {
   return html`<button class="bar-button ${key === 'Space' ? 'filled play' : ''}" aria-label=${label} title="${label} (${key})" @click=${act}>${icon(shape)}</button>`;
 }
 

@@ -9,3 +9,4 @@ import '../menus/data-flow-tooltip.ts';
 import '../menus/object-menu.ts';
 import '../sequence/sequence-element.ts';
 import '../timeline/timeline-element.ts';
+import '../inside/open-button.ts';

@@ -1,9 +1,9 @@
 // Uses the whole view with a real simulated cluster behind it: a request, its steps, a packet, a search and a problem.
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { HostedLab } from '../../lab-cluster/testing/fixtures/hosted-lab.ts';
 import { deploymentRequest, serviceRequest } from '../dev/live-lab.ts';
 import type { FromView, ToView } from '../protocol.ts';
-import { button, click, enter, pass, press, texts } from '../testing/browser.ts';
+import { button, click, enter, fire, pass, press, texts } from '../testing/browser.ts';
 import { openViewOf } from '../testing/open-view.ts';
 
 async function openOnCluster() {
@@ -28,7 +28,7 @@ async function openOnCluster() {
     if (message.type === 'ready') passOn();
     if (message.type === 'call') void answer(message.id, lab.send(message.method, message.params));
   };
-  await openViewOf(() => ({ postMessage, getState: () => undefined, setState: () => undefined }), { width: 600, height: 700 });
+  const view = await openViewOf(() => ({ postMessage, getState: () => undefined, setState: () => undefined }), { width: 600, height: 700 });
   /** Lets time pass for the cluster, and then for the view. */
   const wait = async (ms = 300) => {
     await lab.platform.advance(ms);
@@ -41,7 +41,7 @@ async function openOnCluster() {
   };
   await wait();
   await press(' ');
-  return { wait, apply };
+  return { wait, apply, view };
 }
 
 /** Pods have random names, and durations depend on the history. */
@@ -85,4 +85,76 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
   expect(answer()).toBe('typo cannot start: image ngnix:1.27 does not exist or needs a login.');
   await click(button('Why?'));
   expect(texts('.chain li').length).toBeGreaterThan(3);
+});
+
+async function withPod() {
+  const opened = await openOnCluster();
+  await import('../inside/box-panel.ts');
+  await opened.apply(deploymentRequest('web', 1), 20_000);
+  const crumb = async () => {
+    await vi.dynamicImportSettled();
+    await opened.wait();
+    return texts('.crumb-here b').join();
+  };
+  return { ...opened, crumb, name: [...opened.view.state.picture.pods.values()].find(({ namespace }) => namespace === 'default')?.name };
+}
+
+test('a pod opens, shows the line of a part, takes a poke, stays open after its deletion, and closes at the same moment', async () => {
+  const { view, wait, apply, crumb, name } = await withPod();
+  await fire(`[data-object="pods/default/${name}"]`, 'pointerover');
+  await click(button(`Open ${name}`));
+  expect(await crumb()).toMatch(/^Pod web-/);
+  await click('.box-part[data-id="container/main"]');
+  expect(view.sent()).toMatchObject([
+    { type: 'boxShown', address: { kind: 'pod', name: `default/${name}` } },
+    { type: 'showField', place: { object: 'deployments/default/web', path: ['spec', 'template', 'spec', 'containers', 0] } },
+  ]);
+  await click(button('Kill', '.pokes'));
+  await wait(20_000);
+  expect(view.state.opened?.box).toMatchObject({ restarts: 1 });
+  await apply({ method: 'DELETE', path: `/api/v1/namespaces/default/pods/${name}` }, 40_000);
+  expect(view.state.opened).toMatchObject({ isMissing: false, box: { name, life: 'deleted' } });
+  await press('ArrowLeft');
+  await wait();
+  const { goal } = view.state;
+  expect(goal).toEqual({ at: 'past', timeUs: view.state.opened?.box?.atUs });
+  expect(texts('.pokes button').at(-1)).toBe('Continue from here');
+  view.conductor.savePicture();
+  await crumb();
+  expect(view.sent().at(-1)).toMatchObject({ pictures: [{ kind: 'inside', svg: expect.stringContaining(`Pod ${name}</title>`) }] });
+  await press('Escape');
+  expect([await crumb(), view.state.goal]).toEqual(['', goal]);
+});
+
+test('each step of a replay opens the box in which it happens, at its moment', async () => {
+  const { view, crumb } = await withPod();
+  const titles = [];
+  for (const { number, atUs } of view.state.flow?.steps ?? []) {
+    view.conductor.goToStep(number);
+    await pass();
+    if (texts('.card-open').length === 0) continue;
+    await click('.card-open');
+    titles.push(await crumb());
+    expect(view.state.opened?.box?.atUs).toBe(atUs);
+    await click('.crumb-back');
+  }
+  expect(titles.join()).toMatch(/^Deployment,ReplicaSet,Scheduler,.*Pod web-/);
+});
+
+test("a task's box opens once it exists, and only once; a drill has none", async () => {
+  const { view, apply, crumb } = await withPod();
+  const box = { kind: 'pod', name: '', follows: 'deployments/default/shop' } as const;
+  const strip = { place: 'Task 1', title: 'Run it', hidesCauses: false, box };
+  await view.receive({ type: 'lesson', strip });
+  expect([await crumb(), view.state.problem]).toEqual(['', '']);
+  await apply(deploymentRequest('shop', 1), 2000);
+  expect(await crumb()).toMatch(/^Pod shop-/);
+  await press('Escape');
+  await view.receive({ type: 'lesson', strip: { ...strip, isPageVisible: true } });
+  expect(await crumb()).toBe('');
+  await view.receive({ type: 'showBox', box: 'kubelet/node-1' });
+  expect(await crumb()).toBe('node-1');
+  await view.receive({ type: 'lesson', strip: { ...strip, hidesCauses: true } });
+  await view.receive({ type: 'showBox', box });
+  expect([await crumb(), texts('kl-open')]).toEqual(['', []]);
 });

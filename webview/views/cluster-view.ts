@@ -10,7 +10,7 @@ import { ViewElement } from '../elements/view-element.ts';
 import { layoutPanel, type PanelLayout } from '../layout/panel.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { keepEqual } from '../store/memo.ts';
-import { answerOf, canClose, pictureOf, selectedName, shownFlow } from '../store/subject.ts';
+import { answerOf, canClose, currentStep, pictureOf, selectedName, shownFlow } from '../store/subject.ts';
 import { shownTab } from '../store/tabs.ts';
 import { isPast, nowOf } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
@@ -22,6 +22,9 @@ import { handleKey } from './keys.ts';
 import type { Answer } from '../store/answer.ts';
 import { topBar } from './top-bar.ts';
 import { messageText } from '../store/steps.ts';
+import type { BoxPanel } from '../inside/box-panel.ts';
+import { boxFor, boxOfStep } from '../store/opened-box.ts';
+import type { BoxAddress } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
 
 @customElement('kl-cluster-view')
 export class ClusterView extends ViewElement {
@@ -32,9 +35,11 @@ export class ClusterView extends ViewElement {
   @state() private isCardCut = false;
   @state() private themeVersion = 0;
   @state() private hasElements = customElements.get('kl-card') !== undefined;
+  @state() private boxPanel: BoxPanel | undefined;
   @query('.lesson-room') private readonly lessonRoom!: HTMLElement | null;
 
   readonly #keepAnswer = keepEqual<Answer>();
+  readonly #keepOpens = keepEqual<BoxAddress | undefined>();
   #canExplain = false;
   /** A click on a node rearranges its row, so the rest of a double click may land elsewhere. */
   #clickedNode: string | undefined;
@@ -104,21 +109,29 @@ export class ClusterView extends ViewElement {
     const hasSeveralPlanes = (view.picture.machines ?? []).filter(({ role }) => role === 'control-plane').length > 1;
     const { width, height, conductor } = this;
     const panel = layoutPanel({ width, height, tab, phase, hasSeveralPlanes, isExplained: view.isExplained });
-    this.#canExplain = phase === 'running' && panel.card !== 'column';
-    const hasSwitch = phase === 'running' && tab === 'cluster' && panel.sequence === undefined;
+    const box = running ? this.#box(view) : undefined;
+    this.#canExplain = box !== undefined || (phase === 'running' && panel.card !== 'column');
+    const hasSwitch = phase === 'running' && tab === 'cluster' && panel.sequence === undefined && box === undefined;
     const timeline = running ? html`<kl-timeline .conductor=${conductor} .state=${view} .width=${width}></kl-timeline>` : nothing;
-    return html`<main class="panel with-${panel.card}-card" .style=${`width:${width}px;--top:${panel.topHeight}px;grid-template:${panel.grid}`}
+    return html`<main class="panel with-${box?.card ?? panel.card}-card" .style=${`width:${width}px;--top:${panel.topHeight}px;grid-template:${box?.grid ?? panel.grid}`}
       @click=${this.#click} @dblclick=${this.#open} @kl-step=${this.#step} @kl-skip=${this.#skip} @kl-deselect=${this.#deselect}
       @kl-message=${this.#message} @kl-every-message=${this.#everyMessage}>
       <h1 class="screen-reader">Cluster</h1>
-      <div class="in-top">${preview === undefined ? topBar(view, conductor, { tab, hasSwitch }) : previewBar(preview, view, conductor)}
+      <div class="in-top">${preview === undefined ? topBar(view, conductor, { tab, hasSwitch, crumbs: box?.crumbs }) : previewBar(preview, view, conductor)}
         <div class="lesson-room">${lessonStrip(lesson, conductor)}</div></div>
-      ${!hasContent ? this.#starting(view, panel) : view.requests.isOpen ? this.#requests(view) : this.#content(view, panel)}
-      <div class="in-time">${preview === undefined ? timeline : previewFiles(preview, conductor)}</div>
+      ${box?.content ?? (hasContent ? this.#content(view, panel) : this.#starting(view, panel))}
+      <div class="in-time">${preview === undefined ? (box?.timeline ?? timeline) : previewFiles(preview, conductor)}</div>
       ${this.hasElements ? this.#popups(view) : nothing}
       ${view.problem === '' ? nothing : errorMessage(view.problem, conductor.closeProblem)}
       <div class="screen-reader" aria-live="polite">${view.announcement}</div>
     </main>`;
+  }
+
+  /** The code of open boxes loads with the first one. */
+  #box(view: ViewState) {
+    if (view.opened === undefined || view.requests.isOpen) return undefined;
+    if (this.boxPanel === undefined) void import('../inside/box-panel.ts').then(({ BoxPanel }) => (this.boxPanel ??= new BoxPanel(this.conductor)));
+    return this.boxPanel?.render(view, { width: this.width, height: this.height });
   }
 
   #popups({ flows }: ViewState) {
@@ -141,18 +154,24 @@ export class ClusterView extends ViewElement {
   }
 
   #content(view: ViewState, panel: PanelLayout) {
+    if (view.requests.isOpen) return this.#requests(view);
+    const canOpen = view.preview === undefined && view.lesson?.hidesCauses !== true;
     const { area, width } = panel.explanation ?? {};
     const explanation = html`<kl-inspector class="in-${area}" .conductor=${this.conductor} .state=${view} .width=${width}
       .canExplain=${this.#canExplain} .repeatsCard=${this.isCardCut}></kl-inspector>`;
     return html`${area === 'picture' ? nothing : html`<div class="in-picture">${this.#picture(view, panel)}</div>`}
+      ${canOpen ? html`<kl-open .conductor=${this.conductor} .view=${view}></kl-open>` : nothing}
       <div class="in-card">${view.lesson?.hidesCauses === true ? hiddenCauses() : this.#card(view, panel)}</div>
       ${area === undefined ? this.#aside(view, panel) : explanation}`;
   }
 
   #card(view: ViewState, { card, picture }: PanelLayout) {
+    const [step, selected] = [currentStep(view), selectedName(view)];
+    // In a picture, the selected part has the button itself.
+    const opens = selected === '' ? step && boxOfStep(step) : view.textView ? boxFor(selected) : undefined;
     return html`<kl-card .conductor=${this.conductor} .answer=${this.#keepAnswer(answerOf(view))} .shape=${card} .canClose=${canClose(view)}
       .isExplained=${this.#canExplain ? view.isExplained : undefined} .room=${`${picture.width} ${picture.height} ${this.themeVersion}`}
-      @kl-cut=${this.#cut}></kl-card>`;
+      .opens=${this.#keepOpens(opens)} @kl-cut=${this.#cut}></kl-card>`;
   }
 
   #picture(view: ViewState, panel: PanelLayout) {

@@ -12,7 +12,7 @@ export interface KeyContext {
 
 export function handleKey(event: KeyboardEvent, conductor: Conductor, context: KeyContext): void {
   const isOffered = context.isPreview === true ? /^([tw]|escape)$/i.test(event.key) : context.isRunning;
-  if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || !isOffered || isTyping(event.target)) {
+  if (!isOffered || !isShortcut(event)) {
     return;
   }
   const act = actionOf(event, conductor, context);
@@ -20,6 +20,11 @@ export function handleKey(event: KeyboardEvent, conductor: Conductor, context: K
     event.preventDefault();
     act();
   }
+}
+
+/** False if the key belongs to the editor, to a field, or to an element that has handled it. */
+export function isShortcut(event: KeyboardEvent): boolean {
+  return !(event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target));
 }
 
 function isTyping(target: EventTarget | null): boolean {
@@ -70,6 +75,6 @@ function actionOf(event: KeyboardEvent, conductor: Conductor, { textView, canExp
 }
 
 /** The Space key presses the focused button, and does not also play. */
-function isButton(target: EventTarget | null): boolean {
+export function isButton(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && /^(button|vscode-button)$/i.test(target.tagName);
 }

@@ -14,7 +14,7 @@ import type { Tab } from '../protocol.ts';
 export function topBar(
   view: ViewState,
   conductor: Conductor,
-  { tab, hasSwitch }: { readonly tab: Tab; readonly hasSwitch: boolean },
+  { tab, hasSwitch, crumbs }: { readonly tab: Tab; readonly hasSwitch: boolean; readonly crumbs?: TemplateResult | undefined },
 ): TemplateResult {
   const choice = (label: string, showsSequence: boolean) => {
     const choose = () => {
@@ -28,7 +28,7 @@ export function topBar(
   const release = title === '' && view.preview === undefined ? view.lab?.kubernetes : undefined;
   return html`<div class="top-bar">
     ${tabList(tab, troubledTabs(view), conductor.chooseTab)}
-    <span class="replay-title ellipsis" title=${release?.detail ?? (title || nothing)}>${release ? `Kubernetes ${release.minor}` : withShortNames(title)}</span>
+    ${crumbs ?? html`<span class="replay-title ellipsis" title=${release?.detail ?? (title || nothing)}>${release ? `Kubernetes ${release.minor}` : withShortNames(title)}</span>`}
     ${hasSwitch ? html`<span class="switch" role="group" aria-label="Kind of diagram">${choice('Diagram', false)}${choice('Sequence', true)}</span>` : nothing}
     <kl-more .conductor=${conductor} .view=${view}></kl-more>
   </div>`;

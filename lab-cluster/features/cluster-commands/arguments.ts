@@ -16,9 +16,11 @@ export interface WhyArguments extends ClusterArguments {
   readonly object: string;
   /** Undefined: that of the context. */
   readonly namespace: string | undefined;
+  /** The file for the picture of its inside. */
+  readonly picture?: string;
 }
 
-export interface PacketArguments extends Omit<WhyArguments, 'command'> {
+export interface PacketArguments extends Omit<WhyArguments, 'command' | 'picture'> {
   readonly command: 'packet';
   /** `pod/web` or `node/node-1`. Undefined: a client outside the cluster. */
   readonly from: string | undefined;
@@ -93,7 +95,7 @@ export const MACHINE_ACTIONS: ReadonlyMap<string, MachineChange> = new Map([
 const CLUSTER_FLAGS = ['--kubeconfig', '--context'];
 
 const COMMANDS = {
-  why: { flags: ['--namespace', '-n'], parse: whyArguments },
+  why: { flags: ['--picture', '--namespace', '-n'], parse: whyArguments },
   flow: { flags: ['--format', '--sequence'], parse: flowArguments },
   packet: { flags: ['--from', '--port', '--namespace', '-n'], parse: packetArguments },
   traffic: { flags: ['--rate', '--path', '--port', '--namespace', '-n'], parse: trafficArguments },
@@ -123,7 +125,8 @@ function whyArguments([object, ...others]: readonly string[], values: Values): W
     return `"${object}" is not an object: write KIND/NAME, for example ${object}/${others[0] ?? 'web'}`;
   if (others.length > 0) return `name one object, not also "${others[0]}"`;
   const namespace = values.get('--namespace') ?? values.get('-n');
-  return { command: 'why', object, namespace, ...clusterArguments(values) };
+  const picture = values.get('--picture');
+  return { command: 'why', object, namespace, ...(picture !== undefined && { picture }), ...clusterArguments(values) };
 }
 
 function flowArguments([word, other]: readonly string[], values: Values): FlowArguments | string {

@@ -9,10 +9,13 @@ import type { PacketOrder, PacketWalk } from '../../components/network/packet-wa
 import type { TrafficOrder, TrafficOutcome, TrafficRow } from '../../cluster/traffic/traffic-types.ts';
 import type { Why } from '../../cluster/view/why/why.ts';
 import type { WorkerOutcome } from '../../cluster/wiring/worker-changes.ts';
+import type { BoxAddress } from '../../clients/drawing/inside/box-types.ts';
+import type { Box } from '../../clients/drawing/inside/box.ts';
 
 /** The lab methods that the commands call. */
 interface Methods {
   readonly why: { readonly params: { readonly object: string }; readonly result: Why | undefined };
+  readonly box: { readonly params: { readonly address: BoxAddress }; readonly result: Box | undefined };
   readonly chooseFlow: { readonly params: FlowChoice; readonly result: ChosenFlow };
   readonly packet: { readonly params: PacketOrder; readonly result: PacketWalk };
   readonly setTraffic: { readonly params: TrafficOrder; readonly result: TrafficOutcome };

@@ -3,9 +3,21 @@ import type { WhyArguments } from './arguments.ts';
 import { type Asking, call, type Printed } from './questions.ts';
 import { customResourceOf, keyOf, mustExist, targetOf } from './targets.ts';
 import { whyLines } from './why-lines.ts';
+import type { BoxAddress } from '../../clients/drawing/inside/box-types.ts';
+import { boxOfObject } from '../../clients/drawing/inside/box-address.ts';
+import { boxFile } from '../../clients/drawing/inside/box-file.ts';
+import { sentenceText } from '../../clients/drawing/sequence/texts.ts';
+
+const NO_INSIDE = '--picture draws a pod, a workload, a node or a controller, for example pod/web or controller/replicaset';
 
 export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
-  if (/^etcd([/-]|$)/.test(args.object)) return yield* whyEtcd(args.object.replace(/^etcd-/, 'etcd/etcd-'));
+  const { picture } = args;
+  const name = /^controller\/(.+)/.exec(args.object)?.[1];
+  if (picture !== undefined && name !== undefined)
+    return yield* withPicture(name === 'scheduler' ? { kind: name, name: '' } : { kind: 'controller', name }, picture);
+  const isEtcd = /^etcd([/-]|$)/.test(args.object);
+  if (isEtcd && picture !== undefined) throw new Error(NO_INSIDE);
+  if (isEtcd) return yield* whyEtcd(args.object.replace(/^etcd-/, 'etcd/etcd-'));
   const custom = yield* customResourceOf(args.object);
   const target = targetOf(args.object, namespace, custom);
   const collection = custom === undefined ? target.resource.plural : `${custom.plural}.${custom.group}`;
@@ -16,11 +28,28 @@ export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
   } catch (error) {
     if (!String(error).includes('not found')) throw error;
     const reason = yield* call('why', { object: `rejected:${object}` });
+    const address = boxOfObject(object);
+    // A deleted pod still has its records.
+    if (picture !== undefined && reason === undefined && address !== undefined && (yield* call('box', { address })) !== undefined)
+      return yield* withPicture(address, picture);
     throw reason === undefined ? error : new Error(`${target.resource.kind} ${target.name} does not exist. ${reason.text}`);
   }
   const rejected = yield* call('why', { object: `rejected:${object}` });
   const lines = answer === undefined ? [`${args.object} has no known problem.`] : whyLines(answer);
-  return { lines: [...lines, ...(rejected === undefined ? [] : whyLines(rejected))], exitCode: 0 };
+  const all = [...lines, ...(rejected === undefined ? [] : whyLines(rejected))];
+  return picture === undefined ? { lines: all, exitCode: 0 } : yield* withPicture(boxOfObject(object), picture, all);
+}
+
+/** Without `lines`, it prints the sentence of the box. */
+function* withPicture(address: BoxAddress | undefined, path: string, lines?: readonly string[]): Asking<Printed> {
+  if (address === undefined) throw new Error(NO_INSIDE);
+  const box = yield* call('box', { address });
+  if (box === undefined) {
+    const missing = `There is no ${address.kind}${address.name === '' ? '' : ` "${address.name}"`} to draw, so ${path} was not written.`;
+    return { lines: [...(lines ?? []), missing], exitCode: 1 };
+  }
+  const said = lines ?? [sentenceText(box.point.sentence)];
+  return { lines: [...said, `Wrote the picture of ${box.title} to ${path}.`], exitCode: 0, svg: { path, text: boxFile(box) } };
 }
 
 function* whyEtcd(object: string): Asking<Printed> {

@@ -1,5 +1,7 @@
 // The content of a link, with its limits. docs/reference/link-format.md describes the format. Every later release must read it.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import { isBoxAddress } from '../../clients/drawing/inside/box-address.ts';
+import type { BoxAddress } from '../../clients/drawing/inside/box-types.ts';
 
 /** A link may come from a stranger, so these hold for the author and for the reader. */
 export const LINK_LIMITS = {
@@ -27,6 +29,8 @@ export interface Link {
   readonly files: Readonly<Record<string, string>>;
   /** The file that the editor shows first. */
   readonly open?: string;
+  /** The box that the cluster view opens. */
+  readonly box?: BoxAddress;
   readonly commands: readonly string[];
   /** The cluster pauses at this virtual time. Without it, it runs. */
   readonly instantUs?: number;
@@ -47,7 +51,7 @@ interface LinkHistory {
 /** Throws an error that names the field and the rule. It ignores unknown fields, which a later release may add. */
 export function checkedLink(value: unknown): Link {
   demand(isPlainObject(value), 'content', 'a map');
-  const { release, options = {}, files = {}, open, commands = [], instantUs, history, result } = value;
+  const { release, options = {}, files = {}, open, box, commands = [], instantUs, history, result } = value;
   demand(release === undefined || (typeof release === 'string' && /^[\w.+-]{1,40}$/.test(release)), 'release', 'a version');
   demand(isPlainObject(options), 'options', 'a map');
   for (const name of ['workers', 'maxWorkers'])
@@ -68,6 +72,8 @@ export function checkedLink(value: unknown): Link {
     options,
     files,
     ...(open !== undefined && { open }),
+    // A later release may have more kinds of boxes.
+    ...(isBoxAddress(box) && { box }),
     commands,
     ...(isInTime && { instantUs }),
     ...(history && { history }),

@@ -20,7 +20,7 @@ export interface WrittenLink {
   readonly hasResult: boolean;
 }
 
-export function writeLink(cluster: Cluster, options: ClusterOptions, work: Pick<Link, 'files' | 'commands' | 'open'>): WrittenLink {
+export function writeLink(cluster: Cluster, options: ClusterOptions, work: Pick<Link, 'files' | 'commands' | 'open' | 'box'>): WrittenLink {
   const { nowUs: instantUs, eventCount, traceHash: hash } = cluster;
   const tooMany = exceededSize(cluster);
   if (tooMany !== undefined) throw new Error(`it ${tooMany}`);

@@ -2,6 +2,8 @@
 import type { Look } from '../../clients/drawing/diagram-types.ts';
 import type { ApiRequest } from '../../index.ts';
 import type { Cursor, Speed } from '../lab-messages.ts';
+import { isBoxAddress } from '../../clients/drawing/inside/box-address.ts';
+import type { BoxAddress } from '../../clients/drawing/inside/box-types.ts';
 
 const MAX_RUN_MS = 86_400_000;
 const MAX_WORKERS = 5000;
@@ -71,6 +73,8 @@ export const cursor = check<Cursor>(
   'live, or past with an instant',
   (value) => isMap(value) && (value['at'] === 'live' || (value['at'] === 'past' && number.holds(value['timeUs']))),
 );
+
+export const boxAddress = check<BoxAddress>('the kind and the name of a box', isBoxAddress);
 
 export const lookList = check<readonly (readonly [string, Look])[]>(
   'a list of names with their looks',

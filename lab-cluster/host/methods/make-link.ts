@@ -1,13 +1,13 @@
 // Returns the fragment of a link to the running cluster, at the present or at an earlier instant.
 import { writeLink } from '../../features/links/write-link.ts';
 import { TimeTravel } from '../time-travel.ts';
-import { amount, check, isTexts, optional, text } from './checks.ts';
+import { amount, boxAddress, check, isTexts, optional, text } from './checks.ts';
 import { files } from './lesson-checks.ts';
 import { defineMethod } from './method.ts';
 
 export const makeLink = defineMethod({
   name: 'makeLink',
-  params: { files, open: optional(text), commands: check<readonly string[]>('a list of texts', isTexts), timeUs: optional(amount) },
+  params: { files, open: optional(text), box: optional(boxAddress), commands: check<readonly string[]>('a list of texts', isTexts), timeUs: optional(amount) },
   async run(lab, { timeUs, ...work }) {
     if (lab.isBooting) throw new Error('the cluster is still starting');
     lab.pace.catchUp();

@@ -8,6 +8,8 @@ import { application } from './application.ts';
 import { changeControlPlane } from './change-control-plane.ts';
 import { changeMachine } from './change-machine.ts';
 import { changeWorkers } from './change-workers.ts';
+import { box } from './box.ts';
+import { poke } from './poke.ts';
 import { chooseFlow } from './choose-flow.ts';
 import { closeSession } from './close-session.ts';
 import { objectsAround } from './objects-around.ts';
@@ -207,6 +209,8 @@ export const methods = [
   episodes,
   actions,
   chooseFlow,
+  box,
+  poke,
   episode,
   flow,
   spans,

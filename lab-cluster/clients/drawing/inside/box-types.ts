@@ -19,7 +19,7 @@ export interface BoxLink {
 
 /** A field of a manifest. */
 export interface ManifestPlace {
-  /** `plural/namespace/name`. For a pod, the editor finds the field in its owner's template. */
+  /** `plural/namespace/name`. */
   readonly object: string;
   readonly path: readonly (string | number)[];
 }
@@ -30,10 +30,9 @@ export type PokeDeed =
   | { readonly fault: string; readonly target: string; readonly parameters?: Readonly<Record<string, string>> }
   | { readonly repair: number }
   | { readonly skipToUs: number }
-  /** A PATCH is a strategic merge patch. With `rewindToUs`, the cluster first continues from that instant. */
+  /** A PATCH is a strategic merge patch. */
   | {
       readonly requests: readonly { readonly method: 'POST' | 'PATCH' | 'DELETE'; readonly path: string; readonly body?: unknown }[];
-      readonly rewindToUs?: number;
       /** All enter the cluster at one instant. Otherwise each waits for the answer to the one before. */
       readonly isAtOnce?: true;
       /** This fault begins before the first request, and is repaired after the last answer. */

@@ -39,6 +39,7 @@ import { runRehearsal } from './rehearsal.ts';
 import { UNDO_FILES, undoFiles } from './undo-files.ts';
 import { tryInShell } from './try.ts';
 import { TRY_USAGE } from '../../cluster-commands/try-usage.ts';
+import { boxOf } from '../../../cluster/observe/observe-box.ts';
 
 const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the simulated cluster.
 
@@ -162,6 +163,8 @@ function* answer(link: ComputerLink, question: Question): Task<unknown> {
   switch (question.method) {
     case 'why':
       return whyAnything(cluster, question.params.object);
+    case 'box':
+      return boxOf(cluster, question.params.address);
     case 'chooseFlow':
       return chosenFlow(cluster, question.params);
     case 'setComponent':

@@ -1,0 +1,25 @@
+// Opens a pod, a node, a controller or the scheduler in the cluster view.
+import { refText } from '../../lab-cluster/clients/kubectl/resources.ts';
+import { parseNodeId } from '../views/tree-node.ts';
+import { defineCommand } from './command.ts';
+import { pickObject, refOfArgument } from './targets.ts';
+
+export const lookInside = defineCommand({
+  id: 'kubelab.lookInside',
+  title: 'Look Inside',
+  picker: { name: 'inspect', hint: 'open a pod or a node: containers, probes, limits, the runtime' },
+  menus: [
+    {
+      menu: 'view/item/context',
+      when: 'view == kubelab.explorer && viewItem =~ /^(object\\.(pods|nodes)\\b|component\\.)/',
+      group: '1_look@1',
+    },
+  ],
+  async run(app, argument) {
+    if (!(await app.ensureCluster())) return;
+    const row = typeof argument === 'string' ? parseNodeId(argument) : undefined;
+    if (row?.type === 'component') return app.clusterView.showBox(row.name);
+    const ref = refOfArgument(argument) ?? (await pickObject(app, 'Look inside', ['pods', 'nodes']));
+    if (ref !== undefined) app.clusterView.showBox(refText(ref));
+  },
+});

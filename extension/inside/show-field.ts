@@ -1,0 +1,31 @@
+// Shows the line of a manifest that a part of an open box comes from.
+import { parseRef } from '../../lab-cluster/clients/kubectl/resources.ts';
+import type { FromView } from '../../webview/protocol.ts';
+import type { App } from '../app.ts';
+import { yamlUri } from '../views/object-documents.ts';
+import { vscode } from '../vscode.ts';
+
+interface ShownLine {
+  readonly editor: vscode.TextEditor;
+  readonly range: vscode.Range;
+}
+
+/** An object without a file shows its stored YAML. The focus moves only for an edit. */
+export async function showField(app: App, { place, purpose }: Extract<FromView, { type: 'showField' }>): Promise<ShownLine | undefined> {
+  const ref = parseRef(place.object);
+  if (ref === undefined) return undefined;
+  const found = await app.clusterView.places.find(place, 'locate').catch(() => undefined);
+  const editsStored = found === undefined && purpose === 'edit';
+  if (editsStored) await app.liveFiles.open(ref);
+  const document = editsStored ? vscode.window.activeTextEditor?.document : await vscode.workspace.openTextDocument(found?.uri ?? yamlUri(ref));
+  if (document === undefined) return undefined;
+  const field = found?.field ?? (await app.reader.call('locate', { text: document.getText(), path: place.path }));
+  const start = document.positionAt((found?.manifest.start ?? 0) + field.start);
+  const visible = vscode.window.visibleTextEditors.find((each) => each.document === document);
+  const viewColumn = visible?.viewColumn ?? (await app.columns.forFiles());
+  const editor = await vscode.window.showTextDocument(document, { viewColumn, preserveFocus: purpose === 'look' });
+  const { range } = document.lineAt(start.line);
+  if (purpose === 'edit') editor.selection = new vscode.Selection(range.end, range.end);
+  editor.revealRange(range, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
+  return { editor, range };
+}

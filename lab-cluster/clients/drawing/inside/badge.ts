@@ -1,0 +1,7 @@
+// The hexagon before the sentence of an open box.
+import { PARTS } from '../part-table.ts';
+import type { Point } from './box-types.ts';
+
+export function badgeOf({ badge, tone }: Point) {
+  return { icon: badge, ink: tone === 'bad' ? 'bad' : tone === 'waiting' ? 'warn' : PARTS[badge].role } as const;
+}

@@ -1,0 +1,20 @@
+// Finds the box of an object, and checks an address that comes from outside.
+import type { BoxAddress } from './box-types.ts';
+
+const KINDS: readonly BoxAddress['kind'][] = ['pod', 'node', 'controller', 'scheduler', 'container'];
+const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'replicationcontrollers', 'jobs', 'cronjobs'];
+const MAX_NAME = 700;
+
+/** `object`: `plural/namespace/name` or `plural/name`. A workload opens one of its pods. */
+export function boxOfObject(object: string): BoxAddress | undefined {
+  const [plural = '', ...names] = object.split('/');
+  if (plural === 'pods' || plural === 'nodes') return { kind: plural === 'pods' ? 'pod' : 'node', name: names.join('/') };
+  return WORKLOADS.includes(plural) ? { kind: 'pod', name: '', follows: object } : undefined;
+}
+
+export function isBoxAddress(value: unknown): value is BoxAddress {
+  if (typeof value !== 'object' || value === null) return false;
+  const { kind, name, follows = '', isLinux = false } = value as Readonly<Record<string, unknown>>;
+  const areNames = [name, follows].every((text) => typeof text === 'string' && text.length <= MAX_NAME);
+  return KINDS.some((known) => known === kind) && areNames && typeof isLinux === 'boolean';
+}

@@ -1,0 +1,50 @@
+// The states of open boxes that `npm run view` checks, and what it does in them as a user.
+import assert from 'node:assert/strict';
+
+const pod = { kind: 'pod', name: '', follows: 'deployments/default/web' };
+const tile = '.in-picture svg [data-object^="pods/default/web-"]';
+const crumb = (page, text) => page.locator('.crumb-here').filter({ hasText: text }).waitFor();
+const moment = (page) => page.evaluate(() => globalThis.view.store.state.goal);
+
+export const inBoxes = [
+  { name: 'open-button', do: ['deploy~2', 'service', 'skip~30000'], select: 'kube-scheduler' },
+  { name: 'inside-pod', box: pod },
+  { name: 'inside-text', box: { ...pod, isLinux: true }, text: true },
+  { name: 'inside-node', box: { kind: 'node', name: 'node-1' } },
+  { name: 'inside-controller', box: { kind: 'controller', name: 'replicaset' } },
+  {
+    name: 'inside: the pointer opens a pod of the Application tab, drags the handle, and returns at that moment',
+    tab: 'application',
+    async use(page) {
+      await page.locator(tile).first().hover();
+      await page.getByRole('button', { name: /^Open web-/ }).click();
+      await crumb(page, 'Pod web-');
+      const { x, y, width, height } = await page.getByRole('slider').boundingBox();
+      await page.mouse.move(x + width / 2, y + height - 28);
+      await page.mouse.down();
+      await page.mouse.move(x + width / 3, y + height - 28, { steps: 3 });
+      await page.mouse.up();
+      await page.locator('.card').getByRole('button', { name: 'Continue from here' }).waitFor();
+      const held = await moment(page);
+      await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+      await page.locator('kl-application').waitFor();
+      assert.deepEqual(await moment(page), held);
+    },
+  },
+  {
+    name: 'inside: the keyboard opens a pod, switches to Linux, and gets the focus back',
+    async use(page) {
+      const object = await page.locator(tile).first().getAttribute('data-object');
+      await page.locator(tile).first().press('Enter');
+      await page.keyboard.press('o');
+      await page.locator('.box-part:focus').waitFor();
+      const parts = await page.locator('.box-part').count();
+      for (let step = 0; step < parts && (await page.locator(':focus').getAttribute('data-id')) !== 'linux'; step++)
+        await page.keyboard.press('ArrowDown');
+      await page.keyboard.press('Enter');
+      await page.locator('kl-box text', { hasText: 'What it sees' }).first().waitFor();
+      await page.keyboard.press('Escape');
+      await page.locator(`[data-object="${object}"]:focus`).waitFor();
+    },
+  },
+];

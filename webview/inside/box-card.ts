@@ -1,0 +1,133 @@
+// The card of an open box: its point, and at most two pokes. At the side it also has the small map.
+import { html, nothing } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
+import { unsafeHTML } from 'lit/directives/unsafe-html.js';
+import { badgeOf } from '../../lab-cluster/clients/drawing/inside/badge.ts';
+import type { Point, Poke } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
+import type { Box } from '../../lab-cluster/clients/drawing/inside/box.ts';
+import { hexagonSvg } from '../../lab-cluster/clients/drawing/paint/marks.ts';
+import { withShortNames } from '../../lab-cluster/clients/drawing/short-names.ts';
+import { phrase } from '../card/evidence.ts';
+import { ViewElement } from '../elements/view-element.ts';
+import type { Conductor } from '../store/conductor.ts';
+import { plainText } from '../store/steps.ts';
+import { explainsSelection } from '../store/subject.ts';
+import type { ViewState } from '../store/view-state.ts';
+import { icon, type IconName } from '../theme/icons.ts';
+import { addStyles } from '../theme/styles.ts';
+import { partNamed } from './open-button.ts';
+import { createSmallMap } from './small-map.ts';
+
+/** The card takes the first of these forms in which its content fits. The text view has what that form leaves out. */
+const forms = {
+  side: ['', 'no-map', 'no-map small', 'no-map small snug', 'no-map small snug no-note'],
+  below: ['', 'snug', 'snug small', 'snug no-note', 'snug small no-note', 'snug small no-note row', 'snug small no-note row clamped'],
+};
+
+@customElement('kl-box-card')
+export class BoxCard extends ViewElement {
+  @property({ attribute: false }) conductor!: Conductor;
+  @property({ attribute: false }) view!: ViewState;
+  @property({ attribute: false }) box!: Box;
+  @property() shape = 'usual';
+  @property({ type: Boolean }) isLow = false;
+  /** Changes with the size. */
+  @property() room = '';
+  readonly #map = createSmallMap();
+
+  get #subject(): string {
+    const { subject } = this.box;
+    return 'object' in subject ? subject.object : subject.component;
+  }
+
+  /** The focus returns to the part that was open. */
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    requestAnimationFrame(() => {
+      if (document.activeElement !== document.body || !document.hasFocus()) return;
+      const part = partNamed(this.#subject)?.closest<SVGElement>('[tabindex]');
+      (part ?? document.querySelector<HTMLElement>('.in-picture [tabindex="0"]'))?.focus({ preventScroll: true });
+    });
+  }
+
+  protected override render() {
+    const { conductor, view, box, shape } = this;
+    const point = view.opened?.isMissing === true ? missingPoint(box) : box.point;
+    const { icon: sign, ink } = badgeOf(point);
+    const isExplained = explainsSelection(view);
+    const why = html`<button class="link why-button" aria-expanded=${isExplained} title="${isExplained ? 'Close' : 'Open'} the explanation (W)"
+      @click=${conductor.why}>Why?</button>`;
+    const isInCluster = box.address.kind !== 'container';
+    const map = () => html`<div class="small-map">${this.#map(view.picture, this.#subject, box.parent?.address.name)}
+      <span>You are here</span><button class="link" @click=${conductor.boxes.close}>Back (Esc)</button></div>`;
+    return html`<section class="card box-card ${shape} tone-${point.tone}" aria-label="Card">
+      <span class="card-sign">${unsafeHTML(hexagonSvg(sign, ink))}</span>
+      <p class="card-sentence" aria-live="polite" title=${`${plainText(point.sentence)} ${point.note}`}>${phrase(point.sentence)}</p>
+      <p class="card-note">${phrase([point.note])}</p>${isInCluster ? why : nothing}
+      <div class="pokes">${this.#pokes(point)}</div>
+      ${shape === 'side' && !this.isLow && isInCluster ? map() : nothing}
+    </section>`;
+  }
+
+  /** The past cannot be changed, except by a poke that rewinds. */
+  #pokes({ pokes }: Point) {
+    const { conductor, view } = this;
+    const isPast = view.goal.at === 'past';
+    const offered = pokes.filter((poke) => !isPast || ['retry', 'open', 'describeImage'].some((name) => name in poke));
+    const buttons = offered
+      .slice(0, (this.isLow && this.shape !== 'side' ? 1 : 2) - Number(isPast))
+      .map((poke) => pokeButton(poke.label, iconOf(poke), () => conductor.boxes.poke(poke)));
+    return isPast ? [...buttons, pokeButton('Continue from here', 'run', conductor.forkHere)] : buttons;
+  }
+
+  protected override updated(): void {
+    const card = this.querySelector<HTMLElement>('.card');
+    if (card === null) return;
+    for (const form of forms[this.shape === 'side' ? 'side' : 'below']) {
+      card.dataset['fit'] = form;
+      if (card.scrollHeight <= card.clientHeight + 1 && card.scrollWidth <= card.clientWidth) break;
+    }
+  }
+}
+
+function missingPoint({ title, point }: Box): Point {
+  const sentence = ['The cluster has no record of ', { strong: title }, ' at this moment.'];
+  return { tone: 'plain', badge: point.badge, sentence, note: 'Move the handle, or go back to the cluster.', pokes: [] };
+}
+
+function pokeButton(label: string, shape: IconName, act: () => void) {
+  return html`<button class="bar-button filled" title=${label} @click=${act}>${icon(shape, 'size-12')}<span class="ellipsis">${withShortNames(label)}</span></button>`;
+}
+
+function iconOf(poke: Poke): IconName {
+  if ('fault' in poke) return 'bolt';
+  if ('repair' in poke || 'retry' in poke) return 'undo';
+  if ('skipToUs' in poke) return 'skip';
+  if ('requests' in poke) return poke.requests[0]?.method === 'DELETE' ? 'close' : 'bolt';
+  if ('command' in poke) return poke.command === 'openShell' || poke.command === 'followLogs' ? 'terminal' : 'replay';
+  return 'addNode' in poke ? 'plus' : 'open' in poke ? 'inside' : 'edit';
+}
+
+addStyles(`
+.card.box-card{--rim:var(--kl-runRim);--lines:3;display:grid;grid-template:"sign sentence sentence why" max-content "note note pokes pokes" max-content/20px minmax(0,1fr) auto max-content;align-content:safe center;align-items:center;gap:5px 7px;padding-block:6px}
+.card.box-card[data-fit~=snug]{gap:1px 7px;padding-block:1px}
+.card.box-card[data-fit~=row]{grid-template:"sign sentence pokes why" max-content/20px minmax(0,1fr) auto max-content}
+.box-card.card.tone-bad{--rim:var(--kl-badRim)}
+.box-card.card.tone-waiting{--rim:var(--kl-warnRim)}
+.box-card.card.tone-assumed{--rim:var(--quiet)}
+.box-card .card-sign{grid-area:sign}
+.box-card .card-sentence{grid-area:sentence}
+.box-card .card-note{grid-area:note;overflow-wrap:anywhere}
+.box-card .why-button{grid-area:why;margin:0 -4px}
+.box-card.short .why-button{margin-top:-3px}
+.pokes{grid-area:pokes;display:flex;justify-content:flex-end;gap:6px}
+.pokes .bar-button{height:24px;max-width:190px;font-size:11px;font-weight:600;color:color-mix(in srgb,var(--kl-link) 80%,var(--kl-strong))}
+.card.box-card.side{grid-template:"sign sentence" max-content "note note" max-content "why why" max-content "pokes pokes" max-content "map map" 1fr/20px minmax(0,1fr);align-items:start;gap:6px 7px;padding:12px 12px 6px}
+.box-card.side:not([data-fit~=small]) .card-sentence{font-size:15px;line-height:21px}
+.box-card.side .why-button{justify-self:start;margin-top:-6px}
+.box-card.side .pokes{flex-wrap:wrap;justify-content:flex-start}
+.box-card.side .bar-button{height:28px;max-width:100%;font-size:12px}
+.small-map{grid-area:map;align-self:end;display:flex;flex-wrap:wrap;align-items:center;justify-content:space-between;color:var(--kl-muted)}
+.small-map svg{width:100%;height:150px;pointer-events:none}
+.small-map text,[data-fit~=no-map] .small-map{display:none}
+`);

@@ -1,0 +1,68 @@
+// Arranges the view around an open box: the breadcrumb, its picture, the card, and the lanes in place of the timeline.
+import { html } from 'lit';
+import type { Box } from '../../lab-cluster/clients/drawing/inside/box.ts';
+import { paintLanes } from '../../lab-cluster/clients/drawing/inside/lanes/paint-lanes.ts';
+import { lanesOf, paintBox } from '../../lab-cluster/clients/drawing/inside/paint-box.ts';
+import type { Measure } from '../../lab-cluster/clients/drawing/layout-types.ts';
+import { lowBelow, narrowBelow, topHeightOf } from '../layout/panel.ts';
+import type { Conductor } from '../store/conductor.ts';
+import { memo } from '../store/memo.ts';
+import { explainsSelection } from '../store/subject.ts';
+import type { ViewState } from '../store/view-state.ts';
+import { drawingMeasure } from '../theme/measure.ts';
+import './box-card.ts';
+import './box-lanes.ts';
+import './box-picture.ts';
+import { boxText } from './box-text.ts';
+import { breadcrumb } from './breadcrumb.ts';
+
+const sideFrom = 800;
+const sideWidth = 272;
+const leastPicture = 190;
+
+export class BoxPanel {
+  readonly #conductor: Conductor;
+  readonly #lanesOf = memo(lanesOf);
+  readonly #paint = memo((box: Box, measure: Measure, selected: string | undefined, ...[width, height]: [number, number]) =>
+    paintBox(box, { width, height, measure, selected }),
+  );
+
+  constructor(conductor: Conductor) {
+    this.#conductor = conductor;
+  }
+
+  /** Undefined until the data of the box has arrived. */
+  render(view: ViewState, { width, height }: { readonly width: number; readonly height: number }) {
+    const { box, selected, isMissing, isUnfolded, heldScale } = view.opened ?? {};
+    if (box === undefined) return undefined;
+    const conductor = this.#conductor;
+    const measure = drawingMeasure();
+    const isLow = height < lowBelow;
+    const card = width >= sideFrom ? 'side' : isLow ? 'short' : 'usual';
+    const lanes = { ...this.#lanesOf(box), ...heldScale, ...(view.goal.at === 'past' && { atUs: view.goal.timeUs }) };
+    const most = isLow ? 88 : Math.round(card === 'side' ? height * 0.27 : (height - 160) * 0.3);
+    const paintedLanes = paintLanes(lanes, { width, height: most, measure, hasAxis: true, isUnfolded });
+    const lanesHeight = Math.min(paintedLanes.height, Math.round(height * 0.55));
+    const middle = height - topHeightOf(height) - lanesHeight;
+    const cardHeight = card === 'side' ? 0 : width < narrowBelow ? 104 : Math.max(52, Math.min(isLow ? 64 : 84, middle - leastPicture));
+    const pictureWidth = width - (card === 'side' ? sideWidth : 0);
+    const painted = this.#paint(box, measure, selected, pictureWidth, Math.max(leastPicture, middle - cardHeight));
+    const picture = () => {
+      if (explainsSelection(view))
+        return html`<kl-inspector class="in-picture" .conductor=${conductor} .state=${view} .width=${pictureWidth} .canExplain=${true}></kl-inspector>`;
+      if (isMissing) return html`<div class="in-picture kl-dotted"></div>`;
+      return view.textView
+        ? boxText(box, painted, paintedLanes, conductor.boxes)
+        : html`<kl-box class="in-picture" .boxes=${conductor.boxes} .box=${box} .painted=${painted} .selected=${selected}></kl-box>`;
+    };
+    const rows = card === 'side' ? '"picture card" minmax(0,1fr)' : `"picture picture" minmax(0,1fr) "card card" ${cardHeight}px`;
+    return {
+      card,
+      grid: `"top top" max-content ${rows} "time time" ${lanesHeight}px / ${pictureWidth}px ${width - pictureWidth}px`,
+      crumbs: breadcrumb(box, conductor.boxes),
+      content: html`${picture()}<kl-box-card class="in-card" .conductor=${conductor} .view=${view} .box=${box} .shape=${card} .isLow=${isLow}
+        .room=${`${width} ${middle}`}></kl-box-card>`,
+      timeline: html`<kl-lanes .conductor=${conductor} .view=${view} .lanes=${lanes} .painted=${paintedLanes}></kl-lanes>`,
+    };
+  }
+}

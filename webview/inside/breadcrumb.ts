@@ -1,0 +1,38 @@
+// The way from the cluster to the open box, in the top bar.
+import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import type { Box } from '../../lab-cluster/clients/drawing/inside/box.ts';
+import { withShortNames } from '../../lab-cluster/clients/drawing/short-names.ts';
+import type { Boxes } from '../store/boxes.ts';
+import { icon } from '../theme/icons.ts';
+import { addStyles } from '../theme/styles.ts';
+
+export function breadcrumb({ title, parent, choices = [], address }: Box, boxes: Boxes): TemplateResult {
+  const arrow = icon('next', 'size-12');
+  const pick = ({ target }: Event) => {
+    const choice = choices[Number((target as HTMLSelectElement).value)];
+    if (choice !== undefined) boxes.open(choice.address);
+  };
+  const options = choices.map(
+    (choice, index) => html`<option value=${index} .selected=${live(choice.address.name === address.name)}>${choice.label}</option>`,
+  );
+  const menu = html`${icon('down', 'size-12')}<select aria-label="Choose the ${address.kind}" @change=${pick}>${options}</select>`;
+  const group = address.kind === 'controller' ? html`<span class="crumb muted ellipsis">Controllers</span>${arrow}` : nothing;
+  return html`<nav class="breadcrumb" aria-label="Breadcrumb">
+    <button class="link crumb-back" title="Back to the cluster (Esc)" @click=${boxes.close}>${icon('left', 'size-14')}Cluster</button>${arrow}
+    ${parent ? html`<button class="link crumb ellipsis" @click=${() => boxes.open(parent.address)}>${parent.label}</button>${arrow}` : group}
+    <span class="crumb-here ${choices.length > 1 ? 'speed' : ''}" aria-current="location" title=${title}>
+      <b class="ellipsis">${withShortNames(title)}</b>${choices.length > 1 ? menu : nothing}</span>
+  </nav>`;
+}
+
+addStyles(`
+.breadcrumb{flex:1;min-width:0;display:flex;align-items:center;gap:3px;margin-left:2px;padding-left:9px;border-left:1px solid var(--line)}
+.breadcrumb>.icon{color:var(--mute)}
+.breadcrumb .link{color:var(--kl-link)}
+.crumb-back{display:flex;align-items:center;gap:3px;flex:none}
+.crumb{flex-shrink:3}
+.crumb-here{display:flex;min-width:0}
+.crumb-here b{font-weight:600;color:var(--kl-strong)}
+@media (max-width:439px){.crumb,.crumb+.icon{display:none}}
+`);

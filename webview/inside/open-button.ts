@@ -1,0 +1,103 @@
+// The button Open on the pod, node or controller that has the pointer, the focus or the selection. The key O presses it.
+import { html, nothing } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
+import { ViewElement } from '../elements/view-element.ts';
+import type { Conductor } from '../store/conductor.ts';
+import { nameOf } from '../store/format.ts';
+import { boxFor, boxOfStep } from '../store/opened-box.ts';
+import { currentStep, selectedName } from '../store/subject.ts';
+import type { ViewState } from '../store/view-state.ts';
+import { icon } from '../theme/icons.ts';
+import { addStyles } from '../theme/styles.ts';
+import { isShortcut } from '../views/keys.ts';
+
+/** The pointer may cross other parts on its way to the button. */
+const graceMs = 200;
+const size = { width: 64, height: 24 };
+
+@customElement('kl-open')
+export class OpenButton extends ViewElement {
+  @property({ attribute: false }) conductor!: Conductor;
+  @property({ attribute: false }) view!: ViewState;
+  @state() private pointed = '';
+  @state() private focused = '';
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.listen('pointerover', ({ target }) => {
+      clearTimeout(this.#timer);
+      if (this.contains(target as Node)) return;
+      const name = nameAt(target);
+      this.#timer = setTimeout(() => (this.pointed = name), this.#name === '' ? 0 : graceMs);
+    });
+    this.listen('focusin', ({ target }) => {
+      if (this.contains(target as Node)) return;
+      this.focused = (target as Element).matches(':focus-visible') ? nameAt(target) : '';
+      if (this.focused !== '') this.pointed = '';
+    });
+    this.listen('keydown', (event) => isShortcut(event) && /^o$/i.test(event.key) && this.#open());
+    this.listen('scroll', this.#place, { capture: true });
+  }
+
+  get #name(): string {
+    return [this.pointed, this.focused, selectedName(this.view)].find(showsButton) ?? '';
+  }
+
+  protected override render() {
+    const name = this.#name;
+    if (name === '') return nothing;
+    return html`<button class="open-button" hidden aria-label="Open ${nameOf(name)}" title="Look inside (O)" aria-keyshortcuts="O"
+      @click=${this.#open}>${icon('inside', 'size-14')}Open</button>`;
+  }
+
+  /** The picture is painted later in this frame. */
+  protected override updated(): void {
+    if (this.#name !== '') requestAnimationFrame(this.#place);
+  }
+
+  readonly #place = (): void => {
+    const button = this.querySelector('button');
+    if (button === null) return;
+    const part = partNamed(this.#name);
+    const [own, room] = [part?.getBoundingClientRect(), part?.closest('.in-picture')?.getBoundingClientRect()];
+    button.hidden = !own || !room || own.bottom <= room.top || own.top >= room.bottom || own.right <= room.left || own.left >= room.right;
+    if (!own || !room) return;
+    // It straddles an edge, so that the part itself still takes clicks.
+    const isTile = own.width < size.width + 16;
+    const left = isTile ? own.left + (own.width - size.width) / 2 : own.right - size.width + 4;
+    const top = this.#name.startsWith('nodes/') ? own.top - 18 : own.bottom - (isTile ? 3 : 9);
+    button.style.left = `${Math.max(room.left, Math.min(left, room.right - size.width))}px`;
+    button.style.top = `${Math.max(room.top, Math.min(top, room.bottom - size.height))}px`;
+  };
+
+  readonly #open = (): void => {
+    const name = this.#name || this.focused || selectedName(this.view);
+    const step = currentStep(this.view);
+    const address = boxFor(name) ?? (step && boxOfStep(step));
+    if (address !== undefined) this.conductor.boxes.open(address, partNamed(name)?.getBoundingClientRect());
+  };
+}
+
+/** The element of the picture that draws an object or a component. */
+export function partNamed(name: string, within = '.in-picture'): SVGElement | undefined {
+  const value = JSON.stringify(name);
+  return document.querySelector<SVGElement>(`${within} svg [data-object=${value}],${within} svg [data-component=${value}]`) ?? undefined;
+}
+
+function nameAt(target: EventTarget | null): string {
+  const part = (target as Element).closest('[data-object],[data-component]');
+  return part?.getAttribute('data-object') ?? part?.getAttribute('data-component') ?? '';
+}
+
+/** A workload leaves the button to its pods, and an agent to its node. */
+function showsButton(name: string): boolean {
+  const kind = boxFor(name)?.kind;
+  return kind === 'controller' || kind === 'scheduler' || /^(pods|nodes)\//.test(name);
+}
+
+addStyles(`
+kl-open{display:contents}
+.open-button:not([hidden]){position:fixed;z-index:3;display:flex;align-items:center;justify-content:center;gap:3px;min-width:${size.width}px;height:${size.height}px;border-radius:12px;font-weight:600;background:var(--kl-lit);color:var(--kl-onRole);box-shadow:0 0 0 2px var(--bg),0 2px 8px #0005}
+.open-button .icon{stroke-width:1.6}
+`);

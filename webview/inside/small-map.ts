@@ -1,0 +1,32 @@
+// The architecture diagram in small, with a ring around the open box.
+import { unsafeHTML } from 'lit/directives/unsafe-html.js';
+import { paintArchitecture } from '../../lab-cluster/clients/drawing/architecture/paint-architecture.ts';
+import { grown } from '../../lab-cluster/clients/drawing/layout/boxes.ts';
+import { Pen } from '../../lab-cluster/clients/drawing/paint/pen.ts';
+import { architectureOf } from '../architecture/architecture-of.ts';
+import { memo } from '../store/memo.ts';
+import type { Picture } from '../store/picture.ts';
+import { drawingMeasure } from '../theme/measure.ts';
+
+const size = { width: 720, height: 470 };
+
+/** A pod that the diagram does not draw is marked by its node. */
+export function createSmallMap(): (picture: Picture, subject: string, node: string | undefined) => unknown {
+  let shown: Picture;
+  const markupOf = memo((subject: string, node: string | undefined, ..._changes: unknown[]) => {
+    const measure = drawingMeasure();
+    const cluster = architectureOf(shown, { hidesCauses: false, showsSystemPods: false });
+    const { plan, parts } = paintArchitecture({ ...size, cluster, measure, nowUs: shown.timeUs });
+    const [here] = [subject, `nodes/${node}`, subject.split('/')[0]].flatMap((name) =>
+      parts.filter(({ object, component }) => (object ?? component) === name),
+    );
+    const pen = new Pen(measure);
+    if (here !== undefined) pen.rect(grown(here.box, 8), 14, { stroke: 'strong', width: 6 });
+    const body = `<g opacity=".6">${parts.map(({ markup }) => markup).join('')}</g>${pen.markup}`;
+    return `<svg class="kl-picture" aria-hidden="true" viewBox="0 0 ${plan.width} ${plan.height}">${body}</svg>`;
+  });
+  return (picture, subject, node) => {
+    shown = picture;
+    return unsafeHTML(markupOf(subject, node, picture.pods, picture.nodes, picture.components));
+  };
+}

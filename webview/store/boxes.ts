@@ -1,0 +1,122 @@
+// Opens and closes a box, keeps its data at the moment on screen, and carries out its pokes.
+import type { BoxAddress, ManifestPlace, Poke } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
+import type { Box } from '../../lab-cluster/clients/drawing/inside/box.ts';
+import type { HostLink } from './host-link.ts';
+import type { ViewStore } from './view-store.ts';
+import type { OpenedBox } from './opened-box.ts';
+
+/** While only the clock moves, the view asks this often at most. */
+const pauseMs = 200;
+
+interface Effects {
+  readonly fail: (error: unknown) => void;
+  readonly stopReplay: () => void;
+  readonly skipTo: (atUs: number) => void;
+}
+
+export class Boxes {
+  /** Where the user opened the box. It grows from there. */
+  origin: DOMRect | undefined;
+  readonly #store: ViewStore;
+  readonly #host: HostLink;
+  readonly #effects: Effects;
+  #asked = { wish: '', news: '' };
+  #isBusy = false;
+  #pause: ReturnType<typeof setTimeout> | undefined;
+  #reported: string | undefined;
+
+  constructor(store: ViewStore, host: HostLink, effects: Effects) {
+    this.#store = store;
+    this.#host = host;
+    this.#effects = effects;
+    store.subscribe(() => this.#refresh());
+  }
+
+  readonly open = (address: BoxAddress, origin?: DOMRect): void => {
+    this.origin = origin;
+    this.#effects.stopReplay();
+    this.#asked = { wish: '', news: '' };
+    this.#store.dispatch({ do: 'openBox', address });
+  };
+
+  readonly close = (): void => this.#store.dispatch({ do: 'openBox', address: undefined });
+
+  select(selected: string | undefined, place?: ManifestPlace): void {
+    this.#store.dispatch({ do: 'box', part: { selected } });
+    if (place !== undefined) this.#host.send({ type: 'showField', place, purpose: 'look' });
+  }
+
+  setLanes(part: Pick<OpenedBox, 'isUnfolded' | 'heldScale'>): void {
+    this.#store.dispatch({ do: 'box', part });
+  }
+
+  poke(poke: Poke): void {
+    const address = this.#store.state.opened?.box?.address;
+    if ('skipToUs' in poke) this.#effects.skipTo(poke.skipToUs);
+    else if ('open' in poke) this.open(poke.open);
+    else if ('edit' in poke) this.#host.send({ type: 'showField', place: poke.edit, purpose: 'edit' });
+    else if ('command' in poke) this.#host.send({ type: 'enter', object: poke.object, command: poke.command });
+    else if ('describeImage' in poke) this.#host.send({ type: 'describeImage', image: poke.describeImage });
+    else if (address !== undefined) {
+      // The user wants to see what happens to this pod, also if a lesson would move on to its successor.
+      if (address.kind === 'pod') this.#store.dispatch({ do: 'box', part: { address } });
+      this.#host.call('poke', { address, label: poke.label, ...this.#moment }).then(({ opens }) => opens && this.open(opens)).catch(this.#effects.fail);
+    }
+  }
+
+  get #moment(): { readonly timeUs?: number } {
+    const { goal } = this.#store.state;
+    return goal.at === 'past' ? { timeUs: goal.timeUs } : {};
+  }
+
+  #refresh(): void {
+    const { opened, lab, goal, picture } = this.#store.state;
+    this.#report(opened?.box?.address);
+    if (opened === undefined) this.#asked.wish = '';
+    if (opened === undefined || this.#isBusy || lab?.phase !== 'running') return;
+    const { address } = opened;
+    const wish = JSON.stringify([address, goal, lab.past?.timeline, opened.box === undefined]);
+    const news = goal.at === 'live' ? `${lab.timeUs} ${lab.revision} ${lab.newest} ${picture.timeUs}` : '';
+    if (wish === this.#asked.wish && (news === this.#asked.news || this.#pause !== undefined)) return;
+    this.#asked = { wish, news };
+    this.#isBusy = true;
+    void this.#host
+      .call('box', { address, ...this.#moment })
+      .then((box) => this.#take(address, box ?? undefined))
+      .catch((error: unknown) => {
+        // A cluster that stops or turns into a drill closes the box itself.
+        if (this.#store.state.opened?.address === address && opened.isOfLesson !== true) this.#effects.fail(error);
+      })
+      .finally(() => {
+        this.#isBusy = false;
+        this.#pause ??= setTimeout(() => {
+          this.#pause = undefined;
+          this.#refresh();
+        }, pauseMs);
+        this.#refresh();
+      });
+  }
+
+  #take(asked: BoxAddress, box: Box | undefined): void {
+    const { opened } = this.#store.state;
+    if (opened?.address !== asked) return;
+    if (box === undefined && opened.box === undefined && opened.isOfLesson !== true) {
+      this.close();
+      if (opened.isRestored !== true) this.#effects.fail(`There is no ${asked.kind} to open at this moment.`);
+      return;
+    }
+    if (box === undefined) return this.#store.dispatch({ do: 'box', part: { isMissing: true } });
+    const { name } = box.address;
+    // The cluster chooses a pod or a controller only once.
+    const address = opened.isOfLesson === true || asked.name === name ? asked : box.address;
+    this.#store.dispatch({ do: 'box', part: { address, box, isMissing: false } });
+  }
+
+  /** A shared link opens at this box. */
+  #report(address: BoxAddress | undefined): void {
+    const text = JSON.stringify(address);
+    if (text === this.#reported) return;
+    this.#reported = text;
+    this.#host.send({ type: 'boxShown', address });
+  }
+}

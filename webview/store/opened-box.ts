@@ -1,0 +1,47 @@
+// The state of the open box, and which box a part of the picture or a step opens.
+import type { FlowStep } from '../../lab-cluster/clients/drawing/flow-types.ts';
+import { boxOfObject } from '../../lab-cluster/clients/drawing/inside/box-address.ts';
+import type { BoxAddress } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
+import type { Box } from '../../lab-cluster/clients/drawing/inside/box.ts';
+import { placeOf } from './places.ts';
+
+export interface OpenedBox {
+  readonly address: BoxAddress;
+  /** The newest answer. Until the first one, the view shows its usual picture. */
+  readonly box?: Box | undefined;
+  /** The cluster has no record of the box at this moment. */
+  readonly isMissing?: boolean;
+  /** A lesson's box opens as soon as it exists, and follows its workload from pod to pod. */
+  readonly isOfLesson?: boolean;
+  /** It was open before a reload, perhaps in another cluster. */
+  readonly isRestored?: boolean;
+  readonly isUnfolded?: boolean;
+  /** The lanes keep their scale while the user drags the handle. */
+  readonly heldScale?: { readonly fromUs: number; readonly toUs: number } | undefined;
+  /** The key of a part. */
+  readonly selected?: string | undefined;
+}
+
+/** `name` is an object or a component. */
+export function boxFor(name: string): BoxAddress | undefined {
+  const ofObject = boxOfObject(name);
+  if (ofObject !== undefined) return ofObject;
+  const { kind, node, key } = placeOf(name);
+  if (node !== '') return { kind: 'node', name: node };
+  if (kind === 'scheduler') return { kind, name: '' };
+  if (kind === 'manager') return { kind: 'controller', name: '' };
+  return (kind === 'controller' && key === name) || kind === 'cloud' ? { kind: 'controller', name } : undefined;
+}
+
+/** The box in which the step happens. */
+export function boxOfStep({ actors: [actor], objects, isVerdict }: FlowStep): BoxAddress | undefined {
+  const pod = actor.pod ?? objects.find((object) => object.startsWith('pods/'));
+  const follows = pod === undefined ? {} : { follows: pod };
+  const { part, machine } = actor;
+  if (isVerdict === true) return boxOfObject(pod ?? objects[0] ?? '');
+  if (part === 'scheduler') return { kind: part, name: '', ...follows };
+  if (part === 'controllers' || part === 'cloud') return { kind: 'controller', name: actor.name ?? '' };
+  if ((part === 'pod' || part === 'kubelet') && pod !== undefined) return boxOfObject(pod);
+  const isOnNode = part === 'kubelet' || part === 'runtime' || part === 'proxy';
+  return isOnNode && machine !== undefined ? { kind: 'node', name: machine, ...follows } : undefined;
+}
