@@ -1,19 +1,20 @@
 // Opens a pod, a node, a controller or the scheduler in the cluster view.
 import { refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { parseNodeId } from '../views/tree-node.ts';
-import { defineCommand } from './command.ts';
+import { defineCommand, moreActions } from './command.ts';
 import { pickObject, refOfArgument } from './targets.ts';
+
+const onObject = 'view == kubelab.explorer && viewItem =~ /^object\\.(pods|nodes)$/';
 
 export const lookInside = defineCommand({
   id: 'kubelab.lookInside',
   title: 'Look Inside',
-  picker: { name: 'inspect', hint: 'open a pod or a node: containers, probes, limits, the runtime' },
+  icon: '$(zoom-in)',
+  palette: false,
   menus: [
-    {
-      menu: 'view/item/context',
-      when: 'view == kubelab.explorer && viewItem =~ /^(object\\.(pods|nodes)\\b|component\\.)/',
-      group: '1_look@1',
-    },
+    { menu: 'view/item/context', when: onObject, group: 'inline' },
+    { menu: moreActions.id, when: onObject, group: '1_look@2' },
+    { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^component\\./', group: '1_look@1' },
   ],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

@@ -37,7 +37,13 @@ async function show(app: App, ref: ObjectRef, { isProblem, text, steps, next, fa
   const cause = isProblem && !app.clusterView.hidesCauses ? await app.sources.loaded?.causeOf(ref) : undefined;
   const openButton = cause && `Open ${cause.name}, line ${cause.range.start.line + 1}`;
   const hasInside = (ref.plural === 'pods' || ref.plural === 'nodes') && !app.clusterView.hidesCauses;
-  const buttons = [openButton, explainButton, hasInside ? insideButton : undefined, command && copyButton, reference && manualButton].filter((button) => button !== undefined);
+  const buttons = [
+    openButton,
+    explainButton,
+    hasInside ? insideButton : undefined,
+    command && copyButton,
+    reference && manualButton,
+  ].filter((button) => button !== undefined);
   const others = furtherAssumptions(answer).map((each) => `≈ Assumed: ${each}`);
   const message = [text, ...(isProblem ? faults : steps), ...others, withPageLabels(next)].filter((part) => part !== '').join(' ');
   const picked = await (isProblem ? showWarning : showInformation)(message, ...buttons);

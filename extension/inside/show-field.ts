@@ -17,7 +17,9 @@ export async function showField(app: App, { place, purpose }: Extract<FromView, 
   const found = await app.clusterView.places.find(place, 'locate').catch(() => undefined);
   const editsStored = found === undefined && purpose === 'edit';
   if (editsStored) await app.liveFiles.open(ref);
-  const document = editsStored ? vscode.window.activeTextEditor?.document : await vscode.workspace.openTextDocument(found?.uri ?? yamlUri(ref));
+  const document = editsStored
+    ? vscode.window.activeTextEditor?.document
+    : await vscode.workspace.openTextDocument(found?.uri ?? yamlUri(ref));
   if (document === undefined) return undefined;
   const field = found?.field ?? (await app.reader.call('locate', { text: document.getText(), path: place.path }));
   const start = document.positionAt((found?.manifest.start ?? 0) + field.start);

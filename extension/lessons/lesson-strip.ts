@@ -9,11 +9,12 @@ export function stripOf(page: RunningPage, { isPageVisible }: { readonly isPageV
   const index = isPageVisible && state.current < taskCount ? page.shown : state.current;
   const task = state.current < taskCount ? lesson.tasks[index] : undefined;
   // The page after the last task still explains that task.
-  const { picture, taught } = task ?? lesson.tasks[taskCount - 1] ?? {};
+  const { picture, box, taught } = task ?? lesson.tasks[taskCount - 1] ?? {};
   const view = {
     isPageVisible,
     ...(drill === undefined && isAboutSystemPods(lesson) && { showsSystemPods: true }),
     ...(picture !== undefined && { picture }),
+    ...(box && { box }),
     ...(taught !== undefined && { taught }),
   };
   if (task === undefined || drill?.end !== undefined) return { ...view, place: resultText(page), title: entry.title, hidesCauses: false };

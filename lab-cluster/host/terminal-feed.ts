@@ -11,6 +11,7 @@ import type { Lab } from './lab.ts';
 import { LessonFeed } from './lesson-feed.ts';
 import type { ClusterOwner } from '../features/computer/computer-link.ts';
 import { waitForAddons } from '../cluster/boot-to-idle.ts';
+import type { ContainerRun } from '../clients/docker/engine.ts';
 
 const SLICE_MS = 8;
 const MAX_TURNS = 200;
@@ -55,6 +56,11 @@ export class TerminalFeed implements LabFeature {
     return this.#only !== undefined;
   }
 
+  /** Those of all computers, oldest first. */
+  get containerRuns(): readonly ContainerRun[] {
+    return [...this.#computers.values()].flatMap(({ computer }) => computer.containerRuns).sort((a, b) => a.fromUs - b.fromUs);
+  }
+
   /** The files of all computers, by their keys. An exam saves its own. */
   save(): readonly (readonly [string, SavedDisk])[] {
     if (this.#only !== undefined) return [];
@@ -74,6 +80,8 @@ export class TerminalFeed implements LabFeature {
   }
 
   beforeStart(): void {
+    // Their times belong to the cluster that ends.
+    for (const { computer } of this.#computers.values()) computer.containerRuns.length = 0;
     this.#solvedDisk = undefined;
     this.#disks.clear();
     this.#isRestarted = false;

@@ -19,7 +19,11 @@ export function restingAnswer(view: ViewData, answer: Answer): Answer {
   if (special !== undefined) return special;
   const requests = answer.offer === undefined ? requestCells(view) : [];
   const cells = [...replayCells(view), ...requests, ...(isCluster ? nodeCells(view) : [])];
-  return { ...answer, evidence: { cells }, note: isCluster ? 'Select any part. Open a pod, node or controller to look inside.' : undefined };
+  return {
+    ...answer,
+    evidence: { cells },
+    note: isCluster ? 'Select any part. Open a pod, node or controller to look inside.' : undefined,
+  };
 }
 
 function taughtAnswer({ lesson, showsAllParts, flow }: ViewData, answer: Answer): Answer | undefined {

@@ -48,11 +48,19 @@ export async function playLesson(lab: LiveLab, folder: LessonFolder): Promise<Pl
   return {
     lesson,
     show(index) {
-      const { title = '', picture = 'cluster', taught } = lesson.tasks[index] ?? {};
+      const { title = '', picture = 'cluster', box, taught } = lesson.tasks[index] ?? {};
       const hidesCauses = lesson.kind === 'drill';
       lab.send({
         type: 'lesson',
-        strip: { place: `Task ${index + 1}`, title, picture, hidesCauses, isPageVisible: true, ...(taught && { taught }) },
+        strip: {
+          place: `Task ${index + 1}`,
+          title,
+          picture,
+          hidesCauses,
+          isPageVisible: true,
+          ...(box && { box }),
+          ...(taught && { taught }),
+        },
       });
       lab.send({ type: 'showLive' });
     },

@@ -9,7 +9,11 @@ export abstract class ViewElement extends LitElement {
   #listening = new AbortController();
 
   /** Listens to the whole page until this element is removed. */
-  protected listen<Type extends keyof DocumentEventMap>(type: Type, listener: (event: DocumentEventMap[Type]) => unknown, options: EventListenerOptions = {}): void {
+  protected listen<Type extends keyof DocumentEventMap>(
+    type: Type,
+    listener: (event: DocumentEventMap[Type]) => unknown,
+    options: EventListenerOptions = {},
+  ): void {
     document.addEventListener(type, listener, { ...options, signal: this.#listening.signal });
   }
 

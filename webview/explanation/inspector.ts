@@ -41,7 +41,10 @@ export class InspectorElement extends ViewElement {
     const address = question !== undefined && 'object' in question ? boxFor(question.object ?? '') : step && boxOfStep(step);
     if (address === undefined || state.preview !== undefined || state.opened?.box !== undefined) return nothing;
     const what = address.kind === 'pod' && address.name === '' ? 'its pod' : `the ${address.kind}`;
-    return section('', html`<button class="text-button" @click=${() => conductor.boxes.open(address)}>${icon('inside')}Look inside ${what}</button>`);
+    return section(
+      '',
+      html`<button class="text-button" @click=${() => conductor.boxes.open(address)}>${icon('inside')}Look inside ${what}</button>`,
+    );
   }
 
   #card() {

@@ -73,6 +73,7 @@ export class BoxCard extends ViewElement {
   #pokes({ pokes }: Point) {
     const { conductor, view } = this;
     const isPast = view.goal.at === 'past';
+    if (this.box.kind === 'container') return nothing;
     const offered = pokes.filter((poke) => !isPast || ['retry', 'open', 'describeImage'].some((name) => name in poke));
     const buttons = offered
       .slice(0, (this.isLow && this.shape !== 'side' ? 1 : 2) - Number(isPast))

@@ -55,12 +55,14 @@ export class BoxLanes extends ViewElement {
     const percent = isPast ? Math.round((100 * (xOfTime(scale, lanes.atUs) - scale.left)) / length) : 100;
     const end = isPast
       ? html`<button class="bar-button filled primary" title="Return to the present (End)" @click=${conductor.returnToLive}>Live</button>`
-      : html`<span class="live"><i class="dot ${runs ? '' : 'paused'}"></i><span>${runs ? 'Live' : 'Paused'}</span></span>`;
+      : html`<span class="live"><i class="dot ${runs ? '' : 'paused'}"></i><span class=${view.lesson === undefined ? nothing : 'screen-reader'}>${runs ? 'Live' : 'Paused'}</span></span>`;
+    // Lessons tell the learner to click this button.
+    const skip = view.lesson === undefined || isPast ? nothing : tool('Skip ahead', 'S', 'skip', conductor.skipAhead);
     return html`<div class="box-lanes" role="group" aria-label="Timeline" .style=${`width:${painted.width}px`}>
       ${paintedSvg(painted)}${this.#unfold()}
       <div class="timeline ${isPast ? 'past' : ''}">
         ${tool('Step back', '←', 'previous', () => this.#step(-1))}${tool(play, 'Space', runs ? 'pause' : 'run', this.#playOrPause)}
-        ${tool('Step forward', '→', 'next', () => this.#step(1))}<div class="timeline-end">${end}</div>
+        ${tool('Step forward', '→', 'next', () => this.#step(1))}<div class="timeline-end">${skip}${end}</div>
       </div>
       <div class="lane-rail" role="slider" tabindex="0" aria-label="Time" aria-valuenow=${percent} title="Drag to look back"
         aria-valuetext=${isPast ? timeOnScale(scale, lanes.atUs) : 'Live'} .style=${`left:${scale.left - nearPx}px;width:${length + 4 * nearPx}px`}
@@ -70,7 +72,8 @@ export class BoxLanes extends ViewElement {
   }
 
   protected override updated(): void {
-    if (this.#hadFocus && document.activeElement === document.body && document.hasFocus()) this.querySelector<HTMLElement>('.play')?.focus();
+    if (this.#hadFocus && document.activeElement === document.body && document.hasFocus())
+      this.querySelector<HTMLElement>('.play')?.focus();
   }
 
   /** All folds open together, so one button covers them. */
@@ -159,6 +162,7 @@ kl-lanes{display:flex;flex-direction:column-reverse;height:100%;overflow:auto;sc
 .box-lanes>svg{display:block;position:relative;z-index:1;pointer-events:none}
 .box-lanes>button{z-index:2;border-radius:4px;outline-offset:-1px}
 .box-lanes .timeline{position:absolute;inset:auto 0 0;height:40px;border:0}
+.box-lanes .timeline-end [aria-label^=Skip]{margin:0}
 .box-lanes .screen-reader{top:0}
 .lane-rail{position:absolute;z-index:2;top:0;bottom:0;border-radius:4px;outline-offset:-2px;cursor:ew-resize;touch-action:pan-y;user-select:none}
 `);

@@ -60,7 +60,10 @@ export class Boxes {
     else if (address !== undefined) {
       // The user wants to see what happens to this pod, also if a lesson would move on to its successor.
       if (address.kind === 'pod') this.#store.dispatch({ do: 'box', part: { address } });
-      this.#host.call('poke', { address, label: poke.label, ...this.#moment }).then(({ opens }) => opens && this.open(opens)).catch(this.#effects.fail);
+      this.#host
+        .call('poke', { address, label: poke.label, ...this.#moment })
+        .then(({ opens }) => opens && this.open(opens))
+        .catch(this.#effects.fail);
     }
   }
 
@@ -71,7 +74,7 @@ export class Boxes {
 
   #refresh(): void {
     const { opened, lab, goal, picture } = this.#store.state;
-    this.#report(opened?.box?.address);
+    this.#report(opened?.box?.kind === 'container' ? undefined : opened?.box?.address);
     if (opened === undefined) this.#asked.wish = '';
     if (opened === undefined || this.#isBusy || lab?.phase !== 'running') return;
     const { address } = opened;
@@ -112,7 +115,7 @@ export class Boxes {
     this.#store.dispatch({ do: 'box', part: { address, box, isMissing: false } });
   }
 
-  /** A shared link opens at this box. */
+  /** A shared link opens at this box. It does not hold the containers of the computer. */
   #report(address: BoxAddress | undefined): void {
     const text = JSON.stringify(address);
     if (text === this.#reported) return;

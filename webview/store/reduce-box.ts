@@ -6,8 +6,7 @@ import type { ViewState } from './view-state.ts';
 
 export type BoxAction =
   /** Without an address, the box closes. */
-  | { readonly do: 'openBox'; readonly address: BoxAddress | undefined }
-  | { readonly do: 'box'; readonly part: Partial<OpenedBox> };
+  { readonly do: 'openBox'; readonly address: BoxAddress | undefined } | { readonly do: 'box'; readonly part: Partial<OpenedBox> };
 
 export function reduceBox(state: ViewState, action: BoxAction): ViewState {
   const { opened, lesson, requests } = state;

@@ -193,7 +193,10 @@ function withPreview(state: ViewState, preview: Preview | undefined): ViewState 
   const added = preview.diagram.problems.findIndex(({ key }) => !known.has(key));
   return isSame && added < 0
     ? { ...state, preview }
-    : withSubject({ ...withoutRequests(state), preview, opened: undefined }, { kind: 'preview', problem: Math.max(0, added), selected: '' });
+    : withSubject(
+        { ...withoutRequests(state), preview, opened: undefined },
+        { kind: 'preview', problem: Math.max(0, added), selected: '' },
+      );
 }
 
 export const clusterNow = { kind: 'cluster-now', problem: 0 } as const;
@@ -222,7 +225,10 @@ function select(state: ViewState, selection: Selection | undefined): ViewState {
     return withSubject(state, { ...scene, selected: selection?.kind === 'object' ? selection.object : '' });
   }
   const needsCluster = selection?.kind === 'component' || (selection?.kind === 'object' && isMachinery(selection.object));
-  return withSubject(needsCluster && state.opened?.box === undefined ? visiting(state) : state, selection === undefined ? scene : { ...selection, scene });
+  return withSubject(
+    needsCluster && state.opened?.box === undefined ? visiting(state) : state,
+    selection === undefined ? scene : { ...selection, scene },
+  );
 }
 
 function isShowingNow({ subject }: ViewState): boolean {

@@ -12,8 +12,10 @@ export async function savedPicture(view: ViewData, host: HostLink): Promise<read
     throw new Error('There is no picture to save. Start a cluster, or preview a file.');
   if (lesson?.hidesCauses === true) throw new Error('A saved picture shows the causes. You can save it when the drill has ended.');
   const { opened } = view;
-  const box = opened && (opened.box ?? (await host.call('box', { address: opened.address, ...(goal.at === 'past' && { timeUs: goal.timeUs }) })));
-  if (box) return [{ kind: 'inside', svg: (await import('../../lab-cluster/clients/drawing/inside/box-file.ts')).boxFile(box, opened?.selected) }];
+  const box =
+    opened && (opened.box ?? (await host.call('box', { address: opened.address, ...(goal.at === 'past' && { timeUs: goal.timeUs }) })));
+  if (box)
+    return [{ kind: 'inside', svg: (await import('../../lab-cluster/clients/drawing/inside/box-file.ts')).boxFile(box, opened?.selected) }];
   if (shownTab(view) === 'cluster' && view.hasPicture) return (await import('../sequence/shown-diagrams.ts')).shownDiagrams(view.picture);
   const { diagram, traffic } =
     preview === undefined

@@ -18,6 +18,23 @@ export interface EngineHost {
   readonly nodeRows?: () => readonly Readonly<Record<string, string>>[];
   /** Is told the full names that the user gives to images. */
   readonly onNamed: (names: readonly string[]) => void;
+  /** Records a new container. The returned function takes its exit code. */
+  readonly onContainer?: (facts: Omit<ContainerRun, 'fromUs' | 'end'>) => (code: number | undefined) => void;
+}
+
+/** What the cluster view knows of a container. Its times are those of the cluster. */
+export interface ContainerRun {
+  readonly name: string;
+  readonly image: string;
+  readonly command: string;
+  readonly isAssumed: boolean;
+  readonly ip: string;
+  readonly ports: readonly { readonly outer: number; readonly inner: number }[];
+  /** Undefined once the container is removed. */
+  readonly readLog: () => string | undefined;
+  readonly fromUs: number;
+  /** Without a code, it has not started. */
+  end: { readonly atUs: number; readonly code: number | undefined } | undefined;
 }
 
 /** Ends a command. It has the whole message of each program. */

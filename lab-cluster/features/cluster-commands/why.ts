@@ -4,7 +4,7 @@ import { type Asking, call, type Printed } from './questions.ts';
 import { customResourceOf, keyOf, mustExist, targetOf } from './targets.ts';
 import { whyLines } from './why-lines.ts';
 import type { BoxAddress } from '../../clients/drawing/inside/box-types.ts';
-import { boxOfObject } from '../../clients/drawing/inside/box-address.ts';
+import { boxOfController, boxOfObject } from '../../clients/drawing/inside/box-address.ts';
 import { boxFile } from '../../clients/drawing/inside/box-file.ts';
 import { sentenceText } from '../../clients/drawing/sequence/texts.ts';
 
@@ -12,9 +12,8 @@ const NO_INSIDE = '--picture draws a pod, a workload, a node or a controller, fo
 
 export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
   const { picture } = args;
-  const name = /^controller\/(.+)/.exec(args.object)?.[1];
-  if (picture !== undefined && name !== undefined)
-    return yield* withPicture(name === 'scheduler' ? { kind: name, name: '' } : { kind: 'controller', name }, picture);
+  const controller = boxOfController(args.object);
+  if (picture !== undefined && controller !== undefined) return yield* withPicture(controller, picture);
   const isEtcd = /^etcd([/-]|$)/.test(args.object);
   if (isEtcd && picture !== undefined) throw new Error(NO_INSIDE);
   if (isEtcd) return yield* whyEtcd(args.object.replace(/^etcd-/, 'etcd/etcd-'));

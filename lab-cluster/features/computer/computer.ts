@@ -38,6 +38,7 @@ import { withStartTime } from './start-time.ts';
 import { createLocalClusterTools } from './programs/local-clusters.ts';
 import { noteOnUnlisted } from '../../unix/unsimulated.ts';
 import { withServerNotes } from './server-notes.ts';
+import type { ContainerRun } from '../../clients/docker/engine.ts';
 
 export interface ComputerOptions {
   /** Programs that replace the usual ones of the same name. */
@@ -84,6 +85,8 @@ export class Computer {
   readonly files: Files;
   readonly #link: ComputerLink;
   readonly #installed: Volume;
+  /** The newest containers of docker and podman, oldest first. */
+  readonly containerRuns: ContainerRun[] = [];
   readonly #volume: DiskVolume;
   #saved: { readonly changes: number; readonly disk: SavedDisk } | undefined;
 
@@ -96,7 +99,7 @@ export class Computer {
     const own = [
       withStartTime(announcingImages(waitingForFirstMetrics(notingOtherLabs(createKubectl, withServerNotes(link)), link), link), link),
       announcingImages(notingOtherLabs(createHelm, link), link),
-      ...createEngines(link, { sim, cpuClock }, () => this.files),
+      ...createEngines(link, { sim, cpuClock }, () => this.files, this.containerRuns),
       ...createCompanions(link),
       createKustomize(link),
       createKubelab(link),

@@ -8,7 +8,13 @@ test('draws each kind of box, and writes nothing for other objects, over other f
   const shell = new ScriptRunner(cluster, { files: { 'app.yaml': 'kind: Pod' } });
   const type = (line: string) => shell.run(line).output;
   type('kubectl create deployment web --image=nginx; kubectl run old --image=nginx; sleep 20; kubectl delete pod old');
-  const titles = { 'deploy/web': 'Pod web-', 'pod/old': 'Pod old', 'node/node-1': 'node-1', 'controller/replicaset': 'ReplicaSet', 'controller/scheduler': 'Scheduler' };
+  const titles = {
+    'deploy/web': 'Pod web-',
+    'pod/old': 'Pod old',
+    'node/node-1': 'node-1',
+    'controller/replicaset': 'ReplicaSet',
+    'controller/scheduler': 'Scheduler',
+  };
   for (const [object, title] of Object.entries(titles)) {
     expect(type(`kubelab why ${object} --picture a.svg`)).toContain(`\nWrote the picture of ${title}`);
     expect(shell.readFile('a.svg')).toContain(`<title id="title">${title}`);

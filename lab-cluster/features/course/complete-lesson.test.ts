@@ -11,7 +11,11 @@ test.each([
     'field',
     'chapter cluster docs earlier exams kind lesson minutes picture problem review start tasks taught',
   ],
-  [`${TASK}    ¦\n`, 'field', 'analogy explanation goals hints needs open optional picture question reveal solution taught text trace'],
+  [
+    `${TASK}    ¦\n`,
+    'field',
+    'analogy explanation goals hints inside needs open optional picture question reveal solution taught text trace',
+  ],
   [`${TASK}    hints:\n      - sa¦y: C\n`, 'field', 'mistake say when'],
   [`${TASK}    question: { ask: C, ¦ }\n`, 'field', 'choices outcome pause'],
   [`${TASK}    taught: [api, k¦]\n`, 'value', 'you kubectl api etcd controllers scheduler cloud kubelet runtime proxy pod balancer client'],

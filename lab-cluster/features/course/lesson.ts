@@ -3,6 +3,7 @@ import type { ReleaseChoice } from '../../api/shared/releases/choice.ts';
 import type { PartKind } from '../../clients/drawing/flow-types.ts';
 import type { Check } from './check.ts';
 import type { Selection } from './selection.ts';
+import type { BoxAddress } from '../../clients/drawing/inside/box-types.ts';
 
 /** The text of each file in a lesson's folder, by its path with `/`: `lesson.yaml`, `files/web.yaml`. */
 export type LessonFolder = Readonly<Record<string, string>>;
@@ -67,6 +68,8 @@ export interface LessonTask {
   readonly reveal?: string;
   /** The picture that teaches the task: its own, or else that of the lesson. Without one, the view stays as it is. */
   readonly picture?: LessonPicture;
+  /** The box that the cluster view opens as soon as it exists. */
+  readonly box?: BoxAddress;
   /** The parts that the learner knows by now: the task's own list, or else that of the lesson. The Architecture tab draws the others faint. */
   readonly taught?: readonly PartKind[];
   /** A component or kind whose analogy the page shows, as in `cluster/view/roles.ts`. */

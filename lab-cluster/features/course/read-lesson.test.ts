@@ -24,6 +24,16 @@ test.each([
   expect('lesson' in read && read.lesson.tasks.map(({ picture }) => picture)).toEqual(pictures);
 });
 
+test.each<[string, unknown]>([
+  ['deploy/web', { kind: 'pod', name: '', follows: 'deployments/default/web' }],
+  ['pod/shop/db linux', { kind: 'pod', name: 'shop/db', isLinux: true }],
+  ['controller/scheduler', { kind: 'scheduler', name: '' }],
+  ...['service/web', 'node/node-1 linux', 'pod'].map((text): [string, unknown] => [text, [expect.stringContaining('tasks[0].inside: must be')]]),
+])('reads the box of a task with inside: %s', (text, expected) => {
+  const read = readLesson({ 'lesson.yaml': `title: T\ntasks: [{ title: A, inside: ${text}, goals: [{ title: G, running: etcd }] }]` });
+  expect('lesson' in read ? read.lesson.tasks[0]?.box : read.problems).toEqual(expected);
+});
+
 test('a task has its own taught parts, or else those of the lesson', () => {
   const goals = 'goals: [{ title: G, running: etcd }]';
   const read = readLesson({

@@ -25,6 +25,7 @@ import { earlierTexts } from './revisions/earlier-texts.ts';
 import { lessonRevision } from './revisions/revision.ts';
 import { readSelection } from './selection.ts';
 import { readScript } from './solution/read-script.ts';
+import { readInside } from './read-inside.ts';
 
 /** A problem names its file and field: `lesson.yaml: tasks[0].title: is required`. */
 export type ReadLesson = { readonly lesson: Lesson } | { readonly problems: readonly string[] };
@@ -143,6 +144,8 @@ function lessonOf(file: FieldReader, folder: LessonFolder, revision: string): Le
   if (lesson.tasks.length === 0 || lesson.tasks.length > MAX_TASKS) file.addProblem('tasks', `must have 1 to ${MAX_TASKS} tasks`);
   if (lesson.kind === 'drill' && lesson.tasks.length > 1) file.addProblem('tasks', 'a drill must have one task; give it several goals');
   if (lesson.kind === 'lesson' && taughtBy !== undefined) file.addProblem('lesson', 'only a drill can name the lesson that teaches it');
+  if (lesson.kind === 'drill' && lesson.tasks[0]?.box)
+    file.addProblem('tasks[0].inside', 'a drill cannot open a box, which would show the cause');
   const optional = lesson.tasks.findIndex(({ isOptional }) => isOptional);
   if (optional === 0) file.addProblem('tasks[0].optional', 'the first task cannot be optional');
   else if (optional > 0 && !lesson.tasks.slice(optional).every(({ isOptional }) => isOptional))
@@ -200,6 +203,7 @@ function viewFieldsOf(reader: FieldReader): ViewFields {
 
 function taskOf(reader: FieldReader, files: Lesson['files'], lessonView: ViewFields): LessonTask {
   const view = { ...lessonView, ...viewFieldsOf(reader) };
+  const box = readInside(reader);
   const reveal = reader.text('reveal');
   const needs = reader.items('needs', (need) => readCheck(need, stateChecks));
   const task: LessonTask = {
@@ -208,6 +212,7 @@ function taskOf(reader: FieldReader, files: Lesson['files'], lessonView: ViewFie
     open: reader.text('open'),
     ...(reveal !== undefined && { reveal }),
     ...view,
+    ...(box && { box }),
     analogy: reader.text('analogy'),
     question: reader.group('question', questionOf),
     goals: reader.items('goals', (goal) => goalOf(goal)),

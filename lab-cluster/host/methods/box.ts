@@ -2,9 +2,14 @@
 import { boxOf } from '../../cluster/observe/observe-box.ts';
 import { amount, boxAddress, optional } from './checks.ts';
 import { defineMethod } from './method.ts';
+import { containerBox } from '../../clients/docker/containers/container-box.ts';
+import { TerminalFeed } from '../terminal-feed.ts';
 
 export const box = defineMethod({
   name: 'box',
   params: { address: boxAddress, timeUs: optional(amount) },
-  run: ({ cluster }, { address, timeUs }) => boxOf(cluster, address, timeUs),
+  run: (lab, { address, timeUs }) =>
+    address.kind === 'container'
+      ? containerBox(lab.feature(TerminalFeed).containerRuns, address, lab.cluster.nowUs, timeUs)
+      : boxOf(lab.cluster, address, timeUs),
 });

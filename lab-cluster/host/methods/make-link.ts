@@ -7,7 +7,13 @@ import { defineMethod } from './method.ts';
 
 export const makeLink = defineMethod({
   name: 'makeLink',
-  params: { files, open: optional(text), box: optional(boxAddress), commands: check<readonly string[]>('a list of texts', isTexts), timeUs: optional(amount) },
+  params: {
+    files,
+    open: optional(text),
+    box: optional(boxAddress),
+    commands: check<readonly string[]>('a list of texts', isTexts),
+    timeUs: optional(amount),
+  },
   async run(lab, { timeUs, ...work }) {
     if (lab.isBooting) throw new Error('the cluster is still starting');
     lab.pace.catchUp();

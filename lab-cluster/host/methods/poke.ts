@@ -24,7 +24,8 @@ export const poke = defineMethod({
     const deed = boxOf(lab.cluster, address, timeUs)?.point.pokes.find((each) => each.label === label);
     if (deed === undefined) throw new Error(`“${label}” no longer applies.`);
     if ('retry' in deed) return { opens: await retry(lab, deed.retry) };
-    if ('fault' in deed) await fault.run(lab, { action: 'apply', fault: deed.fault, target: deed.target, parameters: deed.parameters ?? {} });
+    if ('fault' in deed)
+      await fault.run(lab, { action: 'apply', fault: deed.fault, target: deed.target, parameters: deed.parameters ?? {} });
     else if ('repair' in deed) await fault.run(lab, { action: 'repair', fault: String(deed.repair) });
     else if ('addNode' in deed) await changeWorkers.run(lab, {});
     else if ('requests' in deed) await sendAll(lab, deed);

@@ -78,11 +78,12 @@ tasks:
     trace: { object: pods, labels: app=web }
 
   - title: Change what you want
+    inside: controller/replicaset
     picture: application
     open: web.yaml
     reveal: "replicas:"
     text: |
-      To get another result, change the desired state. Edit `web.yaml` so that it asks for five pods. Then click **Apply**.
+      To get another result, change the desired state. Edit `web.yaml` so that it asks for five pods. Then click **Apply**. The picture shows the controller that adds the missing pods.
     goals:
       - title: The Deployment web has 5 ready pods
         object: deployment/web
@@ -152,8 +153,9 @@ tasks:
     explanation: The Deployment still asks for five pods, and none exists. Nothing compares the two numbers now.
 
   - title: Start them again
+    inside: controller/replicaset
     text: |
-      The controllers have missed all five deletions. Start the controller manager again, and watch the empty nodes. The command is the one that stopped it, with `start` at its end.
+      The controllers have missed all five deletions. Start the controller manager again, and watch the ReplicaSet controller catch up. The command is the one that stopped it, with `start` at its end.
     goals:
       - title: The controller manager runs
         running: kube-controller-manager

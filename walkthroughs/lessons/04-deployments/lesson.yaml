@@ -127,6 +127,7 @@ tasks:
     trace: { object: pods, labels: app=web }
 
   - title: Roll back
+    inside: controller/deployment
     text: |
       List the revisions:
 
@@ -134,7 +135,7 @@ tasks:
       kubectl rollout history deployment/web
       ```
 
-      `--revision=2` would show the details of one. Now return to the revision before the broken one. Type the same command into the terminal, with `undo` in place of `history`.
+      `--revision=2` would show the details of one. Now return to the revision before the broken one. Type the same command into the terminal, with `undo` in place of `history`. The picture shows the Deployment controller at work.
     goals:
       - title: The Deployment asks for nginx:1.28 again
         object: deployment/web

@@ -125,6 +125,7 @@ tasks:
     explanation: "`0/3 nodes are available: 3 Insufficient cpu` counts the nodes for each reason. The part about preemption says that no less important pod could be removed to make room."
 
   - title: Make room
+    inside: controller/scheduler
     text: |
       The report really needs its 3 CPUs, and `database` and `shop` must keep running. But the Deployment `demo` on node-2 is no longer needed.
 

@@ -10,6 +10,7 @@ cluster: { kubernetes: latest }
 picture: application
 tasks:
   - title: Start without the settings
+    inside: deployment/app
     open: app.yaml
     text: |
       The same image should run in tests and in production, with different settings. A **ConfigMap** stores settings as keys and values.
@@ -38,6 +39,7 @@ tasks:
     trace: { object: pods, labels: app=app }
 
   - title: Create the ConfigMap
+    inside: deployment/app
     open: settings.yaml
     text: |
       Click **Apply** to create the ConfigMap. The kubelet pauses between its tries, so click **Skip ahead** (▸▸) in the cluster view until the pod runs.
@@ -76,6 +78,7 @@ tasks:
     trace: { object: pods, labels: app=app }
 
   - title: Change a setting
+    inside: deployment/app
     open: settings.yaml
     text: |
       Change the colour to `green`, and click **Apply**. Leave the pod alone.
@@ -121,6 +124,7 @@ tasks:
     trace: { object: configmap/settings }
 
   - title: Restart for the variable
+    inside: deployment/app
     text: |
       A new variable needs a new container. This command replaces all pods of a Deployment with a rolling update:
 
@@ -145,6 +149,7 @@ tasks:
     trace: { object: pods, labels: app=app }
 
   - title: Add a password
+    inside: deployment/app
     open: app.yaml
     reveal: envFrom
     text: |

@@ -11,6 +11,7 @@ picture: application
 start: kubectl apply -f counter.yaml
 tasks:
   - title: Restart the container
+    inside: deployment/counter
     open: counter.yaml
     text: |
       A container's own files are lost when it ends. A **volume** is a folder that the pod provides; an `emptyDir` is the simplest kind.
@@ -39,6 +40,7 @@ tasks:
     explanation: The log now says `Start number 2`. The container is new, but the pod is the same, and the volume belongs to the pod.
 
   - title: Replace the pod
+    inside: deployment/counter
     text: |
       Now delete the pod, as every rollout does. It has the label `app=counter`. When its replacement runs, read the count in its log.
     question:
@@ -103,6 +105,7 @@ tasks:
     trace: { object: pvc/counter-data }
 
   - title: Use the claim
+    inside: deployment/counter
     open: counter.yaml
     reveal: emptyDir
     text: |
@@ -160,6 +163,7 @@ tasks:
     trace: { object: pods, labels: app=counter }
 
   - title: Replace the pod again
+    inside: deployment/counter
     text: |
       The count on the new disk is 1. Delete the pod once more, and read the log of its replacement. You know both commands.
 

@@ -50,6 +50,7 @@ tasks:
     explanation: The pod still counts as ready, so the Service `web` sends it half of all requests. Half of your users get `403 Forbidden`.
 
   - title: Add a readiness probe
+    inside: deployment/web
     open: web.yaml
     reveal: periodSeconds
     text: |
@@ -94,10 +95,11 @@ tasks:
     trace: { object: pods, labels: app=web }
 
   - title: Break it again
+    inside: deployment/web
     text: |
       Delete the page `/usr/share/nginx/html/index.html` in one pod again. The up arrow key in the terminal brings back your earlier command.
 
-      The kubelet acts after three failures in a row, so wait ten seconds. Watch the pod, or list the pods and look at the columns `READY` and `RESTARTS`.
+      The kubelet acts after three failures in a row, so wait ten seconds. Watch the failures count up below the pod, or list the pods and look at the columns `READY` and `RESTARTS`.
     question:
       ask: What happens to a pod whose readiness probe fails?
       choices:
@@ -126,6 +128,7 @@ tasks:
     explanation: The kubelet reported the pod as not ready, its endpoint was marked, and kube-proxy removed its rule. Users get good answers again, so the share of failed requests falls. But the pod stays broken.
 
   - title: Let it heal itself
+    inside: deployment/web
     open: web.yaml
     reveal: periodSeconds
     text: |
@@ -176,6 +179,7 @@ tasks:
     explanation: The pod kept its name and address, and `RESTARTS` went up. The new container began with the files of the image, so the page is back.
 
   - title: Protect a slow starter
+    inside: deployment/search
     open: search.yaml
     reveal: periodSeconds
     text: |

@@ -10,6 +10,7 @@ picture: application
 cluster: { kubernetes: latest, workers: 1 }
 tasks:
   - title: Go over the limit
+    inside: deployment/cache
     open: cache.yaml
     text: |
       A **request** is what the scheduler reserves for a container. A **limit** is the most that its node lets it use. `100m` is a tenth of a CPU, and `Mi` means MiB.
@@ -38,6 +39,7 @@ tasks:
     trace: { object: pods, labels: app=cache }
 
   - title: Give it enough
+    inside: deployment/cache
     open: cache.yaml
     reveal: "limits:"
     text: Raise the memory limit, for example to `200Mi`, and apply the file.
@@ -80,6 +82,7 @@ tasks:
     trace: { object: pods, labels: app=cache }
 
   - title: Make it Guaranteed
+    inside: deployment/cache
     open: cache.yaml
     reveal: "requests:"
     text: |

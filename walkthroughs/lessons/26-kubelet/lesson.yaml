@@ -11,6 +11,7 @@ cluster: { kubernetes: latest, preset: kubeadm, workers: 2 }
 start: kubectl apply -f setup/
 tasks:
   - title: Ask the runtime
+    inside: node/node-1
     analogy: containerd
     text: |
       The kubelet runs no container itself. It asks a **container runtime**, here containerd, through an interface named CRI. `crictl` uses the same interface.
@@ -39,6 +40,7 @@ tasks:
       `crictl logs --tail 20 ID` reads a container's log, and `crictl stop ID` stops it.
 
   - title: What a container is
+    inside: pod/app linux
     text: |
       A container is an ordinary Linux process. Kernel **namespaces** limit what it sees, and a **cgroup** what it uses.
 

@@ -53,6 +53,7 @@ tasks:
     trace: { object: deployment/shop }
 
   - title: Follow the spec
+    inside: controller/deployment
     open: reconcile.sh
     reveal: "replicas:"
     text: |

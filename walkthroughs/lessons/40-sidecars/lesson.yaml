@@ -11,6 +11,7 @@ picture: application
 start: kubectl run db --image=redis:7 --port=6379
 tasks:
   - title: One after the other
+    inside: deployment/web
     open: web.yaml
     text: |
       `web.yaml` has two **init containers**. `wait` ends when the Service `db` answers, and `render` writes a page.
@@ -34,6 +35,7 @@ tasks:
     trace: { object: pods, labels: app=web }
 
   - title: End the wait
+    inside: deployment/web
     text: |
       Each container has its own log, and `-c` chooses one:
 
@@ -63,6 +65,7 @@ tasks:
     trace: { object: pods, labels: app=web }
 
   - title: Hand over a file
+    inside: deployment/web
     open: web.yaml
     reveal: "name: render"
     text: |
@@ -102,6 +105,7 @@ tasks:
     trace: { object: pods, labels: app=web }
 
   - title: A helper that never ends
+    inside: job/export
     open: job.yaml
     text: A **Job** runs a pod until its work is done. This one has two containers. `export` fetches its data through `proxy` on `localhost`, and ends. `proxy` is a server. After your answer, the file is applied.
     question:
@@ -121,6 +125,7 @@ tasks:
     explanation: The work is done, but one of two containers still runs. The pod keeps its place on the node, and the Job stays open.
 
   - title: Make it a sidecar
+    inside: job/export
     open: job.yaml
     reveal: "name: proxy"
     text: |

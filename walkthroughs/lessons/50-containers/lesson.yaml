@@ -9,10 +9,11 @@ picture: cluster
 taught: [you, kubectl, api, kubelet, runtime, pod]
 tasks:
   - title: Run a container
+    inside: container
     text: |
       An **image** is a package with a program and all the files that it needs. A **container** is that program while it runs, isolated from the others.
 
-      `docker` runs containers on your own computer, so the cluster view stays quiet for now. Start one from the image `hello-world`:
+      `docker` runs containers on your own computer, and the picture shows the latest one. Start one from the image `hello-world`:
 
       ```sh
       docker run hello-world
@@ -30,6 +31,7 @@ tasks:
     explanation: Docker first **pulled** the image, which means that it downloaded it from a **registry**. Then it started the program. The program printed its greeting and ended, and so did the container.
 
   - title: Choose a version
+    inside: container
     text: |
       The part of an image's name after the colon is its **tag**, usually a version. Words after the name are the command to run. This asks the web server nginx for its version:
 
@@ -54,6 +56,7 @@ tasks:
     explanation: Each image has its own files, so two versions never get in each other's way. A name without a tag means `latest`, which may be another version tomorrow. Name a version for anything that matters.
 
   - title: Open a port
+    inside: container
     text: |
       A server waits for requests on a numbered **port**, and nginx uses 80. A container has its own network, so `-p 8080:80` connects port 8080 of your computer to it. `-d` runs it in the background.
 
@@ -81,6 +84,7 @@ tasks:
     explanation: Docker passed your request on to port 80 of the container. Ten containers can all listen on port 80, because each has its own network address.
 
   - title: Stop it
+    inside: container
     text: |
       A server runs until you stop it. Do that with `docker stop NAME`; yours is named `web`. Then list all containers, and read the column `STATUS`:
 
@@ -105,6 +109,7 @@ tasks:
     explanation: The number in `Exited (0)` is the program's **exit code**. 0 means that all went well, and any other number reports a failure. `docker rm web` removes the stopped container.
 
   - title: Read why it crashed
+    inside: container
     text: |
       Start the database PostgreSQL. It will fail at once:
 
@@ -140,6 +145,7 @@ tasks:
     explanation: The exit code 1 told you that it failed, and the log told you why. The database wants a password in an **environment variable**, a named setting that a program gets when it starts.
 
   - title: Let the cluster run it
+    inside: pod/db
     text: |
       Kubernetes runs the same images on the machines of a cluster. Start the database there, this time with its password. Watch the cluster view:
 

@@ -11,6 +11,7 @@ start: |
   kubectl create secret generic logins --from-literal=mail=tulip42 --from-literal=database=rose17
 tasks:
   - title: Mount a single file
+    inside: deployment/app
     open: app.yaml
     reveal: /etc/app
     text: |
@@ -48,6 +49,7 @@ tasks:
     trace: { object: pods, labels: app=app }
 
   - title: See which file follows
+    inside: deployment/app
     open: settings.yaml
     text: |
       Change the colour to `green`, and click **Apply**. Click **Skip ahead** (▸▸) in the cluster view until the log changes:
@@ -122,6 +124,7 @@ tasks:
     explanation: The program needed no access to the API server. As with a ConfigMap, files follow a change, and variables keep the value from the start.
 
   - title: Choose the files of a folder
+    inside: pod/mailer
     open: mailer.yaml
     reveal: "- secret:"
     text: |

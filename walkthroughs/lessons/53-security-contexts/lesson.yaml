@@ -38,6 +38,7 @@ tasks:
     explanation: Containers share the kernel of their node. By default, user 0 in a container is also user 0 on the node, so an escape would be serious.
 
   - title: Take root away
+    inside: deployment/notes
     open: notes.yaml
     reveal: seccompProfile
     text: |
@@ -81,6 +82,7 @@ tasks:
     trace: { object: pods, labels: app=notes }
 
   - title: Repair the crash
+    inside: deployment/notes
     open: notes.yaml
     reveal: seccompProfile
     text: |
@@ -121,6 +123,7 @@ tasks:
     trace: { object: pods, labels: app=notes }
 
   - title: Drop the capabilities
+    inside: deployment/notes linux
     open: notes.yaml
     reveal: allowPrivilegeEscalation
     text: |
@@ -157,6 +160,7 @@ tasks:
     explanation: "Most programs need no capability. If yours does, drop all and name that one, as in `add: [NET_BIND_SERVICE]`. A user other than root gets it only if the program's file has that capability, too. The pod's `seccompProfile` also blocks risky calls to the kernel."
 
   - title: Make the image read-only
+    inside: deployment/notes
     open: notes.yaml
     reveal: volumeMounts
     text: |

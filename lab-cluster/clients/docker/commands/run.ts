@@ -12,7 +12,7 @@ import type { Errno } from '../../../unix/open-file.ts';
 import { Accounts } from '../../../unix/tools/shared/accounts.ts';
 import { filesOfStage } from '../build/stage.ts';
 import { checkTerminal, runAttached } from '../containers/attachment.ts';
-import type { ContainerOrder } from '../containers/local-containers.ts';
+import { type ContainerOrder, runsPlaceholder } from '../containers/local-containers.ts';
 import { planStart } from '../containers/start-plan.ts';
 import { type Call, type DockerCommand, flagValue, hasFlag, say, warn } from '../command.ts';
 import { DAEMON, EngineError, nowMs } from '../engine.ts';
@@ -56,9 +56,9 @@ function* runContainer(call: Call): Task<number> {
       `cannot listen on the TCP port: listen tcp4 :${taken}: bind: address already in use`,
     );
   }
-  const { runs, argv } = order.plan;
+  const { argv } = order.plan;
   yield* warn(call, ...assumptionLines({ steps: order.image.unknowns.steps }));
-  if (runs === 'placeholder' || (runs === 'own' && order.image.unknowns.program !== undefined))
+  if (runsPlaceholder(order))
     yield* warn(call, `kubelab: a placeholder runs instead of "${argv.join(' ').slice(0, 80)}", which is not simulated.`);
   const [server] = call.catalogue.describe(order.image).definition.server ?? [];
   if (argv[0] === SERVER_ENTRY && server !== undefined) yield* noteIgnored(call.process, skippedOptions(server, argv.slice(2)), server);

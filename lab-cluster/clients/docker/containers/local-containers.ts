@@ -38,6 +38,10 @@ interface Call {
 const MAX_CONTAINERS = 100;
 const MAX_LOG_BYTES = 1 << 20;
 
+export function runsPlaceholder({ plan: { runs }, image }: ContainerOrder): boolean {
+  return runs === 'placeholder' || (runs === 'own' && image.unknowns.program !== undefined);
+}
+
 export class LocalContainers {
   /** Newest first. */
   all: readonly LocalContainer[] = [];
@@ -87,12 +91,22 @@ export class LocalContainer {
   readonly followers = new Set<Relay>();
   readonly #call: Call;
   readonly #closers: (() => void)[] = [];
+  readonly #noteEnd: ((code: number | undefined) => void) | undefined;
   #logBytes = 0;
 
   constructor(call: Call, order: ContainerOrder, namespace: NetworkNamespace) {
     const { id, name, image, definition, plan } = order;
     [this.id, this.name, this.image, this.order, this.namespace, this.#call] = [id, name, image, order, namespace, call];
     this.createdMs = nowMs(call);
+    this.#noteEnd = call.host.onContainer?.({
+      name,
+      image: order.imageName,
+      command: plan.argv.join(' '),
+      isAssumed: runsPlaceholder(order),
+      ip: namespace.address,
+      ports: order.ports,
+      readLog: () => (call.containers.all.includes(this) ? this.log.map(([, bytes]) => bytes).join('') : undefined),
+    });
     const hostname = id.slice(0, 12);
     const settings = {
       podUid: id,
@@ -153,6 +167,7 @@ export class LocalContainer {
   /** Without a code, it has not started. */
   finish(code: number | undefined): void {
     if (code !== undefined) this.endedMs = nowMs(this.#call);
+    this.#noteEnd?.(code);
     for (const close of this.#closers) close();
     this.namespace.close();
     if (this.order.removesItself) this.#call.containers.remove(this);

@@ -12,6 +12,13 @@ export function boxOfObject(object: string): BoxAddress | undefined {
   return WORKLOADS.includes(plural) ? { kind: 'pod', name: '', follows: object } : undefined;
 }
 
+/** `text` is what a user writes: `controller/replicaset` or `controller/scheduler`. */
+export function boxOfController(text: string): BoxAddress | undefined {
+  const name = /^controller\/(.+)/.exec(text)?.[1];
+  if (name === undefined) return undefined;
+  return name === 'scheduler' ? { kind: name, name: '' } : { kind: 'controller', name };
+}
+
 export function isBoxAddress(value: unknown): value is BoxAddress {
   if (typeof value !== 'object' || value === null) return false;
   const { kind, name, follows = '', isLinux = false } = value as Readonly<Record<string, unknown>>;

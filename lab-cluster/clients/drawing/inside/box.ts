@@ -2,5 +2,6 @@
 import type { LoopBox } from './loop/loop-types.ts';
 import type { NodeBox } from './node/node-types.ts';
 import type { PodBox } from './pod-types.ts';
+import type { ContainerBox } from './container-types.ts';
 
-export type Box = PodBox | LoopBox | NodeBox;
+export type Box = PodBox | LoopBox | NodeBox | ContainerBox;

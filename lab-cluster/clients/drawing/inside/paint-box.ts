@@ -7,9 +7,11 @@ import type { Painted, Room } from './painted-types.ts';
 import { paintLinux } from './pod/paint-linux.ts';
 import { paintPod } from './pod/paint-pod.ts';
 import { podLanes } from './pod/pod-lanes.ts';
+import { paintContainer } from './paint-container.ts';
 
 export function paintBox(box: Box, room: Room): Painted {
   if (box.kind === 'pod') return box.address.isLinux ? paintLinux(box, room) : paintPod(box, room);
+  if (box.kind === 'container') return paintContainer(box, room);
   return box.kind === 'node' ? paintNode(box, room) : paintLoop(box, room);
 }
 

@@ -1,7 +1,7 @@
 // The programs `docker` and `podman` of the simulated shell. The cluster learns the names of their images, so that it does not assume
 // that a registry has them.
 import { loadDocker } from '../../../clients/docker/load-docker.ts';
-import type { EngineHost } from '../../../clients/docker/engine.ts';
+import type { ContainerRun, EngineHost } from '../../../clients/docker/engine.ts';
 import type { ImageCatalogue } from '../../../components/node/images/image-catalogue.ts';
 import type { Files } from '../../../unix/files/files.ts';
 import type { Program } from '../../../unix/program.ts';
@@ -13,8 +13,14 @@ import { atExit } from '../../../unix/at-exit.ts';
 /** One full name in each line. */
 const NAMES_FILE = '/var/lib/image-names';
 const MAX_NAMES = 500;
+const MAX_RUNS = 10;
 
-export function createEngines(link: ComputerLink, clocks: Pick<EngineHost, 'sim' | 'cpuClock'>, files: () => Files): readonly Tool[] {
+export function createEngines(
+  link: ComputerLink,
+  clocks: Pick<EngineHost, 'sim' | 'cpuClock'>,
+  files: () => Files,
+  runs: ContainerRun[],
+): readonly Tool[] {
   /** For each running command: the names that images have got meanwhile. */
   const collected = new Set<string[]>();
   const host: EngineHost = {
@@ -22,6 +28,12 @@ export function createEngines(link: ComputerLink, clocks: Pick<EngineHost, 'sim'
     catalogue: () => catalogueOf(link),
     change: (change) => link.applyFault(change),
     nodeRows: () => (machinesOf(link)?.local === undefined ? [] : loadLocalClusters().nodeRows(link)),
+    onContainer(facts) {
+      const nowUs = () => (machinesOf(link) === undefined ? 0 : link.cluster.nowUs);
+      const run: ContainerRun = { ...facts, fromUs: nowUs(), end: undefined };
+      if (runs.push(run) > MAX_RUNS) runs.shift();
+      return (code) => void (run.end = { atUs: nowUs(), code });
+    },
     onNamed(names) {
       for (const list of collected) list.push(...names);
       files().writeFile(NAMES_FILE, [...new Set([...namesIn(files()), ...names])].slice(-MAX_NAMES).join('\n'));

@@ -1,0 +1,66 @@
+// Tests what an open box asks of the editor, and the ways into a box from the tree, a link and docker.
+import { expect, test } from 'vitest';
+import { auditBox } from '../../lab-cluster/clients/drawing/inside/kit/testing.ts';
+import { paintBox } from '../../lab-cluster/clients/drawing/inside/paint-box.ts';
+import { tableMeasure } from '../../lab-cluster/clients/drawing/table-measure.ts';
+import type { FromView } from '../../webview/protocol.ts';
+import { readUserImages } from '../lab/user-images.ts';
+import { deploymentText } from '../test/manifests.ts';
+import { withUser } from '../test/stand-in/scenario.ts';
+import type { User } from '../test/stand-in/user.ts';
+import { showField } from './show-field.ts';
+
+const panelOf = (user: User) => user.window.panels.find('kubelab.cluster');
+const sends = (user: User, message: FromView) => user.does(message.type, () => panelOf(user)?.fromPage.fire(message));
+
+test('a part shows its line in the file or the stored object, an image gets a draft, and a link opens at its box', () =>
+  withUser({ files: { 'web.yaml': deploymentText('web', 1) } }, async (user) => {
+    await user.opens('web.yaml');
+    await user.runs('applyFile', user.uri('web.yaml'));
+    await user.has(deploymentText('other', 1));
+    const path = ['spec', 'template', 'spec', 'containers', 0, 'image'];
+    const lines: string[] = [];
+    for (const name of ['web', 'other'])
+      await user.does('selects a part', async () => {
+        const shown = await showField(user.app, {
+          type: 'showField',
+          purpose: 'look',
+          place: { object: `deployments/default/${name}`, path },
+        });
+        lines.push(`${shown?.editor.document.uri.scheme} ${shown?.editor.document.getText(shown.range)}`);
+      });
+    expect(lines).toEqual([expect.stringMatching(/^file .*image: /), expect.stringMatching(/^kubelab.*image: /)]);
+
+    await user.runs('lookInside', { plural: 'nodes', name: 'node-1' });
+    expect(panelOf(user)?.received).toContainEqual({ type: 'showBox', box: 'nodes/node-1' });
+    await sends(user, { type: 'describeImage', image: 'example.com:5000/shop/api:1.2' });
+    expect(await readUserImages()).toMatchObject({ problems: [], images: [{ repository: 'example.com:5000/shop/api', isUnlisted: true }] });
+
+    const box = { kind: 'node', name: 'node-1' } as const;
+    await sends(user, { type: 'boxShown', address: box });
+    await user.answers('Copy Link').runs('shareLink');
+    await user.answers('Open Link').runs('openLink', /clipboard: (\S+)/.exec(user.transcript)?.[1]);
+    expect(panelOf(user)?.received).toContainEqual({ type: 'showBox', box });
+  }));
+
+test("the box of docker's container follows the container that changed last", () =>
+  withUser({}, async (user) => {
+    await user.runs('openKubelabTerminal');
+    const after = async (line: string, timeUs?: number) => {
+      await user.types(line);
+      await user.waits(15);
+      const box = await user.app.lab.call('box', { address: { kind: 'container', name: '' }, ...(timeUs && { timeUs }) });
+      if (box?.kind !== 'container') throw new Error('no box');
+      expect(auditBox(paintBox(box, { width: 500, height: 190, measure: tableMeasure }))).toEqual([]);
+      return box;
+    };
+    expect((await after('true')).container).toBeUndefined();
+    const { container, atUs } = await after('docker run -d --name web -p 8080:80 nginx:1.27');
+    expect(container).toMatchObject({ image: 'nginx:1.27', ip: '172.17.0.2', ports: [{ outer: 8080, inner: 80 }] });
+    expect((await after('docker run -d --name db postgres:17')).container).toMatchObject({
+      state: { words: 'exit code 1', tone: 'bad' },
+      log: { lines: expect.arrayContaining([expect.stringContaining('superuser password')]) },
+    });
+    expect((await after('docker rm -f web')).container).toMatchObject({ name: 'web', ip: undefined, log: 'removed' });
+    expect((await after('true', atUs)).container).toEqual({ ...container, log: 'past' });
+  }));
