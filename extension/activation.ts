@@ -55,6 +55,7 @@ import { createBookmarksView } from './views/bookmarks-view.ts';
 import { showFailure } from './bug-report.ts';
 import { KubernetesVersion } from './project/kubernetes-version.ts';
 import { chooseClusterFor } from './lessons/own-file.ts';
+import { Rejections } from './views/rejections.ts';
 
 export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCourse, arrangement?: Arrangement): App {
   const file = (name: string): string => shippedPath(extension, `dist/${name}`);
@@ -66,7 +67,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const manifests = new Manifests(reader);
   const files = new WorkspaceFiles(reader);
   const kubernetes = new KubernetesVersion(lab, reader, files);
-  const refusals = new Refusals(reader, manifests);
+  const refusals = new Refusals(reader, manifests, lab);
   const columns = arrangement?.columns ?? new EditorColumns(extension.workspaceState);
   const diffs = new DiffDocuments(columns);
   const addresses = new ServiceAddresses(lab, () => host.hasPorts && vscode.workspace.isTrusted);
@@ -97,6 +98,8 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     manual: arrangement?.manual ?? new ManualPanel(extension),
     rehearsals: createRehearsalLoader(() => app),
     links: () => links(),
+    rejections: new Rejections(lab, clusterView),
+    declinedNeeds: new Set(),
     sentManifests: new Emitter(),
     log: (...lines) => log.append(...lines),
     showLog: () => log.show(),
@@ -114,6 +117,8 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const warnings: ApplicationWarnings = new ApplicationWarnings(app, files);
   extension.subscriptions.push(
     sources,
+    app.rejections,
+    lab.onNewCluster(() => app.declinedNeeds.clear()),
     vscode.Disposable.from(...connectStore(lab, store, mapper)),
     vscode.Disposable.from(lab, starter, keeper, terminals, addresses, log, reader, refusals, diffs, kubernetes),
     vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings, app.projects, app.manual),

@@ -30,6 +30,7 @@ import type { DiffDocuments } from './views/diff-documents.ts';
 import type { Columns } from './views/editor-columns.ts';
 import type { ObjectDocuments } from './views/object-documents.ts';
 import type { KubernetesVersion } from './project/kubernetes-version.ts';
+import type { Rejections } from './views/rejections.ts';
 
 /** The files, settings and objects that the manifest worker needs for warnings. The preview is drawn from them, too. */
 interface WarningInputs {
@@ -55,6 +56,9 @@ export interface App {
   readonly manifests: Manifests;
   readonly warnings: WarningInputs;
   readonly refusals: Refusals;
+  readonly rejections: Rejections;
+  /** The needs whose stand-ins the user has declined in this cluster, by `needKey`. */
+  readonly declinedNeeds: Set<string>;
   /** Charts and overlays. */
   readonly sources: SourceSupport;
   readonly verdicts: ClusterVerdicts;

@@ -1,7 +1,7 @@
 // Generates `contributes`, `capabilities` and `activationEvents` of package.json from the registries.
 import { WORKLOAD_COLOURS } from '../lab-cluster/clients/drawing/paint/inks.ts';
 import { liveLanguage, liveScheme } from '../lab-cluster/clients/manifests/live-edit.ts';
-import { type Command, moreActions, paletteCondition, when as conditions } from './commands/command.ts';
+import { type Command, fileActions, moreActions, paletteCondition, when as conditions } from './commands/command.ts';
 import { pickers } from './commands/pickers.ts';
 import { commands as sharedCommands } from './commands/registry.ts';
 import { lessonLanguages, lessonYaml } from './lessons/lesson-languages.ts';
@@ -124,7 +124,7 @@ export function contribution(): Contribution {
         ...(enablement !== undefined && { enablement }),
       })),
       menus: menus(),
-      submenus: [moreActions],
+      submenus: [fileActions, moreActions],
       keybindings: terminalKeybindings,
       terminal: { profiles: [terminalProfile] },
       viewsContainers: { activitybar: containers },
@@ -188,9 +188,15 @@ function menus(): Readonly<Record<string, readonly object[]>> {
     const palette = paletteClause(command);
     if (palette !== '') add('commandPalette', { command: command.id, when: palette });
     for (const { menu, when, group } of command.menus ?? []) {
-      add(menu, { command: command.id, ...(when !== undefined && { when }), ...(group !== undefined && { group }) });
+      add(menu === 'explorer/context' && group?.startsWith('7_kubelab') ? fileActions.id : menu, {
+        command: command.id,
+        ...(when !== undefined && { when }),
+        ...(group !== undefined && { group }),
+      });
     }
   }
+  // VS Code hides a submenu without entries.
+  add('explorer/context', { submenu: fileActions.id, group: '7_kubelab' });
   add('view/item/context', { submenu: moreActions.id, when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '8_more' });
   return Object.fromEntries(Object.entries(places).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

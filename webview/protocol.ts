@@ -5,6 +5,7 @@ import type { Diagram, Traffic } from '../lab-cluster/clients/drawing/diagram-ty
 import type { PartKind } from '../lab-cluster/clients/drawing/flow-types.ts';
 import type { Cursor, LabMethods, LabState, ServicePort } from '../lab-cluster/host/protocol.ts';
 import type { BoxAddress, ManifestPlace } from '../lab-cluster/clients/drawing/inside/box-types.ts';
+import type { Remedy } from '../lab-cluster/base/text/remedy.ts';
 
 /** Methods of the lab that the view may call. The extension passes the calls on. */
 export type ViewMethod =
@@ -61,6 +62,18 @@ export interface Preview {
   readonly objectCount: number;
   /** Says what the picture leaves out, for example a file with an error. */
   readonly notice?: string | undefined;
+}
+
+/** An Apply of the editor that has failed, in plain words. */
+export interface RejectedApply {
+  readonly sentence: string;
+  /** The file, folder or release. */
+  readonly source: string;
+  readonly line: number | undefined;
+  readonly remedy?: Remedy | undefined;
+  /** The newest action at that time. A later one takes the card. */
+  readonly after: SpanId;
+  readonly isEdited: boolean;
 }
 
 export interface SavedPicture {
@@ -132,6 +145,9 @@ export type FromView =
   | { readonly type: 'openYaml'; readonly object: string; readonly timeUs?: number }
   /** Runs a command of the extension on an object. */
   | { readonly type: 'enter'; readonly object: string; readonly command: ObjectCommand }
+  | { readonly type: 'remedy'; readonly remedy: Remedy }
+  /** Repeats the rejected Apply. */
+  | { readonly type: 'applyAgain' }
   | { readonly type: 'applyFault'; readonly wish: FaultWish }
   | { readonly type: 'repairFault' | 'showFaultReport'; readonly id: number | 'all' }
   /** Opens the file that the object was applied from, at its line. */
@@ -169,6 +185,7 @@ export type ToView =
   | { readonly type: 'sync' }
   /** All objects whose file is known. */
   | { readonly type: 'sources'; readonly sources: readonly Source[] }
+  | { readonly type: 'rejection'; readonly rejection: RejectedApply | undefined }
   | { readonly type: 'faultyLines'; readonly lines: FaultyLines }
   /** Without a preview, the view shows the cluster again. */
   | { readonly type: 'preview'; readonly preview: Preview | undefined }

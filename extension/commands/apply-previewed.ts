@@ -8,7 +8,7 @@ import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
 import type { PreviewManifests } from '../editor/manifest-protocol.ts';
 import { showWarning } from '../notifications.ts';
-import { showOutcomes, verdictsOf } from './apply-run.ts';
+import { showApplied } from './apply-run.ts';
 
 /** Returns whether the server has accepted all of them. The workloads get the `looks` that they had in the preview. */
 export async function applyPreviewed(
@@ -38,7 +38,8 @@ export async function applyPreviewed(
   const [first] = files;
   if (built !== undefined)
     app.sentManifests.fire({ ...sent, text: built, source: 'kustomized.yaml', uri: first && vscode.Uri.parse(first.uri) });
-  showOutcomes(app, outcomes, { cause, verdicts: await verdictsOf(app) });
+  const again = (): unknown => vscode.commands.executeCommand('kubelab.applyFile', cause?.uri ?? (first && vscode.Uri.parse(first.uri)));
+  await showApplied(app, outcomes, { cause, source: title, again });
   if (leftOut.length > 0)
     void showWarning(`Invalid manifests were not sent: ${listed(leftOut.map((place) => place.replace(', line ', ':')))}.`);
   return isAccepted;

@@ -8,14 +8,15 @@ import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { Verdicts } from '../../lab-cluster/index.ts';
 import { refOfManifest } from '../kube/resources.ts';
 import { namesOf } from '../kube/manifest-names.ts';
-import { isUnreadablePatch, type UnderlinedError, underlinedError } from '../editor/refusals.ts';
+import { isUnreadablePatch, refusalRemedy, type UnderlinedError, underlinedError } from '../editor/refusals.ts';
 import { textOf } from '../lab/errors.ts';
-import { showError, showWarning } from '../notifications.ts';
+import { showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
 import { confirmDeletion } from './confirm-deletion.ts';
-import { acceptedText, outcomeText } from './outcome-text.ts';
+import { acceptedText, outcomeText, shortError } from './outcome-text.ts';
 import { showFailure } from '../bug-report.ts';
 import { walkthroughKeys } from '../views/walkthrough.ts';
+import { isLearning, openNeeds } from '../project/stand-in-offers.ts';
 
 const hasReplayedKey = 'kubelab.hasReplayedApply';
 
@@ -33,7 +34,46 @@ export async function applyText(app: App, manifest: ManifestText): Promise<void>
   if (sent === undefined) return;
   if (sent.outcomes.some(({ ok }) => ok)) void vscode.commands.executeCommand('setContext', walkthroughKeys.applied, true);
   if (sent.outcomes.some(({ change }) => change === 'created' || change === 'configured')) await showRequest(app);
-  showOutcomes(app, sent.outcomes, { ...sent, verdicts: await verdictsOf(app) });
+  await showApplied(app, sent.outcomes, { ...sent, source: manifest.source, again: repeater(app, manifest) });
+}
+
+/** After an edit, the place of a single manifest is no longer known, so its whole file is applied. */
+function repeater(app: App, manifest: ManifestText): () => unknown {
+  const { document } = manifest;
+  const version = document?.version;
+  return () =>
+    document?.version === version ? applyText(app, manifest) : vscode.commands.executeCommand('kubelab.applyFile', document?.uri);
+}
+
+/** Like `showOutcomes`, and the card of the view also tells of a rejection. */
+export async function showApplied(
+  app: App,
+  outcomes: readonly Outcome[],
+  shown: Shown & { readonly source: string; readonly again: () => unknown },
+): Promise<void> {
+  const { cause, underlinedIn, source, again } = shown;
+  const failed = outcomes.find(({ ok }) => !ok);
+  // The view itself says more about a server that fails.
+  if (failed === undefined || (failed.status?.code ?? 0) >= 500) app.rejections.clear();
+  else {
+    const sentence = cause?.sentence ?? shortError(outcomeText([failed]));
+    const [message, remedy] = [messageOf(outcomes, shown), refusalRemedy(failed.status)];
+    await app.rejections.show({ sentence, source: underlinedIn ?? source, place: cause, remedy, message, again });
+  }
+  showOutcomes(app, outcomes, { ...shown, verdicts: await verdictsOf(app) });
+}
+
+function messageOf(outcomes: readonly Outcome[], { cause, underlinedIn }: Shown): string {
+  return cause === undefined ? outcomeText(outcomes) : rejectedText(outcomes, cause, underlinedIn);
+}
+
+/** Undefined if the user cancels. A sample or a selection is sent as written. */
+async function withStandIns(app: App, manifest: ManifestText, objects: readonly unknown[]): Promise<readonly unknown[] | undefined> {
+  const { document } = manifest;
+  if (document === undefined || isLearning(app)) return objects;
+  const lacking = await openNeeds(app, objects, app.namespace);
+  const isComplete = lacking.length === 0 && app.manifests.of(document)?.hasPlaceholders !== true;
+  return isComplete ? objects : app.sources.load().withFileStandIns({ ...manifest, document, objects, lacking });
 }
 
 /** Undefined if the cluster has ended. During a drill the learner must find the problems. */
@@ -63,14 +103,18 @@ interface Sent extends Shown {
   readonly outcomes: readonly Outcome[];
 }
 
-async function send(app: App, { text, source, document }: ManifestText, verb: 'apply' | 'delete'): Promise<Sent | undefined> {
+async function send(app: App, manifest: ManifestText, verb: 'apply' | 'delete'): Promise<Sent | undefined> {
+  const { text, source, document } = manifest;
   const { objects, errors } = await app.reader.call('objects', { text, source });
   const unread = errors.map(unreadable);
   const advice = objects.length === 0 && errors.length > 0 ? underlinedError(document, text) : undefined;
   if (advice !== undefined) {
     app.log('', `$ kubectl ${verb} -f ${source}`, ...errors);
+    const message = `Nothing was sent. ${source}, line ${advice.line}: ${advice.sentence}`;
+    if (verb === 'apply')
+      await app.rejections.show({ sentence: advice.sentence, source, place: advice, message, again: repeater(app, manifest) });
     // A warning disappears by itself, and the error stays underlined.
-    void showWarning(`Nothing was sent. ${source}, line ${advice.line}: ${advice.sentence}`);
+    void showWarning(message);
     return undefined;
   }
   if (objects.length === 0) {
@@ -79,12 +123,14 @@ async function send(app: App, { text, source, document }: ManifestText, verb: 'a
   }
   if (!(await app.ensureCluster())) return undefined;
   if (verb === 'delete' && !(await confirmDeletion(app, refsOf(app, objects), source))) return undefined;
+  const prepared = verb === 'apply' ? await withStandIns(app, manifest, objects) : objects;
+  if (prepared === undefined) return undefined;
   await app.debug.attachFor(document);
   app.log('', `$ kubectl ${verb} -f ${source}`);
   try {
     const act = verb === 'apply' ? applyManifests : deleteManifests;
     const api = apiForFile(app.api, { id: Date.now(), objects: flattenLists(objects).length, name: source });
-    const outcomes = [...(await act(api, app.mapper, objects, { source, namespace: app.namespace })), ...unread];
+    const outcomes = [...(await act(api, app.mapper, prepared, { source, namespace: app.namespace })), ...unread];
     app.log(...outcomes.flatMap((outcome) => outcome.lines));
     app.sentManifests.fire({ verb, text, source, uri: document?.uri, isAccepted: outcomes.every(({ ok }) => ok) });
     if (verb === 'apply' && document !== undefined) {
@@ -133,7 +179,7 @@ function rejectedText(outcomes: readonly Outcome[], { sentence, line }: Underlin
 }
 
 export function showOutcomes(app: App, outcomes: readonly Outcome[], { underlinedIn, cause, verdicts }: Shown = {}): void {
-  const text = cause === undefined ? outcomeText(outcomes) : rejectedText(outcomes, cause, underlinedIn);
+  const text = messageOf(outcomes, { cause, ...(underlinedIn !== undefined && { underlinedIn }) });
   if (outcomes.every((outcome) => outcome.ok)) {
     vscode.window.setStatusBarMessage(acceptedText(outcomes, verdicts), 8000);
     return;
@@ -151,6 +197,6 @@ export function showOutcomes(app: App, outcomes: readonly Outcome[], { underline
     });
     return;
   }
-  // The command does not wait for the user to answer the message.
-  void showError(text, 'Show Output').then((choice) => choice !== undefined && app.showLog());
+  // An error message with a button would outlive its cause.
+  void showWarning(text, 'Show Output').then((choice) => choice !== undefined && app.showLog());
 }

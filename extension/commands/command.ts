@@ -42,6 +42,9 @@ export function paletteCondition({ palette, picker }: Pick<Command<never>, 'pale
 /** The submenu of a row in the tree, for the commands that few users need. */
 export const moreActions = { id: 'kubelab.moreActions', label: 'More' } as const;
 
+/** The submenu of a file or a folder in the Explorer. Its name tells users with a real cluster where Apply goes. */
+export const fileActions = { id: 'kubelab.fileActions', label: 'Kubelab (Simulated Cluster)' } as const;
+
 const yaml = 'resourceLangId =~ /^(kubelab-lesson-)?yaml$/';
 const manifest = 'resourcePath in kubelab.manifestPaths';
 

@@ -92,7 +92,7 @@ scenario('rejected', 'errors of the server are underlined until the text changes
   await user.runs('applyFile');
   user.seesProblems();
   await user.opens('far.yaml');
-  await user.runs('applyFile');
+  await user.answers('Apply Without').runs('applyFile');
   user.seesProblems();
   await user.has('{ apiVersion: v1, kind: Namespace, metadata: { name: nowhere } }', 1);
   await user.runs('applyFile');

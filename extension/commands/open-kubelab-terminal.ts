@@ -9,7 +9,7 @@ export const openKubelabTerminal = defineCommand({
   keywords: 'kubectl, helm',
   menus: [
     { menu: 'view/title', when: 'view == kubelab.explorer', group: 'navigation@9' },
-    { menu: 'explorer/context', when: 'explorerResourceIsFolder && kubelab.active', group: 'navigation@31' },
+    { menu: 'explorer/context', when: 'explorerResourceIsFolder && kubelab.active', group: '7_kubelab@10' },
   ],
   run: (app, folder) => app.terminals.open({ folder: folder instanceof vscode.Uri ? folder : undefined }),
 });

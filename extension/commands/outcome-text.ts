@@ -42,3 +42,11 @@ function withoutMiddle(text: string, max: number): string {
   const end = Math.floor(max / 3);
   return `${text.slice(0, max - end).trimEnd()} … ${text.slice(-end).trimStart()}`;
 }
+
+/** An error of kubectl or helm that fits on the card. The output channel has all of it. */
+export function shortError(message: string): string {
+  const [, kind, name] = /(\w+) "([^"]+)" in namespace "[^"]*" exists and cannot be imported/.exec(message) ?? [];
+  if (name !== undefined)
+    return `${kind} ${name} already exists, and is not part of this release. Delete it, or choose another release name or namespace.`;
+  return withoutMiddle(message.replace(/^error: /i, ''), 2 * maxReason);
+}

@@ -4,6 +4,7 @@ import { addWorker } from './add-worker.ts';
 import { applyDocument } from './apply-document.ts';
 import { applyFault } from './apply-fault.ts';
 import { repairAllFaults } from './repair-all-faults.ts';
+import { repair } from './repair.ts';
 import { repairFault } from './repair-fault.ts';
 import { takeBackup } from './take-backup.ts';
 import { showEvents } from './show-events.ts';
@@ -197,6 +198,7 @@ export const commands: readonly Command[] = [
   killComponent,
   applyFault,
   restartComponent,
+  repair,
   repairFault,
   repairAllFaults,
   showFaultReport,

@@ -9,6 +9,7 @@ import { showInformation, showWarning } from '../notifications.ts';
 import { showLine } from '../views/show-line.ts';
 import { defineCommand, when } from './command.ts';
 import { objectTarget } from './targets.ts';
+import { stepCommand } from '../../lab-cluster/base/text/remedy.ts';
 
 export const why = defineCommand({
   id: 'kubelab.why',
@@ -32,12 +33,13 @@ const manualButton = 'Open the Manual';
 const copyButton = 'Copy Command';
 
 async function show(app: App, ref: ObjectRef, { isProblem, text, steps, next, faults = [], ...answer }: Why): Promise<void> {
-  const command = answer.repair?.command;
+  const command = answer.remedy?.steps.map(stepCommand).join('\n') ?? answer.repair?.command;
   const [reference] = referencesIn(next);
   const cause = isProblem && !app.clusterView.hidesCauses ? await app.sources.loaded?.causeOf(ref) : undefined;
   const openButton = cause && `Open ${cause.name}, line ${cause.range.start.line + 1}`;
   const hasInside = (ref.plural === 'pods' || ref.plural === 'nodes') && !app.clusterView.hidesCauses;
   const buttons = [
+    answer.remedy?.label,
     openButton,
     explainButton,
     hasInside ? insideButton : undefined,
@@ -48,6 +50,7 @@ async function show(app: App, ref: ObjectRef, { isProblem, text, steps, next, fa
   const message = [text, ...(isProblem ? faults : steps), ...others, withPageLabels(next)].filter((part) => part !== '').join(' ');
   const picked = await (isProblem ? showWarning : showInformation)(message, ...buttons);
   if (cause !== undefined && picked === openButton) await showLine(cause.uri, cause.range.start.line + 1, await app.columns.forFiles());
+  if (picked !== undefined && picked === answer.remedy?.label) await vscode.commands.executeCommand('kubelab.repair', answer.remedy);
   if (picked === explainButton) await app.clusterView.select(refText(ref));
   if (picked === insideButton) app.clusterView.showBox(refText(ref));
   if (picked === manualButton) app.manual.show(reference?.page);

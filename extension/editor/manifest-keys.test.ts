@@ -101,3 +101,12 @@ test('tells the menus which closed files belong to other tools before any is ope
     expect(others()).not.toContain('skaffold.yaml');
   });
 });
+
+test('folders get Apply as soon as the workspace has a manifest, although no file is open', () =>
+  withUser({ files: { ...foreign, 'templates/mail.yaml': 'subject: hello\n' }, hasCluster: false }, async (user) => {
+    await user.waits(1);
+    expect(user.window.context.get('kubelab.hasManifestFiles')).toBeUndefined();
+    await user.writes('settings.yaml', configMapText('a'));
+    await user.waits(1);
+    expect(user.window.context.get('kubelab.hasManifestFiles')).toBe(true);
+  }));

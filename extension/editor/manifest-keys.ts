@@ -15,7 +15,10 @@ export function createManifestKeys(manifests: Manifests): vscode.Disposable {
     sent = String(paths);
   };
   let sentOthers = '';
-  const updateOthers = (uris: readonly vscode.Uri[]): void => {
+  let hadManifests = false;
+  const updateOthers = (uris: readonly vscode.Uri[], hasManifests: boolean): void => {
+    if (hasManifests !== hadManifests) void vscode.commands.executeCommand('setContext', 'kubelab.hasManifestFiles', hasManifests);
+    hadManifests = hasManifests;
     const paths = menuPaths(uris.map((uri) => ({ uri })));
     if (sentOthers !== String(paths)) void vscode.commands.executeCommand('setContext', 'kubelab.nonManifestPaths', paths);
     sentOthers = String(paths);

@@ -1,4 +1,4 @@
-// Underlines the fields that the API server rejected, until the manifest is edited, closed or sent again.
+// Underlines the fields that the API server rejected, until the manifest is edited, closed or sent again, or the cluster is replaced.
 import { vscode } from '../vscode.ts';
 import type { Status } from '../../lab-cluster/index.ts';
 import type { Outcome } from '../../lab-cluster/clients/kubectl/apply.ts';
@@ -7,11 +7,14 @@ import type { ManifestClient } from './manifest-client.ts';
 import type { ManifestOutline, Problem } from '../../lab-cluster/clients/manifests/manifest-types.ts';
 import type { Manifests } from './manifests.ts';
 import { explainedDiagnostic } from './original-texts.ts';
+import { namespaceRemedy, type Remedy } from '../../lab-cluster/base/text/remedy.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 
 const SERVER = 'kubelab API server';
 
 export interface UnderlinedError {
   readonly sentence: string;
+  readonly uri: vscode.Uri;
   /** Counted from 1. */
   readonly line: number;
 }
@@ -22,13 +25,14 @@ export class Refusals implements vscode.Disposable {
   readonly #collection = vscode.languages.createDiagnosticCollection('kubelab-server');
   readonly #subscriptions: readonly vscode.Disposable[];
 
-  constructor(reader: ManifestClient, manifests: Manifests) {
+  constructor(reader: ManifestClient, manifests: Manifests, lab: LabClient) {
     this.#reader = reader;
     this.#manifests = manifests;
     this.#subscriptions = [
       vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
         if (contentChanges.length > 0) this.#collection.delete(document.uri);
       }),
+      lab.onOtherHistory(() => this.#collection.clear()),
       manifests.onDidClose((uri) => this.#collection.delete(uri)),
     ];
   }
@@ -96,6 +100,12 @@ export class Refusals implements vscode.Disposable {
   }
 }
 
+export function refusalRemedy(status: Status | undefined): Remedy | undefined {
+  const { kind, name = '' } = status?.details ?? {};
+  const remedy = status?.reason === 'NotFound' && kind === 'namespaces' ? namespaceRemedy(name) : undefined;
+  return remedy && { ...remedy, label: `${remedy.label} and apply` };
+}
+
 /** Such an error quotes the whole patch and names no field, so the editor's own error says more. */
 export function isUnreadablePatch(status: Status | undefined): boolean {
   return status?.details?.causes?.some(({ field }) => field === 'patch') === true;
@@ -114,7 +124,7 @@ export function underlinedError(document: vscode.TextDocument | undefined, sent:
   if (document === undefined || start < 0) return undefined;
   const part = new vscode.Range(document.positionAt(start), document.positionAt(start + text.length));
   const found = [...ownErrors(document), ...errorsFrom(SERVER, document)].find(({ range }) => part.contains(range.start));
-  return found && { sentence: found.message, line: found.range.start.line + 1 };
+  return found && { sentence: found.message, uri: document.uri, line: found.range.start.line + 1 };
 }
 
 function errorsFrom(author: string, { uri }: vscode.TextDocument): readonly vscode.Diagnostic[] {

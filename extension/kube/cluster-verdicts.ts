@@ -62,6 +62,10 @@ export class ClusterVerdicts implements VerdictSource {
     return this.#problems;
   }
 
+  get reminders(): readonly ProblemRow[] {
+    return this.hidesCauses ? [] : (this.#received.reminders ?? []);
+  }
+
   problemsOf(object: string): readonly ProblemRow[] {
     return this.#byObject.get(object) ?? [];
   }
@@ -91,7 +95,8 @@ export class ClusterVerdicts implements VerdictSource {
     for (const row of lasting) this.#byObject.set(row.object, [...this.problemsOf(row.object), row]);
     this.#broken = brokenStates(this.hidesCauses ? none : verdicts);
     const texts = new Map(this.#broken);
-    for (const row of [...lasting, ...verdicts.assumptions]) texts.set(row.object, `${texts.get(row.object) ?? ''}${JSON.stringify(row)}`);
+    for (const row of [...lasting, ...this.reminders, ...verdicts.assumptions])
+      texts.set(row.object, `${texts.get(row.object) ?? ''}${JSON.stringify(row)}`);
     const before = this.#texts;
     this.#texts = texts;
     const changed = new Set([...before.keys(), ...texts.keys()].filter((object) => before.get(object) !== texts.get(object)));

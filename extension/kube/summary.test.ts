@@ -83,7 +83,7 @@ describe('summary', () => {
     const spec = { minReplicas: 1, maxReplicas: 9, metrics: [{ type: 'Resource', resource: cpu }] };
     const conditions = [{ type: 'ScalingActive', status: 'False', reason: 'FailedGetResourceMetric', message: 'no metrics' }];
     expect(of({ kind: 'HorizontalPodAutoscaler', spec, status: { currentReplicas: 2, conditions } })).toEqual({
-      text: '2 of 1 to 9, cpu: <unknown>/50%',
+      text: '2 (min 1, max 9), cpu: <unknown>/50%',
       health: 'busy',
       reason: '',
     });

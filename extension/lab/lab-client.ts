@@ -81,6 +81,7 @@ export class LabClient {
   #state: LabState | null = null;
   #lesson: LessonState | undefined;
   #isRewinding = false;
+  readonly #rewinds = new Emitter<void>();
   #hasExam = false;
 
   /** `file`: the built worker. The cluster of a folder that is not trusted calls no server on this computer. */
@@ -111,6 +112,12 @@ export class LabClient {
 
   get isRunning(): boolean {
     return this.#state?.phase === 'running';
+  }
+
+  /** Calls the listener when the cluster has started, ended or gone back. What its API server has said before no longer counts. */
+  onOtherHistory(listener: () => void): { dispose(): void } {
+    const all = [this.onNewCluster(listener), this.#rewinds.event(listener), this.onState((state) => state === null && listener())];
+    return { dispose: () => all.forEach((each) => each.dispose()) };
   }
 
   /** True while a rewind replaces the cluster. Watches and sessions that end now, end because of it. */
@@ -212,6 +219,7 @@ export class LabClient {
     if (isState(result)) this.#setState(result);
     if (method === 'skipTask' || (method === 'actInExam' && (params as LabMethods['actInExam']['params']).action === 'show'))
       this.#newClusters.fire();
+    if (rewinds) this.#rewinds.fire();
     if (processMethods.has(method)) this.#processes.fire();
     return result;
   }

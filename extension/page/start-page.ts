@@ -27,6 +27,7 @@ export async function startPage(early: EarlyPage): Promise<void> {
   const context = { ...workspace.context, subscriptions: [], extension: { packageJSON: { version } } };
   const arrangement = createArrangement(places, (place): void => navigation.showManual(place));
   const { app } = await activate(context as unknown as api.ExtensionContext, arrangement);
+  app.rejections.onOutdated((text) => shell.messages.withdraw(text));
   app.terminals.askForFile = async (...question) => (await loadFileDrop())(...question);
   const navigation = new Navigation(shell, app, places);
   addPageCommands(shell, app, places);

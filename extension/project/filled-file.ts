@@ -34,6 +34,7 @@ export function writtenReading(reading: Reading, fills: readonly Fill[]): Readin
     return [{ start, end, severity: 'information', code: 'file', message: leftOut('placeholder', placeholder, undefined).text, fixes: [] }];
   });
   return {
+    ...(fills.some(({ placeholder }) => placeholder !== undefined) && { hasPlaceholders: true }),
     documents: reading.documents.map((outline) => ({ ...outline, ...writtenRange(outline, fills) })),
     problems: [...writtenProblems(reading.problems, fills), ...notes].sort((a, b) => a.start - b.start),
   };

@@ -5,7 +5,7 @@ import { Emitter, type Subscription } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import { throttle } from '../lab/throttle.ts';
 import type { Choices } from './choices.ts';
-import { isLearning } from './folder/apply-folder.ts';
+import { isLearning } from '../project/stand-in-offers.ts';
 import { keyOf, type Plan, planOf } from './plan.ts';
 import type { Releases } from './releases.ts';
 import { rerun } from './rerun.ts';

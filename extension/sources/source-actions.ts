@@ -8,12 +8,12 @@ import { apiForFile } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { type ManifestNames, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { overlayCommand } from '../../lab-cluster/clients/sources/places.ts';
 import type { ChartSource } from '../../lab-cluster/clients/sources/source-types.ts';
-import { showOutcomes, showRequest, verdictsOf } from '../commands/apply-run.ts';
+import { showApplied, showOutcomes, showRequest, verdictsOf } from '../commands/apply-run.ts';
 import { confirmDeletion } from '../commands/confirm-deletion.ts';
 import { showDifference } from '../commands/show-difference.ts';
-import { acceptedText } from '../commands/outcome-text.ts';
+import { acceptedText, shortError } from '../commands/outcome-text.ts';
 import { refOfManifest } from '../kube/resources.ts';
-import { showError, showInformation, showWarning } from '../notifications.ts';
+import { showInformation, showWarning } from '../notifications.ts';
 import { showLine } from '../views/show-line.ts';
 import type { Choices } from './choices.ts';
 import { failurePlace, lastParts, nameIn, titleOf } from './file-names.ts';
@@ -55,7 +55,7 @@ export class SourceActions {
     // A chart may need the cluster's objects or kinds, so in a running cluster helm decides.
     if (failure !== undefined && (!isChart || (verb !== 'delete' && !(app.lab.isRunning && isLoaded)))) {
       app.log('', `$ ${commandOf(verb, prepared)}`, failure.message);
-      this.#showFailure(prepared, failure);
+      await this.#showFailure(verb, prepared, failure);
       return false;
     }
     if (verb === 'delete' && isChart && plan.installed === undefined) {
@@ -147,20 +147,28 @@ export class SourceActions {
   async #report(verb: Verb, prepared: Prepared, { ok, lines, outcomes, release }: Sent): Promise<void> {
     const app = this.#app;
     const { target, check } = prepared;
+    const applied = { source: titleOf(target), again: () => applyAgain(target.source) };
+    const show = verb === 'apply' ? showApplied : showOutcomes;
+    if (verb === 'apply') app.rejections.clear();
     const refused = verb === 'delete' ? undefined : await this.#underline(prepared, outcomes);
     if (verb === 'apply') app.clusterView.forgetSources(outcomes.flatMap(({ ref }) => ref ?? []));
     if (verb === 'apply' && outcomes.some(({ change }) => change !== 'unchanged' && change !== 'failed')) await showRequest(app);
     if (refused !== undefined) await this.#reveal(refused);
     if (!ok && outcomes.every((outcome) => outcome.ok)) {
-      if (verb !== 'delete' && outcomes.length === 0 && check.failure !== undefined) return this.#showFailure(prepared, check.failure);
+      if (verb !== 'delete' && outcomes.length === 0 && check.failure !== undefined)
+        return this.#showFailure(verb, prepared, check.failure);
       const message = lines.findLast((line) => /^error: /i.test(line)) ?? lines.at(-1) ?? '';
-      return void showError(message, 'Show Output').then((choice) => choice !== undefined && app.showLog());
+      const sentence = shortError(message);
+      if (verb === 'apply') await app.rejections.show({ ...applied, sentence, message: sentence });
+      // A message would cover the card.
+      if (verb === 'apply' && app.clusterView.isVisible && !app.clusterView.showsPast) return;
+      return void showWarning(sentence, 'Show Output').then((choice) => choice !== undefined && app.showLog());
     }
     if (!ok) {
       const failed = release === undefined ? outcomes : outcomes.filter((outcome) => !outcome.ok);
-      if (refused === undefined) return showOutcomes(app, failed);
-      const cause = { sentence: refused.explanation ?? refused.message, line: refused.start[0] + 1 };
-      return showOutcomes(app, outcomes, { cause, underlinedIn: nameIn(target.source, refused.path) });
+      if (refused === undefined) return show(app, failed, applied);
+      const cause = { sentence: refused.explanation ?? refused.message, uri: host.uriOf(refused.path), line: refused.start[0] + 1 };
+      return show(app, outcomes, { ...applied, cause, underlinedIn: nameIn(target.source, refused.path) });
     }
     if (verb === 'diff') return showDifference(app, outcomes, titleOf(target));
     const verdicts = verb === 'apply' ? await verdictsOf(app) : undefined;
@@ -193,16 +201,17 @@ export class SourceActions {
     return found.filter(({ length }) => length > 0).length === failed.length ? problems[0] : undefined;
   }
 
-  #showFailure({ target: { source }, check }: Prepared, failure: Failure): void {
+  async #showFailure(verb: Verb, { target: { source }, check }: Prepared, failure: Failure): Promise<void> {
     const errors = check.problems.filter(({ severity }) => severity === 'error');
     this.#diagnostics.setRejection(source.path, { problems: errors, paths: check.paths, by: 'kubelab' });
     const [spot, message] =
       errors[0] === undefined ? [failure.spot, failure.message] : [errors[0], errors[0].explanation ?? errors[0].message];
+    const text = `Nothing was sent. ${failurePlace(source, { message, spot })}: ${message}`;
+    const place = spot && { uri: host.uriOf(spot.path), line: spot.start[0] + 1 };
+    const rejected = { sentence: shortError(message), source: spot ? nameIn(source, spot.path) : lastParts(source.path, 1), place };
+    if (verb === 'apply') await this.#app.rejections.show({ ...rejected, message: text, again: () => applyAgain(source) });
     // A warning disappears by itself, and the error stays underlined.
-    const shown = showWarning(
-      `Nothing was sent. ${failurePlace(source, { message, spot })}: ${message}`,
-      ...(spot ? ['Open the Line'] : []),
-    );
+    const shown = showWarning(text, ...(spot ? ['Open the Line'] : []));
     void shown.then((choice) => (choice === undefined || spot === undefined ? undefined : this.#reveal(spot)));
   }
 
@@ -210,6 +219,10 @@ export class SourceActions {
   async #reveal({ path, start: [line] }: Spot): Promise<void> {
     await showLine(host.uriOf(path), line + 1, await this.#app.columns.forFiles());
   }
+}
+
+function applyAgain({ path }: { readonly path: string }): unknown {
+  return vscode.commands.executeCommand('kubelab.applySource', host.uriOf(path));
 }
 
 /** The command of the terminal that does the same. */

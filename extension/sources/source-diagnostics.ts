@@ -38,6 +38,9 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
       open.onFileChange((path) => {
         for (const [source, rejection] of this.#rejections) if (dependsOn(rejection, path)) this.setRejection(source, undefined);
       }),
+      app.lab.onOtherHistory(() => {
+        for (const [source, { by }] of this.#rejections) if (by !== 'kubelab') this.setRejection(source, undefined);
+      }),
       manifests.onDidRead(showIfIn),
       manifests.onDidWarn(showIfIn),
       clusterView.onHidesCauses(() => this.#show()),

@@ -28,8 +28,10 @@ import { SourceDiagnostics } from './source-diagnostics.ts';
 import { createSourceHelp } from './source-help.ts';
 import { SourceLenses } from './source-lenses.ts';
 import type { Membership, Target } from './source-protocol.ts';
-import type { SourceCommands, Verb } from './source-support.ts';
+import type { LackingFile, SourceCommands, Verb } from './source-support.ts';
 import { pathOf, renderedScheme, requestFor, unsavedTexts } from './uris.ts';
+import { withFileStandIns } from './folder/file-stand-ins.ts';
+import { isLearning, openNeeds } from '../project/stand-in-offers.ts';
 
 export interface LoaderLink {
   readonly saved: unknown;
@@ -189,12 +191,30 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
       const { target } = plan;
       const applyAlone = (): Promise<boolean> => this.#actions.run(verb, plan, before);
       if (verb !== 'apply' || target.isLiteral) return applyAlone();
-      if (!isWholeFolder && (await reader.call('checkSource', { target, unsaved: unsavedTexts() })).leftOut.length === 0)
+      if (
+        !isWholeFolder &&
+        (await reader.call('checkSource', { target, unsaved: unsavedTexts() })).leftOut.length === 0 &&
+        !(await this.#lacksSomething(target))
+      )
         return applyAlone();
       const { source, release, namespace } = target;
       const chart = source.type === 'chart' ? { valueFiles: source.valueFiles, release, set: [] } : undefined;
       return this.#apply({ ...requestFor(source.path, namespace), namespace, chart }, { before, applyAlone });
     });
+  }
+
+  withFileStandIns(file: LackingFile): Promise<readonly unknown[] | undefined> {
+    return withFileStandIns(this.#app, file);
+  }
+
+  async #lacksSomething(target: Plan['target']): Promise<boolean> {
+    const app = this.#app;
+    const text = isLearning(app) ? undefined : await app.reader.call('renderSource', { target, unsaved: unsavedTexts() });
+    if (typeof text !== 'string' || !(await app.ensureCluster())) return false;
+    const { objects } = await app.reader.call('objects', { text, source: target.source.path });
+    // helm creates the namespace of a release itself.
+    const created = target.source.type === 'chart' ? target.namespace : undefined;
+    return (await openNeeds(app, objects, target.namespace)).some(({ kind, name }) => kind !== 'Namespace' || name !== created);
   }
 
   #apply(request: ProjectRequest, options: Omit<Parameters<typeof applyFolder>[2], 'confirmUpgrade'> = {}): Promise<boolean> {

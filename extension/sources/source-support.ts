@@ -4,12 +4,24 @@ import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { ProjectRequest } from '../../lab-cluster/clients/project/project-types.ts';
 import type { RenderedField } from '../views/applied-sources.ts';
 import type { Target } from './source-protocol.ts';
+import type { Need } from '../../lab-cluster/clients/project/needs/need-types.ts';
+
+export interface LackingFile {
+  readonly text: string;
+  readonly source: string;
+  readonly document: vscode.TextDocument;
+  readonly objects: readonly unknown[];
+  /** What the objects lack if nothing else is applied. */
+  readonly lacking: readonly Need[];
+}
 
 export type Verb = 'apply' | 'diff' | 'delete';
 
 /** If `uri` is no part of a chart or an overlay, the user picks one. Apply and the picture also take any other folder. */
 export interface SourceCommands {
   send(verb: Verb, uri: vscode.Uri | undefined): Promise<void>;
+  /** The objects to send for a plain file that lacks something. Undefined if the user cancels. */
+  withFileStandIns(file: LackingFile): Promise<readonly unknown[] | undefined>;
   applyWorkspace(): Promise<void>;
   /** Asks which version of a folder counts, if it has several. Undefined if the user cancels. */
   versionOf(folder: vscode.Uri): Promise<ProjectRequest | undefined>;

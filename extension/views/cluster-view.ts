@@ -3,7 +3,7 @@ import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { PacketWalk, TraceStep } from '../../lab-cluster/index.ts';
-import type { FaultyLines, FromView, LessonStrip, Preview, ToView, ViewMethod } from '../../webview/protocol.ts';
+import type { FaultyLines, FromView, LessonStrip, Preview, RejectedApply, ToView, ViewMethod } from '../../webview/protocol.ts';
 import { type ObjectRef, parseRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { ManifestClient } from '../editor/manifest-client.ts';
 import type { Manifests } from '../editor/manifests.ts';
@@ -77,6 +77,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   readonly #savedSources: ClusterMemo<SavedPlace>;
   readonly #sourceChanges = new Emitter<void>();
   #faultyLines: FaultyLines = {};
+  #rejection: RejectedApply | undefined;
+  readonly #repeats = new Emitter<void>();
   readonly #relay: ApplicationRelay;
   readonly #selections = new Emitter<string>();
   readonly #boxWishes = new Emitter<Extract<FromView, { type: 'showField' | 'describeImage' }>>();
@@ -161,6 +163,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   /** Fires when an open box needs the editor. */
   readonly onBoxWish = this.#boxWishes.event;
+  readonly onApplyAgain = this.#repeats.event;
 
   get hasPreview(): boolean {
     return this.#previewOwner !== undefined;
@@ -299,6 +302,11 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     return this.#sources.of(object);
   }
 
+  noteRejection(rejection: RejectedApply | undefined): void {
+    this.#rejection = rejection;
+    this.#post({ type: 'rejection', rejection });
+  }
+
   noteFaultyLines(lines: FaultyLines): void {
     if (JSON.stringify(lines) === JSON.stringify(this.#faultyLines)) return;
     this.#faultyLines = lines;
@@ -375,6 +383,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#previewOwner?.setVisible(true);
     for (const message of this.#undelivered.values()) this.#post(message);
     this.#undelivered.clear();
+    if (this.#rejection !== undefined) this.noteRejection(this.#rejection);
   }
 
   /** VS Code unloads a hidden page, so it needs no pictures. The page sends `ready` again when it is visible. */
@@ -440,6 +449,10 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         if (objectCommands.has(message.command))
           await vscode.commands.executeCommand(`kubelab.${message.command}`, parseRef(message.object));
         return;
+      case 'remedy':
+        return vscode.commands.executeCommand('kubelab.repair', message.remedy);
+      case 'applyAgain':
+        return this.#repeats.fire();
       case 'applyFault':
         await vscode.commands.executeCommand('kubelab.applyFault', message.wish);
         return;

@@ -10,6 +10,8 @@ import { throttle } from '../lab/throttle.ts';
 import { type FaultyLines, faultyField } from '../../webview/protocol.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { type ObjectDocuments, yamlUri } from './object-documents.ts';
+import type { Remedy } from '../../lab-cluster/base/text/remedy.ts';
+import { remedyAction, remedyDocuments } from '../editor/remedy-action.ts';
 
 /** Each costs a search in a text. The tree and the view count all problems. */
 const maxListed = 100;
@@ -40,12 +42,17 @@ export class ProblemList implements vscode.Disposable {
   readonly #subscriptions: vscode.Disposable;
   /** Grows with each update, so that a slow one does not replace a newer one. */
   #version = 0;
+  #remedies: readonly (Place & { readonly remedy: Remedy })[] = [];
 
   constructor(sources: Sources) {
     this.#sources = sources;
     const { verdicts, manifests, clusterView } = sources;
     const follow = (uri: vscode.Uri): void => {
-      if (verdicts.problems.some((row) => clusterView.sourceOf((row.elsewhere ?? row).object)?.uri.toString() === uri.toString()))
+      if (
+        [...verdicts.problems, ...verdicts.reminders].some(
+          (row) => clusterView.sourceOf((row.elsewhere ?? row).object)?.uri.toString() === uri.toString(),
+        )
+      )
         this.#update();
     };
     this.#subscriptions = vscode.Disposable.from(
@@ -53,8 +60,15 @@ export class ProblemList implements vscode.Disposable {
       manifests.onDidRead(({ document }) => follow(document.uri)),
       manifests.onDidWarn(({ document }) => follow(document.uri)),
       manifests.onDidClose(follow),
+      vscode.languages.registerCodeActionsProvider(remedyDocuments, this, { providedCodeActionKinds: [vscode.CodeActionKind.QuickFix] }),
       clusterView.onSources(() => verdicts.problems.length > 0 && this.#update()),
     );
+  }
+
+  provideCodeActions({ uri }: vscode.TextDocument, { start, end }: vscode.Range, context: vscode.CodeActionContext): vscode.CodeAction[] {
+    return this.#remedies
+      .filter(({ uri: own, range }) => String(own) === String(uri) && range.start.line <= end.line && start.line <= range.end.line)
+      .map(({ remedy }) => remedyAction(remedy, context.diagnostics));
   }
 
   dispose(): void {
@@ -65,9 +79,11 @@ export class ProblemList implements vscode.Disposable {
 
   async #show(): Promise<void> {
     const version = ++this.#version;
-    const problems = this.#sources.verdicts.problems.slice(0, maxListed);
+    const { problems: broken, reminders } = this.#sources.verdicts;
+    const problems = [...broken, ...reminders].slice(0, maxListed);
     const places = await Promise.all(problems.map((problem) => this.#placeOf({ ...problem, ...problem.elsewhere })));
     if (version !== this.#version) return;
+    this.#remedies = problems.flatMap(({ remedy }, index) => (remedy && places[index] ? [{ ...places[index], remedy }] : []));
     const files = new Map<string, { readonly uri: vscode.Uri; readonly diagnostics: vscode.Diagnostic[] }>();
     const lines: Record<string, FaultyLines[string]> = {};
     for (const [index, problem] of problems.entries()) {
@@ -78,7 +94,7 @@ export class ProblemList implements vscode.Disposable {
       if (place === undefined || place.isWarned) continue;
       const file = files.get(place.uri.toString()) ?? { uri: place.uri, diagnostics: [] };
       files.set(place.uri.toString(), file);
-      file.diagnostics.push(diagnosticOf(problem, place.range));
+      file.diagnostics.push(diagnosticOf(problem, place.range, index < broken.length ? 'Error' : 'Information'));
     }
     this.#collection.clear();
     for (const { uri, diagnostics } of files.values()) this.#collection.set(uri, diagnostics);
@@ -127,8 +143,12 @@ function rangeIn(text: string, start: number, end: number): vscode.Range {
   return new vscode.Range(positionAt(start), positionAt(end));
 }
 
-function diagnosticOf(problem: ProblemRow, range: vscode.Range): vscode.Diagnostic {
-  const diagnostic = new vscode.Diagnostic(range, `In the cluster, ${problemLines(problem).join(' ')}`, vscode.DiagnosticSeverity.Error);
+function diagnosticOf(problem: ProblemRow, range: vscode.Range, severity: 'Error' | 'Information'): vscode.Diagnostic {
+  const diagnostic = new vscode.Diagnostic(
+    range,
+    `In the cluster, ${problemLines(problem).join(' ')}`,
+    vscode.DiagnosticSeverity[severity],
+  );
   diagnostic.source = 'kubelab cluster';
   diagnostic.code = (problem.note && problem.cause?.name) ?? problem.mistake;
   return diagnostic;

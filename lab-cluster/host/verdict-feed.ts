@@ -30,6 +30,8 @@ export class VerdictFeed implements LabFeature {
   #past = nothingKept();
   /** When each present problem was first seen, in real time. */
   #seenMs: ReadonlyMap<string, number> = new Map();
+  /** The user's newest action when each present problem was first seen. */
+  #seenAfter: ReadonlyMap<string, number> = new Map();
   #cancelLater: (() => void) | undefined;
 
   constructor(lab: Lab) {
@@ -47,6 +49,7 @@ export class VerdictFeed implements LabFeature {
     this.#live = nothingKept();
     this.#past = nothingKept();
     this.#seenMs = new Map();
+    this.#seenAfter = new Map();
   }
 
   onEnd(): void {
@@ -92,9 +95,16 @@ export class VerdictFeed implements LabFeature {
     return kept.verdicts;
   }
 
+  /** The card shows the first problem, which should be the one that the user has just caused. */
+  #newestFirst(found: Verdicts, action: number): Verdicts {
+    const ranked = found.problems.map((row) => ({ row, after: this.#seenAfter.get(problemKey(row)) ?? action }));
+    this.#seenAfter = new Map(ranked.map(({ row, after }) => [problemKey(row), after]));
+    return { ...found, problems: ranked.sort((a, b) => b.after - a.after).map(({ row }) => row) };
+  }
+
   #now(cluster: Cluster, nowMs: number): Verdicts {
     const settled = new Set(this.#live.verdicts.problems.filter(({ isNew }) => !isNew).map(problemKey));
-    const found = cluster.verdicts(undefined, settled);
+    const found = this.#newestFirst(cluster.verdicts(undefined, settled), cluster.newestEpisode);
     const seenMs = new Map(found.problems.map(problemKey).map((key) => [key, this.#seenMs.get(key) ?? nowMs]));
     this.#seenMs = seenMs;
     const { speed, paused } = this.#lab.pace;

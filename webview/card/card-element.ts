@@ -54,7 +54,8 @@ export class CardElement extends ViewElement {
     const { answer, conductor } = this;
     const { step, tone, note = '' } = answer;
     const links = linksOf(answer).map(
-      (offer) => html`<button class="link" @click=${() => conductor.accept(offer)}>${offer.label}</button>`,
+      (offer) =>
+        html`<button class=${'ask' in offer ? 'link way-on' : 'link'} title=${offer.tooltip ?? nothing} @click=${() => conductor.accept(offer)}>${offer.label}</button>`,
     );
     if (answer.menuOf !== undefined)
       links.push(html`<button class="link" data-menu-of=${answer.menuOf} aria-haspopup="menu">Actions</button>`);

@@ -24,6 +24,7 @@ addStyles(`
 .card .why-button[aria-expanded=true]{background:var(--pressed);color:var(--kl-strong);box-shadow:inset 0 0 0 1px var(--ring)}
 .card-body{display:flex;flex-direction:column;gap:inherit;flex:1 0 auto}
 .card-body:not(:has(*)){display:none}
+.card .way-on{padding:0 8px;border-radius:4px;box-shadow:inset 0 0 0 1px currentColor;font-weight:600}
 .card-foot{display:flex;align-items:center;gap:12px;margin-top:auto}
 .card-note{flex:1}
 .card-caveat{display:block}

@@ -169,3 +169,31 @@ test('the caveat of a step stands beside its sentence, where a small card keeps 
   await pass();
   expect(texts('.card-sentence .card-caveat')).toEqual(['It is a guess.']);
 });
+
+test('a problem and a reminder have their remedy as a button, and a served Ingress offers traffic', async () => {
+  const remedy = { label: 'Restart web', steps: [{ do: 'restart', target: { plural: 'deployments', name: 'web' } }] } as const;
+  const words = { title: 'Deployment web', state: 'fails', because: 'it is old', repair: '' };
+  const row = { ...words, object: 'deployments/default/web', mistake: 'observed', path: ['spec'], isNew: false, remedy };
+  const view = await open({ entrance: 'ingresses/default/web' });
+  await click(button('Send traffic'));
+  expect(view.sent()).toEqual([{ type: 'enter', command: 'sendTraffic', object: 'ingresses/default/web' }]);
+  for (const rows of [{ problems: [row] }, { reminders: [row] }]) {
+    await view.picture({ ...the.small, ...rows });
+    await click(button('Restart web'));
+    expect(view.sent()).toEqual([{ type: 'remedy', remedy }]);
+  }
+});
+
+test('a rejected Apply has its plain sentence until the file is edited, and goes with the next action', async () => {
+  const view = await open();
+  const after = view.state.lab?.newest ?? 0;
+  const rejection = { source: 'web.yaml', line: 7, sentence: '`replicas` must be at least 0.', after, isEdited: false };
+  await view.receive({ type: 'rejection', rejection });
+  expect(card()[0]).toBe('Apply failed for web.yaml, line 7: replicas must be at least 0.');
+  await view.receive({ type: 'rejection', rejection: { ...rejection, isEdited: true } });
+  expect(card()[0]).toBe('You have edited web.yaml since its Apply failed.');
+  await click(button('Apply again'));
+  expect(view.sent()).toEqual([{ type: 'applyAgain' }]);
+  await view.lab({ newest: after + 1 });
+  expect(card()[0]).not.toContain('web.yaml');
+});

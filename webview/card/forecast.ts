@@ -18,7 +18,8 @@ export function withForecast(view: ViewData, { fault, object }: Notice, answer: 
     ({ objects, node, kind }) => objects.includes(object) || (kind === 'eviction' && object === `nodes/${node}`),
   );
   const due = dueCells(view, own);
-  const links = repairLinks(view.picture.faults ?? []);
+  const ofFaults = repairLinks(view.picture.faults ?? []);
+  const links = [...(answer.links ?? []).filter(({ label }) => label !== ofFaults[0]?.label), ...ofFaults];
   return due.length === 0 ? { ...answer, links } : { ...answer, links, evidence: { cells: [...factCells(answer).slice(0, 1), ...due] } };
 }
 

@@ -2,7 +2,7 @@
 import { PARTS } from '../../lab-cluster/clients/drawing/part-table.ts';
 import type { Answer, Cell } from '../store/answer.ts';
 import { leaderOf } from '../store/etcd.ts';
-import { begun, plural } from '../store/format.ts';
+import { begun, nameOf, plural } from '../store/format.ts';
 import { actingRow, apiServer, instancesOf } from '../store/instances.ts';
 import { isOwn, isSystem } from '../store/loops.ts';
 import { hasNews } from '../store/outcome.ts';
@@ -17,7 +17,7 @@ export function restingAnswer(view: ViewData, answer: Answer): Answer {
   const isCluster = shownTab(view) === 'cluster';
   const special = isCluster ? (taughtAnswer(view, answer) ?? redundantAnswer(view, answer)) : undefined;
   if (special !== undefined) return special;
-  const requests = answer.offer === undefined ? requestCells(view) : [];
+  const requests = entranceCells(view) ?? (answer.offer === undefined ? requestCells(view) : []);
   const cells = [...replayCells(view), ...requests, ...(isCluster ? nodeCells(view) : [])];
   return {
     ...answer,
@@ -84,6 +84,15 @@ function replayCells(view: ViewData): readonly Cell[] {
   const what = flow.kind === 'packet' ? 'request' : flow.title.startsWith('apply ') ? 'apply' : 'action';
   const value = [`Follow its ${last.number} steps`];
   return [{ title: `Replay your ${what}`, value, button: { icon: 'run', deed: { replay: flow.root } } }];
+}
+
+/** A request to the Service would pass the Ingress by. */
+function entranceCells({ picture: { entrance: object, trafficTo }, lesson }: ViewData): readonly Cell[] | undefined {
+  if (!object || lesson !== undefined) return undefined;
+  const [title, command] = trafficTo?.includes(object)
+    ? (['Stop traffic', 'stopTraffic'] as const)
+    : (['Send traffic', 'sendTraffic'] as const);
+  return [{ title, value: [`Through Ingress ${nameOf(object)}`], button: { icon: 'globe', deed: { command, object } } }];
 }
 
 /** A Service that clients reach from outside shows most of the way. */

@@ -1,9 +1,10 @@
 // The answer, which the card shows: one sentence about what happened, its evidence, and what the user can do from there.
 import type { PacketOrder, SpanId } from '../../lab-cluster/index.ts';
-import type { FaultWish, ObjectCommand, Source } from '../protocol.ts';
+import type { FaultWish, FromView, ObjectCommand, Source } from '../protocol.ts';
 import type { IconName } from '../theme/icons.ts';
 import type { Evidence, EvidenceCell, Flow, PartKind } from '../../lab-cluster/clients/drawing/flow-types.ts';
 import type { Switches } from './view-data.ts';
+import { type Remedy, stepCommand } from '../../lab-cluster/base/text/remedy.ts';
 
 export interface Answer {
   readonly icon: IconName;
@@ -55,7 +56,7 @@ export interface Page {
   readonly address: string;
 }
 
-export type Offer = Deed & { readonly label: string };
+export type Offer = Deed & { readonly label: string; readonly tooltip?: string };
 
 /** What a button does. */
 export type Deed =
@@ -72,6 +73,8 @@ export type Deed =
   /** Shows the Architecture picture for as long as the subject lasts. */
   | { readonly tab: 'cluster' }
   | { readonly manifest: Repair }
+  /** The editor does it. */
+  | { readonly ask: Extract<FromView, { readonly type: 'remedy' | 'applyAgain' }> }
   | { readonly fault: FaultWish }
   /** These two take the id of a fault. */
   | { readonly repair: number | 'all' }
@@ -96,4 +99,10 @@ export const plainAnswer = { tone: '', saw: '', decided: '', wrote: '' } as cons
 /** Offers to restart a process that is down. */
 export function restartOffer(process: string): Offer {
   return { label: 'Restart', restart: process };
+}
+
+export function withRemedy(answer: Answer, remedy: Remedy | undefined): Answer {
+  if (remedy === undefined) return answer;
+  const offer = { label: remedy.label, tooltip: remedy.steps.map(stepCommand).join('\n'), ask: { type: 'remedy', remedy } } as const;
+  return { ...answer, links: [...(answer.links ?? []), offer] };
 }

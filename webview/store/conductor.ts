@@ -140,6 +140,9 @@ export class Conductor implements UserActions {
         return this.chooseTab('application');
       case 'showLive':
         return this.returnToLive();
+      case 'rejection':
+        if (message.rejection?.isEdited === false) this.replays.stop();
+        return this.#store.dispatch({ do: 'rejection', rejection: message.rejection });
       case 'faultyLines':
         return this.#store.dispatch({ do: 'faultyLines', lines: message.lines });
       case 'packetSeen':
@@ -335,6 +338,8 @@ export class Conductor implements UserActions {
   };
 
   readonly accept = (offer: Deed): void => {
+    // Only that picture counts the answers.
+    if ('command' in offer && offer.command === 'sendTraffic') this.chooseTab('application');
     if ('packet' in offer) this.sendPacket(offer.packet);
     else if ('tour' in offer) this.#host.call('packet', offer.tour).then(this.#showPacket).then(this.replay).catch(this.#fail);
     else if ('trace' in offer) this.showTrace(offer.trace);
@@ -343,6 +348,7 @@ export class Conductor implements UserActions {
     else if ('tab' in offer) this.#visitIf(true);
     else if ('open' in offer) this.enter(offer.open.object, 'openService');
     else if ('manifest' in offer) this.repair(offer.manifest);
+    else if ('ask' in offer) this.#host.send(offer.ask);
     else if ('fault' in offer) this.applyFault(offer.fault);
     else if ('repair' in offer) this.repairFault(offer.repair);
     else if ('report' in offer) this.reportFault(offer.report);

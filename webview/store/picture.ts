@@ -37,6 +37,8 @@ export interface Picture {
   readonly due?: readonly DueRow[] | undefined;
   readonly trafficTo?: readonly string[] | undefined;
   readonly problems?: readonly ProblemRow[] | undefined;
+  readonly entrance?: string | undefined;
+  readonly reminders?: readonly ProblemRow[] | undefined;
   readonly assumptions?: readonly AssumptionRow[] | undefined;
 }
 
@@ -82,6 +84,8 @@ export function applyDelta(before: Picture, delta: PictureDelta): Picture {
     due: delta.due ?? base.due,
     trafficTo: delta.trafficTo ?? base.trafficTo,
     problems: delta.problems ?? base.problems,
+    entrance: delta.entrance ?? base.entrance,
+    reminders: delta.reminders ?? base.reminders,
     assumptions: delta.assumptions ?? base.assumptions,
   };
 }

@@ -50,6 +50,7 @@ export type Action =
   | { readonly do: 'sources'; readonly sources: ViewState['sources'] }
   | { readonly do: 'services'; readonly ports: ViewState['localPorts']; readonly hasPorts?: false }
   | { readonly do: 'underCursor'; readonly object: string }
+  | { readonly do: 'rejection'; readonly rejection: ViewState['rejection'] }
   | { readonly do: 'faultyLines'; readonly lines: ViewState['faultyLines'] }
   /** A packet that the view did not send. It replaces a selection, but not the past. */
   | { readonly do: 'packetSeen'; readonly walk: PacketWalk }
@@ -114,6 +115,8 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
       return { ...state, sources: action.sources };
     case 'services':
       return { ...state, localPorts: action.ports, hasPorts: action.hasPorts ?? state.hasPorts };
+    case 'rejection':
+      return withRejection(state, action.rejection);
     case 'faultyLines':
       return { ...state, faultyLines: action.lines };
     case 'packetSeen':
@@ -179,6 +182,12 @@ function withNews(state: ViewState, { delta, traffic, cursor }: Extract<ToView, 
   const isSame = (delta.cards ?? delta.lines ?? delta.problems ?? delta.namespaces) === undefined;
   const diagram = before !== undefined && isSame ? before : patched(before, delta);
   return { ...state, application: { diagram, traffic, isPast: cursor.at === 'past' } };
+}
+
+/** A new one takes the card from a selection or a replay, because no notification may tell of it. */
+function withRejection(state: ViewState, rejection: ViewState['rejection']): ViewState {
+  const isNews = rejection?.isEdited === false && rejection.after >= (state.lab?.newest ?? 0) && state.preview === undefined;
+  return isNews ? withSubject({ ...state, rejection }, clusterNow) : { ...state, rejection };
 }
 
 function visiting(state: ViewState): ViewState {

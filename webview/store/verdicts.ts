@@ -17,7 +17,7 @@ export function lastingProblems({ problems = [] }: Picture): readonly ProblemRow
 }
 
 /** A word joiner keeps the asterisks of a user's text, such as a path pattern, from marking anything. */
-function withoutMarks(text: string): string {
+export function withoutMarks(text: string): string {
   return text.replace(/\*(?=\*)/g, '*\u2060');
 }
 

@@ -5,7 +5,7 @@ import { objectActions } from '../explanation/about-object.ts';
 import { etcdColumns } from '../explanation/about-etcd.ts';
 import { explainedColumns } from '../explanation/explained-columns.ts';
 import { forecastPart, keysPart, overview } from '../explanation/overview-part.ts';
-import { type Answer, plainAnswer, type Repair, restartOffer } from '../store/answer.ts';
+import { type Answer, plainAnswer, type Repair, restartOffer, withRemedy } from '../store/answer.ts';
 import { withApplication, withFailingCalls } from '../store/application-answer.ts';
 import { factText } from '../store/facts.ts';
 import { outcomeAnswer } from '../store/outcome.ts';
@@ -18,6 +18,8 @@ import { defineScene } from './subject-kind.ts';
 import type { Episode, Explanation } from '../../lab-cluster/index.ts';
 import { withForecast } from '../card/forecast.ts';
 import { restingAnswer } from '../card/resting-answer.ts';
+import { rejectedApply } from '../card/notices/refusal.ts';
+import { problemText } from '../store/verdicts.ts';
 
 export interface ClusterNowSubject {
   readonly kind: 'cluster-now';
@@ -90,7 +92,10 @@ function answerOf(subject: ProblemNumber, view: ViewData, explanation?: Explanat
         withApplication(
           view,
           problem,
-          withAdvice(problemAnswer(view, problem, index, problems.length), problem.advice ?? explanation?.why?.next),
+          withAdvice(
+            withRemedy(problemAnswer(view, problem, index, problems.length), problem.remedy),
+            problem.advice ?? explanation?.why?.next,
+          ),
         ),
       );
 }
@@ -104,11 +109,19 @@ function withAdvice(answer: Answer, next = ''): Answer {
 function outcomeOrWaiting(view: ViewData): Answer {
   const [waiter] = waitingClients(view);
   if (waiter === undefined) {
-    return restingAnswer(view, withFailingCalls(view, outcomeAnswer(view)));
+    const outcome = withFailingCalls(view, outcomeAnswer(view));
+    return reminderAnswer(view, outcome) ?? restingAnswer(view, outcome);
   }
   const reason = view.lab?.paused === true ? 'The cluster is paused.' : 'The cluster is running slowly.';
   const text = `**${waiter.client}** is waiting for a response to ${waiter.request}. ${reason}`;
   return { ...plainAnswer, icon: 'clock', text };
+}
+
+/** Work in progress and failures come first. A lesson asks the learner to find this out. */
+function reminderAnswer({ picture, lesson }: ViewData, { icon, tone }: Answer): Answer | undefined {
+  const [row] = picture.reminders ?? [];
+  if (row === undefined || lesson !== undefined || icon === 'clock' || tone === 'bad') return undefined;
+  return withRemedy(withAdvice({ ...plainAnswer, icon: 'warning', text: problemText(row) }, row.repair), row.remedy);
 }
 
 function problemAnswer(view: ViewData, problem: Notice, index: number, count: number): Answer {
@@ -125,6 +138,11 @@ function problemAnswer(view: ViewData, problem: Notice, index: number, count: nu
   };
   if (problem.link !== undefined) {
     return { ...answer, factTitles: ['Field', 'To do'], saw: `\`${problem.link.field}\``, decided: problem.link.repair, wrote: '' };
+  }
+  const applied = problem.isRefusal === true ? rejectedApply(view) : undefined;
+  if (applied !== undefined) {
+    const links = applied.remedy === undefined ? [{ label: 'Apply again', ask: { type: 'applyAgain' } } as const] : [];
+    return { ...answer, links, ...(applied.isEdited && { icon: 'file', tone: '' }) };
   }
   const refused =
     problem.isRefusal === true && view.flow?.root === view.episode?.root ? view.flow?.steps.find(({ isFailed }) => isFailed) : undefined;

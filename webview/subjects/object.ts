@@ -2,7 +2,7 @@
 import { linksPart } from '../application/detail-parts.ts';
 import { aboutObject } from '../explanation/about-object.ts';
 import { explainedColumns, waitingPart } from '../explanation/explained-columns.ts';
-import { type Answer, plainAnswer } from '../store/answer.ts';
+import { type Answer, plainAnswer, withRemedy } from '../store/answer.ts';
 import { shownApplication } from '../store/application.ts';
 import { trafficOffer } from '../store/application-answer.ts';
 import { nameOf, sentence } from '../store/format.ts';
@@ -34,7 +34,8 @@ export const object = defineSelection<ObjectSubject>({
     const evidence = { cells: objectCells(view.picture, subject.object) };
     const plain = { ...plainAnswer, icon, evidence, menuOf: subject.object, text: `**${title}**${state}` };
     const isAssumed = problem === undefined && explanation?.assumed !== undefined;
-    const marked = (answer: Answer): Answer => (isAssumed ? asAssumed(answer) : answer);
+    const remedy = goal.at === 'live' && view.lesson?.hidesCauses !== true ? explanation?.remedy : undefined;
+    const marked = (answer: Answer): Answer => withRemedy(isAssumed ? asAssumed(answer) : answer, remedy);
     const port = goal.at === 'live' ? localPorts.find(({ service }) => subject.object === `services/${service}`) : undefined;
     if (port === undefined) {
       const traffic = trafficOffer(view, subject.object);

@@ -45,6 +45,8 @@ export class Messages {
       if (level === 'info') setTimeout(expire, buttons.length === 0 ? INFO_MS : 3 * INFO_MS);
       // The editor goes on showing these problems, and knows when they are corrected.
       else if (buttons.includes('Show Problems')) setTimeout(expire, INFO_MS);
+      // As in VS Code, a warning does not stay for ever.
+      else if (level === 'warning' && buttons.length === 0) setTimeout(expire, 3 * INFO_MS);
     });
   }
 
@@ -66,8 +68,12 @@ export class Messages {
     for (const message of this.#messages) if (message.level === 'error' && message.buttons.length > 0) this.#close(message);
   }
 
+  withdraw(text: string): void {
+    for (const message of this.#messages) if (message.text === text) this.#close(message);
+  }
+
   #add(message: Message): void {
-    for (const same of this.#messages.filter(({ text }) => text === message.text)) this.#close(same);
+    this.withdraw(message.text);
     this.#messages = [...this.#messages, message];
     this.#draw();
   }

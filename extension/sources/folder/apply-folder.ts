@@ -1,10 +1,11 @@
 // Applies a folder as `kubelab try` reads it: with the images of its Dockerfiles, and with stand-ins if the user accepts them.
 import { vscode } from '../../vscode.ts';
+import { host } from '#host';
 import { counted } from '../../../lab-cluster/base/text/phrases.ts';
 import type { ProjectRequest } from '../../../lab-cluster/clients/project/project-types.ts';
 import type { App } from '../../app.ts';
 import { showRequest, verdictsOf } from '../../commands/apply-run.ts';
-import { acceptedText, outcomeText } from '../../commands/outcome-text.ts';
+import { acceptedText, outcomeText, shortError } from '../../commands/outcome-text.ts';
 import { readUserImages } from '../../lab/user-images.ts';
 import { showInformation, showWarning } from '../../notifications.ts';
 import { showLine } from '../../views/show-line.ts';
@@ -13,7 +14,8 @@ import { isSameRelease, type Plan } from '../plan.ts';
 import { unsavedTexts } from '../uris.ts';
 import { askForStandIns, whileReading } from './folder-questions.ts';
 import { type FolderPlan, type FolderServices, type PlacedOutcome, sendPlan } from './send-plan.ts';
-import { host } from '#host';
+import { isLearning, needKey } from '../../project/stand-in-offers.ts';
+import { refusalRemedy } from '../../editor/refusals.ts';
 
 interface Options {
   /** Runs when the cluster is ready. */
@@ -24,11 +26,6 @@ interface Options {
 }
 
 const SHOW_OUTPUT = 'Show Output';
-
-/** In a lesson, a drill or an exam, supplying what is missing is the learner's task. */
-export function isLearning({ lab, keeper, warnings }: App): boolean {
-  return lab.lesson !== undefined || lab.hasExam || warnings.isHidden || (!lab.isRunning && keeper.running?.lesson !== undefined);
-}
 
 /** Returns whether the cluster has accepted everything. */
 export async function applyFolder(services: FolderServices, request: ProjectRequest, options: Options): Promise<boolean> {
@@ -42,6 +39,7 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
   const offered = isBare ? [] : await app.lab.call('offerStandIns', { needs: read.needs });
   const hasStandIns = offered.length === 0 ? !isBare : await askForStandIns(title, offered);
   if (hasStandIns === undefined) return false;
+  if (!isBare) for (const need of read.needs) app.declinedNeeds[hasStandIns ? 'delete' : 'add'](needKey(need));
   const plan = hasStandIns || !read.hasMadeUpValues ? read : await planFor(app, { ...request, isLiteral: true });
   if (!canSend(plan)) return showRefusal(app, title, plan);
   const needs = hasStandIns ? plan.needs : [];
@@ -62,10 +60,10 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
     await showRequest(app, isBare ? 'request' : 'application');
   const unsent = [...plan.failures, ...failures].map((line): PlacedOutcome => ({ ok: false, lines: [line], change: 'failed' }));
   showGuesses(app, guesses);
-  return showResult(app, title, [...unsent, ...sent], guesses.notes);
+  return showResult(app, request, [...unsent, ...sent], guesses.notes);
 }
 
-async function planFor({ projects }: App, request: ProjectRequest): Promise<FolderPlan> {
+export async function planFor({ projects }: App, request: ProjectRequest): Promise<FolderPlan> {
   const { images } = await readUserImages();
   return whileReading(request.paths[0] ?? '', () => projects.call('projectPlan', { request, images, unsaved: unsavedTexts() }));
 }
@@ -103,8 +101,15 @@ function showGuesses(app: App, { matches, notes }: Pick<FolderPlan, 'matches' | 
   if (text !== '') void showInformation(text, SHOW_OUTPUT).then((choice) => choice !== undefined && app.showLog());
 }
 
-async function showResult(app: App, title: string, outcomes: readonly PlacedOutcome[], notes: readonly string[]): Promise<boolean> {
+async function showResult(
+  app: App,
+  request: ProjectRequest,
+  outcomes: readonly PlacedOutcome[],
+  notes: readonly string[],
+): Promise<boolean> {
+  const title = folderTitle(request);
   const [first, ...others] = outcomes.filter(({ ok }) => !ok);
+  app.rejections.clear();
   const applied = `${title}: ${counted(outcomes.filter(({ ok }) => ok).length, 'object')} applied`;
   if (first === undefined) {
     const text = acceptedText(outcomes, await verdictsOf(app), applied, notes.length === 0 ? undefined : '≈');
@@ -112,8 +117,11 @@ async function showResult(app: App, title: string, outcomes: readonly PlacedOutc
     return true;
   }
   const { place } = first;
-  const reason = outcomeText([first]).replace(/^error: /, '');
+  const reason = place?.sentence ?? shortError(outcomeText([first]));
   const text = `${applied}, ${counted(others.length + 1, 'error')}. ${place ? `${place.name}, line ${place.line}: ` : ''}${reason}`;
+  const remedy = refusalRemedy(first.status);
+  const again = (): unknown => vscode.commands.executeCommand('kubelab.applySource', host.uriOf(request.paths[0] ?? ''));
+  await app.rejections.show({ sentence: reason, source: place?.name ?? title, place, remedy, message: text, again });
   void showWarning(text, ...(place ? ['Open the Line'] : []), SHOW_OUTPUT).then(async (choice) => {
     if (choice === SHOW_OUTPUT) app.showLog();
     else if (choice !== undefined && place !== undefined) await showLine(place.uri, place.line, await app.columns.forFiles());

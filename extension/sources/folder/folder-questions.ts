@@ -23,10 +23,10 @@ export async function askVersion({ projects, namespace }: App, choices: Choices,
   if (versions.length === 0) return request;
   const { version: last } = choices.of(folder);
   const items = versions
-    .map(({ label, applications }, index) => ({
+    .map(({ label, applications, choice }) => ({
       label,
       description: listed(applications) === label ? '' : listed(applications),
-      request: index === 0 ? request : { ...request, prefer: applications },
+      request: { ...request, ...choice },
     }))
     .sort((a, b) => Number(b.label === last) - Number(a.label === last));
   const placeHolder = 'To skip this question, set "prefer" in .kubelab/config.yaml.';

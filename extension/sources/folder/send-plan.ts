@@ -30,7 +30,7 @@ interface Sending extends FolderServices {
 
 export interface PlacedOutcome extends Outcome {
   /** Only for a rejected object of a plain file. The line counts from 1. */
-  readonly place?: { readonly uri: vscode.Uri; readonly name: string; readonly line: number };
+  readonly place?: { readonly uri: vscode.Uri; readonly name: string; readonly line: number; readonly sentence?: string | undefined };
 }
 
 /** Other objects need these, so they go first. */
@@ -89,13 +89,17 @@ async function noted({ app, choices }: Sending, step: ManifestStep, outcomes: re
     vscode.workspace.textDocuments.find((each) => String(each.uri) === String(uri)),
     outcomes,
   );
-  return outcomes.map((outcome) => {
+  const placed = outcomes.map(async (outcome) => {
     if (outcome.ok) return outcome;
     const outline = outlines.find(
       (each) => each.name === outcome.ref?.name && pluralOfKind(each.apiVersion, each.kind) === outcome.ref.plural,
     );
-    return { ...outcome, place: { uri, name, line: lineAt(text, outline?.start ?? 0) } };
+    const { status } = outcome;
+    const [problem] = outline && status ? await app.reader.call('refused', { text: text.slice(outline.start, outline.end), status }) : [];
+    const line = lineAt(text, (outline?.start ?? 0) + (problem?.start ?? 0));
+    return { ...outcome, place: { uri, name, line, sentence: problem?.explanation } };
   });
+  return Promise.all(placed);
 }
 
 async function install({ app, releases, plan, hasStandIns }: Sending, step: Extract<Step, { type: 'chart' }>): Promise<readonly Outcome[]> {

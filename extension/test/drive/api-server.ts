@@ -48,7 +48,7 @@ export const apiServer: readonly Step[] = [
         await editorTab(page, 'deployment.yaml').click();
         await runCommand(page, 'Apply File');
         await page.locator('.monaco-editor .squiggly-error').first().waitFor();
-        await card(frame, /refused.*is invalid/).waitFor();
+        await card(frame, /Apply failed for deployment\.yaml, line \d+/).waitFor();
       };
       await takeScreenshots(context, '14-refused', applyRejected);
       if ((await toast(page, 'Rejected').count()) > 0) throw new Error('a notification repeats the error that the cluster view shows');

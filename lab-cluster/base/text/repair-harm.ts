@@ -1,4 +1,5 @@
 // Each repair declares whether it can lose data or cause downtime. If it can, its text begins with a warning, so every screen shows that first.
+import type { Remedy } from './remedy.ts';
 
 const WARNINGS = {
   'deletes-data': 'This can destroy data, so back it up first',
@@ -19,6 +20,8 @@ export type Advice = ({ readonly harm: 'none'; readonly text: string } | { reado
   readonly command?: string;
   /** Replaces `text` in a report whose cluster is gone. Empty if the advice needs the running cluster. */
   readonly forFiles?: string;
+  /** Does what `text` says. */
+  readonly remedy?: Remedy | undefined;
 };
 
 export const NO_ADVICE = safe('');

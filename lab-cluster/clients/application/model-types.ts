@@ -51,6 +51,8 @@ export interface Mistake {
   /** The name with which users switch the warning off: `selector-matches-nothing`. It is in `mistake-names.ts`. */
   readonly name: MistakeName;
   readonly outcome: Outcome;
+  /** Begins the warning, where the usual words for the outcome do not fit. */
+  readonly heading?: string;
   /** The object with the faulty field, and that field. The last steps of the path may be missing in the object. */
   readonly object: KubeObject;
   readonly path: Path;

@@ -70,6 +70,8 @@ export interface ManifestOutline {
 }
 
 export interface Reading {
+  /** It was read with made-up values in their place. */
+  readonly hasPlaceholders?: true;
   readonly documents: readonly ManifestOutline[];
   readonly problems: readonly Problem[];
 }

@@ -3,6 +3,7 @@ import { counted, listed, upperFirst } from '../../base/text/phrases.ts';
 import { relativePath } from '../sources/places.ts';
 import type { LeftOut, Project, ProjectApplication } from './project-types.ts';
 import { chosenRelease, gateWarnings, type ReleaseChoice } from '../../api/shared/releases/choice.ts';
+import { wholeVersions } from './applications/whole-versions.ts';
 
 const REASONS: Readonly<Record<NonNullable<ProjectApplication['reason']>, string>> = {
   version: 'Other versions, not used',
@@ -27,7 +28,7 @@ export function projectNotes({ applications, root, choice }: Pick<Project, 'appl
     const advice = ` Used instead: ${used}. Name a folder to choose another, or set \`prefer\` in .kubelab/config.yaml.`;
     return line(
       heading,
-      found.map(({ name }) => name),
+      (wanted === 'version' ? wholeVersions({ applications, root }) : found).map(({ name }) => name),
       wanted === 'version' ? advice : '',
     );
   });

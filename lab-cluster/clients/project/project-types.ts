@@ -27,6 +27,8 @@ export interface ProjectRequest extends ReleaseChoice {
   readonly workingFolder?: string | undefined;
   /** In place of the config's: the names or paths of the alternatives to choose. */
   readonly prefer?: readonly string[] | undefined;
+  /** The files, overlays and charts of the versions that the user has not chosen. */
+  readonly without?: readonly string[] | undefined;
   /** For `kubelab run`: nothing gets a stand-in, and a folder's files are applied as kubectl applies them. */
   readonly isLiteral?: boolean | undefined;
   /** For `kubelab check`: each named file of a chart or an overlay stands for all of it, also a patch or a complete object. */

@@ -57,7 +57,8 @@ export function verdictsAt(parts: WhyParts, timeUs?: Micros, settled: ReadonlySe
     const follows = row.note && leaders.get(row.object);
     return { ...row, isNew: young.has(row) || !shown.has(follows ?? row.object), ...(follows !== undefined && { follows }) };
   });
-  return { problems, assumptions: rows.assumptions, parts: rows.parts };
+  const { findings: _findings, ...verdicts } = rows;
+  return { ...verdicts, problems };
 }
 
 /** For each object that only repeats a problem, the object with the root cause. */

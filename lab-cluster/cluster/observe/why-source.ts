@@ -56,6 +56,9 @@ export function createWhySource({ kernel, store, application, isUp, faults }: Wh
   const recent = (): Iterable<SpanRecord> => recentSpans(kernel, timeUs);
   const requests = (): readonly SpanRecord[] => requestSpans(kernel, timeUs);
   return {
+    get hasCloud() {
+      return isUp('cloud-controller-manager', timeUs) !== undefined;
+    },
     application: () => (model ??= application.at(timeUs)),
     list: <T extends KubeObject>(plural: string, namespace?: string) =>
       (namespace === undefined ? listAll(plural) : inNamespace(listAll(plural), namespace)) as readonly T[],

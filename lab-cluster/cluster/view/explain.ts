@@ -96,6 +96,7 @@ function explainObject(source: ExplainSource, name: string): Explanation {
     subtitle: `revision ${object.metadata.resourceVersion}`,
     saw: trouble === '' ? state : `${state} ${trouble}`,
     ...(hasFinding(why) && { why: { text: why.text, next: why.next } }),
+    ...(why.remedy && { remedy: why.remedy }),
     ...(why.assumed.length > 0 && { assumed: assumedTexts(source.why.application().assumptionsOf(stored), why) }),
     reasons: reasonsFor(source, name, object, why),
     diff: objectLines(stored),

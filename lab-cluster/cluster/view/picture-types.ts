@@ -11,6 +11,7 @@ import type { SpanRecord } from '../../base/sim/span-ring.ts';
 import type { EtcdDetails, EtcdMemberRow, EtcdStatus } from './etcd-types.ts';
 import type { Role } from './roles.ts';
 import type { Cause } from './why/cause.ts';
+import type { Remedy } from '../../base/text/remedy.ts';
 
 /** A process on a machine. */
 export interface ComponentRow {
@@ -149,6 +150,7 @@ export interface ProblemRow {
   readonly because: string;
   /** What the user can do, as a sentence. */
   readonly repair: string;
+  readonly remedy?: Remedy;
   /** It has just appeared, so the next object of the same file may repair it. Screens do not count it yet. */
   readonly isNew: boolean;
   /** Replaces `because` where the room is small. */
@@ -183,6 +185,10 @@ export interface Verdicts {
   readonly problems: readonly ProblemRow[];
   readonly assumptions: readonly AssumptionRow[];
   readonly parts?: readonly PartRow[] | undefined;
+  /** An Ingress that a controller serves, for a first request. */
+  readonly entrance?: string | undefined;
+  /** Objects that work, but wait for a remedy: a workload that runs with the old values of a ConfigMap. */
+  readonly reminders?: readonly ProblemRow[] | undefined;
 }
 
 /** An active fault, and where it is. One without machines and processes is outside the cluster. */
@@ -379,6 +385,7 @@ export interface Explanation {
   readonly isolation?: readonly IsolationTable[];
   /** For an object with a problem: one sentence, and what the user can do (view/why/). */
   readonly why?: { readonly text: string; readonly next: string };
+  readonly remedy?: Remedy;
   /** For an object whose result rests on what the simulation does not know. */
   readonly assumed?: Pick<AssumptionRow, 'texts' | 'next'>;
   /** The chain of reasons, nearest first. */

@@ -10,6 +10,7 @@ import type { WhySource } from './why/question.ts';
 import type { Why } from './why/why.ts';
 import { sentence } from './why/words.ts';
 import { causeKey } from '../../clients/application/cause-key.ts';
+import { mistakeRemedy } from './why/remedies.ts';
 
 /** Stands for the name of a mistake if only the running cluster shows the problem. */
 export const OBSERVED = 'observed';
@@ -46,7 +47,8 @@ export function problemRows(stored: KubeObject, why: Why | undefined, sources: R
     if (said.has(causeKey(mistake))) return [];
     said.add(causeKey(mistake));
     const cause = mistake === blamed ? why?.cause : undefined;
-    return [{ ...named, mistake: name, path, state, because, repair: sentence(repair.text), cause }];
+    const remedy = mistake === blamed ? why?.remedy : sources.source && mistakeRemedy(mistake, sources.source);
+    return [{ ...named, mistake: name, path, state, because, repair: sentence(repair.text), cause, ...(remedy && { remedy }) }];
   });
   const observed = why !== undefined && blamed === undefined && isLasting(why) ? observedRow(stored, why, sources) : undefined;
   return observed === undefined ? rows : [{ ...named, ...observed }, ...rows];
@@ -54,7 +56,7 @@ export function problemRows(stored: KubeObject, why: Why | undefined, sources: R
 
 function observedRow(
   stored: KubeObject,
-  { cause, short, place, next, because: whole }: Why,
+  { cause, short, place, next, remedy, because: whole }: Why,
   { application, keyOf, source }: RowSources,
 ): Omit<ProblemRow, 'object' | 'title' | 'isNew'> | undefined {
   if (cause === undefined || short === undefined || source === undefined) return undefined;
@@ -73,6 +75,7 @@ function observedRow(
     because,
     headline,
     repair: sentence(next),
+    ...(remedy && { remedy }),
     cause,
     note: failureNote(cause, state, source),
   };

@@ -56,7 +56,7 @@ function cronJobState({ spec, status }: CronJob): TaskState {
 
 function autoscalerState({ spec, status }: HorizontalPodAutoscaler): TaskState {
   const { currentReplicas = 0, conditions = [] } = status;
-  const text = `${currentReplicas} of ${spec.minReplicas ?? 1} to ${spec.maxReplicas}, ${printedMetrics(spec, status)}`;
+  const text = `${currentReplicas} (min ${spec.minReplicas ?? 1}, max ${spec.maxReplicas}), ${printedMetrics(spec, status)}`;
   const active = conditions.find(({ type }) => type === 'ScalingActive');
   return active?.reason === 'ScalingDisabled'
     ? { text: 'paused, because the workload has no pods', note: 'paused', health: 'ready', problem: '' }

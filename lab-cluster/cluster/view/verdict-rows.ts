@@ -6,11 +6,12 @@ import type { Assumption } from '../../clients/application/model-types.ts';
 import { askedObjects } from './asked-objects.ts';
 import { brokenParts } from './broken-parts.ts';
 import type { AssumptionRow, ClusterPicture, PartRow, ProblemRow, Verdicts } from './picture-types.ts';
-import { problemRows } from './problem-rows.ts';
+import { OBSERVED, problemRows } from './problem-rows.ts';
 import type { WhySource } from './why/question.ts';
 import { type Why, whyOf } from './why/why.ts';
 import { sentence } from './why/words.ts';
 import { distinctAssumptions } from '../../clients/application/assumptions/wording/define.ts';
+import { valueAt } from '../../api/shared/schema/field-path.ts';
 
 export interface JudgedRows extends Verdicts {
   /** The answers that have found something, also if it does not last. */
@@ -31,11 +32,16 @@ export function verdictRows(application: Application, catalog: Catalog, source?:
   const keyOf = (each: KubeObject): string => `${catalog.kindOf(each.apiVersion, each.kind)?.collection ?? ''}/${nameKeyOf(each)}`;
   const problems: ProblemRow[] = [];
   const parts: PartRow[] = [];
+  const reminders: ProblemRow[] = [];
   const assumptions: AssumptionRow[] = [];
   const findings: JudgedRows['findings'][number][] = [];
   for (const object of written) {
     const why = source && asked?.has(object) ? whyOf(source, object) : undefined;
     if (why !== undefined && hasFound(why)) findings.push({ key: keyOf(object), object, why });
+    if (why?.reminder && why.remedy && !isLeaving(object)) {
+      const named = { object: keyOf(object), title: `${object.kind} ${object.metadata.name}`, path: ['metadata', 'name'] };
+      reminders.push({ ...named, ...why.reminder, remedy: why.remedy, mistake: OBSERVED, isNew: false });
+    }
     const rows = problemRows(object, why, { application, keyOf, source });
     // The mistakes of a deleted object no longer matter, but its deletion can hang.
     problems.push(...(isLeaving(object) ? rows.filter(({ note }) => note !== undefined) : rows));
@@ -45,7 +51,15 @@ export function verdictRows(application: Application, catalog: Catalog, source?:
     if (assumed.texts.length > 0 && !isLeaving(object))
       assumptions.push({ object: keyOf(object), title: `${object.kind} ${object.metadata.name}`, ...assumed });
   }
-  return { problems, assumptions, findings, parts: parts.length === 0 ? undefined : parts };
+  const served = around.ofKind('Ingress').find((each) => valueAt(each, ['status', 'loadBalancer', 'ingress', 0]) !== undefined);
+  return {
+    ...(served && { entrance: keyOf(served) }),
+    problems,
+    assumptions,
+    findings,
+    parts: parts.length === 0 ? undefined : parts,
+    ...(reminders.length > 0 && { reminders }),
+  };
 }
 
 /** A risk without a cause is a recent restart, which time alone can clear. */
@@ -69,9 +83,14 @@ export function keepUnchanged(before: Verdicts, next: Verdicts): Verdicts {
   const problems = keepRows(before.problems, next.problems);
   const assumptions = keepRows(before.assumptions, next.assumptions);
   const parts = next.parts && keepRows(before.parts ?? [], next.parts);
-  return problems === before.problems && assumptions === before.assumptions && parts === before.parts
+  const reminders = next.reminders && keepRows(before.reminders ?? [], next.reminders);
+  return next.entrance === before.entrance &&
+    reminders === before.reminders &&
+    problems === before.problems &&
+    assumptions === before.assumptions &&
+    parts === before.parts
     ? before
-    : { problems, assumptions, parts };
+    : { ...next, problems, assumptions, parts, ...(reminders && { reminders }) };
 }
 
 /** Simplified: a pod has the mark of its workload, also while it runs an earlier template. */

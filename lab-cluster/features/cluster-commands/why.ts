@@ -9,6 +9,8 @@ import { boxFile } from '../../clients/drawing/inside/box-file.ts';
 import { sentenceText } from '../../clients/drawing/sequence/texts.ts';
 
 const NO_INSIDE = '--picture draws a pod, a workload, a node or a controller, for example pod/web or controller/replicaset';
+import { namespaceRemedy, stepCommand } from '../../base/text/remedy.ts';
+import type { Why } from '../../cluster/view/why/why.ts';
 
 export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
   const { picture } = args;
@@ -26,6 +28,10 @@ export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
     if (answer === undefined) yield* mustExist(target);
   } catch (error) {
     if (!String(error).includes('not found')) throw error;
+    const [space = '', name] = keyOf(target).split('/');
+    const isHomeless = name !== undefined && (yield* call('why', { object: `namespaces/${space}` })) === undefined;
+    const remedy = isHomeless ? namespaceRemedy(space) : undefined;
+    if (remedy !== undefined) throw new Error([`namespaces "${space}" not found`, ...remedyLines({ remedy })].join('\n'), { cause: error });
     const reason = yield* call('why', { object: `rejected:${object}` });
     const address = boxOfObject(object);
     // A deleted pod still has its records.
@@ -34,7 +40,7 @@ export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
     throw reason === undefined ? error : new Error(`${target.resource.kind} ${target.name} does not exist. ${reason.text}`);
   }
   const rejected = yield* call('why', { object: `rejected:${object}` });
-  const lines = answer === undefined ? [`${args.object} has no known problem.`] : whyLines(answer);
+  const lines = answer === undefined ? [`${args.object} has no known problem.`] : [...whyLines(answer), ...remedyLines(answer)];
   const all = [...lines, ...(rejected === undefined ? [] : whyLines(rejected))];
   return picture === undefined ? { lines: all, exitCode: 0 } : yield* withPicture(boxOfObject(object), picture, all);
 }
@@ -49,6 +55,13 @@ function* withPicture(address: BoxAddress | undefined, path: string, lines?: rea
   }
   const said = lines ?? [sentenceText(box.point.sentence)];
   return { lines: [...said, `Wrote the picture of ${box.title} to ${path}.`], exitCode: 0, svg: { path, text: boxFile(box) } };
+}
+
+function remedyLines({ remedy, repair }: Pick<Why, 'remedy' | 'repair'>): readonly string[] {
+  // The advice may be just this command.
+  if (repair !== undefined && repair.command === repair.text && remedy?.steps[0]?.do !== 'roll-back') return [];
+  if (remedy === undefined) return [];
+  return [...(remedy.label === repair?.text ? [] : [`  → ${remedy.label}:`]), ...remedy.steps.map((step) => `      ${stepCommand(step)}`)];
 }
 
 function* whyEtcd(object: string): Asking<Printed> {

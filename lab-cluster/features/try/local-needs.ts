@@ -8,7 +8,7 @@ import { imageVolumesOf } from '../../clients/application/hazards/reading/mounts
 import type { FieldEdit } from '../../clients/application/model-types.ts';
 import { workloadOf } from '../../clients/application/workload.ts';
 import type { Need, Use } from '../../clients/project/needs/need-types.ts';
-import { mergedNeeds } from '../../clients/project/needs/needs.ts';
+import { mergedNeeds, modelWithNeeds, type NeedsInput } from '../../clients/project/needs/needs.ts';
 import { classStandIn } from '../../clients/project/needs/storage-needs.ts';
 import { textsAt } from '../../clients/project/needs/survey.ts';
 import { itemsAt } from '../../clients/project/release.ts';
@@ -92,4 +92,10 @@ export function defaultClassNeeds({ around }: Application): readonly Need[] {
       standIn: classStandIn(isCloud ? 'default-disks' : 'default-local', { [IS_DEFAULT]: 'true' }),
     },
   ];
+}
+
+/** All needs of manifests that come without their repository. */
+export function needsAlone(input: NeedsInput): readonly Need[] {
+  const { application, needs } = modelWithNeeds(input);
+  return [...needs, ...defaultClassNeeds(application), ...imageNeeds(application)];
 }

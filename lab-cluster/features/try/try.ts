@@ -5,6 +5,7 @@ import { plainLine, screenLines } from './screen.ts';
 import { missingNeeds, supplyNeeds } from './supply.ts';
 import { needsToTry, tryProject } from './try-project.ts';
 import { readWithDependencies } from './with-dependencies.ts';
+import { needsAlone } from './local-needs.ts';
 
 export const trying = {
   readWithDependencies,
@@ -12,6 +13,7 @@ export const trying = {
   screenLines,
   plainLine,
   needsToTry,
+  needsAlone,
   missingNeeds,
   supplyNeeds,
   withStandIns,

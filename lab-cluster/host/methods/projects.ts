@@ -2,14 +2,17 @@
 // the editor does that in a separate worker.
 import type { KubeApi } from '../../clients/kubectl/kube-api.ts';
 import type { ProjectRequest } from '../../clients/project/project-types.ts';
-import { type ImageDefinition, loadTry, type ObjectList } from '../../index.ts';
+import { type ImageDefinition, type KubeObject, loadTry, type ObjectList } from '../../index.ts';
 import type { Lab } from '../lab.ts';
 import type { KeptProject } from '../project/kept-project.ts';
 import { loadFolders } from '../project/load-folders.ts';
 import type { PictureSettings } from '../project/picture.ts';
-import { check, isMap, isTexts, type ParamsOf, texts } from './checks.ts';
+import { check, isMap, isTexts, type ParamsOf, text, texts } from './checks.ts';
 import { defineMethod } from './method.ts';
 import { apiOf, needList } from './releases.ts';
+import { loadDownloads } from '../../components/network/downloads/load-downloads.ts';
+import { standInTexts } from '../../api/shared/object/stand-in.ts';
+import type { ApiRequest } from '../../api/shared/requests/request.ts';
 
 const POLL_MS = 50;
 const MAX_POLLS = 200;
@@ -48,7 +51,27 @@ export const projectPicture = defineMethod({
 export const offerStandIns = defineMethod({
   name: 'offerStandIns',
   params: { needs: needList },
-  run: (lab, { needs }) => loadFolders().offeredNeeds(kubeApiOf(lab), needs),
+  run: (lab, { needs }) => loadFolders().offeredNeeds(readingApiOf(lab), needs),
+});
+
+const manifests = { objects: check<readonly unknown[]>('a list', Array.isArray), namespace: text };
+
+export const lackingNeeds = defineMethod({
+  name: 'lackingNeeds',
+  params: manifests,
+  run: (lab, { objects, namespace }) => loadFolders().lackingNeeds(lab.cluster, readingApiOf(lab), objects, namespace),
+});
+
+export const withStandIns = defineMethod({
+  name: 'withStandIns',
+  params: { ...manifests, needs: needList },
+  run: (_lab, { objects, namespace, needs }) => objects.map(loadTry().withStandIns(needs, namespace)),
+});
+
+export const addOnManifest = defineMethod({
+  name: 'addOnManifest',
+  params: { url: text },
+  run: (_lab, { url }) => loadDownloads().find(url) ?? '',
 });
 
 /** All its changes are inputs, so they are saved, and a rewind runs them again. Returns a message for each rejected stand-in. */
@@ -58,7 +81,10 @@ export const supplyProject = defineMethod({
   async run(lab, { needs, images }) {
     const api = kubeApiOf(lab);
     if (images.length > 0) lab.applyFault({ type: 'registry', change: 'project', images });
-    return loadTry().supplyNeeds(api, await loadFolders().absentNeeds(api, needs));
+    return loadTry().supplyNeeds(
+      { ...api, request: (request) => api.request(asApplied(request)) },
+      await loadFolders().absentNeeds(api, needs),
+    );
   },
 });
 
@@ -68,6 +94,20 @@ async function ask<T>(lab: Lab, { request, unsaved }: ParamsOf<typeof named>, an
   const run = (): T => answer(loadFolders().keptProject(request, files));
   await lab.extras.fetchFiles?.(run);
   return run();
+}
+
+/** When the user applies the real object later, kubectl then removes the fields and the mark of its stand-in. */
+function asApplied(request: ApiRequest): ApiRequest {
+  if (request.method !== 'POST' || typeof request.body !== 'string') return request;
+  const object = JSON.parse(request.body) as KubeObject;
+  if (standInTexts(object).length === 0) return request;
+  const annotations = { ...object.metadata.annotations, 'kubectl.kubernetes.io/last-applied-configuration': request.body };
+  return { ...request, body: JSON.stringify({ ...object, metadata: { ...object.metadata, annotations } }) };
+}
+
+/** Reads outside simulated time, so it also answers while the cluster is paused. */
+function readingApiOf(lab: Lab): KubeApi {
+  return { ...kubeApiOf(lab), request: (request) => Promise.resolve(lab.cluster.read(request)) };
 }
 
 /** Only the wait for new definitions watches. Simplified: it gets all objects again and again, for a limited time. */

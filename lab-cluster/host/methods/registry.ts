@@ -66,7 +66,17 @@ import { pause } from './pause.ts';
 import { picture } from './picture.ts';
 import { openService } from './open-service.ts';
 import { reachServices } from './reach-services.ts';
-import { offerStandIns, projectFacts, projectPicture, projectPlan, projectVersions, supplyProject } from './projects.ts';
+import {
+  addOnManifest,
+  lackingNeeds,
+  offerStandIns,
+  projectFacts,
+  projectPicture,
+  projectPlan,
+  projectVersions,
+  supplyProject,
+  withStandIns,
+} from './projects.ts';
 import { installRelease, releases, uninstallRelease } from './releases.ts';
 import { replaceKeys } from './replace-keys.ts';
 import { requests } from './requests.ts';
@@ -127,6 +137,9 @@ export const methods = [
   installRelease,
   uninstallRelease,
   releases,
+  addOnManifest,
+  lackingNeeds,
+  withStandIns,
   offerStandIns,
   projectFacts,
   projectPicture,

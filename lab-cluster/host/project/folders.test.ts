@@ -7,12 +7,13 @@ import { bootToIdle } from '../../cluster/boot-to-idle.ts';
 import { ClusterApi, createCluster, loadTry } from '../../index.ts';
 import { folders } from './folders.ts';
 import type { KeptProject } from './kept-project.ts';
+import { projectNotes } from '../../clients/project/project-notes.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-function read(files: Files, prefer?: readonly string[]): KeptProject {
+function read(files: Files, prefer?: readonly string[], without?: readonly string[]): KeptProject {
   const absolute = Object.fromEntries(Object.entries(files).map(([name, text]) => [`/shop/${name}`, text]));
-  return folders.keptProject({ paths: ['/shop'], project: '/shop', prefer }, filesInMemory(absolute));
+  return folders.keptProject({ paths: ['/shop'], project: '/shop', prefer, without }, filesInMemory(absolute));
 }
 
 const object = (kind: string, name: string, rest = ''): string => `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n${rest}\n`;
@@ -39,7 +40,7 @@ test('reads a project again only if a file or the request has changed', () => {
 });
 
 test('offers each environment once for all its applications, unless the config has chosen', () => {
-  expect(folders.versionsOf(read(stages))).toEqual([
+  expect(folders.versionsOf(read(stages))).toMatchObject([
     { label: 'dev', applications: ['db/dev', 'web/dev'] },
     { label: 'prod', applications: ['db/prod', 'web/prod'] },
   ]);
@@ -54,6 +55,38 @@ test.each([
 ])('names versions by their environment, or else by their folder: %#', (files, labels) => {
   expect(folders.versionsOf(read(files)).map(({ label }) => label)).toEqual(labels);
 });
+
+test('offers whole applications, and each choice applies nothing else', () => {
+  const plain = (name: string): Files => ({
+    ...Object.fromEntries(['api', 'ui'].map((part) => [`deploy/${name}/${part}/pod.yaml`, pod(`${part}\n  namespace: ${name}`)])),
+    [`deploy/${name}/common/space.yaml`]: object('Namespace', name),
+  });
+  const dev = overlay('deploy/overlays/dev', ['api', 'ui', 'db', 'cache'].map((name) => pod(name)).join('---\n'));
+  const files = { ...dev, ...plain('plain'), ...plain('strict'), ...overlay('tool', pod('tool')) };
+  expect(appliedByVersion(files)).toEqual({
+    dev: ['deploy/overlays/dev'],
+    plain: Object.keys(plain('plain')).sort(),
+    strict: Object.keys(plain('strict')).sort(),
+    tool: ['tool'],
+    'dev with all other applications': ['deploy/overlays/dev', 'tool'],
+  });
+  expect(projectNotes(read(files))[0]).toContain('not used: deploy/plain and deploy/strict.');
+});
+
+test('a version keeps the files that all versions share', () => {
+  const shared = { 'settings.yaml': object('ConfigMap', 'settings') };
+  expect(appliedByVersion({ ...stages, ...shared })['prod']).toEqual(['db/prod', 'settings.yaml', 'web/prod']);
+  const files = { 'web-dev.yaml': pod('web'), 'web-prod.yaml': pod('web'), ...shared };
+  expect(appliedByVersion(files)).toEqual({ dev: ['settings.yaml', 'web-dev.yaml'], prod: ['settings.yaml', 'web-prod.yaml'] });
+});
+
+function appliedByVersion(files: Files): Readonly<Record<string, readonly string[]>> {
+  const entries = folders.versionsOf(read(files)).map(({ label, choice }) => {
+    const { steps } = folders.planOf(read(files, choice.prefer, choice.without), []);
+    return [label, steps.map(({ name }) => name).sort()] as const;
+  });
+  return Object.fromEntries(entries);
+}
 
 test('plans and draws files, overlays and charts, and says what is wrong or left out', async () => {
   const cases: Readonly<Record<string, Files>> = {

@@ -5,5 +5,6 @@ import { absentNeeds, offeredNeeds } from './offered-needs.ts';
 import { pictureOf } from './picture.ts';
 import { planOf } from './plan.ts';
 import { versionsOf } from './versions.ts';
+import { lackingNeeds } from './lacking-needs.ts';
 
-export const folders = { keptProject, factsOf, pictureOf, planOf, versionsOf, absentNeeds, offeredNeeds } as const;
+export const folders = { keptProject, factsOf, pictureOf, planOf, versionsOf, absentNeeds, offeredNeeds, lackingNeeds } as const;

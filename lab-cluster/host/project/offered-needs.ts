@@ -28,11 +28,12 @@ export async function offeredNeeds(api: KubeApi, needs: readonly Need[]): Promis
   };
   const lines: string[] = [];
   for (const need of await absentNeeds(api, needs)) {
-    const { manifests = [], addOn, label } = need.standIn;
-    const isSupplied =
-      manifests.length > 0 || (addOn ?? label) !== undefined || need.kind === 'device' || need.neededBy.some(({ edits }) => edits);
-    if (isSupplied && !(await Promise.all(need.neededBy.map((use) => isMarked(need, use)))).includes(true))
+    if (hasStandIn(need) && !(await Promise.all(need.neededBy.map((use) => isMarked(need, use)))).includes(true))
       lines.push(`${upperFirst(needText(need))}${need.doubt === undefined ? '' : ` (${doubtText(need)})`}`);
   }
   return lines;
+}
+
+export function hasStandIn({ kind, neededBy, standIn: { manifests = [], addOn, label } }: Need): boolean {
+  return manifests.length > 0 || (addOn ?? label) !== undefined || kind === 'device' || neededBy.some(({ edits }) => edits);
 }

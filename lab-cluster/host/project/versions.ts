@@ -2,25 +2,63 @@
 import { listed } from '../../base/text/phrases.ts';
 import { grouped } from '../../clients/application/surroundings.ts';
 import { environmentRank } from '../../clients/project/applications/variants.ts';
-import type { Project } from '../../clients/project/project-types.ts';
+import type { Project, ProjectApplication, ProjectRequest } from '../../clients/project/project-types.ts';
+import { isPlainApplication, partPaths, wholeVersions, workloadNames } from '../../clients/project/applications/whole-versions.ts';
+import { relativePath } from '../../clients/sources/places.ts';
 
 export interface Version {
   readonly label: string;
   readonly applications: readonly string[];
+  /** What a request needs to get this version. */
+  readonly choice: Pick<ProjectRequest, 'prefer' | 'without'>;
 }
 
+type Applications = readonly ProjectApplication[];
+
 /** The reader's own choice comes first. Empty if there is no other, or if the config has chosen. */
-export function versionsOf({ applications, config }: Project): readonly Version[] {
-  const pairs = applications.flatMap(({ name, alternativeTo: used = '', reason }) => (reason === 'version' ? [{ name, used }] : []));
-  if (pairs.length === 0 || config.prefer.length + config.applications.length > 0) return [];
-  const usual = [...grouped(pairs, ({ used }) => [used])];
-  const labels = usual.map(([used, others]) => difference(used, others[0]?.name ?? ''));
-  const environments = labels.filter(isEnvironment);
-  const others = [...grouped(pairs, ({ name, used }) => [difference(name, used)])];
-  return [
-    { label: listed([...new Set(environments.length > 0 ? environments : labels)]), applications: usual.map(([used]) => used) },
-    ...others.map(([label, same]) => ({ label, applications: same.map(({ name }) => name) })),
-  ];
+export function versionsOf(project: Project): readonly Version[] {
+  const { applications, config } = project;
+  const unused = wholeVersions(project);
+  if (unused.length === 0 || config.prefer.length + config.applications.length > 0) return [];
+  const used = applications.filter(({ reason }) => reason === undefined);
+  const rivals = grouped(unused, ({ alternativeTo = '' }) => [alternativeTo]);
+  const labelOf = (each: ProjectApplication): string => {
+    const other = each.alternativeTo ?? rivals.get(each.name)?.[0]?.name ?? '';
+    // The plain files in use have the name of their common folder, which may not tell their environment.
+    const names = [each.name, ...(rivals.has(each.name) ? partPaths(each) : []).map((path) => relativePath(project.root, path))];
+    return names.map((name) => difference(name, other)).find(isEnvironment) ?? difference(each.name, other);
+  };
+  const labels = [...new Set([...rivals].map(([name, others]) => difference(name, others[0]?.name ?? '')))];
+  const usual = listed(labels.some(isEnvironment) ? labels.filter(isEnvironment) : labels);
+  const byLabel = (list: Applications) => [...grouped(list, (each) => [labelOf(each)])];
+  // Flux and Argo CD say themselves what belongs together.
+  if (applications.some(({ isDelivered }) => isDelivered))
+    return [
+      { label: usual, applications: [...rivals.keys()], choice: {} },
+      ...byLabel(unused).map(([label, same]) => ({ label, applications: namesOf(same), choice: { prefer: namesOf(same) } })),
+    ];
+  // Namespaces, classes and settings beside the versions go with each of them.
+  const own = used
+    .filter((each) => rivals.has(each.name) || workloadNames(each).length > 0)
+    .toSorted((a, b) => Number(isEnvironment(labelOf(b))) - Number(isEnvironment(labelOf(a))));
+  const all = [...own.filter(({ name }) => rivals.has(name)), ...unused, ...own.filter(({ name }) => !rivals.has(name))];
+  const versions = byLabel(all).map(([label, same]) => ({ label, applications: namesOf(same), choice: choiceOf(same, all) }));
+  const whole = { label: `${usual} with all other applications`, applications: namesOf(own), choice: {} };
+  return byLabel(own).length > 1 ? [...versions, whole] : versions;
+}
+
+function namesOf(applications: Applications): readonly string[] {
+  return applications.map(({ name }) => name);
+}
+
+function choiceOf(chosen: Applications, all: Applications): Version['choice'] {
+  // web-prod.yaml replaces only web-dev.yaml, and needs the other files beside it.
+  const isShared = (other: ProjectApplication): boolean =>
+    isPlainApplication(other) && chosen.some((each) => each.alternativeTo === other.name && isPlainApplication(each));
+  return {
+    prefer: namesOf(chosen.filter(({ reason }) => reason !== undefined)),
+    without: all.filter((each) => !chosen.includes(each) && !isShared(each)).flatMap(partPaths),
+  };
 }
 
 /** `web/overlays/prod` beside `web/overlays/dev` gives `prod`, and so does `web-prod.yaml`. */

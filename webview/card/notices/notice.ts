@@ -1,6 +1,7 @@
 // One entry of the card's list of problems: a verdict of the cluster, a rejected request, a fault, or a process that is down.
 import type { Problem as Note } from '../../../lab-cluster/clients/drawing/diagram-types.ts';
 import type { FaultMark, ProblemRow } from '../../../lab-cluster/index.ts';
+import type { Remedy } from '../../../lab-cluster/base/text/remedy.ts';
 
 export interface Notice {
   /** The object that the cluster can explain, or empty. */
@@ -17,6 +18,7 @@ export interface Notice {
   readonly manifest: string;
   /** What the user can do about an observed failure. */
   readonly advice?: string;
+  readonly remedy?: Remedy | undefined;
   /** The faulty field, as `FaultyLines` names it. */
   readonly field?: string;
   /** For a broken link, which no component has observed: the name of its field, and what the user can do. */

@@ -85,7 +85,14 @@ function otherNotes(state: ViewData, known: readonly Notice[]): readonly Notice[
 
 function verdictNotice(row: ProblemRow, { pods }: Picture): Notice {
   const { object, path, repair, cause, note } = row;
-  const notice = { ...blankNotice, object, text: problemText(row), manifest: object, field: faultyField(row) };
+  const notice = {
+    ...blankNotice,
+    object,
+    text: problemText(row),
+    manifest: object,
+    field: faultyField(row),
+    ...(row.remedy && { remedy: row.remedy }),
+  };
   if (note === undefined) {
     const field = path.map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`)).join('');
     return { ...notice, link: { field: field.slice(1), repair, row } };

@@ -4,9 +4,24 @@ import { lastRefusal } from '../../store/cluster-state.ts';
 import { rejection } from '../../store/facts.ts';
 import { sentence } from '../../store/format.ts';
 import { isPast, type ViewData } from '../../store/view-data.ts';
-import type { Notice } from './notice.ts';
+import { blankNotice, type Notice } from './notice.ts';
+import { withoutMarks } from '../../store/verdicts.ts';
+
+/** Undefined after a later action. */
+export function rejectedApply(state: ViewData): ViewData['rejection'] {
+  return isPast(state) || (state.rejection?.after ?? 0) < (state.lab?.newest ?? 0) ? undefined : state.rejection;
+}
 
 export function refusals(state: ViewData): readonly Notice[] {
+  const applied = rejectedApply(state);
+  if (applied !== undefined) {
+    const { source, line, remedy, isEdited } = applied;
+    const name = `**${withoutMarks(source)}**`;
+    const text = isEdited
+      ? `You have edited ${name} since its Apply failed.`
+      : `Apply failed for ${name}${line === undefined ? '' : `, line ${line}`}: ${withoutMarks(applied.sentence)}`;
+    return [{ ...blankNotice, text, remedy, isRefusal: true }];
+  }
   const refusal = isPast(state) ? undefined : lastRefusal(state);
   if (refusal === undefined) {
     return [];

@@ -40,7 +40,7 @@ function problemOf(document: WrittenDocument, written: WrittenObject, mistake: M
   const { text } = document;
   const { name, outcome, state, because, repair } = mistake;
   const { kind, metadata } = written.object;
-  const message = `${OUTCOMES[outcome]}: ${kind} ${metadata.name} ${state}: ${because}. ${repair.text}.`;
+  const message = `${mistake.heading ?? OUTCOMES[outcome]}: ${kind} ${metadata.name} ${state}: ${because}. ${repair.text}.`;
   const range = faultyRange(document, written, mistake.path);
   const edits = (repair.edits ?? []).map((edit) => writtenEdit(written, edit));
   const change = editedFields(text, edits);

@@ -17,13 +17,15 @@ export function chooseAmong(reading: Reading, tops: readonly Candidate[]): void 
   for (const top of tops) if (top.seed.isUnused) skip(top, { reason: 'unused' });
   if (all.length < 2) return;
   choice.skipExamples();
+  const unwanted = new Set(reading.request.without);
+  for (const top of tops) if (unwanted.has(top.path)) skip(top, { reason: 'version' });
   choice.chooseEnvironments();
   choice.chooseVersions();
   choice.skipUndelivered();
   choice.skipLeftovers();
   // `run` applies plain files as `kubectl apply --recursive` does, unless the config, Flux or Argo CD chooses among them.
   if (reading.request.isLiteral && reading.config.prefer.length === 0 && all.length === tops.length)
-    for (const top of tops) if (isPlainFile(top) && !top.seed.isUnused) delete top.skipped;
+    for (const top of tops) if (isPlainFile(top) && !top.seed.isUnused && !unwanted.has(top.path)) delete top.skipped;
 }
 
 export function isPlainFile({ parent, seed }: Candidate): boolean {

@@ -34,6 +34,8 @@ export function healthyState(object: KubeObject, source: WhySource): string | un
       const { wanted, ready } = workloadCounts(object);
       return wanted === 0 ? 'is scaled to 0 pods' : `has ${ready} of ${counted(wanted, 'pod')} ready`;
     }
+    case 'Event':
+      return 'only records what happened to another object';
     case 'Job': {
       const { succeeded = 0, active = 0 } = (object as Job).status;
       if (trueCondition(object as Job, 'Complete') !== undefined)

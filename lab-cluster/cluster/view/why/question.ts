@@ -91,6 +91,7 @@ export interface WhySource {
   listening(pod: Pod): OpenPorts | undefined;
   /** The date of the instant, in ms since 1970. */
   readonly dateMs: number;
+  readonly hasCloud?: boolean;
   readonly activeFaults?: () => readonly ActiveFault[];
   /** Whether a process is down, such as `kube-scheduler` or `kubelet/node-1`. */
   isStopped(process: string): boolean;

@@ -15,6 +15,7 @@ import { type Ask, factsChain, type Finding, type Remark, type WhySource } from 
 import { awaitedPort } from './service-port-closed.ts';
 import { remarkedCauses } from './wording/remarks.ts';
 import { causeKey } from '../../../clients/application/cause-key.ts';
+import { restartRemedy } from './remedies.ts';
 
 const MAX_REMARKS = 5;
 
@@ -91,7 +92,7 @@ function staleVariables(object: KubeObject, source: WhySource): readonly Remark[
     const origin = stale[0]?.[1].source?.object;
     if (origin === undefined) return [];
     const names = stale.map(([name]) => name);
-    const harm = restartHarm(source.application().around.topOwner(object));
+    const owner = source.application().around.topOwner(object);
     return [
       {
         ...remarkedCauses.staleVariables({
@@ -99,7 +100,8 @@ function staleVariables(object: KubeObject, source: WhySource): readonly Remark[
           originName: origin.metadata.name,
           names,
           containerName: placed.container.name,
-          harm,
+          harm: restartHarm(owner),
+          restart: restartRemedy(owner),
         }),
         outcome: 'note',
       },

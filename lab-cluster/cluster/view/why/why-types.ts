@@ -3,6 +3,7 @@ import type { Path } from '../../../api/shared/schema/field-path.ts';
 import type { Advice } from '../../../base/text/repair-harm.ts';
 import type { AssumedFacts, AssumptionName, Verdict } from '../../../clients/application/model-types.ts';
 import type { Cause, MistakeIdentity, ObjectIdentity } from './cause.ts';
+import type { Remedy } from '../../../base/text/remedy.ts';
 
 export interface Why {
   /**
@@ -35,6 +36,10 @@ export interface Why {
   readonly assumptions?: readonly WhyAssumption[];
   /** `next` with its facts. */
   readonly repair?: Advice;
+  /** What kubelab can do about it in the running cluster. */
+  readonly remedy?: Remedy;
+  /** What `remedy` is for, if the object works. */
+  readonly reminder?: { readonly state: string; readonly because: string; readonly repair: string };
   /** Where the user has written what `cause` points to. The path is empty if no single field is at fault. */
   readonly place?: { readonly object: ObjectIdentity; readonly path: Path };
   /** Present if the state of the object needs an explanation. */

@@ -25,6 +25,7 @@ import type { Why } from './why-types.ts';
 import { examinedCauses } from './wording/examined.ts';
 import { sentence } from './words.ts';
 import { assumedFacts } from '../../../clients/application/assumptions/wording/define.ts';
+import { mistakeRemedy, rollbackRemedy } from './remedies.ts';
 
 export type { Why };
 
@@ -79,6 +80,11 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
   } as const;
   if (finding === undefined || cause === undefined) {
     const [risk, ...others] = remarks;
+    const curable = remarks.map((each) => wordsOf(each)).find(({ next }) => next.remedy !== undefined);
+    const cure = curable?.next.remedy && {
+      remedy: curable.next.remedy,
+      reminder: { state: curable.state, because: curable.because, repair: sentence(curable.next.text) },
+    };
     const [first] = general;
     const texts = objectTexts(object);
     const status = risk !== undefined && texts.isOnlyStored ? [] : [texts.state];
@@ -86,7 +92,7 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
     if (risk !== undefined) {
       const words = wordsOf(risk);
       const state = risk.outcome === 'can-hang' ? 'can hang later' : words.state;
-      return { ...common, text: sentence(`${name} ${state}: ${words.because}`), steps, ...advising(words.next), hasRisk: true };
+      return { ...common, text: sentence(`${name} ${state}: ${words.because}`), steps, ...advising(words.next), ...cure, hasRisk: true };
     }
     const text =
       first === undefined
@@ -110,12 +116,18 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
   // The advice for a lost node undoes its fault too, and says what happens otherwise.
   const isUndone = fault === undefined || (finding.lostNode !== undefined && fault.concerns.includes(`node/${finding.lostNode}`));
   const isBroken = standing === 'lasting' || ownMistakes(stored, source).some((mistake) => mistake.outcome === 'fails');
+  const remedy =
+    isBroken && fault === undefined
+      ? ((finding.mistake && mistakeRemedy(finding.mistake, source)) ?? rollbackRemedy(stored, cause, common.place, source))
+      : undefined;
   return {
     ...explained,
+    ...(remedy && { remedy }),
     verdict: isBroken ? 'broken' : isWaiting(standing, stored, finding) ? 'waiting' : common.verdict,
     ...(isBroken || standing === 'transient' ? { isProblem: true } : { hasRisk: true }),
     because,
     ...advising(isUndone ? next : inCluster(fault.repair)),
+    ...(fault && { remedy: { label: fault.repair, steps: [{ do: 'end-fault', id: fault.id }] } }),
     ...(named.length > 0 && { faults: named }),
 
     ...(isUncertain(stored, cause, hasGap, source.application()) && { isUncertain: true }),
@@ -124,8 +136,8 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
 }
 
 /** An answer leaves the cluster, and an edit can have the value of a Secret. */
-function advising({ edits: _edits, ...repair }: Repair = NO_ADVICE): Pick<Why, 'next' | 'repair'> {
-  return { next: repair.text, ...(repair.text !== '' && { repair }) };
+function advising({ edits: _edits, remedy, ...repair }: Repair = NO_ADVICE): Pick<Why, 'next' | 'repair' | 'remedy'> {
+  return { next: repair.text, ...(repair.text !== '' && { repair }), ...(remedy && { remedy }) };
 }
 
 function remarkText(remark: Remark): string {

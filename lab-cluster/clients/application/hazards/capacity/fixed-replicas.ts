@@ -27,6 +27,13 @@ export const fixedReplicas = defineRule<Finding>({
     const scaler = autoscalersOf(object, around).find(({ spec }) => spec.maxReplicas > replicas);
     // An autoscaler leaves a workload with 0 replicas alone.
     if (scaler === undefined || replicas === 0) return;
-    yield { name: 'replicas-beside-autoscaler', outcome: 'can-hang', object, path, ...causes.resetsReplicas({ replicas, scaler, path }) };
+    yield {
+      name: 'replicas-beside-autoscaler',
+      outcome: 'can-hang',
+      heading: 'Can lose pods',
+      object,
+      path,
+      ...causes.resetsReplicas({ replicas, scaler, path }),
+    };
   },
 });

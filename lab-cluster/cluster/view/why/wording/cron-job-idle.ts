@@ -4,12 +4,20 @@ import { inCluster, safe } from '../../../../base/text/repair-harm.ts';
 import { defineCauses, wordsOf } from '../diagnosis.ts';
 import type { Finding } from '../question.ts';
 import { inNamespace } from '../words.ts';
+import { remedy, remedyTarget } from '../../../../base/text/remedy.ts';
 
 export const cronJobCauses = defineCauses({
   suspended: ({ metadata }: { metadata: ObjectMeta }) => ({
     state: 'starts no Job',
     because: 'it is suspended',
-    next: inCluster('', `kubectl patch cronjob ${metadata.name}${inNamespace(metadata)} -p '{"spec":{"suspend":false}}'`),
+    next: {
+      ...inCluster('', `kubectl patch cronjob ${metadata.name}${inNamespace(metadata)} -p '{"spec":{"suspend":false}}'`),
+      remedy: remedy('Resume the CronJob', {
+        do: 'patch',
+        target: remedyTarget('cronjobs', metadata),
+        patch: { spec: { suspend: false } },
+      }),
+    },
   }),
   awaitsJob({ found, activeName }: { found: Finding | undefined; activeName: string | undefined }) {
     const why = found === undefined ? '' : `, which ${wordsOf(found).state}: ${wordsOf(found).because}`;

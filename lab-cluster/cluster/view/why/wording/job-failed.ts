@@ -6,11 +6,19 @@ import type { Mistake } from '../../../../clients/application/model-types.ts';
 import { type Advised, defineCauses, type Diagnosed, wordsOf } from '../diagnosis.ts';
 import type { Finding, Ground } from '../question.ts';
 import { inNamespace } from '../words.ts';
+import { remedy, remedyTarget } from '../../../../base/text/remedy.ts';
 
 export const jobCauses = defineCauses({
   suspended({ metadata }: { metadata: ObjectMeta }) {
     const command = `kubectl patch job ${metadata.name}${inNamespace(metadata)} -p '{"spec":{"suspend":false}}'`;
-    return { state: 'does not run', because: 'it is suspended', next: inCluster('', command) };
+    return {
+      state: 'does not run',
+      because: 'it is suspended',
+      next: {
+        ...inCluster('', command),
+        remedy: remedy('Resume the Job', { do: 'patch', target: remedyTarget('jobs', metadata), patch: { spec: { suspend: false } } }),
+      },
+    };
   },
   podFailed: ({ found, podName }: { found: Finding; podName: string }) => ({
     ...wordsOf(found),

@@ -3,6 +3,7 @@ import type { NodeCondition } from '../../../../api/core/node/types.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { harmful, inCluster, safe } from '../../../../base/text/repair-harm.ts';
 import { type Advised, defineCauses, type Diagnosed, wordsOf } from '../diagnosis.ts';
+import { remedy } from '../../../../base/text/remedy.ts';
 
 export const nodeCauses = defineCauses({
   noKubelet: ({
@@ -41,6 +42,9 @@ export const nodeCauses = defineCauses({
     state: 'takes no new pods',
     because: 'it is cordoned',
     steps: ['Its pods keep running'],
-    next: inCluster('', `kubectl uncordon ${name}`),
+    next: {
+      ...inCluster('', `kubectl uncordon ${name}`),
+      remedy: remedy(`Uncordon ${name}`, { do: 'uncordon', target: { plural: 'nodes', name } }),
+    },
   }),
 });

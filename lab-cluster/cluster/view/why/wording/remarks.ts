@@ -6,6 +6,7 @@ import type { Mistake, Outcome } from '../../../../clients/application/model-typ
 import { defineCauses, wordsOf } from '../diagnosis.ts';
 import type { ActiveFault, Finding } from '../question.ts';
 import { becauseOf } from './shared.ts';
+import type { Remedy } from '../../../../base/text/remedy.ts';
 
 export const remarkedCauses = defineCauses({
   mistake: ({ outcome, mistake, object }: { outcome: Outcome; mistake: Mistake; object: KubeObject }) => ({
@@ -30,18 +31,20 @@ export const remarkedCauses = defineCauses({
     names,
     containerName,
     harm,
+    restart,
   }: {
     kind: string;
     originName: string;
     names: string[];
     containerName: string;
     harm: Harm;
+    restart: Remedy | undefined;
   }) {
     const changed = `${listed(names)} changed in ${kind} ${originName}`;
     return {
       state: 'runs with old values',
       because: `${changed} after container ${containerName} started, and a container reads its variables only then`,
-      next: harmful(harm, 'Replace the pods, for example with kubectl rollout restart'),
+      next: { ...harmful(harm, 'Replace the pods, for example with kubectl rollout restart'), remedy: restart },
     };
   },
 });

@@ -8,6 +8,7 @@ import { workloadCounts } from '../../workload-counts.ts';
 import { type Advised, defineCauses, type Diagnosed, wordsOf } from '../diagnosis.ts';
 import type { Finding, Ground } from '../question.ts';
 import { inNamespace } from '../words.ts';
+import { remedy, remedyTarget } from '../../../../base/text/remedy.ts';
 
 export const workloadCauses = defineCauses({
   noController: ({ workload, manager }: { workload: Workload; manager: Diagnosed<Advised> }) => ({
@@ -54,7 +55,10 @@ export const workloadCauses = defineCauses({
     state: stateOf(workload),
     because: 'its rollout is paused',
     steps: ['A paused Deployment still scales, but keeps the old template'],
-    next: inCluster('', `kubectl rollout resume deployment ${name}${inNamespace(workload.metadata)}`),
+    next: {
+      ...inCluster('', `kubectl rollout resume deployment ${name}${inNamespace(workload.metadata)}`),
+      remedy: remedy('Resume the rollout', { do: 'resume', target: remedyTarget('deployments', workload.metadata) }),
+    },
   }),
 });
 

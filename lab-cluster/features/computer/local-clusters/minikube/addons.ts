@@ -16,20 +16,25 @@ import { metricsServer } from '../../../../components/addons/metrics-server.ts';
 import { loadDownloads } from '../../../../components/network/downloads/load-downloads.ts';
 import { machinesOf } from '../../computer-link.ts';
 import { type Context, defineCommand, defineGroup, fail, note, say, waitUntil } from '../context.ts';
-import { needProfile, runningNode } from './profile.ts';
+import { anyNode, needProfile } from './profile.ts';
 
 type AddonObject = Addon['objects'][number];
 
 const DEFAULT_CLASS = 'kind: IngressClass\nmetadata:\n  annotations:\n    ingressclass.kubernetes.io/is-default-class: "true"';
 
-/** `address`: that of the first node. */
-const ADDONS = new Map<string, (address: string) => readonly AddonObject[]>([
+/** `address`: that of the first node. `worker`: its name, if the control plane is no node. */
+const ADDONS = new Map<string, (address: string, worker: string | undefined) => readonly AddonObject[]>([
   ['dashboard', () => []],
   ['default-storageclass', () => minikubeStorage().objects.filter(({ kind }) => kind === 'StorageClass')],
   [
     'ingress',
-    (address) =>
-      loadDownloads().ingressOnNode(address).replace('kind: IngressClass\nmetadata:', DEFAULT_CLASS).split('---\n').flatMap(objectIn),
+    (address, worker) =>
+      loadDownloads()
+        .ingressOnNode(address)
+        .replace('kind: IngressClass\nmetadata:', DEFAULT_CLASS)
+        .replace(/^ {6}containers:/m, worker === undefined ? '$&' : `      nodeSelector: {kubernetes.io/hostname: ${worker}}\n$&`)
+        .split('---\n')
+        .flatMap(objectIn),
   ],
   // The kubelets sign their own certificates.
   [
@@ -61,7 +66,7 @@ export function* enableAddon(ctx: Context, name: string): Task<void> {
   const objects = objectsOf(ctx, name);
   // Another preset may have the add-on from its start.
   if (!objects.every((object) => exists(ctx, object))) {
-    runningNode(ctx);
+    yield* anyNode(ctx);
     for (const body of objects) yield* send(ctx, { method: 'POST', path: collectionOf(body), body }, 409);
   }
   if (name === 'dashboard')
@@ -106,7 +111,7 @@ export const addons = defineGroup({
       *run(ctx, { args: [name = ''] }) {
         const objects = objectsOf(ctx, name);
         if (name === 'dashboard') return yield* note(ctx, 'the cluster view stands in for the dashboard, and is always available.');
-        runningNode(ctx);
+        yield* anyNode(ctx);
         for (const object of objects.toReversed())
           yield* send(ctx, { method: 'DELETE', path: `${collectionOf(object)}/${object.metadata.name}` }, 404);
         yield* waitUntil(ctx, 'The cluster', () => !objects.some((object) => exists(ctx, object)));
@@ -119,7 +124,9 @@ export const addons = defineGroup({
 function objectsOf(ctx: Context, name: string): readonly AddonObject[] {
   const make = ADDONS.get(name) ?? fail(whyNoAddon(name) ?? '');
   if (machinesOf(ctx.link) === undefined) needProfile(ctx);
-  return make(ctx.link.cluster.parts.machines.controlPlane.address);
+  const { controlPlane, nodes } = ctx.link.cluster.parts.machines;
+  const worker = nodes.includes(controlPlane) ? undefined : nodes[0];
+  return make((worker ?? controlPlane).address, worker?.name);
 }
 
 function objectIn(text: string): readonly AddonObject[] {

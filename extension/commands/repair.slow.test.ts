@@ -1,0 +1,140 @@
+// Tests that the editor always shows a way on: the quick fixes that repair the cluster, stand-ins for a file, and a rejected Apply.
+import { expect, test, vi } from 'vitest';
+import type * as api from 'vscode';
+import { configMapText, deploymentText, serviceText, together } from '../test/manifests.ts';
+import { withUser } from '../test/stand-in/scenario.ts';
+import type { User } from '../test/stand-in/user.ts';
+
+const ingress = `apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: { name: web }
+spec:
+  rules: [{ http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: web, port: { number: 80 } } } }] } }]
+`;
+const web = deploymentText('web', 1, 'nginx:1.27', '          envFrom: [{ configMapRef: { name: paint } }]\n');
+const shop = together(configMapText('paint'), web, serviceText('web', 'ClusterIP'), ingress);
+const settings = { 'kubelab.openClusterViewOnApply': false };
+const PAINT = '/api/v1/namespaces/default/configmaps/paint';
+
+async function problems(user: User): Promise<readonly string[]> {
+  await user.call('skip', { ms: 70_000 });
+  await user.waits(2);
+  return [...user.app.verdicts.problems, ...user.app.verdicts.reminders].map(({ title }) => title);
+}
+
+/** Takes the quick fix of an underline in the active editor. */
+async function fixes(user: User, label: string): Promise<void> {
+  const { languages } = user.window;
+  const { document } = user.editor;
+  const asked = languages.api
+    .getDiagnostics(document.uri)
+    .map(({ range }) => languages.ask<api.CodeAction[]>('provideCodeActions', document, range, { diagnostics: [] }));
+  const fix = (await Promise.all(asked)).flat().find((each) => each?.title.startsWith(label));
+  expect(fix?.command?.command, user.transcript).toBe('kubelab.repair');
+  await user.runs('repair', ...(fix?.command?.arguments ?? []));
+}
+
+test('quick fixes roll a bad release back, install the ingress controller and restart a workload', () =>
+  withUser({ files: { 'shop.yaml': shop }, settings }, async (user) => {
+    await user.opens('shop.yaml');
+    await user.answers('Apply Without').runs('applyFile');
+    expect(await problems(user)).toEqual(['Ingress web']);
+    await user.replaces('nginx:1.27', 'nginx:1.277');
+    await user.runs('applyFile');
+    expect(await problems(user)).toEqual(['Deployment web', 'Ingress web']);
+    await user.has(serviceText('lost', 'ClusterIP', undefined, 'none'));
+    expect(await problems(user), 'the newest comes first').toEqual(['Service lost', 'Deployment web', 'Ingress web']);
+    await user.call('api', { method: 'DELETE', path: '/api/v1/namespaces/default/services/lost' });
+    await fixes(user, 'Roll back to revision 1');
+    await fixes(user, 'Install ingress-nginx');
+    expect(await problems(user)).toEqual([]);
+    expect((await user.call('verdicts', null)).entrance).toBe('ingresses/default/web');
+    await user.has(configMapText('paint', 'blue'));
+    expect(await problems(user)).toEqual(['Deployment web']);
+    await fixes(user, 'Restart web');
+    expect(await problems(user)).toEqual([]);
+
+    await user.call('pause', null);
+    await user.call('restore', { revision: user.app.lab.state?.revision ?? 0 });
+    for (const ms of [1, 500, 2000, 3000]) {
+      await user.call('skip', { ms });
+      const { problems: rows } = await user.call('verdicts', null);
+      expect(
+        rows.filter(({ object }) => object.includes('/default/')),
+        'restarting workloads are not broken',
+      ).toEqual([]);
+    }
+  }));
+
+test('a file gets the stand-ins of its folder, and the real object replaces one', () => {
+  const files = {
+    'a/shop.yaml': together(web.replace('1.27', '${TAG}'), serviceText('web', 'ClusterIP'), ingress),
+    'b/web.yaml': web,
+    'b/paint.yaml': configMapText('paint'),
+  };
+  return withUser({ files, settings }, async (user) => {
+    await user.runs('applyFile', user.uri('b/web.yaml'));
+    expect(user.transcript).not.toContain('dialog:');
+    await user.opens('a/shop.yaml');
+    await user.answers('Apply with Stand-ins').runs('applyFile');
+    expect(await problems(user), user.transcript).toEqual([]);
+    expect((await user.call('verdicts', null)).entrance).toBe('ingresses/default/web');
+    await user.runs('applyFile');
+    expect(user.transcript.match(/dialog:/g)).toHaveLength(1);
+    expect(JSON.stringify(await user.get(PAINT))).toContain('stand-in');
+    await user.runs('applyFile', user.uri('b/paint.yaml'));
+    expect(JSON.stringify(await user.get(PAINT))).not.toContain('stand-in');
+  });
+});
+
+test('the view gets a rejection of a file, an overlay or a chart in plain words, until its cause is gone', () => {
+  const files = {
+    'far.yaml': configMapText('paint\n  namespace: far'),
+    'dev/kustomization.yaml': 'namespace: dev\nresources: [paint.yaml]\n',
+    'dev/paint.yaml': configMapText('paint'),
+    'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+    'chart/templates/paint.yaml': configMapText('paint'),
+  };
+  return withUser({ files, settings }, async (user) => {
+    const noted = vi.spyOn(user.app.clusterView, 'noteRejection');
+    const shown = () => noted.mock.lastCall?.[0];
+    const outdated: string[] = [];
+    user.app.rejections.onOutdated((text) => outdated.push(text));
+    await user.opens('far.yaml');
+    await user.answers('Apply Without').runs('applyFile');
+    expect(shown()).toMatchObject({ sentence: 'The namespace `far` does not exist. Create it first.', after: user.app.lab.state?.newest });
+    await fixes(user, 'Create namespace far');
+    expect([shown(), await user.get(PAINT.replace('default', 'far'))]).toMatchObject([undefined, { kind: 'ConfigMap' }]);
+
+    await user.replaces('kind: ConfigMap', 'kind: [ConfigMap');
+    await user.waits(1);
+    await user.runs('applyFile');
+    await user.replaces('[ConfigMap', 'ConfigMap');
+    expect([shown()?.isEdited, outdated.at(-1)]).toEqual([true, expect.stringMatching(/^Nothing was sent/)]);
+
+    await user.answers('Apply Without').runs('applyFile', user.uri('dev/kustomization.yaml'));
+    await user.runs('repair', shown()?.remedy);
+    expect([shown(), await user.get(PAINT.replace('default', 'dev'))]).toMatchObject([undefined, { kind: 'ConfigMap' }]);
+
+    await user.has(configMapText('paint'), 1);
+    await user.runs('applySource', user.uri('chart'));
+    expect(shown()?.sentence, user.transcript).toMatch(/^ConfigMap paint already exists, and is not part of this release/);
+    expect(shown()?.after).toBe(user.app.lab.state?.newest);
+    await user.call('restore', { revision: user.app.lab.state?.revision ?? 0 });
+    expect(shown()).toBeUndefined();
+  });
+});
+
+test('an autoscaler that loses a write conflict on 1.37 is never blamed', () =>
+  withUser({ settings: { 'kubelab.kubernetes': '1.37' } }, async (user) => {
+    const scaler = `{ apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: { name: web },
+  spec: { scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: web }, minReplicas: 2, maxReplicas: 4 } }`;
+    await user.has(together(deploymentText('web', 1, 'nginx:1.27', '          resources: { requests: { cpu: 100m } }\n'), scaler), 1);
+    const conflict =
+      'Operation cannot be fulfilled on deployments.apps "web": the object has been modified; please apply your changes to the latest version and try again';
+    const conditions = [{ type: 'AbleToScale', status: 'False', reason: 'FailedUpdateScale', message: conflict }];
+    const path = '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers/web/status';
+    const headers = { 'content-type': 'application/merge-patch+json' };
+    expect((await user.call('api', { method: 'PATCH', path, headers, body: { status: { conditions } } })).code).toBe(200);
+    expect((await user.call('why', { object: 'horizontalpodautoscalers/default/web' }))?.verdict).toBe('works');
+  }));

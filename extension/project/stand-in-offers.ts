@@ -1,0 +1,20 @@
+// Knows when Apply has stand-ins to offer. It asks only the cluster, so an Apply that lacks nothing starts no other worker.
+import type { Need } from '../../lab-cluster/clients/project/needs/need-types.ts';
+import type { App } from '../app.ts';
+
+/** In a lesson, a drill or an exam, supplying what is missing is the learner's task. */
+export function isLearning({ lab, keeper, warnings }: App): boolean {
+  return lab.lesson !== undefined || lab.hasExam || warnings.isHidden || (!lab.isRunning && keeper.running?.lesson !== undefined);
+}
+
+export function needKey({ kind, namespace, name }: Need): string {
+  return `${kind}/${namespace}/${name}`;
+}
+
+/** Without those that the user has declined in this cluster. */
+export async function openNeeds(app: App, objects: readonly unknown[], namespace: string): Promise<readonly Need[]> {
+  if (isLearning(app)) return [];
+  // The web app may be unable to fetch this code. Apply works without it.
+  const needs = await app.lab.call('lackingNeeds', { objects, namespace }).catch(() => []);
+  return needs.filter((need) => !app.declinedNeeds.has(needKey(need)));
+}

@@ -1,0 +1,59 @@
+// A repair that kubelab can carry out in the running cluster, as plain data. Its button and its commands come from the same steps.
+
+export interface Remedy {
+  /** For a button: `Install ingress-nginx`. */
+  readonly label: string;
+  readonly steps: readonly RemedyStep[];
+}
+
+export interface RemedyTarget {
+  readonly plural: string;
+  readonly namespace?: string | undefined;
+  readonly name: string;
+}
+
+export type RemedyStep =
+  /** The simulated internet has the manifest. */
+  | { readonly do: 'install'; readonly name: string; readonly url: string }
+  | { readonly do: 'create-namespace'; readonly name: string }
+  | { readonly do: 'end-fault'; readonly id: number }
+  | { readonly do: 'restart' | 'resume' | 'uncordon' | 'delete'; readonly target: RemedyTarget }
+  | { readonly do: 'roll-back'; readonly target: RemedyTarget; readonly revision: number }
+  | { readonly do: 'patch'; readonly target: RemedyTarget; readonly patch: object };
+
+export function remedy(label: string, ...steps: readonly RemedyStep[]): Remedy {
+  return { label, steps };
+}
+
+export function remedyTarget(plural: string, { namespace, name }: Omit<RemedyTarget, 'plural'>): RemedyTarget {
+  return { plural, namespace, name };
+}
+
+/** Undefined for a name that no namespace can have. */
+export function namespaceRemedy(name: string): Remedy | undefined {
+  return /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/.test(name)
+    ? remedy(`Create namespace ${name}`, { do: 'create-namespace', name })
+    : undefined;
+}
+
+/** All names are DNS names, so none needs quotes. */
+export function stepCommand(step: RemedyStep): string {
+  if (step.do === 'install') return `kubectl apply -f ${step.url}`;
+  if (step.do === 'create-namespace') return `kubectl create namespace ${step.name}`;
+  if (step.do === 'end-fault') return `kubelab fault repair ${step.id}`;
+  const { plural, namespace, name } = step.target;
+  const object = `${plural.replace(/(?<=ss)es$|s$/, '')} ${name}${namespace ? ` -n ${namespace}` : ''}`;
+  switch (step.do) {
+    case 'restart':
+    case 'resume':
+      return `kubectl rollout ${step.do} ${object}`;
+    case 'roll-back':
+      return `kubectl rollout undo ${object} --to-revision=${step.revision}`;
+    case 'uncordon':
+      return `kubectl uncordon ${name}`;
+    case 'delete':
+      return `kubectl delete ${object}`;
+    case 'patch':
+      return `kubectl patch ${object} -p '${JSON.stringify(step.patch)}'`;
+  }
+}
