@@ -115,6 +115,7 @@ function plainInks(theme: Theme) {
     warnFace: tint(yellow, 10),
     warnSoft: tint(yellow, 19),
     okSoft: tint(green, 18),
+    track: tint(foreground, 21),
     okRim: rim(green),
     warnRim: rim(yellow),
     badRim: rim(red),

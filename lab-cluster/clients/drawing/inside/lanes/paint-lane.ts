@@ -34,21 +34,27 @@ export function paintLane(track: Track, lane: Lane): void {
   canvas.pen.path(`M${pair(at(handle, row.y))}v${row.height}`, { stroke: 'strong', width: 1.3 });
   const marks = placeMarks(track, lane.marks ?? []);
   const taken: Stretch[] = [[handle - 1, handle + 1], ...marks.map(({ x, radius }): Stretch => [x - radius, x + radius])];
-  const write = (words: Words | undefined, [left, right]: Stretch, look: TextLook, isOnLine: boolean): void => {
-    const text = canvas.fit(words, right - left - 5, { ...look, cut: 'all' });
-    if (text === '') return;
+  const write = (words: Words | undefined, [left, right]: Stretch, look: TextLook, isOnLine: boolean): boolean => {
+    const text = canvas.fit(words, right - left - 4, { ...look, cut: 'all' });
+    if (text === '') return false;
     const width = canvas.widthOf(text, look);
     const x = isOnLine ? left + Math.min(6, (right - left - width) / 2) : (left + right - width) / 2;
     if (isOnLine) canvas.pen.rect(areaAt(x - 2, row.midY - 7, width + 4, 14), 3, { fill: 'frame' });
     canvas.text(text, x, row.midY, width, look);
     taken.push([x - 2, x + width + 2]);
+return true;
   };
   // A later bar covers an earlier one.
   for (const [{ form, tone, words, fromUs }, [left, right]] of stretches.reverse()) {
     const isSolid = form === 'solid' && fromUs <= lanes.nowUs;
     const look = isSolid ? ON_SOLID : isTrouble(tone) || tone === 'good' ? toned(tone) : shadesOf(tone).dashes ? MUTED : {};
     const end = isSolid ? Math.min(right, xOfTime(scale, lanes.nowUs)) : form === 'deadline' ? right - 8 : right;
-    write(words, widestFree([left, end], taken), look, form === 'deadline');
+    const isWritten = write(words, widestFree([left, end], taken), look, form === 'deadline');
+    // The last bar has free room at its right.
+    if (!isWritten && stretches.every(([, other]) => other[1] <= right)) {
+      const beside = widestFree([right, scale.right], taken);
+      if (beside[0] < right + 10 && Math.abs(right - handle) > 2) write(words, beside, toned(tone), true);
+    }
     taken.push([left, right]);
   }
   for (const { fromUs, words, tone } of lane.notes ?? []) {

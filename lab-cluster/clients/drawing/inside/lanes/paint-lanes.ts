@@ -62,7 +62,7 @@ export function paintLanes(lanes: Lanes, room: LanesRoom): PaintedLanes {
     const [from, to, x] = [rows.get(link.from), rows.get(link.to), xOfTime(scale, link.atUs)];
     if (from === undefined || to === undefined || from === to || link.atUs > lanes.nowUs) continue;
     const down = Math.sign(to.y - from.y);
-    paintArrow(pen, [at(x, from.midY + down * 7), at(x, to.midY - down * 5)], { ink: shadesOf(link.tone).line, head: 5 });
+    paintArrow(pen, [at(x, from.midY + down * 7), at(x, to.midY - down * Math.max(5, rowHeight / 2 - 4))], { ink: shadesOf(link.tone).line, head: 5 });
   }
   if (hasSwitch) {
     const box = areaAt(2, height - PADDING - SWITCH, scale.left - 8, SWITCH);
@@ -115,7 +115,7 @@ function paintAxis(canvas: Canvas, { moments, atUs, nowUs }: Lanes, scale: TimeS
     const x = xOfTime(scale, moment.atUs);
     const { line } = shadesOf(moment.tone);
     pen.disc(at(x, y), 4, { fill: moment.atUs > nowUs ? 'paper' : line, stroke: line, width: 1.5 });
-    const text = free < x ? '' : canvas.fit(moment.words, Math.min(140, free - scale.left + 16), { cut: 'all' });
+    const text = free < x - 12 ? '' : canvas.fit(moment.words, Math.min(140, free - scale.left + 56), { cut: 'all' });
     if (text === '') continue;
     const width = canvas.widthOf(text);
     const left = Math.min(free - width, Math.max(scale.left - 16, x - width / 2));

@@ -71,7 +71,7 @@ export function containerLanes(pod: PodBox, container: PodContainer, history: Co
   if (backOffs.length > 0) {
     const bars = backOffs.map((period) => {
       const wait = periodText(period.untilUs - period.fromUs);
-      return barOver(period, { tone: 'warn', words: [`waits ${wait}`, wait] });
+      return barOver(period, { tone: 'warn', words: [`waits ${wait}`, wait, wait.replace(' ', '')] });
     });
     const words = backOffs.at(-1)?.before === 'pull' ? 'then pulls' : ['then restarts', 'to restart'];
     lanes.push({

@@ -54,7 +54,12 @@ export function containerRows(space: ColumnSpace, container: PodContainer): read
     for (const line of lines === 1 ? [words] : canvas.wrap(words, width, lines, look))
       rows.push({ height: LINE_HEIGHT, words: line, look });
   };
-  if (stateInTitle(space, container) === '' && status.tone !== 'good') add(status.words, toned(status.tone));
+  const addGap = (): void => {
+    if (density.hasCaptions) rows.push({ height: 4, words: '', look: {} });
+  };
+  const isDone = role === 'init' && state === 'terminated' && exit?.code === 0;
+  const isSignEnough = status.tone === 'good' || (isDone && status.tone === 'idle');
+  if (stateInTitle(space, container) === '' && !isSignEnough) add(status.words, toned(status.tone));
   if (!density.hasCaptions && role !== 'main' && !(isWide && isTrouble(status.tone) && density.troubles < 3))
     add([`${ROLE_NAMES[role]} container`, ROLE_NAMES[role]], { ink: 'runText' });
   const shortImage = image.replace(/@.*/, '').replace(/.*\//, '');
@@ -64,9 +69,9 @@ export function containerRows(space: ColumnSpace, container: PodContainer): read
     add(processWords(container), container.isAssumed ? MUTED : {});
   if (isWide) {
     for (const { words, look, lines } of symptomsOf(pod, container).slice(0, density.troubles))
-      add(words, look, Math.min(lines, density.lines));
-  }
-  const isDone = role === 'init' && state === 'terminated' && exit?.code === 0;
+      { addGap(); add(words, look, Math.min(lines, density.lines)); } }
+ addGap();
+  
   if (isDone && !isWide) {
     if (density.extras.includes('cpu')) add(['Ran once, before the app.', 'Ran once.'], MUTED, 3);
   } else if (width >= MIN_METER_WIDTH) rows.push(...meterRows(space, container, 'memory'), ...meterRows(space, container, 'cpu'));

@@ -116,7 +116,7 @@ function paintMeter({ canvas }: PodPlan, container: PodContainer, { resource, ha
     free,
   );
   const bar = areaAt(x, y + 18, width, 6);
-  canvas.pen.rect(bar, 3, used === 'unknown' ? { stroke: 'quiet', dashes: '3 3' } : { fill: 'faintLine', opacity: 0.8 });
+  canvas.pen.rect(bar, 3, used === 'unknown' ? { stroke: 'quiet', dashes: '3 3' } : { fill: 'track', stroke: 'contrastRim' });
   if (share > 0) canvas.pen.rect({ ...bar, width: Math.max(5, width * share) }, 3, { fill: tone ?? 'run' });
   const tick = x + (width - 1) * Math.min(1, (request ?? 0) / (limit || 1));
   if (asked) canvas.pen.path(`M${pair(at(tick, bar.y - 1))}v9`, { stroke: 'strong' });

@@ -218,7 +218,8 @@ function paintService(plan: PodPlan): void {
   const { shown, hidden, next } = foldList(pod.services, { most: 1, selected: canvas.room.selected, idOf, weightOf });
   const [service] = shown;
   if (service === undefined) return;
-  const box = areaAt(outside.x, network.y, outside.width - (hidden.length > 0 ? 22 : 0), network.height);
+  const height = Math.min(38, network.height);
+const box = areaAt(outside.x, network.midY - height / 2, outside.width - (hidden.length > 0 ? 22 : 0), height);
   const names =
     box.height < 28 ? { name: [`Service ${service.name}`, service.name] } : { name: 'Service', detail: { words: service.name } };
   canvas.part({ id: idOf(service), label: serviceLabel(service), box, place: { object: service.key, path: [] } }, () =>

@@ -84,7 +84,7 @@ function readyLane(pod: PodBox): Lane {
     if (untilUs === undefined || untilUs === toUs) return [];
     if (index === ready.length - 1 && pod.life !== 'active') return [{ fromUs: untilUs, toUs, tone: 'idle', words: ['no longer', 'no'] }];
     const isOut = hasService && routed.some((period) => period.untilUs !== undefined && period.untilUs >= untilUs);
-    return [{ fromUs: untilUs, toUs, tone: 'warn', words: [...(isOut ? ['out of the Service'] : []), 'not ready', 'no'] }];
+    return [{ fromUs: untilUs, toUs, tone: 'warn', words: [...(isOut ? ['out of the Service', 'out of Service'] : []), 'not ready', 'no'] }];
   });
   const start = { fromUs: Math.max(createdUs, forgottenUs), untilUs: ready[0]?.fromUs ?? deletion?.goneUs };
   const before =

@@ -50,7 +50,7 @@ const COLUMN_GAP = 6;
 
 export function planPod(pod: PodBox, room: Room): PodPlan {
   const isSingle = pod.containers.length === 1;
-  const width = isSingle ? 530 : pod.containers.length > MAX_COLUMNS ? 680 : 610;
+  const width = isPlain(pod) ? 420 : isSingle ? 530 : pod.containers.length > MAX_COLUMNS ? 680 : 610;
   const height = planWith(new Canvas({ ...room, width }), pod, ROOMY, 0).frame.height + 16;
   // The least height keeps the magnification steady while lines come and go.
   const canvas = new Canvas(room, { width, height: Math.max(height, isSingle ? 300 : 360) });
@@ -76,6 +76,13 @@ export function foldContainers(
   return foldList(containers, { most, selected, idOf: containerId, weightOf });
 }
 
+/** Its only wire says "runs it", which leaves room to magnify it. */
+function isPlain(pod: PodBox): boolean {
+  const [only, ...others] = pod.containers;
+  if (only === undefined || pod.life !== 'active' || containerStatus(pod, only).tone !== 'good' || only.restarts > 0) return false;
+  return [others, only.probes, pod.services, pod.sources].every((list) => list.length === 0);
+}
+
 /** From the edge of a column to its text. */
 export function insetOf(width: number): number {
   return width > 230 ? 11 : 7;
@@ -85,8 +92,8 @@ function planWith(canvas: Canvas, pod: PodBox, density: Density, top: number): P
   const { selected } = canvas.room;
   const { padding, pitch } = density;
   const isSingle = pod.containers.length === 1;
-  const outsideWidth = Math.round(Math.min(150, 98 + (canvas.width - 500) / 5));
-  const gap = isSingle ? 98 : canvas.width > 560 ? 28 : 16;
+  const outsideWidth = Math.round(Math.max(90, Math.min(150, 98 + (canvas.width - 500) / 5)));
+  const gap = isPlain(pod) ? 52 : isSingle ? 98 : canvas.width > 560 ? 28 : 16;
   const width = Math.floor(Math.min(canvas.width - 16 - outsideWidth - gap, isSingle ? 420 : 720));
   const left = Math.round((canvas.width - width - gap - outsideWidth) / 2);
   const across = (y: number, height: number): Area => areaAt(left + padding, y, width - 2 * padding, height);
