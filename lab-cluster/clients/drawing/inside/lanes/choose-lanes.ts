@@ -20,7 +20,10 @@ export function chooseLanes(lanes: readonly Lane[], maxRows: number): { readonly
     const parent = all.slice(0, all.indexOf(lane) + 1).findLast(({ isIndented }) => !isIndented) ?? lane;
     if (rowsOf([...new Set([...kept, parent, lane])]) <= maxRows) kept.add(parent).add(lane);
   }
-  return { shown: all.filter((lane) => kept.has(lane)), hidden: all.length - kept.size };
+  return {
+    shown: all.filter((lane) => kept.has(lane)),
+    hidden: all.flatMap((lane) => (kept.has(lane) ? [] : (lane.folded ?? lane))).length,
+  };
 }
 
 function withFoldedProbes(lanes: readonly Lane[]): readonly ShownLane[] {

@@ -42,7 +42,7 @@ export function paintLane(track: Track, lane: Lane): void {
     if (isOnLine) canvas.pen.rect(areaAt(x - 2, row.midY - 7, width + 4, 14), 3, { fill: 'frame' });
     canvas.text(text, x, row.midY, width, look);
     taken.push([x - 2, x + width + 2]);
-return true;
+    return true;
   };
   // A later bar covers an earlier one.
   for (const [{ form, tone, words, fromUs }, [left, right]] of stretches.reverse()) {

@@ -62,7 +62,10 @@ export function paintLanes(lanes: Lanes, room: LanesRoom): PaintedLanes {
     const [from, to, x] = [rows.get(link.from), rows.get(link.to), xOfTime(scale, link.atUs)];
     if (from === undefined || to === undefined || from === to || link.atUs > lanes.nowUs) continue;
     const down = Math.sign(to.y - from.y);
-    paintArrow(pen, [at(x, from.midY + down * 7), at(x, to.midY - down * Math.max(5, rowHeight / 2 - 4))], { ink: shadesOf(link.tone).line, head: 5 });
+    paintArrow(pen, [at(x, from.midY + down * 7), at(x, to.midY - down * Math.max(5, rowHeight / 2 - 4))], {
+      ink: shadesOf(link.tone).line,
+      head: 5,
+    });
   }
   if (hasSwitch) {
     const box = areaAt(2, height - PADDING - SWITCH, scale.left - 8, SWITCH);

@@ -50,7 +50,16 @@ export function containerLanes(pod: PodBox, container: PodContainer, history: Co
     summary: runSummary(pod, container),
     bars: [
       ...pulls.map((pull) =>
-        barOver(pull, pull.hasFailed ? { tone: 'bad', words: 'pull failed' } : { tone: 'idle', words: ['pull image', 'pull'] }),
+        barOver(
+          pull,
+          pull.hasFailed
+            ? { tone: 'bad', words: 'pull failed' }
+            : {
+                tone: 'idle',
+                words:
+                  runs.length === 0 && pull.untilUs !== undefined ? ['image pulled, but not started', 'pulled'] : ['pull image', 'pull'],
+              },
+        ),
       ),
       ...runs.flatMap((run) => run.phases.map((period) => barOver(period, phaseLook(container, run, period.phase)))),
     ],

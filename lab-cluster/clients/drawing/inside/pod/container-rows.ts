@@ -40,8 +40,8 @@ export function stateInTitle({ canvas, pod, width }: Pick<ColumnSpace, 'canvas' 
 }
 
 /** With several containers, the problem needs the width of the whole pod. */
-export function isProblemInColumn({ problem, containers }: PodBox): boolean {
-  return problem?.container !== undefined && containers.length === 1;
+export function isProblemInColumn({ problem, containers, life }: PodBox): boolean {
+  return problem?.container !== undefined && containers.length === 1 && life !== 'unscheduled';
 }
 
 export function containerRows(space: ColumnSpace, container: PodContainer): readonly ContainerRow[] {
@@ -58,7 +58,7 @@ export function containerRows(space: ColumnSpace, container: PodContainer): read
     if (density.hasCaptions) rows.push({ height: 4, words: '', look: {} });
   };
   const isDone = role === 'init' && state === 'terminated' && exit?.code === 0;
-  const isSignEnough = status.tone === 'good' || (isDone && status.tone === 'idle');
+  const isSignEnough = status.tone === 'good' || status.isDone;
   if (stateInTitle(space, container) === '' && !isSignEnough) add(status.words, toned(status.tone));
   if (!density.hasCaptions && role !== 'main' && !(isWide && isTrouble(status.tone) && density.troubles < 3))
     add([`${ROLE_NAMES[role]} container`, ROLE_NAMES[role]], { ink: 'runText' });
@@ -68,13 +68,17 @@ export function containerRows(space: ColumnSpace, container: PodContainer): read
   if (density.extras.includes('user') || (isWide && status.tone === 'bad' && density.troubles > 1))
     add(processWords(container), container.isAssumed ? MUTED : {});
   if (isWide) {
-    for (const { words, look, lines } of symptomsOf(pod, container).slice(0, density.troubles))
-      { addGap(); add(words, look, Math.min(lines, density.lines)); } }
- addGap();
-  
+    for (const { words, look, lines } of symptomsOf(pod, container).slice(0, density.troubles)) {
+      addGap();
+      add(words, look, Math.min(lines, density.lines));
+    }
+  }
+  addGap();
+
   if (isDone && !isWide) {
     if (density.extras.includes('cpu')) add(['Ran once, before the app.', 'Ran once.'], MUTED, 3);
   } else if (width >= MIN_METER_WIDTH) rows.push(...meterRows(space, container, 'memory'), ...meterRows(space, container, 'cpu'));
+  if (rows.length === 0 && pod.containers.length > 1 && density.troubles > 2) add([image, shortImage], MUTED);
   return rows;
 }
 
@@ -98,7 +102,7 @@ function symptomsOf(
   const { lastLine, stopping, probes, faults, message } = container;
   const { tone } = containerStatus(pod, container);
   const problem = pod.problem?.container === container.name ? pod.problem.text : undefined;
-  const warning = (words: Words) => ({ words, look: toned('warn'), lines: 3 });
+  const warning = (words: Words) => ({ words, look: problem === undefined ? toned('warn') : {}, lines: 3 });
   const failures = new Map<string, readonly string[]>();
   for (const { probe, action, failure = 'fails' } of probes.filter(isFailingProbe)) {
     const text = `${action} ${failure}`;
@@ -120,7 +124,7 @@ function symptomsOf(
     ...(lastLine === undefined || problem?.includes(lastLine)
       ? []
       : [{ words: `log: ${lastLine}`, look: { face: 'mono' } as const, lines: 3 }]),
-    ...faults.map((fault) => warning(FAULT_TEXTS[fault])),
+    ...faults.filter((fault) => problem === undefined || fault === 'leak').map((fault) => warning(FAULT_TEXTS[fault])),
   ].filter(({ words }) => wordingsOf(words)[0]);
 }
 

@@ -2,6 +2,7 @@
 import { minutesLeft } from '../../time-left.ts';
 import type { Tone, Words } from '../lane-types.ts';
 import type { PodBox, PodContainer, PodProbe } from '../pod-types.ts';
+import { failsToPull } from './container-rows.ts';
 import { isFailingProbe } from './states.ts';
 
 export interface Wire {
@@ -43,6 +44,8 @@ export function ordersFor(pod: PodBox, container: PodContainer): Orders {
   if (pod.life === 'finished')
     return one(idle, pod.status === 'Evicted' ? { words: 'evicted it', tone: 'bad' } : { words: 'no restart', tone: 'idle', form: 'cut' });
   if (state === 'terminated') return one(idle, { words: 'saw it end', tone: 'run', form: 'due' });
+  if (container.reason === 'CrashLoopBackOff') return one('backs off', { words: 'will restart it', tone: 'warn', form: 'due' });
+  if (failsToPull(container)) return one(idle, { words: 'has no image', tone: 'bad', form: 'cut' });
   if (state === 'waiting') {
     const isStuck = container.isFailing || pod.verdict === 'broken';
     return one(

@@ -36,7 +36,7 @@ function roleCaption({ containers }: PodBox, container: PodContainer): Words {
 
 function paintColumn(plan: PodPlan, { container, box, rows }: Column): void {
   const { canvas, pod } = plan;
-  const { tone } = containerStatus(pod, container);
+  const { tone, isDone } = containerStatus(pod, container);
   const bodyTone = tone === 'good' ? 'run' : tone;
   const inset = insetOf(box.width);
   const title = areaAt(box.x + inset, box.y + plan.density.padding - 4, box.width - 2 * inset, TITLE_HEIGHT);
@@ -49,8 +49,7 @@ function paintColumn(plan: PodPlan, { container, box, rows }: Column): void {
       anchor: 'end',
     });
     const sign = at(title.right - state - (state > 0 ? 9 : 4), title.midY);
-    if (tone === 'idle' && container.state === 'terminated' && container.exit?.code === 0)
-      canvas.pen.icon('tick', sign, 'edge', { size: 11, width: 2 });
+    if (isDone) canvas.pen.icon('tick', sign, 'edge', { size: 11, width: 2 });
     else paintSign(canvas, sign, tone);
     const width = sign.x - 7 - title.x;
     const indent = canvas.widthOf(container.name, NAME) + 19 <= width ? 19 : 0;

@@ -219,13 +219,20 @@ function paintService(plan: PodPlan): void {
   const [service] = shown;
   if (service === undefined) return;
   const height = Math.min(38, network.height);
-const box = areaAt(outside.x, network.midY - height / 2, outside.width - (hidden.length > 0 ? 22 : 0), height);
+  const box = areaAt(outside.x, network.midY - height / 2, outside.width - (hidden.length > 0 ? 22 : 0), height);
+  const wire = serviceWire(pod, service);
+  const trouble =
+    !hasWireWords(plan) && wire.tone === 'bad'
+      ? { words: [inFull(wire.words), inFull(wire.words).replace('sends ', '')], tone: wire.tone }
+      : undefined;
   const names =
-    box.height < 28 ? { name: [`Service ${service.name}`, service.name] } : { name: 'Service', detail: { words: service.name } };
+    box.height < 28 || trouble
+      ? { name: [`Service ${service.name}`, service.name], detail: trouble }
+      : { name: 'Service', detail: { words: service.name } };
   canvas.part({ id: idOf(service), label: serviceLabel(service), box, place: { object: service.key, path: [] } }, () =>
     paintNamed(canvas, box, { tone: 'traffic', icon: 'service', ...names }),
   );
-  paintWire(plan, serviceWire(pod, service), network.right, network.midY);
+  paintWire(plan, wire, network.right, network.midY);
   if (hidden.length === 0) return;
   const fold = areaAt(box.right, box.y, 24, box.height);
   canvas.part({ id: 'services', label: hidden.map(serviceLabel).join('. '), box: fold, action: next }, () =>

@@ -43,7 +43,8 @@ export function podLanes(pod: PodBox): Lanes {
 
 /** The time in which the port is closed and rules still send requests to it. */
 function gapOf({ history }: PodBox, { closedUs, rulesUs = history.nowUs }: PodDeletion): Lanes['band'] {
-  return closedUs !== undefined && closedUs < rulesUs ? { fromUs: closedUs, toUs: rulesUs, tone: 'bad' } : undefined;
+  const tone = history.requests.some(({ result }) => result !== 'answered') ? 'bad' : 'warn';
+  return closedUs !== undefined && closedUs < rulesUs ? { fromUs: closedUs, toUs: rulesUs, tone } : undefined;
 }
 
 /** They explain why the other lanes begin empty. */
@@ -84,7 +85,9 @@ function readyLane(pod: PodBox): Lane {
     if (untilUs === undefined || untilUs === toUs) return [];
     if (index === ready.length - 1 && pod.life !== 'active') return [{ fromUs: untilUs, toUs, tone: 'idle', words: ['no longer', 'no'] }];
     const isOut = hasService && routed.some((period) => period.untilUs !== undefined && period.untilUs >= untilUs);
-    return [{ fromUs: untilUs, toUs, tone: 'warn', words: [...(isOut ? ['out of the Service', 'out of Service'] : []), 'not ready', 'no'] }];
+    return [
+      { fromUs: untilUs, toUs, tone: 'warn', words: [...(isOut ? ['out of the Service', 'out of Service'] : []), 'not ready', 'no'] },
+    ];
   });
   const start = { fromUs: Math.max(createdUs, forgottenUs), untilUs: ready[0]?.fromUs ?? deletion?.goneUs };
   const before =

@@ -63,6 +63,7 @@ export function probeLabel(probe: PodProbe): string {
 }
 
 export function assignmentOf({ name, value, isSecret, freshness }: PodVariable): string {
+  if (name === '*') return 'all keys';
   const shown = isSecret ? HIDDEN_VALUE : value;
   return shown === undefined || freshness === 'missing' ? name : `${name}=${shown}`;
 }

@@ -6,6 +6,8 @@ import type { ManifestPath, PodBox, PodContainer, PodProbe, PodSource, PodVariab
 
 export interface State extends Said {
   readonly tone: Tone;
+  /** A container has finished its work. */
+  readonly isDone?: true;
 }
 
 export const ROLE_NAMES = { init: 'init', sidecar: 'sidecar', main: 'app', ephemeral: 'debug' } as const;
@@ -51,8 +53,10 @@ export function containerStatus(pod: PodBox, container: PodContainer): State {
   if (state !== 'running' && container.isFailing)
     return { words: isOutOfMemory(container) ? 'OOMKilled' : reason || 'failed', tone: 'bad' };
   if (state === 'terminated') {
+    const run = pod.history.containers.find(({ name }) => name === container.name)?.runs.findLast(({ fromUs }) => fromUs <= pod.atUs);
+    if (run?.exit && run.exit.by !== 'itself') return { words: 'stopped', tone: 'idle' };
     if (exit?.code !== 0) return { words: reason || 'ended', tone: 'idle' };
-    return isAssumed ? { words: ['assumed done', 'assumed'], tone: 'assumed' } : { words: 'done', tone: 'idle' };
+    return isAssumed ? { words: ['assumed done', 'assumed'], tone: 'assumed' } : { words: 'done', tone: 'idle', isDone: true };
   }
   if (state === 'waiting') {
     const isNext = reason !== '' && reason !== 'PodInitializing';
