@@ -27,10 +27,6 @@ export function namespacesOf({ containers }: PodBox, owner: 'pod' | 'node'): rea
   return all.flatMap(([key, name]) => (containers.some(({ linux }) => linux?.namespaces[key] === owner) ? name : []));
 }
 
-export function hostWord({ address }: PodBox): string {
-  return address.kind === 'container' ? 'host' : 'node';
-}
-
 export function fencesOf(pod: PodBox, container: PodContainer, linux: ContainerLinux): readonly Fence[] {
   return [whatItSees(pod, container, linux), whatItMayUse(container, linux), whatItMayDo(linux)];
 }
@@ -39,7 +35,7 @@ function whatItSees(pod: PodBox, { name, path }: PodContainer, { namespaces, tar
   const processes: Readonly<Record<typeof namespaces.pid, Said>> = {
     container: { words: 'only its own' },
     pod: { words: 'all of the pod' },
-    node: { words: `all of the ${hostWord(pod)}`, tone: 'warn' },
+    node: { words: 'all of the node', tone: 'warn' },
     'other container': { words: `those of ${target ?? 'its target'}` },
   };
   const volumes = pod.volumes.filter(({ mounts }) => mounts.some(({ container }) => container === name)).length;
@@ -51,9 +47,6 @@ function whatItSees(pod: PodBox, { name, path }: PodContainer, { namespaces, tar
     facts: [
       { name: 'Processes', ...processes[namespaces.pid] },
       { name: 'Files', words: volumes > 0 ? [`${image}, ${counted(volumes, 'volume')}`, `${image} +${volumes}`] : image },
-      ...(namespaces.net === 'container'
-        ? [{ name: 'Network', words: pod.ip === undefined ? 'its own' : [`its own, ${pod.ip}`, 'its own'] }]
-        : []),
     ],
     more: `Namespaces of its own: ${listed(
       Object.entries(namespaces).flatMap(([key, owner]) => (owner === 'container' ? key : [])),
@@ -71,7 +64,7 @@ function whatItMayUse({ memory, cpu }: PodContainer, { cgroup, cpuWeight }: Cont
       { name: 'Memory', words: memory.limit === undefined ? 'no limit' : `${amountText('memory', memory.limit)}, then killed` },
       { name: 'CPU', words: cpu.limit === undefined ? 'no limit' : `at most ${amountText('cpu', cpu.limit)}` },
     ],
-    more: `CPU weight: ${cpuWeight}. Path: ${cgroup}`,
+    more: `${cpu.limit === undefined ? '' : 'CPU throttling is not simulated. '}CPU weight: ${cpuWeight}. Path: ${cgroup}`,
   };
 }
 

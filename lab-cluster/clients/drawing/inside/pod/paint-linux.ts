@@ -6,7 +6,7 @@ import { Canvas, inFull, MUTED, NAME, ON_SOLID, STRONG, toned } from '../kit/can
 import { type NamedBox, paintBody, paintNamed, stackedBands } from '../kit/shapes.ts';
 import type { Painted, Room } from '../painted-types.ts';
 import type { ContainerLinux, PodBox, PodContainer } from '../pod-types.ts';
-import { type Fence, fencesOf, hostWord, namespacesOf } from './fences.ts';
+import { type Fence, fencesOf, namespacesOf } from './fences.ts';
 import { paintContainerFold, paintPodFrame } from './pod-frame.ts';
 import { FOLD_WIDTH, foldContainers } from './pod-plan.ts';
 import { containerLabel, podLabel } from './pod-text.ts';
@@ -20,10 +20,7 @@ const MIN_COLUMN_WIDTH = 210;
 
 export function paintLinux(pod: PodBox, room: Room): Painted {
   const canvas = new Canvas(room, { width: 560, height: 510 });
-  const isPod = pod.address.kind === 'pod';
-  const band = isPod
-    ? stackedBands(canvas.height, [26, 16, 43, 43, 43, 19, 13, 22, 5, 3, 21], [38, 26, 70, 70, 100, 44, 34, 44, 10, 10, 44])
-    : stackedBands(canvas.height, [28, 0, 58, 43, 43, 19, 13, 0, 5, 3, 21], [44, 0, 86, 70, 100, 44, 34, 0, 4, 10, 44]);
+  const band = stackedBands(canvas.height, [26, 16, 43, 43, 43, 19, 13, 22, 5, 3, 21], [38, 26, 70, 70, 100, 44, 34, 44, 10, 10, 44]);
   const alive = pod.containers.filter(({ linux, isFailing }) => linux !== undefined || isFailing);
   const candidates = alive.length > 0 ? alive : pod.containers;
   const width = Math.min(canvas.width - 16, 220 + 240 * Math.min(3, candidates.length));
@@ -38,24 +35,22 @@ export function paintLinux(pod: PodBox, room: Room): Painted {
   for (const [index, container] of containers.shown.entries())
     paintContainer(canvas, pod, container, band, areaAt(left + index * pitch, top, pitch - 10, height));
   const [sandbox, kernel] = [sandboxOf(pod), kernelOf(pod)];
-  if (isPod) {
-    const box = band(BAND.sandbox, frame.x + 10, width - 20);
-    canvas.part({ id: 'network', label: namedText(sandbox), box, place: fieldAt(pod, pod.networkPath) }, () =>
-      paintNamed(canvas, box, sandbox),
-    );
-  }
+  const bar = band(BAND.sandbox, frame.x + 10, width - 20);
+  canvas.part({ id: 'network', label: namedText(sandbox), box: bar, place: fieldAt(pod, pod.networkPath) }, () =>
+    paintNamed(canvas, bar, sandbox),
+  );
   const box = band(BAND.kernel, frame.x, width);
-  const opens = isPod && pod.node !== undefined ? ({ kind: 'node', name: pod.node, follows: pod.key } as const) : undefined;
+  const opens = pod.node !== undefined ? ({ kind: 'node', name: pod.node, follows: pod.key } as const) : undefined;
   canvas.part({ id: 'kernel', label: namedText(kernel), box, opens }, () => paintNamed(canvas, box, kernel));
   const lines = pod.containers.flatMap((container) => {
     const { linux } = container;
     return [
       containerLabel(pod, container),
-      ...(linux ? [...fencesOf(pod, container, linux).map(fenceText), processTexts(pod, container, linux).join(', ')] : []),
+      ...(linux ? [...fencesOf(pod, container, linux).map(fenceText), processTexts(container, linux).join(', ')] : []),
     ];
   });
   return canvas.finish({
-    lines: [podLabel(pod), ...lines, ...(isPod ? [sandbox, kernel] : [kernel]).map(namedText)],
+    lines: [podLabel(pod), ...lines, namedText(sandbox), namedText(kernel)],
     height: Math.max(canvas.height, box.bottom + 2),
   });
 }
@@ -65,12 +60,11 @@ function paintContainer(canvas: Canvas, pod: PodBox, container: PodContainer, ba
   const { linux, name } = container;
   const id = containerId(container);
   const title = band(BAND.name, outer.x, outer.width);
-  if (title.height > 0) {
-    canvas.part({ id, label: containerLabel(pod, container), box: title, place: fieldAt(pod, container.path) }, () => {
-      pen.icon('pod', at(title.x + 10, title.midY - 1), 'run', { size: 15, width: 1.4 });
-      canvas.text([`Container ${name}`, name], title.x + 22, title.midY - 1, title.width - 24, { ...NAME, cut: 'middle' });
-    });
-  }
+
+  canvas.part({ id, label: containerLabel(pod, container), box: title, place: fieldAt(pod, container.path) }, () => {
+    pen.icon('pod', at(title.x + 10, title.midY - 1), 'run', { size: 15, width: 1.4 });
+    canvas.text([`Container ${name}`, name], title.x + 22, title.midY - 1, title.width - 24, { ...NAME, cut: 'middle' });
+  });
   if (linux === undefined) {
     const { words, tone } = containerStatus(pod, container);
     paintBody(canvas, outer, 'idle', 'plain', 14);
@@ -89,7 +83,7 @@ function paintContainer(canvas: Canvas, pod: PodBox, container: PodContainer, ba
     );
   }
   const box = band(BAND.process, outer.x + 3 * inset, outer.width - 6 * inset);
-  const [program, pids] = processTexts(pod, container, linux);
+  const [program, pids] = processTexts(container, linux);
   canvas.part({ id: `${id}/process`, label: `${program}, ${pids}`, box, place: fieldAt(pod, container.path) }, () => {
     paintBody(canvas, box, container.isAssumed ? 'assumed' : 'run', container.isAssumed ? 'plain' : 'solid', 7);
     const look = { ...(container.isAssumed ? STRONG : ON_SOLID), anchor: 'middle' } as const;
@@ -125,10 +119,10 @@ function namedText({ name, detail }: NamedBox): string {
   return `${inFull(name)}. ${inFull(detail?.words)}`;
 }
 
-function processTexts(pod: PodBox, { process, isAssumed }: PodContainer, { pid, nodePid }: ContainerLinux): readonly [string, string] {
+function processTexts({ process, isAssumed }: PodContainer, { pid, nodePid }: ContainerLinux): readonly [string, string] {
   const pids = [
     ...(pid === undefined || pid === nodePid ? [] : [`${pid} here`]),
-    ...(nodePid === undefined ? [] : [`${nodePid} on the ${hostWord(pod)}`]),
+    ...(nodePid === undefined ? [] : [`${nodePid} on the node`]),
   ];
   return [`Process: ${process?.name ?? (isAssumed ? 'assumed' : 'unknown')}`, `PID ${pids.join(', ') || 'not recorded'}`];
 }
@@ -158,8 +152,11 @@ function kernelOf(pod: PodBox): NamedBox {
   if (shared !== '')
     return {
       ...kernel,
-      detail: { words: [`Namespaces shared with the ${hostWord(pod)}: ${shared}`, `The ${hostWord(pod)}’s ${shared}`], tone: 'warn' },
+      detail: { words: [`Namespaces shared with the node: ${shared}`, `The node’s ${shared}`], tone: 'warn' },
     };
-  const users = pod.address.kind === 'container' ? 'containers on the computer' : `pods on ${pod.node ?? 'a node'}`;
-  return { ...kernel, detail: { words: [`All ${users} share it. It enforces every fence.`, 'It enforces every fence.'] } };
+
+  return {
+    ...kernel,
+    detail: { words: [`All pods on ${pod.node ?? 'a node'} share it. It enforces every fence.`, 'It enforces every fence.'] },
+  };
 }

@@ -245,12 +245,14 @@ function serviceWire({ life, containers, isNodeLost }: PodBox, { sendsHere, targ
     return life === 'active' || life === 'unscheduled'
       ? { words: 'sends nothing', tone: 'warn', form: 'cut' }
       : { words: 'sends no more', tone: 'idle', form: 'cut' };
+  // Without any open port, the records may just not know what a running program listens on.
+  const knowsPorts = containers.some(({ ports }) => ports.some(({ state }) => state !== 'unknown'));
   const mayListen = (target: number): boolean =>
     containers.some(({ ports, isAssumed, state }) => {
       const port = ports.find((each) => each.port === target);
-      return port ? port.state !== 'closed' && port.state !== 'loopback' : isAssumed && state === 'running';
+      return port ? port.state !== 'closed' && port.state !== 'loopback' : (isAssumed || !knowsPorts) && state === 'running';
     });
-  const refused = targetPorts.find((target) => !mayListen(target));
+  const refused = targetPorts.some(mayListen) ? undefined : targetPorts[0];
   const tone = refused === undefined ? 'traffic' : 'bad';
   if (endpoint !== 'ready' || life !== 'active' || isNodeLost) return { words: 'still sends here', tone, form: 'traffic' };
   return { words: refused === undefined ? 'sends here' : `sends to :${refused}`, tone, form: 'traffic' };

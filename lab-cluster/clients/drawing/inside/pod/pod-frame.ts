@@ -26,27 +26,24 @@ export function paintPodFrame(canvas: Canvas, pod: PodBox, frame: Area, headHeig
     width: 1.6,
     dashes: isGone || pod.life === 'unscheduled' ? '6 4' : undefined,
   });
-  const { isLinux = false, kind } = pod.address;
-  const hasSwitch = !canvas.room.isSaved && kind === 'pod' && (isLinux || pod.containers.some(({ linux }) => linux));
+  const { isLinux = false } = pod.address;
+  const hasSwitch = !canvas.room.isSaved && (isLinux || pod.containers.some(({ linux }) => linux));
   const head = areaAt(frame.x + 5, frame.y + 2, frame.width - (hasSwitch ? 66 : 12), headHeight - 3);
-  canvas.part(
-    { id: 'pod', label: podLabel(pod), box: head, place: kind === 'pod' ? { object: pod.manifest, path: [] } : undefined },
-    () => {
-      paintTile(pen, at(head.x + 5, head.midY - 11), { look: pod.look, state: tileState(pod, tone) }, GRADIENT_PREFIX);
-      const names = [withShortNames(pod.title), withShortNames(pod.name)];
-      const x = head.x + 34;
-      const width = head.right - x;
-      const look = { ...NAME, cut: 'middle' } as const;
-      if (headHeight >= 38 && (frame.width < 430 || canvas.widthOf(names, NAME) + canvas.widthOf(words, toned(tone)) + 8 > width)) {
-        canvas.text(names, x, head.midY - 7, width, look);
-        canvas.text(words, x, head.midY + 8, width, toned(tone));
-      } else {
-        const used =
-          8 + canvas.text(names, x, head.midY, Math.max(56, width - 8 - canvas.widthOf(wordingsOf(words).at(-1), toned(tone))), look);
-        canvas.text(words, x + used, head.midY, width - used, toned(tone));
-      }
-    },
-  );
+  canvas.part({ id: 'pod', label: podLabel(pod), box: head, place: { object: pod.manifest, path: [] } }, () => {
+    paintTile(pen, at(head.x + 5, head.midY - 11), { look: pod.look, state: tileState(pod, tone) }, GRADIENT_PREFIX);
+    const names = [withShortNames(pod.title), withShortNames(pod.name)];
+    const x = head.x + 34;
+    const width = head.right - x;
+    const look = { ...NAME, cut: 'middle' } as const;
+    if (headHeight >= 38 && (frame.width < 430 || canvas.widthOf(names, NAME) + canvas.widthOf(words, toned(tone)) + 8 > width)) {
+      canvas.text(names, x, head.midY - 7, width, look);
+      canvas.text(words, x, head.midY + 8, width, toned(tone));
+    } else {
+      const used =
+        8 + canvas.text(names, x, head.midY, Math.max(56, width - 8 - canvas.widthOf(wordingsOf(words).at(-1), toned(tone))), look);
+      canvas.text(words, x + used, head.midY, width - used, toned(tone));
+    }
+  });
   if (!hasSwitch) return;
   const box = areaAt(frame.right - 59, head.midY - 11, 53, 22);
   const label = isLinux ? 'Linux: return to the parts of the pod' : 'Linux: show what each process sees, may use and may do';
