@@ -67,7 +67,7 @@ interface Sync {
   readonly changes: readonly ServiceChange[];
 }
 
-const rulesKept = defineDecision<{ readonly services: number }>({
+export const rulesKept = defineDecision<Pick<Sync, 'mode' | 'services'>>({
   name: 'kube-proxy.keep',
   outcome: () => 'unchanged',
   words: ({ services }) => ({
@@ -101,7 +101,7 @@ export function syncEnd(
   changed: readonly string[],
 ): SpanEnd {
   const services = after.blocks.length;
-  if (changed.length === 0) return rulesKept({ services });
+  if (changed.length === 0) return rulesKept({ mode: settings.mode, services });
   const changes = changed.slice(0, MAX_NAMES).map((key) => new ServiceChange(key, settings, before.block(key), after.block(key)));
   const { rule, facts } = rulesWritten({ node, mode: settings.mode, services, changed: changed.length, changes });
   return { rule, facts, detail: changed.length === 1 ? changes[0] : undefined };

@@ -14,16 +14,7 @@ export function loopLanes(story: Story): Lanes {
   const [first] = burst;
   if (first === undefined || (topic === 'down' && !story.isAhead)) return outageLanes(source, [{ name: 'Process', process: run.process }]);
   const events = burst.flatMap((turn) => eventsOf(source, turn, nowUs)).map((event) => storedUsOf(source, event));
-  const passes = burst.flatMap((turn, index) => {
-    if (turn.pass === 0 || turn.leftUs === undefined) return [];
-    const { endUs = turn.leftUs } = source.span(turn.pass) ?? {};
-    return {
-      fromUs: turn.leftUs,
-      toUs: endUs < 0 ? Math.min(nowUs, run.endUs) : endUs,
-      hasFailed: isFailure(burst[index + 1]?.wait),
-      turn,
-    };
-  });
+  const passes = timedPasses(story);
   const waits = waitBars(story);
   const fromUs = Math.min(first.queuedUs ?? atUs, ...events);
   const toUs = Math.max(fromUs, ...[...passes, ...waits].map((bar) => bar.toUs ?? nowUs));
@@ -82,6 +73,19 @@ export function loopLanes(story: Story): Lanes {
     ...(waits.length > 0 ? [waiting] : []),
   ];
   return { ...scaleAround(fromUs, toUs), atUs, nowUs, lanes, moments };
+}
+
+function timedPasses({ source, run, burst }: Story) {
+  return burst.flatMap((turn, index) => {
+    if (turn.pass === 0 || turn.leftUs === undefined) return [];
+    const { endUs = turn.leftUs } = source.span(turn.pass) ?? {};
+    return {
+      fromUs: turn.leftUs,
+      toUs: endUs < 0 ? Math.min(source.nowUs, run.endUs) : endUs,
+      hasFailed: isFailure(burst[index + 1]?.wait),
+      turn,
+    };
+  });
 }
 
 function pauses({ source, run }: Story, fromUs: number, toUs: number): readonly LaneBar[] {

@@ -1,0 +1,109 @@
+// The boxes of controllers and of the scheduler, in a live cluster.
+import { describe, expect, test } from 'vitest';
+import { auditBox } from '../../clients/drawing/inside/kit/testing.ts';
+import { paintLoop } from '../../clients/drawing/inside/loop/paint-loop.ts';
+import { rowsText } from '../../clients/drawing/inside/loop/station-bodies.ts';
+import { tableMeasure } from '../../clients/drawing/table-measure.ts';
+import { controllers, controllersOffByDefault } from '../../components/controllers/registry.ts';
+import { MACHINE_STATES, MachineLab } from '../../testing/fixtures/machine-boxes.ts';
+import { jobManifest, workloadManifest } from '../../testing/fixtures/manifests.ts';
+
+describe('a controller', () => {
+  test('answers five changes with one pass', () => {
+    const lab = new MachineLab('controller', 'deployment-controller');
+    const { nowUs } = lab.cluster;
+    const box = lab.poke('Change it 5 times').after(1).loop();
+    expect(box).toMatchObject({ topic: 'merged', queue: { changes: 5, length: 0 }, lit: { place: 'queue' } });
+    expect(new Set(box.lanes.lanes[0]?.marks?.map(({ atUs }) => atUs)).size).toBe(5);
+    const passes = lab.cluster
+      .spans(nowUs, box.atUs, 1000, false)
+      .filter(({ kind, component }) => kind === 'reconcile' && component === lab.address.name);
+    expect(passes).toHaveLength(1);
+    expect(lab.loop((passes[0]?.startUs ?? 0) - 1)).toMatchObject({ topic: 'queued', queue: { length: 1, first: 'web' } });
+    expect(lab.loop(box.lanes.fromUs).lanes).toMatchObject({ fromUs: box.lanes.fromUs, toUs: box.lanes.toUs });
+    expect(lab.after(60).loop().topic).toBe('rest');
+  });
+
+  test('gets a conflict each time that it writes from a stale cache', () => {
+    const lab = new MachineLab('controller', 'deployment-controller');
+    for (let round = 0; round < 3; round++) {
+      const box = lab.after(10).poke('Cause a conflict').after(1).loop();
+      expect(box).toMatchObject({ topic: 'conflict', lit: { place: 'cache' }, reply: { words: ['409 Conflict', '409'] } });
+      const [, cached, stored] = /^its copy rev. (\d+), stored rev. (\d+)/.exec(rowsText(box.cache.rows)) ?? [];
+      expect(Number(cached)).toBeLessThan(Number(stored));
+    }
+  });
+
+  test('waits twice as long after each failure, and recovers without the quota', () => {
+    const lab = MACHINE_STATES.controller();
+    const box = lab.loop();
+    expect(box).toMatchObject({ topic: 'back-off', compare: { tally: { want: 4, have: 3 } }, reply: { words: ['403 Forbidden', '403'] } });
+    expect([box.watch.rows.slice(1), box.write.rows].map(rowsText)).toEqual(['spec.replicas 3 → 4', 'Create 1 pod, exceeded quota']);
+    const waits = box.lanes.lanes.find(({ id }) => id === 'waits')?.bars?.map(({ fromUs, toUs = 0 }) => (toUs - fromUs) / 1000);
+    expect(waits?.slice(-5)).toEqual([1280, 2560, 5120, 10_240, 20_480]);
+    lab.poke('Delete the quota').after(1).poke('Skip ahead').after(40);
+    expect(lab.loop()).toMatchObject({ topic: 'rest', compare: { tally: { want: 4, have: 4 } }, waiting: { count: 0 } });
+    expect(lab.loop(box.atUs - 1)).toMatchObject({ topic: 'back-off', waiting: box.waiting });
+  });
+
+  test('of the registry has a box, which shows a pass if the trace has one', () => {
+    const lab = new MachineLab('controller', '', { preset: 'kubeadm' });
+    lab.post('/apis/batch/v1/namespaces/default/jobs', jobManifest('once', 'true'));
+    lab.post('/apis/apps/v1/namespaces/default/statefulsets', workloadManifest('StatefulSet', 'db'));
+    lab.post('/apis/apps/v1/namespaces/default/daemonsets', workloadManifest('DaemonSet', 'agent'));
+    lab.delete('/apis/apps/v1/namespaces/default/deployments/web');
+    const { cluster } = lab.after(20);
+    const names = [...controllers, ...controllersOffByDefault]
+      .filter(({ needs }) => needs === undefined || cluster.parts.store.release.has(needs))
+      .map(({ name }) => name);
+    expect(lab.loop().choices?.map(({ address }) => address.name)).toEqual(names);
+    const passes = [false, true]
+      .flatMap((ring) => [...cluster.eachSpan(0, cluster.nowUs, ring)])
+      .filter(({ kind }) => kind === 'reconcile');
+    for (const name of names) {
+      lab.address = { kind: 'controller', name };
+      const box = lab.loop();
+      const objects = passes.filter(({ component }) => component === name).map(({ object }) => object);
+      expect(box.standing, name).toBe('working');
+      expect(objects.length > 0 ? objects : [undefined], name).toContain(box.follows);
+      expect(box.compare.rows.length > 0, name).toBe(objects.length > 0);
+      expect(auditBox(paintLoop(box, { width: 500, height: 190, measure: tableMeasure })), name).toEqual([]);
+    }
+    lab.address = { kind: 'controller', name: 'no-such-controller' };
+    expect(lab.loop()).toBeUndefined();
+  });
+
+  test('stands by, takes over, pauses and stops with its process, also in the past', () => {
+    const lab = MACHINE_STATES['controller-standby']();
+    const standby = lab.loop();
+    const leading = lab.after(1).fault('kill', 'kube-controller-manager').after(30).loop();
+    const paused = lab.after(1).fault('pause', lab.address.name).after(1).loop();
+    const stopped = lab.after(1).poke('Resume it').fault('kill', lab.address.name).after(1).loop();
+    const boxes = [standby, leading, paused, stopped];
+    expect(boxes.map(({ standing }) => standing)).toEqual(['standby', 'working', 'paused', 'stopped']);
+    expect(boxes.map(({ atUs }) => lab.loop(atUs).standing)).toEqual(['standby', 'working', 'paused', 'stopped']);
+    expect(stopped.cache.rows).toEqual([]);
+  });
+});
+
+test('the scheduler sets a pod aside that fits no node, and binds it when room is freed', () => {
+  const lab = MACHINE_STATES.scheduler();
+  const box = lab.loop();
+  expect([box.watch, box.cache, box.compare, box.write].map(({ rows }) => rowsText(rows))).toEqual([
+    'New pod big-job, requests 3 CPU',
+    'node-1 1.5 free, node-2 2.8 free, node-3 4 free',
+    'node-1 too little free CPU, node-2 too little free CPU, node-3 untolerated taint',
+    'No binding, 0 of 3 nodes fit',
+  ]);
+  expect(box.point.pokes[0]).toMatchObject({ addNode: true });
+  expect(lab.poke('Skip ahead').after(1).loop().lanes.lanes[0]?.summary?.words).toBe('2 failed');
+  lab.delete('/api/v1/namespaces/default/pods/db-0');
+  expect(rowsText(lab.after(40).loop().write.rows)).toBe('Bind to node-1, 1 of 3 nodes fits');
+  expect(
+    lab
+      .pod('huge', '64')
+      .after(1)
+      .loop()
+      .point.pokes.filter((poke) => 'addNode' in poke),
+  ).toEqual([]);
+});
