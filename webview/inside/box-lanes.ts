@@ -58,7 +58,7 @@ export class BoxLanes extends ViewElement {
       : html`<span class="live"><i class="dot ${runs ? '' : 'paused'}"></i><span class=${view.lesson === undefined ? nothing : 'screen-reader'}>${runs ? 'Live' : 'Paused'}</span></span>`;
     // Lessons tell the learner to click this button.
     const skip = view.lesson === undefined || isPast ? nothing : tool('Skip ahead', 'S', 'skip', conductor.skipAhead);
-    return html`<div class="box-lanes" role="group" aria-label="Timeline" .style=${`width:${painted.width}px`}>
+    return html`<div class="box-lanes" role="group" aria-label="Timeline" @pointerup=${this.#showLine} .style=${`width:${painted.width}px`}>
       ${paintedSvg(painted)}${this.#unfold()}
       <div class="timeline ${isPast ? 'past' : ''}">
         ${tool('Step back', '←', 'previous', () => this.#step(-1))}${tool(play, 'Space', runs ? 'pause' : 'run', this.#playOrPause)}
@@ -87,6 +87,13 @@ export class BoxLanes extends ViewElement {
       .style=${`left:${first.x}px;top:${last.y + last.height - height}px;width:${first.width}px;height:${height}px`}
       @click=${() => this.conductor.boxes.setLanes({ isUnfolded: !isUnfolded })}></button>`;
   }
+
+  /** The name of a probe's lane stands for the probe. */
+  readonly #showLine = ({ target }: Event): void => {
+    const id = (target as Element).closest('[data-part]')?.getAttribute('data-part');
+    const place = this.painted.parts.find((part) => part.id === id)?.place;
+    if (place !== undefined) this.conductor.boxes.select(this.view.opened?.selected, place);
+  };
 
   #actionOf({ key, target }: KeyboardEvent): (() => void) | undefined {
     const { conductor, lanes } = this;
@@ -160,6 +167,7 @@ addStyles(`
 kl-lanes{display:flex;flex-direction:column-reverse;height:100%;overflow:auto;scrollbar-width:none}
 .box-lanes{position:relative;flex:none;isolation:isolate;overflow:clip}
 .box-lanes>svg{display:block;position:relative;z-index:1;pointer-events:none}
+.box-lanes [data-part]{pointer-events:all}
 .box-lanes>button{z-index:2;border-radius:4px;outline-offset:-1px}
 .box-lanes .timeline{position:absolute;inset:auto 0 0;height:40px;border:0}
 .box-lanes .timeline-end [aria-label^=Skip]{margin:0}
