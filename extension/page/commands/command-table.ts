@@ -76,7 +76,8 @@ export class CommandTable {
       return place === undefined ? [] : [{ label: title, group, order: Number(order), run: () => this.execute(id, ...args) }];
     });
     choices.sort((a, b) => (a.group === b.group ? a.order - b.order : a.group < b.group ? -1 : 1));
-    return name === 'view/item/context' ? [...choices, ...this.menu(moreActions.id, keys, ...args)] : choices;
+    const more = name === 'view/item/context' ? this.menu(moreActions.id, keys, ...args) : [];
+    return [...choices, ...more.filter(({ label }) => choices.every((choice) => choice.label !== label))];
   }
 
   #enabled(keys: Keys): readonly Described[] {

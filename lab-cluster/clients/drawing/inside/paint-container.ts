@@ -79,7 +79,7 @@ function paintLog(canvas: Canvas, box: Area, log: ShownContainer['log'] | undefi
     canvas.text('Log', box.x + 24, box.y + 13, 60, STRONG);
     if (lines.length === 0) return void canvas.text(instead, box.x + 8, box.y + 31, box.width - 16, MUTED);
     canvas.text(counted(lines.length + more, 'line'), box.right - 8, box.y + 13, 100, { ...MUTED, anchor: 'end' });
-    const rows = lines.flatMap((line) => canvas.wrap(line, box.width - 16, 2, { face: 'mono' }));
+    const rows = lines.flatMap((line) => canvas.wrap(line, box.width - 16, 4, { face: 'mono' }));
     for (const [index, row] of rows.slice(0, Math.floor((box.height - 26) / LINE_HEIGHT)).entries())
       canvas.text(row, box.x + 8, box.y + 31 + index * LINE_HEIGHT, box.width - 16, { face: 'mono' });
   });

@@ -127,7 +127,7 @@ function paintAxis(canvas: Canvas, { moments, atUs, nowUs }: Lanes, scale: TimeS
   }
   const clock = timeOnScale(scale, atUs);
   const width = canvas.widthOf(clock, ON_SOLID) + 12;
-  const handle = areaAt(xOfTime(scale, atUs) - width / 2, y - 8, width, 16);
+  const handle = areaAt(Math.max(scale.left - 16, Math.min(xOfTime(scale, atUs) - width / 2, scale.right + 10 - width)), y - 8, width, 16);
   pen.rect(handle, 8, { fill: 'strong' });
   canvas.text(clock, handle.midX, y, width, { ...ON_SOLID, anchor: 'middle' });
 }
