@@ -81,18 +81,15 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const ensureCluster = (): Promise<boolean> => starter.ensure();
   const terminals = new Terminals({ extension, lab, keeper, columns, ensureCluster, confirm: (question) => app.confirm(question) });
   const sources = new SourceLoader(() => app);
-  const cluster = { lab, keeper, starter, api, mapper, store, verdicts: new ClusterVerdicts(lab, clusterView) };
-  const editor = { kubernetes, reader, manifests, refusals, sources, documents, liveFiles, diffs, columns };
+  const cluster = { lab, keeper, starter, api, mapper, store, terminals, addresses, verdicts: new ClusterVerdicts(lab, clusterView) };
+  const editor = { kubernetes, reader, manifests, refusals, sources, documents, liveFiles, diffs, columns, clusterView };
   const app: App = {
     extension,
     commands: [],
     ...cluster,
     ...editor,
     projects: new ProjectWorker(file('host/node.cjs'), kubernetes),
-    terminals,
     namespaces: new CurrentNamespace(lab),
-    addresses,
-    clusterView,
     debug: new DebugSupport(() => app, lab, manifests),
     course: new CourseLoader(loadCourse, () => app, arrangement),
     manual: arrangement?.manual ?? new ManualPanel(extension),

@@ -16,7 +16,7 @@ const files = { 'own.yaml': configMapText('own') };
 /** Each cluster of a test has a ConfigMap that the others lack. */
 async function expectCluster(user: User, owner: string, configMap: string): Promise<void> {
   await user.waits(2);
-  expect(user.window.dialogs.statusBar.join()).toContain(owner);
+  expect(user.window.dialogs.statusBar).toEqual([expect.stringMatching(new RegExp(owner, 'i'))]);
   expect(valueAt(await user.get(`/api/v1/namespaces/default/configmaps/${configMap}`), ['kind'])).toBe('ConfigMap');
 }
 

@@ -9,7 +9,7 @@ test.each<[string, string, string, Health, number, string]>([
   ['cartservice', 'Deployment', '≈ 1/1, assumed', 'ok', 1, 'cartservice Deployment · ≈ 1/1'],
   ['checkoutservice', 'Deployment', '≈ 1/1, assumed', 'ok', 1, 'checkoutservice Deployment ≈ 1/1'],
   ['productcatalogservice', 'Deployment', '≈ 1/1, assumed', 'ok', 1, 'productcatalogservice deploy ≈ 1/1'],
-  ['recommendationservice', 'Deployment', '≈ 1/1, assumed', 'ok', 1, 'recommendationservice ≈ assumed'],
+  ['recommendationservice', 'Deployment', '≈ 1/1, assumed', 'ok', 1, 'recommendationservice assumed'],
   ['recommendations', 'Deployment', '0/1, failing', 'bad', 1, 'recommendations Deployment 0/1'],
   ['checkoutservice', 'Deployment', '3/3, failing', 'bad', 1, 'checkoutservice deploy 3/3, failing'],
   ['adservice', 'Service', '≈ 10.96.126.151:9555, assumed', 'ok', 1, 'adservice Service · ≈ port 9555'],

@@ -99,7 +99,7 @@ function objectTexts({ description, health }: TreeNode, kind: string): readonly 
   const honest = /^(\d+)\/\1, failing$/.test(description) ? [description] : states;
   const all = [honest, ...marks.map((mark) => [mark])].flatMap(withKinds);
   // The sign alone would be a riddle.
-  return sign === '' ? all : [...all.map((text) => text.replace(/ ≈$/, ' · assumed')), '≈ assumed'];
+  return sign === '' ? all : [...all.map((text) => text.replace(/ ≈$/, ' · assumed')), '≈ assumed', 'assumed'];
 }
 
 /** Any part of a component's state may be its problem, so the name is shortened instead. */

@@ -20,7 +20,7 @@ interface Changing {
 }
 
 /** A browser has no ports. */
-interface Sources extends Pick<App, 'lab' | 'keeper' | 'namespaces'> {
+interface Sources extends Pick<App, 'lab' | 'keeper' | 'course' | 'namespaces'> {
   readonly kubectl?: Changing & { readonly served: Pick<LabMethods['serve']['result'], 'server' | 'kubeconfig'> | undefined };
   readonly forwards?: Changing & { readonly list: readonly { readonly address: string; readonly target: { readonly name: string } }[] };
 }
@@ -32,7 +32,7 @@ export function createStatusBar(sources: Sources, { isBrief = false } = {}): vsc
   item.name = 'Kubelab';
   let shown = '';
   const update = throttle(updateMs, () => {
-    const content = lab.state && contentOf(sources, lab.state, isBrief);
+    const content = lab.state === null || (!isBrief && givesWay(sources)) ? null : contentOf(sources, lab.state, isBrief);
     const signature = JSON.stringify(content);
     if (signature === shown) return;
     shown = signature;
@@ -46,6 +46,13 @@ export function createStatusBar(sources: Sources, { isBrief = false } = {}): vsc
     lab.onState(() => update()),
     ...[keeper, namespaces, kubectl, forwards].flatMap((source) => source?.onChange(() => update()) ?? []),
   );
+}
+
+/** A link, a rehearsal and a recording show the button that ends them in its place. */
+function givesWay(sources: Sources): boolean {
+  const { keeper, course } = sources;
+  const hasButton = ['link', 'rehearsal'].includes(ownerOf(keeper.running)) || course.loaded?.teacher.isRecording === true;
+  return hasButton && portRemarks(sources).length === 0;
 }
 
 function contentOf(sources: Sources, state: LabState, isBrief: boolean): Pick<vscode.StatusBarItem, 'text' | 'tooltip' | 'command'> {

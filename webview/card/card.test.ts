@@ -63,6 +63,17 @@ test('a fault replaces a selection, counts down by the clock of the cluster, and
   expect(texts('.text-view li')).toContain('Eviction in 4:52, for web-7d9f8c6b5-x2kqp. New pods replace them.');
 });
 
+test('a workload has recovered from a lost node only when all of its pods are ready again', () => {
+  const pods = [the.webPod('a', 'node-2', { terminating: true, ready: false })];
+  const nodes = [node('node-1', 0, 0), node('node-2', 0, 0, the.lostNode)];
+  const withReady = (actual: number) => {
+    const loops = the.small.loops.map((loop) => ({ ...loop, desired: 3, actual, health: 'ready' as const }));
+    return answerOf(the.stateWith({ ...the.nodeOff, due: [], nodes, pods, loops }));
+  };
+  expect(withReady(2)).toMatchObject({ text: '**1 pod on node-2 is being deleted.**', tone: 'bad' });
+  expect(withReady(3)).toMatchObject({ text: expect.stringContaining('**web has recovered**'), tone: '' });
+});
+
 test('the problem of a later action comes before a fault', () => {
   const pods = [the.webPod('a', 'node-1', { ...the.crashing, workload: '' })];
   const rows = { ...the.nodeOff, pods, problems: pods.map(crashOf) };
