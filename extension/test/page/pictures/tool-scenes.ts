@@ -49,7 +49,7 @@ export const toolScenes: Readonly<Record<string, Scene>> = {
       await run(tab, 'export KUBELAB_EDITOR=terminal');
       await tab.type("vi -c 'set number' first-app.yaml");
       await tab.untilTerminalShows('apiVersion');
-      await tab.page.keyboard.type('10G$s5');
+      await tab.page.keyboard.type('7G$s5');
       await tab.untilTerminalShows(/replicas: 5.*INSERT/);
       return [pane(tab, 'terminals')];
     },
