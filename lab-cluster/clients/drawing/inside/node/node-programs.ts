@@ -36,7 +36,7 @@ function programsOf({ kubelet, proxy, plugin, runtime: { product, state, handler
     state,
     steps: [],
   };
-  const giving = [`${plugin} gives the pod its IP`, 'gives the pod its IP', 'gives the IP'];
+  const giving = ['gives the pod its IP', 'gives the IP'];
   return [
     { id: 'kubelet', icon: 'kubelet', name: 'kubelet', job: ['says what must run', 'gives orders'], state: kubelet, steps: [] },
     ...(isDocker ? [adapter] : []),

@@ -31,7 +31,7 @@ function sayingOf(story: Story, who: string, scheduling: Scheduling | undefined)
       return [
         'plain',
         say`The ${who} ${strong(who === 'scheduler' ? 'waits for a pod' : 'waits for a change')}.`,
-        `Its records have no pass${name && ` for ${name}`}.`,
+        name === '' ? 'It has had nothing to do since it started.' : `It has no recent pass for ${name}.`,
         [pausePoke(story)],
       ];
     case 'queued':

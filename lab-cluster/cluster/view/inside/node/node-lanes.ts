@@ -49,18 +49,13 @@ export function callLanes({ atUs, nowUs }: MachineSource, all: readonly RuntimeC
   return { ...scaleAround(fromUs, toUs), atUs, nowUs, lanes, moments };
 }
 
-/** Calls that are too short for a text in their bars are named beside them. */
+/** Short calls at the end of the scale have no room for their names, so these stand before them. */
 function shortCallNotes(calls: readonly RuntimeCall[], fromUs: number, toUs: number): Lane['notes'] {
-  const [first, last] = [calls[0], calls.at(-1)];
   const lengthUs = toUs - fromUs;
-  if (!first || !last || last.endUs - first.span.startUs > lengthUs * 0.3) return [];
-  const words = [distinct(calls.map(({ method }) => method)).join(', '), last.method];
-  return [
-    {
-      fromUs: toUs - last.endUs > first.span.startUs - fromUs ? last.endUs : Math.max(fromUs, first.span.startUs - lengthUs * 0.62),
-      words,
-    },
-  ];
+  const startUs = calls[0]?.span.startUs ?? fromUs;
+  if (toUs - startUs >= lengthUs * 0.15) return [];
+  const methods = distinct(calls.map(({ method }) => method));
+  return [{ fromUs: startUs - lengthUs * 0.62, words: [methods.join(', '), ...methods.slice(-1)] }];
 }
 
 function barOf({ method, step, span, endUs, hasFailed }: RuntimeCall, isLatest: boolean): LaneBar {
