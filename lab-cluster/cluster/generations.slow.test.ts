@@ -20,6 +20,7 @@ const HISTORIES = [
   { generation: 2, kubernetes: '1.34', hash: '13288d6b35f954b1', objects: 2129080070, isWhole: true },
   { generation: 2, kubernetes: '1.37', hash: '7a13911be75f7783', objects: 460028802, isWhole: true },
   { generation: 3, kubernetes: '1.37', hash: '7a13911be75f7783', objects: 460028802, isWhole: true },
+  { generation: 4, kubernetes: '1.37', hash: '7a13911be75f7783', objects: 460028802, isWhole: true },
 ];
 
 test.each(HISTORIES)(

@@ -144,6 +144,10 @@ export interface ConnectionObserver {
 
 /** A listening socket. It is an open file, too: the ports close when no process has a descriptor for it. */
 export interface Listener extends OpenFile {
+  readonly ports: readonly number[];
+  /** Returns true if it takes a new connection away from the server. */
+  divert?: (connection: Connection) => boolean;
+  onClosed?: () => void;
   /** The ports that accept only connections to 127.0.0.1. */
   loopbackPorts: readonly number[];
   /** Undefined: `interrupt` or `close` was called. */

@@ -1,7 +1,7 @@
 // What a program in a container can use: its arguments, environment, files, streams, and the other processes.
 import type { Now, Rng, Task, Timer } from '../base/sim/sim.ts';
 import type { Files } from './files/files.ts';
-import type { Network } from './network.ts';
+import type { Listener, Network } from './network.ts';
 import type { Attempt, Bytes, Errno, OpenFile } from './open-file.ts';
 import type { Limit, Unsimulated } from './unsimulated.ts';
 
@@ -151,6 +151,7 @@ export interface System {
   after(ms: number, act: () => void): Timer;
   /** What a user should know after changing this setting of the kernel. */
   noteOnSetting?(name: Bytes): Bytes | undefined;
+  onListen?(listener: Listener): void;
   createPipe(): { readonly reader: OpenFile; readonly writer: OpenFile };
   /** Sends a signal. A negative number stands for a process group. */
   kill(pid: number, signal: Signal, sender: Credentials): Attempt<void>;

@@ -214,8 +214,8 @@ class KernelState implements Kernel {
     return this.#cuts.until(defect.machine, this.#network.damage(defect));
   }
 
-  after(delayUs: Micros, act: () => void): Timer {
-    return this.#queue.push(this.nowUs + delayUs, undefined, false, act);
+  after(delayUs: Micros, act: () => void, background = false): Timer {
+    return this.#queue.push(this.nowUs + delayUs, undefined, background, act);
   }
 
   setLink(a: string, b: string, connected: boolean): void {

@@ -18,9 +18,11 @@ export interface FaultKind {
   /** One sentence. */
   readonly summary: string;
   /** What a target is. Menus of processes, machines and etcd offer the faults by it. */
-  readonly target: 'process' | 'machine' | 'member' | 'etcd' | 'backup' | 'service';
+  readonly target: 'process' | 'machine' | 'member' | 'etcd' | 'backup' | 'service' | 'container';
   /** All targets that the cluster has, also those that have the fault already. */
   readonly targets: (world: World) => readonly string[];
+  /** The target for which a shorter name stands. */
+  readonly fullTarget?: (given: string, targets: readonly string[]) => string | undefined;
   readonly parameters?: readonly Parameter[];
   /** Only reads the cluster. Returns a sentence if the fault is impossible now. `memory`: that of a saved plan. */
   readonly plan: (world: World, target: string, values: Values, memory?: readonly string[]) => Plan | string;

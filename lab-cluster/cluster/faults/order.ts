@@ -34,7 +34,8 @@ export function planOrder(world: World, order: FaultOrder, active: readonly (Pla
   const kind = faultKinds.find(({ name }) => name === order.fault);
   if (kind === undefined) return unknownFault(order.fault);
   const targets = kind.targets(world);
-  const target = order.target?.replace(/^(?:no|nodes?)\//, '') ?? (targets.length === 1 ? targets[0] : undefined);
+  const given = order.target && (kind.fullTarget?.(order.target, targets) ?? order.target.replace(/^(?:no|nodes?)\//, ''));
+  const target = given ?? (targets.length === 1 ? targets[0] : undefined);
   if (targets.length === 0) return `${kind.name} has no target: the cluster has no ${kind.target}. See "kubelab fault list ${kind.name}"`;
   if (target === undefined) return `${kind.name} needs a target: ${listed(targets, MAX_LISTED)}`;
   if (!targets.includes(target)) return `"${target}" is not a target of ${kind.name}. ${suggestion(target, targets)}`;
@@ -44,6 +45,11 @@ export function planOrder(world: World, order: FaultOrder, active: readonly (Pla
   if (typeof plan === 'string') return plan;
   const same = active.find((each) => each.kind === kind && each.target === target && each.plan.variant === plan.variant);
   return same === undefined ? { kind, target, values, plan } : `fault ${same.id} is already active: ${same.plan.title}`;
+}
+
+/** Without a name, any target fits. */
+export function hasTarget({ kind, target }: Planned, name = target): boolean {
+  return name === target || kind.fullTarget?.(name, [target]) !== undefined;
 }
 
 export function unknownFault(name: string): string {

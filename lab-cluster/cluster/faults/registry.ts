@@ -21,6 +21,10 @@ import { stopRegistry } from './kinds/stop-registry.ts';
 import { switchOff } from './kinds/switch-off.ts';
 import { tearLog } from './kinds/tear-log.ts';
 import { unplug } from './kinds/unplug.ts';
+import { failProgram } from './kinds/fail-program.ts';
+import { hangProgram } from './kinds/hang-program.ts';
+import { killProgram } from './kinds/kill-program.ts';
+import { leakMemory } from './kinds/leak-memory.ts';
 
 export const faultKinds: readonly FaultKind[] = [
   kill,
@@ -44,4 +48,8 @@ export const faultKinds: readonly FaultKind[] = [
   stopRegistry,
   stopDns,
   expireCertificate,
+  failProgram,
+  hangProgram,
+  leakMemory,
+  killProgram,
 ];

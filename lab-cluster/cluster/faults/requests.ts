@@ -3,7 +3,7 @@ import { listed } from '../../base/text/phrases.ts';
 import { backupProblem, backupsOf } from './backups.ts';
 import type { FaultBoard, FaultInput, FaultRecord } from './board.ts';
 import type { FaultKind } from './fault.ts';
-import { type FaultOrder, forecastOf, type Planned, planOrder, unknownFault } from './order.ts';
+import { type FaultOrder, forecastOf, hasTarget, type Planned, planOrder, unknownFault } from './order.ts';
 import { faultKinds } from './registry.ts';
 import { reportLines } from './report/report.ts';
 
@@ -113,10 +113,7 @@ function named(board: FaultBoard, { fault = '', target }: FaultRequest): readonl
   const isKnown = (record: FaultRecord): boolean =>
     records.includes(record) || (!isNumber && (target !== undefined || record.kind.targets(board.world).length === 1));
   const found = board.records.filter(
-    (record) =>
-      isKnown(record) &&
-      (isNumber ? record.id === Number(fault) : record.kind.name === fault) &&
-      (target ?? record.target) === record.target,
+    (record) => isKnown(record) && (isNumber ? record.id === Number(fault) : record.kind.name === fault) && hasTarget(record, target),
   );
   if (found.length > 0) return found;
   if (board.hiddenUpTo > 0) throw new Error(`found no fault ${fault}${target === undefined ? '' : ` ${target}`}. ${DRILL_NOTE}`);

@@ -4,11 +4,17 @@ import type { Box } from '../../clients/drawing/inside/box.ts';
 import type { Cluster } from '../cluster-types.ts';
 import { observeLoop, observeNode } from './observe-machines.ts';
 import { namedBox } from './box-names.ts';
+import { podBox } from './observe-pod.ts';
 
 /** Undefined if the cluster has no record of the box at that moment. Without `timeUs`, the moment is now. */
 type BoxReader = (cluster: Cluster, address: BoxAddress, timeUs?: number) => Box | undefined;
 
-const readers: Partial<Record<BoxAddress['kind'], BoxReader>> = { controller: observeLoop, scheduler: observeLoop, node: observeNode };
+const readers: Partial<Record<BoxAddress['kind'], BoxReader>> = {
+  pod: podBox,
+  controller: observeLoop,
+  scheduler: observeLoop,
+  node: observeNode,
+};
 
 export const boxOf: BoxReader = (cluster, address, timeUs) => {
   if (cluster.faults.hidesCauses) throw new Error('drills and mock exams do not show the inside, because it would show the causes');

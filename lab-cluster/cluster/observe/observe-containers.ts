@@ -11,6 +11,7 @@ import { listeningSocketsAt } from '../../unix/sockets/machine-sockets.ts';
 import type { OpenPorts, RunningContainer } from '../view/why/question.ts';
 import { isNoteOnOption } from '../../base/text/commands/ignored-note.ts';
 import { toText } from '../../unix/bytes.ts';
+import type { Unsimulated } from '../../unix/unsimulated.ts';
 
 /** An error is often followed by a usage text or a stack trace. */
 const LAST_LINES = 30;
@@ -37,19 +38,22 @@ export function containersOf(kernel: Kernel, pod: Pod, untilUs: Micros): readonl
   return statusesOf(pod).flatMap(({ name, containerID, lastState }) => {
     const found = locate(kernel, pod, containerID);
     if (found === undefined) return [];
-    const { definition, argv, program, config, isProcess, state } = found.record;
-    const isOperator = rulesFor(definition.operator, argv).length > 0;
+    const { config, isProcess, state } = found.record;
     // A restarted container may not have come as far yet.
     const runs = [found, locate(kernel, pod, lastState?.terminated?.containerID)];
     const facts = runs.flatMap((run) => (run && containerTable(run.machine).logs.get(run.record.id)?.unsimulated) ?? []);
     const limits = facts.flatMap((fact) => (fact.type === 'feature' ? [toText(fact.text)] : []));
-    // Beside a described program, only probes and hooks run processes.
-    const runsUnknown = isProcess ? facts.some(({ type }) => type === 'placeholder') : program.isPlaceholder === true;
-    const isPlaceholder = !isOperator && (definition.operator !== undefined || runsUnknown);
+    const isPlaceholder = runsPlaceholder(found.record, facts);
     const recent = isProcess && state === 'running' ? printed(kernel, pod, found, untilUs - RECENT_US, untilUs) : [];
     const env = new Map(config.env.map((variable) => [variable.name, variable.value]));
     return [{ name, isPlaceholder, limits, recentLines: recent, env }];
   });
+}
+
+export function runsPlaceholder({ definition, argv, program, isProcess }: ContainerRecord, facts: readonly Unsimulated[]): boolean {
+  if (definition.operator !== undefined) return rulesFor(definition.operator, argv).length === 0;
+  // Beside a described program, only probes and hooks run processes.
+  return isProcess ? facts.some(({ type }) => type === 'placeholder') : program.isPlaceholder === true;
 }
 
 /** The lines about options that the servers in the newest run of a container have skipped. */

@@ -10,6 +10,7 @@ const PAST: Readonly<Record<string, string>> = {
   apply: 'applied',
   'back up': 'backed up',
   bind: 'bound',
+  break: 'broke',
   continue: 'continued',
   'correct the clock of': 'corrected the clock of',
   'corrupt the log of': 'corrupted the log of',

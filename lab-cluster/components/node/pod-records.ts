@@ -1,9 +1,11 @@
-// What happened inside each pod, by its UID: starts, exits, probes, hooks, signals, mounts and back-off.
+// What happened inside each pod, by its UID: starts, exits, probes, hooks, signals, mounts, pulls, back-off and Services' rules.
 // Only observers read these records, so no decision may depend on them.
 import type { Container } from '../../api/core/pod/spec/container.ts';
 import type { RestartPolicy } from '../../api/core/pod/spec/pod-spec.ts';
 import { slot } from '../../base/sim/machine.ts';
 import type { Micros, Sim, SpanId } from '../../base/sim/sim.ts';
+import type { RunRecord } from './runtime/run-types.ts';
+import type { Sample } from './samples.ts';
 
 export type ProbeKind = 'startup' | 'readiness' | 'liveness';
 export type ContainerRole = 'init' | 'sidecar' | 'main' | 'ephemeral';
@@ -58,6 +60,10 @@ export interface ProbeRecord extends Entry<'probe'> {
   readonly threshold: number;
   count: number;
   lastUs: Micros;
+  /** The times of the newest results. */
+  readonly recentUs: Micros[];
+  /** What the newest failures reported. */
+  readonly outputs: Sample<string>[];
   /** When they changed the probe's verdict. */
   decidedUs: Micros | undefined;
 }
@@ -73,6 +79,8 @@ interface SignalRecord extends Entry<'signal'> {
   readonly signal: 'SIGTERM' | 'SIGKILL';
   /** The time between the two. */
   readonly graceMs: number;
+  /** The program does not react to SIGTERM. */
+  readonly isIgnored?: boolean;
 }
 
 export interface MountRecord extends Entry<'mount'> {
@@ -93,25 +101,52 @@ interface BackOffRecord extends Entry<'back-off'> {
   /** For a pull, `name` is the image. */
   readonly before: 'restart' | 'pull';
   readonly delayMs: number;
+  /** When the kubelet began to wait, if that was later. */
+  readonly notedUs?: Micros;
 }
 
-export type PodRecord = StartRecord | ExitRecord | ProbeRecord | HookRecord | SignalRecord | MountRecord | GrowthRecord | BackOffRecord;
+/** `name` is the image. */
+export interface PullRecord extends Entry<'pull'> {
+  untilUs: Micros | undefined;
+  hasFailed: boolean;
+}
+
+/** From the first node whose rules send the requests of the Service `name` here, to the latest node that has stopped it. */
+interface RouteRecord extends Entry<'route'> {
+  untilUs: Micros | undefined;
+}
+
+export type RecordOf<Kind> = Extract<PodRecord, { readonly kind: Kind }>;
+
+export type PodRecord =
+  | RunRecord
+  | PullRecord
+  | RouteRecord
+  | StartRecord
+  | ExitRecord
+  | ProbeRecord
+  | HookRecord
+  | SignalRecord
+  | MountRecord
+  | GrowthRecord
+  | BackOffRecord;
 
 /** A lane has the records of one kind and name. Each has its own limit, so that a crash loop leaves the init containers and mounts. */
 const MAX_IN_LANE = 8;
-const MAX_IN_POD = 200;
+const MAX_IN_POD = 400;
 const MAX_DELETED_PODS = 50;
 /** No kubelet reports the deletion of pods on a lost node. */
 const MAX_PODS = 10_000;
 
 /** Within one instant. The runtime can record an exit before the kubelet has heard of the start. */
-const ORDER = { growth: 0, mount: 0, start: 1, probe: 2, hook: 2, signal: 3, exit: 4, 'back-off': 5 };
+const ORDER = { growth: 0, mount: 0, pull: 0, run: 1, route: 2, start: 1, probe: 2, hook: 2, signal: 3, exit: 4, 'back-off': 5 };
 
 type Place = Pick<Sim, 'surroundings'>;
 
 interface Book {
   readonly pods: Map<string, readonly PodRecord[]>;
   readonly deleted: Set<string>;
+  readonly forgottenUs: Map<string, Micros>;
 }
 
 /** Oldest first. */
@@ -123,13 +158,30 @@ export function podRecords(place: Place, uid: string): readonly PodRecord[] {
   );
 }
 
+/** The newest that fits. */
+export function findInPod<Kind extends PodRecord['kind']>(
+  place: Place,
+  uid: string,
+  kind: Kind,
+  fits: (record: RecordOf<Kind>) => boolean,
+): RecordOf<Kind> | undefined {
+  return bookOf(place)
+    .pods.get(uid)
+    ?.findLast((record): record is RecordOf<Kind> => record.kind === kind && fits(record as RecordOf<Kind>));
+}
+
+/** Before this time, some records of the pod's containers have been dropped. */
+export function forgottenUntil(place: Place, uid: string): Micros | undefined {
+  return bookOf(place).forgottenUs.get(uid);
+}
+
 export function recordInPod<Added extends PodRecord>(place: Place, uid: string, record: Added): Added {
-  const { pods, deleted } = bookOf(place);
+  const { pods, deleted, forgottenUs } = bookOf(place);
   // A static pod comes back with the same UID.
   if (record.kind === 'start') deleted.delete(uid);
   const known = pods.get(uid);
   if (known === undefined) {
-    if (pods.size >= MAX_PODS) pods.delete(pods.keys().next().value ?? '');
+    if (pods.size >= MAX_PODS) forget(place, pods.keys().next().value ?? '');
     pods.set(uid, [record]);
     return record;
   }
@@ -137,17 +189,25 @@ export function recordInPod<Added extends PodRecord>(place: Place, uid: string, 
   // Each pass during a back-off finds the same one.
   if (record.kind === 'back-off' && lane.at(-1)?.atUs === record.atUs) return record;
   const dropped = lane.length >= MAX_IN_LANE ? lane[0] : known.length >= MAX_IN_POD ? known[0] : undefined;
+  if (dropped !== undefined && dropped.kind !== 'mount') {
+    const { atUs } = known.find((other) => other !== dropped && isSameLane(dropped, other)) ?? dropped;
+    forgottenUs.set(uid, Math.max(atUs, forgottenUs.get(uid) ?? 0));
+  }
   pods.set(uid, (dropped ? known.filter((other) => other !== dropped) : known).concat(record));
   return record;
 }
 
 /** The records stay until newer deletions replace them. */
 export function recordDeletion(place: Place, uid: string): void {
-  const { pods, deleted } = bookOf(place);
+  const { deleted } = bookOf(place);
   if (deleted.add(uid).size <= MAX_DELETED_PODS) return;
   const [oldest = ''] = deleted;
-  deleted.delete(oldest);
-  pods.delete(oldest);
+  forget(place, oldest);
+}
+
+function forget(place: Place, uid: string): void {
+  const { pods, deleted, forgottenUs } = bookOf(place);
+  for (const each of [pods, deleted, forgottenUs]) each.delete(uid);
 }
 
 function isSameLane(one: PodRecord, other: PodRecord): boolean {
@@ -155,5 +215,5 @@ function isSameLane(one: PodRecord, other: PodRecord): boolean {
 }
 
 function bookOf({ surroundings }: Place): Book {
-  return slot<Book>(surroundings, 'pod records', () => ({ pods: new Map(), deleted: new Set() }));
+  return slot<Book>(surroundings, 'pod records', () => ({ pods: new Map(), deleted: new Set(), forgottenUs: new Map() }));
 }

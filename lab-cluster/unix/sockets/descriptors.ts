@@ -7,6 +7,7 @@ import type { Process } from '../program.ts';
 /** Returns the number of the descriptor. */
 export function keepSocket(process: Process, socket: Connection | Listener): number {
   socket.pid = process.pid;
+  if ('accept' in socket) process.system.onListen?.(socket);
   let number = 3;
   while (process.descriptors.has(number)) number++;
   process.descriptors.set(number, socket);

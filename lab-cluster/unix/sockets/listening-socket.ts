@@ -14,6 +14,8 @@ export class ListeningSocket implements Listener {
   loopbackPorts: readonly number[] = [];
   pid = 0;
   isClosed = false;
+  divert?: (connection: Connection) => boolean;
+  onClosed?: () => void;
   readonly #onClose: (socket: ListeningSocket) => void;
   readonly #arrived = new Signal();
   readonly #waiting: ConnectionEnd[] = [];
@@ -28,6 +30,7 @@ export class ListeningSocket implements Listener {
   /** False: too many connections wait. */
   offer(connection: ConnectionEnd): boolean {
     if (this.isClosed || this.#waiting.length >= MAX_WAITING) return false;
+    if (this.divert?.(connection) === true) return true;
     this.#waiting.push(connection);
     this.#arrived.wake();
     return true;
@@ -52,6 +55,7 @@ export class ListeningSocket implements Listener {
     if (this.isClosed) return;
     this.isClosed = true;
     this.#onClose(this);
+    this.onClosed?.();
     for (const connection of this.#waiting.splice(0)) connection.close();
     this.#arrived.wake();
   }

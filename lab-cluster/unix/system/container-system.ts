@@ -114,6 +114,7 @@ export class ContainerSystem implements System, ProcessHost {
   readonly failedMounts: readonly FailedMount[];
   readonly machine: MachineFacts;
   readonly unsimulated: Unsimulated[];
+  serverMemoryBytes: number;
   hasCpuLimit: boolean;
   hasMemoryLimit: boolean;
   current: RunningProcess | undefined;
@@ -136,6 +137,7 @@ export class ContainerSystem implements System, ProcessHost {
     this.programs = options.programs;
     this.#pids = options.pids ?? new PidNamespace();
     this.machine = options.machine ?? DEFAULT_MACHINE;
+    this.serverMemoryBytes = options.serverMemoryBytes ?? 0;
     this.hasCpuLimit = options.cpus !== undefined;
     this.hasMemoryLimit = options.memoryLimitBytes !== undefined;
     this.#memoryLimitBytes = options.memoryLimitBytes;
@@ -217,7 +219,7 @@ export class ContainerSystem implements System, ProcessHost {
   }
 
   get memory(): System['memory'] {
-    let usedBytes = (this.#options.serverMemoryBytes ?? 0) + this.fileMemory.bytes;
+    let usedBytes = this.serverMemoryBytes + this.fileMemory.bytes;
     for (const process of this.#own) usedBytes += process.memoryBytes;
     return { limitBytes: this.#memoryLimitBytes ?? this.machine.memoryBytes, usedBytes };
   }
@@ -278,6 +280,12 @@ export class ContainerSystem implements System, ProcessHost {
   /** The numbers of the processes, which another container can share. */
   get pids(): PidNamespace {
     return this.#pids;
+  }
+
+  /** The first process and its descendants, without the commands of clients and probes. */
+  get program(): readonly RunningProcess[] {
+    const family = (process: RunningProcess): RunningProcess[] => [process, ...[...process.children].flatMap(family)];
+    return this.#first === undefined ? [] : family(this.#first);
   }
 
   /** Sends a signal from outside to the process with which the container ends. */

@@ -36,7 +36,7 @@ export class Cpu implements CpuUser {
   readonly #clock: Clock;
   readonly #background: boolean;
   readonly #pool: CpuPool;
-  readonly #meter = new UsageMeter();
+  readonly meter = new UsageMeter();
   /** Number of processes that use CPU time now. */
   busy = 0;
   /** What all processes have used, also those that ended. */
@@ -60,7 +60,7 @@ export class Cpu implements CpuUser {
 
   /** What the container used in the last whole window of time. */
   get lastWindowUs(): number {
-    return this.#meter.lastWindowUs(this.#clock.nowUs);
+    return this.meter.lastWindowUs(this.#clock.nowUs);
   }
 
   /** The CPU time to start a process now. */
@@ -74,7 +74,7 @@ export class Cpu implements CpuUser {
   count(us: number): void {
     const { nowUs } = this.#clock;
     this.usedUs += us;
-    this.#meter.add(nowUs, nowUs, us);
+    this.meter.add(nowUs, nowUs, us);
   }
 
   /** Calls `act` when a process has had `us` of CPU time, of which `stepsUs` were for steps. The timer's `cancel` gives the CPU back. */
@@ -92,7 +92,7 @@ export class Cpu implements CpuUser {
     };
     const durationUs = Math.ceil((us * this.busy) / this.#pool.partOf(this));
     this.usedUs += us;
-    this.#meter.add(nowUs, nowUs + durationUs, us);
+    this.meter.add(nowUs, nowUs + durationUs, us);
     const timer = this.#clock.after(durationUs, this.#background, () => {
       finish();
       act();

@@ -35,6 +35,16 @@ export interface Isolation {
   readonly oomScoreAdjust?: number | undefined;
 }
 
+/** The container of a process that is seen from outside. */
+export interface ProcessContainer {
+  readonly isolation: Isolation;
+  readonly capabilities: string;
+  readonly hasNoNewPrivileges: boolean;
+  readonly cpuLimit: number | undefined;
+  readonly memoryLimitBytes: number | undefined;
+  readonly usedBytes: number;
+}
+
 /** A container without settings, for tests. */
 export const PLAIN_ISOLATION: Isolation = {
   namespaces: MACHINE_NAMESPACES,

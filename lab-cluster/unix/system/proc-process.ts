@@ -2,7 +2,7 @@
 import { type ComputedFolder, type ComputedNode, computedFolder } from '../files/computed-volume.ts';
 import type { Files } from '../files/files.ts';
 import { type Mount, mountOptions } from '../files/mounts.ts';
-import { type Isolation, isolationFiles, seccompLines } from './isolation.ts';
+import { type Isolation, isolationFiles, type ProcessContainer, seccompLines } from './isolation.ts';
 import type { Bytes, OpenFile, ProcessFacts } from '../program.ts';
 
 export interface ShownProcess extends ProcessFacts {
@@ -16,6 +16,8 @@ export interface ShownProcess extends ProcessFacts {
   readonly files: Files;
   /** The kernel of its container. */
   readonly system: unknown;
+  /** For a process that its node shows. */
+  readonly container?: (() => ProcessContainer) | undefined;
 }
 
 const STATES = { running: 'R (running)', sleeping: 'S (sleeping)', stopped: 'T (stopped)', zombie: 'Z (zombie)' } as const;
@@ -28,12 +30,15 @@ interface Viewer {
   readonly capabilities: string;
   readonly isolation: Isolation;
   readonly hasNoNewPrivileges: boolean;
+  /** For a process of another container in the same PID namespace. */
+  containerOf?(process: ShownProcess): ProcessContainer | undefined;
 }
 
 export function processFolder(process: ShownProcess, viewer: Viewer): ComputedNode {
   const { mounts, system } = viewer;
+  const owner = process.container?.() ?? viewer.containerOf?.(process) ?? viewer;
   return computedFolder({
-    ...isolationFiles(viewer),
+    ...isolationFiles(owner),
     cmdline: {
       type: 'file',
       read: () =>
@@ -49,11 +54,11 @@ export function processFolder(process: ShownProcess, viewer: Viewer): ComputedNo
     exe: { type: 'link', target: () => process.programPath },
     fd: descriptorFolder(process.descriptors),
     mounts: { type: 'file', read: () => mountTable(mounts) },
-    oom_score_adj: { type: 'file', read: () => `${viewer.isolation.oomScoreAdjust ?? 0}\n` },
+    oom_score_adj: { type: 'file', read: () => `${owner.isolation.oomScoreAdjust ?? 0}\n` },
     root: process.system === system ? { type: 'link', target: () => '/' } : foreignFolder(process.files, ''),
     stat: { type: 'file', read: () => statLine(process) },
     statm: { type: 'file', read: () => `${Math.ceil(process.memoryBytes / PAGE)} ${Math.ceil(process.memoryBytes / PAGE)} 0 0 0 0 0\n` },
-    status: { type: 'file', read: () => status(process, viewer) },
+    status: { type: 'file', read: () => status(process, owner) },
   });
 }
 
@@ -96,7 +101,7 @@ function mountTable(mounts: readonly Mount[]): Bytes {
     .join('');
 }
 
-function status(process: ShownProcess, { capabilities, hasNoNewPrivileges, isolation }: Viewer): Bytes {
+function status(process: ShownProcess, { capabilities, hasNoNewPrivileges, isolation }: Viewer | ProcessContainer): Bytes {
   const { pid, parentPid, uid, gid, groups, memoryBytes } = process;
   const kilobytes = `${String(Math.ceil(memoryBytes / 1024)).padStart(8)} kB`;
   const none = '0'.repeat(16);

@@ -320,6 +320,12 @@ export class RunningProcess implements Process, ShownProcess {
     else this.#reactions.set(signal, reaction);
   }
 
+  /** Process 1 gets only the signals that it handles. */
+  ignores(signal: Signal): boolean {
+    const reaction = this.#reactions.get(signal);
+    return reaction === 'ignore' || (reaction === undefined && this.pid === 1);
+  }
+
   /** Delivers a signal. `isFromOutside`: it comes from another container or the node, for which pid 1 is a process like others. */
   signal(signal: Signal, isFromOutside = false): void {
     if (this.end.settled) return;

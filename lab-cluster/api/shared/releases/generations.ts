@@ -9,7 +9,7 @@ interface Correction {
   readonly minor?: string;
 }
 
-/** Generation 1 is kubelab 0.1 to 0.9, 2 is 0.10 and 0.11, and 3 follows. Never add to a released generation: begin the next one. */
+/** Generation 1 is kubelab 0.1 to 0.9, 2 is 0.10 and 0.11, 3 is 0.12 to 0.16, and 4 follows. Never add to a released generation: begin the next one. */
 export const CORRECTIONS = {
   /** Before, the APIService of resource.k8s.io came with the group's first object. */
   AllApiServicesAtStart: { since: 2, minor: '1.34' },
@@ -31,6 +31,8 @@ export const CORRECTIONS = {
   UnknownSiblingPorts: { since: 3 },
   /** Before, templates lacked NGINX_LOCAL_RESOLVERS, and values that we do not check counted as valid. */
   NginxResolversAndValues: { since: 3 },
+  /** Before, containers got their PIDs at a user's first look, and only they could see their namespaces and cgroups. */
+  ContainerProcesses: { since: 4 },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 export const NEWEST_GENERATION = Math.max(...Object.values(CORRECTIONS).map(({ since }) => since));

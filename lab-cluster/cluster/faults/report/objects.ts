@@ -7,6 +7,7 @@ import { controllerOf, type KubeObject } from '../../../api/shared/object/object
 import type { Micros } from '../../../base/sim/sim.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
 import type { Observation, Sign, Window, World } from '../fault.ts';
+import { statusesOf } from '../../observe/observe-containers.ts';
 
 /** `words` follow the names. Changes with equal words that come close together share a line. */
 interface Change {
@@ -65,7 +66,7 @@ function podChanges(before: Pod | undefined, after: Pod): ReturnType<Detect<Pod>
   if (before === undefined) return [{ sign: 'created', words: 'created' }];
   const isEvicted = ({ status }: Pod): boolean =>
     status.reason === 'Evicted' || status.conditions?.some((each) => each.type === 'DisruptionTarget' && each.status === 'True') === true;
-  const restarts = ({ status }: Pod): number => (status.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0);
+  const restarts = (pod: Pod): number => statusesOf(pod).reduce((sum, { restartCount }) => sum + restartCount, 0);
   const isRejected = before.status.startTime === undefined && after.status.reason === 'Evicted';
   const isStaying = after.metadata.deletionTimestamp === undefined && after.status.phase === 'Running';
   return [

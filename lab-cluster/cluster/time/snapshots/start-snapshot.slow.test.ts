@@ -22,6 +22,7 @@ const processOf = ({ cluster }: TypedLab, start: string): string =>
 test.each(sliceOf('saved faults', faultKinds, 7))('$name on the control plane is active again, and can be repaired', async (kind) => {
   const lab = await TypedLab.start({ preset: 'kubeadm', workers: 1 });
   lab.type('kubelab fault backup early; kubectl create configmap late');
+  if (kind.target === 'container') lab.type('kubectl run web --image=nginx:1.27; sleep 30');
   const targets = kind.targets(lab.cluster.faults.world);
   lab.cluster.apply({
     type: 'fault',

@@ -24,7 +24,7 @@ export function faultsOf(source: WhySource, object: KubeObject, troubled: readon
 
 function placeOf(object: KubeObject): readonly Concern[] {
   const node = object.kind === 'Node' ? object.metadata.name : object.kind === 'Pod' ? (object as Pod).spec.nodeName : undefined;
-  return node === undefined ? [] : [`node/${node}`];
+  return node === undefined ? [] : [`node/${node}`, `pod/${object.metadata.uid}`];
 }
 
 function needsOf(source: WhySource, object: KubeObject): readonly Concern[] {

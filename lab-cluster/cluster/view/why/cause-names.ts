@@ -53,6 +53,7 @@ export const usualOrigins = {
   'init-container-waits': 'program',
   'not-ready': 'program',
   'probe-fails': 'program',
+  'program-fault': 'program',
   starting: 'program',
 
   'access-mode-unsupported': 'cluster',

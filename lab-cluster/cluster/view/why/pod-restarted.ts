@@ -21,7 +21,7 @@ export const podRestarted = defineQuestion<Pod>({
   cause: 'container-crashes',
   answer(pod, source) {
     const restarted = lastingStatuses(pod).filter((each) => each.lastState?.terminated !== undefined && !wasReplaced(pod, each, source));
-    const looping = restarted.find((each) => isLooping(each, source.dateMs));
+    const looping = restarted.find((each) => isLooping(each, source.dateMs) && !endedByFault(pod, each, source));
     const status = looping ?? restarted[0];
     const end = status?.lastState?.terminated;
     if (status === undefined || end === undefined) return undefined;
@@ -46,6 +46,12 @@ function wasReplaced(pod: Pod, { name, state, lastState }: ContainerStatus, sour
   return reports(message, 'killed-for-change') && startedAt < lastTimestamp && lastTimestamp <= finishedAt;
 }
 
+/** That end says nothing about the program. */
+function endedByFault(pod: Pod, { name, state, lastState }: ContainerStatus, source: WhySource): boolean {
+  const finishedAt = lastState?.terminated?.finishedAt;
+  return Boolean(state?.running && finishedAt && source.hadFault?.(pod, name, finishedAt));
+}
+
 /** After its first restart, only a longer run tells an accident from a loop. */
 export function mayEndAgain(status: ContainerStatus, dateMs: number, firstRunMs = Infinity): boolean {
   return status.restartCount === 1 && status.state?.running !== undefined && isLooping(status, dateMs, firstRunMs);
@@ -54,7 +60,11 @@ export function mayEndAgain(status: ContainerStatus, dateMs: number, firstRunMs 
 /** A container that has ended once, and would soon end again if that was no accident. */
 export function unprovenRestart(pod: Pod, source: WhySource): ContainerStatus | undefined {
   return lastingStatuses(pod).find(
-    (each) => mayEndAgain(each, source.dateMs, PROMISED_MS) && each.lastState?.terminated && !wasReplaced(pod, each, source),
+    (each) =>
+      mayEndAgain(each, source.dateMs, PROMISED_MS) &&
+      each.lastState?.terminated &&
+      !wasReplaced(pod, each, source) &&
+      !endedByFault(pod, each, source),
   );
 }
 

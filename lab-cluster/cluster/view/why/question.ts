@@ -93,6 +93,8 @@ export interface WhySource {
   readonly dateMs: number;
   readonly hasCloud?: boolean;
   readonly activeFaults?: () => readonly ActiveFault[];
+  /** Whether the container had a fault when it ended at this time, and that fault is over. */
+  readonly hadFault?: (pod: Pod, container: string, finishedAt: string) => boolean;
   /** Whether a process is down, such as `kube-scheduler` or `kubelet/node-1`. */
   isStopped(process: string): boolean;
   /** Why a process could not start, such as an invalid configuration. Undefined if its last start succeeded. */
@@ -150,6 +152,9 @@ export interface OpenPorts {
 export type Concern =
   | 'all'
   | `${'node' | 'static-pod'}/${string}`
+  /** With the UID of a pod, and then the name of the container whose program hangs or fails. */
+  | `pod/${string}`
+  | `${'hang' | 'fail'}/${string}/${string}`
   | 'scheduling'
   | 'controllers'
   | 'schedules'

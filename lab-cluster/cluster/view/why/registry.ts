@@ -30,6 +30,7 @@ import { terminating } from './terminating.ts';
 import { workloadIncomplete } from './workload-incomplete.ts';
 import { workloadUnscaled } from './workload-unscaled.ts';
 import { certificateUnissued } from './certificate-unissued.ts';
+import { programFault } from './program-fault.ts';
 
 export const questions: readonly Question[] = [
   componentTrouble,
@@ -39,6 +40,7 @@ export const questions: readonly Question[] = [
   podFailed,
   podUnscheduled,
   containerFailing,
+  programFault,
   podNotStarted,
   podNotReady,
   podRestarted,

@@ -1,20 +1,46 @@
 // The numbers of the processes that start on a machine after its boot.
+import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { type Machine, slot } from '../../../base/sim/machine.ts';
 import type { Sim } from '../../../base/sim/sim.ts';
 
 /** The daemons of the boot have lower numbers. */
 const FIRST_PID = 1100;
+/** Simplified: containers count from here. Other processes join them when they have used the numbers below. */
+const FIRST_CONTAINER_PID = 2200;
 
-export function nextPid({ machine }: Pick<Sim, 'machine'>): number {
-  const counter = slot(machine.kernel, 'lastPid', () => ({ pid: FIRST_PID }));
-  return ++counter.pid;
+interface Pids {
+  low: number;
+  high: number;
+  reserves: boolean;
+  readonly byId: Map<string, number>;
 }
 
-/** The number of a container's first process, or of a pod's pause process. */
+export function nextPid({ machine }: Pick<Sim, 'machine'>): number {
+  const pids = pidsOf(machine);
+  return pids.low < FIRST_CONTAINER_PID ? ++pids.low : ++pids.high;
+}
+
+/** The number of a process of a pod. Unless it is reserved, the first look chooses it, so observers must not call this. */
 export function pidOf(machine: Machine, id: string): number {
-  return slot(
-    slot(machine.kernel, 'containerPids', () => new Map<string, unknown>()),
-    id,
-    () => nextPid({ machine }),
-  );
+  const pids = pidsOf(machine);
+  return slot(pids.byId, id, () => (pids.reserves ? ++pids.high : nextPid({ machine })));
+}
+
+export function reservePid(sim: Sim, id: string): void {
+  if (!isCorrected(sim, 'ContainerProcesses')) return;
+  pidsOf(sim.machine).reserves = true;
+  pidOf(sim.machine, id);
+}
+
+export function reservedPid(machine: Machine, id: string): number | undefined {
+  return pidsOf(machine).byId.get(id);
+}
+
+export function releasePid(machine: Machine, id: string): void {
+  const { reserves, byId } = pidsOf(machine);
+  if (reserves) byId.delete(id);
+}
+
+function pidsOf({ kernel }: Machine): Pids {
+  return slot<Pids>(kernel, 'pids', () => ({ low: FIRST_PID, high: FIRST_CONTAINER_PID, reserves: false, byId: new Map() }));
 }

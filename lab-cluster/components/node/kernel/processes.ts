@@ -1,5 +1,5 @@
 // The processes of a machine besides those of one login: its services, and what runs in its containers.
-// Simplified: the kernel has no threads, and a process gets its number when a user first looks at it.
+// Simplified: the kernel has no threads, and a container's later processes get their numbers when a user first looks at them.
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
@@ -15,6 +15,9 @@ import { serverMemoryBytes } from '../runtime/server-memory.ts';
 import { type Systemd, systemdOf } from '../systemd/manager.ts';
 import { SYSTEM_SERVICES } from '../systemd/system-services.ts';
 import { pidOf } from './pids.ts';
+import { isCorrected } from '../../../api/shared/releases/generations.ts';
+import { PAUSE_BYTES, PAUSE_SETTINGS, seenFromOutside } from '../runtime/isolation/outside-view.ts';
+import { memoryRoom } from '../runtime/program-faults.ts';
 
 type Described = Pick<OutsideProcess, 'pid' | 'parentPid' | 'argv' | 'startedAtUs'> & Partial<OutsideProcess>;
 
@@ -56,17 +59,31 @@ function podProcesses(systemd: Systemd, ctx: Context): readonly Described[] {
   const { machine } = systemd.sim;
   const table = containerTable(machine);
   const { name, socket } = runtimeOf(machine);
-  return [...table.sandboxes.values()].flatMap(({ id, state, createdAtUs: startedAtUs }) => {
+  const inside = (...facts: Parameters<typeof seenFromOutside>): Pick<Described, 'container'> =>
+    isCorrected(systemd.sim, 'ContainerProcesses') ? { container: () => seenFromOutside(...facts) } : {};
+  return [...table.sandboxes.values()].flatMap((sandbox) => {
+    const { id, state, createdAtUs: startedAtUs } = sandbox;
     if (state !== 'ready') return [];
     const parentPid = pidOf(machine, `shim ${id}`);
     const address = name === 'docker' ? '/run/containerd/containerd.sock' : socket;
     const shim = `/usr/bin/containerd-shim-runc-v2 -namespace ${name === 'docker' ? 'moby' : 'k8s.io'} -id ${id} -address ${address}`;
     return [
       { pid: parentPid, parentPid: 1, argv: (name === 'cri-o' ? `/usr/bin/conmon -c ${id}` : shim).split(' '), startedAtUs },
-      { pid: pidOf(machine, id), parentPid, argv: ['/pause'], startedAtUs, uid: PAUSE_USER, gid: PAUSE_USER, memoryBytes: MIB / 2 },
-      ...containersOf(table, id).flatMap((container) =>
-        container.state === 'running' ? containerProcesses(systemd, container, parentPid, ctx) : [],
-      ),
+      {
+        pid: pidOf(machine, id),
+        parentPid,
+        argv: ['/pause'],
+        startedAtUs,
+        uid: PAUSE_USER,
+        gid: PAUSE_USER,
+        memoryBytes: PAUSE_BYTES,
+        ...inside(machine, sandbox, id, PAUSE_SETTINGS, PAUSE_BYTES),
+      },
+      ...containersOf(table, id).flatMap((container) => {
+        if (container.state !== 'running') return [];
+        const place = inside(machine, sandbox, container.id, container.config, memoryRoom(machine, container).usedBytes);
+        return containerProcesses(systemd, container, parentPid, ctx).map((process) => ({ ...process, ...place }));
+      }),
     ];
   });
 }

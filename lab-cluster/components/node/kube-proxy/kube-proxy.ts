@@ -26,6 +26,7 @@ import { serviceMatters, sliceMatters } from './relevance.ts';
 import { type ServiceBlock, blockOf, isProxied, isSameList } from './service-block.ts';
 import type { RuleSite } from './service-rules.ts';
 import { syncEnd } from './decisions.ts';
+import { recordRoutes } from './route-records.ts';
 
 export interface KubeProxyOptions {
   readonly nodeName: string;
@@ -187,7 +188,9 @@ class Proxier {
         const before = rulesIn(machine.kernel.get(NETFILTER_SLOT));
         machine.kernel.set(NETFILTER_SLOT, next);
         this.#health.update(next.blocks);
-        trace.end(span, syncEnd(this.#site.nodeName, this.#settings, before, next, changedKeys(before, next)));
+        const changed = changedKeys(before, next);
+        for (const key of changed) recordRoutes(this.#sim, key, before.block(key), next.block(key));
+        trace.end(span, syncEnd(this.#site.nodeName, this.#settings, before, next, changed));
       });
       this.#syncing = false;
       if (this.#dirty.size > 0) this.#schedule();

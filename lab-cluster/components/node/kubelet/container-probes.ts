@@ -9,6 +9,7 @@ import { type ProbeKind, type ProbeRecord, recordInPod } from '../pod-records.ts
 import type { CriContainer, ProbeAction, ProbeResult } from '../runtime/cri.ts';
 import type { ProbeVerdict } from './pass-facts.ts';
 import type { RuntimeClient } from './runtime-client.ts';
+import { addSample } from '../samples.ts';
 
 export interface ProbeHooks {
   /** Whether the probe begins with a success, from before a restart of the kubelet. */
@@ -46,6 +47,8 @@ interface ProbeState {
 /** For this time, startup and readiness probes run in the foreground until their first success, because the user waits for it. */
 const FOREGROUND_US = 300_000_000;
 const MAX_OUTPUT_LENGTH = 200;
+const MAX_RECENT_RESULTS = 32;
+const MAX_OUTPUTS = 3;
 
 export class ContainerProbes {
   readonly #sim: Sim;
@@ -127,7 +130,7 @@ export class ContainerProbes {
       const answer = yield* this.#ask(probe, ctx);
       if (this.#stopped || (this.#onlyReadiness && kind !== 'readiness')) return;
       if ('error' in answer) {
-        this.#record(state, 'errored', 0);
+        this.#record(state, 'errored', 0, answer.error);
         this.#hooks.errored(kind, answer.error, ctx);
       } else this.#take(state, answer, ctx);
       if (kind === 'startup' && state.verdict === true) return this.#probeReadinessNow();
@@ -164,15 +167,29 @@ export class ContainerProbes {
     return { success: false, output: `command timed out: "${command.join(' ')}" timed out after ${timeoutSeconds}s` };
   }
 
-  #record(state: ProbeState, result: ProbeRecord['result'], threshold: number): ProbeRecord {
+  #record(state: ProbeState, result: ProbeRecord['result'], threshold: number, output: string): ProbeRecord {
     const atUs = this.#sim.clock.nowUs;
     if (state.record?.result !== result) {
       const { name, podUid } = this.#container;
-      state.record = { kind: 'probe', name, atUs, probe: state.kind, result, threshold, count: 0, lastUs: atUs, decidedUs: undefined };
+      state.record = {
+        kind: 'probe',
+        name,
+        atUs,
+        probe: state.kind,
+        result,
+        threshold,
+        count: 0,
+        lastUs: atUs,
+        recentUs: [],
+        outputs: [],
+        decidedUs: undefined,
+      };
       recordInPod(this.#sim, podUid, state.record);
     }
     state.record.count += 1;
     state.record.lastUs = atUs;
+    if (state.record.recentUs.push(atUs) > MAX_RECENT_RESULTS) state.record.recentUs.shift();
+    if (result !== 'passed') addSample(state.record.outputs, atUs, output, MAX_OUTPUTS);
     return state.record;
   }
 
@@ -189,7 +206,7 @@ export class ContainerProbes {
     if (!success) this.#hooks.failed(kind, output, ctx);
     if (isWarning === true) this.#hooks.warned(kind, output, ctx);
     const needed = success ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3);
-    const record = this.#record(state, success ? 'passed' : 'failed', needed);
+    const record = this.#record(state, success ? 'passed' : 'failed', needed, output);
     if (state.equalResults < needed || state.verdict === success) return;
     state.hadPassed ||= state.verdict === true;
     state.verdict = success;

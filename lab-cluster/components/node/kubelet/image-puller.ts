@@ -10,7 +10,7 @@ import { slot } from '../../../base/sim/machine.ts';
 import { goDuration } from '../../../base/text/duration.ts';
 import type { EventRecorder } from '../../client/event-recorder.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
-import { recordInPod } from '../pod-records.ts';
+import { type PullRecord, recordInPod } from '../pod-records.ts';
 import type { CriImage, PullRequest } from '../runtime/cri.ts';
 import { BackOff } from '../../client/back-off.ts';
 import type { WaitingReason } from './container-status.ts';
@@ -103,11 +103,15 @@ export class ImagePuller {
 
   *#pull(ctx: Context, request: ImageRequest, name: string, key: string): Task<ImageResult> {
     const requestedUs = this.#sim.clock.nowUs;
+    const record: PullRecord = { kind: 'pull', name, atUs: requestedUs, untilUs: undefined, hasFailed: false };
+    recordInPod(this.#sim, request.pod.metadata.uid, record);
     yield* this.#takeTurn();
     const beganUs = this.#sim.clock.nowUs;
     const pulled = yield* this.#runtime.call(ctx, 'PullImage', { image: name, ...request.credentials });
     this.#endTurn();
     const nowUs = this.#sim.clock.nowUs;
+    record.untilUs = nowUs;
+    record.hasFailed = !pulled.ok;
     if (!pulled.ok) {
       this.#backOff.next(key, nowUs, nowUs);
       const delayMs = this.#backOff.delayMs(key);

@@ -177,7 +177,7 @@ function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, 
   const delayMs = kubelet.crashBackOff.delayMs(key);
   const sinceUs = last.finishedAtUs;
   noteDeadline(kubelet.sim, { kind: 'retry', object: `pods/${namespace}/${name}`, sinceUs, atUs: sinceUs + delayMs * 1000 });
-  recordInPod(kubelet.sim, uid, { kind: 'back-off', name: container.name, atUs: sinceUs, before: 'restart', delayMs });
+  recordInPod(kubelet.sim, uid, { kind: 'back-off', name: container.name, atUs: sinceUs, before: 'restart', delayMs, notedUs: nowUs });
   const message = `back-off ${goDuration(delayMs)} restarting failed container=${container.name} pod=${podName}`;
   const leftMs = Math.ceil(delayMs - (nowUs - sinceUs) / 1000);
   const backOff = { delayMs, leftMs, maxMs: maxRestartPeriodMs(kubelet.settings), restart: whyRestart(worker, action, newest) };

@@ -26,6 +26,8 @@ import { entryAfterStart, isOwnProgram } from './start/start-entry.ts';
 import { hasStartScript, runStartScript } from './start/start-script.ts';
 import { withoutInterpreter } from './start/missing-interpreter.ts';
 import type { MissingInterpreter } from '../../../unix/system/executable.ts';
+import { releasePid, reservePid } from '../kernel/pids.ts';
+import { recordRun } from './run-records.ts';
 
 const SIGKILL_EXIT_CODE = 137;
 /** A first run longer than this counts as a server, whose end runs in the background. */
@@ -132,6 +134,8 @@ export function startContainer(
   const span = sim.trace.start('runtime', ctx, { verb: 'start', object: nameOf(sandbox, planned.name) });
   sim.clock.after(aboutUs(sim, daemon.times.startMs), ctx.background, () => {
     const nowUs = sim.clock.nowUs;
+    reservePid(sim, containerId);
+    recordRun(daemon, planned, sandbox);
     freezeSubPaths(sim.machine, planned.podUid, planned.config.mounts);
     const failure =
       lateProfileProblem(daemon, planned) ??
@@ -203,8 +207,10 @@ export function stopContainer(daemon: Daemon, containerId: string, timeoutMs: nu
   const callbacks = daemon.endCallbacks.get(containerId) ?? [];
   if (container.isProcess) recordChange(sim, 'stopped program', container.cause.span, span.span);
   const requestedAtUs = sim.clock.nowUs;
+  const entry = container.isProcess ? systemsOf(sim.machine).get(containerId)?.program[0] : undefined;
+  const isIgnored = container.fault === 'hang' || (entry?.ignores('TERM') ?? container.program.onTerm === undefined);
   const recordSignal = (signal: 'SIGTERM' | 'SIGKILL', atUs: Micros): void =>
-    void recordInPod(sim, container.podUid, { kind: 'signal', name: container.name, atUs, signal, graceMs: timeoutMs });
+    void recordInPod(sim, container.podUid, { kind: 'signal', name: container.name, atUs, signal, graceMs: timeoutMs, isIgnored });
   if (timeoutMs > 0) recordSignal('SIGTERM', requestedAtUs);
   callbacks.push(() => {
     const { exitCode = 0, finishedAtUs = 0 } = table.containers.get(containerId) ?? {};
@@ -222,7 +228,7 @@ export function stopContainer(daemon: Daemon, containerId: string, timeoutMs: nu
     return;
   }
   // Its end is computed. Its processes, if a client has woken them, save their data.
-  const { onTerm } = container.program;
+  const onTerm = container.fault === 'hang' ? undefined : container.program.onTerm;
   if (timeoutMs > 0 && onTerm !== undefined) systemsOf(sim.machine).get(containerId)?.signalEntry('TERM');
   const obeys = onTerm !== undefined && onTerm.afterMs <= timeoutMs;
   const afterUs = obeys ? aboutUs(sim, onTerm.afterMs) : Math.round(timeoutMs * 1000);
@@ -235,9 +241,9 @@ export function stopContainer(daemon: Daemon, containerId: string, timeoutMs: nu
 }
 
 /** Linux protects process 1: it gets only the signals that it handles, and SIGKILL from outside. */
-function stopProcess({ sim }: Daemon, containerId: string, timeoutMs: number, ctx: Context): void {
+function stopProcess({ sim, table }: Daemon, containerId: string, timeoutMs: number, ctx: Context): void {
   const systems = systemsOf(sim.machine);
-  if (timeoutMs > 0) systems.get(containerId)?.signalEntry('TERM');
+  if (timeoutMs > 0 && table.containers.get(containerId)?.fault !== 'hang') systems.get(containerId)?.signalEntry('TERM');
   sim.clock.after(timeoutMs * 1000, ctx.background, () => systems.get(containerId)?.signalEntry('KILL'));
 }
 
@@ -249,6 +255,7 @@ export function removeContainer(daemon: Daemon, containerId: string, ctx: Contex
   daemon.endTimers.delete(containerId);
   table.containers.delete(containerId);
   table.logs.delete(containerId);
+  releasePid(daemon.sim.machine, containerId);
   const siblings = table.bySandbox.get(container.sandboxId) ?? [];
   table.bySandbox.set(
     container.sandboxId,

@@ -117,7 +117,7 @@ function accountsOf(image: ImageDefinition): Accounts {
 }
 
 /** The image's /etc/passwd and /etc/group say which groups a user has, unless the pod does. */
-export function userOf({ config: { user, assumedUid = 0 }, image }: Setup): Credentials {
+export function userOf({ config: { user, assumedUid = 0 }, image }: Pick<Setup, 'config' | 'image'>): Credentials {
   const accounts = accountsOf(image);
   const uid = user?.uid ?? image.user?.uid ?? assumedUid;
   const account = accounts.users.find((each) => each.uid === uid);

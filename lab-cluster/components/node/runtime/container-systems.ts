@@ -11,6 +11,7 @@ import { simOfContainer } from './patience.ts';
 import { podProcesses } from './pod-processes.ts';
 import { serverMemoryBytes } from './server-memory.ts';
 import { runStartScript } from './start/start-script.ts';
+import { runOf } from './run-records.ts';
 
 const MAX_MESSAGE_LINES = 80;
 const MAX_LOG_MESSAGE_BYTES = 2048;
@@ -59,6 +60,7 @@ export function createSystem(daemon: Daemon, container: ContainerRecord, sandbox
     sandbox,
     network: daemon.network(sandbox, sim, () => systemsOf(sim.machine).get(id)?.client),
     log,
+    run: runOf(sim, container),
     serverMemoryBytes: serverMemoryBytes(container),
     ...(pids === undefined ? {} : { pids }),
     ...(container.isProcess ? {} : { computed }),

@@ -25,6 +25,9 @@ export interface ContainerRecord extends CriContainer {
   readonly endsWith?: { readonly exitCode: number; readonly reason: string; readonly message: string };
   /** True after a client requested a stop. */
   readonly stopRequested?: boolean;
+  /** What injected faults have done to its program. */
+  readonly fault?: 'hang' | 'fail' | undefined;
+  readonly leakedBytes?: number;
   /** The span that last started or stopped the container. It is the cause of later events. */
   readonly cause: Context;
 }
@@ -107,6 +110,6 @@ export function hasOpened(container: ContainerRecord, port: number, nowUs: Micro
 }
 
 /** A computed program has got SIGTERM, and obeys it. Simplified: it closes its ports at once, however long it takes to exit. */
-export function isShuttingDown({ isProcess, stopRequested, program }: ContainerRecord): boolean {
-  return !isProcess && stopRequested === true && program.onTerm !== undefined;
+export function isShuttingDown({ isProcess, stopRequested, program, fault }: ContainerRecord): boolean {
+  return !isProcess && stopRequested === true && program.onTerm !== undefined && fault !== 'hang';
 }

@@ -12,7 +12,7 @@ import type { Confinement } from '../../../unix/files/confinement.ts';
 import type { Errno } from '../../../unix/files/files.ts';
 import { errorText } from '../../../unix/files/error-text.ts';
 import { ProcessFiles } from '../../../unix/files/process-files.ts';
-import type { Network } from '../../../unix/network.ts';
+import type { Listener, Network } from '../../../unix/network.ts';
 import type { Bytes, Credentials, OpenFile, Process, Program, System } from '../../../unix/program.ts';
 import { ContainerSystem } from '../../../unix/system/container-system.ts';
 import { CpuPool } from '../../../unix/system/cpu-pool.ts';
@@ -51,6 +51,13 @@ import { runtimeOf } from './products/registry.ts';
 import { programsOfRelease } from './release-programs.ts';
 import { confinementOf } from './security-profiles.ts';
 import { loadPrograms } from '../../../unix/load-programs.ts';
+import { isListeningAt } from '../../../unix/sockets/machine-sockets.ts';
+import type { ProcessContainer } from '../../../unix/system/isolation.ts';
+import type { ShownProcess } from '../../../unix/system/proc-process.ts';
+import { serveWithFault } from './faulty-server.ts';
+import { PAUSE_SETTINGS, seenFromOutside } from './isolation/outside-view.ts';
+import { recordMemory, recordSocket } from './run-records.ts';
+import type { RunRecord } from './run-types.ts';
 
 export interface ContainerUnixOptions extends ProgramHost {
   /** The container's. */
@@ -61,6 +68,7 @@ export interface ContainerUnixOptions extends ProgramHost {
   readonly network: Network;
   readonly log: ContainerLog;
   readonly serverMemoryBytes: number;
+  readonly run?: RunRecord | undefined;
   /** Absent on a machine without a cluster. */
   readonly kubectl?: Program | undefined;
   /** Those of another container, whose processes this one shares. */
@@ -128,6 +136,7 @@ export class ContainerUnix extends ContainerSystem {
   #isolation: ContainerIsolation | undefined;
   /** The image's own program, until its workers have begun. */
   #server: RunningProcess | undefined;
+  #entry: RunningProcess | undefined;
 
   constructor(options: ContainerUnixOptions) {
     const { sim, config, sandbox, network, log } = options;
@@ -229,6 +238,43 @@ export class ContainerUnix extends ContainerSystem {
     else recordChange(sim, 'read revision', podUid, change.revision);
   }
 
+  onListen(listener: Listener): void {
+    const { sim, id, sandbox, run } = this.options;
+    if (run === undefined || listener.divert !== undefined) return;
+    recordSocket(run, sim, listener, listener.ports.some((port) => isListeningAt(sim.machine, sandbox.ip, port)) ? 'TCP' : 'UDP');
+    listener.divert = (connection) => {
+      const fault = containerTable(sim.machine).containers.get(id)?.fault;
+      if (fault !== undefined) sim.spawn(serveWithFault(connection, fault));
+      return fault !== undefined;
+    };
+  }
+
+  override memoryChanged(): void {
+    this.#recordMemory();
+    super.memoryChanged();
+  }
+
+  override ended(process: RunningProcess): void {
+    super.ended(process);
+    this.#recordMemory();
+  }
+
+  /** The curve of a container that the kernel kills ends at its limit. */
+  #recordMemory(): void {
+    if (this.#isOutOfMemory || this.#entry?.end.settled !== false) return;
+    const { usedBytes, limitBytes } = this.memory;
+    recordMemory(this.options.run, this.clock.nowUs, Math.min(usedBytes, limitBytes));
+  }
+
+  containerOf({ system }: ShownProcess): ProcessContainer | undefined {
+    const { sim, sandbox } = this.options;
+    if (system === this || system === undefined || !isCorrected(sim, 'ContainerProcesses')) return undefined;
+    const { id, config } = system instanceof ContainerUnix ? system.options : { id: sandbox.id, config: PAUSE_SETTINGS };
+    const other = seenFromOutside(sim.machine, sandbox, id, config, 0);
+    if (this.isolation.owners.cgroup === 'node') return other;
+    return { ...other, isolation: { ...other.isolation, visibleCgroup: other.isolation.visibleCgroup.replace(/^.*\//, '/../') } };
+  }
+
   onBusy({ session }: RunningProcess, us: number): void {
     const client = session && this.#clients.get(session);
     if (client === undefined) return;
@@ -285,6 +331,14 @@ export class ContainerUnix extends ContainerSystem {
       this.end.settle(code);
       this.options.onEnd({ exitCode: code, isOutOfMemory: this.#isOutOfMemory, message: this.#terminationMessage() });
     });
+    const { run, log } = this.options;
+    if (started.ok && run !== undefined) {
+      this.#entry = started.value;
+      run.pid = started.value.pid;
+      run.cpu = this.cpu.meter;
+      run.unsimulated = log.unsimulated;
+      this.#recordMemory();
+    }
     if (started.ok && isComputed) {
       started.value.argv = argv.map(toBytes);
       if (this.options.image.executables.includes(argv[0] ?? '')) this.#server = started.value;

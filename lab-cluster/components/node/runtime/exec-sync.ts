@@ -20,6 +20,9 @@ export function* execSync(daemon: Daemon, request: ExecSync['request'], ctx: Con
   const { containerId, command, timeoutMs } = request;
   const system = openSystem(daemon, containerId);
   if (system === undefined) return { ok: false, error: { code: 'NotFound', message: `container "${containerId}" is not running` } };
+  // Only probes have a timeout. Their commands stand for the program's own health check.
+  if (timeoutMs !== undefined && daemon.table.containers.get(containerId)?.fault === 'fail')
+    return { ok: true, value: { exitCode: 1, output: '' } };
   system.expectPrograms(command);
   yield* whenServing(daemon.sim, system, ctx);
   let output: Bytes = '';

@@ -27,7 +27,7 @@ export function answerOf(machine: Machine, question: PortQuestion, nowUs: Micros
   const pod = `${sandbox.config.namespace}/${sandbox.config.podName}`;
   if (container === undefined) return { kind: 'closed', pod };
   const { page } = container.program;
-  if (page === undefined) return { kind: 'open', container: container.name, pod };
+  if (page === undefined || container.fault !== undefined) return { kind: 'open', container: container.name, pod };
   const values: Readonly<Record<string, string>> = {
     pod: sandbox.config.podName,
     path: question.path,

@@ -29,7 +29,7 @@ export function* probeContainer(daemon: Daemon, target: ProbeTarget, action: Pro
   const { sockets } = container.program;
   if (action.kind === 'grpc') {
     const isServed = sockets?.some((socket) => socket.port === port && socket.grpcServices?.includes(action.service));
-    return isServed || isUnknownServer(sim, container, port)
+    return isServed || (container.fault === undefined && isUnknownServer(sim, container, port))
       ? { success: true, output: 'service healthy' }
       : yield* probeGrpc(sim, ip, action, ctx);
   }
@@ -42,7 +42,8 @@ export function* probeContainer(daemon: Daemon, target: ProbeTarget, action: Pro
   if (sockets !== undefined) return answerOfSockets(sockets, host, action);
   if (action.kind === 'tcp')
     return reachesPod && isPortOpen(sim, ip, port) ? { success: true, output: '' } : yield* probeTcp(connect, host, port);
-  if (reachesPod && !container.isProcess && isListening(container, port, sim.clock.nowUs) && container.definition.server === undefined) {
+  const isComputed = !container.isProcess && container.definition.server === undefined && container.fault === undefined;
+  if (reachesPod && isComputed && isListening(container, port, sim.clock.nowUs)) {
     return computedAnswer(container, ip, action);
   }
   const { scheme, path, userAgent, headers = [], timeoutSeconds = 1 } = action;

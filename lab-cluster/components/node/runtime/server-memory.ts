@@ -7,8 +7,17 @@ const UNKNOWN_SERVER_BYTES = 12 * 1024 * 1024;
 /** Such a server fits into any limit. */
 const LIMIT_SHARE = 0.6;
 
-/** The memory of the image's own server. Other processes say themselves what they use. */
-export function serverMemoryBytes({ isProcess, argv, definition, config }: ContainerRecord): number {
+/** The memory of the image's own server, and of a leak. Other processes say themselves what they use. */
+export function serverMemoryBytes(container: ContainerRecord): number {
+  return usualBytes(container) + (container.leakedBytes ?? 0);
+}
+
+/** Its image file does not say how much the server uses. */
+export function isMemoryGuessed(container: ContainerRecord): boolean {
+  return container.definition.memoryBytes === 0 && usualBytes(container) > 0;
+}
+
+function usualBytes({ isProcess, argv, definition, config }: ContainerRecord): number {
   // A pod's command may name the server by its path, as in `/agnhost netexec`.
   const isNamed = definition.memoryBytes > 0 && argv[0] === `/${definition.server?.[0]}`;
   if (isProcess && argv[0] !== SERVER_ENTRY && !isNamed) return 0;

@@ -1,5 +1,5 @@
 // `fault`: a fault is active, or has been repaired.
-import { unknownFault } from '../../../cluster/faults/order.ts';
+import { hasTarget, unknownFault } from '../../../cluster/faults/order.ts';
 import { faultKinds } from '../../../cluster/faults/registry.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { defineCheck } from '../check.ts';
@@ -14,9 +14,7 @@ export const fault = defineCheck({
   },
   test(fields, { cluster, marks }) {
     const { name, target, state } = fields;
-    const records = cluster.faults.records.filter(
-      (each) => ['any', each.kind.name].includes(name) && (target ?? each.target) === each.target,
-    );
+    const records = cluster.faults.records.filter((each) => ['any', each.kind.name].includes(name) && hasTarget(each, target));
     // After a reload, the cluster knows only its active faults.
     if (records.length > 0 && !marks.has(fields)) marks.set(fields, { eventCount: cluster.eventCount, timeUs: cluster.nowUs, text: '' });
     const active = records.filter(({ endedUs }) => endedUs === undefined);

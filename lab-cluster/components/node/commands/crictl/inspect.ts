@@ -8,6 +8,9 @@ import { cgroupsPathOf } from '../../runtime/isolation/control-group.ts';
 import { seccompProfileOf } from '../../runtime/isolation/seccomp.ts';
 import { runtimeOf } from '../../runtime/products/registry.ts';
 import type { Call } from '../node-tool.ts';
+import { isCorrected } from '../../../../api/shared/releases/generations.ts';
+import { userOf } from '../../runtime/container-setup.ts';
+import { containerIsolation } from '../../runtime/isolation/container-isolation.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -52,6 +55,7 @@ export function containerInfo(call: Call, container: ContainerRecord): object {
   const usualProfile =
     security?.appArmor?.type === 'Unconfined' || security?.isPrivileged === true ? undefined : runtimeOf(call.machine).appArmorProfile;
   const apparmorProfile = security?.appArmor?.type === 'Localhost' ? security.appArmor.profile : usualProfile;
+  const fences = fencesOf(call, container);
   return {
     sandboxID: sandboxId,
     pid: state === 'running' ? pidOf(call.machine, id) : 0,
@@ -59,9 +63,32 @@ export function containerInfo(call: Call, container: ContainerRecord): object {
     args,
     resources: { memoryLimitBytes, cpuShares },
     runtimeSpec: {
-      process: { args, env: env.map(({ name, value }) => `${name}=${value}`), apparmorProfile },
-      linux: { seccomp: seccompOf(call, container) },
+      process: { args, env: env.map(({ name, value }) => `${name}=${value}`), apparmorProfile, ...fences?.process },
+      linux: { seccomp: seccompOf(call, container), ...fences?.linux },
     },
+  };
+}
+
+/** A container joins the namespaces of its pod through the pause process. Those of the node are not listed. */
+function fencesOf({ sim, machine }: Call, container: ContainerRecord): Record<'process' | 'linux', object> | undefined {
+  const { id, config, definition: image } = container;
+  const sandbox = containerTable(machine).sandboxes.get(container.sandboxId);
+  if (sandbox === undefined || !isCorrected(sim, 'ContainerProcesses')) return undefined;
+  const { owners, capabilities } = containerIsolation(runtimeOf(machine), sandbox, config, id);
+  const { uid, gid } = userOf({ config, image });
+  const names = capabilities.map((name) => `CAP_${name}`);
+  const namespaces = Object.entries(owners).flatMap(([name, owner]) => {
+    const type = name === 'net' ? 'network' : name === 'mnt' ? 'mount' : name;
+    const holder = owner === 'pod' ? sandbox.id : owner === 'other container' ? config.targetId : undefined;
+    return owner === 'node' ? [] : [{ type, path: holder && `/proc/${pidOf(machine, holder)}/ns/${name}` }];
+  });
+  return {
+    process: {
+      user: { uid, gid },
+      capabilities: { bounding: names, effective: names, permitted: names },
+      noNewPrivileges: config.hasNoNewPrivileges,
+    },
+    linux: { cgroupsPath: cgroupsPathOf(runtimeOf(machine), sandbox.config, id), namespaces },
   };
 }
 
@@ -85,7 +112,10 @@ export function sandboxInfo(call: Call, sandbox: CriSandbox): object {
   return {
     pid,
     runtimeType: runtimeTypeOf(call, sandbox),
-    runtimeSpec: { linux: { cgroupsPath: cgroupsPathOf(runtimeOf(call.machine), config, id), namespaces } },
+    runtimeSpec: {
+      ...(isCorrected(call.sim, 'ContainerProcesses') && { process: { args: ['/pause'] } }),
+      linux: { cgroupsPath: cgroupsPathOf(runtimeOf(call.machine), config, id), namespaces },
+    },
   };
 }
 

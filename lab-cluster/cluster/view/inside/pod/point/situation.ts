@@ -1,0 +1,65 @@
+// What the rules for the card of a pod look at, and the pokes that they offer.
+import type { Poke } from '../../../../../clients/drawing/inside/box-types.ts';
+import type { ContainerRun, PodPoint } from '../../../../../clients/drawing/inside/pod-history-types.ts';
+import type { PodBox, PodContainer } from '../../../../../clients/drawing/inside/pod-types.ts';
+import { covers } from '../periods.ts';
+import { type PodFacts, recordsOf, SECOND_US } from '../pod-facts.ts';
+
+export interface Situation {
+  readonly facts: PodFacts;
+  readonly box: Omit<PodBox, 'point' | 'focus'>;
+  readonly focus: PodContainer;
+}
+
+/** Without a tone, it has that of the verdict. */
+export interface Draft extends Pick<PodPoint, 'topic' | 'sentence' | 'note'>, Partial<Pick<PodPoint, 'tone' | 'badge'>> {
+  readonly pokes: readonly (Poke | false | undefined)[];
+}
+
+export function lastEndedRun({ box, focus }: Situation): ContainerRun | undefined {
+  return box.history.containers.find(({ name }) => name === focus.name)?.runs.findLast(({ untilUs = Infinity }) => untilUs <= box.atUs);
+}
+
+export function wholeSeconds(us: number): string {
+  return `${Math.max(1, Math.round(us / SECOND_US))} s`;
+}
+
+/** The faults of programs do not apply to debug containers, components and operators. */
+export function faultPoke({ facts, box, focus }: Situation, fault: string, label: string): Poke | undefined {
+  const definition = recordsOf(facts, 'run', focus.name).at(-1)?.container.definition;
+  const isTarget = focus.role !== 'ephemeral' && (definition?.component ?? definition?.operator) === undefined;
+  if (!isTarget || focus.linux === undefined || focus.state !== 'running' || focus.stopping !== undefined) return undefined;
+  return { label, fault, target: `${box.namespace}/${box.name}/${focus.name}` };
+}
+
+/** The fault that the container's own settings would answer. */
+export function breakingPoke(situation: Situation): Poke | undefined {
+  const { facts, focus } = situation;
+  const { livenessProbe, readinessProbe } = facts.pod.spec.containers.find(({ name }) => name === focus.name) ?? {};
+  if (focus.faults.length > 0) return repairPoke(situation);
+  if ([livenessProbe, readinessProbe].some((probe) => probe !== undefined && probe.tcpSocket === undefined))
+    return faultPoke(situation, 'fail-program', `Make ${focus.name} fail`);
+  if (focus.memory.limit !== undefined) return faultPoke(situation, 'leak-memory', 'Leak memory');
+  return faultPoke(situation, 'kill-program', 'Kill the process');
+}
+
+export function repairPoke({ facts, focus }: Situation): Poke | undefined {
+  const active = facts.faults.findLast((each) => each.container === focus.name && each.fault !== 'kill' && covers(each, facts.atUs));
+  return active && { label: active.fault === 'leak' ? 'Stop the leak' : `Repair ${focus.name}`, repair: active.id };
+}
+
+/** It goes a little further, so that the status shows the result. */
+export function skipPoke(dueUs: number | undefined): Poke | undefined {
+  return dueUs === undefined ? undefined : { label: 'Skip ahead', skipToUs: dueUs + 2 * SECOND_US };
+}
+
+export function deletePoke({ box }: Situation): Poke {
+  return { label: 'Delete pod', requests: [{ method: 'DELETE', path: `/api/v1/namespaces/${box.namespace}/pods/${box.name}` }] };
+}
+
+/** Opens the field that the judge blames. */
+export function fieldPoke({ facts: { why, owner }, box }: Situation): Poke | undefined {
+  const place = why?.verdict === 'broken' ? why.place : undefined;
+  if (place?.object.uid !== owner.metadata.uid || place.path.length === 0) return undefined;
+  return { label: 'Show the field', edit: { object: box.manifest, path: place.path } };
+}

@@ -1,0 +1,100 @@
+// The point of a pod that has been deleted: how its containers stop, and whether the traffic stops first.
+import { counted } from '../../../../../base/text/phrases.ts';
+import type { Poke } from '../../../../../clients/drawing/inside/box-types.ts';
+import type { PodDeletion } from '../../../../../clients/drawing/inside/pod-history-types.ts';
+import { durationText } from '../../../flow/wording.ts';
+import { requestsOf } from '../network.ts';
+import { covers } from '../periods.ts';
+import { SECOND_US } from '../pod-facts.ts';
+import { type Draft, type Situation, skipPoke, wholeSeconds } from './situation.ts';
+
+const PRE_STOP_S = 5;
+const ROLLING_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet'];
+
+export function stoppingPoint(situation: Situation): Draft | undefined {
+  const { box, focus } = situation;
+  const { deletion, routed, containers, nowUs } = box.history;
+  if (deletion === undefined || box.atUs < deletion.atUs || box.verdict === 'broken') return undefined;
+  const { name, stopping } = focus;
+  const run = containers.find((each) => each.name === name)?.runs.find((each) => covers(each, deletion.atUs));
+  const phases = run?.phases.filter(({ fromUs }) => fromUs <= box.atUs) ?? [];
+  const wasKilled = run?.exit?.by === 'grace' && stopping === undefined && !covers(run, box.atUs);
+  if (stopping?.step === 'SIGTERM ignored' || wasKilled) {
+    const strong = phases.at(-1)?.phase === 'SIGTERM ignored' ? `${wasKilled ? 'ignored' : 'ignores'} SIGTERM` : 'did not stop in time';
+    const after = wholeSeconds((stopping?.dueUs ?? run?.untilUs ?? 0) - deletion.atUs);
+    return {
+      topic: 'sigkill',
+      badge: 'kubelet',
+      sentence: [`${name} `, { strong }, `, so it ${wasKilled ? 'was' : 'will be'} killed after ${after}.`],
+      note:
+        box.life === 'deleted' ? 'SIGKILL follows when the grace period is over.' : 'That is why the pod stays Terminating for so long.',
+      pokes: [skipPoke(stopping?.dueUs)],
+    };
+  }
+  const wasRouted = routed.some((period) => covers(period, deletion.atUs));
+  const { closedUs = Infinity, rulesUs = nowUs } = deletion;
+  const hook = phases.find(({ phase }) => phase === 'preStop');
+  if (wasRouted && closedUs <= box.atUs && closedUs < rulesUs) return racePoint(situation, deletion, closedUs, hook !== undefined);
+  if (hook !== undefined) {
+    const endUs = hook.untilUs ?? stopping?.dueUs;
+    const isFirst = deletion.rulesUs !== undefined && rulesUs <= closedUs;
+    const traffic = wasRouted ? `${trafficBetween(situation, deletion.atUs, rulesUs).text} ` : '';
+    return {
+      topic: 'preStop',
+      tone: 'plain',
+      badge: 'kubelet',
+      sentence: [
+        { strong: 'preStop delays SIGTERM' },
+        `${endUs === undefined ? '' : ` by ${durationText(endUs - hook.fromUs)}`}${isFirst ? ', so the traffic stops first' : ''}.`,
+      ],
+      note: `${traffic}The hook counts towards the grace period.`,
+      pokes: [wasRouted && retryPoke(situation, deletion, false), skipPoke(stopping?.step === 'preStop' ? stopping.dueUs : undefined)],
+    };
+  }
+  if (box.life === 'deleted')
+    return {
+      topic: 'stopping',
+      tone: 'plain',
+      sentence: ['This pod ', { strong: 'has been deleted' }, '.'],
+      note: 'Go back on the timeline to see its life.',
+      pokes: [],
+    };
+  const note = run === undefined ? 'It has no process to stop.' : `Its containers get SIGTERM, and have ${deletion.graceS} s to stop.`;
+  return { topic: 'stopping', badge: 'kubelet', sentence: ['This pod ', { strong: 'is terminating' }, '.'], note, pokes: [] };
+}
+
+function racePoint(situation: Situation, deletion: PodDeletion, closedUs: number, hasHook: boolean): Draft {
+  const { box, focus } = situation;
+  const { rulesUs = box.history.nowUs } = deletion;
+  const { failed, text } = trafficBetween(situation, closedUs, rulesUs);
+  const gap = `The gap ${deletion.rulesUs === undefined ? 'so far is' : 'was'} ${durationText(rulesUs - closedUs)}; real gaps vary.`;
+  const verb = focus.isAssumed ? 'is assumed to close its port before the traffic stops' : 'closed its port before the traffic stopped';
+  return {
+    topic: 'race',
+    tone: focus.isAssumed ? 'assumed' : failed > 0 ? 'bad' : 'waiting',
+    badge: 'proxy',
+    sentence: [`${focus.name} `, { strong: verb }, failed > 0 ? `. ${text}` : '.'],
+    note: failed > 0 ? `The kubelet does not wait for kube-proxy. ${gap}` : `${text} ${gap}`,
+    pokes: [!hasHook && retryPoke(situation, deletion, true)],
+  };
+}
+
+function trafficBetween({ facts }: Situation, fromUs: number, untilUs: number): { readonly failed: number; readonly text: string } {
+  const requests = requestsOf(facts, fromUs, untilUs);
+  const failed = requests.reduce((sum, { result, count }) => sum + (result === 'answered' ? 0 : count), 0);
+  if (requests.length === 0) return { failed, text: 'Not tested: no request came in that time.' };
+  return { failed, text: failed === 0 ? 'No request failed.' : `${counted(failed, 'request')} failed.` };
+}
+
+function retryPoke({ facts, box, focus }: Situation, { atUs }: PodDeletion, adds: boolean): Poke | undefined {
+  const { terminationGracePeriodSeconds: graceS = 30 } = facts.pod.spec;
+  if (!ROLLING_KINDS.includes(facts.owner.kind) || focus.path.length === 0 || graceS === 0) return undefined;
+  const preStop = adds ? { sleep: { seconds: Math.min(PRE_STOP_S, graceS) } } : null;
+  const spec = { [focus.role === 'main' ? 'containers' : 'initContainers']: [{ name: focus.name, lifecycle: { preStop } }] };
+  const retry = {
+    beforeUs: Math.max(facts.createdUs, atUs - SECOND_US / 2),
+    object: box.manifest,
+    patch: { spec: { template: { spec } } },
+  };
+  return { label: adds ? 'Retry with preStop' : 'Without preStop', retry };
+}

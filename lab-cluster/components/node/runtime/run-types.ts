@@ -1,0 +1,37 @@
+// One run of a container, as its runtime has seen it. The record grows in place, within limits.
+import type { Micros } from '../../../base/sim/sim.ts';
+import type { UsageMeter } from '../../../unix/system/usage-meter.ts';
+import type { Unsimulated } from '../../../unix/unsimulated.ts';
+import type { Sample } from '../samples.ts';
+import type { ContainerRecord } from './container-table.ts';
+import type { CriSandbox } from './cri.ts';
+import type { RuntimeProduct } from './products/product.ts';
+
+export interface RunRecord {
+  readonly kind: 'run';
+  readonly name: string;
+  readonly atUs: Micros;
+  /** As it was created. Its variables include the values of Secrets, so readers must not pass it on. */
+  readonly container: ContainerRecord;
+  readonly sandbox: CriSandbox;
+  readonly product: RuntimeProduct;
+  readonly nodePid: number | undefined;
+  readonly pausePid: number | undefined;
+  /** In bytes. */
+  readonly memory: Sample<number>[];
+  /** These are undefined until the container has processes. */
+  cpu: UsageMeter | undefined;
+  pid: number | undefined;
+  unsimulated: readonly Unsimulated[] | undefined;
+  sockets: SocketRecord[] | undefined;
+  /** Sockets that closed earlier are forgotten. */
+  socketsSinceUs?: Micros | undefined;
+}
+
+interface SocketRecord {
+  readonly ports: readonly number[];
+  readonly loopbackPorts: readonly number[];
+  readonly protocol: 'TCP' | 'UDP';
+  readonly fromUs: Micros;
+  untilUs: Micros | undefined;
+}
