@@ -66,7 +66,7 @@ export interface Kernel extends Now {
   /** The returned function removes the defect. */
   damageLinks(defect: LinkDefect): () => void;
   /** A foreground timer that belongs to no process. */
-  after(delayUs: Micros, act: () => void): Timer;
+  after(delayUs: Micros, act: () => void, background?: boolean): Timer;
   /** Cuts or restores the network link between two machines. */
   setLink(a: string, b: string, connected: boolean): void;
   /** Makes the link between two machines slower by this time in each direction. 0 restores it. */

@@ -60,8 +60,8 @@ export function runEndedUs({ kernel }: World, { machine, record: { id, podUid, n
 function fullTarget(given: string, targets: readonly string[]): string | undefined {
   const words = given.replace(/^(?:po|pods?)\//, '').split('/');
   const readings = words.length === 3 ? [words] : words.length < 3 ? [['default', ...words], words, [undefined, ...words]] : [];
-  for (const suffix of [/^$/, /^-(?:\d+|(?:[b-df-hj-np-tv-z\d]+-)?[b-df-hj-np-tv-z\d]{5})$/])
-    for (const [namespace, pod, container] of readings) {
+  for (const [namespace, pod, container] of readings)
+    for (const suffix of [/^$/, /^-(?:\d+|(?:[b-df-hj-np-tv-z\d]+-)?[b-df-hj-np-tv-z\d]{5})$/]) {
       const found = targets.find((target) => {
         const [itsNamespace, itsPod = '', itsContainer] = target.split('/');
         const isPod = pod !== undefined && itsPod.startsWith(pod) && suffix.test(itsPod.slice(pod.length));

@@ -11,6 +11,8 @@ import { isGone, type PodFacts, recordsOf, reportedResources, SECOND_US, statusI
 import { probesOf } from './probes.ts';
 import { type Life, recordsDuring, type Run, runAt, runIdOf } from './runs.ts';
 
+type BackOff = ContainerHistory['backOffs'][number] & { readonly notedUs: number; readonly dueUs: number };
+
 type Reported = Pick<
   PodContainer,
   'state' | 'reason' | 'message' | 'isFailing' | 'isReady' | 'isStarted' | 'restarts' | 'startedUs' | 'exit'
@@ -24,7 +26,7 @@ export function containerAt(facts: PodFacts, life: Life, all: readonly Life[]): 
   const reported = reportedState(facts, life);
   const process = run?.record && facts.processOf(run.record);
   const uid = process?.linux.uid;
-  const backOff = run === undefined ? backOffsOf(facts, life).findLast((each) => covers(each, atUs)) : undefined;
+  const backOff = run === undefined ? backOffsOf(facts, life).findLast((each) => each.notedUs <= atUs && covers(each, atUs)) : undefined;
   const security = [
     containerPath(owner, name, 'securityContext'),
     ...(Object.keys(facts.pod.spec.securityContext ?? {}).length > 0 ? [specPath(owner, 'securityContext')] : []),
@@ -43,7 +45,7 @@ export function containerAt(facts: PodFacts, life: Life, all: readonly Life[]): 
     process: process === undefined || uid === undefined || isAssumed ? undefined : { name: facts.masked(process.name), uid },
     faults: facts.faults.flatMap((each) => (each.container === name && each.fault !== 'kill' && covers(each, atUs) ? [each.fault] : [])),
     stopping: run && stoppingOf(facts, life, run),
-    backOff: backOff && { before: backOff.before, dueUs: backOff.untilUs },
+    backOff: backOff && { before: backOff.before, dueUs: backOff.dueUs },
     memory: meterOf(facts, life, 'memory', run === undefined ? 'none' : memoryAt(facts, life, run)),
     cpu: meterOf(facts, life, 'cpu', run === undefined ? 'none' : cpuAt(facts, life, run)),
     probes: probesOf(facts, life),
@@ -54,13 +56,14 @@ export function containerAt(facts: PodFacts, life: Life, all: readonly Life[]): 
 }
 
 /** After a failed probe, the kubelet counts from the end before the last. A new image or a deletion ends the wait early. */
-export function backOffsOf(facts: PodFacts, life: Life): ContainerHistory['backOffs'] {
+export function backOffsOf(facts: PodFacts, life: Life): readonly BackOff[] {
   const deletedUs = facts.versions.find(({ value }) => value.metadata.deletionTimestamp !== undefined)?.timeUs ?? facts.goneUs ?? Infinity;
   return recordsOf(facts, 'back-off').flatMap(({ name, before, atUs, notedUs = atUs, delayMs }) => {
     if (name !== (before === 'pull' ? life.spec.image : life.spec.name)) return [];
     const fromUs = Math.max(atUs, life.runs.findLast((run) => run.fromUs < notedUs)?.untilUs ?? atUs);
-    const untilUs = Math.min(atUs + delayMs * 1000, deletedUs, life.runs.find((run) => run.fromUs > notedUs)?.fromUs ?? Infinity);
-    return fromUs < untilUs ? [{ before, fromUs, untilUs }] : [];
+    const dueUs = atUs + delayMs * 1000;
+    const untilUs = Math.min(dueUs, deletedUs, life.runs.find((run) => run.fromUs > notedUs)?.fromUs ?? Infinity);
+    return fromUs < untilUs ? [{ before, fromUs, untilUs, notedUs, dueUs }] : [];
   });
 }
 

@@ -72,7 +72,7 @@ function containerHistory(facts: PodFacts, life: Life, all: readonly Life[], sca
       exit,
       memory,
     })),
-    backOffs: backOffsOf(facts, life),
+    backOffs: backOffsOf(facts, life).map(({ before, fromUs, untilUs }) => ({ before, fromUs, untilUs })),
     probes: beatsOf(facts, life, scale.fromUs, scale.untilUs),
   };
 }

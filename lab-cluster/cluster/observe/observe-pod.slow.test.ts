@@ -1,0 +1,120 @@
+// Tests the box of a pod in its typical states, in live clusters.
+import { expect, test } from 'vitest';
+import { valueAt } from '../../api/shared/schema/field-path.ts';
+import type { PodBox } from '../../clients/drawing/inside/pod-types.ts';
+import { podRecords } from '../../components/node/pod-records.ts';
+import { barePod, EDIT, POD_STATES, PodBoxLab, SECRET_VALUE, SOURCES } from '../../testing/fixtures/pod-boxes.ts';
+
+const MIB = 2 ** 20;
+const HOUR_US = 3_600_000_000;
+
+function play(name: keyof typeof POD_STATES): { lab: PodBoxLab; box: PodBox } {
+  const lab = new PodBoxLab();
+  return { lab, box: lab.play(POD_STATES[name]) };
+}
+
+test.each<[keyof typeof POD_STATES, object]>([
+  ['hanging', { ready: 1, verdict: 'broken', services: [{ sendsHere: true }], point: { topic: 'fault', pokes: [{ repair: 1 }] } }],
+  ['sigkill', { containers: [{ stopping: { step: 'SIGTERM ignored' }, ports: [{ state: 'open' }] }], point: { topic: 'sigkill' } }],
+  ['deleted', { life: 'deleted', manifest: 'deployments/default/web', point: { note: expect.stringContaining('Not tested') as unknown } }],
+  [
+    'unknown',
+    {
+      verdict: 'assumed',
+      containers: [{ process: undefined, memory: { used: 'unknown' }, probes: [{ result: 'assumed' }], ports: [{ state: 'assumed' }] }],
+    },
+  ],
+  ['five-containers', { focus: 'worker', point: { topic: 'crash', tone: 'bad' } }],
+  ['long-names', { volumes: [{ state: 'failed' }], sources: [{ state: 'missing' }] }],
+  ['stuck-init', { focus: 'wait-for-db', containers: [{ lastLine: 'waiting for db' }, { state: 'waiting' }] }],
+  ['job', { life: 'finished', manifest: 'jobs/default/report', pause: undefined }],
+  ['no-node', { life: 'unscheduled', point: { badge: 'scheduler', tone: 'bad' } }],
+])('has the facts of the state %s', (name, facts) => expect(play(name).box).toMatchObject(facts));
+
+test('each part names its field in the Deployment', () => {
+  const { lab, box } = play('healthy');
+  const at = (part: { path: readonly (string | number)[] } | undefined): unknown =>
+    valueAt(lab.cluster.objectAt(box.manifest), part?.path ?? []);
+  const web = box.containers[2];
+  for (const part of [...box.containers, ...box.volumes, ...(web?.variables ?? [])]) expect(at(part)).toMatchObject({ name: part.name });
+  for (const mount of box.volumes.flatMap(({ mounts }) => mounts)) expect(at(mount)).toMatchObject({ mountPath: mount.mountPath });
+  expect([web?.memory, web?.ports[0], web?.probes[0]].map(at)).toMatchObject(['128Mi', { containerPort: 80 }, { failureThreshold: 30 }]);
+  expect(box.sources.map(({ kind }) => kind)).toEqual(['Secret', 'ConfigMap', 'PersistentVolumeClaim']);
+});
+
+test('failed probes count up to the restart that the box has announced, and the pod then works', () => {
+  const { lab, box } = play('unready');
+  const liveness = box.containers[0]?.probes[0];
+  expect(liveness).toMatchObject({ failures: 2, failure: 'answers error 500' });
+  expect(box.services).toMatchObject([{ endpoint: 'not ready', sendsHere: false }]);
+  lab.run('sleep 25');
+  const { history, verdict, point } = lab.box();
+  const { probes = [], runs = [] } = history.containers[0] ?? {};
+  const last = probes.find(({ probe, decides }) => probe === 'liveness' && decides);
+  expect(Math.abs((last?.atUs ?? 0) - (liveness?.decidesUs ?? Infinity))).toBeLessThan(50_000);
+  expect([last?.count, runs[0]?.exit?.by, verdict, point.topic]).toEqual([3, 'liveness', 'works', 'restarted']);
+  expect(runs[0]?.phases.map(({ phase }) => phase)).toEqual(['running', 'broken', 'SIGTERM']);
+  expect(lab.box(box.atUs).history).toEqual(history);
+});
+
+test('a leak rises to the limit in each run, and the waits double', () => {
+  const { runs = [], backOffs = [] } = play('oom').box.history.containers[0] ?? {};
+  expect(runs.map(({ exit, memory }) => [exit?.by, memory[0]?.bytes, memory.at(-1)?.bytes])).toEqual(
+    Array(4).fill(['memory', 4 * MIB, 128 * MIB]),
+  );
+  expect(backOffs.map(({ fromUs, untilUs }) => (untilUs - fromUs) / 1_000_000)).toEqual([10, 20, 40]);
+});
+
+test('requests fail only in the gap, and the patch of the retry closes it', () => {
+  const { lab, box } = play('race');
+  const { closedUs = 0, rulesUs = 0 } = box.history.deletion ?? {};
+  const failed = box.history.requests.filter(({ result }) => result !== 'answered');
+  expect((rulesUs - closedUs) / 1_000_000).toBeCloseTo(0.9, 1);
+  expect([failed.length > 3, failed.filter(({ atUs }) => atUs < closedUs || atUs > rulesUs)]).toEqual([true, []]);
+  lab.run(`kubectl patch deploy web -p '${JSON.stringify(valueAt(box.point.pokes, [0, 'retry', 'patch']))}'`);
+  const { history, point } = lab.play({ setup: '', action: POD_STATES.prestop.action, afterDeletionS: 4 });
+  expect([point.topic, ...new Set(history.requests.map(({ result }) => result))]).toEqual(['preStop', 'answered']);
+});
+
+test('variables and files have the values that the container reads, and are stale until they follow', () => {
+  const lab = new PodBoxLab();
+  const container = `{name: app, image: 'nginx:1.27', envFrom: [{configMapRef: {name: web-config}}, {secretRef: {name: web-key}}],
+    env: [{name: URL, value: 'db://$(key)'}], volumeMounts: [{name: c, mountPath: /c}, {name: c, mountPath: /one, subPath: mode}]}`;
+  lab.play({ setup: `${SOURCES}\n${barePod('app', `containers: [${container}], volumes: [{name: c, configMap: {name: web-config}}]`)}` });
+  const after = (script: string): string => {
+    const seen = lab.run(`(${script}) >/dev/null; kubectl exec app -- sh -c 'echo $mode $(cat /c/mode) $(cat /one)'`);
+    const box = lab.box();
+    const [mode, key, url] = box.containers[0]?.variables ?? [];
+    const parts = [mode, ...box.volumes.flatMap(({ mounts }) => mounts.map(({ file }) => file))];
+    expect([parts.map((part) => part?.value).join(' '), key?.value, url?.value]).toEqual([seen.trim(), undefined, undefined]);
+    expect(JSON.stringify(box)).not.toContain(SECRET_VALUE);
+    return [...parts, key].map((part) => part?.freshness).join(' ');
+  };
+  expect(after(EDIT)).toBe('stale stale stale current');
+  expect(after(`kubectl patch secret web-key -p '{"stringData":{"key":"x"}}'; sleep 95`)).toBe('stale current stale stale');
+  expect(after('kubelab fault apply kill-program app; sleep 5')).toBe('current current current current');
+});
+
+test('the records do not grow from one hour to ten, and a forgotten moment still has its states', () => {
+  const lab = new PodBoxLab({ workers: 1 });
+  const containers = `{name: web, image: 'nginx:1.27', readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 60}},
+    {name: loop, image: redis, livenessProbe: {tcpSocket: {port: 81}}}`;
+  const { uid, atUs, restarts } = lab.play({
+    setup: barePod('web', `initContainers: [{name: first, image: busybox}], containers: [${containers}]`),
+  });
+  const sizeAfter = (hours: number): number => {
+    lab.cluster.runUntil(hours * HOUR_US);
+    // The newest probe may be in the middle of its failures.
+    const records = podRecords(lab.cluster.parts.kernel, uid);
+    const newest = records.findLast(({ kind }) => kind === 'probe');
+    return records.flatMap((record): unknown[] => (record === newest ? [] : Object.values(record).flat())).length;
+  };
+  const early = sizeAfter(1);
+  expect(sizeAfter(10)).toBe(early);
+  const past = lab.box(atUs);
+  expect(past).toMatchObject({
+    restarts,
+    containers: [{ reason: 'Completed' }, { memory: { used: 4 * MIB } }, { state: 'running', memory: { used: 'unknown' } }],
+  });
+  expect(past.history.forgottenUs).toBeGreaterThan(9 * HOUR_US);
+});
