@@ -11,6 +11,7 @@ export function timeOnScale({ fromUs, toUs }: Pick<TimeScale, 'fromUs' | 'toUs'>
   const seconds = Math.max(0, us) / 1e6;
   const two = (value: number): string => String(Math.floor(value)).padStart(2, '0');
   const minutes = seconds < 3600 ? Math.floor(seconds / 60) : `${Math.floor(seconds / 3600)}:${two((seconds / 60) % 60)}`;
+  if (us > toUs + 1e6) return `${minutes}:${two(seconds % 60)}`;
   if (toUs - fromUs < 0.2e6) return `${minutes}:${two(seconds % 60)}.${String(Math.floor((Math.max(0, us) % 1e6) / 1e3)).padStart(3, '0')}`;
   return `${minutes}:${two(seconds % 60)}${toUs - fromUs < 10e6 ? `.${two((Math.max(0, us) % 1e6) / 1e4)}` : ''}`;
 }

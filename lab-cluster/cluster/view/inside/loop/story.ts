@@ -28,8 +28,8 @@ export interface Story {
 }
 
 const MAX_RECENT = 16;
-/** A pass takes milliseconds. So a conflict or a merge stays in the picture for a while, unless later work follows. */
 const SAME_WORK_US = 5_000_000;
+/** A pass takes milliseconds. So a conflict or a merge stays in the picture for a while, unless later work follows. */
 const SHOWN_US = 30_000_000;
 const MIN_MERGED = 3;
 
@@ -83,12 +83,12 @@ export function storyOf(source: LoopSource, run: LoopRun, follows: string | unde
   };
 }
 
-/** The first conflict or merge of the latest burst that has one. Later ones often only follow from it. */
+/** The first conflict or merge of the latest burst. Later ones often only follow from it. */
 function notable(turns: readonly Turn[], passes: readonly Pass[]): readonly [LoopTopic, Pass] | undefined {
   const found = passes.filter(({ conflict, changes }) => conflict !== undefined || changes >= MIN_MERGED);
-  const latest = found.at(-1);
+  const latest = passes.at(-1);
   if (latest === undefined) return undefined;
   const burst = burstAround(turns, latest.turn);
-  const first = found.find(({ turn }) => burst.includes(turn)) ?? latest;
-  return [first.changes >= MIN_MERGED ? 'merged' : 'conflict', first];
+  const first = found.find(({ turn }) => burst.includes(turn));
+  return first && [first.changes >= MIN_MERGED ? 'merged' : 'conflict', first];
 }

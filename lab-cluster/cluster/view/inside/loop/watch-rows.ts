@@ -23,7 +23,7 @@ function changeRow(before: KubeObject, after: KubeObject): StationRow | undefine
   for (const part of ['spec', 'status', 'metadata']) {
     const [old = {}, next = {}] = [before, after].map((object) => ((object as unknown as Fields)[part] ?? {}) as Fields);
     const changed = Object.keys({ ...old, ...next }).filter(
-      (name) => !['resourceVersion', 'generation', 'managedFields'].includes(name) && !deepEqual(old[name], next[name]),
+      (name) => !['resourceVersion', 'generation', 'managedFields'].includes(name) && !deepEqual(old[name] ?? 0, next[name] ?? 0),
     );
     const field = changed.find((name) => name === 'replicas' || name === 'readyReplicas') ?? changed[0];
     if (field === undefined) continue;
