@@ -65,7 +65,7 @@ export interface Kernel extends Now {
   shiftClock(machine: Machine, seconds: number): void;
   /** The returned function removes the defect. */
   damageLinks(defect: LinkDefect): () => void;
-  /** A foreground timer that belongs to no process. */
+  /** A timer that belongs to no process. */
   after(delayUs: Micros, act: () => void, background?: boolean): Timer;
   /** Cuts or restores the network link between two machines. */
   setLink(a: string, b: string, connected: boolean): void;

@@ -49,6 +49,8 @@ test('a TCP probe misses a broken program, but clients and the judge do not', ()
       cause: { name: 'program-fault' },
       next: 'Let app work again',
     });
+    expect(lab.cluster.why('services/default/web')?.verdict).toBe('broken');
+    expect(lab.run('kubelab packet service/web || echo failed')).toMatch(/but the program[^]*failed\n$/);
     expect(lab.run(`kubelab fault repair all >/dev/null; ${ask}`)).toContain('status 200');
   }
   expect(lab.box()).toMatchObject({ restarts: 0, verdict: 'works' });

@@ -28,7 +28,14 @@ test.each<[keyof typeof POD_STATES, object]>([
   ['long-names', { volumes: [{ state: 'failed' }], sources: [{ state: 'missing' }] }],
   ['stuck-init', { focus: 'wait-for-db', containers: [{ lastLine: 'waiting for db' }, { state: 'waiting' }] }],
   ['job', { life: 'finished', manifest: 'jobs/default/report', pause: undefined }],
-  ['no-node', { life: 'unscheduled', point: { badge: 'scheduler', tone: 'bad' } }],
+  [
+    'no-node',
+    {
+      life: 'unscheduled',
+      problem: { text: expect.stringContaining('requests 64') as unknown },
+      point: { badge: 'scheduler', tone: 'bad' },
+    },
+  ],
 ])('has the facts of the state %s', (name, facts) => expect(play(name).box).toMatchObject(facts));
 
 test('each part names its field in the Deployment', () => {

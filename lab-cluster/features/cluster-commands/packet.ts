@@ -12,7 +12,7 @@ export function* packet(args: PacketArguments, namespace: string): Asking<Printe
   yield* mustExist(to);
   if (from !== undefined) yield* mustExist(from);
   const walk = yield* call('packet', order);
-  return { lines: walkLines(walk), exitCode: walk.outcome === 'answered' ? 0 : 1 };
+  return { lines: walkLines(walk), exitCode: walk.outcome === 'answered' && walk.reply?.result !== 'failed' ? 0 : 1 };
 }
 
 function receiver(target: Target): PacketOrder {

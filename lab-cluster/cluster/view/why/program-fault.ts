@@ -3,6 +3,8 @@ import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { defineQuestion } from './question.ts';
 import { programFaultCauses } from './wording/program-fault.ts';
+import { podsBehind } from './owned-pods.ts';
+import { runningCauses } from './wording/running-with-errors.ts';
 
 export const programFault = defineQuestion<Pod>({
   kinds: ['Pod'],
@@ -23,5 +25,17 @@ export const programFault = defineQuestion<Pod>({
       };
     }
     return undefined;
+  },
+});
+
+/** A pod gets requests for as long as it is ready. */
+export const programFaultOfService = defineQuestion({
+  kinds: ['Service'],
+  cause: 'program-fault',
+  answer(service, source, ask) {
+    if (!source.activeFaults?.().length) return undefined;
+    const pod = podsBehind(service, source).find((each) => isPodReady(each) && programFault.answer(each, source, ask));
+    const found = pod && ask(pod);
+    return pod && found && { ...found, ...runningCauses.readyPodFails({ found, podName: pod.metadata.name }) };
   },
 });

@@ -30,7 +30,7 @@ import { terminating } from './terminating.ts';
 import { workloadIncomplete } from './workload-incomplete.ts';
 import { workloadUnscaled } from './workload-unscaled.ts';
 import { certificateUnissued } from './certificate-unissued.ts';
-import { programFault } from './program-fault.ts';
+import { programFault, programFaultOfService } from './program-fault.ts';
 
 export const questions: readonly Question[] = [
   componentTrouble,
@@ -55,6 +55,7 @@ export const questions: readonly Question[] = [
   serviceWithoutAddress,
   startConditionOfService,
   servicePortClosed,
+  programFaultOfService,
   readyPodsFail,
   gatewayNotProgrammed,
   routeNotServed,

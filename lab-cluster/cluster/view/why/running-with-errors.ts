@@ -6,6 +6,7 @@ import { withoutSecretValues } from './hidden-secrets.ts';
 import { podsBehind, restartsOf } from './owned-pods.ts';
 import { defineQuestion } from './question.ts';
 import { runningCauses } from './wording/running-with-errors.ts';
+import { programFault } from './program-fault.ts';
 
 /** A program that has printed more since its error has probably overcome it. */
 const NEWEST_LINES = 2;
@@ -43,9 +44,11 @@ export const readyPodsFail = defineQuestion({
   kinds: ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController', 'Job'],
   cause: 'call-fails',
   answer(workload, source, ask) {
+    const hasFaults = Boolean(source.activeFaults?.().length);
+    const hasFault = (pod: Pod): number => Number(hasFaults && programFault.answer(pod, source, ask) !== undefined);
     const failing = podsBehind(workload, source)
       .filter(isPodReady)
-      .toSorted((a, b) => restartsOf(b) - restartsOf(a))
+      .toSorted((a, b) => hasFault(b) - hasFault(a) || restartsOf(b) - restartsOf(a))
       .slice(0, MAX_PODS)
       .flatMap((pod) => {
         const found = ask(pod);

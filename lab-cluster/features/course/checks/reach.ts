@@ -4,13 +4,14 @@ import { keyOf } from '../../../api/shared/object/object.ts';
 import { clusterNetwork } from '../../../cluster/wiring/cluster-network.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { planOrder } from '../../../cluster/observe/outside-ports.ts';
-import { walkPacket } from '../../../components/network/walk.ts';
+import { routePacket } from '../../../components/network/walk.ts';
 import { createRng } from '../../../base/sim/rng.ts';
 import type { PacketOrder } from '../../../components/network/packet-walk-types.ts';
 import { defineCheck, type Verdict } from '../check.ts';
 import { absenceOf } from '../misses/absence.ts';
 import { verdictOf } from '../misses/shown.ts';
 import { readSelection, type Selection, selected, selectionText } from '../selection.ts';
+import { faultyReply } from '../../../cluster/inputs/faulty-reply.ts';
 
 export interface ReachCheck {
   readonly target: Selection;
@@ -40,7 +41,9 @@ export const reach = defineCheck<ReachCheck>({
     if (!planned.ok) return verdictOf(false, planned.walk.verdict, 'an answer', failed);
     const rng = createRng(1, 'reach');
     for (let tries = 0; tries < TRIES; tries++) {
-      const { outcome, verdict } = walkPacket(clusterNetwork(cluster.parts), planned.request, rng);
+      const { walk, delivery } = routePacket(clusterNetwork(cluster.parts), planned.request, rng);
+      const faulty = faultyReply(delivery);
+      const { outcome, verdict } = faulty ? { ...faulty, outcome: faulty.failure } : walk;
       if (outcome !== 'answered')
         return verdictOf(false, `A connection to ${target.kind} ${nameIn(order)} fails. ${verdict}`, 'an answer', {
           ...failed,

@@ -7,10 +7,12 @@ import { backOffsOf } from './containers.ts';
 import { dueMarks, marksOf } from './marks.ts';
 import { deletionOf, requestsOf, routesOf } from './network.ts';
 import { covers, divided, edgesOf } from './periods.ts';
-import { type PodFacts, recordsOf } from './pod-facts.ts';
+import { type PodFacts, recordsOf, SECOND_US } from './pod-facts.ts';
 import { beatsOf } from './probes.ts';
 import type { Life } from './runs.ts';
 import { type Scale, scaleOf } from './scale.ts';
+
+const MAX_AHEAD_S = 10;
 
 interface Parts {
   readonly lives: readonly Life[];
@@ -34,7 +36,10 @@ export function historyOf(facts: PodFacts, { lives, services, edits, present }: 
   const edit = followedEdit(facts, edits);
   const marks = marksOf(facts, lives, { ready, deletion, edit });
   const due = present.flatMap(dueMarks).sort((a, b) => a.atUs - b.atUs);
-  const scale = scaleOf(facts, lives, marks, deletion, Math.max(nowUs, due.at(-1)?.atUs ?? 0));
+  // The next probes fit in, and the scale does not jump with each of them.
+  const periodS = Math.max(0, ...present.flatMap(({ probes }) => probes.map((probe) => (probe.nextUs === undefined ? 0 : probe.periodS))));
+  const aheadUs = deletion === undefined ? Math.min(periodS, MAX_AHEAD_S) * SECOND_US : 0;
+  const scale = scaleOf(facts, lives, marks, deletion, Math.max(nowUs + aheadUs, due.at(-1)?.atUs ?? 0));
   const shown = [...marks, ...due].filter(({ atUs }) => covers(scale, atUs));
   return {
     ...scale,

@@ -77,6 +77,8 @@ function problemOf(facts: PodFacts): PodBox['problem'] {
   if (why?.short === undefined || why.standing === 'past' || why.standing === 'idle') return undefined;
   if (why.verdict === 'waiting' && (why.cause?.name === 'starting' || why.cause?.name === 'terminating')) return undefined;
   const { because, cause, headline } = why.short;
-  const text = [because, cause].find((each) => each !== undefined && each.length <= MAX_PROBLEM_LENGTH) ?? headline;
+  // The scheduler's message names no label, taint or amount.
+  const detailed = facts.pod.spec.nodeName || why.steps[0] === undefined ? undefined : `${headline}. ${why.steps[0].replace(/\.$/, '')}`;
+  const text = [detailed, because, cause].find((each) => each !== undefined && each.length <= MAX_PROBLEM_LENGTH) ?? headline;
   return { text: facts.masked(text), container: why.cause?.container };
 }

@@ -27,7 +27,8 @@ export function scaleOf(
   const finishedUs = facts.versions.find(({ value }) => isPodTerminal(value))?.timeUs;
   let scale: Scale;
   if (deletion !== undefined && ends.some((endUs) => endUs >= deletion.atUs)) {
-    const lengthUs = Math.max(SECOND_US / 10, Math.max(...ends, deletion.rulesUs ?? 0) - deletion.atUs);
+    const rulesUs = (deletion.rulesUs ?? 0) - deletion.atUs;
+    const lengthUs = Math.max(SECOND_US / 10, Math.max(...ends) - deletion.atUs, rulesUs * 1.4);
     scale = { fromUs: Math.max(createdUs, deletion.atUs - lengthUs / 4), untilUs: deletion.atUs + lengthUs * 1.07 };
   } else {
     const endUs = finishedUs ?? facts.goneUs;
