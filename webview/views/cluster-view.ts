@@ -109,7 +109,7 @@ export class ClusterView extends ViewElement {
     const hasSeveralPlanes = (view.picture.machines ?? []).filter(({ role }) => role === 'control-plane').length > 1;
     const { width, height, conductor } = this;
     const panel = layoutPanel({ width, height, tab, phase, hasSeveralPlanes, isExplained: view.isExplained });
-    const box = running ? this.#box(view) : undefined;
+    const box = running && preview === undefined ? this.#box(view) : undefined;
     this.#canExplain = box !== undefined || (phase === 'running' && panel.card !== 'column');
     const hasSwitch = phase === 'running' && tab === 'cluster' && panel.sequence === undefined && box === undefined;
     const timeline = running ? html`<kl-timeline .conductor=${conductor} .state=${view} .width=${width}></kl-timeline>` : nothing;

@@ -10,6 +10,7 @@ import { amount, boxAddress, optional, text } from './checks.ts';
 import { fault } from './fault.ts';
 import { fork } from './fork.ts';
 import { defineMethod } from './method.ts';
+import { resume } from './resume.ts';
 
 type DeedWith<Field extends string> = Extract<PokeDeed, Readonly<Record<Field, unknown>>>;
 
@@ -24,6 +25,8 @@ export const poke = defineMethod({
     const deed = boxOf(lab.cluster, address, timeUs)?.point.pokes.find((each) => each.label === label);
     if (deed === undefined) throw new Error(`“${label}” no longer applies.`);
     if ('retry' in deed) return { opens: await retry(lab, deed.retry) };
+    // A paused cluster would show no effect.
+    if (lab.pace.paused) await resume.run(lab, null);
     if ('fault' in deed)
       await fault.run(lab, { action: 'apply', fault: deed.fault, target: deed.target, parameters: deed.parameters ?? {} });
     else if ('repair' in deed) await fault.run(lab, { action: 'repair', fault: String(deed.repair) });
@@ -62,7 +65,7 @@ async function sendTogether(lab: Lab, requests: readonly ApiRequest[]): Promise<
 /** Deletes a pod again, in a timeline in which its workload has the patch. The other timeline stays as a bookmark. */
 async function retry(lab: Lab, { beforeUs, object, patch }: DeedWith<'retry'>['retry']): Promise<BoxAddress> {
   await fork.run(lab, { timeUs: beforeUs });
-  lab.pace.set({ paused: false });
+  await resume.run(lab, null);
   const podsNow = () => lab.cluster.picture().pods.filter(({ workload }) => workload === object);
   const old = new Set(podsNow().map(({ uid }) => uid));
   await sendTogether(lab, [{ method: 'PATCH', path: pathOf(object), body: patch }]);
