@@ -441,8 +441,19 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       case 'window':
         this.#columns.noteWindowWidth(message.widthPx);
         return;
+      case 'boxShown':
+        this.shownBox = message.address;
+        return;
       case 'call':
         return this.#call(message.id, message.method, message.params);
+      default:
+        return this.#act(message);
+    }
+  }
+
+  /** What the user has done in the page. */
+  async #act(message: FromView): Promise<void> {
+    switch (message.type) {
       case 'openYaml':
         return this.#openYaml(message.object, message.timeUs);
       case 'enter':
@@ -477,9 +488,6 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         return vscode.commands.executeCommand('kubelab.savePicture', message.pictures);
       case 'selected':
         this.#selections.fire(message.object);
-        return;
-      case 'boxShown':
-        this.shownBox = message.address;
         return;
       case 'showField':
       case 'describeImage':

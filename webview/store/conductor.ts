@@ -85,9 +85,7 @@ export class Conductor implements UserActions {
 
   /** Handles a message from the extension. */
   take(message: ToView): void {
-    if (this.#host.take(message)) {
-      return;
-    }
+    if (this.#host.take(message)) return;
     switch (message.type) {
       case 'state':
         return this.#takeLab(message.state);

@@ -127,8 +127,6 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
       return { ...withoutRequests(state), textView: action.on };
     case 'explain':
       return { ...state, isExplained: action.on };
-    case 'telling':
-      return { ...state, telling: action.telling };
     case 'scroll':
       return { ...state, scroll: { ...state.scroll, [action.place]: { key: action.key, top: action.top } } };
     case 'announce':
@@ -144,7 +142,7 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
 
 type ApplicationAction = Extract<
   Action,
-  { readonly do: 'tab' | 'lesson' | 'visit' | 'application' | 'preview' | 'drawing' | 'underCursor' }
+  { readonly do: 'tab' | 'lesson' | 'telling' | 'visit' | 'application' | 'preview' | 'drawing' | 'underCursor' }
 >;
 
 function reduceApplication(state: ViewState, action: ApplicationAction): ViewState {
@@ -162,6 +160,8 @@ function reduceApplication(state: ViewState, action: ApplicationAction): ViewSta
         lesson: action.strip,
         tabs: withLesson(state.tabs, action.strip),
       };
+    case 'telling':
+      return { ...state, telling: action.telling };
     case 'visit':
       return visiting(state);
     case 'application':

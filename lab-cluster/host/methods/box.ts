@@ -2,7 +2,7 @@
 import { boxOf } from '../../cluster/observe/observe-box.ts';
 import { amount, boxAddress, optional } from './checks.ts';
 import { defineMethod } from './method.ts';
-import { containerBox } from '../../clients/docker/containers/container-box.ts';
+import { containerBox } from '../container-box.ts';
 import { TerminalFeed } from '../terminal-feed.ts';
 
 export const box = defineMethod({

@@ -26,11 +26,10 @@ export const poke = defineMethod({
     if (deed === undefined) throw new Error(`“${label}” no longer applies.`);
     if ('retry' in deed) return { opens: await retry(lab, deed.retry) };
     // A paused cluster would show no effect.
-    if (lab.pace.paused) await resume.run(lab, null);
-    if ('fault' in deed)
-      await fault.run(lab, { action: 'apply', fault: deed.fault, target: deed.target, parameters: deed.parameters ?? {} });
-    else if ('repair' in deed) await fault.run(lab, { action: 'repair', fault: String(deed.repair) });
-    else if ('addNode' in deed) await changeWorkers.run(lab, {});
+    if (lab.pace.paused) resume.run(lab, null);
+    if ('fault' in deed) fault.run(lab, { action: 'apply', fault: deed.fault, target: deed.target, parameters: deed.parameters ?? {} });
+    else if ('repair' in deed) fault.run(lab, { action: 'repair', fault: String(deed.repair) });
+    else if ('addNode' in deed) changeWorkers.run(lab, {});
     else if ('requests' in deed) await sendAll(lab, deed);
     return {};
   },
@@ -38,12 +37,12 @@ export const poke = defineMethod({
 
 async function sendAll(lab: Lab, { requests, isAtOnce, during }: DeedWith<'requests'>): Promise<void> {
   const { cluster } = lab;
-  const [applied] = during === undefined ? [] : (await fault.run(lab, { action: 'apply', ...during })).faults;
+  const [applied] = during === undefined ? [] : fault.run(lab, { action: 'apply', ...during }).faults;
   try {
     if (isAtOnce) await sendTogether(lab, requests);
     else for (const request of requests) await sendTogether(lab, [request]);
   } finally {
-    if (applied !== undefined && lab.cluster === cluster) await fault.run(lab, { action: 'repair', fault: String(applied.id) });
+    if (applied !== undefined && lab.cluster === cluster) fault.run(lab, { action: 'repair', fault: String(applied.id) });
   }
 }
 
@@ -65,7 +64,7 @@ async function sendTogether(lab: Lab, requests: readonly ApiRequest[]): Promise<
 /** Deletes a pod again, in a timeline in which its workload has the patch. The other timeline stays as a bookmark. */
 async function retry(lab: Lab, { beforeUs, object, patch }: DeedWith<'retry'>['retry']): Promise<BoxAddress> {
   await fork.run(lab, { timeUs: beforeUs });
-  await resume.run(lab, null);
+  resume.run(lab, null);
   const podsNow = () => lab.cluster.picture().pods.filter(({ workload }) => workload === object);
   const old = new Set(podsNow().map(({ uid }) => uid));
   await sendTogether(lab, [{ method: 'PATCH', path: pathOf(object), body: patch }]);

@@ -1,9 +1,9 @@
 // Reads the inside of a container of docker or podman, for the cluster view.
-import { toText } from '../../../unix/bytes.ts';
-import type { BoxAddress, Point } from '../../drawing/inside/box-types.ts';
-import type { ContainerBox, ShownContainer } from '../../drawing/inside/container-types.ts';
-import type { Lane, LaneMoment, Lanes } from '../../drawing/inside/lane-types.ts';
-import type { ContainerRun } from '../engine.ts';
+import { toText } from '../unix/bytes.ts';
+import type { BoxAddress, Point } from '../clients/drawing/inside/box-types.ts';
+import type { ContainerBox, ShownContainer } from '../clients/drawing/inside/container-types.ts';
+import type { Lane, LaneMoment, Lanes } from '../clients/drawing/inside/lane-types.ts';
+import type { ContainerRun } from '../clients/docker/engine.ts';
 
 const LOG_LINES = 6;
 const MAX_LANES = 4;
