@@ -112,7 +112,7 @@ test('Drain runs kubectl in the terminal, and asks only if a pod or its data wou
     expect(user.transcript).toMatch(/\$ kubectl drain node-2 --ignore-daemonsets\n\s*node\/node-2 already cordoned/);
   }));
 
-test('Apply, the CodeLenses and the tree follow Use Namespace and its command, until the cluster is reset', () =>
+test('Apply, the status bar and the tree follow Use Namespace and its command, until the cluster is reset', () =>
   withUser({ files: { 'paint.yaml': configMapText('paint') } }, async (user) => {
     await user.has('{ apiVersion: v1, kind: Namespace, metadata: { name: shop } }\n', 1);
     await user.showsTree('explorer');
