@@ -1,6 +1,7 @@
 // npm run pictures: renews the pictures in media/ from a real VS Code, and those in media/manual/ from the web app. It needs ffmpeg.
 // The pictures have the fonts Inter and JetBrains Mono if those are installed.
 //   --only NAME,…   renews only these pictures of media/manual/, without VS Code. "manual" stands for all of them
+//   --only pod-inside   renews only media/pod-inside.svg, which needs no browser
 //   --packaged      uses the build that exists: the .vsix and dist/page/
 import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -28,6 +29,8 @@ const settings = {
   'workbench.layoutControl.enabled': false,
 };
 
+if (flags.only === undefined || flags.only === 'pod-inside') await paintPodInside();
+if (flags.only === 'pod-inside') process.exit(0);
 if (findProgram('ffmpeg') === undefined) {
   console.error('ffmpeg was not found. Install it, for example with `apt-get install ffmpeg`.');
   process.exit(1);
@@ -53,6 +56,13 @@ try {
   for (const name of names) await shootScene(name);
 } finally {
   await browser.close();
+}
+
+async function paintPodInside() {
+  await mustRun(process.execPath, ['scripts/generate.mjs']);
+  const { readmePicture } = await import(pathToFileURL(await bundleForNode('lab-cluster/testing/readme-picture.node.ts')).href);
+  writeFileSync(path.join(root, 'media', 'pod-inside.svg'), readmePicture());
+  say('media/pod-inside.svg written');
 }
 
 /** Chromium on Linux reads this file. Other systems have good default fonts. */

@@ -3,7 +3,7 @@ import { grown } from '../../layout/boxes.ts';
 import type { Box } from '../../layout-types.ts';
 import { boxAt } from '../../paint/geometry.ts';
 import { Pen } from '../../paint/pen.ts';
-import { type Run, shortened, widthOf } from '../../paint/words.ts';
+import { type Run, shortened } from '../../paint/words.ts';
 import type { Tone, Words } from '../lane-types.ts';
 import type { BoxPart, Painted, PlacedText, Room } from '../painted-types.ts';
 import { shadesOf } from './tones.ts';
@@ -57,7 +57,7 @@ export class Canvas {
 
   /** Of the longest wording. */
   widthOf(words: Words | undefined, look: TextLook = {}): number {
-    return widthOf(this.pen.measure, [{ size: 11, ...look, text: inFull(words) }]);
+    return this.pen.measure(inFull(words), look.size ?? 11, look.face ?? 'regular');
   }
 
   fit(words: Words | undefined, width: number, look: TextLook = {}): string {

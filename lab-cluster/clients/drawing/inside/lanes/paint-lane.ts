@@ -50,15 +50,18 @@ export function paintLane(track: Track, lane: Lane): void {
     const look = isSolid ? ON_SOLID : isTrouble(tone) || tone === 'good' ? toned(tone) : shadesOf(tone).dashes ? MUTED : {};
     const end = isSolid ? Math.min(right, xOfTime(scale, lanes.nowUs)) : form === 'deadline' ? right - 8 : right;
     const isWritten = write(words, widestFree([left, end], taken), look, form === 'deadline');
-    // The last bar has free room at its right.
+    // The last bar has free room at its right, unless a kill or the handle ends it.
     if (!isWritten && stretches.every(([, other]) => other[1] <= right)) {
       const beside = widestFree([right, scale.right], taken);
-      if (beside[0] < right + 10 && Math.abs(right - handle) > 2) write(words, beside, toned(tone), true);
+      if (beside[0] < right + 5 && Math.abs(right - handle) > 5) write(words, beside, toned(tone), true);
     }
     taken.push([left, right]);
   }
   for (const { fromUs, words, tone } of lane.notes ?? []) {
-    if (fromUs >= scale.fromUs) write(words, widestFree([xOfTime(scale, fromUs), scale.right], taken), toned(tone), true);
+    const start = xOfTime(scale, fromUs);
+    // A note about the past must not stand in the future.
+    const end = fromUs < lanes.nowUs ? xOfTime(scale, lanes.nowUs) : scale.right;
+    if (fromUs >= scale.fromUs) write(words, widestFree([start, end], taken), toned(tone), true);
   }
   for (const placed of marks) paintMark(track, placed);
 }

@@ -69,10 +69,7 @@ export function containerLanes(pod: PodBox, container: PodContainer, history: Co
       ),
       ...runs.flatMap(exitMarks),
     ],
-    notes:
-      runs.length + pulls.length === 0 && container.state === 'waiting' && container.restarts === 0
-        ? [{ fromUs: pod.history.fromUs, words: 'has not started' }]
-        : [],
+    notes: absenceNotes(pod, container, history),
   });
   const probes = runs.length === 0 ? [] : [...container.probes].sort((a, b) => PROBE_ORDER.indexOf(a.probe) - PROBE_ORDER.indexOf(b.probe));
   lanes.push(...probes.map((probe) => probeLane(pod, container, probe, history)).filter(({ marks }) => marks?.length));
@@ -104,6 +101,20 @@ export function probeLinks(pod: PodBox, container: PodContainer, { probes }: Con
     .map(({ atUs, probe }) => ({ atUs, from: `${id}/${probe}`, to: probe === 'readiness' ? READY_LANE : id, tone: 'bad' }));
 }
 
+/** They say why the lane is empty from some point on. */
+function absenceNotes(
+  { history: { fromUs } }: PodBox,
+  { state, restarts }: PodContainer,
+  { runs, pulls }: ContainerHistory,
+): Lane['notes'] {
+  const last = runs.at(-1);
+
+  if (last === undefined) return pulls.length === 0 && state === 'waiting' && restarts === 0 ? [{ fromUs, words: 'has not started' }] : [];
+  if (last.untilUs === undefined) return [];
+  if (last.untilUs < fromUs) return [{ fromUs, words: 'ended earlier' }];
+  return exitMarks(last).map(({ atUs }) => ({ fromUs: atUs, words: `exit ${last.exit?.code}`, tone: 'bad' }));
+}
+
 function runSummary({ containers }: PodBox, { restarts, role, state, exit, isFailing }: PodContainer): Said | undefined {
   if (restarts > 0) return { words: [counted(restarts, 'restart'), `${restarts}×`], tone: isFailing ? 'bad' : 'warn' };
   if (state === 'terminated' && exit && (role !== 'init' || isFailing))
@@ -113,7 +124,7 @@ function runSummary({ containers }: PodBox, { restarts, role, state, exit, isFai
 
 function phaseLook({ isAssumed, role }: PodContainer, { exit, attempt }: ContainerRun, phase: RunPhase): BarLook {
   if (phase !== 'running') return isAssumed && phase === 'starting' ? { ...PHASES.starting, tone: 'assumed' } : PHASES[phase];
-  if (isAssumed) return { tone: 'assumed', words: ['assumed to run', 'assumed'] };
+  if (isAssumed) return { tone: 'assumed', words: [exit?.by === 'itself' ? 'assumed to finish' : 'assumed to run', 'assumed'] };
   if (exit?.by === 'itself') return { tone: 'run', words: [`ran, exit ${exit.code}`, `exit ${exit.code}`] };
   if (attempt > 0) return { tone: 'run', words: ['new container', 'new'] };
   return { tone: 'run', words: role === 'sidecar' ? ['running beside the app', 'running'] : 'running' };

@@ -59,7 +59,8 @@ export function containerRows(space: ColumnSpace, container: PodContainer): read
   };
   const isDone = role === 'init' && state === 'terminated' && exit?.code === 0;
   const isSignEnough = status.tone === 'good' || status.isDone;
-  if (stateInTitle(space, container) === '' && !isSignEnough) add(status.words, toned(status.tone));
+  if (stateInTitle(space, container) === '' && !isSignEnough)
+    add([...wordingsOf(status.words), ...(status.tone === 'bad' && !isWide ? ['failing'] : [])], toned(status.tone));
   if (!density.hasCaptions && role !== 'main' && !(isWide && isTrouble(status.tone) && density.troubles < 3))
     add([`${ROLE_NAMES[role]} container`, ROLE_NAMES[role]], { ink: 'runText' });
   const shortImage = image.replace(/@.*/, '').replace(/.*\//, '');

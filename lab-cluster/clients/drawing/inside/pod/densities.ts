@@ -46,4 +46,5 @@ export const SAVINGS: readonly Partial<Density>[] = [
   { volumes: 1, head: 26, padding: 5, network: 22 },
   { volumes: 0, lines: 3, troubles: 2 },
   { lines: 2, troubles: 1 },
+  { lines: 1 },
 ];

@@ -11,7 +11,7 @@ import type { PodPlan } from './pod-plan.ts';
 import { networkLabel, portLabel } from './pod-text.ts';
 import { fieldAt } from './states.ts';
 
-const SUFFIXES = { open: '', unknown: '', closed: ' closed', assumed: ' assumed', loopback: ' localhost' };
+const SUFFIXES = { open: '', unknown: ' ?', closed: ' closed', assumed: ' assumed', loopback: ' localhost' };
 const FOLD = 26;
 
 export function paintNetwork(plan: PodPlan): void {

@@ -117,8 +117,9 @@ function planWith(canvas: Canvas, pod: PodBox, density: Density, top: number): P
     idOf,
     weightOf: (volume) =>
       urgencyOf(volumeState(pod, volume)) +
-      (volume.mounts.some(({ container }) => container === wide?.name) ? 2 : 0) +
-      Math.min(1, volume.sources.length),
+      (volume.mounts.some(({ container }) => container === wide?.name) ? 4 : 0) +
+      (volume.sources.length > 0 ? 2 : 0) +
+      (volume.mounts.length > 1 ? 1 : 0),
   });
   const space = pitch > 30 ? 8 : 4;
   const shelves = folded.shown.map((entry, index) => ({

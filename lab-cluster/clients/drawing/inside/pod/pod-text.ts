@@ -13,7 +13,7 @@ const PORT_STATES = {
   loopback: 'open on localhost only',
   closed: 'closed',
   assumed: 'assumed to be open',
-  unknown: 'declared',
+  unknown: 'declared, but the simulation does not know whether it is open',
 };
 const SOURCE_STATES = { exists: '', missing: 'not found', absent: 'optional and absent', pending: 'not bound' };
 const PROBE_RESULTS = { idle: 'no result yet', passed: 'passes', assumed: 'assumed to pass', failed: 'fails', errored: 'cannot run' };

@@ -28,10 +28,12 @@ export function portsOf(facts: PodFacts, life: Life, all: readonly Life[]): read
   const record = run?.record;
   // A component opens its ports without a process.
   const isKnown = record !== undefined && atUs >= (record.socketsSinceUs ?? 0) && record.container.definition.component === undefined;
+  // An image file lists only the main ports of a program. Its others, such as one for metrics, may well be open in a real cluster.
+  const mayHaveMore = openIn(life).some((open) => declared.some(({ port }) => port === open.port));
   return ports.map(({ port, protocol }) => {
     const server = (run === undefined ? [] : [life, ...all]).find((each) => openIn(each).some((open) => open.port === port));
     const isLoopback = server && openIn(server).some((open) => open.port === port && open.isLoopback);
-    const closed = run === undefined || (isKnown && !life.isAssumed && protocol === 'TCP') ? 'closed' : 'unknown';
+    const closed = run === undefined || (isKnown && !mayHaveMore && !life.isAssumed && protocol === 'TCP') ? 'closed' : 'unknown';
     const state = server === undefined ? closed : isLoopback ? 'loopback' : server.isAssumed ? 'assumed' : 'open';
     return { port, protocol, state, path: containerPath(owner, life.spec.name, 'ports', [port, 'containerPort']) };
   });

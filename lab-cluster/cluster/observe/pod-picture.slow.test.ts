@@ -1,0 +1,120 @@
+// Paints the pods of live clusters: the picture names the cause, hides nothing for good, and clips no text.
+import { describe, expect, test } from 'vitest';
+import { createRng } from '../../base/sim/rng.ts';
+import { auditBox } from '../../clients/drawing/inside/kit/testing.ts';
+import { paintLanes } from '../../clients/drawing/inside/lanes/paint-lanes.ts';
+import { lanesOf, paintBox } from '../../clients/drawing/inside/paint-box.ts';
+import type { Painted, Room } from '../../clients/drawing/inside/painted-types.ts';
+import type { PodBox } from '../../clients/drawing/inside/pod-types.ts';
+import { tableMeasure } from '../../clients/drawing/table-measure.ts';
+import { BROKEN_PODS } from '../../testing/fixtures/broken-pods.ts';
+import { barePod, POD_STATES, PodBoxLab, SECRET_VALUE } from '../../testing/fixtures/pod-boxes.ts';
+import { randomPodBoxes } from '../../testing/fixtures/random-pods.ts';
+import { sampleSeeds, sliceOf } from '../../testing/slice.ts';
+
+/** What windows of 500 × 400 and 510 × 660 leave for the picture. */
+const SMALL: Room = { width: 500, height: 190, measure: tableMeasure };
+const USUAL: Room = { width: 510, height: 350, measure: tableMeasure };
+
+const wordsIn = ({ texts }: Painted): string => texts.map(({ text }) => text).join(' ');
+const lanesIn = (pod: PodBox, room: Room): Painted =>
+  paintLanes(lanesOf(pod), { ...room, height: Math.max(88, room.height * 0.42), hasAxis: true });
+const boxIn = (state: keyof typeof POD_STATES): PodBox => new PodBoxLab().play(POD_STATES[state]);
+
+/** The parts that a user reaches by selecting containers and folds. */
+function reachableParts(pod: PodBox): readonly string[] {
+  const selections = new Set(['pod']);
+  const reached = new Set<string>();
+  for (const selected of selections) {
+    for (const { id, action } of paintBox(pod, { ...SMALL, selected }).parts) {
+      reached.add(id);
+      if (action?.kind === 'select') selections.add(action.id);
+      if (/^container\/[^/]+$/.test(id)) selections.add(id);
+    }
+  }
+  return [...reached];
+}
+
+describe('the picture of a pod', () => {
+  test.each(sliceOf('broken pods', Object.entries(BROKEN_PODS), 5))('shows the deciding fact without the card: %s', (_, state) => {
+    const pod = new PodBoxLab().play(state);
+    for (const fact of state.shows) expect(wordsIn(paintBox(pod, USUAL))).toContain(fact);
+    expect([SMALL, USUAL].flatMap((room) => auditBox(paintBox(pod, room)))).toEqual([]);
+    expect(paintBox(pod, SMALL).height).toBe(SMALL.height);
+  });
+
+  test('has no green for an unknown image', () => {
+    const [unknown, known] = [boxIn('unknown'), boxIn('plain')].map((pod) => paintBox(pod, USUAL).markup + lanesIn(pod, USUAL).markup);
+    expect(known).toMatch(/k[fs]-ok/);
+    expect(unknown).not.toMatch(/k[fs]-ok/);
+    expect(unknown).toContain('assumed to run');
+  });
+
+  test('does not call a second port of a known program closed', () => {
+    const setup = barePod('web', "containers: [{name: web, image: 'nginx:1.27', ports: [{containerPort: 80}, {containerPort: 9113}]}]");
+    expect(wordsIn(paintBox(new PodBoxLab().play({ setup }), USUAL))).toContain('80 9113 ?');
+  });
+
+  test('keeps a stale variable in the smallest window, and drops the image', () => {
+    const pod = boxIn('config');
+    expect(wordsIn(paintBox(pod, USUAL))).toContain('nginx:1.27');
+    expect(wordsIn(paintBox(pod, SMALL))).toContain('stale MODE=day');
+    expect(wordsIn(paintBox(pod, { ...SMALL, height: 150 }))).not.toContain('nginx:1.27');
+  });
+
+  test('gives the wide column to the failing container, or to the selected one', () => {
+    const pod = boxIn('five-containers');
+    const widest = (selected?: string): string | undefined =>
+      paintBox(pod, { ...USUAL, selected })
+        .parts.filter(({ id }) => id.startsWith('container/'))
+        .sort((a, b) => b.box.width - a.box.width)[0]?.id;
+    expect([widest(), widest('container/agent')]).toEqual(['container/worker', 'container/agent']);
+  });
+
+  test('counts failed probes up to the threshold, and points at the effect', () => {
+    const { lanes, links = [] } = lanesOf(boxIn('restarted'));
+    expect(lanes.find(({ name }) => name === 'liveness')?.marks?.flatMap(({ count }) => count ?? [])).toEqual([1, 2, 3]);
+    expect(links.map(({ from, to }) => `${from} → ${to}`).sort()).toEqual([
+      'container/web/liveness → container/web',
+      'container/web/readiness → ready',
+    ]);
+  });
+
+  test('says "not tested" of a deletion without traffic', () => {
+    expect(wordsIn(lanesIn(boxIn('deleted'), SMALL))).toContain('not tested');
+  });
+
+  test.each(sliceOf('pod pictures', sampleSeeds('pod pictures', 3)))(
+    'clips no text, and keeps each part reachable: random pod %i',
+    (seed) => {
+      const rng = createRng(seed, 'sizes');
+      const lab = new PodBoxLab();
+      for (const pod of randomPodBoxes(lab, seed)) {
+        const reached = reachableParts(pod);
+        const expected = [
+          ...pod.volumes.map(({ name }) => `volume/${name}`),
+          ...pod.containers.flatMap(({ name, variables, ports }) => [
+            `container/${name}`,
+            ...variables.map((_, index) => `container/${name}/variable/${index}`),
+            ...ports.map((_, index) => `port/${name}/${index}`),
+          ]),
+        ];
+        expect(reached).toEqual(expect.arrayContaining(expected));
+        const rooms = [60, 300, 1200].map((range) => ({
+          ...SMALL,
+          width: 500 + rng.below(range),
+          height: 190 + rng.below(range),
+          selected: reached[rng.below(reached.length)],
+        }));
+        const linux = lab.box(undefined, true);
+        for (const room of [SMALL, ...rooms]) {
+          const pictures = [paintBox(pod, room), paintBox(linux, room), lanesIn(pod, room)];
+          expect(pictures.flatMap(auditBox), JSON.stringify(room)).toEqual([]);
+          expect(JSON.stringify(pictures)).not.toContain(SECRET_VALUE);
+        }
+        expect(paintBox(pod, SMALL).height).toBe(SMALL.height);
+        expect(wordsIn(paintBox(pod, SMALL))).toContain(pod.ip ?? 'No IP address');
+      }
+    },
+  );
+});
