@@ -36,7 +36,7 @@ export async function lessonWaits(
   await tab.lesson.getByText('All six run').click();
   for (const name of ['Check answer', 'Run kubectl scale']) await tab.press(name);
   await reading;
-  return { first, next: await waitAfter(tab.lesson.getByRole('button', { name: 'Start next lesson' }), 'first-pod') };
+  return { first, next: await waitAfter(tab.lesson.getByRole('button', { name: 'Start next lesson' }), 'containers') };
 }
 
 export async function startTraffic(page: Page, url: string): Promise<void> {
