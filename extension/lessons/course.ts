@@ -405,6 +405,9 @@ export class Course implements vscode.Disposable {
     noteForReload(running, this.#services);
     if (hasEnded) void noteAttempt(running, this.progress, this.#services);
     const page = this.#runningPage();
+    const next = hasEnded ? this.#catalog.find(page?.next?.recordId ?? '') : undefined;
+    // The catalog keeps it, so the next start need not read it.
+    if (next !== undefined) void this.#catalog.load(next.folder, undefined, this.#services.lab);
     if (hasEnded && page !== undefined && !(this.#panel.isVisible && this.#place.at === 'lesson')) void this.#announce(page);
     this.#update();
   }

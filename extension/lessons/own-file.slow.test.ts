@@ -7,6 +7,7 @@ import { presses } from '../test/stand-in/lesson-page.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { vscode } from '../vscode.ts';
+import { TabInputWebview } from '../test/stand-in/values.ts';
 
 const files = {
   'own.yaml': configMapText('own'),
@@ -51,4 +52,20 @@ test('a lesson is read by the worker that runs it, draws its goal elsewhere, and
     expect(user.app.course.load().page).toMatchObject({ hasClass: undefined, state: { current: 0 }, goal: { cards: expect.any(Array) } });
     await user.runs('openLesson', '#/lesson/paint');
     expect(user.app.course.load().page).toMatchObject({ hasClass: true });
+  }));
+
+test('after a reload with the lesson page covered, the terminal returns to its empty group', () =>
+  withUser({ course: smallCourse, hasCluster: false }, async (user) => {
+    await startsLesson(user);
+    // A real reload does not report that the lesson page closes.
+    for (const tab of user.window.tabs.all) Object.assign(tab, { onClose: undefined });
+    await user.reload(({ tabs }) => {
+      for (const label of ['kubelab.lesson', 'other']) {
+        const input = new TabInputWebview(label);
+        tabs.open(input, {}, (group) => ({ label, input, group, isPreview: false }));
+      }
+      tabs.commands['workbench.action.newGroupRight']?.();
+    });
+    await user.waits(2);
+    expect(user.window.terminals.open.map(({ tab }) => tab?.group.viewColumn)).toEqual([2]);
   }));

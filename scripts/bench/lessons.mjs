@@ -82,14 +82,23 @@ async function visit(drive, url, { isThrottled, trafficMs }) {
 }
 
 async function throttled(processes, measure) {
-  // Playwright starts the browser as the leader of a process group.
-  const group = -processes.find(({ type }) => type === 'browser').id;
+  const running = new Set(processes.map(({ id }) => id));
+  const signal = (name) => {
+    for (const id of running) {
+      try {
+        process.kill(id, name);
+      } catch {
+        // The browser has ended this process.
+        running.delete(id);
+      }
+    }
+  };
   const state = { isOver: false };
   const pause = async () => {
     while (!state.isOver) {
-      process.kill(group, 'SIGSTOP');
+      signal('SIGSTOP');
       await sleep(THROTTLE.pausesMs);
-      process.kill(group, 'SIGCONT');
+      signal('SIGCONT');
       await sleep(THROTTLE.runsMs);
     }
   };

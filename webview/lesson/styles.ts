@@ -74,7 +74,7 @@ details{border-top:1px solid var(--line)}
 summary{display:flex;align-items:center;gap:6px;min-height:32px;cursor:pointer;list-style:none}
 details[open]>summary>.icon{rotate:90deg}
 .folded>details{border-top:0;margin-top:-6px}
-kl-left-cluster{display:block;position:relative;height:260px;margin:-12px -16px 0;color:var(--mute)}
+kl-left-cluster{display:block;position:relative;height:220px;margin:-12px -16px 0;color:var(--mute)}
 fieldset{border:0;margin:0 0 6px;padding:0;min-width:0}
 legend{padding:0;margin-bottom:8px}
 input{flex:none;width:14px;height:14px;margin:0;accent-color:var(--vscode-button-background)}

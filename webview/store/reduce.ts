@@ -156,7 +156,10 @@ function reduceApplication(state: ViewState, action: ApplicationAction): ViewSta
     case 'lesson':
       return {
         ...withLessonBox(state, action.strip),
-        ...(action.strip?.showsSystemPods !== state.lesson?.showsSystemPods && { showsSystemPods: action.strip?.showsSystemPods === true }),
+        ...(action.strip?.showsSystemPods !== state.lesson?.showsSystemPods && {
+          showsSystemPods: action.strip?.showsSystemPods === true,
+          drawing: firstDrawing(action.strip),
+        }),
         lesson: action.strip,
         tabs: withLesson(state.tabs, action.strip),
       };
@@ -173,6 +176,10 @@ function reduceApplication(state: ViewState, action: ApplicationAction): ViewSta
     case 'drawing':
       return { ...state, drawing: { ...state.drawing, ...action.part } };
   }
+}
+
+function firstDrawing(strip: LessonStrip | undefined): ViewState['drawing'] {
+  return strip?.showsSystemPods === true ? { ...initialState.drawing, toggled: ['kube-system'] } : initialState.drawing;
 }
 
 /** Changes that were on their way while the tab was left have no diagram to change. */
@@ -261,7 +268,7 @@ function applyLab(state: ViewState, lab: LabState | null): ViewState {
       lab,
       tabs: { ...state.tabs, isVisiting: false },
       // The focus, the filter and the level were chosen for the application of that cluster.
-      drawing: hasEnded ? initialState.drawing : state.drawing,
+      drawing: hasEnded ? firstDrawing(state.lesson) : state.drawing,
       endedClusters: state.endedClusters + Number(hasEnded),
       // A page that has seen no cluster yet has its selection from before a reload.
       ...(!hasEnded && selection !== undefined && { subject: { ...selection, scene: clusterNow } }),

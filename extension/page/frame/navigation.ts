@@ -29,6 +29,8 @@ export class Navigation {
   #hasStarted = false;
   /** The fragment that this class has last read or written. */
   #knownHash = location.hash;
+  /** Back and Forward lead to these. The user has pasted the address of any other step. */
+  readonly #visited = new Set<string | undefined>();
 
   constructor(shell: Shell, app: App, places: Places) {
     const { home, frame } = shell;
@@ -152,6 +154,7 @@ export class Navigation {
     await places.untilOwnClusterRuns();
     if (exam !== undefined) return (!isClicked && (await places.restoreScore())) || exams.open(exam);
     if (!isClicked && !(await places.mayLeaveLink())) return undefined;
+    if (!isClicked && this.#visited.size > 0 && !this.#visited.has(address)) home.noteGivenLink(address);
     // The cluster's worker and view load while the course reads the lesson's files.
     this.#app.lab.expectStart();
     if (places.isEmpty && /^#\/(?:lesson|drill)\//.test(address)) this.#app.clusterView.show(true);
@@ -177,6 +180,7 @@ export class Navigation {
     // If the user has just changed the address, its event is still on the way.
     if (this.#isOpening || address === undefined || location.hash !== this.#knownHash) return;
     writeAddress(address, how);
+    this.#visited.add(address);
     this.#knownHash = location.hash;
   }
 }

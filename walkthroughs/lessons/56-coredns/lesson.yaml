@@ -5,7 +5,7 @@ problem: Your pods need names that the cluster does not know, such as those of t
 docs: { title: Customizing DNS Service, url: https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/ }
 minutes: 8
 cluster: { kubernetes: latest }
-picture: cluster
+picture: application
 start: |
   kubectl apply -f setup/
   kubectl create deployment web --image=nginx:1.27
