@@ -29,7 +29,7 @@ export interface ColumnSpace {
 
 export const LINE_HEIGHT = 14;
 /** The icon, the sign of the state, and their gaps. */
-export const TITLE_MARKS = 40;
+const TITLE_MARKS = 40;
 
 const MIN_METER_WIDTH = 80;
 
