@@ -7,6 +7,7 @@ import type { Command } from './commands/command.ts';
 import { commands } from './commands/registry.ts';
 import { DebugSupport } from './debug/debug-support.ts';
 import { ApplicationWarnings } from './editor/application-warnings.ts';
+import { Leftovers } from './editor/lenses/leftovers.ts';
 import { createCodeLenses } from './editor/lenses/code-lens.ts';
 import { createDiagnostics } from './editor/diagnostics.ts';
 import { createFieldHelp } from './editor/field-help.ts';
@@ -97,6 +98,8 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     links: () => links(),
     rejections: new Rejections(lab, clusterView),
     declinedNeeds: new Set(),
+    lensProviders: [],
+    leftovers: new Leftovers(() => app),
     sentManifests: new Emitter(),
     log: (...lines) => log.append(...lines),
     showLog: () => log.show(),
@@ -138,7 +141,7 @@ export function registerCommands<Services extends App>(app: Services, all: reado
 
 /** Everything that the user sees, besides the cluster view and the status bar. */
 function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonly vscode.Disposable[] {
-  const { lab, store, manifests, addresses, clusterView, reader, documents, verdicts, sources } = app;
+  const { lab, store, manifests, addresses, clusterView, reader, documents, verdicts } = app;
   const explorer = createExplorer({ lab, namespaces: app.namespaces, store, picture: clusterView, notes, addresses, verdicts });
   return [
     verdicts,
@@ -151,7 +154,7 @@ function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonl
     createPacketNotice(lab, clusterView),
     createDiagnostics(manifests),
     createConfigDiagnostics(manifests, reader),
-    createCodeLenses({ lab, store, manifests, picture: clusterView, addresses, verdicts, sources, defaultNamespace: () => app.namespace }),
+    createCodeLenses(app, files),
     files,
     createFieldHelp(app, files),
     createManifestKeys(manifests),

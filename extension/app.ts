@@ -5,6 +5,7 @@ import type { KubeApi } from '../lab-cluster/clients/kubectl/kube-api.ts';
 import type { RestMapper } from '../lab-cluster/clients/kubectl/resources.ts';
 import type { ListedCommand } from './commands/picker-place.ts';
 import type { DebugSupport } from './debug/debug-support.ts';
+import type { Leftovers } from './editor/lenses/leftovers.ts';
 import type { LiveFiles } from './editor/live-files.ts';
 import type { ManifestClient } from './editor/manifest-client.ts';
 import type { Manifests } from './editor/manifests.ts';
@@ -59,6 +60,9 @@ export interface App {
   readonly rejections: Rejections;
   /** The needs whose stand-ins the user has declined in this cluster, by `needKey`. */
   readonly declinedNeeds: Set<string>;
+  /** The providers for plain manifests. The benchmark asks them without VS Code's own delay. */
+  readonly lensProviders: vscode.CodeLensProvider[];
+  readonly leftovers: Leftovers;
   /** Charts and overlays. */
   readonly sources: SourceSupport;
   readonly verdicts: ClusterVerdicts;

@@ -47,6 +47,7 @@ export { applyLasting, type LastingFault, lastingFaults } from './cluster/faults
 export { probeWaits } from './cluster/observe/probe-watch.ts';
 export { rootCauses } from './cluster/observe/root-causes.ts';
 export { sharedAssumptions } from './cluster/view/why/settled/shared-assumptions.ts';
+export type * from './features/forecast/forecast-types.ts';
 export { loadTry } from './features/try/load-try.ts';
 export type { TryReport } from './features/try/try-types.ts';
 export { loadRehearsal } from './features/rehearsal/load-rehearsal.ts';

@@ -76,7 +76,7 @@ Measures this version of kubelab, and prints a table.
                   installed   a second kubelab try and test after an installation, beside the first or the version of --before
                   typing      from a keystroke in a template to the problems of a small and a large chart
                   editor      the editor's checks of manifests
-                  keystroke   from a keystroke to its diagnostics in a real VS Code. It runs only if it is named
+                  keystroke   from a keystroke to its diagnostics and its CodeLens in a real VS Code. It runs only if it is named
                   vscode      the extension in a real VS Code
                   waits       where a learner waits, in a real VS Code: starts, Undo, rewinds, the terminal, a reload
                   starts      the first of these waits, up to the start of a lesson, in four rounds. It runs only if it is named

@@ -7,7 +7,7 @@ import { apiForFile } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { Verdicts } from '../../lab-cluster/index.ts';
 import { refOfManifest } from '../kube/resources.ts';
-import { namesOf } from '../kube/manifest-names.ts';
+import { namesOf } from '../../lab-cluster/clients/kubectl/manifest-names.ts';
 import { isUnreadablePatch, refusalRemedy, type UnderlinedError, underlinedError } from '../editor/refusals.ts';
 import { textOf } from '../lab/errors.ts';
 import { showWarning } from '../notifications.ts';

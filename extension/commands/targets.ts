@@ -165,5 +165,12 @@ export async function lensText(
 function textAt(document: vscode.TextDocument, outline: ManifestOutline): string {
   const text = document.getText();
   const before = text.slice(0, outline.start).split('\n').length - 1;
-  return '\n'.repeat(before) + text.slice(outline.start, outline.end);
+  return '\n'.repeat(before) + manifestText(text, outline);
+}
+
+/** With the line breaks at its end, because they belong to the value of a last `|` block. */
+export function manifestText(text: string, { start, end }: ManifestOutline): string {
+  let last = end;
+  while (/\s/.test(text.charAt(last))) last += 1;
+  return text.slice(start, last);
 }

@@ -1,6 +1,7 @@
 // The requests to the worker that reads YAML. Without it, typing in a file with 500 manifests would block the extension host.
 import type { ReadObjects } from '../../lab-cluster/clients/kubectl/read-objects.ts';
 import type { CustomResourceDefinition, ImageDefinition, ReleaseChoice, Status, TypeName } from '../../lab-cluster/index.ts';
+import type { ManifestNames } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { JsonMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { Completions } from '../../lab-cluster/clients/manifests/assist/completion.ts';
 import type { Definition } from '../../lab-cluster/clients/manifests/assist/definition.ts';
@@ -118,6 +119,8 @@ export interface ManifestMethods extends SearchMethods, SourceMethods {
   lineOfField: { params: { readonly text: string; readonly field: string }; result: number };
   renamable: { params: { readonly text: string; readonly offset: number }; result: RenameStart | null };
   rename: { params: { readonly text: string; readonly offset: number; readonly name: string }; result: Renaming };
+  /** The objects of these kinds that the other files of the workspace describe. */
+  namesElsewhere: { params: { readonly file: string; readonly kinds: readonly string[] }; result: readonly ManifestNames[] };
   /** Updates files of the workspace; null removes one. `count` is the number of files that the worker has. */
   index: {
     params: { readonly files: readonly { readonly file: string; readonly text: string | null }[] };

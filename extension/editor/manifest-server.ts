@@ -1,5 +1,6 @@
 // Answers the requests about manifests, with the rules of the API server. It runs in a worker.
 import { checkManifest, chosenRelease } from '../../lab-cluster/index.ts';
+import { namesOf } from '../../lab-cluster/clients/kubectl/manifest-names.ts';
 import { readObjects } from '../../lab-cluster/clients/kubectl/read-objects.ts';
 import { textOf } from '../lab/errors.ts';
 import { completionsAt } from '../../lab-cluster/clients/manifests/assist/completion.ts';
@@ -170,6 +171,7 @@ function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarni
     lineOfField: ({ text, field }) => lineOfField(text, field),
     renamable: ({ text, offset }) => renamableAt(text, offset) ?? null,
     rename: ({ text, offset, name }) => renameLabel(text, offset, name),
+    namesElsewhere: ({ file, kinds }) => workspace.elsewhere(file, kinds).map(({ object }) => namesOf(object)),
     index: ({ files }) => {
       warnings.index(files);
       const hasNewDefinitions = files.map(({ file, text }) => customDefinitions.setFile(file, text)).includes(true);

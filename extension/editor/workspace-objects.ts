@@ -22,6 +22,10 @@ export class WorkspaceObjects {
     return this.#files.size;
   }
 
+  elsewhere(file: string, kinds: readonly string[]): ReturnType<FileObjects['ofKinds']> {
+    return [...this.#files].flatMap(([other, objects]) => (other === file ? [] : objects.ofKinds(kinds)));
+  }
+
   /** Most questions need only their file. For the others, the answer lists what the extension must fetch before it asks again. */
   answer<T>({ file, text, namespace, outside }: Position, compute: (around: Surroundings) => T): Answer<T> {
     const needs = { kinds: [] as string[], images: false, types: [] as (TypeName | null)[] };
@@ -32,8 +36,7 @@ export class WorkspaceObjects {
       objects: (kinds) => {
         needs.kinds.push(...kinds);
         if (outside === undefined) return [];
-        const written = [...this.#files].flatMap(([other, objects]) => (other === file ? [] : objects.ofKinds(kinds)));
-        return [...written, ...outside.objects.map((object) => ({ object }))];
+        return [...this.elsewhere(file, kinds), ...outside.objects.map((object) => ({ object }))];
       },
       catalogFor: (type) => {
         needs.types.push(type ?? null);

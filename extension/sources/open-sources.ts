@@ -6,7 +6,7 @@ import { textOf } from '../lab/errors.ts';
 import { throttle } from '../lab/throttle.ts';
 import type { Choices } from './choices.ts';
 import { isLearning } from '../project/stand-in-offers.ts';
-import { keyOf, type Plan, planOf } from './plan.ts';
+import { impliedOverlay, keyOf, type Plan, planOf } from './plan.ts';
 import type { Releases } from './releases.ts';
 import { rerun } from './rerun.ts';
 import type { App } from '../app.ts';
@@ -81,6 +81,7 @@ export class OpenSources implements vscode.Disposable {
       vscode.workspace.onDidCloseTextDocument((document) => (this.#members.has(document) ? this.findMembers() : noteListing(document.uri))),
       // Nothing watches the folder of a lesson.
       app.terminals.onLine(this.#findSoon),
+      app.namespaces.onChange(() => void this.#check()),
       choices.onChange(() => void this.#check()),
       releases.onChange(() => void this.#check()),
     );
@@ -100,7 +101,8 @@ export class OpenSources implements vscode.Disposable {
 
   planOf(member: Membership): Plan {
     const releases = this.#releases.installed.filter(({ folder }) => folder === member.home);
-    const plan = planOf(member, this.#choices.of(member.home), releases, this.#app.namespace);
+    const choice = { ...impliedOverlay(member, this.#choices.appliedOverlays), ...this.#choices.of(member.home) };
+    const plan = planOf(member, choice, releases, this.#app.namespace);
     return { ...plan, target: { ...withProject(plan.target), ...(isLearning(this.#app) && { isLiteral: true }) } };
   }
 

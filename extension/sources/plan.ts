@@ -56,6 +56,13 @@ export function planOf(member: Membership, choice: Choice, releases: readonly In
   return { target, installed, open: own === undefined && usual === undefined && options.length > 0 ? 'values' : undefined };
 }
 
+/** Without a choice, a file stands for the overlay that was applied last, or for its only one. */
+export function impliedOverlay({ options, home, isFile }: Membership, applied: readonly string[]): Choice {
+  const [only, second] = options.filter((path) => path !== home);
+  const overlay = applied.findLast((path) => options.includes(path)) ?? (second === undefined ? only : undefined);
+  return isFile === true && overlay !== undefined ? { overlay } : {};
+}
+
 export function isSameRelease(a: ReleaseName, b: ReleaseName): boolean {
   return a.name === b.name && a.namespace === b.namespace;
 }

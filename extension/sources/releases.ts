@@ -5,7 +5,7 @@ import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { hasPath } from '../host/places.ts';
 import type { ReleaseName, ReleaseSummary } from '../../lab-cluster/clients/helm/release/release-requests.ts';
 import type { ManifestNames } from '../../lab-cluster/clients/kubectl/resources.ts';
-import { namesOf, objectsOf } from '../kube/manifest-names.ts';
+import { namesOf, objectsOf } from '../../lab-cluster/clients/kubectl/manifest-names.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { throttle } from '../lab/throttle.ts';
 import type { Choices, KnownOrigin } from './choices.ts';

@@ -1,23 +1,39 @@
 // The row of CodeLenses at the top of each file of a chart or an overlay: what Apply would do, and the state in the cluster.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import { fileSelector, hasPath } from '../host/places.ts';
 import { counted, upperFirst } from '../../lab-cluster/base/text/phrases.ts';
 import { type ManifestNames, type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
-import { type Action, createAction, lensesOfRow, LOADING, rehearseAction, type State, whyAction } from '../editor/lenses/lens-row.ts';
+import {
+  type Action,
+  createAction,
+  lensesOfRow,
+  LOADING,
+  rehearseAction,
+  type State,
+  undoAction,
+  whyAction,
+} from '../editor/lenses/lens-row.ts';
+import type { ApplyForecast } from '../../lab-cluster/index.ts';
+import { lensesAt } from '../editor/lenses/code-lens.ts';
+import { rowWithForecast } from '../editor/lenses/forecast-row.ts';
+import { leftoverLenses } from '../editor/lenses/leftovers.ts';
+import { hasEarlierRevision } from '../editor/lenses/object-row.ts';
 import { LensRequests } from '../editor/lenses/lens-requests.ts';
 import { shownHealth } from '../kube/cluster-verdicts.ts';
 import { withEndpoints } from '../kube/endpoints.ts';
-import { keyText } from '../kube/owners.ts';
+import { keyText, refOf } from '../kube/owners.ts';
 import { refOfManifest } from '../kube/resources.ts';
 import { summarize } from '../kube/summary.ts';
 import { assumedLines } from '../kube/verdict-texts.ts';
 import type { Subscription } from '../lab/emitter.ts';
 import { throttle } from '../lab/throttle.ts';
 import { lastParts, titleOf, valuesText } from './file-names.ts';
-import type { OpenSources } from './open-sources.ts';
+import { dependsOn, type OpenSources } from './open-sources.ts';
 import type { Plan } from './plan.ts';
 import type { Releases } from './releases.ts';
 import type { App } from '../app.ts';
+import { SourceForecasts } from './source-forecasts.ts';
 import type { Membership } from './source-protocol.ts';
 
 /** As for the CodeLenses of manifests. */
@@ -35,11 +51,15 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     () => this.#changed.fire(),
   );
   readonly #refresh = throttle(refreshMs, () => this.#announce());
-  /** The CodeLenses that VS Code has, as JSON. */
+  /** The CodeLenses that VS Code has, without their forecast, as JSON. */
   readonly #given = new WeakMap<vscode.TextDocument, string>();
   /** The objects of each overlay when it last had no error. */
   readonly #lastObjects = new Map<string, readonly ManifestNames[]>();
   readonly #held = new Map<string, Subscription>();
+  /** The objects that an overlay has lost. Their changes decide whether their deletion is offered. */
+  readonly #removed = new Set<string>();
+  readonly #forecasts: SourceForecasts;
+  #isStale = false;
   readonly #subscriptions: vscode.Disposable;
 
   readonly onDidChangeCodeLenses = this.#changed.event;
@@ -50,25 +70,43 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const follow = (): void => {
       if (this.#held.size > 0) this.#refresh();
     };
+    const compareAgain = (): void => {
+      this.#isStale = true;
+      this.#refresh();
+    };
+    this.#forecasts = new SourceForecasts(app, open, compareAgain);
     this.#subscriptions = vscode.Disposable.from(
+      this.#forecasts,
+      app.leftovers.onChange(compareAgain),
+      // Nothing watches the folder of a lesson.
+      app.terminals.onLine(compareAgain),
+      open.onFileChange((path) => releases.isKnown && open.checked.some(({ check }) => dependsOn(check, path)) && compareAgain()),
+      store.onChange(
+        (changes) => changes.some(({ plural, object }) => this.#removed.has(refText(refOf(plural, object)))) && compareAgain(),
+      ),
       this.#refresh,
       this.#requests,
       this.#changed,
       open.onCheck(() => (open.documents.length === 0 ? this.#letGo() : this.#announce())),
       releases.onChange(() => !releases.isKnown && this.#letGo()),
       store.onChange(follow),
-      store.onListed(follow),
+      store.onListed((plural) => this.#held.has(plural) && compareAgain()),
       verdicts.onChange(follow),
       clusterView.onHidesCauses(this.#refresh),
       vscode.languages.registerCodeLensProvider(fileSelector(), this),
     );
   }
 
-  provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
-    const row = this.#rowOf(document);
+  async provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
     this.#requests.noteRequest(String(document.uri));
-    this.#given.set(document, JSON.stringify(row));
-    return row.map((command) => new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), command));
+    const member = this.#memberOf(document);
+    const plan = member && this.#releases.isKnown ? this.#open.planOf(member) : undefined;
+    const forecast = await this.#forecasts.of(document, plan);
+    const refs = document.isClosed ? [] : (forecast?.objects.flatMap(({ ref }) => ref ?? []) ?? []);
+    for (const { plural } of refs) this.#hold(plural);
+    this.#given.set(document, JSON.stringify(this.#rowOf(document)));
+    const offer = plan && forecast ? this.#leftoversOf(plan, forecast) : [];
+    return [...lensesAt(0, this.#rowOf(document, forecast)), ...lensesAt(Math.min(1, document.lineCount - 1), offer)];
   }
 
   dispose(): void {
@@ -86,30 +124,73 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
 
   /** Each announcement delays the CodeLenses of all editors, so there is none without a change. */
   #announce(): void {
-    if (this.#visible().some((document) => this.#given.get(document) !== JSON.stringify(this.#rowOf(document)))) this.#requests.announce();
+    const isChanged = (document: vscode.TextDocument): boolean => this.#given.get(document) !== JSON.stringify(this.#rowOf(document));
+    if (this.#isStale ? this.#open.documents.length > 0 : this.#visible().some(isChanged)) this.#requests.announce();
+    this.#isStale = false;
   }
 
   #letGo(): void {
     for (const held of this.#held.values()) held.dispose();
     this.#held.clear();
+    this.#removed.clear();
   }
 
-  #rowOf(document: vscode.TextDocument): readonly vscode.Command[] {
+  #hold(plural: string): void {
+    if (!this.#held.has(plural)) this.#held.set(plural, this.#app.store.hold(plural));
+  }
+
+  /** helm deletes such objects itself. */
+  #leftoversOf(plan: Plan, { objects, failure }: ApplyForecast): readonly vscode.Command[] {
+    const { leftovers } = this.#app;
+    const { type, path } = plan.target.source;
+    const hasErrors = this.#open.checkOf(plan)?.problems.some(({ severity }) => severity === 'error') !== false;
+    if (type === 'chart' || failure !== undefined || hasErrors || objects.some(({ ref }) => ref === undefined)) return [];
+    const source = String(host.uriOf(path));
+    leftovers.note(source, objects);
+    const found = leftovers.find(
+      source,
+      objects.map(({ names }) => names),
+      (ref) => {
+        this.#hold(ref.plural);
+        this.#removed.add(refText(ref));
+      },
+    );
+    return leftoverLenses(source, found);
+  }
+
+  #rowOf(document: vscode.TextDocument, forecast?: ApplyForecast): readonly vscode.Command[] {
     const member = this.#memberOf(document);
     if (member === undefined) return [];
     const plan = this.#open.planOf(member);
     const refs = this.#releases.isKnown ? this.#refsOf(plan) : [];
     const present = refs.filter((ref) => this.#app.store.get(ref.plural, keyText(ref)) !== undefined);
     const why = this.#why(present);
-    const state = this.#releases.isKnown ? this.#state(plan, refs, present) : undefined;
+    const isOpen = plan.open === 'release' || plan.open === 'overlay';
+    // A base may run under the names that an overlay gives it.
+    const hasState = this.#releases.isKnown && (plan.open !== 'overlay' || present.length > 0);
+    const state = hasState ? this.#state(plan, refs, present) : undefined;
+    const isExam = this.#app.clusterView.hidesCauses || this.#app.lab.hasExam;
+    const undo = isExam || plan.installed !== undefined ? [] : this.#undo(present);
     const rehearse = this.#app.clusterView.hidesCauses ? [] : [rehearseAction(document.uri)];
     const { apply, diff, preview, remove } = actionsOf(plan, document.uri);
     const isApplied = plan.installed !== undefined || present.length > 0;
     // Until the user has chosen a release or an overlay, any of them may be in the cluster.
-    const mayExist = isApplied || (state !== undefined && (plan.open === 'release' || plan.open === 'overlay'));
-    const menu = [...why, preview, diff, ...choicesOf(member, plan, document.uri), ...rehearse, ...(mayExist ? [remove] : [])];
+    const mayExist = isApplied || (this.#releases.isKnown && isOpen);
+    const menu = [...why, ...undo, preview, diff, ...choicesOf(member, plan, document.uri), ...rehearse, ...(mayExist ? [remove] : [])];
     const subject = upperFirst(titleOf(plan.target));
-    return lensesOfRow({ subject, apply: [apply], state, suggested: why[0] ?? (isApplied ? diff : preview), menu });
+    const row = { subject, apply: [apply], state, suggested: why[0] ?? (isApplied ? diff : preview), menu };
+    // Apply first supplies what the repository lacks, and that may prevent a rejection.
+    const maySupply =
+      this.#open.checkOf(plan)?.leftOut.length !== 0 && forecast?.objects.some(({ rejection, stored }) => rejection && !stored);
+    const hidesEffects = isExam || isOpen || maySupply === true;
+    return lensesOfRow(rowWithForecast(row, forecast, { diff, hidesEffects, hasOtherValues: hasOtherValues(plan) }));
+  }
+
+  #undo(present: readonly ObjectRef[]): readonly Action[] {
+    return present.flatMap((ref) => {
+      const object = this.#app.store.get(ref.plural, keyText(ref));
+      return (object && hasEarlierRevision(object) && this.#healthOf(ref) === 'bad' && undoAction(ref)) || [];
+    });
   }
 
   #refsOf(plan: Plan): readonly ObjectRef[] {
@@ -119,7 +200,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const objects = (source.type === 'chart' ? plan.installed?.objects : this.#lastObjects.get(source.path)) ?? [];
     const refs = objects.flatMap((names) => refOfManifest(names, namespace) ?? []);
     for (const plural of refs.length === 0 ? [] : ['pods', 'replicasets', ...refs.flatMap((ref) => withEndpoints(ref.plural))])
-      if (!this.#held.has(plural)) this.#held.set(plural, this.#app.store.hold(plural));
+      this.#hold(plural);
     return refs;
   }
 
@@ -152,21 +233,24 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const isBad = healths.includes('bad') || installed?.status === 'failed';
     const isBusy = healths.includes('busy') || installed?.status.startsWith('pending') === true;
     const mark = isBad ? 'bad' : isBusy ? 'busy' : !isWhole ? 'absent' : assumed.length > 0 ? 'assumed' : 'ok';
-    const planned = target.source.type === 'chart' ? target.source.valueFiles : [];
-    const hasOtherValues = installed !== undefined && (installed.otherKeys.length > 0 || String(installed.valueFiles) !== String(planned));
     const parts = [
       ...(installed === undefined
         ? []
-        : [`revision ${installed.revision} ${installed.status}${hasOtherValues ? ' with other values' : ''}`]),
+        : [`revision ${installed.revision} ${installed.status}${hasOtherValues(plan) ? ' with other values' : ''}`]),
       ...(isWhole && isChart ? [] : [`${isWhole ? '' : `${present.length} of `}${counted(refs.length, 'object')} in the cluster`]),
       ...(mark === 'assumed' ? ['assumed'] : []),
     ];
     const tooltip = mark === 'assumed' ? assumed.join('\n') : 'Open the cluster view';
     const count = `${present.length}/${counted(refs.length, 'object')}`;
     const short =
-      installed === undefined || !isWhole ? count : hasOtherValues && !isBad ? 'other values' : `revision ${installed.revision}`;
+      installed === undefined || !isWhole ? count : hasOtherValues(plan) && !isBad ? 'other values' : `revision ${installed.revision}`;
     return { mark, text: parts.join(', '), short, command: 'kubelab.openClusterView', tooltip };
   }
+}
+
+function hasOtherValues({ target: { source }, installed }: Plan): boolean {
+  const planned = source.type === 'chart' ? source.valueFiles : [];
+  return installed !== undefined && (installed.otherKeys.length > 0 || String(installed.valueFiles) !== String(planned));
 }
 
 function actionsOf({ target, installed, open }: Plan, uri: vscode.Uri): Record<'apply' | 'diff' | 'preview' | 'remove', Action> {
@@ -179,7 +263,10 @@ function actionsOf({ target, installed, open }: Plan, uri: vscode.Uri): Record<'
   const how = isChart && open === undefined ? ` in namespace ${namespace} with ${valuesText(source)}` : '';
   const removal = isChart ? 'Uninstall the release (helm uninstall)' : 'Remove its objects from the cluster (kubectl delete -k)';
   return {
-    apply: createAction('play', title, 'applySource', `${whole}${how} (${isChart ? 'helm upgrade --install' : 'kubectl apply -k'})`, uri),
+    apply: {
+      ...createAction('play', title, 'applySource', `${whole}${how} (${isChart ? 'helm upgrade --install' : 'kubectl apply -k'})`, uri),
+      ...(isChart && open === undefined && { short: verb }),
+    },
     diff: createAction('diff', 'Diff', 'diffSource', `Show what ${verb} would change`, uri),
     preview: createAction('eye', 'Preview', 'previewSource', 'Show the rendered objects beside this file', uri),
     remove: createAction('trash', 'Delete', 'deleteSource', removal, uri),

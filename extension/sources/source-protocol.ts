@@ -20,6 +20,8 @@ export interface Membership {
   readonly home: string;
   /** For a chart, the files that can go on top of values.yaml. Otherwise the kustomizations that can be applied with this file. */
   readonly options: readonly string[];
+  /** A file speaks for the overlay that uses it. A user who picks the folder of a base may mean the base alone. */
+  readonly isFile?: boolean;
   /** The name in Chart.yaml. */
   readonly chartName: string;
   /** The name of its release, unless the user chooses another. */

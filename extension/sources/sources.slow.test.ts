@@ -174,27 +174,33 @@ scenario(
   },
 );
 
-scenario('overlay', 'applies the overlay of a patch, and asks once for that of a base', { files: sample('overlays', '') }, async (user) => {
-  await user.opens('prod/more-pods.yaml');
-  await seesLenses(user);
-  await user.replaces('replicas: 3', 'replicas: -3');
-  await user.quietly(() => user.waits(1));
-  seesProblems(user, 'prod/more-pods.yaml');
-  await user.replaces('replicas: -3', 'replicas: 1');
-  await user.runs('applyFile');
-  await user.call('skip', { ms: 20_000 });
-  await seesLenses(user);
-  await user.opens('base/kustomization.yaml');
-  await seesLenses(user);
-  await user.answers('dev').runs('diffSource');
-  await user.runs('applySource', user.uri('base'));
-  await user.opens('base/notes.yaml');
-  await seesLenses(user);
-  await user.answers('prod', 'Delete 2 Objects').runs('deleteSource', user.uri(''));
-  await user.writes('dev/kustomization.yaml', 'resources:\n  - ../base\n  - missing.yaml\n');
-  await user.runs('applyFile', user.uri('dev/kustomization.yaml'));
-  seesProblems(user, 'dev/kustomization.yaml');
-});
+scenario(
+  'overlay',
+  'applies the overlay of a patch, and remembers the choice for a base',
+  { files: sample('overlays', '') },
+  async (user) => {
+    await user.opens('prod/more-pods.yaml');
+    await seesLenses(user);
+    await user.replaces('replicas: 3', 'replicas: -3');
+    await user.quietly(() => user.waits(1));
+    seesProblems(user, 'prod/more-pods.yaml');
+    await user.replaces('replicas: -3', 'replicas: 1');
+    await user.runs('applyFile');
+    await user.call('skip', { ms: 20_000 });
+    await seesLenses(user);
+    await user.opens('base/kustomization.yaml');
+    await seesLenses(user);
+    await user.answers('dev').runs('chooseForSource');
+    await user.runs('diffSource');
+    await user.runs('applySource', user.uri('base'));
+    await user.opens('base/notes.yaml');
+    await seesLenses(user);
+    await user.answers('prod', 'Delete 2 Objects').runs('deleteSource', user.uri(''));
+    await user.writes('dev/kustomization.yaml', 'resources:\n  - ../base\n  - missing.yaml\n');
+    await user.runs('applyFile', user.uri('dev/kustomization.yaml'));
+    seesProblems(user, 'dev/kustomization.yaml');
+  },
+);
 
 // Windows needs special rights for a link to a file, but not for a junction.
 scenario(

@@ -25,6 +25,7 @@ import type { SentFile } from './view/file-episode.ts';
 import type { Why } from './view/why/why.ts';
 import type { DiagramObserver } from './observe/observe-diagram.ts';
 import type { ApplicationObserver } from './observe/observe-application.ts';
+import type { DryRun } from '../components/apiserver/frozen-write.ts';
 import type { StoredChange, StoreObserver } from './observe/observe-store.ts';
 import type { OwnWork } from './observe/own-work.ts';
 import type { KubectlProcess } from './inputs/kubectl-process.ts';
@@ -269,6 +270,8 @@ export interface Cluster {
    * undefined if the request needs the simulation to run.
    */
   readAs(request: ApiRequest): ApiResponse | NetFault | undefined;
+  /** Begins dry runs of the administrator's writes, which leave no trace. Undefined if no API server is running. */
+  dryRun(): DryRun | undefined;
   /**
    * Answers a request that is rejected before it enters the simulation. Returns `refusal`, or 401 or 403 if the API server would
    * reject the caller first. The request appears in the audit log.

@@ -5,9 +5,11 @@ import type { KubeObject } from '../api/shared/object/object.ts';
 import { splitFileMark } from '../api/shared/requests/file-mark.ts';
 import type { ApiRequest, ApiResponse } from '../api/shared/requests/request.ts';
 import type { Action, BootStep, Cluster, ClusterParts, Input, InputLimit, LoggedInput, Output } from './cluster-types.ts';
-import { type StoredChange, StoreObserver } from './observe/observe-store.ts';
+import { objectOfKey, type StoredChange, StoreObserver } from './observe/observe-store.ts';
 import type { AuditListener, AuditLog } from '../components/apiserver/audit/audit-record.ts';
 import { answerFrozen, auditRefusal } from '../components/apiserver/frozen-read.ts';
+import { createDryRun, type DryRun } from '../components/apiserver/frozen-write.ts';
+import { cloneValue } from '../api/shared/object/equal-and-clone.ts';
 import type { Server } from '../components/apiserver/server-state.ts';
 import { storeOf } from '../components/etcd/data.ts';
 import { type ClusterKeys, type KeyRisk, keyRiskOf, withKeys } from './wiring/cluster-keys.ts';
@@ -30,7 +32,7 @@ import { OwnWork } from './observe/own-work.ts';
 import { withRefusals } from './observe/refusals.ts';
 import { verdictsAt } from './observe/observe-verdicts.ts';
 import { explain } from './observe/observe-why.ts';
-import { type KubectlProcess, actionOf, describeRequest, objectOf } from './inputs/kubectl-process.ts';
+import { ADMIN, type KubectlProcess, actionOf, describeRequest, objectOf } from './inputs/kubectl-process.ts';
 import { PictureMaker, type WatchedControllers } from './observe/collect-picture.ts';
 import { invariant } from '../base/sim/invariant.ts';
 import type { SessionHandlers } from './inputs/session-handlers.ts';
@@ -284,6 +286,13 @@ export class RunningCluster implements Cluster {
     if (read !== undefined) this.parts.answers.onFrozenRead?.(request);
     if (read !== undefined && readingSession(request) !== undefined) this.pausedRead = { atUs: this.nowUs, inputs: this.inputs.length };
     return read && answerFrozen(server, request, this.#machines.laptop.address, read);
+  }
+
+  dryRun(): DryRun | undefined {
+    const server = this.#apiServer();
+    if (server === undefined || server === 'starting' || !server.cache.connected) return undefined;
+    const run = createDryRun(server, (key) => this.#store.objectAt(objectOfKey(key)?.object ?? ''));
+    return (request) => run({ ...request, body: cloneValue(request.body), user: ADMIN });
   }
 
   reject(request: ApiRequest, refusal: ApiResponse): ApiResponse {

@@ -50,16 +50,31 @@ export async function measureKeystrokes({ quick, say, other }) {
   }
   const [own, before] = samples.map((times) => median(times));
   const what = `keystroke to diagnostics, ${documentCount} documents, median of ${samples[0].length}`;
-  return [{ what, ...compared(own, before, (ms) => `${ms.toFixed(1)} ms`), aim: '≤ 50 ms', met: own <= 50 }];
+  return [{ what, ...compared(own, before, (ms) => `${ms.toFixed(1)} ms`), aim: '≤ 50 ms', met: own <= 50 }, ...(await measureLens(say))];
 }
 
-async function typeInVscode(checkout, say) {
-  const tests = await bundleForHost('extension/test/bench/typing.ts');
+async function measureLens(say) {
+  const { files } = await typeInVscode(root, say, 'lens');
+  return files.map(({ objects, lens, diagnostics }) => {
+    const [own, other] = [median(lens), median(diagnostics)];
+    return {
+      what: `edit to the CodeLens with its effect, compared with keystroke to diagnostics; objects in the file: ${objects}`,
+      measured: `${own.toFixed(1)} ms`,
+      against: `${other.toFixed(1)} ms`,
+      ratio: `${(own / other).toFixed(1)}×`,
+      aim: '≤ 3×',
+      met: own <= 3 * other,
+    };
+  });
+}
+
+async function typeInVscode(checkout, say, part = 'typing') {
+  const tests = await bundleForHost(`extension/test/bench/${part}.ts`);
   const browser = await launchBrowser(await ensureChromium(say));
   const { code, lines } = await runInCodeServer(browser, {
     tests,
     vsixFiles: [path.join(checkout, 'dist/kubelab.vsix')],
-    files: { 'many.yaml': manyDocuments() },
+    files: part === 'typing' ? { 'many.yaml': manyDocuments() } : {},
     timeoutMs: 300_000,
   }).finally(() => browser.close());
   const found = lines.map((line) => /^typing (\{.*\})$/.exec(line)?.[1]).find((text) => text !== undefined);

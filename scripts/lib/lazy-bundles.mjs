@@ -203,6 +203,13 @@ export const lazyBundles = [
     ownModules: /^lab-cluster\/(features\/try|clients\/project)\/(?!.*\bload-)/,
   }),
   lazyBundle({
+    what: 'The forecasts of Apply',
+    entry: 'lab-cluster/features/forecast/forecasts.ts',
+    file: 'host/forecasts.cjs',
+    loaders: [{ source: 'lab-cluster/features/forecast/load-forecasts.ts', load: 'loadForecasts', exported: 'forecasts' }],
+    ownModules: /^lab-cluster\/(features\/forecast\/|clients\/kubectl\/(apply|revisions|manifest-names|three-way))/,
+  }),
+  lazyBundle({
     what: 'The support for folders',
     entry: 'lab-cluster/host/project/folders.ts',
     file: 'host/folders.cjs',

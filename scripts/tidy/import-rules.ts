@@ -164,6 +164,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/features/paths': feature('features/course', 'features/exam'),
   'lab-cluster/features/rehearsal': feature('features/try/supply.ts', 'features/try/hidden-secrets.ts'),
   'lab-cluster/features/small-cluster': feature('features/computer'),
+  'lab-cluster/features/forecast': feature(),
   'lab-cluster/features/try': feature(),
   'lab-cluster/features/links': feature('features/computer'),
   'lab-cluster/features/debug': feature(),

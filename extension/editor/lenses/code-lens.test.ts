@@ -1,36 +1,20 @@
 // Tests the CodeLenses above manifests as the editor shows them, also after changes of the text and of the cluster.
 import { expect } from 'vitest';
-import type * as api from 'vscode';
 import { configMapText, deploymentText, podText, serviceText, together } from '../../test/manifests.ts';
 import { scenariosIn } from '../../test/stand-in/scenario.ts';
 import type { User } from '../../test/stand-in/user.ts';
-import { vscode } from '../../vscode.ts';
-import { ROW_CHARACTERS, widthOf } from './lens-row.ts';
+import { clicksLens, lensRowsOf } from '../../test/stand-in/lenses.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
-
-function rowsOf(user: User): ReadonlyMap<number, readonly api.Command[]> {
-  const rows = new Map<number, api.Command[]>();
-  for (const { range, command } of user.window.languages.lenses.get(user.editor.document) ?? [])
-    if (command !== undefined) rows.set(range.start.line, [...(rows.get(range.start.line) ?? []), command]);
-  return rows;
-}
 
 /** Waits for the editor, checks the place and size of each row, and shows it with its menu. */
 async function seesLenses(user: User, seconds = 2): Promise<void> {
   await user.waits(seconds);
-  const lines = [...rowsOf(user)].map(([line, row]) => {
+  const lines = [...lensRowsOf(user)].map(([line, row]) => {
     expect(user.editor.document.lineAt(line).text).toMatch(/^(?:#|\{|apiVersion)/);
-    expect(row.length).toBeLessThanOrEqual(4);
-    expect(widthOf(row)).toBeLessThanOrEqual(ROW_CHARACTERS);
     return `line ${line + 1}: ${row.map(({ title, tooltip }) => (title === 'More…' ? `${title} (${tooltip})` : title)).join(' | ')}`;
   });
   user.sees('CodeLenses', ...lines);
-}
-
-async function clicks(user: User, title: string): Promise<void> {
-  const lens = [...rowsOf(user).values()].flat().find((each) => each.title.includes(title)) ?? expect.fail(`no CodeLens says ${title}`);
-  await user.does(`clicks ${title}`, () => vscode.commands.executeCommand(lens.command, ...((lens.arguments ?? []) as unknown[])));
 }
 
 const item = (name: string): string => `  - { apiVersion: v1, kind: ConfigMap, metadata: { name: ${name} } }\n`;
@@ -84,13 +68,18 @@ scenario(
     await seesLenses(user);
     await user.has(shop);
     await seesLenses(user);
-    await user.has(deploymentText('web', 1, 'ngnix'), 0.2);
+    await user.quietly(async () => {
+      await user.has(deploymentText('web', 1, 'ngnix'), 0.2);
+      await user.replaces('nginx:1.27', 'ngnix');
+    });
     await seesLenses(user, 0.6);
     await seesLenses(user, 4);
     await user.quietly(async () => {
       await user.runs('delete', 'object::configmaps/default/paint');
       await user.runs('delete', 'object::pods/default/huge');
       await user.has(deploymentText('web', 1));
+      await user.replaces('ngnix', 'nginx:1.27');
+      await user.saves();
     });
     await seesLenses(user);
     await user.opens('paint.yaml');
@@ -121,6 +110,6 @@ scenario('service-lens', 'a Service has a tick only while it has a ready pod, an
     await user.has(deploymentText('web', replicas), 8);
     await seesLenses(user);
   }
-  await clicks(user.answers('Delete'), 'More…');
+  await clicksLens(user.answers('Delete'), 'More…');
   await seesLenses(user);
 });

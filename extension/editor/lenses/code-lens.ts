@@ -1,27 +1,32 @@
 // Shows one row of CodeLenses above each manifest, and keeps it up to date. A file with several manifests begins with "Apply file".
 import { vscode } from '../../vscode.ts';
 import { host } from '#host';
-import type { ClusterVerdicts } from '../../kube/cluster-verdicts.ts';
 import { changedService, withEndpoints } from '../../kube/endpoints.ts';
-import { type Change, isBroken, type LiveStore } from '../../kube/live-store.ts';
+import { type Change, isBroken } from '../../kube/live-store.ts';
 import { keyText, ownersOf, refOf } from '../../kube/owners.ts';
 import { type ObjectRef, refText } from '../../../lab-cluster/clients/kubectl/resources.ts';
 import { refOfManifest } from '../../kube/resources.ts';
 import { summarize } from '../../kube/summary.ts';
 import type { LabClient } from '../../lab/lab-client.ts';
-import type { ServiceAddresses } from '../../lab/service-addresses.ts';
-import type { SourceSupport } from '../../sources/source-support.ts';
 import { throttle } from '../../lab/throttle.ts';
 import type { Subscription } from '../../lab/emitter.ts';
 import type { ManifestOutline } from '../../../lab-cluster/clients/manifests/manifest-types.ts';
-import { type Manifests, manifestFiles } from '../manifests.ts';
+import { manifestFiles } from '../manifests.ts';
+import type { TextForecast } from '../../../lab-cluster/index.ts';
+import type { App } from '../../app.ts';
+import { manifestText } from '../../commands/targets.ts';
+import type { WorkspaceFiles } from '../workspace-files.ts';
+import { leftoverLine, leftoversOf } from './file-leftovers.ts';
+import { ForecastCache } from './forecast-cache.ts';
+import { leftoverLenses } from './leftovers.ts';
+import { LineMarks } from './line-marks.ts';
 import { LensRequests } from './lens-requests.ts';
 import { type Action, createAction, lensesOfRow, MORE_COMMAND, type Row } from './lens-row.ts';
-import { isRehearsable, objectRow, type Presence, withPods } from './object-row.ts';
+import { applyAction, objectRow, type Presence, withPods } from './object-row.ts';
 
 /** VS Code requests CodeLenses 250 ms after the last change event, or later if it is busy. More frequent events would delay them forever. */
 const refreshMs = 500;
-/** In files with more manifests, each has only the CodeLens Apply, because thousands of them would slow down typing. */
+/** In files with more manifests, only those that differ have more than Apply, because thousands of them would slow down typing. */
 const maxStates = 200;
 const maxDescription = 70;
 
@@ -31,29 +36,9 @@ const templateRow: Row = {
   state: { mark: 'absent', text: 'Helm template outside a chart', tooltip: 'A chart has a Chart.yaml beside its templates folder.' },
 };
 
-/** Says whether the cluster view shows the past. The CodeLenses always show the present, and then add "now". */
-export interface Picture {
-  readonly showsPast: boolean;
-  /** True during a drill, in which the learner must find the causes. */
-  readonly hidesCauses: boolean;
-  onShowsPast(listener: (showsPast: boolean) => void): Subscription;
-  onHidesCauses(listener: () => void): Subscription;
-}
-
-interface Sources {
-  readonly lab: LabClient;
-  readonly store: LiveStore;
-  readonly manifests: Manifests;
-  readonly picture: Picture;
-  readonly addresses: ServiceAddresses;
-  readonly verdicts: ClusterVerdicts;
-  /** The files of charts and overlays have other CodeLenses. */
-  readonly sources: Pick<SourceSupport, 'claims'>;
-  readonly defaultNamespace: () => string;
-}
-
-export function createCodeLenses(sources: Sources): vscode.Disposable {
-  const provider = new LensProvider(sources);
+export function createCodeLenses(app: App, files: WorkspaceFiles): vscode.Disposable {
+  const provider = new LensProvider(app, files);
+  app.lensProviders.push(provider);
   return vscode.Disposable.from(
     provider,
     vscode.commands.registerCommand(MORE_COMMAND, showActions),
@@ -68,14 +53,10 @@ function phaseOf(lab: LabClient): Phase {
 }
 
 class LensProvider implements vscode.CodeLensProvider {
-  readonly #lab: LabClient;
-  readonly #store: LiveStore;
-  readonly #manifests: Manifests;
-  readonly #picture: Picture;
-  readonly #addresses: ServiceAddresses;
-  readonly #verdicts: ClusterVerdicts;
-  readonly #sources: Sources['sources'];
-  readonly #defaultNamespace: () => string;
+  readonly #app: App;
+  readonly #files: WorkspaceFiles;
+  readonly #forecasts: ForecastCache<TextForecast>;
+  readonly #marks = new LineMarks();
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #requests = new LensRequests(
     () =>
@@ -91,20 +72,19 @@ class LensProvider implements vscode.CodeLensProvider {
   /** The objects whose state is shown, such as `deployments/default/web`. */
   #shown = new Set<string>();
   #phase: Phase;
-  /** From then on, the menus of folders offer Rehearse. */
-  #hasWorkloads = false;
 
-  constructor({ lab, store, manifests, picture, addresses, verdicts, sources, defaultNamespace }: Sources) {
-    this.#sources = sources;
-    this.#verdicts = verdicts;
-    this.#lab = lab;
-    this.#store = store;
-    this.#manifests = manifests;
-    this.#picture = picture;
-    this.#addresses = addresses;
-    this.#defaultNamespace = defaultNamespace;
+  constructor(app: App, files: WorkspaceFiles) {
+    const { lab, store, manifests, clusterView: picture, addresses, verdicts } = app;
+    this.#app = app;
+    this.#files = files;
+    this.#forecasts = new ForecastCache(app, this.#refresh);
     this.#phase = phaseOf(lab);
     this.#subscriptions = [
+      this.#forecasts,
+      this.#marks,
+      app.leftovers.start(),
+      app.leftovers.onChange(() => this.#requests.announce()),
+      files.onChangeOnDisk(() => this.#shown.size > 0 && this.#refresh()),
       manifests.onDidRead(() => this.#requests.announce()),
       manifests.onDidClose(() => this.#forgetClosed()),
       vscode.Disposable.from(store.onChange((changes) => this.#note(changes))),
@@ -121,29 +101,28 @@ class LensProvider implements vscode.CodeLensProvider {
   readonly onDidChangeCodeLenses = this.#changed.event;
 
   /** Returns complete CodeLenses with their commands. If commands are added later by `resolveCodeLens`, VS Code loses them. */
-  provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
-    const outlines = this.#sources.claims(document) ? [] : (this.#manifests.of(document)?.documents ?? []);
-    const { uri } = document;
+  async provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
+    const { uri, version } = document;
     this.#requests.noteRequest(uri.toString());
-    const { showsPast, hidesCauses } = this.#picture;
-    const context = { uri, showsPast, hidesCauses, canOpenPorts: host.hasPorts && vscode.workspace.isTrusted };
-    if (!this.#hasWorkloads && !hidesCauses && outlines.some(isRehearsable)) {
-      this.#hasWorkloads = true;
-      void vscode.commands.executeCommand('setContext', 'kubelab.hasWorkloads', true);
-    }
-    const rowOf = (outline: ManifestOutline): Row => {
-      if (outline.isTemplate) return templateRow;
-      if (outlines.length <= maxStates) return objectRow(outline, this.#presenceOf(outline), context);
-      return { ...emptyRow, apply: objectRow(outline, 'unknown', context).apply };
-    };
-    // "Apply file" is on the first line, so that a long comment at the top does not hide it.
-    const ofFile = outlines.length > 1 && !outlines.some(({ isTemplate }) => isTemplate) ? [applyFileAction(uri, outlines)] : [];
-    const rows = new Map([[0, emptyRow], ...outlines.map((outline) => [document.positionAt(outline.start).line, rowOf(outline)] as const)]);
-    return [...rows].flatMap(([line, row]) =>
-      lensesOfRow(line === 0 ? { ...row, apply: [...ofFile, ...row.apply] } : row).map(
-        (command) => new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command),
-      ),
+    // The files of charts and overlays have other CodeLenses.
+    const isClaimed = this.#app.sources.claims(document);
+    const reading = isClaimed ? undefined : this.#app.manifests.of(document);
+    if (isClaimed || this.#phase !== 'running') this.#marks.set(document, []);
+    if (reading === undefined) return [];
+    if (this.#phase !== 'running') return this.#lensesOf(document, reading.documents, []);
+    const forecasts = await this.#forecastsOf(document, reading.documents);
+    const compared = { document, reading, forecasts };
+    const left = await leftoversOf(this.#app, this.#files, compared, (ref) => this.#watch(ref, [ref.plural]));
+    if (document.version !== version) return this.provideCodeLenses(document);
+    const marked = reading.documents.flatMap(({ start }, index) =>
+      (forecasts[index]?.lines ?? []).map(([first, last]) => {
+        const { line } = document.positionAt(start);
+        return [line + first, line + last] as const;
+      }),
     );
+    this.#marks.set(document, marked);
+    const offer = left.length === 0 ? [] : lensesAt(leftoverLine(compared, left), leftoverLenses(String(uri), left));
+    return [...this.#lensesOf(document, reading.documents, forecasts), ...offer];
   }
 
   dispose(): void {
@@ -153,35 +132,79 @@ class LensProvider implements vscode.CodeLensProvider {
     vscode.Disposable.from(...this.#subscriptions, this.#changed).dispose();
   }
 
+  async #forecastsOf(document: vscode.TextDocument, outlines: readonly ManifestOutline[]): Promise<readonly (TextForecast | undefined)[]> {
+    const { lab, store, namespace } = this.#app;
+    const text = outlines.length === 0 ? '' : document.getText();
+    const asked = outlines.filter((outline) => {
+      const ref = outline.isTemplate ? undefined : refOfManifest(outline, namespace);
+      if (ref === undefined) return outline.items > 0;
+      this.#watch(ref, [ref.plural]);
+      return outlines.length <= maxStates || store.get(ref.plural, keyText(ref)) !== undefined;
+    });
+    const keys = asked.map((outline) => manifestText(text, outline));
+    const found = await this.#forecasts.of(document, keys, (texts) => lab.call('forecastTexts', { texts, namespace }));
+    for (const { ref, fields } of document.isClosed ? [] : found.flatMap((forecast) => forecast?.objects ?? []))
+      if (ref !== undefined) this.#watch(ref, fields.length > 0 ? [ref.plural, 'pods'] : [ref.plural]);
+    const byOutline = new Map(
+      asked.map((outline, index) => [outline, this.#app.leftovers.withHistory(String(document.uri), found[index])]),
+    );
+    return outlines.map((outline) => byOutline.get(outline));
+  }
+
+  #lensesOf(
+    document: vscode.TextDocument,
+    outlines: readonly ManifestOutline[],
+    forecasts: readonly (TextForecast | undefined)[],
+  ): vscode.CodeLens[] {
+    const { uri } = document;
+    const { showsPast, hidesCauses } = this.#app.clusterView;
+    const hidesEffects = hidesCauses || this.#app.lab.hasExam;
+    const context = { uri, showsPast, hidesCauses, hidesEffects, canOpenPorts: host.hasPorts && vscode.workspace.isTrusted };
+    let states = 0;
+    const rowOf = (outline: ManifestOutline, forecast: TextForecast | undefined): Row => {
+      if (outline.isTemplate) return templateRow;
+      const hasState =
+        outlines.length <= maxStates || (forecast?.objects.some(({ relation }) => relation !== 'same') && states++ < maxStates);
+      return hasState
+        ? objectRow(outline, this.#presenceOf(outline), context, forecast)
+        : { ...emptyRow, apply: [applyAction(outline, uri)] };
+    };
+    // "Apply file" is on the first line, so that a long comment at the top does not hide it.
+    const ofFile = outlines.length > 1 && !outlines.some(({ isTemplate }) => isTemplate) ? [applyFileAction(uri, outlines)] : [];
+    const own = outlines.map((outline, index) => [document.positionAt(outline.start).line, rowOf(outline, forecasts[index])] as const);
+    return [...new Map([[0, emptyRow], ...own])].flatMap(([line, row]) =>
+      lensesAt(line, lensesOfRow(line === 0 ? { ...row, apply: [...ofFile, ...row.apply] } : row)),
+    );
+  }
+
   #presenceOf(outline: ManifestOutline): Presence {
     if (this.#phase === 'none') return 'none';
-    const ref = refOfManifest(outline, this.#defaultNamespace());
+    const ref = refOfManifest(outline, this.#app.namespace);
     if (ref === undefined) return outline.items > 0 ? 'unknown' : 'none';
     if (this.#phase === 'starting') return 'starting';
-    this.#watch(ref);
+    this.#watch(ref, withPods.has(ref.plural) ? [ref.plural, 'replicasets', 'pods', 'events'] : withEndpoints(ref.plural));
     // Until the objects are listed, it is not known whether this one exists.
-    if (!withEndpoints(ref.plural).every((plural) => this.#store.isListed(plural))) return 'loading';
-    const object = this.#store.get(ref.plural, keyText(ref));
+    if (!withEndpoints(ref.plural).every((plural) => this.#app.store.isListed(plural))) return 'loading';
+    const object = this.#app.store.get(ref.plural, keyText(ref));
     if (object === undefined) return 'absent';
     return {
       ref,
       object,
-      ...this.#store.surroundingsOf(object),
-      localAddresses: this.#addresses.of(keyText(ref)),
-      problem: this.#verdicts.problemsOf(refText(ref))[0],
-      assumption: this.#verdicts.assumptionOf(refText(ref)),
+      ...this.#app.store.surroundingsOf(object),
+      localAddresses: this.#app.addresses.of(keyText(ref)),
+      problem: this.#app.verdicts.problemsOf(refText(ref))[0],
+      assumption: this.#app.verdicts.assumptionOf(refText(ref)),
     };
   }
 
-  #watch(ref: ObjectRef): void {
+  #watch(ref: ObjectRef, needed: readonly string[]): void {
     this.#shown.add(refText(ref));
-    const needed = withPods.has(ref.plural) ? [ref.plural, 'replicasets', 'pods', 'events'] : withEndpoints(ref.plural);
-    for (const plural of needed) if (!this.#held.has(plural)) this.#held.set(plural, this.#store.hold(plural));
+    for (const plural of needed) if (!this.#held.has(plural)) this.#held.set(plural, this.#app.store.hold(plural));
   }
 
   /** Updates the CodeLenses without a delay, because they would show the state of a cluster that has ended. */
   #notePhase(): void {
-    const phase = phaseOf(this.#lab);
+    const phase = phaseOf(this.#app.lab);
     if (phase === this.#phase) return;
     this.#phase = phase;
     this.#requests.announce();
@@ -207,13 +230,13 @@ class LensProvider implements vscode.CodeLensProvider {
   #breaksOwner({ object, previous, type }: Change): boolean {
     const wasBroken = previous !== undefined && isBroken(previous);
     const isBrokenNow = type !== 'deleted' && isBroken(object);
-    return wasBroken !== isBrokenNow && ownersOf(object, this.#store).some((owner) => this.#shown.has(refText(owner)));
+    return wasBroken !== isBrokenNow && ownersOf(object, this.#app.store).some((owner) => this.#shown.has(refText(owner)));
   }
 
   /** Ends the watches for the CodeLenses when no manifest is open any more. */
   #forgetClosed(): void {
     this.#shown = new Set();
-    const open = vscode.workspace.textDocuments.some((document) => (this.#manifests.of(document)?.documents.length ?? 0) > 0);
+    const open = vscode.workspace.textDocuments.some((document) => (this.#app.manifests.of(document)?.documents.length ?? 0) > 0);
     if (open) {
       this.#refresh();
       return;
@@ -225,13 +248,12 @@ class LensProvider implements vscode.CodeLensProvider {
 
 function applyFileAction(uri: vscode.Uri, outlines: readonly ManifestOutline[]): Action {
   const objects = outlines.reduce((sum, { items }) => sum + Math.max(1, items), 0);
-  return createAction(
-    'run-all',
-    `Apply file (${objects} objects)`,
-    'applyFile',
-    'Send the whole file to the API server (kubectl apply -f)',
-    uri,
-  );
+  const tooltip = 'Send the whole file to the API server (kubectl apply -f)';
+  return { ...createAction('run-all', `Apply file (${objects} objects)`, 'applyFile', tooltip, uri), short: 'Apply file' };
+}
+
+export function lensesAt(line: number, row: readonly vscode.Command[]): vscode.CodeLens[] {
+  return row.map((command) => new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command));
 }
 
 async function showActions(title: string, actions: readonly Action[] = []): Promise<void> {

@@ -21,6 +21,7 @@ const MARKS = {
   plain: '$(circle-filled)',
   absent: '$(circle-outline)',
   loading: '$(loading~spin)',
+  differs: '$(diff-modified)',
   assumed: '≈',
 } as const;
 
@@ -29,11 +30,15 @@ export interface Action extends vscode.Command {
   readonly tooltip: string;
   /** Replaces a long tooltip in the menu. */
   readonly hint?: string;
+  /** Replaces the title in a row that has no room for it. */
+  readonly short?: string;
 }
 
 export interface State extends Partial<Omit<vscode.Command, 'title'>> {
   readonly mark: keyof typeof MARKS;
   readonly text: string;
+  /** Replaces the text if there is room. */
+  readonly long?: string;
   /** Replaces a text that does not fit. */
   readonly short?: string;
 }
@@ -42,24 +47,55 @@ export interface Row {
   /** `Deployment web` */
   readonly subject: string;
   readonly apply: readonly Action[];
+  /** The effect of the last Apply, from the longest wording to the shortest. One of them follows its title. */
+  readonly endings?: readonly string[];
   readonly state: State | undefined;
   readonly suggested: Action | undefined;
+  /** Takes the place of the menu. */
+  readonly last?: Action;
   readonly menu: readonly Action[];
 }
 
 export const LOADING: State = { mark: 'loading', text: 'loading' };
 
-export function lensesOfRow({ subject, apply, state, suggested, menu }: Row): readonly vscode.Command[] {
-  const first = apply.map(({ icon, ...lens }, index) => (index === 0 ? { ...lens, title: `$(${icon})${GAP}${lens.title}` } : lens));
-  const more = { title: 'More…', command: MORE_COMMAND, arguments: [subject, menu], tooltip: menu.map(({ title }) => title).join(', ') };
-  const last = [suggested ?? [], menu.length > 0 ? more : []].flat().slice(first.length + Number(state !== undefined) - MAX_LENSES);
-  if (state === undefined) return [...first, ...last];
-  const { mark, text, short = text, ...link } = state;
-  const start = MARKS[mark] + GAP;
-  const room = ROW_CHARACTERS - widthOf([...first, { title: start }, ...last]);
-  const shown = [text, short].find(({ length }) => length <= room) ?? `${short.slice(0, room - 1).trimEnd()}…`;
-  const tooltip = [shown === text ? [] : text, link.tooltip ?? []].flat().join('\n');
-  return [...first, { command: '', ...link, title: start + shown, tooltip }, ...last];
+/** What a row gives up for the effect of Apply, in this order. A click on the state, and the menu, still lead to every action. */
+const SAVINGS = ['long titles', 'suggestion', 'icons', 'word More'] as const;
+
+/** Takes the most telling layout that fits. */
+export function lensesOfRow(row: Row): readonly vscode.Command[] {
+  const { endings = [], state } = row;
+  const { text = '', long, short = text } = state ?? {};
+  const fits = (lenses: readonly vscode.Command[]): boolean => widthOf(lenses) <= ROW_CHARACTERS;
+  const richest = layoutOf(row, endings[0] ?? '', long ?? text, 0);
+  if (fits(richest)) return richest;
+  const savings = endings.length > 0 ? [0, 1, 2, 3, 4] : state?.mark === 'differs' ? [0, 1] : [0];
+  const texts = [...[text, short].flatMap((shown) => endings.map((ending) => [ending, shown])), ['', text], ['', short]];
+  const layouts = texts.flatMap(([ending = '', shown = '']) => savings.map((count) => layoutOf(row, ending, shown, count)));
+  const room = ROW_CHARACTERS - widthOf(layoutOf(row, '', '', 0));
+  return layouts.find(fits) ?? layoutOf(row, '', `${short.slice(0, room - 1).trimEnd()}…`, 0);
+}
+
+function layoutOf({ subject, apply, state, suggested, last, menu }: Row, ending: string, shown: string, saved: number): vscode.Command[] {
+  const has = (part: (typeof SAVINGS)[number]): boolean => SAVINGS.indexOf(part) >= saved;
+  // Names come from the user's text, and must not turn into icons.
+  const plain = (words: string): string => words.replaceAll('$(', '$ (').replace(/[\r\n]+/g, ' ');
+  const first = apply.map(({ icon, short, ...lens }, index) => {
+    const title = (has('long titles') ? lens.title : (short ?? lens.title)) + (index === apply.length - 1 ? ending : '');
+    return { ...lens, title: (index === 0 && has('icons') ? `$(${icon})${GAP}` : '') + plain(title) };
+  });
+  const more = {
+    title: has('word More') ? 'More…' : '…',
+    command: MORE_COMMAND,
+    arguments: [subject, menu],
+    tooltip: menu.map(({ title }) => title).join(', '),
+  };
+  const actions = [(has('suggestion') && suggested) || [], last ?? (menu.length > 0 ? more : [])].flat();
+  const end = actions.slice(first.length + Number(state !== undefined) - MAX_LENSES);
+  if (state === undefined) return [...first, ...end];
+  const { mark, text, short: _short, long: _long, ...link } = state;
+  const tooltip = [shown.startsWith(text) ? [] : text, link.tooltip ?? []].flat().join('\n');
+  const start = has('icons') || mark === 'bad' ? MARKS[mark] + GAP : '';
+  return [...first, { command: '', ...link, title: start + plain(shown), tooltip }, ...end];
 }
 
 /** An icon is as wide as two characters. */
@@ -73,6 +109,11 @@ export function createAction(icon: string, title: string, command: string, toolt
 
 export function rehearseAction(uri: vscode.Uri): Action {
   return createAction('beaker', 'Rehearse', 'rehearse', 'Test rollouts, drains and node failures for downtime (kubelab test)', uri);
+}
+
+export function undoAction(ref: ObjectRef): Action | undefined {
+  if (!['deployments', 'statefulsets', 'daemonsets'].includes(ref.plural)) return undefined;
+  return createAction('discard', 'Undo Rollout', 'undoRollout', `Roll ${ref.name} back (kubectl rollout undo)`, ref);
 }
 
 export function whyAction(ref: ObjectRef, problem: ProblemRow): Action {

@@ -1,6 +1,6 @@
 // Decides what the CodeLenses of one manifest say and offer, from the state of its object in the cluster. Pure.
 import type * as vscode from 'vscode';
-import type { AssumptionRow, KubeObject, ProblemRow } from '../../../lab-cluster/index.ts';
+import type { ApplyForecast, AssumptionRow, KubeObject, ProblemRow } from '../../../lab-cluster/index.ts';
 import { counted } from '../../../lab-cluster/base/text/phrases.ts';
 import type { ObjectRef } from '../../../lab-cluster/clients/kubectl/resources.ts';
 import type { ManifestOutline } from '../../../lab-cluster/clients/manifests/manifest-types.ts';
@@ -8,7 +8,8 @@ import { shownHealth } from '../../kube/cluster-verdicts.ts';
 import { refOf } from '../../kube/owners.ts';
 import { type Surroundings, summarize, withoutServiceType } from '../../kube/summary.ts';
 import { assumedLines, problemLines } from '../../kube/verdict-texts.ts';
-import { type Action, createAction, LOADING, type Row, rehearseAction, type State, whyAction } from './lens-row.ts';
+import { rowWithForecast } from './forecast-row.ts';
+import { type Action, createAction, LOADING, type Row, rehearseAction, type State, undoAction, whyAction } from './lens-row.ts';
 
 /** Resources whose state depends on their pods. */
 export const withPods: ReadonlySet<string> = new Set([
@@ -41,10 +42,11 @@ export interface RowContext {
   readonly uri: vscode.Uri;
   readonly showsPast: boolean;
   readonly hidesCauses: boolean;
+  readonly hidesEffects: boolean;
   readonly canOpenPorts: boolean;
 }
 
-export function objectRow(outline: ManifestOutline, presence: Presence, context: RowContext): Row {
+export function objectRow(outline: ManifestOutline, presence: Presence, context: RowContext, forecast?: ApplyForecast): Row {
   const { uri, hidesCauses } = context;
   const target: LensTarget = { uri: uri.toString(), start: outline.start };
   const stored = typeof presence === 'string' ? undefined : presence;
@@ -59,6 +61,7 @@ export function objectRow(outline: ManifestOutline, presence: Presence, context:
   const mayExist = stored !== undefined || presence === 'unknown';
   const menu = [
     why,
+    stored && !context.hidesEffects && hasEarlierRevision(stored.object) ? undoAction(stored.ref) : undefined,
     ...requests,
     diff,
     ...(stored ? inspectActions(stored.ref) : [preview]),
@@ -66,17 +69,28 @@ export function objectRow(outline: ManifestOutline, presence: Presence, context:
     note,
     mayExist ? remove : undefined,
   ];
-  const what = outline.items > 0 ? ` ${counted(outline.items, 'object')}` : '';
-  return {
+  const row = {
     subject,
-    apply: [createAction('play', `Apply${what}`, 'applyDocument', `Send ${subject} to the API server (kubectl apply)`, target)],
+    apply: [applyAction(outline, uri)],
     state: presence === 'none' ? needOf(outline) : stateOf(presence, context),
     suggested: why ?? note ?? (stored?.hasEndpoints === true ? requests[0] : mayExist ? diff : rehearse),
     menu: menu.filter((action) => action !== undefined),
   };
+  return rowWithForecast(row, forecast, { diff, hidesEffects: context.hidesEffects });
 }
 
-export function isRehearsable({ kind, isTemplate }: ManifestOutline): boolean {
+export function applyAction({ kind, name, items, start }: ManifestOutline, uri: vscode.Uri): Action {
+  const target: LensTarget = { uri: uri.toString(), start };
+  const title = items > 0 ? `Apply ${counted(items, 'object')}` : 'Apply';
+  return createAction('play', title, 'applyDocument', `Send ${`${kind} ${name}`.trim()} to the API server (kubectl apply)`, target);
+}
+
+/** Only a Deployment counts its revisions. Another workload may have one after any change. */
+export function hasEarlierRevision({ metadata: { annotations, generation = 1 } }: KubeObject): boolean {
+  return Number(annotations?.['deployment.kubernetes.io/revision'] ?? generation) > 1;
+}
+
+function isRehearsable({ kind, isTemplate }: ManifestOutline): boolean {
   return !isTemplate && /^(?:Deployment|StatefulSet|DaemonSet)$/.test(kind);
 }
 

@@ -13,6 +13,7 @@ const ICONS: Readonly<Record<string, IconName>> = {
   pass: 'check',
   check: 'check',
   error: 'warning',
+  'diff-modified': 'half',
   sync: 'clock',
   'loading~spin': 'clock',
 };

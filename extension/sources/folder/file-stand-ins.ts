@@ -5,7 +5,7 @@ import { flattenLists } from '../../../lab-cluster/clients/kubectl/apply.ts';
 import type { Need } from '../../../lab-cluster/clients/project/needs/need-types.ts';
 import type { App } from '../../app.ts';
 import { hasPath } from '../../host/places.ts';
-import { namesOf } from '../../kube/manifest-names.ts';
+import { namesOf } from '../../../lab-cluster/clients/kubectl/manifest-names.ts';
 import { needKey } from '../../project/stand-in-offers.ts';
 import { pathOf, requestFor } from '../uris.ts';
 import { planFor } from './apply-folder.ts';

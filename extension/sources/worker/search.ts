@@ -20,7 +20,7 @@ import type { Membership } from '../source-protocol.ts';
 /** A search ends after this many names, so that a huge workspace does not block the worker. */
 const MAX_VISITED = 20_000;
 
-/** A complete manifest of a base, or a definition in `crds/`, is applied as it is. */
+/** A definition in `crds/`, and a complete manifest that no kustomization changes, are applied as they are. */
 export function membershipOf(path: string, all: SourceFiles, project = ''): Membership | null {
   // The folders beside a workspace are private, and may be on a slow network drive.
   const files: SourceFiles = { ...all, names: (folder) => (project === '' || isBelow(folder, project) ? all.names(folder) : undefined) };
@@ -28,8 +28,9 @@ export function membershipOf(path: string, all: SourceFiles, project = ''): Memb
   if (source === undefined) return null;
   const isWhole = sourceAt(path, files) !== undefined || files.names(path) !== undefined;
   const mayBePlain = !isWhole && (source.type === 'overlay' || path.includes('/crds/'));
-  if (mayBePlain && roleOf(path, (file) => files.text(file)) === 'manifest') return null;
+  const isManifest = mayBePlain && roleOf(path, (file) => files.text(file)) === 'manifest';
   if (source.type === 'chart') {
+    if (isManifest) return null;
     const read = readDocument(files.text(`${source.path}/Chart.yaml`) ?? '');
     const releaseName = releaseNameOf(source);
     const chartName = (read.ok ? stringAt(read.value, 'name') : undefined) ?? releaseName;
@@ -38,7 +39,14 @@ export function membershipOf(path: string, all: SourceFiles, project = ''): Memb
   const nearest = [path, ...foldersAbove(path)].find((folder) => kustomizationIn(folder, files) !== undefined) ?? source.path;
   const home = isComponent(nearest, files) ? nearest : source.path;
   const overlays = overlaysOf({ type: 'overlay', path: home }, files).map((overlay) => overlay.path);
-  return { source, home, options: [...new Set([source.path, ...overlays])], chartName: '', releaseName: '' };
+  if (isManifest && overlays.length === 0 && onlyListsResources(source.path, files)) return null;
+  const isFile = files.names(path) === undefined;
+  return { source, home, options: [...new Set([source.path, ...overlays])], isFile, chartName: '', releaseName: '' };
+}
+
+function onlyListsResources(folder: string, files: SourceFiles): boolean {
+  const read = readDocument(files.text(kustomizationIn(folder, files) ?? '') ?? '');
+  return read.ok && Object.keys(read.value ?? {}).every((key) => ['apiVersion', 'kind', 'metadata', 'resources'].includes(key));
 }
 
 /** The nearest first. Subcharts and components are left out, because they are not applied alone. */

@@ -15,7 +15,7 @@ import type { LeftOut } from '../../../lab-cluster/clients/project/project-types
 import { settingsOf } from '../../project/project-settings.ts';
 import { SLICE_MS } from '../../editor/reading-slices.ts';
 import type { Settings } from '../../editor/workspace-warnings.ts';
-import { namesOf, objectsOf } from '../../kube/manifest-names.ts';
+import { namesOf, objectsOf } from '../../../lab-cluster/clients/kubectl/manifest-names.ts';
 import type { Failure, Field, Question, SourceCheck, SourceMethods, Spot } from '../source-protocol.ts';
 import { explainValues, leavesOf } from '../value-leaves.ts';
 import { Renderings } from './renderings.ts';

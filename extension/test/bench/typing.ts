@@ -7,8 +7,7 @@ import { exported, until } from '../suite/editor.ts';
 import { watchHost } from './host-watch.ts';
 
 const keystrokes = 40;
-const misspelt = 'imagePullPolicyy: Always';
-const right = 'imagePullPolicy: Always';
+const timeoutMs = 30_000;
 
 export async function run(): Promise<void> {
   const [folder] = vscode.workspace.workspaceFolders ?? [];
@@ -52,18 +51,26 @@ async function quiet(): Promise<void> {
 }
 
 /** Adds or removes a letter in the middle of the file. Returns the time until the diagnostics have changed. */
-async function keystroke(document: vscode.TextDocument, breaks: boolean): Promise<number> {
+export async function keystroke(document: vscode.TextDocument, breaks: boolean): Promise<number> {
   // VS Code reports changed diagnostics 50 ms late, in batches. So this reads the present ones again and again.
-  const isReported = (): boolean => vscode.languages.getDiagnostics(document.uri).length === (breaks ? 1 : 0);
+  // Warnings and notices come and go at other times, so only errors count.
+  const isError = ({ severity }: vscode.Diagnostic): boolean => severity === vscode.DiagnosticSeverity.Error;
   const begun = await edit(document, breaks);
-  while (!isReported()) await new Promise((resolve) => setImmediate(resolve));
+  await spinUntil('the diagnostic', () => vscode.languages.getDiagnostics(document.uri).some(isError) === breaks);
   return performance.now() - begun;
 }
 
+export async function spinUntil(what: string, isDone: () => boolean | Promise<boolean>): Promise<void> {
+  for (const end = performance.now() + timeoutMs; !(await isDone()); ) {
+    if (performance.now() > end) throw new Error(`${what} did not follow the edit within ${timeoutMs} ms`);
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+}
+
 /** Resolves to the time at which the change reached the extension host. The measurement begins there, as for a language server. */
-async function edit(document: vscode.TextDocument, breaks: boolean): Promise<number> {
+export async function edit(document: vscode.TextDocument, breaks: boolean, after = 'imagePullPolicy'): Promise<number> {
   const text = document.getText();
-  const at = text.indexOf(breaks ? right : misspelt, text.length / 2) + right.indexOf(':');
+  const at = text.indexOf(after, text.length / 2) + after.length;
   const changed = new Promise<number>((resolve) => {
     const subscription = vscode.workspace.onDidChangeTextDocument((event) => {
       if (event.document !== document || event.contentChanges.length === 0) return;
@@ -75,7 +82,7 @@ async function edit(document: vscode.TextDocument, breaks: boolean): Promise<num
   const [start, end] = [document.positionAt(at), document.positionAt(at + 1)];
   if (breaks) change.insert(document.uri, start, 'y');
   else change.delete(document.uri, new vscode.Range(start, end));
-  await vscode.workspace.applyEdit(change);
+  if (!(await vscode.workspace.applyEdit(change))) throw new Error('VS Code has rejected the edit');
   return changed;
 }
 

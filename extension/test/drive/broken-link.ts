@@ -14,7 +14,7 @@ export const brokenLink: readonly Step[] = [
     async act(context) {
       const { page, folder } = context;
       const apply = async (lens: string | RegExp): Promise<void> => {
-        await clickLens(page, 'Apply file (2 objects)');
+        await clickLens(page, 'Apply file');
         await codeLens(page, lens).first().waitFor();
       };
       await writeFile(path.join(folder, 'cart.yaml'), together(service, deploymentText('cart', 1, 'example/cart:1')));
@@ -32,6 +32,7 @@ export const brokenLink: readonly Step[] = [
       await takeScreenshots(context, '25-broken-link');
       await typeOver(page, 'crat', 'app: cart');
       await page.keyboard.press('Control+s');
+      await codeLens(page, /Apply:\sselects\s1\spod/).waitFor();
       await apply(/≈\s[\d.]+:80/);
       await listed.first().waitFor({ state: 'hidden' });
       await treeRow(page, /1 problem/)

@@ -24,6 +24,7 @@ export const runningDeployment: readonly Step[] = [
       await editorTab(page, 'deployment.yaml').click();
       await typeOver(page, 'replicas', 'replicas: 4');
       const diff = page.locator('.diff-editor, .monaco-diff-editor').first();
+      await codeLens(page, /Apply:\sadds\s1\spod/).waitFor();
       await clickLens(page, 'Diff');
       await diff.waitFor();
       await page.locator('.monaco-diff-editor .line-insert').first().waitFor();

@@ -104,7 +104,7 @@ export async function findInLensMenu(page: Page, action: string): Promise<Locato
   const row = labels.filter({ hasText: action }).first();
   await untilOffered(row, async () => {
     await closeList(page);
-    await clickLens(page, 'More…');
+    await clickLens(page, /^(?:More)?…$/);
     await labels.first().waitFor();
   });
   return row;

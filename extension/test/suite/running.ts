@@ -24,7 +24,7 @@ export const running: readonly SuiteTest[] = [
       await until(
         'the lens',
         () => lensesOf(document),
-        (lenses) => lenses.includes('Diff'),
+        (lenses) => lenses.join(' | ') === 'Apply: adds 2 pods | edited | Diff | More…',
       );
       await clickLens(document, 'Diff');
       const diff = await until(
@@ -49,7 +49,7 @@ export const running: readonly SuiteTest[] = [
       await until(
         'the lens',
         () => lensesOf(document),
-        (lenses) => lenses.includes('Apply'),
+        (lenses) => lenses.includes('Apply will be rejected: the selector cannot change'),
       );
       assert.deepEqual(problemsOf(document), []);
       await clickLens(document, 'Apply');
@@ -140,7 +140,7 @@ export const running: readonly SuiteTest[] = [
       await until(
         'the lens',
         () => lensesOf(repaired),
-        (lenses) => lenses.includes('Apply file (3 objects)'),
+        (lenses) => lenses[0]?.startsWith('Apply file') === true,
       );
       assert.deepEqual(problemsOf(repaired), []);
     },

@@ -64,7 +64,7 @@ export function* applyObject(
   if (query === undefined && patchLocally === undefined) return { change: 'configured', before, after: before };
   const annotation = before.metadata.annotations?.[lastApplied];
   if (annotation === undefined) yield missingAnnotationWarning(resource, name);
-  const states = [parsed(annotation), wanted, before as unknown as JsonMap] as const;
+  const states = [parsedLastApplied(annotation), wanted, before as unknown as JsonMap] as const;
   // Simplified: a stock kubectl also sends strategic merge patches to an aggregated server that announces them.
   const isStrategic = resourceByKind(apiVersionOf(resource), resource.kind) !== undefined;
   const patch = isStrategic ? threeWayPatch(resource.kind, ...states) : threeWayMergePatch(...states);
@@ -86,7 +86,7 @@ export function withLastApplied(manifest: JsonMap, encode: (manifest: JsonMap) =
   return { ...manifest, metadata: { ...metadata, annotations: { ...annotations, [lastApplied]: `${escaped}\n` } } };
 }
 
-function parsed(annotation: string | undefined): JsonMap {
+export function parsedLastApplied(annotation: string | undefined): JsonMap {
   if (annotation === undefined) return {};
   try {
     const value: unknown = JSON.parse(annotation);

@@ -193,7 +193,7 @@ function isMaster(user: unknown): boolean {
   return Array.isArray(groups) && groups.includes(MASTERS);
 }
 
-function answerNow(call: Call, server: Server): Task<Answer> {
+export function answerNow(call: Call, server: Server): Task<Answer> {
   const refused = passRequestStages(call, server);
   if (refused !== undefined) return finished(stageRefusal(call, refused));
   const { route: target } = call;

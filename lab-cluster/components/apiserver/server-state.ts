@@ -57,6 +57,8 @@ export interface Server {
   /** Sends requests to webhooks and aggregated servers. */
   readonly dial: Dial;
   readonly webhooks: HookIndex;
+  /** Outside simulated time, the server reports each webhook here, and does not call it. */
+  readonly skipWebhook?: (name: string) => void;
   /** What a new cluster has from its provider. */
   readonly providerObjects: readonly InitialObject[];
   /** True once the objects that every cluster has exist. */

@@ -77,6 +77,7 @@ import {
   supplyProject,
   withStandIns,
 } from './projects.ts';
+import { forecastRelease, forecastTexts } from './forecast.ts';
 import { installRelease, releases, uninstallRelease } from './releases.ts';
 import { replaceKeys } from './replace-keys.ts';
 import { requests } from './requests.ts';
@@ -134,6 +135,8 @@ export const methods = [
   watch,
   unwatch,
   confirmEvents,
+  forecastTexts,
+  forecastRelease,
   installRelease,
   uninstallRelease,
   releases,

@@ -13,23 +13,27 @@ import { defineMethod } from './method.ts';
 const CHECK_MS = 20;
 
 export const needList = check<readonly Need[]>('a list of needs', (value) => Array.isArray(value) && value.every(isMap));
-const textList = check<readonly string[]>('a list of texts', isTexts);
+export const textList = check<readonly string[]>('a list of texts', isTexts);
 const fileContents = check<Readonly<Record<string, string | Uint8Array>>>(
   'texts or bytes by path',
   (value) => isMap(value) && Object.values(value).every((content) => isText(content) || content instanceof Uint8Array),
 );
 
+export const chartParams = {
+  name: text,
+  namespace: text,
+  chart: text,
+  valueFiles: textList,
+  set: optional(textList),
+  files: fileContents,
+  preparation: optional(check<ChartPreparation>('a map', isMap)),
+};
+
 export const installRelease = defineMethod({
   name: 'installRelease',
   params: {
-    name: text,
-    namespace: text,
-    chart: text,
-    valueFiles: textList,
-    set: optional(textList),
-    files: fileContents,
+    ...chartParams,
     dryRun: optional(flag),
-    preparation: optional(check<ChartPreparation>('a map', isMap)),
     /** The objects are changed so that they use the stand-ins for these. */
     needs: optional(needList),
   },

@@ -48,17 +48,21 @@ export function installOrUpgrade(api: ReleaseApi, files: SourceFiles, request: C
 }
 
 /** The outcomes say what `installOrUpgrade` would do to each object, apart from hooks. The server computes them, and stores nothing. */
-export function diffRelease(api: ReleaseApi, files: SourceFiles, request: ChartRequest): Promise<ReleaseResult> {
+export async function diffRelease(api: ReleaseApi, files: SourceFiles, request: ChartRequest): Promise<ReleaseResult> {
   const { name, namespace } = request;
-  return perform(api, request, function* (client) {
+  // The caller also needs it if the server rejects an object.
+  let manifest: string | undefined;
+  const result = await perform(api, request, function* (client) {
     const input = inputOf(api, files, request);
     const dry = { ...options, dryRun: 'server' } as const;
     if (yield* isInstalled(client, name)) {
       const { current, release, from, to } = yield* planUpgrade(client, name, input, dry);
+      ({ manifest } = release);
       yield* updateObjects(client, { from, to }, { ...writeOptionsOf(options, current, release), isDryRun: true });
       return release;
     }
     const release = yield* install(client, name, input, dry);
+    ({ manifest } = release);
     const { objects, existing } = yield* objectsToInstall(client, release, dry);
     // The server would refuse objects in a namespace that the installation has not created yet.
     const hasNamespace = (yield* client.find(`/api/v1/namespaces/${namespace}`)) !== undefined;
@@ -68,6 +72,7 @@ export function diffRelease(api: ReleaseApi, files: SourceFiles, request: ChartR
     yield* updateObjects(client, { from: existing, to }, { isServerSide: true, isDryRun: true });
     return release;
   });
+  return { ...result, manifest: manifest ?? '' };
 }
 
 export function uninstallRelease(api: ReleaseApi, request: ReleaseName): Promise<ReleaseResult> {
@@ -85,6 +90,7 @@ export function listReleases(secrets: unknown): readonly ReleaseSummary[] {
       namespace,
       revision,
       status: info.status,
+      ...(info.description?.startsWith('Rollback to ') && { isRollback: true }),
       chart: metadata.name,
       version: metadata.version,
       values: config ?? {},

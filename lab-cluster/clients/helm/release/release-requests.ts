@@ -61,6 +61,7 @@ export interface ReleaseResult {
 export interface ReleaseSummary extends ReleaseName {
   readonly revision: number;
   readonly status: string;
+  readonly isRollback?: true;
   readonly chart: string;
   readonly version: string;
   /** The values that the user supplied. */

@@ -41,6 +41,7 @@ export function* ask(invocation: Invocation): Task<Allowed | Status | undefined>
   const { hook, subject, shown } = invocation;
   const { call, server, request } = subject;
   const { name, clientConfig = {}, admissionReviewVersions = [], timeoutSeconds = DEFAULT_TIMEOUT_SECONDS } = hook.webhook;
+  if (server.skipWebhook !== undefined) return void server.skipWebhook(name);
   const leftMs = timeLeftMs(call);
   if (leftMs <= 0) return timedOut(call.route);
   const version = admissionReviewVersions.find((each) => each === 'v1' || each === 'v1beta1') ?? 'v1';

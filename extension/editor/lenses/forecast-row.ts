@@ -1,0 +1,83 @@
+// Adds to a row of CodeLenses how its text relates to the cluster, and what Apply would do. Only a text that runs keeps its tick. Pure.
+import type { ApplyForecast, Relation } from '../../../lab-cluster/index.ts';
+import { counted } from '../../../lab-cluster/base/text/phrases.ts';
+import { announcementOf } from './effect-words.ts';
+import type { Action, Row, State } from './lens-row.ts';
+
+interface Difference {
+  readonly text: string;
+  readonly short?: string;
+  readonly tooltip: string;
+}
+
+const EDITED: Difference = { text: 'edited', tooltip: 'This text differs from the one that was applied last.' };
+const OTHER_VALUES: Difference = { text: 'other values', tooltip: 'The release has other values.' };
+const UNREADABLE: State = { mark: 'differs', text: 'cannot be compared', short: 'has an error' };
+
+/** The first that an object has describes the whole. */
+const DIFFERENCES: readonly (readonly [Relation, Difference])[] = [
+  ['edited', EDITED],
+  [
+    'drifted',
+    { text: 'changed in the cluster', short: 'cluster differs', tooltip: 'This text was applied, and then the cluster changed.' },
+  ],
+  ['differs', { text: 'differs from the cluster', short: 'differs', tooltip: 'The object in the cluster was not applied from this text.' }],
+  ['standIn', { text: 'differs, uses stand-ins', short: 'stand-ins', tooltip: 'The object in the cluster was changed to use stand-ins.' }],
+  ['random', { text: 'has random values', short: 'random values', tooltip: 'The chart makes some values anew at each upgrade.' }],
+];
+
+export interface ForecastContext {
+  readonly diff: Action;
+  /** In an exam or a drill, the learner must know the effect. */
+  readonly hidesEffects: boolean;
+  readonly hasOtherValues?: boolean;
+}
+
+/** `forecast` is undefined while the cluster has not answered. */
+export function rowWithForecast(row: Row, forecast: ApplyForecast | undefined, context: ForecastContext): Row {
+  const { state } = row;
+  const isGreen = state?.mark === 'ok' || state?.mark === 'assumed';
+  if (forecast === undefined) return isGreen ? { ...row, state: { ...state, mark: 'loading' } } : row;
+  const { objects, failure } = forecast;
+  if (failure !== undefined)
+    return state?.command !== undefined && state.mark !== 'bad' && state.mark !== 'busy'
+      ? { ...row, state: { ...UNREADABLE, tooltip: context.hidesEffects ? '' : failure } }
+      : row;
+  const has = (relation: Relation): boolean => objects.some((each) => each.relation === relation);
+  const announced = context.hidesEffects ? row : withEffects(row, forecast);
+  const found = DIFFERENCES.find(([relation]) => has(relation))?.[1] ?? (has('absent') && isGreen ? EDITED : undefined);
+  if (found !== undefined) return withDifference(announced, context.hasOtherValues === true ? OTHER_VALUES : found, context.diff);
+  const outdated = objects.reduce((sum, { outdatedPods }) => sum + outdatedPods, 0);
+  if (!isGreen || outdated === 0) return announced;
+  const text = `${counted(outdated, 'pod')} ${outdated === 1 ? 'runs' : 'run'} an older version`;
+  return { ...announced, state: { ...state, mark: 'plain', text, short: counted(outdated, 'old pod') } };
+}
+
+function withEffects(row: Row, { objects }: ApplyForecast): Row {
+  // Apply asks about stand-ins again, and its effect depends on the answer.
+  if (objects.some(({ hasStandIns }) => hasStandIns)) return row;
+  const { endings, lines } = announcementOf(objects);
+  // "not in the cluster" already says what the first Apply does.
+  const isNew = objects.every(({ relation, rejection }) => relation === 'absent' && rejection === undefined);
+  const apply = row.apply.map((action) => ({ ...action, tooltip: [...lines, action.tooltip].join('\n') }));
+  return { ...row, apply, endings: isNew ? [] : endings };
+}
+
+/** A failure in the cluster stays visible, because the edit may be its repair. */
+function withDifference(row: Row, { text, short = text, tooltip }: Difference, diff: Action): Row {
+  const { state } = row;
+  const isBad = state?.mark === 'bad';
+  return {
+    ...row,
+    state: {
+      mark: isBad ? 'bad' : 'differs',
+      text,
+      short,
+      ...(isBad && { long: `${text}, ${state.short ?? state.text}` }),
+      tooltip: [tooltip, ...(state ? [`In the cluster: ${state.text}`] : []), 'Click to see the difference.'].join('\n'),
+      command: diff.command,
+      arguments: diff.arguments ?? [],
+    },
+    suggested: isBad ? row.suggested : diff,
+  };
+}

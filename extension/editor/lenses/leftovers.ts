@@ -1,0 +1,180 @@
+// Remembers which objects came from a file or an overlay, and offers to delete those that it no longer describes. `kubectl apply` leaves
+// them in the cluster.
+import { vscode } from '../../vscode.ts';
+import type { ApplyForecast, Forecast, Relation } from '../../../lab-cluster/index.ts';
+import { counted, listed } from '../../../lab-cluster/base/text/phrases.ts';
+import { deleteManifests, type Outcome } from '../../../lab-cluster/clients/kubectl/apply.ts';
+import { apiForFile } from '../../../lab-cluster/clients/kubectl/kube-api.ts';
+import { withoutHash } from '../../../lab-cluster/clients/kubectl/manifest-names.ts';
+import { type ManifestNames, type ObjectRef, refText } from '../../../lab-cluster/clients/kubectl/resources.ts';
+import type { App } from '../../app.ts';
+import { showOutcomes } from '../../commands/apply-run.ts';
+import { confirmDeletion } from '../../commands/confirm-deletion.ts';
+import { keyText } from '../../kube/owners.ts';
+import { refOfManifest } from '../../kube/resources.ts';
+import { Emitter } from '../../lab/emitter.ts';
+import { createAction, lensesOfRow } from './lens-row.ts';
+
+const STATE_KEY = 'appliedObjects';
+/** Of files, and of the objects of each. The oldest entries are dropped. */
+const MAX_SOURCES = 100;
+const MAX_OBJECTS = 2000;
+const APPLIED: readonly Relation[] = ['same', 'drifted'];
+
+export interface AppliedObject {
+  /** As they were written. */
+  readonly names: ManifestNames;
+  readonly ref: ObjectRef;
+  readonly uid: string;
+  /** Of the manifest that ran last. */
+  readonly digest: number;
+}
+
+export class Leftovers {
+  readonly #app: () => App;
+  readonly #changes = new Emitter<void>();
+  #saved: Map<string, readonly AppliedObject[]> | undefined;
+
+  readonly onChange = this.#changes.event;
+
+  constructor(app: () => App) {
+    this.#app = app;
+  }
+
+  /** Call this when all services exist. */
+  start(): vscode.Disposable {
+    const app = this.#app();
+    return vscode.Disposable.from(
+      vscode.commands.registerCommand('kubelab.deleteLeftovers', (objects: readonly AppliedObject[]) => this.#delete(objects)),
+      vscode.commands.registerCommand('kubelab.keepLeftovers', (source: string, objects: readonly AppliedObject[]) => {
+        this.#save(
+          source,
+          this.#of(source).filter(({ uid }) => !objects.some((each) => each.uid === uid)),
+        );
+        this.#changes.fire();
+      }),
+      // The file may be closed, and have no CodeLenses.
+      app.sentManifests.event(({ verb, text, uri, command }) => {
+        if (verb !== 'apply' || uri === undefined || command?.startsWith('helm ') === true) return;
+        void app.lab.call('forecastTexts', { texts: [text], namespace: app.namespace }).then(
+          ([forecast]) => this.note(String(uri), forecast?.objects ?? [], [...APPLIED, 'standIn']),
+          () => undefined,
+        );
+      }),
+    );
+  }
+
+  /** An object comes from a source if it was applied with that text. The same name is not enough, because it may be half typed. */
+  note(source: string, forecasts: readonly Forecast[], applied = APPLIED): void {
+    const known = this.#of(source);
+    const digests = new Map(known.map(({ uid, digest }) => [uid, digest]));
+    const added = forecasts.flatMap(({ names, ref, stored, relation, digest }) =>
+      ref && stored && digests.get(stored.uid) !== digest && applied.includes(relation) ? [{ names, ref, uid: stored.uid, digest }] : [],
+    );
+    const uids = new Set(added.map(({ uid }) => uid));
+    if (added.length > 0) this.#save(source, [...known.filter(({ uid }) => !uids.has(uid)), ...added].slice(-MAX_OBJECTS));
+  }
+
+  /** kubectl's record does not show whether the user has edited this text after an Apply of another file, a rewind, or stand-ins. */
+  withHistory<T extends ApplyForecast>(source: string, forecast: T | undefined): T | undefined {
+    const corrected = (object: Forecast): Forecast => {
+      const { relation, stored, digest } = object;
+      const known = stored && !APPLIED.includes(relation) ? this.#of(source).find(({ uid }) => uid === stored.uid) : undefined;
+      if (known === undefined) return object;
+      if (known.digest !== digest) return { ...object, relation: 'edited' };
+      return relation === 'standIn' ? object : { ...object, relation: 'drifted' };
+    };
+    return forecast && { ...forecast, objects: forecast.objects.map(corrected) };
+  }
+
+  /** `written` are all objects that the source describes now. `hold` must make the store watch a resource. */
+  find(source: string, written: readonly ManifestNames[], hold: (ref: ObjectRef) => void): readonly AppliedObject[] {
+    const { store } = this.#app();
+    return this.without(this.#of(source), written).filter(({ ref, uid }) => {
+      hold(ref);
+      const metadata = store.get(ref.plural, keyText(ref))?.metadata;
+      return metadata?.uid === uid && metadata.deletionTimestamp === undefined;
+    });
+  }
+
+  /** The earlier versions of a generated ConfigMap count as written, because running pods and rollbacks need them. */
+  without(objects: readonly AppliedObject[], written: readonly ManifestNames[]): readonly AppliedObject[] {
+    if (objects.length === 0) return objects;
+    const keyOf = ({ kind, namespace, name }: ManifestNames): string => `${kind}/${namespace}/${withoutHash(name)}`;
+    const keys = new Set(written.map(keyOf));
+    const others = objects.filter(({ names }) => !keys.has(keyOf(names)));
+    if (others.length === 0) return others;
+    const { namespace } = this.#app();
+    const refs = new Set(written.flatMap((names) => refOfManifest(names, namespace) ?? []).map(refText));
+    return others.filter(({ ref }) => !refs.has(refText(ref)));
+  }
+
+  get #sources(): Map<string, readonly AppliedObject[]> {
+    return (this.#saved ??= new Map(this.#app().extension.workspaceState.get<[string, AppliedObject[]][]>(STATE_KEY)));
+  }
+
+  #of(source: string): readonly AppliedObject[] {
+    return this.#sources.get(source) ?? [];
+  }
+
+  #save(source: string, objects: readonly AppliedObject[]): void {
+    this.#sources.delete(source);
+    this.#sources.set(source, objects);
+    void this.#app().extension.workspaceState.update(STATE_KEY, [...this.#sources].slice(-MAX_SOURCES));
+  }
+
+  async #delete(objects: readonly AppliedObject[]): Promise<void> {
+    const app = this.#app();
+    const question = { message: `Delete ${objects.length} objects?`, detail: listed(objects.map(titleOf), 12), action: 'Delete' };
+    if (objects.length > 1 && !(await app.confirm(question))) return;
+    if (
+      !(await confirmDeletion(
+        app,
+        objects.map(({ ref }) => ref),
+      ))
+    )
+      return;
+    const api = apiForFile(app.api, { id: Date.now(), objects: objects.length, name: listed(objects.map(titleOf), 2) });
+    const outcomes: Outcome[] = [];
+    for (const {
+      names: { apiVersion, kind },
+      ref: { name, namespace },
+    } of objects) {
+      const own = await deleteManifests(api, app.mapper, [{ apiVersion, kind, metadata: { name } }], {
+        source: name,
+        namespace: namespace ?? '',
+      });
+      app.log(
+        '',
+        `$ kubectl delete ${kind.toLowerCase()} ${name}${namespace ? ` -n ${namespace}` : ''}`,
+        ...own.flatMap(({ lines }) => lines),
+      );
+      outcomes.push(...own);
+    }
+    showOutcomes(app, outcomes);
+  }
+}
+
+function titleOf({ names: { kind, name } }: AppliedObject): string {
+  return `${kind} ${name}`;
+}
+
+export function leftoverLenses(source: string, objects: readonly AppliedObject[]): readonly vscode.Command[] {
+  const [only, second] = objects;
+  if (only === undefined) return [];
+  const all = listed(objects.map(titleOf), 12);
+  const what = second === undefined ? titleOf(only) : counted(objects.length, 'removed object');
+  return lensesOfRow({
+    subject: what,
+    apply: [],
+    state: {
+      mark: 'differs',
+      text: `${what} ${second === undefined ? 'is' : 'are'} still in the cluster`,
+      short: `left over: ${what}`,
+      tooltip: 'Apply does not delete an object that you have renamed or removed.',
+    },
+    suggested: createAction('trash', 'Delete', 'deleteLeftovers', `Remove ${all} from the cluster (kubectl delete)`, objects),
+    last: createAction('close', 'Keep', 'keepLeftovers', `Leave ${all} in the cluster, and hide this offer`, source, objects),
+    menu: [],
+  });
+}

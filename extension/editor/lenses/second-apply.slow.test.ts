@@ -1,0 +1,133 @@
+// Tests what the CodeLenses say about a text that differs from the cluster.
+import { expect, vi } from 'vitest';
+import { configMapText, deploymentText, serviceText, together } from '../../test/manifests.ts';
+import { clicksLens, lensRowsOf } from '../../test/stand-in/lenses.ts';
+import { scenariosIn } from '../../test/stand-in/scenario.ts';
+import type { User } from '../../test/stand-in/user.ts';
+
+const scenario = scenariosIn(import.meta.dirname, /^(?: {2}context: .*|\n> waits .*)\n/gm);
+const settings = { 'kubelab.openClusterViewOnApply': false };
+
+async function looks(user: User, seconds = 1): Promise<void> {
+  await user.waits(seconds);
+  const rows = [...lensRowsOf(user)].filter(([, row]) => row.length > 1);
+  user.sees('CodeLenses', ...rows.map(([line, row]) => `line ${line + 1}: ${row.map(({ title }) => title).join(' | ')}`));
+}
+
+async function edits(user: User, text: string, newText: string): Promise<void> {
+  await user.replaces(text, newText);
+  await looks(user);
+}
+
+async function applies(user: User): Promise<void> {
+  await user.does('applies the file');
+  await user.quietly(() => user.runs('applyFile'));
+  await user.call('skip', { ms: 20_000 });
+  await looks(user, 2);
+}
+
+const web = deploymentText('web', 3, 'nginx:1.27', '          envFrom: [{ configMapRef: { name: paint } }]\n');
+const shop = { 'shop.yaml': together(web, configMapText('paint')) };
+
+scenario('edited', 'only a text that runs has a tick, and Apply names its effect', { files: shop, settings }, async (user) => {
+  await user.opens('shop.yaml');
+  await applies(user);
+  const { timeUs = 0 } = user.app.lab.state ?? {};
+  await user.quietly(() => user.runs('pause'));
+  await edits(user, '  replicas: 3', '  revisionHistoryLimit: 10 # the default\n  replicas: 3');
+  await edits(user, 'replicas: 3', 'replicas: 5');
+  await edits(user, 'replicas: 5', 'replicas: [');
+  await user.replaces('replicas: [', 'replicas: 3');
+  await edits(user, 'red', 'blue');
+  const exam = vi.spyOn(user.app.lab, 'hasExam', 'get').mockReturnValue(true);
+  await user.does('is in an exam');
+  await edits(user, 'blue', 'green');
+  await user.does('has left the exam', () => exam.mockRestore());
+  await user.replaces('green', 'red');
+  await user.quietly(() => user.runs('resume'));
+  await edits(user, '1.27', '1.277');
+  await clicksLens(user, 'edited');
+  await user.closesTab();
+  await user.opens('shop.yaml');
+  await applies(user);
+  expect(lensRowsOf(user).get(0)?.at(-1)?.tooltip).toContain('Undo Rollout');
+  await user.quietly(() => user.runs('undoRollout', { plural: 'deployments', namespace: 'default', name: 'web' }, 'previous'));
+  await user.does('has undone the rollout');
+  await looks(user, 5);
+  await user.does('rewinds to the first version');
+  await user.quietly(() => user.call('rewind', { timeUs }));
+  await looks(user, 2);
+  await edits(user, '1.277', '1.27');
+});
+
+const single = { 'web.yaml': deploymentText('web', 1), 'note.yaml': configMapText('note', '|\n    red') };
+
+scenario('rejected', 'announces a rejection, and keeps the last line break of a block', { files: single, settings }, async (user) => {
+  await user.opens('web.yaml');
+  await applies(user);
+  await user.replaces('app: web', 'app: shop');
+  await edits(user, 'app: web', 'app: shop');
+  await user.opens('note.yaml');
+  await applies(user);
+});
+
+const pair = { 'shop.yaml': together(configMapText('paint'), serviceText('web', 'ClusterIP')) };
+
+scenario('leftovers', 'offers to delete what was renamed or removed, also after a reload', { files: pair, settings }, async (user) => {
+  await user.opens('shop.yaml');
+  await applies(user);
+  await edits(user, 'name: paint', 'name: ');
+  await edits(user, 'name: ', 'name: colours');
+  await user.saves();
+  await user.reload();
+  await user.quietly(() => user.runs('start'));
+  await user.opens('shop.yaml');
+  await looks(user, 2);
+  await clicksLens(user, 'Delete');
+  expect(await user.get('/api/v1/namespaces/default/configmaps/paint')).toMatchObject({ code: 404 });
+  await edits(user, serviceText('web', 'ClusterIP'), 'apiVer');
+  await edits(user, '---\napiVer', '');
+  await user.writes('moved.yaml', serviceText('web', 'ClusterIP'));
+  await looks(user, 2);
+  await user.writes('moved.yaml', '');
+  await looks(user, 2);
+  await clicksLens(user, 'Keep');
+  await looks(user);
+});
+
+const overlays = {
+  'base/kustomization.yaml': 'resources: [web.yaml]\nconfigMapGenerator:\n  - name: paint\n    literals:\n      - colour=red\n',
+  'base/web.yaml': web,
+  'dev/kustomization.yaml': 'resources: [../base, space.yaml]\nnamespace: dev\nnamePrefix: dev-\n',
+  'dev/space.yaml': 'apiVersion: v1\nkind: Namespace\nmetadata: { name: dev }\n',
+  'prod/kustomization.yaml': 'resources: [../base]\nnamePrefix: prod-\n',
+};
+
+scenario('base', 'a base speaks for the overlay that was applied', { files: overlays, settings }, async (user) => {
+  await user.opens('base/web.yaml');
+  await looks(user);
+  await user.opens('dev/kustomization.yaml');
+  await looks(user);
+  await applies(user);
+  await user.opens('base/web.yaml');
+  await looks(user);
+  await edits(user, 'replicas: 3', 'replicas: 2');
+  await applies(user);
+  expect(await user.get('/apis/apps/v1/namespaces/default/deployments')).toMatchObject({ items: [] });
+  await user.opens('base/kustomization.yaml');
+  await edits(user, 'red', 'blue');
+  await edits(user, 'web.yaml', 'web.ya');
+  await edits(user, 'web.ya', '');
+});
+
+const many = { 'many.yaml': together(...Array.from({ length: 201 }, (_, index) => configMapText(`c${index}`, `tone${index}.`))) };
+
+scenario('large-file', 'in a large file, an edit sends only its manifest to the cluster', { files: many, settings }, async (user) => {
+  await user.has(many['many.yaml'], 1);
+  await user.opens('many.yaml');
+  await looks(user, 2);
+  const calls = vi.spyOn(user.app.lab, 'call');
+  await edits(user, 'tone100.', 'blue');
+  const asked = calls.mock.calls.flatMap(([method, params]) => (method === 'forecastTexts' ? (params as { texts: string[] }).texts : []));
+  expect(new Set(asked)).toEqual(new Set([configMapText('c100', 'blue')]));
+});

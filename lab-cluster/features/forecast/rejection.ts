@@ -1,0 +1,28 @@
+// Reads the cause of a rejection from the Status of the API server. Pure.
+import type { Status } from '../../api/shared/errors/status.ts';
+import type { FieldPath } from '../../clients/manifests/field-ranges.ts';
+import type { Rejection } from './forecast-types.ts';
+
+/** Kubernetes has no reason code for a field that cannot change, only these words. */
+const IMMUTABLE_WORDS = /\bimmutable\b|\bmay not change\b|\bcannot change\b|\bupdates to statefulset spec\b/;
+/** The errors of these kinds name only `spec`. These are the fields that may change. */
+const MUTABLE: Readonly<Record<string, RegExp>> = {
+  StatefulSet:
+    /^spec\.(?:replicas|ordinals|template|updateStrategy|revisionHistoryLimit|persistentVolumeClaimRetentionPolicy|minReadySeconds)/,
+  Pod: /^spec\.(?:\w+\.\d+\.image$|activeDeadlineSeconds|tolerations)/,
+  PersistentVolumeClaim: /^spec\.(?:resources\.requests|volumeAttributesClassName)/,
+};
+
+/** `edited` are the fields that the user has changed. */
+export function rejectionOf({ message = '', reason, details }: Status, kind: string, edited: readonly FieldPath[]): Rejection {
+  if (reason === 'NotFound' && details?.kind === 'namespaces') return { cause: 'namespace', subject: details.name ?? '', message };
+  const causes = details?.causes?.filter(({ field = '' }) => /^\.?\w/.test(field)) ?? [];
+  const fixed = causes.find((each) => IMMUTABLE_WORDS.test(each.message ?? ''));
+  const first = fixed ?? causes[0];
+  if (first === undefined || (reason !== 'Invalid' && reason !== 'Conflict')) return { cause: 'other', subject: '', message };
+  const subject = (first.field ?? '').replace(/\[.*?\]/g, '').replace(/.*\./, '');
+  if (fixed === undefined)
+    return { cause: reason === 'Conflict' ? 'conflict' : first.reason === 'FieldValueRequired' ? 'missing' : 'invalid', subject, message };
+  const field = subject === 'spec' ? edited.find((path) => path[0] === 'spec' && MUTABLE[kind]?.test(path.join('.')) === false) : undefined;
+  return { cause: 'immutable', subject: String((field?.[1] === 'containers' ? field[3] : undefined) ?? field?.[1] ?? subject), message };
+}
