@@ -207,7 +207,8 @@ export const lazyBundles = [
     entry: 'lab-cluster/features/forecast/forecasts.ts',
     file: 'host/forecasts.cjs',
     loaders: [{ source: 'lab-cluster/features/forecast/load-forecasts.ts', load: 'loadForecasts', exported: 'forecasts' }],
-    ownModules: /^lab-cluster\/(features\/forecast\/|clients\/kubectl\/(apply|revisions|manifest-names|three-way))/,
+    ownModules:
+      /^lab-cluster\/(features\/forecast\/|clients\/(manifests\/field-ranges|kubectl\/(apply|json-merge|kubectl-words|manifest-names|merge-keys|three-way)))/,
   }),
   lazyBundle({
     what: 'The support for folders',

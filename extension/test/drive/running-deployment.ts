@@ -3,6 +3,7 @@ import { card, clusterPage, openExplanation, podLabels, readyPods } from './clus
 import {
   chooseInMenu,
   clickLens,
+  codeLens,
   closeTab,
   editorTab,
   expandRow,
