@@ -123,11 +123,11 @@ async function send(app: App, manifest: ManifestText, verb: 'apply' | 'delete'):
   }
   if (!(await app.ensureCluster())) return undefined;
   if (verb === 'delete' && !(await confirmDeletion(app, refsOf(app, objects), source))) return undefined;
-  const prepared = verb === 'apply' ? await withStandIns(app, manifest, objects) : objects;
-  if (prepared === undefined) return undefined;
-  await app.debug.attachFor(document);
-  app.log('', `$ kubectl ${verb} -f ${source}`);
   try {
+    const prepared = verb === 'apply' ? await withStandIns(app, manifest, objects) : objects;
+    if (prepared === undefined) return undefined;
+    await app.debug.attachFor(document);
+    app.log('', `$ kubectl ${verb} -f ${source}`);
     const act = verb === 'apply' ? applyManifests : deleteManifests;
     const api = apiForFile(app.api, { id: Date.now(), objects: flattenLists(objects).length, name: source });
     const outcomes = [...(await act(api, app.mapper, prepared, { source, namespace: app.namespace })), ...unread];

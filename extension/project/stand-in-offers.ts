@@ -15,6 +15,9 @@ export function needKey({ kind, namespace, name }: Need): string {
 export async function openNeeds(app: App, objects: readonly unknown[], namespace: string): Promise<readonly Need[]> {
   if (isLearning(app)) return [];
   // The web app may be unable to fetch this code. Apply works without it.
-  const needs = await app.lab.call('lackingNeeds', { objects, namespace }).catch(() => []);
+  const needs = await app.lab.call('lackingNeeds', { objects, namespace }).catch((error: unknown) => {
+    if (!app.lab.isRunning) throw error;
+    return [];
+  });
   return needs.filter((need) => !app.declinedNeeds.has(needKey(need)));
 }

@@ -89,7 +89,7 @@ function objectTexts({ description, health }: TreeNode, kind: string): readonly 
     `${sign} ${text}`.trim(),
   );
   // The colour of the icon still shows the health.
-  const marks = health === 'bad' ? ['failing', ''] : [sign];
+  const marks = health === 'bad' ? ['failing', ''] : sign === '' ? [''] : ['assumed', sign];
   const withKinds = (texts: readonly string[]): readonly string[] =>
     [kind, SHORT_KINDS[kind] ?? kind].flatMap((name) => [
       ...texts.map((text) => (text === sign ? `${name} ${text}`.trim() : `${name} · ${text}`)),

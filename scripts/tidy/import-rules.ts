@@ -135,7 +135,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   // The view is made of pure functions of objects and spans. Of a component, it uses the decisions with their words, and a few pure readers.
   'lab-cluster/cluster/view': {
     ours: [
-      ...lab('base', 'api', 'clients/application', 'clients/drawing'),
+      ...lab('base', 'api', 'clients/application', 'clients/drawing', 'clients/kubectl/revisions.ts'),
       ...lab('components/apiserver/authz/pod-references.ts', 'components/etcd/seals.ts'),
       ...lab('components/apiserver/authz/permission.ts', 'components/apiserver/status-messages.ts'),
       ...['dns', 'dns-records', 'name-servers', 'policy/policy-state'].map((name) => `lab-cluster/components/network/${name}.ts`),
@@ -263,6 +263,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'features/hand-in/class',
       'base/text/file-text.ts',
       'base/text/manual-reference.ts',
+      'base/text/remedy.ts',
       'features/exam/curricula.ts',
       'features/exam/score.ts',
       'features/exam/sitting.ts',

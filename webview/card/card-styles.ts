@@ -24,7 +24,8 @@ addStyles(`
 .card .why-button[aria-expanded=true]{background:var(--pressed);color:var(--kl-strong);box-shadow:inset 0 0 0 1px var(--ring)}
 .card-body{display:flex;flex-direction:column;gap:inherit;flex:1 0 auto}
 .card-body:not(:has(*)){display:none}
-.card .way-on{padding:0 8px;border-radius:4px;box-shadow:inset 0 0 0 1px currentColor;font-weight:600}
+.card .way-on{position:relative;padding:0 8px;font-weight:600}
+.way-on::before{content:"";position:absolute;inset:3px 0;border:1px solid;border-radius:4px}
 .card-foot{display:flex;align-items:center;gap:12px;margin-top:auto}
 .card-note{flex:1}
 .card-caveat{display:block}

@@ -94,7 +94,7 @@ export const screenSizes: readonly Step[] = [
     name: 'the cluster view explains why a manifest was rejected, at every screen size',
     async act(context) {
       await applyNew(context, 'other.yaml', deploymentText('other', 1).replace('      app: other', '      app: another'));
-      await untilAnswer(context.page, /refused/);
+      await untilAnswer(context.page, /Apply failed/);
       await takeScreens(context, 'refused');
     },
   },

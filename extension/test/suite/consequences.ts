@@ -58,7 +58,7 @@ export const consequences: readonly SuiteTest[] = [
   {
     name: 'an image that cannot be pulled is an error at its Deployment, and Describe shows the broken pod',
     async run() {
-      const document = await openText(deploymentText('typo', 1, 'registry.invalid/nosuch:1'));
+      const document = await openText(deploymentText('typo', 1, 'nginx:1.277'));
       await lensOf(document, /^Apply/);
       await clickLens(document, 'Apply');
       await lensOf(document, /^0\/1 ready, (?:ErrImagePull|ImagePullBackOff)$/);

@@ -97,12 +97,17 @@ describe('why', () => {
   });
 
   test.each([
-    ['pod/wbe', [undefined, MISSING, named('database', 'web')], 'pods "wbe" not found. Did you mean web?'],
-    ['pod/wbe', [undefined, MISSING, named('database')], 'pods "wbe" not found'],
-    ['pod/wbe', [undefined, MISSING, page(403, {})], 'pods "wbe" not found'],
+    ['pod/wbe', [undefined, MISSING, named('database', 'web'), why], 'pods "wbe" not found. Did you mean web?'],
+    ['pod/wbe', [undefined, MISSING, named('database'), why], 'pods "wbe" not found'],
+    ['pod/wbe', [undefined, MISSING, page(403, {}), why], 'pods "wbe" not found'],
     ['pod/wbe', [undefined, page(403, { message: 'forbidden' }), named('web')], 'forbidden'],
     ['pod/wbe', [undefined, page(500, {})], 'the cluster answered with status 500'],
     ['pod/wbe', [undefined, { code: 502, text: 'Bad Gateway' }], 'the cluster answered with status 502'],
+    [
+      'pod/wbe',
+      [undefined, MISSING, named(), undefined],
+      'namespaces "shop" not found\n  → Create namespace shop:\n      kubectl create namespace shop',
+    ],
     ['raft/a', [definitions], 'the server doesn\'t have a resource type "raft"'],
     ['boat/a', [page(403, {})], 'the server doesn\'t have a resource type "boat"'],
     ['deployment.batch/a', [definitions], 'the server doesn\'t have a resource type "deployment.batch"'],
