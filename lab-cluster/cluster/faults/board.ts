@@ -110,6 +110,15 @@ export class FaultBoard {
     }));
   }
 
+  /** Whether a target had a fault at a timestamp, and that fault is over at the instant (default: now). */
+  wasActive(name: string, timestamp: string, timeUs = this.world.kernel.nowUs): boolean {
+    const { calendar } = this.world.kernel;
+    return this.known.some(
+      ({ target, beganUs, endedUs = Infinity }) =>
+        target === name && endedUs <= timeUs && calendar.timestamp(beganUs) <= timestamp && timestamp <= calendar.timestamp(endedUs),
+    );
+  }
+
   apply(input: FaultInput): Outcome {
     const { switches } = this.world;
     switch (input.type) {

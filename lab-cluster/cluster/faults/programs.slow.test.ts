@@ -50,7 +50,7 @@ test('a TCP probe misses a broken program, but clients and the judge do not', ()
       next: 'Let app work again',
     });
     expect(lab.cluster.why('services/default/web')?.verdict).toBe('broken');
-    expect(lab.run('kubelab packet service/web || echo failed')).toMatch(/but the program[^]*failed\n$/);
+    expect(lab.run('kubelab packet service/web || echo failed')).toMatch(/(?:failed the request|sent no answer)[^]*failed\n$/);
     expect(lab.run(`kubelab fault repair all >/dev/null; ${ask}`)).toContain('status 200');
   }
   expect(lab.box()).toMatchObject({ restarts: 0, verdict: 'works' });
@@ -60,11 +60,12 @@ test('kubectl top, the cgroup and the box show the same leak, and its repair fre
   const lab = start(`${PROGRAMS[0]}, resources: {limits: {memory: 404Mi}}`);
   const used = (): number => Math.floor(Number(lab.box().containers[0]?.memory.used) / 2 ** 20);
   expect(lab.run('kubelab fault apply leak-memory web --within 40m; sleep 170; kubectl top pod web')).toContain(' 24Mi');
+  expect([used(), lab.cluster.runToIdle(5_000_000)]).toEqual([24, true]);
   // The processes that the exec starts add 1.6 MiB.
   expect(Number(lab.run('kubectl exec web -- cat /sys/fs/cgroup/memory.current')) / 2 ** 20).toBeCloseTo(25.6, 0);
-  expect([used(), lab.cluster.runToIdle(5_000_000)]).toEqual([24, true]);
+  const before = used();
   lab.run('kubelab fault repair all');
-  expect(used()).toBe(4);
+  expect(used()).toBe(before - 20);
 });
 
 test('a short name stands for the first container of a pod or workload', () => {

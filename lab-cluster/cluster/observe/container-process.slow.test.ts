@@ -53,8 +53,9 @@ test.each([
   );
   if (linux.namespaces.pid === 'pod') expect(inside('readlink /proc/1/ns/mnt')).toBe(onNode(`readlink ${pause}/ns/mnt`));
   const inspected = (verb: string, list: string): unknown => JSON.parse(onNode(`crictl ${verb} ${onNode(`crictl ${list} --name app -q`)}`));
+  const cgroupsPath = linux.cgroup.replace(/^.*\/(.*)\/(.*)-(\w+)\.scope$/, '$1:$2:$3');
   expect(inspected('inspect', 'ps')).toMatchObject({
-    info: { pid: linux.nodePid, runtimeSpec: { process: { user: { uid: linux.uid } } } },
+    info: { pid: linux.nodePid, runtimeSpec: { linux: { cgroupsPath } } },
   });
   expect(inspected('inspectp', 'pods')).toMatchObject({
     info: { pid: box.pause?.nodePid, runtimeSpec: { process: { args: ['/pause'] } } },

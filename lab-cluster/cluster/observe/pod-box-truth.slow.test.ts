@@ -7,7 +7,12 @@ import { sampleSeeds } from '../../testing/slice.ts';
 import { NEWEST_RELEASE, BASE_RELEASE } from '../../api/shared/releases/release.ts';
 
 const SEEDS = 4;
-const cases = sampleSeeds('pod boxes', SEEDS).map((seed) => ({ seed, kubernetes: (seed % 2 ? NEWEST_RELEASE : BASE_RELEASE).minor }));
+/** This pod is read between a failed start and the status that reports it. */
+const UNREPORTED_START_ERROR = 88_591;
+const cases = [...sampleSeeds('pod boxes', SEEDS), UNREPORTED_START_ERROR].map((seed) => ({
+  seed,
+  kubernetes: (seed % 2 ? NEWEST_RELEASE : BASE_RELEASE).minor,
+}));
 
 test.each(cases)('pod $seed on $kubernetes agrees with kubectl, and reading it changes no hash', ({ seed, kubernetes }) => {
   const [lab, unread] = [new PodBoxLab({ kubernetes }), new PodBoxLab({ kubernetes })];

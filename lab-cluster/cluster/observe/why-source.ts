@@ -72,11 +72,7 @@ export function createWhySource({ kernel, store, application, isUp, faults }: Wh
     listening: (pod) => (timeUs === undefined ? openPortsOf(kernel, pod) : undefined),
     dateMs: kernel.calendar.dateUs(timeUs ?? kernel.nowUs) / 1000,
     activeFaults: () => faults.causes(timeUs),
-    hadFault: (pod, container, finishedAt) =>
-      faults.known.some(({ target, beganUs, endedUs = Infinity }) => {
-        if (target !== `${keyOf(pod)}/${container}` || endedUs > (timeUs ?? kernel.nowUs)) return false;
-        return kernel.calendar.timestamp(beganUs) <= finishedAt && finishedAt <= kernel.calendar.timestamp(endedUs);
-      }),
+    hadFault: (pod, container, finishedAt) => faults.wasActive(`${keyOf(pod)}/${container}`, finishedAt, timeUs),
     isStopped(process) {
       // The screens ask about every node, and few processes are down.
       down ??= kernel.processes().flatMap(({ name, up }) => (up ? [] : [name]));

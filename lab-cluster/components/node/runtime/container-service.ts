@@ -135,7 +135,7 @@ export function startContainer(
   sim.clock.after(aboutUs(sim, daemon.times.startMs), ctx.background, () => {
     const nowUs = sim.clock.nowUs;
     reservePid(sim, containerId);
-    recordRun(daemon, planned, sandbox);
+    const run = recordRun(daemon, planned, sandbox);
     freezeSubPaths(sim.machine, planned.podUid, planned.config.mounts);
     const failure =
       lateProfileProblem(daemon, planned) ??
@@ -144,6 +144,7 @@ export function startContainer(
     const created = failure !== undefined && 'script' in failure ? withoutInterpreter(planned, failure) : planned;
     if (failure !== undefined && 'answer' in failure) {
       const { answer, ...end } = failure;
+      if (run !== undefined) run.startFailure = end;
       endPodSpan(daemon, span, planned.podUid, callFailed({ message: answer }), end.exitCode);
       putContainer(daemon, { ...created, ...end, state: 'exited', finishedAtUs: nowUs, cause: span }, span);
       return done({ ok: false, error: { code: 'Unknown', message: answer } }, span);

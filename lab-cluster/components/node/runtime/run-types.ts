@@ -17,6 +17,8 @@ export interface RunRecord {
   readonly product: RuntimeProduct;
   readonly nodePid: number | undefined;
   readonly pausePid: number | undefined;
+  /** Its process never began. */
+  startFailure?: { readonly exitCode: number; readonly reason: string };
   /** In bytes. */
   readonly memory: Sample<number>[];
   /** These are undefined until the container has processes. */

@@ -28,7 +28,7 @@ export function lifeOf(facts: PodFacts, member: Member): Life {
   for (const record of recordsOf(facts, 'run', name)) {
     const { id, attempt } = record.container;
     const exit = recordsOf(facts, 'exit', name).find(({ atUs, ranUs }) => atUs - ranUs === record.atUs);
-    const { end, untilUs } = found.get(id) ?? {};
+    const { end, untilUs } = record.startFailure ? { end: record.startFailure, untilUs: record.atUs } : (found.get(id) ?? {});
     found.set(id, {
       attempt,
       record,

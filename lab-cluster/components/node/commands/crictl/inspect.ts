@@ -9,7 +9,6 @@ import { seccompProfileOf } from '../../runtime/isolation/seccomp.ts';
 import { runtimeOf } from '../../runtime/products/registry.ts';
 import type { Call } from '../node-tool.ts';
 import { isCorrected } from '../../../../api/shared/releases/generations.ts';
-import { userOf } from '../../runtime/container-setup.ts';
 import { containerIsolation } from '../../runtime/isolation/container-isolation.ts';
 
 type Labels = Readonly<Record<string, string>>;
@@ -71,11 +70,10 @@ export function containerInfo(call: Call, container: ContainerRecord): object {
 
 /** A container joins the namespaces of its pod through the pause process. Those of the node are not listed. */
 function fencesOf({ sim, machine }: Call, container: ContainerRecord): Record<'process' | 'linux', object> | undefined {
-  const { id, config, definition: image } = container;
+  const { id, config } = container;
   const sandbox = containerTable(machine).sandboxes.get(container.sandboxId);
   if (sandbox === undefined || !isCorrected(sim, 'ContainerProcesses')) return undefined;
   const { owners, capabilities } = containerIsolation(runtimeOf(machine), sandbox, config, id);
-  const { uid, gid } = userOf({ config, image });
   const names = capabilities.map((name) => `CAP_${name}`);
   const namespaces = Object.entries(owners).flatMap(([name, owner]) => {
     const type = name === 'net' ? 'network' : name === 'mnt' ? 'mount' : name;
@@ -84,7 +82,6 @@ function fencesOf({ sim, machine }: Call, container: ContainerRecord): Record<'p
   });
   return {
     process: {
-      user: { uid, gid },
       capabilities: { bounding: names, effective: names, permitted: names },
       noNewPrivileges: config.hasNoNewPrivileges,
     },
