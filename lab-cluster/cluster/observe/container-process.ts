@@ -38,6 +38,7 @@ export function firstProcessOf(pod: Pod, { container, sandbox, product, pid, nod
       securityModule: product.securityModule,
       securityProfile: /^unconfined$|:spc_t:/.test(securityLabel) ? 'unconfined' : isCustom ? 'custom' : 'default',
       securityLabel,
+      // Simplified: with hostPID, the simulated container still numbers its own processes from 1.
       pid: owners.pid === 'container' ? 1 : owners.pid === 'node' ? nodePid : pid,
       nodePid,
     },
