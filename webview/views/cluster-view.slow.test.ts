@@ -90,6 +90,7 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
 async function withPod() {
   const opened = await openOnCluster();
   await import('../inside/box-panel.ts');
+  await import('../../lab-cluster/clients/drawing/inside/box-file.ts');
   await opened.apply(deploymentRequest('web', 1), 20_000);
   const crumb = async () => {
     await vi.dynamicImportSettled();
@@ -120,8 +121,8 @@ test('a pod opens, shows the line of a part, takes a poke, stays open after its 
   expect(goal).toEqual({ at: 'past', timeUs: view.state.opened?.box?.atUs });
   expect(texts('.pokes button').at(-1)).toBe('Continue from here');
   view.conductor.savePicture();
-  await crumb();
-  expect(view.sent().at(-1)).toMatchObject({ pictures: [{ kind: 'inside', svg: expect.stringContaining(`Pod ${name}</title>`) }] });
+  const pictures = [{ kind: 'inside', svg: expect.stringContaining(`Pod ${name}</title>`) }];
+  await vi.waitFor(() => expect(view.sent().at(-1)).toMatchObject({ pictures }), 20_000);
   await press('Escape');
   expect([await crumb(), view.state.goal]).toEqual(['', goal]);
 });

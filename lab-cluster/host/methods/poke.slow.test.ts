@@ -18,7 +18,8 @@ test('a poke sends its requests during its fault, and repairs that; a button tha
   const lab = await withWeb();
   const address: BoxAddress = { kind: 'controller', name: 'deployment' };
   await expect(lab.call('poke', { address, label: 'Delete all' })).rejects.toThrow('no longer applies');
-  await lab.call('poke', { address, label: 'Change it 5 times' }, 3000);
+  await lab.ask('poke', { address, label: 'Change it 5 times' });
+  await lab.platform.advance(3000);
   expect(await lab.call('api', { method: 'GET', path: '/apis/apps/v1/namespaces/default/deployments/web' })).toMatchObject({
     body: { metadata: { generation: 6 }, status: { observedGeneration: 6 } },
   });
@@ -29,7 +30,8 @@ test('Retry with preStop rewinds, rolls the hook out, and deletes a new pod', as
   const lab = await withWeb();
   const name = (await lab.call('box', { address: { kind: 'pod', name: '', follows: 'deployments/default/web' } }))?.address.name ?? '';
   await lab.call('api', { method: 'DELETE', path: `/api/v1/namespaces/${name.replace('/', '/pods/')}` }, 5000);
-  const { opens } = await lab.call('poke', { address: { kind: 'pod', name }, label: 'Retry with preStop' }, 15_000);
+  const { opens } = await lab.ask('poke', { address: { kind: 'pod', name }, label: 'Retry with preStop' });
+  await lab.platform.advance(15_000);
   expect(opens?.name).not.toBe(name);
   expect(opens && (await lab.call('box', { address: opens }))).toMatchObject({ point: { topic: 'preStop' } });
 });
