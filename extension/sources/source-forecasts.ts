@@ -25,8 +25,10 @@ export class SourceForecasts implements vscode.Disposable {
 
   /** Undefined without a plan, for a chart that is not installed, and while the workers have no answer. */
   async of(document: vscode.TextDocument, plan: Plan | undefined): Promise<ApplyForecast | undefined> {
-    if (plan === undefined || (plan.target.source.type === 'chart' && plan.installed === undefined))
-      return void this.#marks.set(document, []);
+    if (plan === undefined || (plan.target.source.type === 'chart' && plan.installed === undefined)) {
+      this.#marks.set(document, []);
+      return undefined;
+    }
     const { version } = document;
     const question = { target: plan.target, unsaved: unsavedTexts() };
     const forecast = await this.#forecastOf(document, plan, question).catch(() => undefined);

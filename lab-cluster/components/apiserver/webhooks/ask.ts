@@ -41,7 +41,10 @@ export function* ask(invocation: Invocation): Task<Allowed | Status | undefined>
   const { hook, subject, shown } = invocation;
   const { call, server, request } = subject;
   const { name, clientConfig = {}, admissionReviewVersions = [], timeoutSeconds = DEFAULT_TIMEOUT_SECONDS } = hook.webhook;
-  if (server.skipWebhook !== undefined) return void server.skipWebhook(name);
+  if (server.skipWebhook !== undefined) {
+    server.skipWebhook(name);
+    return undefined;
+  }
   const leftMs = timeLeftMs(call);
   if (leftMs <= 0) return timedOut(call.route);
   const version = admissionReviewVersions.find((each) => each === 'v1' || each === 'v1beta1') ?? 'v1';
