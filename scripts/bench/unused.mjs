@@ -19,7 +19,7 @@ const OPENED = {
 };
 const CLOSED = Array.from({ length: 150 }, (_, index) => [`texts-${index}.yaml`, '- greeting: Hello\n'.repeat(100)]);
 
-/** It runs in the same process, with and without us. V8 returns unused memory after some idle seconds. */
+/** It runs in the same process, with and without us. It collects the garbage, which otherwise moves the figure by 20 MB. */
 const PROBE = `const vscode = require('vscode');
 exports.activate = async () => {
   for (const name of ${JSON.stringify(Object.keys(OPENED))}) {
@@ -28,7 +28,12 @@ exports.activate = async () => {
     await vscode.commands.executeCommand('vscode.executeHoverProvider', uri, new vscode.Position(0, 1));
   }
   await vscode.extensions.getExtension('${extensionId}')?.activate();
-  setTimeout(() => vscode.window.setStatusBarMessage('Resident bytes: ' + process.memoryUsage.rss()), 40000);
+  const sleep = require('timers/promises').setTimeout;
+  await sleep(30000);
+  require('v8').setFlagsFromString('--expose-gc');
+  require('vm').runInNewContext('gc')({ type: 'major', execution: 'sync', flavor: 'last-resort' });
+  await sleep(3000);
+  vscode.window.setStatusBarMessage('Resident bytes: ' + process.memoryUsage.rss());
 };`;
 
 export async function measureUnused({ quick, say }) {
