@@ -121,6 +121,7 @@ addStyles(`
 .box-card .card-note{grid-area:note;overflow-wrap:anywhere}
 .box-card .why-button{grid-area:why;margin:0 -4px}
 .box-card.short .why-button{margin-top:-3px}
+.with-short-card kl-box-card.in-card{padding-bottom:2px}
 .pokes{grid-area:pokes;display:flex;justify-content:flex-end;gap:6px}
 .pokes .bar-button{height:24px;max-width:190px;font-size:11px;font-weight:600;color:color-mix(in srgb,var(--kl-link) 80%,var(--kl-strong))}
 .card.box-card.side{grid-template:"sign sentence" max-content "note note" max-content "why why" max-content "pokes pokes" max-content "map map" 1fr/20px minmax(0,1fr);align-items:start;gap:6px 7px;padding:12px 12px 6px}

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { BoxAddress } from '../../clients/drawing/inside/box-types.ts';
 import { HostedLab } from '../../testing/fixtures/hosted-lab.ts';
+import type { KubeObject } from '../../index.ts';
 
 async function withWeb() {
   const lab = new HostedLab();
@@ -20,9 +21,9 @@ test('a poke sends its requests during its fault, and repairs that; a button tha
   await expect(lab.call('poke', { address, label: 'Delete all' })).rejects.toThrow('no longer applies');
   await lab.ask('poke', { address, label: 'Change it 5 times' });
   await lab.platform.advance(3000);
-  expect(await lab.call('api', { method: 'GET', path: '/apis/apps/v1/namespaces/default/deployments/web' })).toMatchObject({
-    body: { metadata: { generation: 6 }, status: { observedGeneration: 6 } },
-  });
+  const { body } = await lab.call('api', { method: 'GET', path: '/apis/apps/v1/namespaces/default/deployments/web' });
+  expect(Object.values((body as KubeObject).metadata.labels ?? {})).toContainEqual(expect.stringMatching(/-5$/));
+  expect((await lab.call('box', { address }))?.point.sentence).toContainEqual({ strong: '5 changes' });
   expect((await lab.call('fault', { action: 'list' })).faults).toEqual([]);
 });
 
