@@ -24,7 +24,7 @@ test('a poke sends its requests during its fault, and repairs that; a button tha
   const { body } = await lab.call('api', { method: 'GET', path: '/apis/apps/v1/namespaces/default/deployments/web' });
   expect(Object.values((body as KubeObject).metadata.labels ?? {})).toContainEqual(expect.stringMatching(/-5$/));
   expect((await lab.call('box', { address }))?.point.sentence).toContainEqual({ strong: '5 changes' });
-  expect((await lab.call('fault', { action: 'list' })).faults).toEqual([]);
+  expect((await lab.call('fault', { action: 'list' })).faults).toMatchObject([{ fault: 'pause', state: 'over' }]);
 });
 
 test('Retry with preStop rewinds, rolls the hook out, and deletes a new pod', async () => {
