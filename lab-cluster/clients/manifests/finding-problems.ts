@@ -24,14 +24,12 @@ const MAX_FIXED = 50;
 export function findingProblems(text: string, document: YamlDocument, value: unknown, mistakes: readonly Mistake[]): readonly Problem[] {
   const rewrites = new Rewrites(text, document, value);
   const fixesOf = (mistake: Mistake): readonly Fix[] => {
-    const inPlace = intentFixes(text, document, mistake);
-    const keeping = [
-      ...rewrites.conversion(mistake),
-      ...rewrites.otherForm(mistake),
-      ...(inPlace.length > 0 ? inPlace : rewrites.move(mistake)),
-    ];
+    const conversion = rewrites.conversion(mistake);
+    // Where a conversion is needed, another `apiVersion` alone can change what the object means.
+    const inPlace = intentFixes(text, document, mistake).map((fix) => (conversion === undefined ? fix : { ...fix, isCertain: false }));
+    const keeping = [...(conversion ?? []), ...rewrites.otherForm(mistake), ...(inPlace.length > 0 ? inPlace : rewrites.move(mistake))];
     const isExplained = keeping.length > 0 && mistake.intent.type === 'unknown' && mistake.finding.reason === 'UnknownField';
-    return isExplained ? keeping : [...keeping, ...quickFixes(text, document, value, mistake)];
+    return isExplained ? keeping : [...keeping, ...quickFixes(text, document, value, mistake, rewrites)];
   };
   return mistakes.map((mistake, index) => {
     const { finding } = mistake;

@@ -1,5 +1,5 @@
 // Proposes corrections for the API server's findings: missing fields, values of a wrong type, selectors that do not match. Pure.
-import { isScalar } from 'yaml';
+import { isCollection, isScalar } from 'yaml';
 import { placeInSchema } from '../../api/custom/schema/lookup.ts';
 import { fieldAt, type Typed, fieldsAt } from '../../api/field-lookup.ts';
 import type { ManifestProblem } from '../../api/manifest-problem.ts';
@@ -17,6 +17,7 @@ import { validName } from './explain/name-sentences.ts';
 import { isWrongType } from './explain/shapes.ts';
 import { type FieldPath, placeOf } from './field-ranges.ts';
 import type { Fix } from './manifest-types.ts';
+import type { Rewrites } from './rewrite/rewrites.ts';
 import { removeField, setField } from './yaml-edits.ts';
 
 /** A field and its corrected value. */
@@ -26,7 +27,13 @@ interface Correction extends Pick<Fix, 'title' | 'isCertain'> {
 }
 
 /** `value`: the parsed document. */
-export function quickFixes(text: string, document: YamlDocument, value: unknown, { finding, intent, kind: type }: Mistake): readonly Fix[] {
+export function quickFixes(
+  text: string,
+  document: YamlDocument,
+  value: unknown,
+  { finding, intent, kind: type }: Mistake,
+  rewrites: Rewrites,
+): readonly Fix[] {
   const root = finding.path[0] === 'items' ? finding.path.slice(0, 2) : [];
   const object = valueAt(value, root);
   if (!isMap(object)) return [];
@@ -46,6 +53,13 @@ export function quickFixes(text: string, document: YamlDocument, value: unknown,
     ({ path, value: corrected, ...fix }) => {
       const whole = [...root, ...path];
       const place = placeOf(document, whole);
+      const kept =
+        place.complete && isCollection(place.node) && place.node.flow !== true ? rewrites.replacement(fix.title, whole, corrected) : [];
+      if (kept.length > 0) return kept;
+      // A claim requests only storage, so another key holds the size.
+      const [misspelt] = !place.complete && dotted(path).endsWith('.requests.storage') ? entriesAt(object, path.slice(0, -1)) : [];
+      const key = misspelt && placeOf(document, [...whole.slice(0, -1), misspelt[0]]).key;
+      if (key !== undefined) return [{ title: 'Change to `storage`', changes: [{ ...key, text: 'storage' }] }];
       const isItem = place.complete && typeof path.at(-1) === 'number' && typeof corrected === 'string';
       const change =
         isItem && place.value ? { ...place.value, text: JSON.stringify(corrected) } : setField(text, document, whole, corrected);
@@ -67,7 +81,8 @@ function corrections(type: Typed, object: JsonMap, finding: ManifestProblem, wri
   if (limit !== undefined) return [changeTo(path, Number(limit))];
   if (typeof value !== 'string') return [];
   if (message.includes('illegal base64')) return [{ title: 'Encode the value as base64', path, value: encodeBase64(value) }];
-  const name = message.includes(JSON.stringify(value)) ? validName(value, message) : undefined;
+  // A variable that was not filled is not a misspelt name.
+  const name = message.includes(JSON.stringify(value)) && !value.includes('${') ? validName(value, message) : undefined;
   if (name !== undefined) return [changeTo(path, name)];
   if (/^\d+$/.test(value) && path.at(-1) !== 'name' && /at least one letter|percent string/.test(message))
     return [changeTo(path, Number(value))];
@@ -114,6 +129,9 @@ function typeCorrections(kind: Typed, object: JsonMap, path: FieldPath, written:
     const merged = Object.fromEntries(entries);
     return isMergeable && Object.keys(merged).length === entries.length ? [{ title: 'Remove the dashes', path, value: merged }] : [];
   }
+  // In quotes, `1234` is valid base64, but of other bytes.
+  if (written !== undefined && kindOf(object) === 'Secret' && path[0] === 'data' && path.length === 2)
+    return [{ title: 'Encode the value as base64', path, value: encodeBase64(written) }];
   return written !== undefined && type === 'string'
     ? [{ title: `Put \`${written}\` in quotes`, path, value: written, isCertain: true }]
     : [];
@@ -141,6 +159,9 @@ function additions(type: Typed, object: JsonMap, path: FieldPath, reason: string
     return [{ title: 'Add `storage: 1Gi`', path: [...path.slice(0, -1), 'requests', 'storage'], value: '1Gi' }];
   }
   if (field === undefined || field.name !== name) return [];
+  // The other types need a path.
+  if (type.kind === 'Ingress' && name === 'pathType' && !valueAt(object, [...path.slice(0, -1), 'path']))
+    return [{ title: 'Add `pathType: ImplementationSpecific`', path, value: 'ImplementationSpecific' }];
   const allowed = allowedValues(message).slice(0, MAX_CHOICES);
   if (allowed.length === 0 && reason !== 'FieldValueRequired' && !field.required) return [];
   const place = type.custom && placeInSchema(type.custom.schema, path);
@@ -183,6 +204,7 @@ function exampleOf(type: Typed, object: JsonMap, path: FieldPath, field: FieldFa
   if (known !== undefined) return known;
   if (name.endsWith('.resources.limits'))
     return Object.fromEntries(entriesAt(object, [...path.slice(0, -1), 'requests']).filter(([key]) => /\/|^hugepages-/.test(key)));
+  if (field.name === 'namespace') return stringAt(object['metadata'], 'namespace') ?? 'default';
   const own = nameOf(object) || 'example';
   const labels = valueAt(object, ['spec', 'template', 'metadata', 'labels']) ?? { app: own };
   if (name === 'spec.selector') return field.hasFields ? { matchLabels: labels } : labels;

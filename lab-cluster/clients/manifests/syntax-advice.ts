@@ -105,11 +105,13 @@ function copiedSpacesAdvice(text: string): SyntaxAdvice | undefined {
   const changes = [...text.matchAll(new RegExp(COPIED_SPACES, 'gm'))].map((match) => {
     return { start: match.index, end: match.index + match[0].length, text: ' '.repeat(match[0].length) };
   });
+  // In a block of text or in quotes, they may be part of the value.
+  const isCertain = !/\s[|>][-+\d]*\s*(?:#|$)|["'][^"'\n]*\u00a0/m.test(text);
   return {
     message: 'These are non-breaking spaces, probably copied from a web page. YAML needs ordinary spaces.',
     explanation: 'Replace all non-breaking spaces with ordinary ones. They probably come from a web page.',
     range: { start: found.index, end: found.index + found[0].length },
-    fixes: [{ title: 'Replace the non-breaking spaces of this document', changes, isCertain: true }],
+    fixes: [{ title: 'Replace the non-breaking spaces of this document', changes, isCertain }],
   };
 }
 

@@ -19,7 +19,7 @@ export function intentFixes(text: string, document: YamlDocument, mistake: Mista
     // A second key of that name would replace the first one.
     if (key === undefined || placeOf(document, [...finding.path.slice(0, -1), intent.name]).complete) return [];
     const isCertain =
-      isTypo(String(mistake.path.at(-1)), intent.name) &&
+      isSlip(String(mistake.path.at(-1)), intent.name) &&
       couldBeAt(mistake.kind, [...mistake.path.slice(0, -1), intent.name], valueAt(mistake.object, mistake.path));
     return [{ ...replacement(text, key, intent.name), isCertain }];
   }
@@ -39,12 +39,19 @@ export function intentFixes(text: string, document: YamlDocument, mistake: Mista
   if (typeof intent.value === 'string') {
     // `128MB` may be meant as `128M` or `128Mi`, and an unknown kind may be a custom one.
     const isCertain =
-      finding.severity === 'error' && !isWrongType(finding) && (dotted(mistake.path) === 'apiVersion' || isTypo(node.value, intent.value));
+      finding.severity === 'error' && !isWrongType(finding) && (dotted(mistake.path) === 'apiVersion' || isSlip(node.value, intent.value));
     return [{ ...replacement(text, value, intent.value), isCertain }];
   }
   if (!isWrongType(finding) || typeof intent.value === 'object') return [];
   const written = /^0[0-7]{3}$/.test(node.value) ? node.value : JSON.stringify(intent.value);
   return [{ title: `Change to \`${written}\``, changes: [{ ...value, text: written }], isCertain: true }];
+}
+
+/** Two other letters can make another word: `minSurge` is not a misspelt `maxSurge`, nor `HTTP` a misspelt `SCTP`. */
+function isSlip(written: string, name: string): boolean {
+  const missing = name.toLowerCase().split('');
+  for (const letter of written.toLowerCase()) if (missing.includes(letter)) missing.splice(missing.indexOf(letter), 1);
+  return isTypo(written, name) && missing.length <= 1;
 }
 
 function metadataFixes(text: string, { kind }: Mistake): readonly Fix[] {

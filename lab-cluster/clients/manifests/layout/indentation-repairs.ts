@@ -129,6 +129,8 @@ export function textRepairs({ lines, line }: Suspect): readonly Repair[] {
 }
 
 function takes(kind: Typed, path: FieldPath, { key }: Line): boolean {
+  // Only the items of a List are checked, so a field that leaves them would look repaired.
+  if (kind.kind === 'List' && path.length === 0) return /^(?:apiVersion|kind|metadata|items)$/.test(key ?? '');
   if (formAt(kind, []) === undefined) return true;
   return key === undefined ? formAt(kind, path) === 'scalar' : formAt(kind, [...path, key]) !== undefined;
 }
@@ -155,7 +157,15 @@ function runsOf({ kind, lines, line }: Suspect, path: FieldPath, column: number)
     runFrom(lines, line, (next) => next.indent === line.indent),
     ...likely.map((end) => block.slice(0, end)),
   ];
-  return runs.filter((run, at) => runs.findIndex((other) => other.length === run.length) === at);
+  // A pod has `resources` too, but those in a container are meant for the container.
+  const staysHere = (next: Line): boolean =>
+    next !== line &&
+    next.key === 'resources' &&
+    next.column === line.column &&
+    path.at(-1) === 'spec' &&
+    here?.at(-1) === 0 &&
+    !isStray(next);
+  return runs.filter((run, at) => runs.findIndex((other) => other.length === run.length) === at && !run.some(staysHere));
 }
 
 function shiftWords(run: readonly Line[], by: number): string {

@@ -57,6 +57,12 @@ function dashRepairs(lines: readonly Line[], line: Line): readonly Repair[] {
   const items = runFrom(lines, line, (next) => next.indent === line.indent && /^-[^\s-]/.test(next.content));
   const changes = items.map((item) => insertion(item.start + item.indent + 1, ' '));
   const all = isTight && items.length > 1 ? [{ sentence: `Add a space after each dash of this list, as in ${name}.`, changes }] : [];
+  const copied = runFrom(lines, line, (next) => next.indent === line.indent && next.content.startsWith(`${line.content[0]} `));
+  if (!isTight && copied.length > 1)
+    all.push({
+      sentence: `${words}, in each item of this list.`,
+      changes: copied.map((item) => ({ start: item.start + item.indent, end: item.start + item.indent + 1, text: '-' })),
+    });
   return [...all, ...repairs].map((repair) => ({ ...repair, title: 'Correct the dash', range: headOf(line), doubt: 0 }));
 }
 

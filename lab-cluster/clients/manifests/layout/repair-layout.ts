@@ -141,6 +141,8 @@ class Search {
   }
 
   #misplacement(now: Trial, { value, duplicates }: Extract<Trial['read'], { ok: true }>): Problem | undefined {
+    // A List has no schema that could rate a move. Its items get the fixes that move whole fields.
+    if (this.#kind.kind === 'List') return undefined;
     const { text, errors } = now;
     const suspicious = errors.filter(
       (error) => error.reason !== 'NoMatch' && !this.#hopeless.has(error.field) && mayBeLayout(this.#kind, value, error),

@@ -71,6 +71,9 @@ const TARGETS = [
 
 function convertAutoscaler(edited: EditedObject): void {
   edited.set(['apiVersion'], 'autoscaling/v2');
+  // The server accepts a target in the removed group, but the controller never finds it.
+  const target = ['spec', 'scaleTargetRef', 'apiVersion'];
+  if (edited.get(target) === 'extensions/v1beta1') edited.set(target, 'apps/v1');
   const metrics = ['spec', 'metrics'];
   for (const item of itemPaths(edited.object, metrics))
     for (const [source] of entriesAt(edited.object, item)) convertMetric(edited, [...item, source]);

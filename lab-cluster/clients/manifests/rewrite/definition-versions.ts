@@ -1,27 +1,28 @@
 // Converts a CustomResourceDefinition from `apiextensions.k8s.io/v1beta1`, where versions shared their settings and schemas were optional.
 import { isMap } from '../../kubectl/values.ts';
 import { entriesAt, itemPaths } from '../assist/known-objects.ts';
-import type { FieldPath } from '../field-ranges.ts';
-import type { EditedObject } from './edited-object.ts';
+import { EditedObject } from './edited-object.ts';
 
 const PRESERVE = 'x-kubernetes-preserve-unknown-fields';
 const IN_EACH_VERSION = { validation: 'schema', subresources: 'subresources', additionalPrinterColumns: 'additionalPrinterColumns' };
 
-export function convertDefinition(edited: EditedObject): void {
+export function convertDefinition(edited: EditedObject, from: string): void {
+  // One old field in a current definition must not switch pruning off.
+  const isOld = from.endsWith('/v1beta1') || edited.get(['spec', 'versions', 0, 'schema']) === undefined;
   const first = ['spec', 'versions', 0];
   if (edited.move(['spec', 'version'], [...first, 'name'])) for (const name of ['served', 'storage']) edited.add([...first, name], true);
   const versions = itemPaths(edited.object, ['spec', 'versions']);
   if (versions.some((version) => edited.get([...version, 'name']) === edited.get(['spec', 'version'])))
     edited.set(['spec', 'version'], undefined);
   for (const [old, name] of Object.entries(IN_EACH_VERSION)) edited.move(['spec', old], ...versions.map((version) => [...version, name]));
-  const keepsUnknown = edited.get(['spec', 'preserveUnknownFields']) !== false;
+  const keepsUnknown = (edited.get(['spec', 'preserveUnknownFields']) ?? isOld) !== false;
   if (keepsUnknown) edited.set(['spec', 'preserveUnknownFields'], undefined);
   for (const version of versions) {
     for (const column of itemPaths(edited.object, [...version, 'additionalPrinterColumns']))
       edited.move([...column, 'JSONPath'], [...column, 'jsonPath']);
     const root = [...version, 'schema', 'openAPIV3Schema'];
     edited.add([...root, 'type'], 'object');
-    if (keepsUnknown) makeStructural(edited, root);
+    if (keepsUnknown) edited.set(root, structural(edited.get(root), true));
   }
   edited.add(['spec', 'scope'], 'Namespaced');
   const conversion = ['spec', 'conversion'];
@@ -32,15 +33,19 @@ export function convertDefinition(edited: EditedObject): void {
 }
 
 /** Each part now needs a type, and the server drops the fields that a part does not list. The old version kept them. */
-function makeStructural(edited: EditedObject, path: FieldPath): void {
-  const schema = edited.get(path);
-  if (!isMap(schema) || schema['x-kubernetes-int-or-string'] === true) return;
-  if ('properties' in schema || 'additionalProperties' in schema) edited.add([...path, 'type'], 'object');
-  if ('items' in schema) edited.add([...path, 'type'], 'array');
-  const type = edited.get([...path, 'type']) ?? 'object';
-  if (type === 'array') edited.add([...path, 'items'], {});
-  if (type === 'object' && !('additionalProperties' in schema)) edited.add([...path, PRESERVE], true);
-  for (const [name] of entriesAt(schema, ['properties']))
-    if (name !== 'metadata' || path.at(-1) !== 'openAPIV3Schema') makeStructural(edited, [...path, 'properties', name]);
-  for (const name of ['items', 'additionalProperties']) makeStructural(edited, [...path, name]);
+function structural(schema: unknown, isRoot = false): unknown {
+  if (!isMap(schema) || schema['x-kubernetes-int-or-string'] === true) return schema;
+  // Each part is edited alone, because every edit copies all maps above it.
+  const part = new EditedObject(schema);
+  if ('properties' in schema || 'additionalProperties' in schema) part.add(['type'], 'object');
+  if ('items' in schema) part.add(['type'], 'array');
+  const type = part.get(['type']) ?? 'object';
+  if (type === 'array') part.add(['items'], {});
+  if (type === 'object' && !('additionalProperties' in schema)) part.add([PRESERVE], true);
+  const fields = entriesAt(schema, ['properties']).map(
+    ([name, field]) => [name, isRoot && name === 'metadata' ? field : structural(field)] as const,
+  );
+  if (fields.some(([name, field]) => field !== part.get(['properties', name]))) part.set(['properties'], Object.fromEntries(fields));
+  for (const name of ['items', 'additionalProperties']) part.set([name], structural(part.get([name])));
+  return part.object;
 }

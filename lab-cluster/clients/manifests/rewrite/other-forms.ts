@@ -25,6 +25,7 @@ const FORMS: readonly Form[] = [
   [/\.(?:configMapRef|secretRef|volumes\.configMap)$/, 'Put the value under `name`', (edited, path) => nest(edited, path, 'name')],
   [/\.volumes\.secret$/, 'Put the value under `secretName`', (edited, path) => nest(edited, path, 'secretName')],
   [/\.persistentVolumeClaim$/, 'Put the value under `claimName`', (edited, path) => nest(edited, path, 'claimName')],
+  [/Probe\.(?:httpGet|port)$/, 'Put the value under `path`', (edited, path) => nestRequest(edited, [...path.slice(0, -1), 'httpGet'])],
   [/\.hostPath$/, 'Put the value under `path`', (edited, path) => nest(edited, path, 'path')],
   [/(?:ontainers|\.exec)\.(?:command|args)$/, 'Make it a list of words', splitWords],
   [
@@ -63,6 +64,8 @@ function nameVariables(edited: EditedObject, path: FieldPath): void {
     const entries = entriesAt(written, []);
     if (entries.length === 0 || entries.some(([name, value]) => /^(?:name|value)$/i.test(name) || typeof value === 'object'))
       return [{ variable: written ?? null, from: item }];
+    // The keys of an item may also be other words for `name` and `value`.
+    if (item !== list && entries.some(([name]) => /[a-z]/.test(name))) edited.isGuess = true;
     return entries.map(([name, value]) => ({ variable: { name, value }, from: [...item, name], to: ['value'] }));
   });
   if (variables.every(({ to }) => to === undefined)) return;
@@ -82,6 +85,13 @@ function nameItems(edited: EditedObject, path: FieldPath, key: string, type: 'nu
 
 function nest(edited: EditedObject, path: FieldPath, key: string): void {
   if (typeof edited.get(path) === 'string') edited.set(path, { [key]: edited.get(path) });
+}
+
+function nestRequest(edited: EditedObject, path: FieldPath): void {
+  const written = edited.get(path);
+  if (typeof written !== 'string' || !written.startsWith('/')) return;
+  nest(edited, path, 'path');
+  edited.move([...path.slice(0, -1), 'port'], [...path, 'port']);
 }
 
 /** Kubernetes starts no shell, so `["sleep 10"]` would look for a program with a space in its name. */

@@ -1,5 +1,5 @@
 // Writes an edited object back to its text. What has stayed or only moved keeps its spelling, its quotes and its comments.
-import { isCollection, isMap as isMapNode, isSeq } from 'yaml';
+import { isCollection, isMap as isMapNode, isSeq, visit } from 'yaml';
 import { findEdits } from '../../../base/text/line-edits.ts';
 import { isEqual, isMap, valueAt } from '../../kubectl/values.ts';
 import { keyText, readDocument, type YamlDocument } from '../../kubectl/yaml-documents.ts';
@@ -34,7 +34,19 @@ export function reprinted(text: string, document: YamlDocument, root: FieldPath,
     : new Printer(text, root, edited).print(document, whole);
   const result = text.includes('\r\n') ? lines.replace(/\r?\n/g, '\r\n') : lines;
   const read = readDocument(result);
-  return read.ok && isEqual(read.value, whole) ? result : undefined;
+  return read.ok && isEqual(read.value, whole) && keepsSpellings(document, result) ? result : undefined;
+}
+
+/** `1.10` and `yes` equal `1.1` and `true`, but their author may mean the text. */
+function keepsSpellings(document: YamlDocument, result: string): boolean {
+  const spellings = new Set<string>();
+  visit(document, {
+    Scalar: (_, { value, source }) => {
+      if ((typeof value === 'number' || typeof value === 'boolean') && source !== undefined && source !== String(value))
+        spellings.add(source);
+    },
+  });
+  return [...spellings].every((spelling) => result.includes(spelling));
 }
 
 /** The whole lines that differ. */

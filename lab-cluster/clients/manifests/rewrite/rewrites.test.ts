@@ -89,6 +89,22 @@ test.each([
     pod('      securityContext:\n        fsGroup: 7 # why\n        privileged: false\n'),
     '\n  securityContext:\n    fsGroup: 7 # why\n',
   ],
+  ['Convert to `autoscaling/v2`', autoscaler('v2beta2', 'minReplicas: 2').replace('apps/v1', 'extensions/v1beta1'), 'apps/v1'],
+  ['Correct the dash', pod('      command:\n      — "sleep"\n      — "9"\n'), '- "sleep"\n      - "9"'],
+  [
+    'Change to `storage`',
+    manifest('PersistentVolumeClaim', 'a', 'spec:\n  accessModes: [ReadWriteOnce]\n  resources:\n    requests:\n      stroage: 7Gi'),
+    'storage: 7Gi',
+  ],
+  ['Move `nodeSelector`', pod('      nodeSelector:\n        a: b\n      resources:\n        limits: { cpu: 1 }\n'), '\n      resources:'],
+  ['Remove the dashes', pod('  nodeSelector:\n    - a: b # why\n    - c: d\n'), '    a: b # why\n    c: d'],
+  [
+    'Give the template',
+    deployment('web', 'app: web', 'app: wbe').replace(/( labels:\n)( +)/, '$1$2# why\n$2tier: a\n$2'),
+    '# why\n        tier: a',
+  ],
+  ['Encode the value', manifest('Secret', 'a', 'data:\n  pin: 1234'), 'MTIzNA=='],
+  ['Put the value under `path`', pod('      livenessProbe:\n        httpGet: /up\n        port: 81\n'), 'path: /up\n          port: 81'],
 ])('%s (%#)', (title, broken, expected) => {
   for (const text of [broken, broken.replaceAll('\n', '\r\n')]) {
     const [fix] = errorsIn(text).flatMap(({ fixes }) => fixes);
@@ -109,6 +125,28 @@ test('converts JSON and the items of a List like single YAML documents', () => {
   expect(parse(allFixed(`apiVersion: v1\nkind: List\nitems:\n${item}${item}`))).toMatchObject({ items: [converted, converted] });
 });
 
+test('keeps a field of a List inside its item', () => {
+  const item = `  - ${pod('  affinity:\n    - nodeAffinity: {}\n').trimEnd().replaceAll('\n', '\n    ')}\n`;
+  const text = `apiVersion: v1\nkind: List\nitems:\n${item}`;
+  const fixed = changed(text, errorsIn(text)[0]?.fixes[0]?.changes ?? []);
+  expect(parse(fixed)).toMatchObject({ items: [{ spec: { affinity: { nodeAffinity: {} } } }] });
+});
+
+test('does not turn a variable into a name', () => {
+  expect(errorsIn(manifest('ConfigMap', `a-\${STAGE}`, ''))).toMatchObject([{ fixes: [] }]);
+});
+
+test('leaves pruning on in a current CRD with one old field', () => {
+  const version = '  - name: v1\n    served: true\n    storage: true\n    schema: { openAPIV3Schema: { type: object } }';
+  const text = manifest(
+    'CustomResourceDefinition',
+    'boats.a.io',
+    `${names}  scope: Cluster\n  versions:\n${version}`,
+    'apiextensions.k8s.io/v1',
+  );
+  expect(allFixed(text)).toBe(text.replace('  version: v1\n', ''));
+});
+
 test('Fix All repairs mistakes that depend on each other, in all documents', () => {
   const web = `${oldWeb.replace('spec:', 'spec:\n  replcas: "2"')}          env:\n            VERSION: 1.10\n`;
   const fixed = allFixed(`${web}---\n${ingress('extensions/v1beta1')}`);
@@ -119,6 +157,11 @@ test('Fix All repairs mistakes that depend on each other, in all documents', () 
 test.each([
   ['remove a value', pod('      colour: red\n')],
   ['replace a value', pod('      imagee: redis\n')],
+  ['turn a word into its opposite', manifest('PodDisruptionBudget', 'a', 'spec:\n  maxAvailable: 1', 'policy/v1')],
+  ['take other words for variables', pod('      env:\n        - key: A\n          val: b\n')],
+  ['shorten a version', pod('      env: { VERSION: 1.10 }\n')],
+  ['move an object to the namespace of a reference', pod('      envFrom:\n        - secretRef: { name: a, namespace: b }\n')],
+  ['change a block of text', manifest('ConfigMap', 'a', 'data:\n\u00a0\u00a0a: |\n    prix:\u00a05')],
   ['invent a value', pod('    - name: b\n')],
   ['choose between selector and labels', deployment('web', 'app: web', 'app: wbe')],
   ['choose a container', pod('    - { name: b, image: redis }\n  hostname: a\n  workingDir: /a\n')],

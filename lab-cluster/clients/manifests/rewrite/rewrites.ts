@@ -1,6 +1,7 @@
 // The quick fixes that change an object's structure: a conversion to another API version, a move, or another form of a value.
 import { isEqual, stringAt, valueAt } from '../../kubectl/values.ts';
 import type { YamlDocument } from '../../kubectl/yaml-documents.ts';
+import { entriesAt, itemPaths } from '../assist/known-objects.ts';
 import { isOnlyHome } from '../explain/field-homes.ts';
 import type { Mistake } from '../explain/mistake-types.ts';
 import { isAboutShape, presentPart } from '../explain/shapes.ts';
@@ -29,21 +30,21 @@ export class Rewrites {
     this.#value = value;
   }
 
-  /** Converts the whole object, if that repairs the mistake. */
-  conversion({ finding, intent, kind }: Mistake): readonly Fix[] {
+  /** Converts the whole object, if that repairs the mistake. Undefined if it does not, and empty if the result cannot be written. */
+  conversion({ finding, intent, kind }: Mistake): readonly Fix[] | undefined {
     const { root, path, object } = this.#split(finding.path);
     const meant = path[0] === 'apiVersion' && intent.type === 'replace' ? String(intent.value) : kind.apiVersion;
     const isOld = meant !== stringAt(object, 'apiVersion');
-    if (kind.custom !== undefined || finding.severity !== 'error' || !(isOld || isAboutShape(finding))) return [];
+    if (kind.custom !== undefined || finding.severity !== 'error' || !(isOld || isAboutShape(finding))) return undefined;
     const key = `${root.join()} ${meant}`;
     const edited = this.#conversions.get(key) ?? new EditedObject(object);
     if (!this.#conversions.has(key)) convertTo(edited, meant);
     this.#conversions.set(key, edited);
     const apiVersion = stringAt(edited.object, 'apiVersion');
     const isRepaired = valueAt(edited.object, path) !== valueAt(object, path) || (intent.type === 'foreign' && apiVersion !== meant);
-    if (!isRepaired) return [];
+    if (!isRepaired) return undefined;
     // If no field changes, the fix that replaces the word is enough.
-    if (isEqual(edited.object, Object.assign({}, object, { apiVersion: meant }))) return [];
+    if (isEqual(edited.object, Object.assign({}, object, { apiVersion: meant }))) return undefined;
     return this.#fix(`Convert to \`${apiVersion}\``, root, edited);
   }
 
@@ -72,8 +73,22 @@ export class Rewrites {
     if (!fields.every((field) => edited.move(field, [...intent.home, ...field.slice(-1)]))) return [];
     const parent = path.slice(0, -1);
     if (typeof parent.at(-1) === 'string' && isEqual(edited.get(parent), {})) edited.set(parent, undefined);
-    edited.isGuess = !isOnlyHome(mistake);
+    // Deep in an object, a `name` or `namespace` is about something else.
+    edited.isGuess = !isOnlyHome(mistake) || (intent.home[0] === 'metadata' && path.length > 2);
     return this.#fix(`Move \`${name}\`${others.length > 0 ? ` and ${others.length} more` : ''} to ${placeName(intent.home)}`, root, edited);
+  }
+
+  /** Replaces a map or a list. The entries that stay keep their comments and their spelling. */
+  replacement(title: string, whole: FieldPath, value: unknown): readonly Fix[] {
+    const { root, path, object } = this.#split(whole);
+    const edited = new EditedObject(object);
+    if (!Array.isArray(value))
+      for (const item of itemPaths(object, path))
+        for (const [key] of entriesAt(object, item)) edited.noteMove([...item, key], [...path, key]);
+    else if (value[0] === edited.get(path)) edited.noteMove(path, [...path, 0]);
+    edited.set(path, value);
+    edited.isGuess = true;
+    return this.#fix(title, root, edited);
   }
 
   #split(whole: FieldPath): { readonly root: FieldPath; readonly path: FieldPath; readonly object: unknown } {
