@@ -62,8 +62,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const file = (name: string): string => shippedPath(extension, `dist/${name}`);
   const lab = new LabClient(file('host/node.cjs'), () => vscode.workspace.isTrusted);
   const api = new LabKubeApi(lab);
-  const store = new LiveStore(api);
-  const mapper = new RestMapper(api);
+  const [store, mapper] = [new LiveStore(api), new RestMapper(api)];
   const reader = new ManifestClient(file('extension/manifest-worker.cjs'));
   const manifests = new Manifests(reader);
   const files = new WorkspaceFiles(reader);
@@ -84,11 +83,14 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const sources = new SourceLoader(() => app);
   const cluster = { lab, keeper, starter, api, mapper, store, terminals, addresses, verdicts: new ClusterVerdicts(lab, clusterView) };
   const editor = { kubernetes, reader, manifests, refusals, sources, documents, liveFiles, diffs, columns, clusterView };
+  const applying = { rejections: new Rejections(lab, clusterView), declinedNeeds: new Set<string>(), leftovers: new Leftovers(() => app) };
   const app: App = {
     extension,
     commands: [],
+    lensProviders: [],
     ...cluster,
     ...editor,
+    ...applying,
     projects: new ProjectWorker(file('host/node.cjs'), kubernetes),
     namespaces: new CurrentNamespace(lab),
     debug: new DebugSupport(() => app, lab, manifests),
@@ -96,10 +98,6 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     manual: arrangement?.manual ?? new ManualPanel(extension),
     rehearsals: createRehearsalLoader(() => app),
     links: () => links(),
-    rejections: new Rejections(lab, clusterView),
-    declinedNeeds: new Set(),
-    lensProviders: [],
-    leftovers: new Leftovers(() => app),
     sentManifests: new Emitter(),
     log: (...lines) => log.append(...lines),
     showLog: () => log.show(),
@@ -116,15 +114,12 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const links = createLinkLoader(app);
   const warnings: ApplicationWarnings = new ApplicationWarnings(app, files);
   extension.subscriptions.push(
-    sources,
-    app.rejections,
     lab.onNewCluster(() => app.declinedNeeds.clear()),
-    vscode.Disposable.from(...connectStore(lab, store, mapper)),
+    vscode.Disposable.from(sources, app.rejections, ...connectStore(lab, store, mapper)),
     vscode.Disposable.from(lab, starter, keeper, terminals, addresses, log, reader, refusals, diffs, kubernetes),
     vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings, app.projects, app.manual),
     ...createViews(app, new KindNotes(lab), files),
-    manifests,
-    registerLinkHandler(),
+    vscode.Disposable.from(manifests, registerLinkHandler()),
     registerTerminalLinks((place) => app.manual.show(place)),
     ...(arrangement === undefined ? [createReturningTerminal(app)] : []),
     ...registerCommands(app, commands),

@@ -23,7 +23,9 @@ function seen(user: User) {
       .map(({ item }) => item.accessibilityInformation?.label.replace(/[\d.]+:80/, 'ADDRESS') ?? '')
       .filter((label) => /^(?:default|own|web Service)/.test(label)),
     lenses: (languages.lenses.get(user.editor.document) ?? []).flatMap(({ command }) =>
-      /describe|why/.test(command?.command ?? '') ? [command?.title.replace(/[\d.]+:80/, 'ADDRESS').replace(/\s/, ' ')] : [],
+      /describe|why|diffDocument/.test(command?.command ?? '') && command?.title !== 'Diff'
+        ? [command?.title.replace(/[\d.]+:80/, 'ADDRESS').replace(/\s/, ' ')]
+        : [],
     ),
     inFile: listed(user.editor.document.uri),
     inYaml: listed(yaml as never).map((line) => line.replace(/^\d+ /, '')),
@@ -51,7 +53,7 @@ test('a broken Service is a problem in the tree, the CodeLens and the list until
     await user.waits(3);
     const broken = {
       tree: ['default Namespace, 2 problems', 'own Deployment, 1/1, assumed', 'web Service, has no endpoints'],
-      lenses: ['$(error) has no endpoints', ...healthy.lenses.slice(1)],
+      lenses: ['$(error) changed in the cluster', ...healthy.lenses.slice(1)],
       inFile: [expect.stringMatching(/^[78] In the cluster, Service web has no endpoints$/)],
       inYaml: ['In the cluster, Service lost has no endpoints'],
     };
@@ -62,7 +64,7 @@ test('a broken Service is a problem in the tree, the CodeLens and the list until
     expect(seen(user)).toEqual({
       ...healthy,
       tree: healthy.tree.with(2, 'web Service, no ready pods'),
-      lenses: healthy.lenses.with(0, '$(sync) no ready pods'),
+      lenses: healthy.lenses.with(0, '$(diff-modified) changed in the cluster'),
     });
     const tree = user.tree('explorer');
     const hovered = await user.quietly(() => tree.provider.resolveTreeItem?.({}, 'object::services/default/web', undefined as never));

@@ -16,7 +16,7 @@ const MUTABLE: Readonly<Record<string, RegExp>> = {
 /** `edited` are the fields that the user has changed. */
 export function rejectionOf({ message = '', reason, details }: Status, kind: string, edited: readonly FieldPath[]): Rejection {
   if (reason === 'NotFound' && details?.kind === 'namespaces') return { cause: 'namespace', subject: details.name ?? '', message };
-  const causes = details?.causes?.filter(({ field = '' }) => /^\.?\w/.test(field)) ?? [];
+  const causes = details?.causes?.filter(({ field = '' }) => /^\.?\w/.test(field) && field !== 'patch') ?? [];
   const fixed = causes.find((each) => IMMUTABLE_WORDS.test(each.message ?? ''));
   const first = fixed ?? causes[0];
   if (first === undefined || (reason !== 'Invalid' && reason !== 'Conflict')) return { cause: 'other', subject: '', message };
