@@ -99,7 +99,7 @@ tasks:
     text: |
       Delete the page `/usr/share/nginx/html/index.html` in one pod again. The up arrow key in the terminal brings back your earlier command.
 
-      The kubelet acts after three failures in a row, so wait ten seconds. Watch the failures count up below the pod, or list the pods and look at the columns `READY` and `RESTARTS`.
+      The kubelet acts after three failures in a row, so wait ten seconds. Find them in the picture, or list the pods and look at the columns `READY` and `RESTARTS`.
     question:
       ask: What happens to a pod whose readiness probe fails?
       choices:
