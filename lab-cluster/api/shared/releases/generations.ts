@@ -33,6 +33,14 @@ export const CORRECTIONS = {
   NginxResolversAndValues: { since: 3 },
   /** Before, containers got their PIDs at a user's first look, and only they could see their namespaces and cgroups. */
   ContainerProcesses: { since: 4 },
+  /** Before, a probe first ran right after its initial delay, and then a period after each result. */
+  ProbeTicks: { since: 4 },
+  /** Before, a container that failed a probe restarted one pass later, and its back-off counted from the end before the last. */
+  RestartInKillingPass: { since: 4 },
+  /** Before, each sidecar got a whole grace period of its own, and its preStop hook waited for its turn. */
+  SharedGracePeriod: { since: 4 },
+  /** Before, a container whose postStart hook had failed was stopped without its preStop hook. */
+  PreStopAfterFailedPostStart: { since: 4 },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 export const NEWEST_GENERATION = Math.max(...Object.values(CORRECTIONS).map(({ since }) => since));

@@ -5,13 +5,16 @@ import { alongWith } from '../../../base/sim/further-causes.ts';
 import type { Container, Probe } from '../../../api/core/pod/spec/container.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Context, Sim, SpanId, Task, Timer } from '../../../base/sim/sim.ts';
-import { type ProbeKind, type ProbeRecord, recordInPod } from '../pod-records.ts';
+import { findInPod, type ProbeKind, type ProbeRecord, recordInPod } from '../pod-records.ts';
 import type { CriContainer, ProbeAction, ProbeResult } from '../runtime/cri.ts';
+import type { ProbePlan } from '../runtime/run-types.ts';
 import type { ProbeVerdict } from './pass-facts.ts';
 import type { RuntimeClient } from './runtime-client.ts';
 import { addSample } from '../samples.ts';
 
 export interface ProbeHooks {
+  /** Probes run at whole periods after this time. Without it, a period begins with each result. */
+  readonly firstTickUs: number | undefined;
   /** Whether the probe begins with a success, from before a restart of the kubelet. */
   hasPassed(kind: ProbeKind): boolean;
   /** A probe failed once. Upstream records an event for each failure. */
@@ -36,6 +39,11 @@ interface ProbeState {
   equalResults: number;
   lastResult: boolean | undefined;
   timer: Timer | undefined;
+  /** One of its ticks. */
+  tickUs: number | undefined;
+  isRunning: boolean;
+  /** When it runs out of turn, unless it has passed by then. */
+  triggerUs: number | undefined;
   /** The pod's newest input at the last probe, and the one with which the result changed. For the trace only. */
   input?: SpanId | undefined;
   changedBy?: SpanId | undefined;
@@ -46,6 +54,7 @@ interface ProbeState {
 
 /** For this time, startup and readiness probes run in the foreground until their first success, because the user waits for it. */
 const FOREGROUND_US = 300_000_000;
+const SECOND_US = 1_000_000;
 const MAX_OUTPUT_LENGTH = 200;
 const MAX_RECENT_RESULTS = 32;
 const MAX_OUTPUTS = 3;
@@ -58,6 +67,10 @@ export class ContainerProbes {
   readonly #cause: Context;
   readonly #hooks: ProbeHooks;
   readonly #states: readonly ProbeState[];
+  /** Only for observers. */
+  readonly #plan: ProbePlan | undefined;
+  /** The next pass only explains that readiness has failed from the start. Upstream has no such pass. */
+  #skipsTrigger = false;
   #stopped = false;
   #onlyReadiness = false;
 
@@ -68,6 +81,9 @@ export class ContainerProbes {
     this.#spec = spec;
     this.#cause = cause;
     this.#hooks = hooks;
+    const run = findInPod(sim, container.podUid, 'run', (each) => each.container.id === container.id);
+    if (run !== undefined) run.probePlan = { hasTicks: hooks.firstTickUs !== undefined };
+    this.#plan = run?.probePlan;
     this.#states = [
       stateOf('startup', spec.startupProbe),
       stateOf('readiness', spec.readinessProbe),
@@ -75,8 +91,26 @@ export class ContainerProbes {
     ].filter((state) => state !== undefined);
     for (const state of this.#states) {
       if (hooks.hasPassed(state.kind)) state.verdict = true;
-      if (state.kind !== 'startup' || state.verdict !== true) this.#arm(state, this.#firstDelayUs(state.probe));
+      state.tickUs = hooks.firstTickUs;
+      if (state.kind === 'readiness' && state.tickUs !== undefined) {
+        state.tickUs = sim.clock.nowUs;
+        // Upstream's first result, "not ready", causes another pass after the next relist. Simplified: only its trigger happens.
+        state.triggerUs = sim.clock.nowUs + SECOND_US;
+      }
+      if (state.kind !== 'startup' || state.verdict !== true) this.#arm(state, this.#delayUs(state));
     }
+  }
+
+  /** Each pass probes a container that has started but is not ready, and the period begins anew. Models UpdatePodStatus. */
+  triggerReadiness(): void {
+    const state = this.#states.find(({ kind }) => kind === 'readiness');
+    const skips = this.#skipsTrigger;
+    this.#skipsTrigger = false;
+    if (skips || state?.tickUs === undefined || !this.isStarted || this.isReady) return;
+    state.triggerUs = this.#sim.clock.nowUs;
+    if (state.isRunning) return;
+    state.timer?.cancel();
+    this.#arm(state, this.#delayUs(state));
   }
 
   get isStarted(): boolean {
@@ -106,13 +140,22 @@ export class ContainerProbes {
     return this.#states.find((state) => state.kind === kind)?.verdict;
   }
 
-  #firstDelayUs(probe: Probe): number {
-    const dueUs = this.#container.startedAtUs + (probe.initialDelaySeconds ?? 0) * 1_000_000;
-    return Math.max(0, dueUs - this.#sim.clock.nowUs);
+  /** Until the next run. `lastUs`: when the one began that has just ended. A tick that it has outlasted is due at once. */
+  #delayUs({ probe, tickUs, triggerUs, verdict }: ProbeState, lastUs?: number): number {
+    const { nowUs } = this.#sim.clock;
+    const periodUs = (probe.periodSeconds ?? 10) * SECOND_US;
+    const allowedUs = this.#container.startedAtUs + (probe.initialDelaySeconds ?? 0) * SECOND_US;
+    if (tickUs === undefined) return lastUs === undefined ? Math.max(0, allowedUs - nowUs) : periodUs;
+    // The delay counts from the start time in the status, which has whole seconds.
+    const fromUs = Math.max(allowedUs - (allowedUs % SECOND_US), lastUs === undefined ? nowUs : lastUs + 1);
+    const next = (sinceUs: number): number => sinceUs + Math.max(0, Math.ceil((fromUs - sinceUs) / periodUs)) * periodUs;
+    const isTriggered = triggerUs !== undefined && verdict !== true && triggerUs <= next(tickUs);
+    return Math.max(0, next(isTriggered ? triggerUs : tickUs) - nowUs);
   }
 
   #arm(state: ProbeState, delayUs: number): void {
     const ctx = this.#context(state, delayUs);
+    if (this.#plan !== undefined) this.#plan[state.kind] = this.#sim.clock.nowUs + delayUs;
     state.timer = this.#sim.clock.after(delayUs, ctx.background, () => this.#sim.spawn(this.#probeOnce(state, ctx)));
   }
 
@@ -124,6 +167,12 @@ export class ContainerProbes {
 
   *#probeOnce(state: ProbeState, ctx: Context): Task<void> {
     const { kind, probe } = state;
+    const beganUs = this.#sim.clock.nowUs;
+    if (state.triggerUs !== undefined && state.triggerUs <= beganUs) {
+      state.tickUs = beganUs;
+      state.triggerUs = undefined;
+    }
+    state.isRunning = true;
     // Readiness and liveness probes wait for the startup probe, which ends with its first success.
     const waits = kind !== 'startup' && !this.isStarted;
     if (!waits) {
@@ -137,15 +186,16 @@ export class ContainerProbes {
       // The container will be stopped. A new container gets new probes.
       if (kind !== 'readiness' && state.verdict === false) return;
     }
-    if (!this.#stopped) this.#arm(state, (probe.periodSeconds ?? 10) * 1_000_000);
+    state.isRunning = false;
+    if (!this.#stopped) this.#arm(state, this.#delayUs(state, beganUs));
   }
 
-  /** A container that has started does not wait for the next period of its readiness probe. Its initial delay still counts. */
+  /** Without ticks: a container that has started does not wait for the next period of its readiness probe. Its initial delay still counts. */
   #probeReadinessNow(): void {
     const state = this.#states.find(({ kind }) => kind === 'readiness');
-    if (state === undefined || this.#stopped) return;
+    if (state === undefined || state.tickUs !== undefined || this.#stopped) return;
     state.timer?.cancel();
-    this.#arm(state, this.#firstDelayUs(state.probe));
+    this.#arm(state, this.#delayUs(state));
   }
 
   *#ask(probe: Probe, ctx: Context): Task<ProbeResult | { readonly error: string }> {
@@ -208,6 +258,7 @@ export class ContainerProbes {
     const needed = success ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3);
     const record = this.#record(state, success ? 'passed' : 'failed', needed, output);
     if (state.equalResults < needed || state.verdict === success) return;
+    if (kind === 'readiness') this.#skipsTrigger = !success && state.verdict === undefined;
     state.hadPassed ||= state.verdict === true;
     state.verdict = success;
     record.decidedUs = record.lastUs;
@@ -236,6 +287,9 @@ function stateOf(kind: ProbeKind, probe: Probe | undefined): ProbeState | undefi
     equalResults: 0,
     lastResult: undefined,
     timer: undefined,
+    tickUs: undefined,
+    isRunning: false,
+    triggerUs: undefined,
     record: undefined,
     hadPassed: false,
   };

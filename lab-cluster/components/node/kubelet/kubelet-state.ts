@@ -91,6 +91,8 @@ export interface PodWorker {
   waiting: ReadonlyMap<string, WaitingReason>;
   /** Probes of running containers, by container id. */
   probes: ReadonlyMap<string, ContainerProbes>;
+  /** The periods of the probes count from here, whenever their containers start. */
+  probesSinceUs: Micros | undefined;
   /** Containers that are killed because a probe failed, by id, with the event's text. They stay here until the runtime removes them. */
   unhealthy: ReadonlyMap<string, string>;
   /** The grace period of the stop in progress. */
@@ -140,6 +142,7 @@ export function newWorker(pod: Pod, ctx: Context): PodWorker {
     resizing: false,
     evicted: undefined,
     admitted: pod.status.startTime !== undefined,
+    probesSinceUs: undefined,
     mounted: false,
     mountFailures: 0,
     waiting: emptyMap(),

@@ -22,6 +22,8 @@ export interface PodActions {
 export interface StartAction {
   readonly container: Container;
   readonly init: boolean;
+  /** The same pass kills its container, which has failed a probe. */
+  readonly followsKill?: true;
 }
 
 export interface KillAction {
@@ -65,6 +67,16 @@ export function computePodActions(inputs: ActionInputs): PodActions {
     if (due.length === 0 && !running) return { sandbox, sandboxAttempt, start: [], kill, ended: true };
   }
   return { sandbox, sandboxAttempt, start, kill, ended: false };
+}
+
+/** Adds the restarts of the containers that are killed for a failed probe. Their exit codes do not matter. */
+export function withProbeRestarts(pod: Pod, actions: PodActions): PodActions {
+  if (actions.kill.length === 0 || actions.sandbox === undefined) return actions;
+  const killed = actions.kill.filter(({ cause }) => cause === 'liveness' || cause === 'startup').map(({ container }) => container.name);
+  const restarts = lastingContainers(pod)
+    .filter((container) => killed.includes(container.name) && restartPolicyOf(pod.spec, container) !== 'Never')
+    .map((container): StartAction => ({ container, init: !pod.spec.containers.includes(container), followsKill: true }));
+  return { ...actions, start: [...actions.start, ...restarts] };
 }
 
 /** Running containers that failed a probe, or whose image differs from the pod's spec. */

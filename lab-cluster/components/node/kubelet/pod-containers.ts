@@ -19,7 +19,7 @@ import { assumedUser, containerConfig, containerResources, rootProblem } from '.
 import { makeEnvironment } from './environment.ts';
 import { processTarget } from './ephemeral-containers.ts';
 import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
-import { runPostStart } from './lifecycle-hooks.ts';
+import { runPostStart, runPreStop } from './lifecycle-hooks.ts';
 import type { StartAction } from './pod-actions.ts';
 import { oomScoreAdjust } from './oom-score.ts';
 import { newestContainer, previousContainer } from './pod-cache.ts';
@@ -99,7 +99,10 @@ export function* startContainer(
   if (hookError !== undefined) {
     recordEvent('Warning', 'FailedPostStartHook', 'PostStartHook failed');
     recordEvent('Normal', 'Killing', 'FailedPostStartHook');
-    const timeoutMs = (pod.spec.terminationGracePeriodSeconds ?? 30) * 1000;
+    const graceMs = (pod.spec.terminationGracePeriodSeconds ?? 30) * 1000;
+    const timeoutMs = isCorrected(sim, 'PreStopAfterFailedPostStart')
+      ? yield* runPreStop(kubelet, worker, started.value, graceMs, ctx)
+      : graceMs;
     yield* kubelet.runtime.call(ctx, 'StopContainer', { containerId: started.value.id, timeoutMs });
     return failureOf(worker, action, 'PostStartHookError', hookError);
   }
@@ -157,8 +160,9 @@ function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, 
   const { pod } = worker;
   const runtime = kubelet.cache.get(worker.uid);
   const newest = newestContainer(runtime, container.name);
-  // Upstream restarts a container in the pass that killed it after a failed probe. That pass knows only how the one before it ended.
-  const wasKilled = newest !== undefined && worker.unhealthy.has(newest.id);
+  // The pass that kills a container after a failed probe knows only how the one before it ended.
+  const wasKilled =
+    newest !== undefined && (isCorrected(kubelet.sim, 'RestartInKillingPass') ? action.followsKill : worker.unhealthy.has(newest.id));
   const last = wasKilled ? previousContainer(runtime, container.name, newest.attempt) : newest;
   if (last?.state !== 'exited') return undefined;
   const nowUs = kubelet.sim.clock.nowUs;
@@ -175,9 +179,11 @@ function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, 
     fieldPath,
   });
   const delayMs = kubelet.crashBackOff.delayMs(key);
-  const sinceUs = last.finishedAtUs;
+  // The next passes count from the kill.
+  const sinceUs = action.followsKill ? nowUs : last.finishedAtUs;
   noteDeadline(kubelet.sim, { kind: 'retry', object: `pods/${namespace}/${name}`, sinceUs, atUs: sinceUs + delayMs * 1000 });
-  recordInPod(kubelet.sim, uid, { kind: 'back-off', name: container.name, atUs: sinceUs, before: 'restart', delayMs, notedUs: nowUs });
+  if (!action.followsKill)
+    recordInPod(kubelet.sim, uid, { kind: 'back-off', name: container.name, atUs: sinceUs, before: 'restart', delayMs, notedUs: nowUs });
   const message = `back-off ${goDuration(delayMs)} restarting failed container=${container.name} pod=${podName}`;
   const leftMs = Math.ceil(delayMs - (nowUs - sinceUs) / 1000);
   const backOff = { delayMs, leftMs, maxMs: maxRestartPeriodMs(kubelet.settings), restart: whyRestart(worker, action, newest) };

@@ -2,6 +2,7 @@
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
+import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import type { Context } from '../../../base/sim/sim.ts';
 import type { ProbeKind } from '../pod-records.ts';
 import type { CriContainer } from '../runtime/cri.ts';
@@ -67,7 +68,10 @@ function isReady(worker: PodWorker, container: CriContainer): boolean {
 export function updateProbes(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
   const { containers } = kubelet.cache.get(worker.uid);
   for (const [id, probes] of worker.probes) {
-    if (containers.some((container) => container.id === id && container.state === 'running')) continue;
+    if (containers.some((container) => container.id === id && container.state === 'running')) {
+      probes.triggerReadiness();
+      continue;
+    }
     probes.stop();
     worker.probes = withoutEntry(worker.probes, id);
   }
@@ -93,7 +97,10 @@ function startProbes(kubelet: Kubelet, worker: PodWorker, container: CriContaine
   const fieldPath = fieldPathOf(worker.pod, spec.name);
   const complain = (cause: Context, message: string, reason = 'Unhealthy'): void =>
     kubelet.recorder.event(cause, worker.pod, 'Warning', reason, message, { fieldPath });
+  // Simplified: the cluster's own pods are probed as early as their delays allow, so that a cluster starts quickly.
+  const hasTicks = isCorrected(kubelet.sim, 'ProbeTicks') && worker.pod.metadata.namespace !== 'kube-system';
   return new ContainerProbes(kubelet.sim, kubelet.runtime, container, spec, ctx, {
+    firstTickUs: hasTicks ? (worker.probesSinceUs ?? kubelet.sim.clock.nowUs) : undefined,
     hasPassed: (kind) => hasPassedBefore(kubelet, worker, container, kind),
     failed: (kind, output, cause) => complain(cause, `${titles[kind]} probe failed: ${output}`),
     warned: (kind, output, cause) => complain(cause, `${titles[kind]} probe warning: ${output}`, 'ProbeWarning'),

@@ -4,6 +4,7 @@
 // Passes follow only changes, without the additional pass each minute.
 import { usesFeature } from '../../../api/core/pod/spec/used-features.ts';
 import { usesDevices } from '../../../api/resource/pod-claims.ts';
+import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import type { Decision } from '../../../base/sim/decision.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
@@ -19,7 +20,7 @@ import { runPreStop } from './lifecycle-hooks.ts';
 import { networkNotReady } from './node-status.ts';
 import type { Plan, StartFailure } from './pass-facts.ts';
 import { note, noteSources, summaryOfRuntime, takeNotes } from './pass-notes.ts';
-import { computePodActions, type PodActions, type StartAction } from './pod-actions.ts';
+import { computePodActions, type PodActions, type StartAction, withProbeRestarts } from './pod-actions.ts';
 import { newestContainer, newestSandbox } from './pod-cache.ts';
 import { startContainer } from './pod-containers.ts';
 import { pullVolumeImages } from './pod-images.ts';
@@ -83,9 +84,10 @@ function* advance(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Plan>
     if (isInterrupted()) return INTERRUPTED;
     if (failed !== undefined) return failed;
   }
+  worker.probesSinceUs ??= kubelet.sim.clock.nowUs;
   const removed = containersToRemove(worker.pod, kubelet.cache.get(worker.uid), worker.wanted ?? worker.reported);
   if (removed.length > 0) return yield* restartAll(kubelet, worker, removed, ctx);
-  const actions = computePodActions({
+  const planned = computePodActions({
     pod: worker.pod,
     runtime: kubelet.cache.get(worker.uid),
     unhealthy: worker.unhealthy,
@@ -93,6 +95,7 @@ function* advance(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Plan>
     restartsToResize: (container, running) =>
       worker.resizing && resizeOf(withPodLimits(container, worker.pod.spec), running)?.restarts === true,
   });
+  const actions = isCorrected(kubelet.sim, 'RestartInKillingPass') ? withProbeRestarts(worker.pod, planned) : planned;
   if (actions.ended) {
     worker.ended = true;
     kubelet.lifecycle.mark(worker.uid, ctx);
@@ -141,7 +144,8 @@ function* startContainers(
   // After a failed probe, upstream meets the back-off one pass earlier, so the status already shows it.
   const wasKilled = ({ container }: StartAction): boolean =>
     worker.unhealthy.has(newestContainer(kubelet.cache.get(worker.uid), container.name)?.id ?? '');
-  if (awaitsBackOff && actions.start.some(wasKilled)) reportStatus(kubelet, worker, ctx);
+  if (awaitsBackOff && !isCorrected(kubelet.sim, 'RestartInKillingPass') && actions.start.some(wasKilled))
+    reportStatus(kubelet, worker, ctx);
   if (attempts.some(({ kind }) => kind === 'failure')) retry(kubelet, worker, retryMs, ctx);
   return { kind: 'start', hasNewSandbox: actions.sandbox === undefined, attempts, retryMs };
 }
@@ -248,7 +252,6 @@ function* makeSandbox(kubelet: Kubelet, worker: PodWorker, actions: PodActions, 
   return made.message;
 }
 
-/** Kills containers. Those with a new image restart in this pass, the others in the pass after their end. */
 function* killContainers(kubelet: Kubelet, worker: PodWorker, actions: PodActions, ctx: Context): Task<void> {
   for (const { container, cause, message, graceSeconds } of actions.kill) {
     note(worker, 'kills', { name: container.name, cause });

@@ -1,5 +1,6 @@
 // Stops a pod: SIGTERM, grace period, SIGKILL, then the sandbox. Reports the final status, and removes the object of a deleted pod.
 // Models pkg/kubelet/kubelet.go SyncTerminatingPod and SyncTerminatedPod.
+import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import type { Decision } from '../../../base/sim/decision.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
@@ -29,21 +30,13 @@ export function* stopPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Tas
   const sidecars = new Set(
     (worker.pod.spec.initContainers ?? []).filter((each) => each.restartPolicy === 'Always').map((each) => each.name),
   );
-  yield* stopAll(
-    kubelet,
-    worker,
-    running.filter((container) => !sidecars.has(container.name)),
-    ctx,
-  );
   // Sidecars end one after another, the last one first, so that each can use those that started before it.
-  for (const name of [...sidecars].toReversed()) {
-    yield* stopAll(
-      kubelet,
-      worker,
-      running.filter((container) => container.name === name),
-      ctx,
-    );
-  }
+  const turns = [
+    running.filter((container) => !sidecars.has(container.name)),
+    ...[...sidecars].toReversed().map((name) => running.filter((container) => container.name === name)),
+  ];
+  if (isCorrected(kubelet.sim, 'SharedGracePeriod')) yield* stopAll(kubelet, worker, turns, ctx);
+  else for (const turn of turns) yield* stopAll(kubelet, worker, [turn], ctx);
   yield* seeEnds(kubelet, worker, ctx);
   for (const sandbox of kubelet.cache.get(worker.uid).sandboxes) {
     if (sandbox.state !== 'ready') continue;
@@ -110,20 +103,34 @@ export function shortenGrace(kubelet: Kubelet, worker: PodWorker, ctx: Context):
   }
 }
 
-function* stopAll(kubelet: Kubelet, worker: PodWorker, containers: readonly CriContainer[], ctx: Context): Task<void> {
-  let left = containers.length;
-  if (left === 0) return;
+/** All hooks begin at once. SIGTERM waits for the earlier turns, at most for the grace period. Models terminationOrdering. */
+function* stopAll(kubelet: Kubelet, worker: PodWorker, turns: readonly (readonly CriContainer[])[], ctx: Context): Task<void> {
+  const left = new Set(turns.flat());
+  if (left.size === 0) return;
+  const { clock } = kubelet.sim;
+  const dueUs = clock.nowUs + worker.graceMs * 1000;
   const done = new Promised<undefined>();
-  for (const container of containers) {
+  const waiting = new Map<CriContainer, Promised<undefined>>();
+  const presentTurn = (): readonly CriContainer[] => turns.find((turn) => turn.some((each) => left.has(each))) ?? [];
+  for (const container of turns.flat()) {
     const fieldPath = fieldPathOf(worker.pod, container.name);
     kubelet.recorder.event(ctx, worker.pod, 'Normal', 'Killing', `Stopping container ${container.name}`, { fieldPath });
     const stop = function* (): Task<void> {
-      const leftMs = yield* runPreStop(kubelet, worker, container, worker.graceMs, ctx);
+      let leftMs = yield* runPreStop(kubelet, worker, container, worker.graceMs, ctx);
+      if (!presentTurn().includes(container)) {
+        const turn = new Promised<undefined>();
+        waiting.set(container, turn);
+        const timer = clock.after(Math.max(0, dueUs - clock.nowUs), ctx.background, () => turn.settle(undefined));
+        yield* turn.wait();
+        timer.cancel();
+        leftMs = Math.max(MIN_GRACE_MS, Math.ceil((dueUs - clock.nowUs) / 1_000_000) * 1000);
+      }
       // A client may have shortened the grace period while the hook ran.
       yield* stopContainer(kubelet, container, Math.min(leftMs, worker.graceMs), ctx);
       worker.probes.get(container.id)?.stop();
-      left -= 1;
-      if (left === 0) done.settle(undefined);
+      left.delete(container);
+      for (const next of presentTurn()) waiting.get(next)?.settle(undefined);
+      if (left.size === 0) done.settle(undefined);
     };
     kubelet.sim.spawn(stop());
   }

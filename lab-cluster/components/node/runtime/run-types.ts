@@ -28,6 +28,15 @@ export interface RunRecord {
   sockets: SocketRecord[] | undefined;
   /** Sockets that closed earlier are forgotten. */
   socketsSinceUs?: Micros | undefined;
+  probePlan?: ProbePlan;
+}
+
+/** When each probe begins next. With ticks, a slow probe does not delay the following ones. */
+export interface ProbePlan {
+  readonly hasTicks: boolean;
+  startup?: Micros;
+  readiness?: Micros;
+  liveness?: Micros;
 }
 
 interface SocketRecord {

@@ -1,7 +1,7 @@
 // The named moments in the life of a pod.
 import type { Period, PodHistory, PodMark } from '../../../../clients/drawing/inside/pod-history-types.ts';
 import type { PodContainer } from '../../../../clients/drawing/inside/pod-types.ts';
-import { lastEnd } from './periods.ts';
+import { earliest, lastEnd } from './periods.ts';
 import type { PodFacts } from './pod-facts.ts';
 import type { Life } from './runs.ts';
 
@@ -40,20 +40,22 @@ export function marksOf(
   ];
   const stopped = runs.filter(({ untilUs = Infinity }) => untilUs >= endUs && deletion !== undefined);
   const wasKilled = stopped.some(({ exit }) => exit?.by === 'grace');
-  const hook = stopped.flatMap(({ phases }) => phases.slice(0, -1)).find(({ phase }) => phase === 'preStop');
+  const delayed = stopped.flatMap(({ phases }) => (phases.some(({ phase }) => phase === 'preStop') ? phases : []));
+  const signals = delayed.filter(({ phase }) => phase === 'SIGTERM' || phase === 'SIGTERM ignored');
   return [
     ...alive.filter(({ atUs }) => atUs < endUs),
     ...mark(deletion?.atUs, 'delete', 'action'),
-    ...mark(hook?.untilUs, 'SIGTERM', 'warning'),
+    ...mark(earliest(...signals.map(({ fromUs }) => fromUs)), 'SIGTERM', 'warning'),
     ...mark(lastEnd(stopped), wasKilled ? 'SIGKILL' : 'exit', wasKilled ? 'bad' : 'neutral'),
   ].sort((a, b) => a.atUs - b.atUs);
 }
 
 /** What will happen to a container, unless something changes. */
-export function dueMarks({ backOff, stopping, probes }: PodContainer): readonly PodMark[] {
+export function dueMarks({ backOff, stopping, probes, role }: PodContainer): readonly PodMark[] {
   return [
-    ...mark(backOff?.dueUs, backOff?.before === 'pull' ? 'next pull' : 'restart', 'warning'),
-    ...mark(stopping?.step === 'preStop' ? stopping.dueUs : undefined, 'SIGTERM', 'warning'),
+    // The next try comes with the kubelet's next pass, up to 15 s later.
+    ...mark(backOff?.dueUs, 'back-off ends', 'warning'),
+    ...mark(stopping?.step === 'preStop' && role !== 'sidecar' ? stopping.dueUs : undefined, 'SIGTERM', 'warning'),
     ...mark(stopping?.step === 'SIGTERM ignored' ? stopping.dueUs : undefined, 'SIGKILL', 'bad'),
     ...mark(probes.find(({ probe }) => probe === 'liveness')?.decidesUs, 'liveness kill', 'bad'),
   ];

@@ -35,22 +35,26 @@ export function beatsOf(facts: PodFacts, { spec, isAssumed }: Life, fromUs: numb
 function probeAt(facts: PodFacts, life: Life, probe: ProbeName, spec: Probe): PodProbe {
   const { atUs } = facts;
   const { name } = life.spec;
-  const { periodSeconds: periodS = 10, failureThreshold = 3, initialDelaySeconds = 0, timeoutSeconds = 1 } = spec;
+  const { periodSeconds: periodS = 10, failureThreshold = 3, timeoutSeconds = 1 } = spec;
   const running = runAt(life, atUs);
   const ended = life.runs.findLast(({ fromUs }) => fromUs <= atUs);
   // The probe that has ended a container explains the wait for the next one.
   const run = running ?? (ended?.exit?.by === probe ? ended : undefined);
-  const record = run && recordsDuring(facts, 'probe', name, run).findLast((each) => each.probe === probe && each.atUs <= atUs);
+  const records = run === undefined ? [] : recordsDuring(facts, 'probe', name, run).filter((each) => each.probe === probe);
+  const record = records.findLast((each) => each.atUs <= atUs);
   const count = record === undefined ? 0 : countAt(record, atUs);
   const output = record?.outputs.findLast((each) => each.atUs <= atUs)?.value;
   const failures = record?.result === 'failed' ? count : 0;
   const phase = running?.record && running.phases.find((each) => covers(each, atUs))?.phase;
   const isActive = probe === 'startup' ? phase === 'starting' : phase === 'running' || phase === 'broken';
-  const stepUs = (periodS + (TIMED_OUT.test(output ?? '') ? timeoutSeconds : 0)) * SECOND_US;
-  const firstUs = (run?.fromUs ?? 0) + initialDelaySeconds * SECOND_US;
-  const dueUs =
-    record === undefined ? firstUs + Math.max(0, Math.ceil((atUs - firstUs) / stepUs)) * stepUs : timeOf(record, count) + stepUs;
-  const nextUs = isActive && !facts.isNodeLost ? Math.max(dueUs, atUs) : undefined;
+  const plan = running?.record?.probePlan;
+  const takesS = TIMED_OUT.test(output ?? '') ? timeoutSeconds : 0;
+  const stepUs = (plan?.hasTicks ? Math.max(periodS, takesS) : periodS + takesS) * SECOND_US;
+  const later = records.find(({ lastUs }) => lastUs > atUs);
+  const plannedUs = plan?.[probe];
+  const dueUs = later ? timeOf(later, countAt(later, atUs) + 1) : plannedUs && plannedUs + takesS * SECOND_US;
+  const hasEnded = facts.isNodeLost || (probe !== 'readiness' && facts.pod.metadata.deletionTimestamp !== undefined);
+  const nextUs = isActive && !hasEnded && dueUs !== undefined ? Math.max(dueUs, atUs) : undefined;
   return {
     probe,
     path: containerPath(facts.owner, name, `${probe}Probe`),

@@ -95,7 +95,12 @@ function exitCause(facts: PodFacts, name: string, run: Period, reason: string | 
   return signal === undefined ? 'itself' : signal === 'SIGKILL' ? 'grace' : 'stop';
 }
 
-function phasesOf(facts: PodFacts, { spec: { name, startupProbe } }: Member, run: Period, isRecorded: boolean): ContainerRun['phases'] {
+function phasesOf(
+  facts: PodFacts,
+  { spec: { name, startupProbe }, role }: Member,
+  run: Period,
+  isRecorded: boolean,
+): ContainerRun['phases'] {
   const probes = recordsDuring(facts, 'probe', name, run);
   const passedUs = (kind: string, afterUs: number): number | undefined =>
     probes.find(({ probe, result, atUs }) => probe === kind && result === 'passed' && atUs >= afterUs)?.atUs;
@@ -116,7 +121,8 @@ function phasesOf(facts: PodFacts, { spec: { name, startupProbe } }: Member, run
       signal === 'SIGTERM' ? [layer(isIgnored ? 'SIGTERM ignored' : 'SIGTERM', atUs)] : [],
     ),
     ...recordsDuring(facts, 'hook', name, run).map(({ hook, atUs, result, tookUs }) =>
-      layer(hook, atUs, result === 'running' || hook === 'preStop' ? undefined : atUs + tookUs),
+      // After its hook, a sidecar runs on until its turn.
+      layer(hook, atUs, result === 'running' || (hook === 'preStop' && role !== 'sidecar') ? undefined : atUs + tookUs),
     ),
     ...faults.map(({ fromUs, untilUs }) => layer('broken', fromUs, untilUs)),
     ...(hasStartup ? [layer('starting', run.fromUs, passedUs('startup', run.fromUs))] : []),

@@ -73,7 +73,7 @@ export function faultPoint(situation: Situation): Draft | undefined {
   return {
     topic: 'fault',
     sentence: [`${focus.name} ${fault}s, but `, { strong: 'Kubernetes has not noticed' }, '.'],
-    note: `${next.length === 0 ? 'It has no probe that could notice.' : 'No probe has failed so far.'}${traffic}`,
+    note: `${next.length === 0 && focus.probes.every(({ probe }) => probe === 'startup') ? 'It has no probe that could notice.' : 'No probe has failed so far.'}${traffic}`,
     pokes: [next.length > 0 && skipPoke(Math.min(...next)), repairPoke(situation)],
   };
 }

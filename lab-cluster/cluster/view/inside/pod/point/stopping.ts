@@ -5,7 +5,7 @@ import type { PodDeletion } from '../../../../../clients/drawing/inside/pod-hist
 import { durationText } from '../../../flow/wording.ts';
 import { requestsOf } from '../network.ts';
 import { covers } from '../periods.ts';
-import { SECOND_US } from '../pod-facts.ts';
+import { recordsOf, SECOND_US } from '../pod-facts.ts';
 import { type Draft, type Situation, skipPoke, wholeSeconds } from './situation.ts';
 
 const PRE_STOP_S = 5;
@@ -35,6 +35,11 @@ export function stoppingPoint(situation: Situation): Draft | undefined {
   const { closedUs = Infinity, rulesUs = nowUs } = deletion;
   const hook = phases.find(({ phase }) => phase === 'preStop');
   if (wasRouted && closedUs <= box.atUs && closedUs < rulesUs) return racePoint(situation, deletion, closedUs, hook !== undefined);
+  const call = recordsOf(situation.facts, 'hook', name).findLast((each) => each.hook === 'preStop' && each.atUs >= deletion.atUs);
+  if (call?.result === 'failed' && call.atUs + call.tookUs <= box.atUs) {
+    const sentence = [`The preStop hook of ${name} `, { strong: 'failed' }, '.'];
+    return { topic: 'preStop', tone: 'waiting', badge: 'kubelet', sentence, note: 'The kubelet stops the container anyway.', pokes: [] };
+  }
   if (hook !== undefined) {
     const endUs = hook.untilUs ?? stopping?.dueUs;
     const isFirst = deletion.rulesUs !== undefined && rulesUs <= closedUs;
