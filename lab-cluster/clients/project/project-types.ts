@@ -87,6 +87,8 @@ export interface ProjectApplication {
   readonly named: string;
   /** A Flux or Argo CD object names it. */
   readonly isDelivered: boolean;
+  /** If it is delivered: the file or folder with the first of the objects that lead to it. */
+  readonly entryPoint?: string;
   /** With that of its parts. */
   readonly leftOut: readonly LeftOut[];
 }

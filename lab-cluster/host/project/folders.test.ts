@@ -80,6 +80,39 @@ test('a version keeps the files that all versions share', () => {
   expect(appliedByVersion(files)).toEqual({ dev: ['settings.yaml', 'web-dev.yaml'], prod: ['settings.yaml', 'web-prod.yaml'] });
 });
 
+const flux = (name: string, path: string): string =>
+  object('Kustomization', name, `spec: {path: ./${path}, sourceRef: {kind: GitRepository, name: flux-system}}`).replace(
+    'v1',
+    'kustomize.toolkit.fluxcd.io/v1',
+  );
+const argo = (name: string, path: string): string =>
+  object(
+    'Application',
+    name,
+    `spec: {source: {repoURL: "https://example.com/shop", path: ${path}}, destination: {namespace: default}}`,
+  ).replace('v1', 'argoproj.io/v1alpha1');
+const clusters = ['dev', 'prod'].flatMap((stage) => [
+  [`clusters/${stage}/web.yaml`, flux('web', `web/${stage}`)] as const,
+  [`clusters/${stage}/tool.yaml`, flux('tool', 'tool')] as const,
+]);
+const delivered = ['web/dev', 'web/prod', 'tool'].map(
+  (path) => [`argo/${path.replace('/', '-')}.yaml`, argo(path.replace('/', '-'), path)] as const,
+);
+
+test.each([
+  ['Flux', clusters, ['tool']],
+  ['Argo CD', delivered, []],
+])('a version of %s brings only what its own entry points name', (_, entries, needed) => {
+  const demo = overlay('other', ['a', 'b', 'c'].map((name) => pod(name)).join('---\n'));
+  const files = { ...overlay('web/dev', pod('web')), ...overlay('web/prod', pod('web')), ...overlay('tool', pod('tool')), ...demo };
+  const all = Object.entries(appliedByVersion({ ...files, ...Object.fromEntries(entries) }));
+  expect(Object.fromEntries(all.map(([label, names]) => [label, names.filter((name) => !name.endsWith('.yaml'))]))).toEqual({
+    dev: [...needed, 'web/dev'],
+    prod: [...needed, 'web/prod'],
+    'dev with all other applications': ['other', 'tool', 'web/dev'],
+  });
+});
+
 function appliedByVersion(files: Files): Readonly<Record<string, readonly string[]>> {
   const entries = folders.versionsOf(read(files)).map(({ label, choice }) => {
     const { steps } = folders.planOf(read(files, choice.prefer, choice.without), []);

@@ -28,15 +28,25 @@ export function versionsOf(project: Project): readonly Version[] {
     const names = [each.name, ...(rivals.has(each.name) ? partPaths(each) : []).map((path) => relativePath(project.root, path))];
     return names.map((name) => difference(name, other)).find(isEnvironment) ?? difference(each.name, other);
   };
-  const labels = [...new Set([...rivals].map(([name, others]) => difference(name, others[0]?.name ?? '')))];
+  const usedLabel = ([name, [other]]: readonly [string, Applications]): string =>
+    used.filter((each) => each.name === name).map(labelOf)[0] ?? difference(name, other?.name ?? '');
+  const labels = [...new Set([...rivals].map(usedLabel))];
   const usual = listed(labels.some(isEnvironment) ? labels.filter(isEnvironment) : labels);
   const byLabel = (list: Applications) => [...grouped(list, (each) => [labelOf(each)])];
   // Flux and Argo CD say themselves what belongs together.
-  if (applications.some(({ isDelivered }) => isDelivered))
+  if (applications.some(({ isDelivered }) => isDelivered)) {
+    const without = unrelatedPaths(project, labels);
+    // What every cluster delivers is no version.
+    const common = new Set(used.flatMap(partPaths));
+    const entries = new Set(unused.flatMap(partPaths));
+    const distinct = unused.filter((each) => !entries.has(each.entryPoint ?? '') || !partPaths(each).every((path) => common.has(path)));
+    const whole = { label: `${usual} with all other applications`, applications: namesOf(used), choice: {} };
     return [
-      { label: usual, applications: [...rivals.keys()], choice: {} },
-      ...byLabel(unused).map(([label, same]) => ({ label, applications: namesOf(same), choice: { prefer: namesOf(same) } })),
+      { label: usual, applications: [...rivals.keys()], choice: { without } },
+      ...byLabel(distinct).map(([label, same]) => ({ label, applications: namesOf(same), choice: { prefer: namesOf(same), without } })),
+      ...(without.length > 0 ? [whole] : []),
     ];
+  }
   // Namespaces, classes and settings beside the versions go with each of them.
   const own = used
     .filter((each) => rivals.has(each.name) || workloadNames(each).length > 0)
@@ -45,6 +55,27 @@ export function versionsOf(project: Project): readonly Version[] {
   const versions = byLabel(all).map(([label, same]) => ({ label, applications: namesOf(same), choice: choiceOf(same, all) }));
   const whole = { label: `${usual} with all other applications`, applications: namesOf(own), choice: {} };
   return byLabel(own).length > 1 ? [...versions, whole] : versions;
+}
+
+/** The entry points, files and folders with workloads that belong to no version. `labels` are those of the version in use. */
+function unrelatedPaths({ applications, root }: Project, labels: readonly string[]): readonly string[] {
+  const others = applications.filter(({ reason }) => reason === 'version');
+  const rivals = new Set(others.map(({ alternativeTo }) => alternativeTo));
+  const shared = new Set(others.flatMap(partPaths));
+  const topsOf = (each: ProjectApplication): readonly string[] => (each.entryPoint === undefined ? partPaths(each) : [each.entryPoint]);
+  const versions = applications.filter((each) => rivals.has(each.name) || partPaths(each).some((path) => shared.has(path)));
+  // All plain files in use have one name. Its rivals may be only other entry points.
+  const hasPlainVersion = others.some((each) => workloadNames(each).length > 0 && !each.isDelivered);
+  const related = new Set(versions.filter((each) => hasPlainVersion || !isPlainApplication(each)).flatMap(topsOf));
+  const isOfVersion = (path: string): boolean =>
+    related.has(path) ||
+    relativePath(root, path)
+      .split(/[-_./]/)
+      .some((word) => labels.includes(word));
+  return applications
+    .flatMap((each) => (each.reason === undefined ? each.parts.map((part) => ({ ...each, parts: [part] })) : []))
+    .flatMap((each) => (workloadNames(each).length > 0 ? topsOf(each) : []))
+    .filter((path) => !isOfVersion(path));
 }
 
 function namesOf(applications: Applications): readonly string[] {

@@ -54,12 +54,17 @@ function applicationsOf(reading: Reading, all: readonly Candidate[]): readonly P
       parts,
       namespace: parts[0]?.namespace,
       isDelivered: first.parent !== undefined,
+      ...(first.parent && { entryPoint: topOf(first).path }),
       leftOut: [...members, ...parts]
         .flatMap(({ leftOut = [] }) => leftOut)
         .filter(({ report }) => report !== 'warning' || first.skipped?.reason !== 'example'),
       ...(first.skipped && { reason: first.skipped.reason, alternativeTo: usedFor(first.skipped) }),
     };
   });
+}
+
+function topOf(candidate: Candidate): Candidate {
+  return candidate.parent === undefined ? candidate : topOf(candidate.parent);
 }
 
 /** The check of a chart or an overlay covers its files. Those of an overlay that cannot be built are checked one by one. */
