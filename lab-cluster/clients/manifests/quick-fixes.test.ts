@@ -53,3 +53,12 @@ test.each([
   const found = readManifest(text, checkManifest).problems.map(({ message, fixes }) => [message, fixes]);
   expect(found).toEqual([[expect.stringMatching(/is rejected in (Kubernetes )?1\.34/), []]]);
 });
+
+test.each([
+  pod('  zzz:\n    apiVersion: v1\n    kind: Service\n    metadata: { name: web }\n'),
+  pod('  apiVersion: v1\n  kind: ConfigMap\n  metadata: { name: web }\n  data: { colour: red }\n'),
+])('never offers to remove a pasted object: %#', (text) => {
+  const { problems } = readManifest(text, checkManifest);
+  expect(problems).not.toEqual([]);
+  expect(problems.flatMap(({ fixes }) => fixes.map(({ title }) => title)).join()).not.toContain('Remove');
+});

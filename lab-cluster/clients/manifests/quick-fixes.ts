@@ -40,7 +40,7 @@ export function quickFixes(
   if (finding.reason === 'UnknownField') {
     // Where the meaning is known, a removal would lose what the author wanted.
     const isSurplus =
-      intent.type === 'unknown' ||
+      (intent.type === 'unknown' && !isPastedObject(value, finding.path)) ||
       (intent.type === 'foreign' && intent.isSurplus === true) ||
       (intent.type === 'move' && valueAt(value, finding.path) === null);
     const change = isSurplus ? removeField(text, document, finding.path) : undefined;
@@ -66,6 +66,16 @@ export function quickFixes(
       return change === undefined ? [] : [{ ...fix, changes: [change] }];
     },
   );
+}
+
+/** A block of several values is more than a stray field. So is each part of a manifest that was pasted into another. */
+function isPastedObject(value: unknown, path: FieldPath): boolean {
+  const count = (inner: unknown): number =>
+    typeof inner === 'object' && inner !== null ? Object.values(inner).reduce((sum: number, each) => sum + count(each), 0) : 1;
+  const parent = path.slice(0, -1);
+  const isNested = parent.length > (path[0] === 'items' ? 2 : 0);
+  const isPart = isNested && ['kind', 'metadata'].every((key) => valueAt(value, [...parent, key]) !== undefined);
+  return isPart || count(valueAt(value, path)) > 2;
 }
 
 function corrections(type: Typed, object: JsonMap, finding: ManifestProblem, written: string | undefined): readonly Correction[] {
