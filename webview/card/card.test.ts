@@ -98,6 +98,16 @@ test('after a login it describes the cluster, and offers no replay', async () =>
   expect(card().join()).not.toContain('Replay');
 });
 
+test('does not ask for a first file while the diagram already has a workload', () => {
+  const state = the.stateWith({ loops: [], pods: [], services: [] });
+  const textWith = (namespace: string): string => {
+    const cards = [{ key: the.WEB, kind: 'Deployment', namespace, presence: 'exists', tags: [] }];
+    const application = { diagram: { cards, lines: [], problems: [] }, traffic: {}, isPast: false } as unknown as typeof state.application;
+    return answerOf({ ...state, application, tabs: { ...state.tabs, tab: 'application' } }).text;
+  };
+  expect(['shop', 'kube-system'].map(textWith)).toEqual(['Reading the state of your workloads…', expect.stringContaining('Apply a file')]);
+});
+
 test('a load balancer without an address gets no tick', () => {
   const { tone, text } = answerOf(the.stateWith({ services: [{ ...the.service('web', 2), type: 'LoadBalancer' }] }));
   expect([tone, text]).toEqual(['', '**web** is ready. **Service web** has no external address yet.']);

@@ -2,6 +2,7 @@
 import type { Episode, LoopRow, SpanRow } from '../../lab-cluster/index.ts';
 import { type Answer, plainAnswer } from './answer.ts';
 import { calmText, doubtText } from './application-answer.ts';
+import { shownApplication } from './application.ts';
 import { isOwn, isSystem, loopObject } from './loops.ts';
 import type { Picture } from './picture.ts';
 import { podLook, podObject, rollouts } from './pods.ts';
@@ -60,6 +61,10 @@ export function hasNews({ episode, lab }: ViewData): boolean {
 /** All of the user's workloads are ready. The tick also needs endpoints and an address for every Service, and a result without assumptions. */
 function summary(view: ViewData, own: readonly LoopRow[]): Answer {
   const { lab, picture, lesson } = view;
+  // The diagram arrives on its own, and may be ahead of the picture.
+  const cards = own.length === 0 ? shownApplication(view)?.diagram.cards : undefined;
+  if (cards?.some((card) => card.kind === 'Deployment' && card.presence === 'exists' && !isSystem(card)))
+    return { ...plainAnswer, icon: 'clock', text: 'Reading the state of your workloads…' };
   const assumed = own.filter(({ isAssumed }) => isAssumed).length;
   const others = assumed > 0 ? [] : ownAssumptions(picture);
   const empty = picture.services.filter((row) => !isSystem(row) && row.type !== 'ExternalName' && row.readyEndpoints === 0);
