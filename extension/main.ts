@@ -51,6 +51,10 @@ function start(extension: vscode.ExtensionContext): Exports {
     createStatusBar(app),
     vscode.workspace.onDidGrantWorkspaceTrust(() => reachComputer(app)),
     ...registerCommands(app, portCommands),
+    // Up to 0.14, the Lessons view had a container with this command. Users may have bound a key to it.
+    vscode.commands.registerCommand('workbench.view.extension.kubelab-course', () =>
+      vscode.commands.executeCommand('kubelab.lessons.focus'),
+    ),
   );
   stopCluster = () => {
     lab.isWindowClosing = true;

@@ -38,7 +38,14 @@ export async function applyPreviewed(
   const [first] = files;
   if (built !== undefined)
     app.sentManifests.fire({ ...sent, text: built, source: 'kustomized.yaml', uri: first && vscode.Uri.parse(first.uri) });
-  const again = (): unknown => vscode.commands.executeCommand('kubelab.applyFile', cause?.uri ?? (first && vscode.Uri.parse(first.uri)));
+  const again = async (): Promise<void> => {
+    const rejected = outcomes.flatMap(({ ok, ref }) => (ok ? [] : [ref?.name]));
+    const failed = files.filter(
+      ({ outlines }) => rejected.includes(undefined) || outlines.some(({ name }) => name === '' || rejected.includes(name)),
+    );
+    for (const { uri } of built === undefined ? failed : files.slice(0, 1))
+      await vscode.commands.executeCommand('kubelab.applyFile', vscode.Uri.parse(uri));
+  };
   await showApplied(app, outcomes, { cause, source: title, again });
   if (leftOut.length > 0)
     void showWarning(`Invalid manifests were not sent: ${listed(leftOut.map((place) => place.replace(', line ', ':')))}.`);

@@ -37,12 +37,14 @@ export async function applyText(app: App, manifest: ManifestText): Promise<void>
   await showApplied(app, sent.outcomes, { ...sent, source: manifest.source, again: repeater(app, manifest) });
 }
 
-/** After an edit, the place of a single manifest is no longer known, so its whole file is applied. */
+/** After an edit, the place of a single manifest is no longer known, so its whole file is applied. A closed file may have changed. */
 function repeater(app: App, manifest: ManifestText): () => unknown {
   const { document } = manifest;
   const version = document?.version;
   return () =>
-    document?.version === version ? applyText(app, manifest) : vscode.commands.executeCommand('kubelab.applyFile', document?.uri);
+    document?.version === version && document?.isClosed !== true
+      ? applyText(app, manifest)
+      : vscode.commands.executeCommand('kubelab.applyFile', document?.uri);
 }
 
 /** Like `showOutcomes`, and the card of the view also tells of a rejection. */

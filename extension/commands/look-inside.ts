@@ -4,7 +4,7 @@ import { parseNodeId } from '../views/tree-node.ts';
 import { defineCommand, moreActions } from './command.ts';
 import { pickObject, refOfArgument } from './targets.ts';
 
-const onObject = 'view == kubelab.explorer && viewItem =~ /^object\\.(pods|nodes)$/';
+const onObject = 'view == kubelab.explorer && viewItem =~ /^object\\.(pods|nodes|nodes_cordoned)$/';
 
 export const lookInside = defineCommand({
   id: 'kubelab.lookInside',

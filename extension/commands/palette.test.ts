@@ -118,6 +118,12 @@ test.each(Object.entries(menus))('the menu %s has at most ten entries, in every 
   expect(contextsOf(entries).filter((context) => shown(entries, context).length > 10)).toEqual([]);
 });
 
+test('a cordoned node has the actions of any other node, with Uncordon in place of Cordon', () => {
+  const actionsOf = (viewItem: string): string =>
+    String(shown(Object.values(menus).flat(), { view: 'kubelab.explorer', viewItem }).map(({ command }) => command));
+  expect(actionsOf('object.nodes_cordoned')).toBe(actionsOf('object.nodes').replace('.cordon', '.uncordon'));
+});
+
 test('a command that is in no palette, picker or menu has a CodeLens, a row or a button', () => {
   const callers = ['editor/lenses', 'lessons', 'views'].flatMap((folder) =>
     readdirSync(path.join(import.meta.dirname, '..', folder)).flatMap((name) =>

@@ -66,6 +66,44 @@ test('quick fixes roll a bad release back, install the ingress controller and re
     }
   }));
 
+test('repairs give an Ingress its class, resume a rollout, a Job and a CronJob, and uncordon a node', () =>
+  withUser({ settings }, async (user) => {
+    const job = 'template: { spec: { restartPolicy: Never, containers: [{ name: c, image: busybox }] } }';
+    const others = [
+      '{ apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: { name: edge }, spec: { controller: k8s.io/ingress-nginx } }\n',
+      `{ apiVersion: batch/v1, kind: Job, metadata: { name: web }, spec: { suspend: true, ${job} } }\n`,
+      `{ apiVersion: batch/v1, kind: CronJob, metadata: { name: web }, spec: { suspend: true, schedule: "@daily", jobTemplate: { spec: { ${job} } } } }\n`,
+    ];
+    await user.has(together(shop, ...others));
+    await user.has(web.replace('1.27', '1.28').replace('replicas: 1', 'replicas: 1\n  paused: true'));
+    await user.runs('cordon', 'node:node-1');
+    await problems(user);
+    for (const [group, plural, label, field, value] of [
+      ['networking.k8s.io', 'ingresses', 'Use class edge', 'ingressClassName', 'edge'],
+      ['apps', 'deployments', 'Resume the rollout', 'paused', undefined],
+      ['batch', 'jobs', 'Resume the Job', 'suspend', false],
+      ['batch', 'cronjobs', 'Resume the CronJob', 'suspend', false],
+      ['', 'nodes', 'Uncordon node-1', 'unschedulable', undefined],
+    ] as const) {
+      const { remedy } = (await user.call('why', { object: group ? `${plural}/default/web` : 'nodes/node-1' })) ?? {};
+      expect(remedy?.label).toBe(label);
+      await user.runs('repair', remedy);
+      const stored = await user.get(group ? `/apis/${group}/v1/namespaces/default/${plural}/web` : '/api/v1/nodes/node-1');
+      expect((stored as { spec: Record<string, unknown> }).spec[field], label).toBe(value);
+    }
+  }));
+
+test('a repair repeats the Apply of a closed file with its present text', () =>
+  withUser({ files: { 'far.yaml': configMapText('paint\n  namespace: far') }, settings }, async (user) => {
+    const noted = vi.spyOn(user.app.clusterView, 'noteRejection');
+    await user.opens('far.yaml');
+    await user.answers('Apply Without').runs('applyFile');
+    await user.closesTab();
+    await user.writes('far.yaml', user.read('far.yaml').replace('red', 'blue'));
+    await user.runs('repair', noted.mock.lastCall?.[0]?.remedy);
+    expect(await user.get(PAINT.replace('default', 'far'))).toMatchObject({ data: { colour: 'blue' } });
+  }));
+
 test('a file gets the stand-ins of its folder, and the real object replaces one', () => {
   const files = {
     'a/shop.yaml': together(web.replace('1.27', '${TAG}'), serviceText('web', 'ClusterIP'), ingress),

@@ -130,3 +130,15 @@ test('Apply, the status bar and the tree follow Use Namespace and its command, u
     await user.runs('reset');
     expect(user.app.namespace).toBe('default');
   }));
+
+test('the setting and the context each decide the namespace, whichever has changed last', () =>
+  withUser({ settings: { 'kubelab.namespace': 'team' } }, async (user) => {
+    const after = (line: string): Promise<string> => printedBy(user, line).then(() => user.app.namespace);
+    await user.runs('openKubelabTerminal');
+    expect(await after('kubectl get pods')).toBe('team');
+    expect(await after('kubectl config set-context --current --namespace=default')).toBe('default');
+    expect(await after('kubectl config set-context --current --namespace=shop')).toBe('shop');
+    await user.does('changes the setting', () => user.window.changeSetting('kubelab.namespace', 'lab'));
+    expect(await after('kubectl get pods')).toBe('lab');
+    expect(await after('kubectl config set-context --current --namespace=shop')).toBe('shop');
+  }));

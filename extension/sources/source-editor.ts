@@ -189,6 +189,7 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
       const plan = await this.#settle(member, verb === 'delete' ? 'values' : undefined);
       if (plan === undefined) return false;
       const { target } = plan;
+      if (verb === 'delete' && member.isManifest && !(await this.#app.confirm(wholeDeletion(target)))) return false;
       const applyAlone = (): Promise<boolean> => this.#actions.run(verb, plan, before);
       if (verb !== 'apply' || target.isLiteral) return applyAlone();
       if (
@@ -304,4 +305,10 @@ function workspacePaths(): readonly string[] {
 function itemOf({ type, path }: Source): vscode.QuickPickItem & { readonly path: string } {
   const description = `${type === 'chart' ? 'chart' : 'kustomization'} in ${vscode.workspace.asRelativePath(host.uriOf(path))}`;
   return { label: lastParts(path, 1), description, path };
+}
+
+/** On a complete manifest, the user may expect to delete only its own objects. */
+function wholeDeletion(target: Target): Parameters<App['confirm']>[0] {
+  const detail = 'This file is part of that overlay. To delete a single object, right-click it in the tree.';
+  return { message: `Delete all objects of ${titleOf(target)}?`, detail, action: 'Delete All' };
 }

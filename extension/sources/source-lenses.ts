@@ -32,6 +32,9 @@ import { lastParts, titleOf, valuesText } from './file-names.ts';
 import { dependsOn, type OpenSources } from './open-sources.ts';
 import type { Plan } from './plan.ts';
 import type { Releases } from './releases.ts';
+import { isFolder } from '../editor/workspace-files.ts';
+import { pathOf, unsavedTexts, withProject } from './uris.ts';
+import { namesOf, objectsOf } from '../../lab-cluster/clients/kubectl/manifest-names.ts';
 import type { App } from '../app.ts';
 import { SourceForecasts } from './source-forecasts.ts';
 import type { Membership } from './source-protocol.ts';
@@ -104,8 +107,8 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const forecast = await this.#forecasts.of(document, plan);
     const refs = document.isClosed ? [] : (forecast?.objects.flatMap(({ ref }) => ref ?? []) ?? []);
     for (const { plural } of refs) this.#hold(plural);
+    const offer = plan && forecast ? await this.#leftoversOf(plan, forecast) : [];
     this.#given.set(document, JSON.stringify(this.#rowOf(document)));
-    const offer = plan && forecast ? this.#leftoversOf(plan, forecast) : [];
     return [...lensesAt(0, this.#rowOf(document, forecast)), ...lensesAt(Math.min(1, document.lineCount - 1), offer)];
   }
 
@@ -140,7 +143,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
   }
 
   /** helm deletes such objects itself. */
-  #leftoversOf(plan: Plan, { objects, failure }: ApplyForecast): readonly vscode.Command[] {
+  async #leftoversOf(plan: Plan, { objects, failure }: ApplyForecast): Promise<readonly vscode.Command[]> {
     const { leftovers } = this.#app;
     const { type, path } = plan.target.source;
     const hasErrors = this.#open.checkOf(plan)?.problems.some(({ severity }) => severity === 'error') !== false;
@@ -155,7 +158,20 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
         this.#removed.add(refText(ref));
       },
     );
-    return leftoverLenses(source, found);
+    if (found.length === 0) return [];
+    const others = await Promise.all(leftovers.sharers(source, found).map((uri) => this.#namesIn(vscode.Uri.parse(uri)).catch(() => [])));
+    return leftoverLenses(source, leftovers.without(found, others.flat()));
+  }
+
+  /** The objects that an overlay or a plain file describes now. */
+  async #namesIn(uri: vscode.Uri): Promise<readonly ManifestNames[]> {
+    const { reader, namespace } = this.#app;
+    if (hasPath(uri) && (await isFolder(uri))) {
+      const target = withProject({ source: { type: 'overlay', path: pathOf(uri) }, namespace });
+      return (await reader.call('checkSource', { target, unsaved: unsavedTexts() })).objects;
+    }
+    const text = (await vscode.workspace.openTextDocument(uri)).getText();
+    return objectsOf((await reader.call('objects', { text, source: uri.path })).objects).map(namesOf);
   }
 
   #rowOf(document: vscode.TextDocument, forecast?: ApplyForecast): readonly vscode.Command[] {

@@ -22,6 +22,8 @@ export interface Membership {
   readonly options: readonly string[];
   /** A file speaks for the overlay that uses it. A user who picks the folder of a base may mean the base alone. */
   readonly isFile?: boolean;
+  /** The file has complete objects of its own. */
+  readonly isManifest?: boolean;
   /** The name in Chart.yaml. */
   readonly chartName: string;
   /** The name of its release, unless the user chooses another. */

@@ -40,7 +40,7 @@ export class ForecastCache<T extends ApplyForecast> implements vscode.Disposable
       }),
       app.namespaces.onChange(onStale),
       // After a rewind, the same resourceVersion may stand for another object.
-      lab.onNewCluster(() => {
+      lab.onOtherHistory(() => {
         this.#entries = new WeakMap();
         onStale();
       }),

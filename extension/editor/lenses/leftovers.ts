@@ -10,6 +10,7 @@ import { type ManifestNames, type ObjectRef, refText } from '../../../lab-cluste
 import type { App } from '../../app.ts';
 import { showOutcomes } from '../../commands/apply-run.ts';
 import { confirmDeletion } from '../../commands/confirm-deletion.ts';
+import { kubectlLine } from '../../kube/kubectl-line.ts';
 import { keyText } from '../../kube/owners.ts';
 import { refOfManifest } from '../../kube/resources.ts';
 import { Emitter } from '../../lab/emitter.ts';
@@ -53,6 +54,8 @@ export class Leftovers {
         );
         this.#changes.fire();
       }),
+      // The next new file gets the same name.
+      vscode.workspace.onDidCloseTextDocument(({ uri }) => uri.scheme === 'untitled' && this.#sources.delete(String(uri))),
       // The file may be closed, and have no CodeLenses.
       app.sentManifests.event(({ verb, text, uri, command }) => {
         if (verb !== 'apply' || uri === undefined || command?.startsWith('helm ') === true) return;
@@ -109,6 +112,12 @@ export class Leftovers {
     return others.filter(({ ref }) => !refs.has(refText(ref)));
   }
 
+  /** The other sources that have applied one of these objects. */
+  sharers(source: string, objects: readonly AppliedObject[]): readonly string[] {
+    const uids = new Set(objects.map(({ uid }) => uid));
+    return [...this.#sources].flatMap(([other, own]) => (other !== source && own.some(({ uid }) => uids.has(uid)) ? [other] : []));
+  }
+
   get #sources(): Map<string, readonly AppliedObject[]> {
     return (this.#saved ??= new Map(this.#app().extension.workspaceState.get<[string, AppliedObject[]][]>(STATE_KEY)));
   }
@@ -120,7 +129,8 @@ export class Leftovers {
   #save(source: string, objects: readonly AppliedObject[]): void {
     this.#sources.delete(source);
     this.#sources.set(source, objects);
-    void this.#app().extension.workspaceState.update(STATE_KEY, [...this.#sources].slice(-MAX_SOURCES));
+    const lasting = [...this.#sources].filter(([uri]) => !uri.startsWith('untitled:'));
+    void this.#app().extension.workspaceState.update(STATE_KEY, lasting.slice(-MAX_SOURCES));
   }
 
   async #delete(objects: readonly AppliedObject[]): Promise<void> {
@@ -136,19 +146,13 @@ export class Leftovers {
       return;
     const api = apiForFile(app.api, { id: Date.now(), objects: objects.length, name: listed(objects.map(titleOf), 2) });
     const outcomes: Outcome[] = [];
-    for (const {
-      names: { apiVersion, kind },
-      ref: { name, namespace },
-    } of objects) {
+    for (const { names, ref } of objects) {
+      const [{ apiVersion, kind }, { name, namespace }] = [names, ref];
       const own = await deleteManifests(api, app.mapper, [{ apiVersion, kind, metadata: { name } }], {
         source: name,
         namespace: namespace ?? '',
       });
-      app.log(
-        '',
-        `$ kubectl delete ${kind.toLowerCase()} ${name}${namespace ? ` -n ${namespace}` : ''}`,
-        ...own.flatMap(({ lines }) => lines),
-      );
+      app.log('', `$ ${kubectlLine('delete', ref)}`, ...own.flatMap(({ lines }) => lines));
       outcomes.push(...own);
     }
     showOutcomes(app, outcomes);

@@ -1,8 +1,9 @@
 // Tests what the CodeLenses say about a text that differs from the cluster.
-import { expect, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
 import { configMapText, deploymentText, serviceText, together } from '../../test/manifests.ts';
 import { clicksLens, lensRowsOf } from '../../test/stand-in/lenses.ts';
-import { scenariosIn } from '../../test/stand-in/scenario.ts';
+import { scenariosIn, withUser } from '../../test/stand-in/scenario.ts';
 import type { User } from '../../test/stand-in/user.ts';
 
 const scenario = scenariosIn(import.meta.dirname, /^(?: {2}context: .*|\n> waits .*)\n/gm);
@@ -130,4 +131,58 @@ scenario('large-file', 'in a large file, an edit sends only its manifest to the 
   await edits(user, 'tone100.', 'blue');
   const asked = calls.mock.calls.flatMap(([method, params]) => (method === 'forecastTexts' ? (params as { texts: string[] }).texts : []));
   expect(new Set(asked)).toEqual(new Set([configMapText('c100', 'blue')]));
+});
+
+async function titles(user: User): Promise<string> {
+  await user.waits(2);
+  return String([...lensRowsOf(user).values()].flat().map(({ title }) => title));
+}
+
+test('compares again in another timeline, where the same resourceVersion has other values', () =>
+  withUser({ files: { 'paint.yaml': configMapText('paint', 'blue') }, settings }, async (user) => {
+    const written = async (colour: string): Promise<unknown> => {
+      const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'paint' }, data: { colour } };
+      await user.call('resume', null);
+      const created = await user.call('api', { method: 'POST', path: '/api/v1/namespaces/default/configmaps', body });
+      return valueAt(created.body, ['metadata', 'resourceVersion']);
+    };
+    const { timeUs } = await user.call('skip', { ms: 100 });
+    await user.waits(0.01);
+    const version = await written('pink');
+    const { left } = await user.call('fork', { timeUs });
+    expect(await written('blue')).toBe(version);
+    await user.opens('paint.yaml');
+    expect(await titles(user)).toContain('1 key');
+    await user.call('goToBookmark', { id: left?.id ?? 0 });
+    expect(await titles(user)).toContain('differs');
+  }));
+
+test('a new file does not inherit the objects of a closed one with its name', () =>
+  withUser({ settings, hasSamples: true }, async (user) => {
+    await user.runs('openSample', 'pod.yaml');
+    await applies(user);
+    const { uri } = user.editor.document;
+    const remembered = () => user.app.leftovers.find(String(uri), [], () => undefined);
+    expect(remembered()).toHaveLength(1);
+    await user.closesTab();
+    expect(remembered()).toEqual([]);
+  }));
+
+test('keeps an object that another overlay uses, and asks before a manifest deletes its whole overlay', () => {
+  const files = Object.fromEntries(
+    ['dev', 'prod', 'common'].flatMap((name) => [
+      [`${name}/kustomization.yaml`, `namespace: default\nresources: [own.yaml${name === 'common' ? '' : ', ../common'}]\n`],
+      [`${name}/own.yaml`, configMapText(name)],
+    ]),
+  );
+  return withUser({ files, settings }, async (user) => {
+    for (const name of ['dev', 'prod']) await user.runs('applyFile', user.uri(`${name}/kustomization.yaml`));
+    await user.runs('deleteFile', user.uri('dev/own.yaml'));
+    expect(user.transcript).toContain('Delete all objects of overlay dev?');
+    for (const name of ['dev', 'prod']) {
+      await user.opens(`${name}/kustomization.yaml`);
+      await user.replaces(', ../common', '');
+      expect((await titles(user)).includes('ConfigMap common is still in the cluster'), name).toBe(name === 'prod');
+    }
+  });
 });

@@ -41,7 +41,15 @@ export function membershipOf(path: string, all: SourceFiles, project = ''): Memb
   const overlays = overlaysOf({ type: 'overlay', path: home }, files).map((overlay) => overlay.path);
   if (isManifest && overlays.length === 0 && onlyListsResources(source.path, files)) return null;
   const isFile = files.names(path) === undefined;
-  return { source, home, options: [...new Set([source.path, ...overlays])], isFile, chartName: '', releaseName: '' };
+  return {
+    source,
+    home,
+    options: [...new Set([source.path, ...overlays])],
+    isFile,
+    ...(isManifest && { isManifest }),
+    chartName: '',
+    releaseName: '',
+  };
 }
 
 function onlyListsResources(folder: string, files: SourceFiles): boolean {

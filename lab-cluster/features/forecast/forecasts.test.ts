@@ -122,6 +122,12 @@ test('a workload that the same Apply replaces does not keep the old value', asyn
   expect(found?.objects).toMatchObject([does({ type: 'changes' }), does({ type: 'replacesPods' })]);
 });
 
+test('counts the pods that a ReplicaSet keeps after its template has changed', async () => {
+  const text = workload('ReplicaSet', 'stale');
+  for (const image of ['1.27', '1.277']) await apply(lab, [text.replace('1.27', image)]);
+  expect((await forecast(text.replace('1.27', '1.277')))?.objects).toMatchObject([{ relation: 'same', outdatedPods: 1 }]);
+});
+
 test('tells an edit of a chart from its random values', async () => {
   const template = object('v1 ConfigMap', 'dice', 'data: { roll: "{{ randAlpha 9 }}", side: "{{ .Values.side }}" }');
   const files = {

@@ -42,7 +42,19 @@ const specOf = (workload: KubeObject): WorkloadSpec => valueAt(workload, ['spec'
 const isOutdated = ({ fields }: ComparedPod): boolean => fields.length > 0;
 
 export function outdatedPodsOf(object: KubeObject, around: Neighbours): number {
+  if (object.kind === 'ReplicaSet' || object.kind === 'ReplicationController')
+    return around.podsOf(object).filter((pod) => !runsTemplateOf(object, pod)).length;
   return object.apiVersion === 'apps/v1' ? comparedPods(object, around).filter(isOutdated).length : 0;
+}
+
+/** Simplified: without revisions, it compares only what the containers run. Admission may have added to the rest of a pod. */
+function runsTemplateOf(owner: KubeObject, pod: Pod): boolean {
+  const { containers = [] } = (valueAt(owner, [...TEMPLATE, 'spec']) ?? {}) as Partial<Pod['spec']>;
+  return containers.every(({ name, image, command, args, env = [] }) => {
+    const own = pod.spec.containers.find((each) => each.name === name);
+    const running = [own?.image, own?.command, own?.args, env.map((wanted) => own?.env?.find((each) => each.name === wanted.name))];
+    return differingPaths(running, [image, command, args, env], []).length === 0;
+  });
 }
 
 function comparedPods(workload: KubeObject, around: Neighbours): readonly ComparedPod[] {
