@@ -151,6 +151,8 @@ export interface System {
   after(ms: number, act: () => void): Timer;
   /** What a user should know after changing this setting of the kernel. */
   noteOnSetting?(name: Bytes): Bytes | undefined;
+  /** 1, unless the container has the numbers of its node. */
+  readonly firstPid: number;
   onListen?(listener: Listener): void;
   createPipe(): { readonly reader: OpenFile; readonly writer: OpenFile };
   /** Sends a signal. A negative number stands for a process group. */

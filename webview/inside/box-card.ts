@@ -77,7 +77,7 @@ export class BoxCard extends ViewElement {
     const offered = pokes.filter((poke) => !isPast || ['retry', 'open', 'describeImage'].some((name) => name in poke));
     const buttons = offered
       .slice(0, (this.isLow && this.shape !== 'side' ? 1 : 2) - Number(isPast))
-      .map((poke) => pokeButton(poke.label, iconOf(poke), () => conductor.boxes.poke(poke)));
+      .map((poke) => pokeButton(poke.label, iconOf(poke), () => conductor.boxes.poke(poke), poke.effect));
     return isPast ? [...buttons, pokeButton('Continue from here', 'run', conductor.forkHere)] : buttons;
   }
 
@@ -96,8 +96,8 @@ function missingPoint({ title, point }: Box): Point {
   return { tone: 'plain', badge: point.badge, sentence, note: 'Move the handle, or go back to the cluster.', pokes: [] };
 }
 
-function pokeButton(label: string, shape: IconName, act: () => void) {
-  return html`<button class="bar-button filled" title=${label} @click=${act}>${icon(shape, 'size-12')}<span class="ellipsis">${withShortNames(label)}</span></button>`;
+function pokeButton(label: string, shape: IconName, act: () => void, effect = label) {
+  return html`<button class="bar-button filled" title=${effect} @click=${act}>${icon(shape, 'size-12')}<span class="ellipsis">${withShortNames(label)}</span></button>`;
 }
 
 function iconOf(poke: Poke): IconName {
@@ -105,7 +105,7 @@ function iconOf(poke: Poke): IconName {
   if ('repair' in poke || 'retry' in poke) return 'undo';
   if ('skipToUs' in poke) return 'skip';
   if ('requests' in poke) return poke.requests[0]?.method === 'DELETE' ? 'close' : 'bolt';
-  if ('command' in poke) return poke.command === 'openShell' || poke.command === 'followLogs' ? 'terminal' : 'replay';
+  if ('command' in poke) return 'terminal';
   return 'addNode' in poke ? 'plus' : 'open' in poke ? 'inside' : 'edit';
 }
 

@@ -22,6 +22,8 @@ export class Boxes {
   readonly #effects: Effects;
   #asked = { wish: '', news: '' };
   #isBusy = false;
+  /** A second click must not repeat a poke, or rewind in the middle of a retry. */
+  #isPoking = false;
   #pause: ReturnType<typeof setTimeout> | undefined;
   #reported: string | undefined;
 
@@ -51,19 +53,23 @@ export class Boxes {
   }
 
   poke(poke: Poke): void {
-    const address = this.#store.state.opened?.box?.address;
+    const box = this.#store.state.opened?.box;
     if ('skipToUs' in poke) this.#effects.skipTo(poke.skipToUs);
     else if ('open' in poke) this.open(poke.open);
     else if ('edit' in poke) this.#host.send({ type: 'showField', place: poke.edit, purpose: 'edit' });
     else if ('command' in poke) this.#host.send({ type: 'enter', object: poke.object, command: poke.command });
     else if ('describeImage' in poke) this.#host.send({ type: 'describeImage', image: poke.describeImage });
-    else if (address !== undefined) {
+    else if (box !== undefined && !this.#isPoking) {
+      // The poke is for the object on screen, also if the controller has moved on to another.
+      const address = 'follows' in box && box.follows !== undefined ? { ...box.address, follows: box.follows } : box.address;
+      this.#isPoking = true;
       // The user wants to see what happens to this pod, also if a lesson would move on to its successor.
       if (address.kind === 'pod') this.#store.dispatch({ do: 'box', part: { address } });
       this.#host
         .call('poke', { address, label: poke.label, ...this.#moment })
-        .then(({ opens }) => opens && this.open(opens))
-        .catch(this.#effects.fail);
+        .then(({ opens }) => opens && this.#store.state.opened && this.open(opens))
+        .catch(this.#effects.fail)
+        .finally(() => (this.#isPoking = false));
     }
   }
 
@@ -88,7 +94,10 @@ export class Boxes {
       .then((box) => this.#take(address, box ?? undefined))
       .catch((error: unknown) => {
         // A cluster that stops or turns into a drill closes the box itself.
-        if (this.#store.state.opened?.address === address && opened.isOfLesson !== true) this.#effects.fail(error);
+        if (this.#store.state.opened?.address !== address || opened.isOfLesson === true) return;
+        // The user cannot close a box that is not on screen.
+        if (opened.box === undefined) this.close();
+        this.#effects.fail(error);
       })
       .finally(() => {
         this.#isBusy = false;
@@ -103,8 +112,9 @@ export class Boxes {
   #take(asked: BoxAddress, box: Box | undefined): void {
     const { opened } = this.#store.state;
     if (opened?.address !== asked) return;
-    if (box === undefined && opened.box === undefined && opened.isOfLesson !== true) {
-      this.close();
+    const shown = opened.box?.address;
+    if (box === undefined && (shown?.kind !== asked.kind || shown.name !== asked.name) && opened.isOfLesson !== true) {
+      this.#store.dispatch({ do: 'openBox', address: shown });
       if (opened.isRestored !== true) this.#effects.fail(`There is no ${asked.kind} to open at this moment.`);
       return;
     }

@@ -12,6 +12,7 @@ export async function savedPicture(view: ViewData, host: HostLink): Promise<read
     throw new Error('There is no picture to save. Start a cluster, or preview a file.');
   if (lesson?.hidesCauses === true) throw new Error('A saved picture shows the causes. You can save it when the drill has ended.');
   const { opened } = view;
+  if (opened?.box !== undefined && opened.isMissing) throw new Error(`The cluster has no record of ${opened.box.title} at this moment.`);
   const box =
     opened && (opened.box ?? (await host.call('box', { address: opened.address, ...(goal.at === 'past' && { timeUs: goal.timeUs }) })));
   if (box)

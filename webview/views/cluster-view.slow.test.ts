@@ -155,6 +155,9 @@ test("a task's box opens once it exists, and only once; a drill has none", async
   expect(await crumb()).toBe('');
   await view.receive({ type: 'showBox', box: 'kubelet/node-1' });
   expect(await crumb()).toBe('node-1');
+  await view.receive({ type: 'showBox', box: 'pods/default/none' });
+  expect([await crumb(), view.state.opened?.address.name]).toEqual(['node-1', 'node-1']);
+  expect(view.state.problem).toContain('There is no pod to open');
   await view.receive({ type: 'lesson', strip: { ...strip, hidesCauses: true } });
   await view.receive({ type: 'showBox', box });
   expect([await crumb(), texts('kl-open')]).toEqual(['', []]);

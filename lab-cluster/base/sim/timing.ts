@@ -12,6 +12,7 @@ export interface Timing {
 }
 
 const SLOT = 'timing';
+const FAULT_SLOT = 'lag of a fault';
 const FIELDS = ['startMs', 'stopMs', 'rulesLagMs', 'balancerLagMs'] as const;
 const MAX_MS = 600_000;
 
@@ -24,8 +25,15 @@ export function setTiming({ surroundings }: Pick<Sim, 'surroundings'>, timing: T
   surroundings.set(SLOT, timing);
 }
 
+/** The returned function ends it. */
+export function beginRulesLag({ surroundings }: Pick<Sim, 'surroundings'>, rulesLagMs: number): () => void {
+  surroundings.set(FAULT_SLOT, { rulesLagMs });
+  return () => void surroundings.delete(FAULT_SLOT);
+}
+
 export function lagUs({ surroundings }: Pick<Sim, 'surroundings'>, lag: 'rulesLagMs' | 'balancerLagMs'): number {
-  return ((surroundings.get(SLOT) as Timing | undefined)?.[lag] ?? 0) * 1000;
+  const msIn = (slot: string): number => (surroundings.get(slot) as Partial<Timing> | undefined)?.[lag] ?? 0;
+  return (msIn(SLOT) + msIn(FAULT_SLOT)) * 1000;
 }
 
 /** Acts at once in a cluster without this lag. */

@@ -25,6 +25,7 @@ import { failProgram } from './kinds/fail-program.ts';
 import { hangProgram } from './kinds/hang-program.ts';
 import { killProgram } from './kinds/kill-program.ts';
 import { leakMemory } from './kinds/leak-memory.ts';
+import { slowRules } from './kinds/slow-rules.ts';
 
 export const faultKinds: readonly FaultKind[] = [
   kill,
@@ -52,4 +53,5 @@ export const faultKinds: readonly FaultKind[] = [
   hangProgram,
   leakMemory,
   killProgram,
+  slowRules,
 ];

@@ -8,7 +8,7 @@ const STRICT = `resources: {limits: {cpu: 250m, memory: 64Mi}}, securityContext:
 
 test.each([
   ['containerd', STRICT, ''],
-  ['containerd', 'securityContext: {privileged: true}', 'hostNetwork: true, hostIPC: true'],
+  ['containerd', 'securityContext: {privileged: true}', 'hostNetwork: true, hostIPC: true, hostPID: true'],
   ['cri-o', 'securityContext: {capabilities: {drop: [ALL], add: [NET_ADMIN]}}', 'shareProcessNamespace: true'],
 ] as const)('%s: %s %s', (runtime, container, rest) => {
   const lab = new PodBoxLab({ runtime, workers: 1, preset: 'kubeadm', addons: true });
@@ -51,6 +51,7 @@ test.each([
   expect(onNode(`cat ${pause}/comm /sys/fs/cgroup${onNode(`cat ${pause}/cgroup`).slice(3)}/cgroup.procs`)).toBe(
     `pause\n${box.pause?.nodePid}`,
   );
+  expect(/^ +1 .*init\n[^]*kubelet/m.test(inside('ps'))).toBe(linux.namespaces.pid === 'node');
   if (linux.namespaces.pid === 'pod') expect(inside('readlink /proc/1/ns/mnt')).toBe(onNode(`readlink ${pause}/ns/mnt`));
   const inspected = (verb: string, list: string): unknown => JSON.parse(onNode(`crictl ${verb} ${onNode(`crictl ${list} --name app -q`)}`));
   const cgroupsPath = linux.cgroup.replace(/^.*\/(.*)\/(.*)-(\w+)\.scope$/, '$1:$2:$3');

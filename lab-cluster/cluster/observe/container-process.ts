@@ -23,7 +23,7 @@ export function firstProcessOf(pod: Pod, { container, sandbox, product, pid, nod
   const { isPrivileged = false, appArmor, seLinux } = config.security ?? {};
   const isCustom = product.securityModule === 'AppArmor' ? appArmor?.type === 'Localhost' : seLinux?.type !== undefined;
   return {
-    name: (argv.find((word) => word !== SERVER_ENTRY) ?? '').replace(/^.*\//, ''),
+    name: argv.find((word) => word !== SERVER_ENTRY) ?? '',
     linux: {
       namespaces: owners,
       target: pod.spec.ephemeralContainers?.find((each) => each.name === name)?.targetContainerName,
@@ -38,7 +38,6 @@ export function firstProcessOf(pod: Pod, { container, sandbox, product, pid, nod
       securityModule: product.securityModule,
       securityProfile: /^unconfined$|:spc_t:/.test(securityLabel) ? 'unconfined' : isCustom ? 'custom' : 'default',
       securityLabel,
-      // Simplified: with hostPID, the simulated container still numbers its own processes from 1.
       pid: owners.pid === 'container' ? 1 : owners.pid === 'node' ? nodePid : pid,
       nodePid,
     },

@@ -46,6 +46,13 @@ describe('a controller', () => {
     expect(lab.loop(box.atUs - 1)).toMatchObject({ topic: 'back-off', waiting: box.waiting });
   });
 
+  test('offers to delete its quota for as long as that exists', () => {
+    const lab = MACHINE_STATES.controller();
+    lab.patch('/apis/apps/v1/namespaces/default/deployments/web', { spec: { replicas: 3 } });
+    expect(lab.after(60).loop().topic).toBe('rest');
+    expect(lab.poke('Delete the quota').cluster.parts.store.listAt('resourcequotas')).toEqual([]);
+  });
+
   test('of the registry has a box, which shows a pass if the trace has one', () => {
     const lab = new MachineLab('controller', '', { preset: 'kubeadm' });
     lab.post('/apis/batch/v1/namespaces/default/jobs', jobManifest('once', 'true'));

@@ -8,6 +8,7 @@ import { tableMeasure as measure } from '../../clients/drawing/table-measure.ts'
 import { describeObject } from '../../clients/kubectl/describe/describe.ts';
 import { MACHINE_STATES, MachineLab } from '../../testing/fixtures/machine-boxes.ts';
 import { sampleRng } from '../../testing/slice.ts';
+import { ScriptRunner } from '../../features/computer/script-runner.ts';
 
 const linesOf = (lab: MachineLab): string => paintBox(lab.box(), { width: 510, height: 430, measure }).lines.join('\n');
 
@@ -51,6 +52,16 @@ test('a failed pull stops at step 3, and a node that is off has no programs and 
   expect(off).toMatchObject(dark);
   expect(lab.after(1).poke('Switch it on').after(30).node()).toMatchObject({ isOff: false, kubelet: 'running', rules: { services: 2 } });
   expect(lab.node(off.atUs)).toMatchObject(dark);
+});
+
+test('a missing CNI program stops at step 2', () => {
+  const lab = new MachineLab('node', 'node-2', { preset: 'kubeadm' });
+  expect(new ScriptRunner(lab.cluster).run('ssh node-2 sudo rm -r /opt/cni/bin').exitCode).toBe(0);
+  const { steps, lit, point, lanes } = lab.pod('new', '0', { nodeName: 'node-2' }).after(5).node();
+  expect([lit, ...Object.values(steps)]).toEqual(['address', 'failed', 'failed', 'open', 'open']);
+  expect(point.sentence).toContainEqual({ strong: 'The CNI plugin failed' });
+  expect(point.note).toContain('/opt/cni/bin');
+  expect(lanes.lanes[1]?.notes).toMatchObject([{ words: 'CNI ADD failed' }]);
 });
 
 test('the rules have the mode that kube-proxy had at the moment', () => {

@@ -20,6 +20,7 @@ import { readNode } from '../view/inside/node/node-box.ts';
 import type { ClusterPicture } from '../view/picture-types.ts';
 import { instanceName } from '../wiring/machines.ts';
 import { nodeSpans } from './node-spans.ts';
+import { secretMask } from './secret-mask.ts';
 
 export function observeLoop(cluster: Cluster, address: BoxAddress, timeUs?: Micros): LoopBox | undefined {
   const { kernel, store } = cluster.parts;
@@ -42,7 +43,7 @@ export function observeLoop(cluster: Cluster, address: BoxAddress, timeUs?: Micr
 }
 
 export function observeNode(cluster: Cluster, address: BoxAddress, timeUs?: Micros): NodeBox | undefined {
-  const { kernel, machines } = cluster.parts;
+  const { kernel, machines, store } = cluster.parts;
   const { name } = address;
   const machine = machines.nodes.find((each) => each.name === name);
   if (machine === undefined) return undefined;
@@ -56,6 +57,7 @@ export function observeNode(cluster: Cluster, address: BoxAddress, timeUs?: Micr
       plugin: readCniConfiguration(machine)?.types[0],
       rules: ruleset && { mode, blocks: ruleset.blocks },
       spans: nodeSpans(kernel, name),
+      masked: (pod, text) => secretMask(cluster.parts, store.objectAt(`pods/${pod}`, timeUs), timeUs)(text),
     },
     address,
   );

@@ -4,6 +4,9 @@ import { valueAt } from '../../api/shared/schema/field-path.ts';
 import type { PodBox } from '../../clients/drawing/inside/pod-types.ts';
 import { podRecords } from '../../components/node/pod-records.ts';
 import { barePod, EDIT, POD_STATES, PodBoxLab, SECRET_VALUE, SOURCES } from '../../testing/fixtures/pod-boxes.ts';
+import { boxFile } from '../../clients/drawing/inside/box-file.ts';
+import { lanesOf } from '../../clients/drawing/inside/paint-box.ts';
+import { boxOf } from './observe-box.ts';
 
 const MIB = 2 ** 20;
 const HOUR_US = 3_600_000_000;
@@ -125,3 +128,47 @@ test('the records do not grow from one hour to ten, and a forgotten moment still
   });
   expect(past.history.forgottenUs).toBeGreaterThan(9 * HOUR_US);
 });
+
+test('a busy script is throttled only by a limit below what it can use', () => {
+  const busy = (cpu: string): string =>
+    `{name: at-${cpu}, image: 'busybox:1.36', command: [sh, -c, 'while :; do :; done'], resources: {limits: {cpu: ${cpu}}}}`;
+  const box = new PodBoxLab().play({ setup: barePod('web', `containers: [${busy('1')}, ${busy('100m')}]`) });
+  expect(box.containers.map(({ cpu }) => cpu.isThrottled)).toEqual([false, true]);
+  expect(boxFile(box)).toContain('>throttled at 100m<');
+  expect(box.point.pokes).toMatchObject([{ edit: { path: ['spec', 'containers', 1, 'resources', 'limits', 'cpu'] } }]);
+});
+
+test('a plain pod has a button that makes it hang, and its node then calls it failing', () => {
+  const { lab, box } = play('plain');
+  lab.run(`${box.point.pokes.find(({ label }) => label === 'Make nginx hang')?.effect}; sleep 5`);
+  expect(lab.box().containers[0]?.faults).toEqual(['hang']);
+  expect(nodeFile(lab)).toContain('Pod nginx: failing');
+});
+
+test('traffic that misses the gap of a deletion has not tested it', () => {
+  const lab = new PodBoxLab();
+  const box = lab.play(POD_STATES.race);
+  const requests = box.history.requests.filter(({ result }) => result === 'answered');
+  expect(requests).not.toEqual([]);
+  expect(lanesOf({ ...box, history: { ...box.history, requests } }).lanes.at(-1)?.summary).toEqual({ words: 'not tested' });
+});
+
+test.each([
+  "command: ['$(key)']",
+  "command: [sh, -c, 'echo error: cannot log in with $key; exit 1']",
+  "readinessProbe: {exec: {command: [sh, -c, 'echo $key; exit 1']}}",
+  "lifecycle: {postStart: {exec: {command: [sh, -c, 'echo $key; exit 1']}}}",
+])('neither the pod nor its node shows a part of a long Secret, also after its deletion: %s', (fields) => {
+  const lab = new PodBoxLab();
+  const pod = barePod('web', `containers: [{name: web, image: 'nginx:1.27', envFrom: [{secretRef: {name: s}}], ${fields}}]`);
+  lab.play({ setup: `kubectl create secret generic s --from-literal=key=${SECRET_VALUE.repeat(16)}\n${pod}` });
+  for (const script of ['true', 'kubectl delete secret s']) {
+    lab.run(script);
+    expect(`${JSON.stringify(lab.box())}${nodeFile(lab)}`.match(new RegExp(`.{0,90}?${SECRET_VALUE}`))?.[0], script).toBeUndefined();
+  }
+});
+
+function nodeFile(lab: PodBoxLab): string {
+  const { parent } = lab.box();
+  return boxFile((parent && boxOf(lab.cluster, parent.address)) ?? expect.fail('the pod has no node'));
+}

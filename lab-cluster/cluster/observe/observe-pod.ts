@@ -15,7 +15,7 @@ import { isMemoryGuessed } from '../../components/node/runtime/server-memory.ts'
 import type { Cluster } from '../cluster-types.ts';
 import { podBoxOf } from '../view/inside/pod/pod-box.ts';
 import { type ContainerFault, membersOf, type PodFacts, type Version } from '../view/inside/pod/pod-facts.ts';
-import { withoutValuesOf } from '../view/why/hidden-secrets.ts';
+import { secretMask } from './secret-mask.ts';
 import { containerOf } from '../view/why/mistakes.ts';
 import { firstProcessOf } from './container-process.ts';
 import { lastWords, locate, runsPlaceholder } from './observe-containers.ts';
@@ -59,14 +59,6 @@ export function podBox(cluster: Cluster, address: BoxAddress, timeUs?: number): 
   const versionsOf = (object: string): readonly Version[] => slot(known, object, () => store.versionsOf(object));
   const list = <T extends KubeObject>(plural: string): readonly T[] =>
     slot(known, plural, () => store.listAt<T>(plural, pastUs).filter(({ metadata }) => metadata.namespace === namespace));
-  // A container can still hold the old value of a Secret.
-  const read = records.flatMap((record) => ('sources' in record ? (record.sources ?? []) : [])).filter(({ kind }) => kind === 'secret');
-  const secrets = [
-    ...new Set([
-      ...list('secrets'),
-      ...read.flatMap(({ name }) => versionsOf(`secrets/${namespace}/${name}`).flatMap(({ value }) => value ?? [])),
-    ]),
-  ];
   const facts: PodFacts = {
     ...lifetime,
     ...faultsOf(cluster, lifetime, atUs),
@@ -88,7 +80,7 @@ export function podBox(cluster: Cluster, address: BoxAddress, timeUs?: number): 
     },
     processOf: (run) => firstProcessOf(pod, run),
     lastLine: (name) => lastWords(kernel, pod, name, atUs).at(-1),
-    masked: (text) => withoutValuesOf(secrets, text),
+    masked: secretMask(cluster.parts, pod, pastUs),
   };
   return podBoxOf(facts, address, cluster.diagrams.looks.all.get(lookKey(namespace, owner.metadata.name)));
 }

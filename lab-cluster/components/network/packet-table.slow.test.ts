@@ -12,7 +12,7 @@ import { createRng } from '../../base/sim/rng.ts';
 import { createCni, POD_CIDR_SLOT } from './cni.ts';
 import { POLICY_SLOT, PolicyRuleset } from './policy/policy-rules.ts';
 import type { PolicyPod } from './policy/policy-state.ts';
-import { walkPacket } from './walk.ts';
+import { routePacket } from './walk.ts';
 import { type ClusterNetwork, type LoadBalancer, LOAD_BALANCERS_SLOT, type PacketSender } from './walk-types.ts';
 
 const meta = { uid: 'u', resourceVersion: '1', creationTimestamp: '2026-01-01T00:00:00Z', namespace: 'default' };
@@ -144,7 +144,7 @@ function connect({ network }: Setup, way: Way, connections: number): readonly st
   const results: string[] = [];
   const rng = createRng(1, way);
   for (let each = 0; each < connections; each++) {
-    const { outcome, hops } = walkPacket(network, { title: way, from, to, port, protocol: 'tcp' }, rng);
+    const { outcome, hops } = routePacket(network, { title: way, from, to, port, protocol: 'tcp' }, rng).walk;
     results.push(outcome === 'answered' ? (hops.find(({ place }) => place.startsWith('default/web-'))?.place.slice(8) ?? '') : outcome);
   }
   return results;

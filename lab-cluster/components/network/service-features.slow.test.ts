@@ -12,7 +12,7 @@ import { evaluate } from '../../base/sim/netfilter-walk.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { deploymentManifest } from '../../testing/fixtures/manifests.ts';
 import type { PacketWalk } from './packet-walk-types.ts';
-import { walkPacket } from './walk.ts';
+import { routePacket } from './walk.ts';
 
 const core = '/api/v1/namespaces/default';
 
@@ -55,7 +55,8 @@ function slicesOf(cluster: Cluster): readonly EndpointSlice[] {
 
 function send(cluster: Cluster, to: string, seed: number): PacketWalk {
   const network = clusterNetwork(cluster.parts);
-  return walkPacket(network, { title: 'GET /', from: { kind: 'internet' }, to, port: 80, protocol: 'tcp' }, createRng(seed, 'packet'));
+  return routePacket(network, { title: 'GET /', from: { kind: 'internet' }, to, port: 80, protocol: 'tcp' }, createRng(seed, 'packet'))
+    .walk;
 }
 
 test('externalTrafficPolicy Local: nodes answer health checks, and the load balancer uses only nodes with a pod', () => {

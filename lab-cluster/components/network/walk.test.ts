@@ -11,7 +11,7 @@ import type { PacketWalk } from './packet-walk-types.ts';
 import { POD_CIDR_SLOT, createCni } from './cni.ts';
 import { CLUSTER_DNS, DNS_PORT, nameServersOf } from './name-servers.ts';
 import { planRequest } from './request.ts';
-import { walkPacket } from './walk.ts';
+import { routePacket } from './walk.ts';
 import { LOAD_BALANCERS_SLOT, type LoadBalancer, type ClusterNetwork } from './walk-types.ts';
 
 const LB = '198.51.100.20';
@@ -109,11 +109,12 @@ function lab(downUs: () => number = () => 0): Setup {
 }
 
 function fromInternet({ network }: Setup, seed = 1, to = LB, port = 80): PacketWalk {
-  return walkPacket(network, { title: 'GET /', from: { kind: 'internet' }, to, port, protocol: 'tcp' }, createRng(seed, 'packet'));
+  return routePacket(network, { title: 'GET /', from: { kind: 'internet' }, to, port, protocol: 'tcp' }, createRng(seed, 'packet')).walk;
 }
 
 function fromPod({ network }: Setup, pod: string, to: string, seed = 1): PacketWalk {
-  return walkPacket(network, { title: 'GET /', from: { kind: 'pod', pod }, to, port: 80, protocol: 'tcp' }, createRng(seed, 'packet'));
+  return routePacket(network, { title: 'GET /', from: { kind: 'pod', pod }, to, port: 80, protocol: 'tcp' }, createRng(seed, 'packet'))
+    .walk;
 }
 
 function withSeed(walk: (seed: number) => PacketWalk, wanted: (walk: PacketWalk) => boolean): PacketWalk {

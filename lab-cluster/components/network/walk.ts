@@ -36,10 +36,6 @@ export interface Delivery {
   readonly packet: Packet;
 }
 
-export function walkPacket(network: ClusterNetwork, request: PacketRequest, rng: Rng): PacketWalk {
-  return routePacket(network, request, rng).walk;
-}
-
 /** `delivery` is absent if no server accepts the connection. */
 export function routePacket(
   network: ClusterNetwork,

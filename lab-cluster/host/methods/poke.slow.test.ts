@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import type { BoxAddress } from '../../clients/drawing/inside/box-types.ts';
 import { HostedLab } from '../../testing/fixtures/hosted-lab.ts';
 import type { KubeObject } from '../../index.ts';
+import type { PodBox } from '../../clients/drawing/inside/pod-types.ts';
+import { boxFile } from '../../clients/drawing/inside/box-file.ts';
 
 async function withWeb() {
   const lab = new HostedLab();
@@ -27,12 +29,30 @@ test('a poke sends its requests during its fault, and repairs that; a button tha
   expect((await lab.call('fault', { action: 'list' })).faults).toMatchObject([{ fault: 'pause', state: 'over' }]);
 });
 
-test('Retry with preStop rewinds, rolls the hook out, and deletes a new pod', async () => {
+test('in a default cluster, a deletion loses requests under load, none with preStop, and some without it again', async () => {
   const lab = await withWeb();
   const name = (await lab.call('box', { address: { kind: 'pod', name: '', follows: 'deployments/default/web' } }))?.address.name ?? '';
-  await lab.call('api', { method: 'DELETE', path: `/api/v1/namespaces/${name.replace('/', '/pods/')}` }, 5000);
-  const { opens } = await lab.ask('poke', { address: { kind: 'pod', name }, label: 'Retry with preStop' });
-  await lab.platform.advance(15_000);
-  expect(opens?.name).not.toBe(name);
-  expect(opens && (await lab.call('box', { address: opens }))).toMatchObject({ point: { topic: 'preStop' } });
+  let address: BoxAddress = { kind: 'pod', name };
+  const press = async (label: string) => {
+    address = (await lab.ask('poke', { address, label })).opens ?? address;
+    await lab.platform.advance(2000);
+    const { point, history } = (await lab.call('box', { address })) as PodBox;
+    const refused = history.requests.filter(({ result }) => result !== 'answered').length;
+    return [point.topic, refused > 2 ? point.tone : point.note.replace(/[.:].*/, ''), address.name === name];
+  };
+  expect(await press('Delete pod')).toEqual(['race', 'Not tested', true]);
+  expect(await press('Retry under load')).toEqual(['race', 'bad', true]);
+  expect(await press('Retry with preStop')).toEqual(['preStop', 'No request failed', false]);
+  expect(await press('Without preStop')).toEqual(['race', 'bad', false]);
+});
+
+test('the odd address of a link gives no box or an empty one, and its text stays text', async () => {
+  const lab = await withWeb();
+  for (const kind of ['pod', 'node', 'controller', 'scheduler', 'container'] as const)
+    for (const text of ['constructor//', 'pods/default/<b>"']) {
+      for (const name of ['', 'node-1', text]) {
+        const box = await lab.call('box', { address: { kind, name, follows: text } });
+        expect(box ? boxFile(box) : '').not.toContain('<b>');
+      }
+    }
 });

@@ -11,10 +11,15 @@ import { fault } from './fault.ts';
 import { fork } from './fork.ts';
 import { defineMethod } from './method.ts';
 import { resume } from './resume.ts';
+import { setTraffic } from './set-traffic.ts';
+import { podBox } from '../../cluster/observe/observe-pod.ts';
+import { slowRules } from '../../cluster/faults/kinds/slow-rules.ts';
 
 type DeedWith<Field extends string> = Extract<PokeDeed, Readonly<Record<Field, unknown>>>;
 
-const ROLLOUT_STEP_MS = 5000;
+const STEP_MS = 2500;
+const LOAD_PER_SECOND = 20;
+const MAX_TRAFFIC_MS = 60_000;
 const MAX_ROLLOUT_MS = 600_000;
 
 export const poke = defineMethod({
@@ -24,10 +29,10 @@ export const poke = defineMethod({
   async run(lab, { address, timeUs, label }): Promise<{ readonly opens?: BoxAddress }> {
     const deed = boxOf(lab.cluster, address, timeUs)?.point.pokes.find((each) => each.label === label);
     if (deed === undefined) throw new Error(`“${label}” no longer applies.`);
-    if ('retry' in deed) return { opens: await retry(lab, deed.retry) };
+    if ('retry' in deed) return { opens: await retry(lab, address, deed.retry) };
     // A paused cluster would show no effect.
     if (lab.pace.paused) resume.run(lab, null);
-    if ('fault' in deed) fault.run(lab, { action: 'apply', fault: deed.fault, target: deed.target, parameters: deed.parameters ?? {} });
+    if ('fault' in deed) fault.run(lab, { action: 'apply', fault: deed.fault, target: deed.target });
     else if ('repair' in deed) fault.run(lab, { action: 'repair', fault: String(deed.repair) });
     else if ('addNode' in deed) changeWorkers.run(lab, {});
     else if ('requests' in deed) await sendAll(lab, deed);
@@ -61,22 +66,55 @@ async function sendTogether(lab: Lab, requests: readonly ApiRequest[]): Promise<
   if (refusal !== undefined) throw new Error(refusal.body.message);
 }
 
-/** Deletes a pod again, in a timeline in which its workload has the patch. The other timeline stays as a bookmark. */
-async function retry(lab: Lab, { beforeUs, object, patch }: DeedWith<'retry'>['retry']): Promise<BoxAddress> {
-  await fork.run(lab, { timeUs: beforeUs });
+/** Deletes a pod again in a changed timeline. The other timeline stays as a bookmark. */
+async function retry(lab: Lab, deleted: BoxAddress, change: DeedWith<'retry'>['retry']): Promise<BoxAddress> {
+  await fork.run(lab, { timeUs: change.beforeUs });
   resume.run(lab, null);
+  const name = await ('patch' in change ? rollOut(lab, change.object, change.patch) : putUnderLoad(lab, change.service, deleted));
+  await sendTogether(lab, [{ method: 'DELETE', path: pathOf(`pods/${name}`) }]);
+  return { kind: 'pod', name };
+}
+
+/** Returns `namespace/name` of a new pod. */
+async function rollOut(lab: Lab, object: string, patch: object): Promise<string> {
   const podsNow = () => lab.cluster.picture().pods.filter(({ workload }) => workload === object);
   const old = new Set(podsNow().map(({ uid }) => uid));
   await sendTogether(lab, [{ method: 'PATCH', path: pathOf(object), body: patch }]);
-  for (let waitedMs = 0; waitedMs < MAX_ROLLOUT_MS; waitedMs += ROLLOUT_STEP_MS) {
-    await lab.runFast(ROLLOUT_STEP_MS, () => false);
+  return await waitForPod(lab, MAX_ROLLOUT_MS, 'The template has changed, but its rollout did not finish in 10 minutes.', () => {
     const pods = podsNow();
-    if (pods[0] === undefined || pods.some(({ uid, ready }) => old.has(uid) || !ready)) continue;
-    const name = `${pods[0].namespace}/${pods[0].name}`;
-    await sendTogether(lab, [{ method: 'DELETE', path: pathOf(`pods/${name}`) }]);
-    return { kind: 'pod', name };
+    return pods.some(({ uid, ready }) => old.has(uid) || !ready) ? undefined : pods[0] && `${pods[0].namespace}/${pods[0].name}`;
+  });
+}
+
+async function putUnderLoad(lab: Lab, target: string, pod: BoxAddress): Promise<string> {
+  const { isRejected, lines } = await setTraffic.run(lab, { action: 'start', target, perSecond: LOAD_PER_SECOND });
+  if (isRejected) throw new Error(`${lines.join(' ')} No pod was deleted.`);
+  const sinceUs = lab.cluster.nowUs;
+  const name = await waitForPod(lab, MAX_TRAFFIC_MS, 'The traffic has started, but the pod answered none of it in a minute.', () => {
+    const same = podBox(lab.cluster, pod);
+    // A rollout that was under way deletes the same pod again, before any traffic runs.
+    const box = same?.life === 'active' ? same : same && boxOf(lab.cluster, { kind: 'pod', name: '', follows: same.manifest });
+    if (box?.kind !== 'pod' || box.life !== 'active') return undefined;
+    return box.history.requests.some(({ atUs, result }) => atUs > sinceUs && result === 'answered') ? box.address.name : undefined;
+  });
+  if (!lab.cluster.faults.active.some(({ kind }) => kind === slowRules)) fault.run(lab, { action: 'apply', fault: slowRules.name });
+  // The next retry rewinds to just before the deletion, and must still have the fault.
+  await lab.runFast(STEP_MS, () => false);
+  return name;
+}
+
+/** The pod must be found twice in a row, so that the Service's rules have settled. */
+async function waitForPod(lab: Lab, mostMs: number, failure: string, find: () => string | undefined): Promise<string> {
+  const { cluster } = lab;
+  let before: string | undefined;
+  for (let waitedMs = 0; waitedMs < mostMs; waitedMs += STEP_MS) {
+    await lab.runFast(STEP_MS, () => false);
+    if (lab.cluster !== cluster) throw new Error('The timeline changed during the retry. No pod was deleted.');
+    const name = find();
+    if (name !== undefined && name === before) return name;
+    before = name;
   }
-  throw new Error('The template has changed, but its rollout did not finish in 10 minutes. No pod was deleted.');
+  throw new Error(`${failure} No pod was deleted.`);
 }
 
 function pathOf(object: string): string {

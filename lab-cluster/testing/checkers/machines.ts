@@ -4,7 +4,7 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import { matchesSelector } from '../../api/shared/selectors/selector.ts';
 import { clusterNetwork } from '../../cluster/wiring/cluster-network.ts';
-import { walkPacket } from '../../components/network/walk.ts';
+import { routePacket } from '../../components/network/walk.ts';
 import type { PacketSender } from '../../components/network/walk-types.ts';
 import { containerTable } from '../../components/node/runtime/container-table.ts';
 import { createRng } from '../../base/sim/rng.ts';
@@ -51,7 +51,7 @@ function packets(world: World): string[] {
       ...(status?.loadBalancer?.ingress ?? []).map(({ ip = '' }) => ({ from: { kind: 'internet' } as const, to: ip })),
     ];
     return routes
-      .map((route) => walkPacket(clusterNetwork(parts), { ...route, title: '', port, protocol: 'tcp' }, rng))
+      .map((route) => routePacket(clusterNetwork(parts), { ...route, title: '', port, protocol: 'tcp' }, rng).walk)
       .filter(({ outcome }) => (outcome === 'answered') !== hasPod)
       .map(({ verdict }) => `service ${metadata.name}: ${verdict}`);
   });

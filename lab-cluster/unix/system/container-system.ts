@@ -205,12 +205,16 @@ export class ContainerSystem implements System, ProcessHost {
     return this;
   }
 
+  get firstPid(): number {
+    return 1;
+  }
+
   get outsideProcesses(): readonly OutsideProcess[] {
     return [];
   }
 
   get processes(): readonly ShownProcess[] {
-    const outside = this.outsideProcesses;
+    const outside = this.outsideProcesses.filter(({ pid }) => this.#pids.get(pid) === undefined);
     return outside.length === 0 ? this.#pids.all : [...this.#pids.all, ...outside].sort((a, b) => a.pid - b.pid);
   }
 

@@ -37,6 +37,8 @@ export class Cpu implements CpuUser {
   readonly #background: boolean;
   readonly #pool: CpuPool;
   readonly meter = new UsageMeter();
+  /** For observers: the time in which the limit held busy processes back. */
+  readonly throttled = new UsageMeter();
   /** Number of processes that use CPU time now. */
   busy = 0;
   /** What all processes have used, also those that ended. */
@@ -90,7 +92,9 @@ export class Cpu implements CpuUser {
       if (this.busy === 0) this.#pool.users.delete(this);
       isBusy = false;
     };
-    const durationUs = Math.ceil((us * this.busy) / this.#pool.partOf(this));
+    const part = this.#pool.partOf(this);
+    const durationUs = Math.ceil((us * this.busy) / part);
+    if (part === this.limit && this.busy > part) this.throttled.add(nowUs, nowUs + durationUs, durationUs / this.busy);
     this.usedUs += us;
     this.meter.add(nowUs, nowUs + durationUs, us);
     const timer = this.#clock.after(durationUs, this.#background, () => {

@@ -41,6 +41,8 @@ export const CORRECTIONS = {
   SharedGracePeriod: { since: 4 },
   /** Before, a container whose postStart hook had failed was stopped without its preStop hook. */
   PreStopAfterFailedPostStart: { since: 4 },
+  /** Before, a container with hostPID saw only its own processes, numbered from 1. */
+  HostProcesses: { since: 4 },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 export const NEWEST_GENERATION = Math.max(...Object.values(CORRECTIONS).map(({ since }) => since));

@@ -27,7 +27,7 @@ export interface ManifestPlace {
 /** Each is an ordinary action. Objects are named `plural/namespace/name`. */
 export type PokeDeed =
   /** Applied at once, without a question. */
-  | { readonly fault: string; readonly target: string; readonly parameters?: Readonly<Record<string, string>> }
+  | { readonly fault: string; readonly target: string }
   | { readonly repair: number }
   | { readonly skipToUs: number }
   /** A PATCH is a strategic merge patch. */
@@ -38,15 +38,21 @@ export type PokeDeed =
       /** This fault begins before the first request, and is repaired after the last answer. */
       readonly during?: { readonly fault: string; readonly target: string };
     }
-  | { readonly command: 'openShell' | 'followLogs' | 'scale' | 'restartWorkload' | 'sendTraffic'; readonly object: string }
+  | { readonly command: 'openShell'; readonly object: string }
   /** Rewinds to `beforeUs`, applies the strategic merge patch to the workload, waits for the rollout, and deletes a new pod. */
   | { readonly retry: { readonly beforeUs: number; readonly object: string; readonly patch: object } }
+  /** Rewinds to `beforeUs`, sends traffic to the Service, applies the fault `slow-rules`, and deletes the same pod. */
+  | { readonly retry: { readonly beforeUs: number; readonly service: string } }
   | { readonly edit: ManifestPlace }
   | { readonly describeImage: string }
   | { readonly addNode: true }
   | { readonly open: BoxAddress };
 
-export type Poke = PokeDeed & { readonly label: string };
+export type Poke = PokeDeed & {
+  readonly label: string;
+  /** All that it does and leaves behind, unless the label says it. */
+  readonly effect?: string;
+};
 
 /** What the card says. */
 export interface Point {

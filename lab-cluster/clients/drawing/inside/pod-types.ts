@@ -91,6 +91,8 @@ export interface PodMeter {
   readonly used: number | 'unknown' | 'none';
   readonly request: number | undefined;
   readonly limit: number | undefined;
+  /** The CPU limit has slowed its processes recently. */
+  readonly isThrottled?: boolean;
 }
 
 export interface PodProbe {

@@ -9,7 +9,7 @@ import { clusterNetwork } from '../../../cluster/wiring/cluster-network.ts';
 import { createRng } from '../../../base/sim/rng.ts';
 import { deploymentManifest } from '../../../testing/fixtures/manifests.ts';
 import type { PacketWalk } from '../packet-walk-types.ts';
-import { walkPacket } from '../walk.ts';
+import { routePacket } from '../walk.ts';
 import { elect } from './speaker.ts';
 
 let client: ClusterClient;
@@ -38,7 +38,7 @@ const eventsOf = (name: string, reason: string): readonly string[] =>
 
 /** A request from outside. */
 const request = (to: string): PacketWalk =>
-  walkPacket(clusterNetwork(client.cluster.parts), { title: 'test', from: { kind: 'internet' }, to, port: 80, protocol: 'tcp' }, rng);
+  routePacket(clusterNetwork(client.cluster.parts), { title: 'test', from: { kind: 'internet' }, to, port: 80, protocol: 'tcp' }, rng).walk;
 
 const routerSays = (to: string): string => request(to).hops.find(({ place }) => place === 'router')?.text ?? '';
 

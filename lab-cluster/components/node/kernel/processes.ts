@@ -52,7 +52,7 @@ function serviceProcesses(systemd: Systemd, ctx: Context): readonly Described[] 
     const memoryBytes = (daemon === undefined ? 2 : 64) * MIB;
     return [{ pid: main.pid, parentPid: 1, argv: main.argv.map(toBytes), startedAtUs: sinceUs, memoryBytes, send }];
   });
-  return [...fixed, ...started];
+  return [{ pid: 1, parentPid: 0, argv: ['/sbin/init'], command: 'systemd', startedAtUs: systemd.bootUs }, ...fixed, ...started];
 }
 
 function podProcesses(systemd: Systemd, ctx: Context): readonly Described[] {
@@ -93,9 +93,10 @@ function containerProcesses({ sim }: Systemd, container: ContainerRecord, shimPi
   const { id, definition, config, startedAtUs } = container;
   const first = pidOf(machine, id);
   const system = systemsOf(machine).get(id);
-  if (container.isProcess && system !== undefined) {
+  const hasNodePids = system?.options.nodeProcesses !== undefined;
+  if (system !== undefined && (container.isProcess || hasNodePids)) {
     const own = system.pids.all.filter((process) => process.system === system);
-    const outerPid = (pid: number): number => (pid === own[0]?.pid ? first : pidOf(machine, `${id} ${pid}`));
+    const outerPid = (pid: number): number => (hasNodePids ? pid : pid === own[0]?.pid ? first : pidOf(machine, `${id} ${pid}`));
     return own.map((process) => {
       const { pid, parentPid, argv, title, uid, gid, state, cpuUs, memoryBytes, environment, files } = process;
       const send = (signal: Signal): boolean => {

@@ -12,6 +12,9 @@ import { podProcesses } from './pod-processes.ts';
 import { serverMemoryBytes } from './server-memory.ts';
 import { runStartScript } from './start/start-script.ts';
 import { runOf } from './run-records.ts';
+import { nextPid, pidOf } from '../kernel/pids.ts';
+import { PidNamespace } from '../../../unix/system/pid-namespace.ts';
+import { isCorrected } from '../../../api/shared/releases/generations.ts';
 
 const MAX_MESSAGE_LINES = 80;
 const MAX_LOG_MESSAGE_BYTES = 2048;
@@ -41,8 +44,12 @@ export function createSystem(daemon: Daemon, container: ContainerRecord, sandbox
   const background = ctx.background || config.attempt > 0;
   const sim = simOfContainer(daemon.sim.onMachine(`container/${id.slice(0, 12)}`), { background, runsToEnd: config.runsToEnd });
   const log = logOf(daemon, id);
-  const pids =
-    config.targetId === undefined ? podProcesses(daemon.sim.onMachine('pause'), sandbox) : openSystem(daemon, config.targetId)?.pids;
+  const seesNode = sandbox.config.hostPid === true && isCorrected(sim, 'HostProcesses');
+  const pids = seesNode
+    ? new PidNamespace((pid) => (pid === 0 ? pidOf(sim.machine, id) : nextPid(sim)))
+    : config.targetId === undefined
+      ? podProcesses(daemon.sim.onMachine('pause'), sandbox)
+      : openSystem(daemon, config.targetId)?.pids;
   const { components } = daemon;
   // An exec must not start a server again that SIGTERM has ended.
   const computed =
@@ -60,6 +67,7 @@ export function createSystem(daemon: Daemon, container: ContainerRecord, sandbox
     sandbox,
     network: daemon.network(sandbox, sim, () => systemsOf(sim.machine).get(id)?.client),
     log,
+    nodeProcesses: seesNode ? () => daemon.nodeProcesses(cause()) : undefined,
     run: runOf(sim, container),
     serverMemoryBytes: serverMemoryBytes(container),
     ...(pids === undefined ? {} : { pids }),

@@ -14,7 +14,7 @@ import { errorText } from '../../../unix/files/error-text.ts';
 import { ProcessFiles } from '../../../unix/files/process-files.ts';
 import type { Listener, Network } from '../../../unix/network.ts';
 import type { Bytes, Credentials, OpenFile, Process, Program, System } from '../../../unix/program.ts';
-import { ContainerSystem } from '../../../unix/system/container-system.ts';
+import { ContainerSystem, type OutsideProcess } from '../../../unix/system/container-system.ts';
 import { CpuPool } from '../../../unix/system/cpu-pool.ts';
 import { capabilityBits } from '../../../unix/system/capabilities.ts';
 import { findExecutable, type Lookup } from '../../../unix/system/executable.ts';
@@ -58,6 +58,7 @@ import { serveWithFault } from './faulty-server.ts';
 import { PAUSE_SETTINGS, seenFromOutside } from './isolation/outside-view.ts';
 import { recordMemory, recordSocket } from './run-records.ts';
 import type { RunRecord } from './run-types.ts';
+import { pidOf } from '../kernel/pids.ts';
 
 export interface ContainerUnixOptions extends ProgramHost {
   /** The container's. */
@@ -68,6 +69,8 @@ export interface ContainerUnixOptions extends ProgramHost {
   readonly network: Network;
   readonly log: ContainerLog;
   readonly serverMemoryBytes: number;
+  /** With hostPID. */
+  readonly nodeProcesses?: (() => readonly OutsideProcess[]) | undefined;
   readonly run?: RunRecord | undefined;
   /** Absent on a machine without a cluster. */
   readonly kubectl?: Program | undefined;
@@ -238,6 +241,16 @@ export class ContainerUnix extends ContainerSystem {
     else recordChange(sim, 'read revision', podUid, change.revision);
   }
 
+  override get firstPid(): number {
+    const { nodeProcesses, sim, id } = this.options;
+    return nodeProcesses === undefined ? 1 : pidOf(sim.machine, id);
+  }
+
+  /** Simplified: in /proc, the node's own services show the namespaces and rights of this container. */
+  override get outsideProcesses(): readonly OutsideProcess[] {
+    return this.options.nodeProcesses?.() ?? [];
+  }
+
   onListen(listener: Listener): void {
     const { sim, id, sandbox, run } = this.options;
     if (run === undefined || listener.divert !== undefined) return;
@@ -286,7 +299,7 @@ export class ContainerUnix extends ContainerSystem {
   override kill(...order: Parameters<ContainerSystem['kill']>): ReturnType<ContainerSystem['kill']> {
     const [pid, signal] = order;
     // Process 1 ignores SIGKILL from inside, and SIGHUP only makes a server read its configuration.
-    const mayEnd = pid === 1 && signal !== 'KILL' && signal !== 'HUP';
+    const mayEnd = pid === this.firstPid && signal !== 'KILL' && signal !== 'HUP';
     if (mayEnd) recordChange(this.sim, 'sent signal', this.options.id, this.client?.span);
     const session = this.pids.get(pid)?.session;
     const [victim, sender] = [session && this.#clients.get(session), this.client];
@@ -336,6 +349,7 @@ export class ContainerUnix extends ContainerSystem {
       this.#entry = started.value;
       run.pid = started.value.pid;
       run.cpu = this.cpu.meter;
+      run.throttled = this.cpu.throttled;
       run.unsimulated = log.unsimulated;
       this.#recordMemory();
     }

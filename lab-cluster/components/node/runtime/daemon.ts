@@ -10,6 +10,7 @@ import type { CriEvent, CriImage, CriSandbox } from './cri.ts';
 import type { ImageCatalogue } from '../images/image-catalogue.ts';
 import type { ContainerRecord, ContainerTable } from './container-table.ts';
 import type { RuntimeProduct } from './products/product.ts';
+import type { OutsideProcess } from '../../../unix/system/container-system.ts';
 
 /** The network plugin. The runtime calls it to add pods to the network. `podKey` is `namespace/name/uid`. */
 export interface Cni {
@@ -49,6 +50,8 @@ export interface Daemon {
   readonly network: (sandbox: CriSandbox, sim: Sim, client: () => Context | undefined) => Network;
   /** The network of the node's own processes, for probes that name a host. */
   readonly nodeNetwork: (sim: Sim, cause: Context) => Network;
+  /** What a container with hostPID sees. `cause` is that of the signals that it sends. */
+  readonly nodeProcesses: (cause: Context) => readonly OutsideProcess[];
   /** Absent: containers of components are ordinary containers. */
   readonly components?: ComponentHost;
   readonly images: Map<string, CriImage>;

@@ -31,6 +31,7 @@ export function recordRun({ sim, product }: Daemon, container: ContainerRecord, 
     memory: [{ atUs, value: serverMemoryBytes(container) }],
     sockets: undefined,
     cpu: undefined,
+    throttled: undefined,
     pid: undefined,
     unsimulated: undefined,
   });

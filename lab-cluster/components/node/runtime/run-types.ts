@@ -23,6 +23,7 @@ export interface RunRecord {
   readonly memory: Sample<number>[];
   /** These are undefined until the container has processes. */
   cpu: UsageMeter | undefined;
+  throttled: UsageMeter | undefined;
   pid: number | undefined;
   unsimulated: readonly Unsimulated[] | undefined;
   sockets: SocketRecord[] | undefined;

@@ -25,6 +25,7 @@ import { readHandlers } from './handlers.ts';
 import { recoverContainers } from './reboot.ts';
 import { openSession } from './session-service.ts';
 import { removeSandbox, runSandbox, stopSandbox } from './sandbox-service.ts';
+import { machineProcesses } from '../kernel/processes.ts';
 
 export interface RuntimeOptions {
   readonly nodeName: string;
@@ -61,6 +62,7 @@ export function startRuntime(sim: Sim, options: RuntimeOptions): void {
       ...unixProcesses(sim, product, (id) => openSystem(daemon, id)),
     },
     network: options.network ?? ((sandbox) => isolatedNetwork(sandbox.ip)),
+    nodeProcesses: (cause) => machineProcesses(sim.machine, cause),
     nodeNetwork: options.nodeNetwork ?? (() => isolatedNetwork(sim.machine.address)),
     ...(options.components === undefined ? {} : { components: options.components }),
     images: imageStore(sim.machine),

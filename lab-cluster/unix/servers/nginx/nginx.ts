@@ -48,7 +48,7 @@ export const nginx = defineServer({
     const signal = options.value('s');
     if (signal !== undefined) return yield* signalMaster(process, signal);
     // Simplified: also if the pod's command replaces the entry point.
-    if (process.pid === 1) yield* fillTemplates(process);
+    if (process.pid === process.system.firstPid) yield* fillTemplates(process);
     const configuration = yield* load(process, path, options.has('t') || options.has('T'));
     if (configuration === undefined) return 1;
     if (options.has('t') || options.has('T')) return 0;

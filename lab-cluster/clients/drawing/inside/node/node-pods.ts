@@ -56,14 +56,11 @@ export function paintPods(canvas: Canvas, node: NodeBox, { pods: row, plugin, br
   );
 }
 
-function stateOf({ health, status }: NodePod): string {
-  return health === 'lost'
-    ? 'not running'
-    : health === 'assumed'
-      ? 'assumed'
-      : status === 'Running' && health !== 'ready'
-        ? 'not ready'
-        : status;
+function stateOf({ health, status, isReady }: NodePod): string {
+  if (health === 'lost') return 'not running';
+  if (health === 'assumed') return health;
+  if (status !== 'Running') return status;
+  return isReady ? (health === 'broken' ? 'failing' : status) : 'not ready';
 }
 
 function labelOf(pod: NodePod): string {

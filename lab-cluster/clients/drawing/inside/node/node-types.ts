@@ -15,6 +15,7 @@ export interface NodePod {
   readonly look: Look | undefined;
   /** As `kubectl get pods` prints it. */
   readonly status: string;
+  readonly isReady: boolean;
   /** `lost`: its machine is off, whatever its status says. */
   readonly health: 'ready' | 'assumed' | 'waiting' | 'broken' | 'ended' | 'lost';
   /** Its request: `0.1`. */

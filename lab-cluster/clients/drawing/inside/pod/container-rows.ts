@@ -133,7 +133,8 @@ function meterRows({ canvas, pod, density, isWide }: ColumnSpace, container: Pod
   const { limit, request, used } = container[resource];
   const isFailing = resource === 'memory' && (isOutOfMemory(container) || container.faults.includes('leak'));
   const mayDecide = pod.life === 'unscheduled' && request !== undefined && density.troubles > 2;
-  const isNeeded = isFailing || mayDecide || canvas.room.selected === `${containerId(container)}/${resource}`;
+  const isNeeded =
+    isFailing || container[resource].isThrottled || mayDecide || canvas.room.selected === `${containerId(container)}/${resource}`;
   const isEmpty = used === 'none' && limit === undefined && request === undefined;
   if (!(isWide && isNeeded) && (isEmpty || !density.extras.includes(resource))) return [];
   const hasScale = isWide && density.hasMeterScales;

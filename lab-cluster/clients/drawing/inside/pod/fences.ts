@@ -62,9 +62,14 @@ function whatItMayUse({ memory, cpu }: PodContainer, { cgroup, cpuWeight }: Cont
     path: memory.path,
     facts: [
       { name: 'Memory', words: memory.limit === undefined ? 'no limit' : `${amountText('memory', memory.limit)}, then killed` },
-      { name: 'CPU', words: cpu.limit === undefined ? 'no limit' : `at most ${amountText('cpu', cpu.limit)}` },
+      {
+        name: 'CPU',
+        words:
+          cpu.limit === undefined ? 'no limit' : `${amountText('cpu', cpu.limit)}, ${cpu.isThrottled ? 'throttled now' : 'then throttled'}`,
+        tone: cpu.isThrottled ? 'warn' : undefined,
+      },
     ],
-    more: `${cpu.limit === undefined ? '' : 'CPU throttling is not simulated. '}CPU weight: ${cpuWeight}. Path: ${cgroup}`,
+    more: `${cpu.limit === undefined ? '' : 'Only scripts and commands are throttled here; built-in servers do no real work. '}CPU weight: ${cpuWeight}. Path: ${cgroup}`,
   };
 }
 

@@ -77,11 +77,15 @@ function paintColumn(plan: PodPlan, { container, box, rows }: Column): void {
 
 /** A meter ends at the limit, and a tick marks the request. Without a limit it has no bar. */
 function paintMeter({ canvas }: PodPlan, container: PodContainer, { resource, hasScale }: MeterRow, { x, y, width, right }: Area): void {
-  const { used, request, limit } = container[resource];
+  const { used, request, limit, isThrottled } = container[resource];
   const amount = (value: number): string => amountText(resource, value);
   const isKilled = resource === 'memory' && isOutOfMemory(container);
   const share = isKilled ? 1 : typeof used === 'number' && limit ? Math.min(1, used / limit) : 0;
-  const tone = isKilled ? 'bad' : resource === 'memory' && (share > 0.9 || container.faults.includes('leak')) ? 'warn' : undefined;
+  const tone = isKilled
+    ? 'bad'
+    : isThrottled || (resource === 'memory' && (share > 0.9 || container.faults.includes('leak')))
+      ? 'warn'
+      : undefined;
   const look = tone ? toned(tone) : typeof used === 'number' ? STRONG : MUTED;
   const value = typeof used === 'number' ? amount(used) : used;
   const asked = request === undefined ? '' : `request ${amount(request)}`;
@@ -111,7 +115,13 @@ function paintMeter({ canvas }: PodPlan, container: PodContainer, { resource, ha
           ? [`${asked} · ${most}`, asked]
           : [most];
   writeAtEnd(
-    isKilled ? [`reached ${amount(limit)}`, amount(limit)] : [...(hasScale ? [] : withLimit), value, used === 'unknown' ? '?' : ''],
+    isKilled
+      ? [`reached ${amount(limit)}`, amount(limit)]
+      : [
+          ...(isThrottled ? [`throttled at ${amount(limit)}`, 'throttled'] : hasScale ? [] : withLimit),
+          value,
+          used === 'unknown' ? '?' : '',
+        ],
     free,
   );
   const bar = areaAt(x, y + 18, width, 6);

@@ -133,7 +133,7 @@ function serviceLanes(pod: PodBox, { endpointUs, rulesUs, goneUs }: PodDeletion)
 }
 
 function requestLane(pod: PodBox, isNeeded: boolean): Lane {
-  const { requests, fromUs } = pod.history;
+  const { requests, fromUs, deletion } = pod.history;
   const lane = { id: 'requests', name: 'Requests', need: isNeeded ? 'needed' : undefined } as const;
   if (requests.length === 0)
     return { ...lane, summary: { words: 'not tested' }, notes: [{ fromUs, words: ['no traffic reached this pod', 'no traffic'] }] };
@@ -141,7 +141,11 @@ function requestLane(pod: PodBox, isNeeded: boolean): Lane {
   const count = lost.reduce((sum, request) => sum + request.count, 0);
   const verb = count > 0 && lost.every(({ result }) => result === 'refused') ? 'refused' : 'failed';
   const tone = count > 0 ? 'bad' : successTone(pod);
-  const summary: Said = { words: tone === 'assumed' ? 'assumed' : [`${count} ${verb}`, `${count} lost`], tone };
+  // Sparse traffic can miss a short gap, which proves nothing.
+  const isLucky = count === 0 && isNeeded && deletion !== undefined && gapOf(pod, deletion) !== undefined;
+  const summary: Said = isLucky
+    ? { words: 'not tested' }
+    : { words: tone === 'assumed' ? 'assumed' : [`${count} ${verb}`, `${count} lost`], tone };
   return {
     ...lane,
     summary,

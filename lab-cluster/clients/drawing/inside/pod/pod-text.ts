@@ -46,11 +46,12 @@ export function containerLabel(pod: PodBox, container: PodContainer): string {
 }
 
 export function meterLabel(container: PodContainer, resource: Resource): string {
-  const { used, request, limit } = container[resource];
+  const { used, request, limit, isThrottled } = container[resource];
   return withCommas(
     `${RESOURCE_NAMES[resource]} of ${container.name}: ${typeof used === 'number' ? amountText(resource, used) : used}`,
     request === undefined ? 'no request' : `request ${amountText(resource, request)}`,
     limit === undefined ? 'no limit' : `limit ${amountText(resource, limit)}`,
+    isThrottled && 'throttled',
   );
 }
 

@@ -99,11 +99,11 @@ function notWorking({ source, run: { standing, process, machine, leader } }: Sto
 function retrying(story: Story, who: string): Saying {
   const { source, shown, name } = story;
   const { refusal, object = '' } = shown?.failed ?? {};
-  const isQuota = refusal?.objection?.type === 'quotaExceeded';
+  const quota = refusal?.objection?.type === 'quotaExceeded' ? refusal.objection.by.name : undefined;
   const cause = refusal
-    ? `${isQuota ? 'A quota' : 'The API server'} refused the ${kindOf(object, source.catalog)}.`
+    ? `${quota ? `The quota ${quota}` : 'The API server'} refused the ${kindOf(object, source.catalog)}.`
     : `The pass for ${name} failed.`;
-  const fact = isQuota ? undefined : (refusal?.fact ?? refusal?.status.message ?? shown?.span.end.retryReason);
+  const fact = quota ? undefined : (refusal?.fact ?? refusal?.status.message ?? shown?.span.end.retryReason);
   const note = fact === undefined ? 'The wait doubles with each failure, up to a limit.' : upperFirst(brief(fact, 120));
   return ['waiting', say`${cause} The ${who} ${strong('keeps trying')}.`, note, waitingPokes(story)];
 }

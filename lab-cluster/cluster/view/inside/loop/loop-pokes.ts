@@ -29,9 +29,23 @@ export function provokingPokes(story: Story): readonly Poke[] {
       path,
       body: { metadata: { [field]: { [MARK]: `${found.metadata.resourceVersion}-${index + 1}` } } },
     }));
-  const merge: Poke = { label: 'Change it 5 times', requests: changes(5, 'labels'), during: { fault: 'pause', target: run.process } };
+  const title = `${found.kind} ${found.metadata.name}`;
+  const merge: Poke = {
+    label: 'Change it 5 times',
+    effect: `Pauses ${run.process}, changes the label ${MARK} of ${title} five times, and resumes it. The label stays.`,
+    requests: changes(5, 'labels'),
+    during: { fault: 'pause', target: run.process },
+  };
   // An annotation raises a Deployment's generation, so its controller must write the status.
-  const race: Poke = { label: 'Cause a conflict', requests: changes(2, 'annotations'), isAtOnce: true };
+  const race: Poke = {
+    label: 'Cause a conflict',
+    effect: `Changes the annotation ${MARK} of ${title} twice at once. The annotation stays.`,
+    requests: changes(2, 'annotations'),
+    isAtOnce: true,
+  };
+  // The quota blocks all new pods of its namespace, also when this controller has stopped trying.
+  const { namespace } = found.metadata;
+  if (source.object(`resourcequotas/${namespace}/${QUOTA}`)) return [liftingPoke(namespace), merge];
   const other = found.kind === 'Deployment' ? race : quotaPoke(story, found);
   if (other === undefined) return [merge, pausePoke(story)];
   // A small card has room for only the first.
@@ -46,12 +60,12 @@ function quotaPoke(story: Story, found: KubeObject): Poke | undefined {
   const scaled = owner?.kind === 'Deployment' ? `deployments/${namespace}/${owner.name}` : (story.object ?? '');
   const replicas = source.object<KubeObject & { readonly spec?: { readonly replicas?: number } }>(scaled)?.spec?.replicas;
   const path = pathTo(story, scaled);
-  if (replicas === undefined || path === undefined || namespace === 'kube-system' || source.object(`resourcequotas/${namespace}/${QUOTA}`))
-    return undefined;
+  if (replicas === undefined || path === undefined || namespace === 'kube-system') return undefined;
   const pods = source.list<Pod>('pods').filter((pod) => pod.metadata.namespace === namespace && !isPodTerminal(pod)).length;
   const quota = { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name: QUOTA }, spec: { hard: { pods: String(pods) } } };
   return {
-    label: 'Exceed a quota',
+    label: 'Scale past a quota',
+    effect: `Creates the ResourceQuota ${QUOTA}, and scales ${parseObject(scaled, source.catalog).name} from ${replicas} to ${replicas + 1}. Both changes stay until you undo them.`,
     requests: [
       { method: 'POST', path: `/api/v1/namespaces/${namespace}/resourcequotas`, body: quota },
       { method: 'PATCH', path, body: { spec: { replicas: replicas + 1 } } },
@@ -68,10 +82,16 @@ export function waitingPokes({ source, wait, shown }: Story): readonly Poke[] {
   const object = `resourcequotas/${namespace}/${name}`;
   if (source.object(object) === undefined) return skip;
   const lift: Poke =
-    name === QUOTA
-      ? { label: 'Delete the quota', requests: [{ method: 'DELETE', path: `/api/v1/namespaces/${namespace}/resourcequotas/${name}` }] }
-      : { label: 'Raise the quota', edit: { object, path: ['spec', 'hard', objection.resource] } };
+    name === QUOTA ? liftingPoke(namespace) : { label: 'Raise the quota', edit: { object, path: ['spec', 'hard', objection.resource] } };
   return [lift, ...skip];
+}
+
+function liftingPoke(namespace: string | undefined): Poke {
+  return {
+    label: 'Delete the quota',
+    effect: `Deletes the ResourceQuota ${QUOTA}. The number of replicas stays.`,
+    requests: [{ method: 'DELETE', path: `/api/v1/namespaces/${namespace}/resourcequotas/${QUOTA}` }],
+  };
 }
 
 function pathTo({ source: { catalog } }: Story, object: string): string | undefined {

@@ -15,6 +15,7 @@ import { buildPoint, outagePoint } from './node-point.ts';
 import { type NodeSource, processesOf } from './node-source.ts';
 import { callsFor, stepsOf } from './runtime-calls.ts';
 import { rulesAt } from './service-rules.ts';
+import { parseDateMs } from '../../../../base/sim/parse-date.ts';
 
 interface Placed {
   readonly pod: Pod;
@@ -87,7 +88,7 @@ export function readNode(source: NodeSource, address: BoxAddress): NodeBox {
 function placedPods(source: NodeSource, follows: string | undefined): readonly Placed[] {
   const rank = ({ row, pod }: Placed): number =>
     row.health === 'broken' ? 0 : isPodTerminal(pod) ? 4 : row.health !== 'ready' ? 1 : row.namespace === 'kube-system' ? 3 : 2;
-  const createdMs = ({ pod }: Placed): number => Date.parse(pod.metadata.creationTimestamp ?? '');
+  const createdMs = ({ pod }: Placed): number => parseDateMs(pod.metadata.creationTimestamp ?? '');
   const placed = source.picture().pods.flatMap((row): readonly Placed[] => {
     const pod = row.node === source.name ? source.object<Pod>(`pods/${row.namespace}/${row.name}`) : undefined;
     if (pod === undefined) return [];
@@ -112,6 +113,7 @@ function podOf(source: NodeSource, { pod, row, load }: Placed, isOff: boolean): 
     name: row.name,
     look: row.look,
     status: row.status,
+    isReady: row.ready,
     health: isOff ? 'lost' : verdict === 'broken' || (verdict === 'assumed' && row.health === 'ready') ? verdict : unjudged,
     cpu: load.cpuMilli > 0 ? amountText('cpu', load.cpuMilli) : undefined,
     ip: row.ip,

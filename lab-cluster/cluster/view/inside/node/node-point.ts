@@ -26,7 +26,7 @@ export function outagePoint(source: NodeSource, box: Facts): Point | undefined {
     return down(
       'kubelet',
       say`${name} ${strong('is off')}. Nothing runs on it.`,
-      'The control plane notices only when its heartbeats stay away.',
+      'The control plane notices only when it misses the node’s heartbeats.',
     );
   if (box.capacity.length === 0)
     return {
@@ -41,8 +41,7 @@ export function outagePoint(source: NodeSource, box: Facts): Point | undefined {
       say`The kubelet ${is(box.kubelet)}, so the runtime gets no orders.`,
       'Containers go on, without probes or restarts.',
     );
-  if (box.silence)
-    return down('kubelet', say`The kubelet ${strong('cannot reach the API server')}.`, 'It keeps the pods that it knows running.');
+  if (box.silence) return down('kubelet', say`The kubelet ${strong('cannot reach the API server')}.`, 'Its pods keep running.');
   if (box.proxy !== 'running' && box.rules !== 'none')
     return down('proxy', say`kube-proxy ${is(box.proxy)}, so the rules grow stale.`, 'The kernel still forwards with the old rules.');
   return undefined;
@@ -65,7 +64,7 @@ export function buildPoint(source: NodeSource, { pods: [pod], steps, lit, runtim
       tone: why?.verdict === 'broken' ? 'bad' : 'waiting',
       badge: 'runtime',
       sentence,
-      note: `${saw ?? decided ?? 'The runtime ended during the call'}.`,
+      note: source.masked(pod.key, `${saw ?? decided ?? 'The runtime ended during the call'}.`),
       pokes,
     };
   }
@@ -76,7 +75,13 @@ export function buildPoint(source: NodeSource, { pods: [pod], steps, lit, runtim
       steps.process === 'done'
         ? say`The runtime has built ${name}, but ${strong('the pod does not work')}.`
         : say`${name} ${strong('does not work')}.`;
-    return { tone: 'bad', badge: 'pod', sentence, note: `${upperFirst(why.short?.headline ?? why.because)}.`, pokes };
+    return {
+      tone: 'bad',
+      badge: 'pod',
+      sentence,
+      note: `${upperFirst(source.masked(pod.key, why.short?.headline ?? why.because))}.`,
+      pokes,
+    };
   }
   if (runtime.product === 'docker')
     return plain(
@@ -91,7 +96,7 @@ export function buildPoint(source: NodeSource, { pods: [pod], steps, lit, runtim
 
 const CALL_NOTES: Readonly<Record<string, string>> = {
   sandbox: 'The sandbox holds the namespaces that the pod’s containers share.',
-  pull: 'The kubelet pulls one image at a time.',
+  pull: 'By default, the kubelet pulls one image at a time.',
   create: 'The runtime prepares the container’s files and settings.',
   start: 'The process starts inside its namespaces and its cgroup.',
   stop: 'The process gets SIGKILL if it outlasts the grace period.',

@@ -14,6 +14,8 @@ export interface NodeSource extends MachineSource {
   readonly rules: { readonly mode: ProxyMode; readonly blocks: readonly ServiceBlock[] } | undefined;
   /** Those of its runtime and its kube-proxy, oldest first. */
   readonly spans: readonly SpanRecord[];
+  /** Without the values of the Secrets of the pod `namespace/name`. */
+  masked(pod: string, text: string): string;
 }
 
 export function processesOf({ name, product }: NodeSource): Readonly<Record<'kubelet' | 'runtime' | 'proxy', string>> {

@@ -11,6 +11,9 @@ import { isGone, type PodFacts, recordsOf, reportedResources, SECOND_US, statusI
 import { probesOf } from './probes.ts';
 import { type Life, recordsDuring, type Run, runAt, runIdOf } from './runs.ts';
 
+/** A quarter of the meter's 15 s, as in the usual alert CPUThrottlingHigh. */
+const MIN_THROTTLED_US = 3.75 * SECOND_US;
+
 type BackOff = ContainerHistory['backOffs'][number] & { readonly notedUs: number; readonly dueUs: number };
 
 type Reported = Pick<
@@ -42,12 +45,13 @@ export function containerAt(facts: PodFacts, life: Life, all: readonly Life[]): 
     image: spec.image ?? '',
     isAssumed,
     lastLine: line && facts.masked(line).slice(0, 200),
-    process: process === undefined || uid === undefined || isAssumed ? undefined : { name: facts.masked(process.name), uid },
+    process:
+      process === undefined || uid === undefined || isAssumed ? undefined : { name: facts.masked(process.name).replace(/^.*\//, ''), uid },
     faults: facts.faults.flatMap((each) => (each.container === name && each.fault !== 'kill' && covers(each, atUs) ? [each.fault] : [])),
     stopping: run && stoppingOf(facts, life, run),
     backOff: backOff && { before: backOff.before, dueUs: backOff.dueUs },
     memory: meterOf(facts, life, 'memory', run === undefined ? 'none' : memoryAt(facts, life, run)),
-    cpu: meterOf(facts, life, 'cpu', run === undefined ? 'none' : cpuAt(facts, life, run)),
+    cpu: cpuMeter(facts, life, run),
     probes: probesOf(facts, life),
     variables: variablesOf(facts, life, run),
     ports: portsOf(facts, life, all),
@@ -119,6 +123,12 @@ function memoryAt(facts: PodFacts, { spec, isAssumed }: Life, { record }: Run): 
   const leaks = facts.faults.some((each) => each.fault === 'leak' && each.container === spec.name && covers(each, facts.atUs));
   if (record === undefined || (!leaks && (isAssumed || !facts.isMemoryKnown(record)))) return 'unknown';
   return facts.presentMemory(record) ?? record.memory.findLast(({ atUs }) => atUs <= facts.atUs)?.value ?? 'unknown';
+}
+
+function cpuMeter(facts: PodFacts, life: Life, run: Run | undefined): PodMeter {
+  const meter = meterOf(facts, life, 'cpu', run === undefined ? 'none' : cpuAt(facts, life, run));
+  const throttledUs = run?.record?.throttled?.lastWindowUs(facts.atUs) ?? 0;
+  return { ...meter, isThrottled: meter.limit !== undefined && !life.isAssumed && throttledUs >= MIN_THROTTLED_US };
 }
 
 function cpuAt({ atUs }: PodFacts, { isAssumed }: Life, { record }: Run): PodMeter['used'] {

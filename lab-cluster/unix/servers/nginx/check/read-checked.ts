@@ -71,7 +71,7 @@ function readStrictly(process: Process, path: Bytes): Checked {
   const daemon = directives.find(({ name }) => name === 'daemon');
   if (daemon && process.argv.some((word) => /\bdaemon\s/.test(word))) reject(daemon, '"daemon" directive is duplicate');
   // Simplified: the image's own command has `-g "daemon off;"`, but here it looks like a plain `nginx`.
-  if (daemon && process.pid === 1 && process.argv.length === 1)
+  if (daemon && process.pid === process.system.firstPid && process.argv.length === 1)
     warnings.push(`the directive "daemon" in ${daemon.at}, which is a duplicate with the image's default command`);
   if (!process.system.isCorrected('NginxResolversAndValues')) return { directives, warnings };
   return { directives, warnings, unchecked: seen.filter((each) => hasUncheckedValue(each, process.files, path.replace(/\/[^/]*$/, ''))) };

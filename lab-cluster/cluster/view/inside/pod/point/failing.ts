@@ -3,7 +3,17 @@ import { counted, upperFirst } from '../../../../../base/text/phrases.ts';
 import type { PodProbe } from '../../../../../clients/drawing/inside/pod-types.ts';
 import type { ObservedName } from '../../../why/cause-names.ts';
 import { covers } from '../periods.ts';
-import { breakingPoke, type Draft, fieldPoke, lastEndedRun, repairPoke, type Situation, skipPoke, wholeSeconds } from './situation.ts';
+import {
+  breakingPoke,
+  type Draft,
+  fieldPoke,
+  lastEndedRun,
+  repairPoke,
+  type Situation,
+  skipPoke,
+  wholeSeconds,
+  hangingPoke,
+} from './situation.ts';
 
 const PROBE_CAUSES: readonly ObservedName[] = ['probe-fails', 'probe-mismatch', 'not-ready', 'program-fault'];
 
@@ -124,7 +134,7 @@ export function restartedPoint(situation: Situation): Draft | undefined {
         ? [`${focus.name} ${end}, and `, { strong: 'the kubelet started a new container' }, '.']
         : [...first, { strong: upperFirst(by) }, ' restarted the container.'],
     note: `${threshold === undefined ? 'Only the files in volumes remain.' : `That took ${counted(threshold, 'failed probe')}.`} It is still the same pod.`,
-    pokes: [breakingPoke(situation)],
+    pokes: [hangingPoke(situation), breakingPoke(situation)],
   };
 }
 

@@ -6,7 +6,7 @@ import type { PodFacts } from '../pod-facts.ts';
 import { faultPoint, memoryPoint, probePoint, problemPoint, restartedPoint } from './failing.ts';
 import type { Draft, Situation } from './situation.ts';
 import { stoppingPoint } from './stopping.ts';
-import { assumedPoint, configPoint, linuxPoint, partsPoint, stagePoint } from './working.ts';
+import { assumedPoint, configPoint, linuxPoint, partsPoint, stagePoint, throttledPoint } from './working.ts';
 
 const RULES = [
   linuxPoint,
@@ -19,6 +19,7 @@ const RULES = [
   restartedPoint,
   problemPoint,
   stagePoint,
+  throttledPoint,
   assumedPoint,
 ];
 const TONES: Readonly<Record<PodBox['verdict'], PodPoint['tone']>> = {
@@ -58,6 +59,7 @@ function focusOf({ containers, problem, history, services, atUs }: Situation['bo
     ({ role, state }) => role === 'init' && state === 'running',
     ({ name }) => name === edit?.container && edit.atUs <= atUs,
     ({ restarts, state, startedUs = 0 }) => restarts > 0 && state === 'running' && startedUs >= history.fromUs,
+    ({ cpu }) => cpu.isThrottled === true,
     ({ isAssumed, role }) => isAssumed && (role === 'main' || role === 'sidecar'),
     serves,
   ];

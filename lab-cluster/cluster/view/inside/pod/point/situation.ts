@@ -29,7 +29,8 @@ export function faultPoke({ facts, box, focus }: Situation, fault: string, label
   const definition = recordsOf(facts, 'run', focus.name).at(-1)?.container.definition;
   const isTarget = focus.role !== 'ephemeral' && (definition?.component ?? definition?.operator) === undefined;
   if (!isTarget || focus.linux === undefined || focus.state !== 'running' || focus.stopping !== undefined) return undefined;
-  return { label, fault, target: `${box.namespace}/${box.name}/${focus.name}` };
+  const target = `${box.namespace}/${box.name}/${focus.name}`;
+  return { label, effect: `kubelab fault apply ${fault} ${target}`, fault, target };
 }
 
 /** The fault that the container's own settings would answer. */
@@ -39,8 +40,21 @@ export function breakingPoke(situation: Situation): Poke | undefined {
   if (focus.faults.length > 0) return repairPoke(situation);
   if ([livenessProbe, readinessProbe].some((probe) => probe !== undefined && probe.tcpSocket === undefined))
     return faultPoke(situation, 'fail-program', `Make ${focus.name} fail`);
-  if (focus.memory.limit !== undefined) return faultPoke(situation, 'leak-memory', 'Leak memory');
-  return faultPoke(situation, 'kill-program', 'Kill the process');
+  return endingPoke(situation);
+}
+
+/** Without a limit, a leak would take the whole node. */
+export function endingPoke(situation: Situation): Poke | undefined {
+  const { faults, memory } = situation.focus;
+  if (faults.length > 0) return repairPoke(situation);
+  return memory.limit === undefined
+    ? faultPoke(situation, 'kill-program', 'Kill the process')
+    : faultPoke(situation, 'leak-memory', 'Leak memory');
+}
+
+export function hangingPoke(situation: Situation): Poke | undefined {
+  const { faults, name } = situation.focus;
+  return faults.length > 0 ? undefined : faultPoke(situation, 'hang-program', `Make ${name} hang`);
 }
 
 export function repairPoke({ facts, focus }: Situation): Poke | undefined {

@@ -3,7 +3,7 @@ import { counted } from '../../../../../base/text/phrases.ts';
 import type { Poke } from '../../../../../clients/drawing/inside/box-types.ts';
 import type { PodDeletion } from '../../../../../clients/drawing/inside/pod-history-types.ts';
 import { durationText } from '../../../flow/wording.ts';
-import { requestsOf } from '../network.ts';
+import { requestsOf, routesOf } from '../network.ts';
 import { covers } from '../periods.ts';
 import { recordsOf, SECOND_US } from '../pod-facts.ts';
 import { type Draft, type Situation, skipPoke, wholeSeconds } from './situation.ts';
@@ -80,7 +80,7 @@ function racePoint(situation: Situation, deletion: PodDeletion, closedUs: number
     badge: 'proxy',
     sentence: [`${focus.name} `, { strong: verb }, failed > 0 ? `. ${text}` : '.'],
     note: failed > 0 ? `The kubelet does not wait for kube-proxy. ${gap}` : `${text} ${gap}`,
-    pokes: [!hasHook && retryPoke(situation, deletion, true)],
+    pokes: [failed === 0 && loadPoke(situation, deletion), !hasHook && retryPoke(situation, deletion, true)],
   };
 }
 
@@ -91,15 +91,31 @@ function trafficBetween({ facts }: Situation, fromUs: number, untilUs: number): 
   return { failed, text: failed === 0 ? 'No request failed.' : `${counted(failed, 'request')} failed.` };
 }
 
+function loadPoke({ facts, box }: Situation, { atUs }: PodDeletion): Poke | undefined {
+  const service = box.services.find(({ name }) => routesOf(facts, `${box.namespace}/${name}`).some((route) => covers(route, atUs)));
+  if (service === undefined) return undefined;
+  return {
+    label: 'Retry under load',
+    effect: `Rewinds, sends traffic to Service ${service.name}, delays its rules, and deletes this pod again. The traffic and the fault slow-rules stay until you end them.`,
+    retry: { beforeUs: justBefore(facts, atUs), service: service.key },
+  };
+}
+
+function justBefore({ createdUs }: Situation['facts'], atUs: number): number {
+  return Math.max(createdUs, atUs - SECOND_US / 2);
+}
+
 function retryPoke({ facts, box, focus }: Situation, { atUs }: PodDeletion, adds: boolean): Poke | undefined {
   const { terminationGracePeriodSeconds: graceS = 30 } = facts.pod.spec;
   if (!ROLLING_KINDS.includes(facts.owner.kind) || focus.path.length === 0 || graceS === 0) return undefined;
   const preStop = adds ? { sleep: { seconds: Math.min(PRE_STOP_S, graceS) } } : null;
   const spec = { [focus.role === 'main' ? 'containers' : 'initContainers']: [{ name: focus.name, lifecycle: { preStop } }] };
   const retry = {
-    beforeUs: Math.max(facts.createdUs, atUs - SECOND_US / 2),
+    beforeUs: justBefore(facts, atUs),
     object: box.manifest,
     patch: { spec: { template: { spec } } },
   };
-  return { label: adds ? 'Retry with preStop' : 'Without preStop', retry };
+  const change = `${adds ? 'adds the hook to' : 'removes the hook from'} ${facts.owner.kind} ${facts.owner.metadata.name}`;
+  const effect = `Rewinds, ${change}, and deletes a new pod. Your files stay as they are.`;
+  return { label: adds ? 'Retry with preStop' : 'Without preStop', effect, retry };
 }

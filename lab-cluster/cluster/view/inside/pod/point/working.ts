@@ -3,7 +3,7 @@ import { counted, upperFirst } from '../../../../../base/text/phrases.ts';
 import type { Phrase } from '../../../../../clients/drawing/flow-types.ts';
 import { covers } from '../periods.ts';
 import { SECOND_US } from '../pod-facts.ts';
-import { breakingPoke, deletePoke, type Draft, faultPoke, type Situation, skipPoke } from './situation.ts';
+import { breakingPoke, deletePoke, type Draft, faultPoke, type Situation, skipPoke, endingPoke, hangingPoke } from './situation.ts';
 
 /** By default, the kubelet refreshes a volume within this time. */
 const REFRESH_US = 90 * SECOND_US;
@@ -13,15 +13,20 @@ const AFTER_EXIT: Readonly<Record<string, string>> = {
   Never: 'If its process ends, the pod is finished.',
 };
 
-export function linuxPoint({ box, focus }: Situation): Draft | undefined {
+export function linuxPoint(situation: Situation): Draft | undefined {
+  const { facts, box, focus } = situation;
   if (box.address.isLinux !== true) return undefined;
+  const { runtimeClassName } = facts.pod.spec;
+  const kernel = runtimeClassName
+    ? `RuntimeClass ${runtimeClassName} may add a kernel of its own, which is not drawn.`
+    : 'It is not a virtual machine: it has no kernel of its own.';
   const runs = box.containers.some(({ linux }) => linux !== undefined);
   return {
     topic: 'linux',
     badge: 'runtime',
     sentence: ['A container is ', { strong: 'a Linux process with three fences' }, ' around it.'],
-    note: runs ? 'It is not a virtual machine: it has no kernel of its own.' : 'No process of this pod is known at this moment.',
-    pokes: [focus.linux && { label: 'Open a shell', command: 'openShell', object: box.key }],
+    note: runs ? kernel : 'No process of this pod is known at this moment.',
+    pokes: [focus.linux && { label: 'Open a shell', command: 'openShell', object: box.key }, endingPoke(situation)],
   };
 }
 
@@ -86,6 +91,18 @@ export function stagePoint({ facts, box, focus }: Situation): Draft | undefined 
   };
 }
 
+export function throttledPoint({ box }: Situation): Draft | undefined {
+  const slowed = box.containers.find(({ cpu }) => cpu.isThrottled);
+  if (slowed === undefined) return undefined;
+  return {
+    topic: 'plain',
+    tone: 'waiting',
+    sentence: [`${slowed.name} hits its CPU limit, so `, { strong: 'the kernel throttles it' }, '.'],
+    note: 'It runs more slowly. Unlike a memory limit, a CPU limit kills nothing.',
+    pokes: [{ label: 'Raise the limit', edit: { object: box.manifest, path: slowed.cpu.path } }],
+  };
+}
+
 export function assumedPoint(situation: Situation): Draft | undefined {
   const { box, focus } = situation;
   if (!focus.isAssumed) return undefined;
@@ -102,7 +119,7 @@ export function assumedPoint(situation: Situation): Draft | undefined {
 export function partsPoint(situation: Situation): Draft {
   const { facts, box } = situation;
   const { containers, volumes, isHostNetwork } = box;
-  const pokes = [breakingPoke(situation), box.services.length > 0 && deletePoke(situation)];
+  const pokes = [breakingPoke(situation), box.services.length > 0 ? deletePoke(situation) : hangingPoke(situation)];
   const doubt = facts.why?.assumptions?.[0]?.summary;
   const risk = doubt && facts.masked(doubt);
   if (containers.length === 1) {
