@@ -20,7 +20,8 @@ import { readNode } from '../view/inside/node/node-box.ts';
 import type { ClusterPicture } from '../view/picture-types.ts';
 import { instanceName } from '../wiring/machines.ts';
 import { nodeSpans } from './node-spans.ts';
-import { secretMask } from './secret-mask.ts';
+import { withoutValuesOf } from '../view/why/hidden-secrets.ts';
+import { secretsAround } from './pod-secrets.ts';
 
 export function observeLoop(cluster: Cluster, address: BoxAddress, timeUs?: Micros): LoopBox | undefined {
   const { kernel, store } = cluster.parts;
@@ -57,7 +58,7 @@ export function observeNode(cluster: Cluster, address: BoxAddress, timeUs?: Micr
       plugin: readCniConfiguration(machine)?.types[0],
       rules: ruleset && { mode, blocks: ruleset.blocks },
       spans: nodeSpans(kernel, name),
-      masked: (pod, text) => secretMask(cluster.parts, store.objectAt(`pods/${pod}`, timeUs), timeUs)(text),
+      masked: (pod, text) => withoutValuesOf(secretsAround(store, store.objectAt(`pods/${pod}`, timeUs), timeUs), text),
     },
     address,
   );

@@ -81,6 +81,10 @@ test('requests fail only in the gap, and the patch of the retry closes it', () =
   const failed = box.history.requests.filter(({ result }) => result !== 'answered');
   expect((rulesUs - closedUs) / 1_000_000).toBeCloseTo(0.9, 1);
   expect([failed.length > 3, failed.filter(({ atUs }) => atUs < closedUs || atUs > rulesUs)]).toEqual([true, []]);
+  // Traffic that misses the gap has not tested it.
+  const requests = box.history.requests.filter(({ result }) => result === 'answered');
+  expect(requests).not.toEqual([]);
+  expect(lanesOf({ ...box, history: { ...box.history, requests } }).lanes.at(-1)?.summary).toEqual({ words: 'not tested' });
   lab.run(`kubectl patch deploy web -p '${JSON.stringify(valueAt(box.point.pokes, [0, 'retry', 'patch']))}'`);
   const { history, point } = lab.play({ setup: '', action: POD_STATES.prestop.action, afterDeletionS: 4 });
   expect([point.topic, ...new Set(history.requests.map(({ result }) => result))]).toEqual(['preStop', 'answered']);
@@ -143,14 +147,6 @@ test('a plain pod has a button that makes it hang, and its node then calls it fa
   lab.run(`${box.point.pokes.find(({ label }) => label === 'Make nginx hang')?.effect}; sleep 5`);
   expect(lab.box().containers[0]?.faults).toEqual(['hang']);
   expect(nodeFile(lab)).toContain('Pod nginx: failing');
-});
-
-test('traffic that misses the gap of a deletion has not tested it', () => {
-  const lab = new PodBoxLab();
-  const box = lab.play(POD_STATES.race);
-  const requests = box.history.requests.filter(({ result }) => result === 'answered');
-  expect(requests).not.toEqual([]);
-  expect(lanesOf({ ...box, history: { ...box.history, requests } }).lanes.at(-1)?.summary).toEqual({ words: 'not tested' });
 });
 
 test.each([

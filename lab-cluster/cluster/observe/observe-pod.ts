@@ -15,7 +15,8 @@ import { isMemoryGuessed } from '../../components/node/runtime/server-memory.ts'
 import type { Cluster } from '../cluster-types.ts';
 import { podBoxOf } from '../view/inside/pod/pod-box.ts';
 import { type ContainerFault, membersOf, type PodFacts, type Version } from '../view/inside/pod/pod-facts.ts';
-import { secretMask } from './secret-mask.ts';
+import { withoutValuesOf } from '../view/why/hidden-secrets.ts';
+import { secretsAround } from './pod-secrets.ts';
 import { containerOf } from '../view/why/mistakes.ts';
 import { firstProcessOf } from './container-process.ts';
 import { lastWords, locate, runsPlaceholder } from './observe-containers.ts';
@@ -59,6 +60,7 @@ export function podBox(cluster: Cluster, address: BoxAddress, timeUs?: number): 
   const versionsOf = (object: string): readonly Version[] => slot(known, object, () => store.versionsOf(object));
   const list = <T extends KubeObject>(plural: string): readonly T[] =>
     slot(known, plural, () => store.listAt<T>(plural, pastUs).filter(({ metadata }) => metadata.namespace === namespace));
+  const secrets = secretsAround(store, pod, pastUs);
   const facts: PodFacts = {
     ...lifetime,
     ...faultsOf(cluster, lifetime, atUs),
@@ -80,7 +82,7 @@ export function podBox(cluster: Cluster, address: BoxAddress, timeUs?: number): 
     },
     processOf: (run) => firstProcessOf(pod, run),
     lastLine: (name) => lastWords(kernel, pod, name, atUs).at(-1),
-    masked: secretMask(cluster.parts, pod, pastUs),
+    masked: (text) => withoutValuesOf(secrets, text),
   };
   return podBoxOf(facts, address, cluster.diagrams.looks.all.get(lookKey(namespace, owner.metadata.name)));
 }

@@ -22,6 +22,7 @@ import type { StoreObserver } from './observe-store.ts';
 import { createListIndex } from '../view/why/list-index.ts';
 import { componentTroubles } from './component-troubles.ts';
 import { wordsOf } from '../../base/sim/decision.ts';
+import { secretsAround } from './pod-secrets.ts';
 
 export interface WhyParts {
   readonly kernel: Kernel;
@@ -72,6 +73,7 @@ export function createWhySource({ kernel, store, application, isUp, faults }: Wh
     listening: (pod) => (timeUs === undefined ? openPortsOf(kernel, pod) : undefined),
     dateMs: kernel.calendar.dateUs(timeUs ?? kernel.nowUs) / 1000,
     activeFaults: () => faults.causes(timeUs),
+    secretsAround: (subject) => secretsAround(store, subject, timeUs),
     hadFault: (pod, container, finishedAt) => faults.wasActive(`${keyOf(pod)}/${container}`, finishedAt, timeUs),
     isStopped(process) {
       // The screens ask about every node, and few processes are down.

@@ -10,30 +10,16 @@ const MIN_CHARACTERS = 4;
 const knownValues = new WeakMap<KubeObject, readonly string[]>();
 
 /** Only for showing a line: the rules read the original. */
-export function withoutSecretValues(line: string, { metadata }: KubeObject, source: WhySource): string {
-  return withoutValuesOf(source.list('secrets', metadata.namespace), line);
+export function withoutSecretValues(line: string, subject: KubeObject, source: WhySource): string {
+  return withoutValuesOf(source.secretsAround(subject), line);
 }
 
 export function withoutValuesOf(secrets: readonly KubeObject[], line: string): string {
   return secrets
     .flatMap(valuesOf)
-    .flatMap((value) => [value, ...shortenedIn(line, value)])
     .filter((value) => line.includes(value))
     .sort((left, right) => right.length - left.length)
     .reduce((rest, value) => rest.replaceAll(value, '***'), line);
-}
-
-/** A text may have been shortened in the middle of a value. */
-function shortenedIn(line: string, value: string): readonly string[] {
-  const start = value.slice(0, 2 * MIN_CHARACTERS);
-  return line
-    .split('…')
-    .slice(0, -1)
-    .flatMap((part) => {
-      for (let at = part.indexOf(start); at >= 0; at = part.indexOf(start, at + 1))
-        if (value.startsWith(part.slice(at))) return [`${part.slice(at)}…`];
-      return [];
-    });
 }
 
 function valuesOf(secret: KubeObject): readonly string[] {

@@ -1,0 +1,24 @@
+// The Secrets whose values must not appear in what we quote about a pod.
+import type { Pod } from '../../api/core/pod/types.ts';
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import type { StoreObserver } from './observe-store.ts';
+
+/** All of its namespace, and every version of those that it uses: a container keeps a value after its Secret has changed or gone. */
+export function secretsAround(store: StoreObserver, subject: KubeObject | undefined, timeUs: number | undefined): readonly KubeObject[] {
+  const namespace = subject?.metadata.namespace;
+  const names = new Set(subject?.kind === 'Pod' ? usedSecrets(subject as Pod) : []);
+  return [
+    ...store.listAt('secrets', timeUs).filter(({ metadata }) => metadata.namespace === namespace),
+    ...[...names].flatMap((name) => store.versionsOf(`secrets/${namespace}/${name}`).flatMap(({ value }) => value ?? [])),
+  ];
+}
+
+function usedSecrets({ spec: { containers, initContainers = [], ephemeralContainers = [], volumes = [] } }: Pod): readonly string[] {
+  return [
+    ...[...containers, ...initContainers, ...ephemeralContainers].flatMap(({ env = [], envFrom = [] }) => [
+      ...env.map(({ valueFrom }) => valueFrom?.secretKeyRef?.name),
+      ...envFrom.map(({ secretRef }) => secretRef?.name),
+    ]),
+    ...volumes.flatMap(({ secret, projected }) => projected?.sources?.map((source) => source.secret?.name) ?? secret?.secretName),
+  ].filter((name) => name !== undefined);
+}
