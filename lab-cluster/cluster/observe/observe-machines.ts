@@ -58,7 +58,8 @@ export function observeNode(cluster: Cluster, address: BoxAddress, timeUs?: Micr
       plugin: readCniConfiguration(machine)?.types[0],
       rules: ruleset && { mode, blocks: ruleset.blocks },
       spans: nodeSpans(kernel, name),
-      masked: (pod, text) => withoutValuesOf(secretsAround(store, store.objectAt(`pods/${pod}`, timeUs), timeUs), text),
+      masked: (pod, text) =>
+        withoutValuesOf(secretsAround(store, store.objectAt(`pods/${pod}`, timeUs), store.listAt('secrets', timeUs)), text),
     },
     address,
   );

@@ -60,7 +60,7 @@ export function podBox(cluster: Cluster, address: BoxAddress, timeUs?: number): 
   const versionsOf = (object: string): readonly Version[] => slot(known, object, () => store.versionsOf(object));
   const list = <T extends KubeObject>(plural: string): readonly T[] =>
     slot(known, plural, () => store.listAt<T>(plural, pastUs).filter(({ metadata }) => metadata.namespace === namespace));
-  const secrets = secretsAround(store, pod, pastUs);
+  const secrets = secretsAround(store, pod, list('secrets'));
   const facts: PodFacts = {
     ...lifetime,
     ...faultsOf(cluster, lifetime, atUs),

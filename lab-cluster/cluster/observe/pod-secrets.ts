@@ -4,11 +4,11 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { StoreObserver } from './observe-store.ts';
 
 /** All of its namespace, and every version of those that it uses: a container keeps a value after its Secret has changed or gone. */
-export function secretsAround(store: StoreObserver, subject: KubeObject | undefined, timeUs: number | undefined): readonly KubeObject[] {
+export function secretsAround(store: StoreObserver, subject: KubeObject | undefined, stored: readonly KubeObject[]): readonly KubeObject[] {
   const namespace = subject?.metadata.namespace;
   const names = new Set(subject?.kind === 'Pod' ? usedSecrets(subject as Pod) : []);
   return [
-    ...store.listAt('secrets', timeUs).filter(({ metadata }) => metadata.namespace === namespace),
+    ...stored.filter(({ metadata }) => metadata.namespace === namespace),
     ...[...names].flatMap((name) => store.versionsOf(`secrets/${namespace}/${name}`).flatMap(({ value }) => value ?? [])),
   ];
 }

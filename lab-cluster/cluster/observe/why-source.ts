@@ -23,6 +23,7 @@ import { createListIndex } from '../view/why/list-index.ts';
 import { componentTroubles } from './component-troubles.ts';
 import { wordsOf } from '../../base/sim/decision.ts';
 import { secretsAround } from './pod-secrets.ts';
+import { slot } from '../../base/sim/machine.ts';
 
 export interface WhyParts {
   readonly kernel: Kernel;
@@ -43,11 +44,7 @@ const inNamespace = createListIndex<KubeObject>(({ metadata }) => metadata.names
 /** `timeUs`: the instant to explain (default: now). */
 export function createWhySource({ kernel, store, application, isUp, faults }: WhyParts, timeUs?: Micros): WhySource {
   const lists = new Map<string, readonly KubeObject[]>();
-  const listAll = (plural: string): readonly KubeObject[] => {
-    const known = lists.get(plural) ?? store.listAt(plural, timeUs);
-    lists.set(plural, known);
-    return known;
-  };
+  const listAll = (plural: string): readonly KubeObject[] => slot(lists, plural, () => store.listAt(plural, timeUs));
   const containers = new Map<KubeObject, readonly RunningContainer[]>();
   let troubles: readonly ComponentTrouble[] | undefined;
   const systemPods = (): readonly Pod[] => listAll('pods').filter(({ metadata }) => metadata.namespace === 'kube-system') as Pod[];
@@ -73,7 +70,7 @@ export function createWhySource({ kernel, store, application, isUp, faults }: Wh
     listening: (pod) => (timeUs === undefined ? openPortsOf(kernel, pod) : undefined),
     dateMs: kernel.calendar.dateUs(timeUs ?? kernel.nowUs) / 1000,
     activeFaults: () => faults.causes(timeUs),
-    secretsAround: (subject) => secretsAround(store, subject, timeUs),
+    secretsAround: (subject) => secretsAround(store, subject, listAll('secrets')),
     hadFault: (pod, container, finishedAt) => faults.wasActive(`${keyOf(pod)}/${container}`, finishedAt, timeUs),
     isStopped(process) {
       // The screens ask about every node, and few processes are down.

@@ -11,7 +11,7 @@ const knownValues = new WeakMap<KubeObject, readonly string[]>();
 
 /** Only for showing a line: the rules read the original. */
 export function withoutSecretValues(line: string, subject: KubeObject, source: WhySource): string {
-  return withoutValuesOf(source.secretsAround(subject), line);
+  return withoutValuesOf(source.secretsAround?.(subject) ?? source.list('secrets', subject.metadata.namespace), line);
 }
 
 export function withoutValuesOf(secrets: readonly KubeObject[], line: string): string {

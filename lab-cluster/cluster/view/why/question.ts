@@ -96,7 +96,7 @@ export interface WhySource {
   /** Whether the container had a fault when it ended at this time, and that fault is over. */
   readonly hadFault?: (pod: Pod, container: string, finishedAt: string) => boolean;
   /** Those whose values its containers may print. */
-  secretsAround(subject: KubeObject): readonly KubeObject[];
+  readonly secretsAround?: (subject: KubeObject) => readonly KubeObject[];
   /** Whether a process is down, such as `kube-scheduler` or `kubelet/node-1`. */
   isStopped(process: string): boolean;
   /** Why a process could not start, such as an invalid configuration. Undefined if its last start succeeded. */
