@@ -4,13 +4,19 @@ import { showPacketPath } from './packet-path.ts';
 import { objectTarget, pickObject } from './targets.ts';
 
 const title = 'Send a Request from a Pod or Node';
-const isSender = /^(pods|nodes|nodes_cordoned)$/;
+const isSender = /^(pods|nodes)$/;
 
 export const sendPacketFrom = defineCommand({
   id: 'kubelab.sendPacketFrom',
   title,
   picker: { name: 'network', hint: 'test connectivity, DNS and NetworkPolicies' },
-  menus: [{ menu: moreActions.id, when: 'view == kubelab.explorer && viewItem =~ /^object\\.(pods|nodes)$/', group: '4_network@1' }],
+  menus: [
+    {
+      menu: moreActions.id,
+      when: 'view == kubelab.explorer && viewItem =~ /^object\\.(pods|nodes|nodes_cordoned)$/',
+      group: '4_network@1',
+    },
+  ],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
     const given = argument === undefined ? undefined : await objectTarget(app, argument, title);
