@@ -7,8 +7,8 @@ import { root } from './tidy/sources.ts';
 
 test.each([
   ['.vscodeignore', '!dist/', /^(extension|serve)\//],
-  // Of the cluster's bundles, only those of exams, reviews and folders in the editor are not for the command.
-  ['.npmignore', '!/dist/', /^(extension\/|host\/(exams|review|folders)\.)/],
+  // Of the cluster's bundles, only those of exams, reviews, lenses and folders in the editor are not for the command.
+  ['.npmignore', '!/dist/', /^(extension\/|host\/(exams|review|folders|forecasts)\.)/],
 ])('%s lets each lazy bundle in', (list, start, others) => {
   const lines = readFileSync(path.join(root, list), 'utf8').split(/\r?\n/);
   expect(lazyBundles.map(({ file }) => file).filter((file) => !others.test(file) && !lines.includes(start + file))).toEqual([]);

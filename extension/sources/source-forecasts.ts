@@ -1,5 +1,6 @@
 // Compares a chart or an overlay with the cluster, as its files are now, and marks the lines that cause a difference.
 import type { vscode } from '../vscode.ts';
+import { fromByteArray } from '../../lab-cluster/base/text/byte-text.ts';
 import { host } from '#host';
 import type { ApplyForecast } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
@@ -62,9 +63,8 @@ export class SourceForecasts implements vscode.Disposable {
       files,
       ...(preparation && { preparation }),
     };
-    const decoder = new TextDecoder();
     const contents = Object.entries(files).map(
-      ([path, content]) => path + (typeof content === 'string' ? content : decoder.decode(content)),
+      ([path, content]) => path + (typeof content === 'string' ? content : fromByteArray(content)),
     );
     const key = [keyOf(plan.target), plan.installed?.revision, plan.installed?.status, JSON.stringify(preparation), ...contents].join('\0');
     return (await this.#cache.of(document, [key], async () => [await lab.call('forecastRelease', request)]))[0];

@@ -17,7 +17,7 @@ import {
 import type { ApplyForecast } from '../../lab-cluster/index.ts';
 import { lensesAt } from '../editor/lenses/code-lens.ts';
 import { rowWithForecast } from '../editor/lenses/forecast-row.ts';
-import { leftoverLenses } from '../editor/lenses/leftovers.ts';
+import { leftoverLenses } from '../editor/lenses/leftover-row.ts';
 import { hasEarlierRevision } from '../editor/lenses/object-row.ts';
 import { LensRequests } from '../editor/lenses/lens-requests.ts';
 import { shownHealth } from '../kube/cluster-verdicts.ts';

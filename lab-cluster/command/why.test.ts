@@ -91,7 +91,8 @@ describe('kubelab why', () => {
       ['is not an object', 'pod/a/b/c'],
       ['the server doesn\'t have a resource type "pood"', 'pood/web'],
       ['services "shp" not found. Did you mean shop?', 'service/shp'],
-      ['pods "crash" not found', 'pod/crash', '-n', 'other'],
+      ['pods "crash" not found', 'pod/crash', '-n', 'kube-public'],
+      ['kubectl create namespace other', 'pod/crash', '-n', 'other'],
       ['pods "a b" not found', 'pod/a b'],
       ['unknown flag: --fast', 'pod/crash', '--fast'],
     ];

@@ -18,7 +18,7 @@ import { manifestText } from '../../commands/targets.ts';
 import type { WorkspaceFiles } from '../workspace-files.ts';
 import { leftoverLine, leftoversOf } from './file-leftovers.ts';
 import { ForecastCache } from './forecast-cache.ts';
-import { leftoverLenses } from './leftovers.ts';
+import { followLeftovers, leftoverLenses } from './leftover-row.ts';
 import { LineMarks } from './line-marks.ts';
 import { LensRequests } from './lens-requests.ts';
 import { type Action, createAction, lensesOfRow, MORE_COMMAND, type Row } from './lens-row.ts';
@@ -82,7 +82,7 @@ class LensProvider implements vscode.CodeLensProvider {
     this.#subscriptions = [
       this.#forecasts,
       this.#marks,
-      app.leftovers.start(),
+      followLeftovers(app),
       app.leftovers.onChange(() => this.#requests.announce()),
       files.onChangeOnDisk(() => this.#shown.size > 0 && this.#refresh()),
       manifests.onDidRead(() => this.#requests.announce()),

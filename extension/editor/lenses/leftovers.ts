@@ -1,26 +1,18 @@
-// Remembers which objects came from a file or an overlay, and offers to delete those that it no longer describes. `kubectl apply` leaves
-// them in the cluster.
-import { vscode } from '../../vscode.ts';
+// Remembers which objects came from a file or an overlay, and finds those that it no longer describes.
+import type { vscode } from '../../vscode.ts';
 import type { ApplyForecast, Forecast, Relation } from '../../../lab-cluster/index.ts';
-import { counted, listed } from '../../../lab-cluster/base/text/phrases.ts';
-import { deleteManifests, type Outcome } from '../../../lab-cluster/clients/kubectl/apply.ts';
-import { apiForFile } from '../../../lab-cluster/clients/kubectl/kube-api.ts';
 import { withoutHash } from '../../../lab-cluster/clients/kubectl/manifest-names.ts';
 import { type ManifestNames, type ObjectRef, refText } from '../../../lab-cluster/clients/kubectl/resources.ts';
-import type { App } from '../../app.ts';
-import { showOutcomes } from '../../commands/apply-run.ts';
-import { confirmDeletion } from '../../commands/confirm-deletion.ts';
-import { kubectlLine } from '../../kube/kubectl-line.ts';
+import type { LiveStore } from '../../kube/live-store.ts';
 import { keyText } from '../../kube/owners.ts';
 import { refOfManifest } from '../../kube/resources.ts';
 import { Emitter } from '../../lab/emitter.ts';
-import { createAction, lensesOfRow } from './lens-row.ts';
 
 const STATE_KEY = 'appliedObjects';
 /** Of files, and of the objects of each. The oldest entries are dropped. */
 const MAX_SOURCES = 100;
 const MAX_OBJECTS = 2000;
-const APPLIED: readonly Relation[] = ['same', 'drifted'];
+export const APPLIED: readonly Relation[] = ['same', 'drifted'];
 
 export interface AppliedObject {
   /** As they were written. */
@@ -31,40 +23,33 @@ export interface AppliedObject {
   readonly digest: number;
 }
 
+interface Services {
+  readonly extension: vscode.ExtensionContext;
+  readonly store: LiveStore;
+  readonly namespace: string;
+}
+
 export class Leftovers {
-  readonly #app: () => App;
+  readonly #app: () => Services;
   readonly #changes = new Emitter<void>();
   #saved: Map<string, readonly AppliedObject[]> | undefined;
 
   readonly onChange = this.#changes.event;
 
-  constructor(app: () => App) {
+  constructor(app: () => Services) {
     this.#app = app;
   }
 
-  /** Call this when all services exist. */
-  start(): vscode.Disposable {
-    const app = this.#app();
-    return vscode.Disposable.from(
-      vscode.commands.registerCommand('kubelab.deleteLeftovers', (objects: readonly AppliedObject[]) => this.#delete(objects)),
-      vscode.commands.registerCommand('kubelab.keepLeftovers', (source: string, objects: readonly AppliedObject[]) => {
-        this.#save(
-          source,
-          this.#of(source).filter(({ uid }) => !objects.some((each) => each.uid === uid)),
-        );
-        this.#changes.fire();
-      }),
-      // The next new file gets the same name.
-      vscode.workspace.onDidCloseTextDocument(({ uri }) => uri.scheme === 'untitled' && this.#sources.delete(String(uri))),
-      // The file may be closed, and have no CodeLenses.
-      app.sentManifests.event(({ verb, text, uri, command }) => {
-        if (verb !== 'apply' || uri === undefined || command?.startsWith('helm ') === true) return;
-        void app.lab.call('forecastTexts', { texts: [text], namespace: app.namespace }).then(
-          ([forecast]) => this.note(String(uri), forecast?.objects ?? [], [...APPLIED, 'standIn']),
-          () => undefined,
-        );
-      }),
+  keep(source: string, objects: readonly AppliedObject[]): void {
+    this.#save(
+      source,
+      this.#of(source).filter(({ uid }) => !objects.some((each) => each.uid === uid)),
     );
+    this.#changes.fire();
+  }
+
+  forget(source: string): void {
+    this.#sources.delete(source);
   }
 
   /** An object comes from a source if it was applied with that text. The same name is not enough, because it may be half typed. */
@@ -132,53 +117,4 @@ export class Leftovers {
     const lasting = [...this.#sources].filter(([uri]) => !uri.startsWith('untitled:'));
     void this.#app().extension.workspaceState.update(STATE_KEY, lasting.slice(-MAX_SOURCES));
   }
-
-  async #delete(objects: readonly AppliedObject[]): Promise<void> {
-    const app = this.#app();
-    const question = { message: `Delete ${objects.length} objects?`, detail: listed(objects.map(titleOf), 12), action: 'Delete' };
-    if (objects.length > 1 && !(await app.confirm(question))) return;
-    if (
-      !(await confirmDeletion(
-        app,
-        objects.map(({ ref }) => ref),
-      ))
-    )
-      return;
-    const api = apiForFile(app.api, { id: Date.now(), objects: objects.length, name: listed(objects.map(titleOf), 2) });
-    const outcomes: Outcome[] = [];
-    for (const { names, ref } of objects) {
-      const [{ apiVersion, kind }, { name, namespace }] = [names, ref];
-      const own = await deleteManifests(api, app.mapper, [{ apiVersion, kind, metadata: { name } }], {
-        source: name,
-        namespace: namespace ?? '',
-      });
-      app.log('', `$ ${kubectlLine('delete', ref)}`, ...own.flatMap(({ lines }) => lines));
-      outcomes.push(...own);
-    }
-    showOutcomes(app, outcomes);
-  }
-}
-
-function titleOf({ names: { kind, name } }: AppliedObject): string {
-  return `${kind} ${name}`;
-}
-
-export function leftoverLenses(source: string, objects: readonly AppliedObject[]): readonly vscode.Command[] {
-  const [only, second] = objects;
-  if (only === undefined) return [];
-  const all = listed(objects.map(titleOf), 12);
-  const what = second === undefined ? titleOf(only) : counted(objects.length, 'removed object');
-  return lensesOfRow({
-    subject: what,
-    apply: [],
-    state: {
-      mark: 'differs',
-      text: `${what} ${second === undefined ? 'is' : 'are'} still in the cluster`,
-      short: `left over: ${what}`,
-      tooltip: 'Apply does not delete an object that you have renamed or removed.',
-    },
-    suggested: createAction('trash', 'Delete', 'deleteLeftovers', `Remove ${all} from the cluster (kubectl delete)`, objects),
-    last: createAction('close', 'Keep', 'keepLeftovers', `Leave ${all} in the cluster, and hide this offer`, source, objects),
-    menu: [],
-  });
 }

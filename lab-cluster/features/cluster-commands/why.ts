@@ -58,10 +58,11 @@ function* withPicture(address: BoxAddress | undefined, path: string, lines?: rea
 }
 
 function remedyLines({ remedy, repair }: Pick<Why, 'remedy' | 'repair'>): readonly string[] {
-  // The advice may be just this command.
-  if (repair !== undefined && repair.command === repair.text && remedy?.steps[0]?.do !== 'roll-back') return [];
   if (remedy === undefined) return [];
-  return [...(remedy.label === repair?.text ? [] : [`  → ${remedy.label}:`]), ...remedy.steps.map((step) => `      ${stepCommand(step)}`)];
+  const act = remedy.steps[0]?.do;
+  // For these acts, the advice has already quoted the command. For a fault, it has named the act.
+  if (repair?.command !== undefined && (act === 'resume' || act === 'uncordon' || act === 'patch')) return [];
+  return [...(act === 'end-fault' ? [] : [`  → ${remedy.label}:`]), ...remedy.steps.map((step) => `      ${stepCommand(step)}`)];
 }
 
 function* whyEtcd(object: string): Asking<Printed> {

@@ -28,7 +28,10 @@ test.each<[string, unknown]>([
   ['deploy/web', { kind: 'pod', name: '', follows: 'deployments/default/web' }],
   ['pod/shop/db linux', { kind: 'pod', name: 'shop/db', isLinux: true }],
   ['controller/scheduler', { kind: 'scheduler', name: '' }],
-  ...['service/web', 'node/node-1 linux', 'pod'].map((text): [string, unknown] => [text, [expect.stringContaining('tasks[0].inside: must be')]]),
+  ...['service/web', 'node/node-1 linux', 'pod'].map((text): [string, unknown] => [
+    text,
+    [expect.stringContaining('tasks[0].inside: must be')],
+  ]),
 ])('reads the box of a task with inside: %s', (text, expected) => {
   const read = readLesson({ 'lesson.yaml': `title: T\ntasks: [{ title: A, inside: ${text}, goals: [{ title: G, running: etcd }] }]` });
   expect('lesson' in read ? read.lesson.tasks[0]?.box : read.problems).toEqual(expected);

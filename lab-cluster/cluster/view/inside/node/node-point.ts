@@ -1,6 +1,5 @@
 // What the card says about a node: the first program that is down, or else how far the followed pod is built.
 import { wordsOf } from '../../../../base/sim/decision.ts';
-import { upperFirst } from '../../../../base/text/phrases.ts';
 import type { PartKind, Phrase } from '../../../../clients/drawing/flow-types.ts';
 import type { Point } from '../../../../clients/drawing/inside/box-types.ts';
 import type { NodeBox } from '../../../../clients/drawing/inside/node/node-types.ts';
@@ -79,7 +78,7 @@ export function buildPoint(source: NodeSource, { pods: [pod], steps, lit, runtim
       tone: 'bad',
       badge: 'pod',
       sentence,
-      note: `${upperFirst(source.masked(pod.key, why.short?.headline ?? why.because))}.`,
+      note: `The cause: ${source.masked(pod.key, why.short?.headline ?? why.because)}.`,
       pokes,
     };
   }
