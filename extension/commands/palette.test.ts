@@ -105,7 +105,7 @@ test('"node" finds switching one off and adding one, and only commands that send
 test.each([
   ['breakpoint', 'Inspect and Debug'],
   ['preview', 'Manifests and Charts'],
-  ['drain', 'Change an Object'],
+  ['roll back', 'Change an Object'],
   ['CKAD', 'Lessons and Teaching'],
   ['backup', 'Save or Share'],
 ])('"%s" finds the picker "%s"', (word, picker) => {

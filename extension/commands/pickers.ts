@@ -41,7 +41,7 @@ export const pickers: Readonly<Record<PickerName, Picker>> = {
   change: {
     id: 'kubelab.changePicker',
     title: 'Change an Object…',
-    keywords: 'Scale, Edit, Restart, Roll Back, Delete, Drain',
+    keywords: 'Scale, Edit, Restart, Roll Back, Delete',
     needsCluster: true,
     group: '1_use@4',
   },
@@ -68,7 +68,7 @@ export const pickers: Readonly<Record<PickerName, Picker>> = {
   lessons: {
     id: 'kubelab.lessonsPicker',
     title: 'Lessons and Teaching…',
-    keywords: 'Mock Exam, CKAD, Hint, Skip, Export, Write',
+    keywords: 'Mock Exam, CKAD, Hint, Write',
   },
   samples: { id: 'kubelab.samplesPicker', title: 'Samples and Help…', keywords: 'Manual, Example App, Features' },
 };
