@@ -24,7 +24,7 @@ export const running: readonly SuiteTest[] = [
       await until(
         'the lens',
         () => lensesOf(document),
-        (lenses) => lenses.join(' | ') === 'Apply: adds 2 pods | edited | Diff | More…',
+        (lenses) => lenses.join(' | ') === 'Apply: replaces 3 pods, adds 2 pods | edited | Diff | More…',
       );
       await clickLens(document, 'Diff');
       const diff = await until(
