@@ -108,6 +108,7 @@ interface Sent extends Shown {
 async function send(app: App, manifest: ManifestText, verb: 'apply' | 'delete'): Promise<Sent | undefined> {
   const { text, source, document } = manifest;
   const { objects, errors } = await app.reader.call('objects', { text, source });
+  if (document !== undefined) await app.manifests.whenRead(document);
   const unread = errors.map(unreadable);
   const advice = objects.length === 0 && errors.length > 0 ? underlinedError(document, text) : undefined;
   if (advice !== undefined) {
@@ -141,7 +142,10 @@ async function send(app: App, manifest: ManifestText, verb: 'apply' | 'delete'):
     }
     const isUnderlined = await app.refusals.show(document, outcomes);
     const cause = verb === 'apply' ? underlinedError(document, text) : undefined;
-    return { outcomes, cause, ...(isUnderlined && { underlinedIn: source }) };
+    // kubectl itself rejects an unknown version or kind, and the editor has underlined that already.
+    const [failed, another] = outcomes.filter(({ ok }) => !ok);
+    const isExplained = cause !== undefined && failed?.status === undefined && another === undefined && unread.length === 0;
+    return { outcomes, cause, ...((isUnderlined || isExplained) && { underlinedIn: source }) };
   } catch (error) {
     app.log(`error: ${textOf(error)}`);
     showFailure(app, `${verb === 'apply' ? 'Apply' : 'Delete'} ${source}`, error);

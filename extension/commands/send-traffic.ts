@@ -11,13 +11,14 @@ export const sendTraffic = defineCommand({
   icon: '$(pulse)',
   picker: { name: 'network', hint: 'a steady load that reveals downtime' },
   menus: [trafficMenu(1)],
-  async run(app, argument) {
+  async run(app, argument, picture) {
     if (!(await app.ensureCluster())) return;
     const ref = refOfArgument(argument) ?? (await pickObject(app, 'Send traffic', TRAFFIC_PLURALS));
     if (ref === undefined) return;
     const { lines, isRejected } = await app.lab.call('setTraffic', { action: 'start', target: trafficKey(ref) });
     app.log('', ...lines.map((line) => `# ${line}`));
     if (isRejected) return void showWarning(lines.join(' '));
+    if (picture === 'show') await app.clusterView.showApplication();
     // The message may outlast the cluster, and its button must not start a new one.
     void showInformation(lines.join(' '), stopTraffic.title).then((button) =>
       button === undefined || !app.lab.isRunning ? undefined : stopTraffic.run(app, ref),

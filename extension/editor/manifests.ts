@@ -58,6 +58,8 @@ interface TrackedDocument {
   /** Set while a reading is scheduled. */
   timer: ReturnType<typeof setTimeout> | undefined;
   isReading: boolean;
+  /** Resolves when the newest reading that has begun is over. */
+  done?: Promise<void>;
   /** True if the document changed while it was read. */
   isChanged: boolean;
   /** The document's version after the text that was sent and all `edits`. */
@@ -110,6 +112,15 @@ export class Manifests implements vscode.Disposable {
     const { reading, warned } = tracked;
     const hasWarnings = warned?.version === document.version && warned.warnings.length > 0;
     return reading && hasWarnings ? { ...reading, problems: [...reading.problems, ...warned.warnings] } : reading;
+  }
+
+  /** Waits for the reading of a document that was just opened or edited. */
+  async whenRead(document: vscode.TextDocument): Promise<Reading | undefined> {
+    const tracked = this.#tracked.get(document.uri.toString());
+    await tracked?.done;
+    if (tracked?.timer !== undefined) this.#begin(document, tracked);
+    await tracked?.done;
+    return this.of(document);
   }
 
   /** By the last reading, even if the text has changed since. */
@@ -217,10 +228,13 @@ export class Manifests implements vscode.Disposable {
       return;
     }
     clearTimeout(tracked.timer);
-    tracked.timer = setTimeout(() => {
-      tracked.timer = undefined;
-      void this.#readNow(document, tracked);
-    }, 0);
+    tracked.timer = setTimeout(() => this.#begin(document, tracked), 0);
+  }
+
+  #begin(document: vscode.TextDocument, tracked: TrackedDocument): void {
+    clearTimeout(tracked.timer);
+    tracked.timer = undefined;
+    tracked.done = this.#readNow(document, tracked);
   }
 
   async #readNow(document: vscode.TextDocument, tracked: TrackedDocument): Promise<void> {

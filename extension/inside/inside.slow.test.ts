@@ -15,7 +15,6 @@ const sends = (user: User, message: FromView) => user.does(message.type, () => p
 
 test('a part shows its line in the file or the stored object, an image gets a draft, and a link opens at its box', () =>
   withUser({ files: { 'web.yaml': deploymentText('web', 1) } }, async (user) => {
-    await user.opens('web.yaml');
     await user.runs('applyFile', user.uri('web.yaml'));
     await user.has(deploymentText('other', 1));
     const path = ['spec', 'template', 'spec', 'containers', 0, 'image'];

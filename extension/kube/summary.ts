@@ -54,6 +54,8 @@ export function summarize(object: KubeObject, { note = '', brokenPod, hasEndpoin
       return taskSummary(object, brokenPod);
     case 'Service':
       return hasEndpoints === false ? unservedSummary(object) : serviceSummary(object);
+    case 'Ingress':
+      return plain(externalAddress(object) ?? '');
     case 'Node':
       return nodeSummary(object);
     case 'Namespace':
@@ -195,7 +197,7 @@ function workloadSummary(workload: Workload, brokenPod: Pod | undefined): Summar
   return { text: `${ready}/${wanted}${rolling}`, health, reason: stuck?.message ?? '' };
 }
 
-/** The external address of a Service. Undefined while it has none. */
+/** The external address of a Service or an Ingress. Undefined while it has none. */
 function externalAddress(service: Service): string | undefined {
   const first = service.status?.loadBalancer?.ingress?.[0];
   return first?.ip ?? first?.hostname;

@@ -63,6 +63,12 @@ export function impliedOverlay({ options, home, isFile }: Membership, applied: r
   return isFile === true && overlay !== undefined ? { overlay } : {};
 }
 
+/** Values that come from neither a file nor the terminal were made up by Apply on the folder. */
+export function hasMadeUpValues({ target: { source, isLiteral }, installed }: Plan): boolean {
+  if (source.type !== 'chart' || isLiteral || installed === undefined) return false;
+  return [...source.valueFiles, ...installed.valueFiles, ...installed.otherKeys].length === 0 && Object.keys(installed.values).length > 0;
+}
+
 export function isSameRelease(a: ReleaseName, b: ReleaseName): boolean {
   return a.name === b.name && a.namespace === b.namespace;
 }

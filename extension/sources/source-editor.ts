@@ -18,7 +18,7 @@ import { applyFolder } from './folder/apply-folder.ts';
 import { createFolderDrawer } from './folder/folder-preview.ts';
 import { askVersion } from './folder/folder-questions.ts';
 import { anchorOf, OpenSources } from './open-sources.ts';
-import type { Plan } from './plan.ts';
+import { hasMadeUpValues, type Plan } from './plan.ts';
 import { ask, type Topic } from './questions.ts';
 import { Releases } from './releases.ts';
 import { RenderedDocuments } from './rendered-documents.ts';
@@ -29,7 +29,7 @@ import { createSourceHelp } from './source-help.ts';
 import { SourceLenses } from './source-lenses.ts';
 import type { Membership, Target } from './source-protocol.ts';
 import type { LackingFile, SourceCommands, Verb } from './source-support.ts';
-import { pathOf, renderedScheme, requestFor, unsavedTexts } from './uris.ts';
+import { pathOf, renderedScheme, requestOfTarget, unsavedTexts } from './uris.ts';
 import { withFileStandIns } from './folder/file-stand-ins.ts';
 import { isLearning, openNeeds } from '../project/stand-in-offers.ts';
 
@@ -194,13 +194,12 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
       if (verb !== 'apply' || target.isLiteral) return applyAlone();
       if (
         !isWholeFolder &&
+        !hasMadeUpValues(plan) &&
         (await reader.call('checkSource', { target, unsaved: unsavedTexts() })).leftOut.length === 0 &&
         !(await this.#lacksSomething(target))
       )
         return applyAlone();
-      const { source, release, namespace } = target;
-      const chart = source.type === 'chart' ? { valueFiles: source.valueFiles, release, set: [] } : undefined;
-      return this.#apply({ ...requestFor(source.path, namespace), namespace, chart }, { before, applyAlone });
+      return this.#apply(requestOfTarget(target), { before, applyAlone });
     });
   }
 

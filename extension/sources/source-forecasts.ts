@@ -3,13 +3,14 @@ import type { vscode } from '../vscode.ts';
 import { fromByteArray } from '../../lab-cluster/base/text/byte-text.ts';
 import { host } from '#host';
 import type { ApplyForecast } from '../../lab-cluster/index.ts';
+import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
 import { ForecastCache } from '../editor/lenses/forecast-cache.ts';
 import { LineMarks, type LineRange } from '../editor/lenses/line-marks.ts';
 import type { OpenSources } from './open-sources.ts';
-import { keyOf, type Plan, releaseOf } from './plan.ts';
+import { hasMadeUpValues, keyOf, type Plan, releaseOf } from './plan.ts';
 import type { Question } from './source-protocol.ts';
-import { pathOf, unsavedTexts } from './uris.ts';
+import { pathOf, requestOfTarget, unsavedTexts } from './uris.ts';
 
 /** One value may change a label in every object. */
 const MAX_MARKED_FIELDS = 200;
@@ -67,7 +68,19 @@ export class SourceForecasts implements vscode.Disposable {
       ([path, content]) => path + (typeof content === 'string' ? content : fromByteArray(content)),
     );
     const key = [keyOf(plan.target), plan.installed?.revision, plan.installed?.status, JSON.stringify(preparation), ...contents].join('\0');
-    return (await this.#cache.of(document, [key], async () => [await lab.call('forecastRelease', request)]))[0];
+    const ask = async () => [await lab.call('forecastRelease', { ...request, ...(await this.#madeUpFor(plan, question)) })];
+    return (await this.#cache.of(document, [key], ask))[0];
+  }
+
+  /** Apply makes up again the values that the files still lack. */
+  async #madeUpFor(
+    plan: Plan,
+    { target, unsaved }: Question,
+  ): Promise<Pick<LabMethods['forecastRelease']['params'], 'preparation' | 'needs'> | undefined> {
+    if (!hasMadeUpValues(plan)) return undefined;
+    const { steps, needs } = await this.#app.projects.call('projectPlan', { request: requestOfTarget(target), images: [], unsaved });
+    const preparation = steps.find((step) => step.type === 'chart')?.request.preparation;
+    return preparation && { preparation, needs };
   }
 
   async #linesOf(path: string, question: Question, forecast: ApplyForecast | undefined): Promise<readonly LineRange[]> {

@@ -34,6 +34,11 @@ export function requestFor(path: string, namespace: string): ProjectRequest {
   return { paths: [path], ...(namespace !== 'default' && { namespace }), ...projectOf(path) };
 }
 
+export function requestOfTarget({ source, release, namespace }: Target): ProjectRequest {
+  const chart = source.type === 'chart' ? { valueFiles: source.valueFiles, release, set: [] } : undefined;
+  return { ...requestFor(source.path, namespace), namespace, chart };
+}
+
 export function withProject(target: Target): Target {
   return { ...target, ...projectOf(target.source.path) };
 }

@@ -116,6 +116,11 @@ test('the ages of pods and events follow the clock, and no tree refreshes while 
     await user.waits(2);
     expect(user.tree('explorer').row('web', '…').item.description).toBe('Pod · 1/1 · node-1 · 3m');
     expect(user.editor.document.getText()).toMatch(/\n3m\d+s +Pod\/web-\S+ +.*Started[^]*Scheduled/);
+    const { document } = user.editor;
+    await user.runs('openClusterView');
+    await user.waits(6);
+    expect(document.getText()).toMatch(/\n3m\d+s +Pod\/web-\S+\n  +.*\(Started\)/);
+    expect(document.getText()).not.toMatch(/.{51}/);
     const refreshed: string[] = [];
     for (const [id, { provider }] of user.window.trees.all) provider.onDidChangeTreeData?.(() => refreshed.push(id));
     await user.reload();

@@ -64,6 +64,26 @@ describe('the answer', () => {
     });
   });
 
+  it.each([
+    [{}, /^Send from node-/],
+    [{ clusterIP: 'None' }, /^Send from a pod$/],
+  ])('offers a sender that can reach an internal Service with %j', async (fields, label) => {
+    const served = bootedCluster({ seed: 3, addons: true });
+    apply(served, deploymentManifest('shop', 1));
+    const body = { metadata: { name: 'shop' }, spec: { selector: { app: 'shop' }, ports: [{ port: 80 }], ...fields } };
+    served.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/services', body } });
+    served.runToIdle(60_000_000);
+    const send = (order: Parameters<typeof packetAction>[0]) =>
+      new Promise<PacketWalk>((resolve) => {
+        served.act(packetAction(order), resolve);
+        served.runToIdle(60_000_000);
+      });
+    const walk = await send({ service: 'default/shop' });
+    const { offer } = answerOf(reduce(viewOf(served), { do: 'scene', scene: { kind: 'packet', walk } }));
+    expect(offer?.label).toMatch(label);
+    expect(offer && 'packet' in offer && (await send(offer.packet)).outcome).toBe('answered');
+  });
+
   it('describes the current state of a Service, not its first rules', () => {
     const served = bootedCluster({ seed: 3 });
     apply(served, deploymentManifest('shop', 0));

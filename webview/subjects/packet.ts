@@ -4,11 +4,12 @@ import { assumedPart } from '../explanation/assumed-part.ts';
 import { commandPart } from '../explanation/inspector-parts.ts';
 import { chainPart } from '../explanation/inspector-tables.ts';
 import { addressesPart, legsPart, packetPath, silentServerPart } from '../explanation/packet-part.ts';
-import { plainAnswer } from '../store/answer.ts';
+import { type Offer, plainAnswer } from '../store/answer.ts';
 import { withoutDefault } from '../store/facts.ts';
+import { podsOn } from '../store/picture.ts';
 import { shownTab } from '../store/tabs.ts';
 import { asAssumed } from '../store/verdicts.ts';
-import { live } from '../store/view-data.ts';
+import { live, type ViewData } from '../store/view-data.ts';
 import { nameOf, plural } from '../store/format.ts';
 import { defineScene } from './subject-kind.ts';
 
@@ -43,7 +44,7 @@ export const packet = defineScene<PacketSubject>({
       page: page && { object: `services/${page.service}`, address: page.local },
     } as const;
     const answer = assumed === undefined ? plain : asAssumed(plain);
-    return sent === undefined ? answer : { ...answer, offer: { label: 'Send again', packet: sent } };
+    return sent === undefined ? answer : { ...answer, offer: insideOffer(walk, view) ?? { label: 'Send again', packet: sent } };
   },
   explanation({ walk }, view, { actions }) {
     const command = walk.chain === undefined ? '' : `iptables -t nat -L ${walk.chain.chain}`;
@@ -57,6 +58,18 @@ export const packet = defineScene<PacketSubject>({
     ];
   },
 });
+
+/** Another request from outside would fail in the same way. Only a pod can resolve the name of a Service without an address. */
+function insideOffer({ end, sent }: PacketWalk, { picture }: ViewData): Offer | undefined {
+  if (end?.type !== 'internal') return undefined;
+  const node = picture.nodes.findLast(({ ready, isBroken }) => ready === 'True' && isBroken !== true);
+  if (node !== undefined && (end.address ?? 'None') !== 'None')
+    return { label: `Send from ${node.name}`, packet: { ...sent, fromNode: node.name } };
+  const pod = picture.nodes
+    .flatMap(({ name }) => podsOn(picture, name))
+    .find(({ ready, namespace }) => ready && end.service.startsWith(`${namespace}/`));
+  return pod && { label: 'Send from a pod', packet: { ...sent, fromPod: `${pod.namespace}/${pod.name}` } };
+}
 
 function choiceText(pods: number): string {
   if (pods === 0) return 'The Service has no ready pod to pick.';

@@ -38,3 +38,14 @@ test('gives up if CodeLenses are switched off', () => {
   vi.runAllTimers();
   expect(announcements).toBe(6);
 });
+
+test('does not postpone a request that VS Code has yet to make', () => {
+  requests.announce();
+  expect(announcements).toBe(1);
+  requests.noteRequest('a.yaml');
+  requests.announce();
+  expect(announcements).toBe(2);
+  vi.runAllTimers();
+  requests.announce();
+  expect(announcements).toBe(8);
+});

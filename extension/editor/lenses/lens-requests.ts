@@ -20,7 +20,10 @@ export class LensRequests {
   }
 
   announce(): void {
-    this.#stale = new Set(this.#visible());
+    const visible = this.#visible();
+    // VS Code's delay grows on a slow computer. A busy cluster would restart it again and again.
+    if (this.#timer !== undefined && visible.length > 0 && visible.every((uri) => this.#stale.has(uri))) return;
+    this.#stale = new Set(visible);
     this.#announce(0);
   }
 
@@ -37,6 +40,7 @@ export class LensRequests {
     this.#fire();
     if (repeats === maxRepeats) return;
     const repeat = (): void => {
+      this.#timer = undefined;
       if (this.#visible().some((uri) => this.#stale.has(uri))) this.#announce(repeats + 1);
     };
     this.#timer = setTimeout(repeat, firstRepeatMs * 2 ** repeats);

@@ -56,6 +56,7 @@ export function objectRow(outline: ManifestOutline, presence: Presence, context:
   const diff = createAction('diff', 'Diff', 'diffDocument', 'Show what Apply would change (kubectl diff)', target);
   const rehearse = isRehearsable(outline) && !hidesCauses ? rehearseAction(uri) : undefined;
   const requests = stored?.ref.plural === 'services' ? requestActions(stored, context) : [];
+  const traffic = stored?.ref.plural === 'ingresses' ? trafficAction(stored.ref) : undefined;
   const preview = createAction('eye', 'Preview', 'previewApplication', 'Draw the application without applying it', uri);
   const remove = createAction('trash', 'Delete', 'deleteDocument', 'Remove it from the cluster (kubectl delete)', target);
   const mayExist = stored !== undefined || presence === 'unknown';
@@ -63,6 +64,7 @@ export function objectRow(outline: ManifestOutline, presence: Presence, context:
     why,
     stored && !context.hidesEffects && hasEarlierRevision(stored.object) ? undoAction(stored.ref) : undefined,
     ...requests,
+    traffic,
     diff,
     ...(stored ? inspectActions(stored.ref) : [preview]),
     rehearse,
@@ -73,7 +75,7 @@ export function objectRow(outline: ManifestOutline, presence: Presence, context:
     subject,
     apply: [applyAction(outline, uri)],
     state: presence === 'none' ? needOf(outline) : stateOf(presence, context),
-    suggested: why ?? note ?? (stored?.hasEndpoints === true ? requests[0] : mayExist ? diff : rehearse),
+    suggested: why ?? traffic ?? note ?? (stored?.hasEndpoints === true ? requests[0] : mayExist ? diff : rehearse),
     menu: menu.filter((action) => action !== undefined),
   };
   return rowWithForecast(row, forecast, { diff, hidesEffects: context.hidesEffects });
@@ -99,6 +101,10 @@ function requestActions({ ref, localAddresses: [address = 'the Service'] = [] }:
     createAction('send', 'Send request', 'sendPacket', 'Follow a request through the cluster to a pod', ref),
     ...(canOpenPorts ? [createAction('link-external', 'Open in browser', 'openService', `Open ${address} on this computer`, ref)] : []),
   ];
+}
+
+function trafficAction(ref: ObjectRef): Action {
+  return createAction('pulse', 'Send traffic', 'sendTraffic', 'Send steady requests, and count the answers', ref, 'show');
 }
 
 function inspectActions(ref: ObjectRef): readonly Action[] {

@@ -186,3 +186,52 @@ test('keeps an object that another overlay uses, and asks before a manifest dele
     }
   });
 });
+
+const oldIngress = `apiVersion: extensions/v1beta1
+kind: Ingress
+metadata: { name: web }
+spec: { defaultBackend: { service: { name: web, port: { number: 80 } } } }
+`;
+
+scenario('ingress', 'a working Ingress shows its address, and offers traffic', { files: { 'in.yaml': oldIngress } }, async (user) => {
+  await user.has(together(deploymentText('web', 1), serviceText('web', 'ClusterIP')));
+  await user.quietly(() => user.runs('openClusterView'));
+  await user.opens('in.yaml');
+  await user.runs('applyFile');
+  await user.replaces('extensions/v1beta1', 'networking.k8s.io/v1');
+  await applies(user.answers('Apply with Stand-ins'));
+  await user.call('skip', { ms: 70_000 });
+  await looks(user, 2);
+  await clicksLens(user, 'Send traffic');
+});
+
+const demanding = {
+  'notes/Chart.yaml': 'apiVersion: v2\nname: notes\nversion: 1.0.0\n',
+  'notes/values.yaml': 'owner: ""\nreplicas: 1\n',
+  'notes/templates/all.yaml': together(
+    deploymentText('web', 1).replace('replicas: 1', 'replicas: {{ .Values.replicas }}'),
+    configMapText('owner', '{{ required "set owner" .Values.owner }}'),
+  ),
+};
+
+scenario('made-up', 'compares and upgrades a release with a made-up value', { files: demanding, settings }, async (user) => {
+  await user.quietly(() => user.answers('Apply with Stand-ins').runs('applySource', user.uri('notes')));
+  await user.opens('notes/values.yaml');
+  await looks(user, 10);
+  await edits(user, 'replicas: 1', 'replicas: 2');
+  await applies(user);
+  await edits(user, '""', 'Kim');
+});
+
+const outdated = {
+  'k8s/note.yaml': configMapText('note'),
+  'k8s/app/kustomization.yaml': 'resources: [paint.yaml]\npatches:\n  - blue.yaml\n',
+  'k8s/app/paint.yaml': configMapText('paint'),
+  'k8s/app/blue.yaml': configMapText('paint', 'blue'),
+};
+
+scenario('old-patch', 'a folder leads to the line of an outdated patch', { files: outdated, settings }, async (user) => {
+  await user.runs('applySource', user.uri('k8s'));
+  await user.clicks('Open the Line');
+  await looks(user);
+});

@@ -58,7 +58,10 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
   const sent = await vscode.window.withProgress(progress, () => sendPlan({ ...services, plan, title, hasStandIns }));
   if (sent.some(({ change }) => change === 'created' || change === 'configured'))
     await showRequest(app, isBare ? 'request' : 'application');
-  const unsent = [...plan.failures, ...failures].map((line): PlacedOutcome => ({ ok: false, lines: [line], change: 'failed' }));
+  const place = plan.cause && { ...plan.cause, uri: host.uriOf(plan.cause.path) };
+  const unsent = [...plan.failures, ...failures].map(
+    (line, index): PlacedOutcome => ({ ok: false, lines: [line], change: 'failed', ...(index === 0 && place && { place }) }),
+  );
   showGuesses(app, guesses);
   return showResult(app, request, [...unsent, ...sent], guesses.notes);
 }
@@ -87,10 +90,15 @@ function webhookNotes({ steps }: FolderPlan): readonly string[] {
   return hasOne ? ['Webhooks and APIServices are left out, because their servers may not run here. To add one, apply its file.'] : [];
 }
 
-function showRefusal(app: App, title: string, { errors, failures, notes }: FolderPlan): false {
+function showRefusal(app: App, title: string, { errors, failures, notes, cause }: FolderPlan): false {
   const reasons = [...errors, ...failures, ...notes];
   app.log(...reasons);
   if (reasons.length === 0) void showInformation(`${title} has no manifest, chart or overlay.`);
+  else if (errors.length === 0 && cause !== undefined)
+    void showWarning(
+      `Nothing was sent. ${cause.name}, line ${cause.line}: ${cause.sentence ?? shortError(failures[0] ?? '')}`,
+      'Open the Line',
+    ).then(async (choice) => choice !== undefined && showLine(host.uriOf(cause.path), cause.line, await app.columns.forFiles()));
   else void showWarning(`Nothing was sent. ${reasons[0]?.replace(/^error: /, '')}`);
   return false;
 }

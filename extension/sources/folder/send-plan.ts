@@ -29,7 +29,7 @@ interface Sending extends FolderServices {
 }
 
 export interface PlacedOutcome extends Outcome {
-  /** Only for a rejected object of a plain file. The line counts from 1. */
+  /** For a rejected object of a plain file, or a source that cannot be rendered. The line counts from 1. */
   readonly place?: { readonly uri: vscode.Uri; readonly name: string; readonly line: number; readonly sentence?: string | undefined };
 }
 

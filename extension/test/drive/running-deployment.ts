@@ -58,7 +58,7 @@ export const runningDeployment: readonly Step[] = [
       await treeRowNamed(page, 'Events').click();
       await page
         .locator('.monaco-editor .view-line')
-        .filter({ hasText: /AGE\s+OBJECT\s+MESSAGE/ })
+        .filter({ hasText: /AGE\s+OBJECT\s+(?:AND\s)?MESSAGE/ })
         .waitFor();
       await shoot('10-events-dark');
       await closeTab(page, 'events in default');

@@ -25,6 +25,7 @@ export function findingProblems(text: string, document: YamlDocument, value: unk
   const rewrites = new Rewrites(text, document, value);
   const fixesOf = (mistake: Mistake): readonly Fix[] => {
     const conversion = rewrites.conversion(mistake);
+    if (conversion?.length && mistake.finding.path.at(-1) === 'apiVersion') return conversion;
     // Where a conversion is needed, another `apiVersion` alone can change what the object means.
     const inPlace = intentFixes(text, document, mistake).map((fix) => (conversion === undefined ? fix : { ...fix, isCertain: false }));
     const keeping = [...(conversion ?? []), ...rewrites.otherForm(mistake), ...(inPlace.length > 0 ? inPlace : rewrites.move(mistake))];

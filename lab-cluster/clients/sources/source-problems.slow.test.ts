@@ -168,3 +168,11 @@ test("the API server's refusal and a field of an object lead to the same places"
   ]);
   expect(rendered.sourceOfField({ ...web, namespace: 'other' }, [])).toBeUndefined();
 });
+
+test('the quick fix gives a bare file name in patches its key', () => {
+  const shop = new ShopFiles();
+  const [file, text] = ['/old/kustomization.yaml', 'patches:\n  - a.yaml\n'];
+  shop.texts.set(file, text);
+  const [change] = shop.problems(file).flatMap(({ fixes }) => fixes[0]?.changes ?? []);
+  expect(change && changed(text, change)).toBe('patches:\n  - path: a.yaml\n');
+});

@@ -13,6 +13,7 @@ import type { ChartModel } from './chart/chart-model.ts';
 import { blameFailure } from './chart/failure-blame.ts';
 import { blameField, type Question } from './chart/field-blame.ts';
 import { blameLayout } from './chart/layout-blame.ts';
+import { kustomizeAdvice } from './kustomize-advice.ts';
 import { fileText, isPacked, lineAround, textAt, withNote } from './places.ts';
 import type { RenderedText, Spot } from './rendered-text.ts';
 import { entryFileOf, nameOf, releaseNameOf } from './source-of.ts';
@@ -30,10 +31,6 @@ const MAX_RECHECKED_CHARACTERS = 1_500_000;
 
 /** Errors that text in a wrong column causes. */
 const MISPLACED = /unknown field|Required value|unmarshal (?:object|array)|does not match|is missing|not set/;
-
-/** kustomize gives no reason. */
-const UNREADABLE_PATCH =
-  'kustomize cannot read this patch. Write a list of JSON patch operations, or valid YAML with `kind` and `metadata.name`. It needs both even with a `target`.';
 
 export class ProblemPlacer {
   readonly #rendered: Rendered;
@@ -76,15 +73,14 @@ export class ProblemPlacer {
     const { source, chart } = this.#rendered;
     const known = origin ?? { place: this.#entry(), through: [], values: [] };
     const blame = chart === undefined ? writerOf(known) : blameFailure(chart, message, known);
-    const advice = message.includes('unable to parse SM or JSON patch') && { explanation: UNREADABLE_PATCH };
     return this.#problemAt(blame, {
       ...kind,
-      ...advice,
       start: 0,
       end: 0,
       message,
       code: source.type === 'chart' ? 'helm' : 'kustomize',
       fixes: [],
+      ...kustomizeAdvice({ message, origin }, this.#rendered.files),
     });
   }
 

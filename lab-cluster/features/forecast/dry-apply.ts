@@ -25,11 +25,14 @@ export function neighboursIn(cluster: Cluster): Neighbours {
 export class DryApply implements KubeApi {
   readonly #cluster: Cluster;
   readonly #around: Neighbours;
+  readonly #keepsStandIns: boolean;
   #run: DryRun | undefined;
   /** By the body of the response. */
   readonly #notes = new Map<unknown, Pick<Forecast, 'webhooks' | 'isUnknown'>>();
 
-  constructor(cluster: Cluster, around: Neighbours) {
+  /** `keepsStandIns`: the requests use the stand-ins too, so those explain no difference. */
+  constructor(cluster: Cluster, around: Neighbours, { keepsStandIns = false } = {}) {
+    this.#keepsStandIns = keepsStandIns;
     this.#cluster = cluster;
     this.#around = around;
   }
@@ -58,7 +61,7 @@ export class DryApply implements KubeApi {
       digest: hashText(sortedJson(manifest ?? null)),
       stored: before && { uid: before.metadata.uid, resourceVersion: before.metadata.resourceVersion },
       outdatedPods: before === undefined ? 0 : outdatedPodsOf(before, this.#around),
-      hasStandIns: before?.metadata.annotations?.[STAND_IN] !== undefined,
+      hasStandIns: !this.#keepsStandIns && before?.metadata.annotations?.[STAND_IN] !== undefined,
       webhooks: [],
       ...this.#notes.get(after ?? status),
     };

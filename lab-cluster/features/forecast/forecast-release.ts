@@ -1,6 +1,6 @@
 // Forecasts what `helm upgrade --install` would do, apart from hooks. It runs helm's own steps against a dry run.
 import type { loadHelm } from '../../clients/helm/load-helm.ts';
-import type { ChartRequest, ReleaseResult, ReleaseSummary } from '../../clients/helm/release/release-requests.ts';
+import type { ChartRequest, ReleaseApi, ReleaseResult, ReleaseSummary } from '../../clients/helm/release/release-requests.ts';
 import { flattenLists } from '../../clients/kubectl/apply.ts';
 import { namesOf } from '../../clients/kubectl/manifest-names.ts';
 import type { SourceFiles } from '../../clients/rendering/rendering.ts';
@@ -15,11 +15,19 @@ type Helm = ReturnType<typeof loadHelm>;
 /** A rendering this much later has other random values, and another date in each of its parts. */
 const LATER_MS = 400 * 86_400_000 + 3_661_001;
 
-export async function forecastRelease(cluster: Cluster, helm: Helm, files: SourceFiles, request: ChartRequest): Promise<ApplyForecast> {
+export async function forecastRelease(
+  cluster: Cluster,
+  helm: Helm,
+  files: SourceFiles,
+  request: ChartRequest,
+  withStandIns?: (api: ReleaseApi) => ReleaseApi,
+): Promise<ApplyForecast> {
   const { name, namespace } = request;
-  const dry = new DryApply(cluster, neighboursIn(cluster));
-  const diff = (dateMs: number): Promise<ReleaseResult> =>
-    helm.diffRelease({ request: (each) => dry.request(each), dateMs: () => dateMs, pause: () => Promise.resolve() }, files, request);
+  const dry = new DryApply(cluster, neighboursIn(cluster), { keepsStandIns: withStandIns !== undefined });
+  const diff = (dateMs: number): Promise<ReleaseResult> => {
+    const api: ReleaseApi = { request: (each) => dry.request(each), dateMs: () => dateMs, pause: () => Promise.resolve() };
+    return helm.diffRelease(withStandIns?.(api) ?? api, files, request);
+  };
   const revision = (selector: string): ReleaseSummary | undefined => {
     const query = { labelSelector: `owner=helm,name=${name},${selector}` };
     return helm.listReleases(cluster.read({ method: 'GET', path: `/api/v1/namespaces/${namespace}/secrets`, query }).body)[0];

@@ -2,9 +2,9 @@
 import { loadHelm } from '../../clients/helm/load-helm.ts';
 import { filesInMemory } from '../../clients/rendering/files-in-memory.ts';
 import { loadForecasts } from '../../features/forecast/load-forecasts.ts';
-import { text } from './checks.ts';
+import { optional, text } from './checks.ts';
 import { defineMethod } from './method.ts';
-import { chartParams, textList } from './releases.ts';
+import { chartParams, needList, textList, usingStandIns } from './releases.ts';
 
 export const forecastTexts = defineMethod({
   name: 'forecastTexts',
@@ -14,6 +14,13 @@ export const forecastTexts = defineMethod({
 
 export const forecastRelease = defineMethod({
   name: 'forecastRelease',
-  params: chartParams,
-  run: ({ cluster }, { files, ...request }) => loadForecasts().forecastRelease(cluster, loadHelm(), filesInMemory(files), request),
+  params: { ...chartParams, needs: optional(needList) },
+  run: ({ cluster }, { files, needs, ...request }) =>
+    loadForecasts().forecastRelease(
+      cluster,
+      loadHelm(),
+      filesInMemory(files),
+      request,
+      needs && ((api) => usingStandIns(api, needs, request.namespace)),
+    ),
 });

@@ -62,7 +62,7 @@ export const releases = defineMethod({
 });
 
 /** helm renders the chart itself, so its objects change on their way to the API server. */
-function usingStandIns(plain: ReleaseApi, needs: readonly Need[], namespace: string): ReleaseApi {
+export function usingStandIns(plain: ReleaseApi, needs: readonly Need[], namespace: string): ReleaseApi {
   if (needs.length === 0) return plain;
   const changed = loadTry().withStandIns(needs, namespace);
   return {

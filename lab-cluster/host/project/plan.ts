@@ -7,7 +7,9 @@ import { matchText } from '../../clients/project/images/match-text.ts';
 import type { Need } from '../../clients/project/needs/need-types.ts';
 import type { Project } from '../../clients/project/project-types.ts';
 import { type ReleasePart, releaseOf } from '../../clients/project/release.ts';
-import { relativePath } from '../../clients/sources/places.ts';
+import { lineAt } from '../../clients/manifests/picture/excerpt.ts';
+import { kustomizeAdvice } from '../../clients/sources/kustomize-advice.ts';
+import { isPacked, relativePath } from '../../clients/sources/places.ts';
 import { loadTry } from '../../features/try/load-try.ts';
 import type { Stage } from '../../features/try/order.ts';
 import type { ImageDefinition } from '../../index.ts';
@@ -28,6 +30,10 @@ export interface ProjectPlan {
   readonly errors: readonly string[];
   /** About the files and charts that give no objects. The rest can be sent. */
   readonly failures: readonly string[];
+  /** Where the first of the failures is, if a chart or an overlay has caused it. The line counts from 1. */
+  readonly cause:
+    | { readonly path: string; readonly name: string; readonly line: number; readonly sentence: string | undefined }
+    | undefined;
 }
 
 /** `name` is the path from the top of the repository. */
@@ -64,12 +70,22 @@ export function planOf(project: Project, userImages: readonly ImageDefinition[])
     steps: release.parts.flatMap((part) => stepOf(part, root, changed) ?? []),
     matches: project.images().matches.flatMap((match) => (used.includes(JSON.stringify(match.image)) ? [matchText(match, root)] : [])),
     isAsWritten: notes.length === 0 && release.parts.length === 1 && !applications.some(({ isDelivered }) => isDelivered),
+    cause: release.parts.flatMap((part) => causeIn(part, root, release.errors[0]) ?? [])[0],
     errors: shortErrors(project, project.errors),
     failures: shortErrors(
       project,
       release.errors.filter((error) => !error.endsWith('no objects to rehearse')),
     ),
   };
+}
+
+function causeIn({ source }: ReleasePart, root: string, error = ''): ProjectPlan['cause'] {
+  if ('text' in source) return undefined;
+  const [failure] = source.rendered.rendering.failures;
+  if (failure?.origin === undefined || !error.endsWith(failure.message) || isPacked(failure.origin.place)) return undefined;
+  const { path, start } = failure.origin.place;
+  const sentence = kustomizeAdvice(failure, source.files).explanation;
+  return { path, name: relativePath(root, path), line: lineAt(source.files.text(path) ?? '', start), sentence };
 }
 
 function stepOf(

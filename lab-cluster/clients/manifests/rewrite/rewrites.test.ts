@@ -169,3 +169,9 @@ test.each([
   expect(errorsIn(text)).not.toEqual([]);
   expect(allFixed(text)).toBe(text);
 });
+
+test('offers only the conversion if another apiVersion alone is not enough', () => {
+  expect(titlesIn(ingress('extensions/v1beta1')).filter((title) => title.includes('k8s.io/v1') && !title.startsWith('Convert'))).toEqual(
+    [],
+  );
+});
