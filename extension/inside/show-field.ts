@@ -28,6 +28,7 @@ export async function showField(app: App, { place, purpose }: Extract<FromView, 
   const editor = await vscode.window.showTextDocument(document, { viewColumn, preserveFocus: purpose === 'look' });
   const { range } = document.lineAt(start.line);
   if (purpose === 'edit') editor.selection = new vscode.Selection(range.end, range.end);
-  editor.revealRange(range, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
+  // A line under the sticky headers would count as visible.
+  editor.revealRange(range, vscode.TextEditorRevealType.InCenter);
   return { editor, range };
 }

@@ -52,7 +52,8 @@ export async function beginLesson(
       return;
     }
     const file = open !== undefined && (isCertain || (await host.files.exists(files.pathOf(open)))) ? files.pathOf(open) : undefined;
-    await layout.arrange(files.folder, file, lesson.kind, started);
+    const hasBox = lesson.kind === 'lesson' && lesson.tasks.some(({ box }) => box !== undefined);
+    await layout.arrange(files.folder, file, hasBox ? 'box' : lesson.kind, started);
   };
   const [{ isContinued, replaced, played }] = await Promise.all([started, arrange()]);
   const state = lab.lesson;

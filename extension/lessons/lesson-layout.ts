@@ -1,6 +1,5 @@
 // Arranges the window for a lesson: the page at the left, beside it the file and the cluster view, and the terminal below these two.
 // An exam has only its page and a large terminal. Afterwards it brings the user's own layout back.
-import type { Lesson } from '../../lab-cluster/index.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { globalStorage } from '../host/places.ts';
@@ -11,6 +10,7 @@ import { type EditorLayout, isClusterView, isLessonPage, isTerminal } from '../v
 import { isInside } from './folder-paths.ts';
 import type { PagePanel } from './page-panel.ts';
 import type { CourseServices } from './services.ts';
+import { type LayoutKind, terminalHeightPx } from './terminal-height.ts';
 import { earlierIfSameTabs, readUserLayout, restoreUserLayout, type UserLayout } from './user-layout.ts';
 
 /** The page has a layout of its own. */
@@ -33,12 +33,6 @@ const threeColumnsPx = twoColumnsPx + minGroupPx;
 const readableColumnsPx = twoColumnsPx + 350;
 /** The tables of kubectl need about 85 columns. */
 const drillColumnsPx = standardPx.lesson + 688;
-/** Of the height. A drill is solved in the terminal, and its picture explains nothing. */
-const terminalShares: Readonly<Record<Lesson['kind'], number>> = { lesson: 0.38, drill: 0.48 };
-/** The tab and 14 rows of the default font. */
-const fullTerminalPx = 304;
-/** In a low window, the terminal grows beyond its share only while the cluster view keeps this height. */
-const minViewHeightPx = 366;
 const terminalTimeoutMs = 5000;
 /** The terminal of an exam gets about 110 columns before the page grows or a side bar stays. */
 const examPx = { page: 420, widePage: 560, terminal: 900 };
@@ -53,7 +47,7 @@ export class LessonLayout implements vscode.Disposable {
   readonly #page: LessonPanel;
   /** That of the last lesson's terminal. */
   #folder: vscode.Uri | undefined;
-  #kind: Lesson['kind'] = 'lesson';
+  #kind: LayoutKind = 'lesson';
   /** The width of the page when it was last seen directly beside the cluster view and the terminal. */
   #pagePx: number | undefined;
   #hadThirdColumn = false;
@@ -74,7 +68,7 @@ export class LessonLayout implements vscode.Disposable {
    * `folder`: that of the learner's files. `file`: the first one that the lesson opens. The columns are made while the cluster starts,
    * and the file and the terminal follow when `started` has resolved.
    */
-  async arrange(folder: string, file: string | undefined, kind: Lesson['kind'], started: Promise<unknown>): Promise<void> {
+  async arrange(folder: string, file: string | undefined, kind: LayoutKind, started: Promise<unknown>): Promise<void> {
     const { clusterView, columns, terminals, extension } = this.#services;
     await columns.whileArranging(async () => {
       // The page first explains VS Code's question about trust, and has a button for the terminal.
@@ -316,14 +310,14 @@ async function hasCollapsedGroup(): Promise<boolean> {
 async function setColumns(
   { widthPx, heightPx }: Area,
   hasFileColumn: boolean,
-  kind: Lesson['kind'],
+  kind: LayoutKind,
   { hasTerminal = true } = {},
 ): Promise<void> {
   const sparePx = Math.max(0, widthPx - (hasFileColumn ? readableColumnsPx : twoColumnsPx + 74));
   const pagePx = Math.round(standardPx.lesson + Math.min(sparePx / 3, 150));
   const restPx = widthPx - pagePx;
   const clusterPx = Math.min(Math.round(standardPx['cluster view'] + sparePx / 3), restPx - minGroupPx);
-  const terminalPx = Math.round(Math.max(heightPx * terminalShares[kind], Math.min(fullTerminalPx, heightPx - minViewHeightPx)));
+  const terminalPx = terminalHeightPx(heightPx, kind);
   const beside = hasFileColumn ? { groups: [{ size: restPx - clusterPx }, { size: clusterPx }] } : {};
   const right = { size: restPx, groups: [{ size: heightPx - terminalPx, ...beside }, { size: terminalPx }] };
   const rest = hasTerminal ? [right] : (beside.groups ?? [{ size: restPx }]);

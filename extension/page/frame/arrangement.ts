@@ -3,6 +3,7 @@ import type * as api from 'vscode';
 import type { Arrangement } from '../../lessons/course-loader.ts';
 import { LessonLayout, type LessonPanel } from '../../lessons/lesson-layout.ts';
 import type { CourseServices } from '../../lessons/services.ts';
+import type { LayoutKind } from '../../lessons/terminal-height.ts';
 import { Uri, ViewColumn } from '../values/api-values.ts';
 import type { Places } from './places.ts';
 
@@ -38,9 +39,9 @@ class PageLayout extends LessonLayout {
     this.#terminals = services.terminals;
   }
 
-  override async arrange(folder: string, file: string | undefined, kind: 'lesson' | 'drill', started: Promise<unknown>): Promise<void> {
+  override async arrange(folder: string, file: string | undefined, kind: LayoutKind, started: Promise<unknown>): Promise<void> {
     await started;
-    return this.#places.showLesson(Uri.file(folder), file === undefined ? undefined : Uri.file(file), kind);
+    return this.#places.showLesson(Uri.file(folder), file === undefined ? undefined : Uri.file(file), kind === 'box' ? 'lesson' : kind);
   }
 
   override arrangeExam(folder: api.Uri, revealPage: () => void): Promise<void> {
