@@ -31,7 +31,7 @@ addStyles(`
 .breadcrumb>.icon{color:var(--mute)}
 .breadcrumb .link{color:var(--kl-link)}
 .crumb-back{display:flex;align-items:center;gap:3px;flex:none}
-.crumb{flex-shrink:3}
+.crumb{flex:none;max-width:30%}
 .crumb-here{display:flex;min-width:0}
 .crumb-here b{font-weight:600;color:var(--kl-strong)}
 @media (max-width:439px){.crumb,.crumb+.icon{display:none}}

@@ -10,10 +10,10 @@ import type { ViewState } from '../store/view-state.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import { isShortcut } from '../views/keys.ts';
+import { openButtonSize as size, placeOpenButton } from './open-place.ts';
 
 /** The pointer may cross other parts on its way to the button. */
 const graceMs = 200;
-const size = { width: 64, height: 24 };
 
 @customElement('kl-open')
 export class OpenButton extends ViewElement {
@@ -60,15 +60,13 @@ export class OpenButton extends ViewElement {
     const button = this.querySelector('button');
     if (button === null) return;
     const part = partNamed(this.#name);
-    const [own, room] = [part?.getBoundingClientRect(), part?.closest('.in-picture')?.getBoundingClientRect()];
+    const [own, room] = [part && bodyOf(part), part?.closest('.in-picture')?.getBoundingClientRect()];
     button.hidden = !own || !room || own.bottom <= room.top || own.top >= room.bottom || own.right <= room.left || own.left >= room.right;
     if (!own || !room) return;
-    // It straddles an edge, so that the part itself still takes clicks.
-    const isTile = own.width < size.width + 16;
-    const left = isTile ? own.left + (own.width - size.width) / 2 : own.right - size.width + 4;
-    const top = this.#name.startsWith('nodes/') ? own.top - 18 : own.bottom - (isTile ? 3 : 9);
-    button.style.left = `${Math.max(room.left, Math.min(left, room.right - size.width))}px`;
-    button.style.top = `${Math.max(room.top, Math.min(top, room.bottom - size.height))}px`;
+    const others = [...document.querySelectorAll('.in-picture svg [data-object^="pods/"]')].filter((other) => other !== part);
+    const { x, y } = placeOpenButton(own, room, others.map(bodyOf), this.#name.startsWith('nodes/'));
+    button.style.left = `${x}px`;
+    button.style.top = `${y}px`;
   };
 
   readonly #open = (): void => {
@@ -83,6 +81,12 @@ export class OpenButton extends ViewElement {
 export function partNamed(name: string, within = '.in-picture'): SVGElement | undefined {
   const value = JSON.stringify(name);
   return document.querySelector<SVGElement>(`${within} svg [data-object=${value}],${within} svg [data-component=${value}]`) ?? undefined;
+}
+
+/** Without the glow around a pod's tile. */
+function bodyOf(part: Element): DOMRect {
+  const tile = part.matches('[data-object^="pods/"]') ? part.querySelector('rect:not([pointer-events=none])') : null;
+  return (tile ?? part).getBoundingClientRect();
 }
 
 function nameAt(target: EventTarget | null): string {

@@ -55,6 +55,31 @@ describe('the picture of a pod', () => {
     expect(wordsIn(paintBox(new PodBoxLab().play({ setup }), USUAL))).toContain('80 9113 ?');
   });
 
+  test('invents no port and no failure for an unknown program, and keeps long names readable', () => {
+    const setup = `kubectl create service clusterip my-mysql-exporter --tcp=80:9104; kubectl set selector svc my-mysql-exporter app=web
+${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/exporter:1', readinessProbe: {httpGet: {port: 9104}, periodSeconds: 1}}]")}`;
+    const pod = new PodBoxLab().play({ setup });
+    expect(wordsIn(paintBox(pod, USUAL))).toContain('Service my-mysql-exporter');
+    expect(pod.point.pokes.map(({ label }) => label)).toContain('Make it fail');
+    const kinds = lanesOf(pod).lanes.flatMap(({ marks = [] }) => marks.map(({ kind }) => kind));
+    expect(kinds).toContain('miss');
+    expect(kinds).not.toContain('fail');
+    expect(new PodBoxLab().play({ setup: 'kubectl run agent --image=acme/agent:1' }).containers[0]?.ports).toEqual([]);
+  });
+
+  test('does not call a container done that waits for its restart', () => {
+    const pod = new PodBoxLab().play({ setup: 'kubectl run tools --image=busybox:1.36' });
+    expect(wordsIn(paintBox(pod, USUAL))).toContain('exited');
+  });
+
+  test('keeps the names of moments and the handle clear of the timeline’s buttons', () => {
+    for (const pod of [boxIn('plain'), boxIn('sigkill')]) {
+      const { texts, scale } = paintLanes({ ...lanesOf(pod), lanes: [], atUs: pod.history.untilUs }, { ...SMALL, hasAxis: true });
+      expect(texts.length).toBeGreaterThan(1);
+      expect(texts.filter(({ box }) => box.x < scale.left - 17 || box.x + box.width > scale.right + 5)).toEqual([]);
+    }
+  });
+
   test('keeps a stale variable in the smallest window, and drops the image', () => {
     const pod = boxIn('config');
     expect(wordsIn(paintBox(pod, USUAL))).toContain('nginx:1.27');

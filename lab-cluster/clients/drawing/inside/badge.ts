@@ -3,5 +3,8 @@ import { PARTS } from '../part-table.ts';
 import type { Point } from './box-types.ts';
 
 export function badgeOf({ badge, tone }: Point) {
-  return { icon: badge, ink: tone === 'bad' ? 'bad' : tone === 'waiting' ? 'warn' : PARTS[badge].role } as const;
+  return {
+    icon: badge,
+    ink: tone === 'bad' ? 'bad' : tone === 'waiting' ? 'warn' : tone === 'assumed' ? 'edge' : PARTS[badge].role,
+  } as const;
 }

@@ -21,6 +21,8 @@ export interface Lanes {
   readonly atUs: number;
   /** The present. Anything later is due, and drawn hollow. */
   readonly nowUs: number;
+  /** The handle counts from here, where the seconds since one event matter. */
+  readonly originUs?: number | undefined;
   readonly lanes: readonly Lane[];
   readonly moments: readonly LaneMoment[];
   readonly links?: readonly LaneLink[] | undefined;

@@ -11,8 +11,8 @@ import { shadesOf } from './tones.ts';
 /** Text is 11 px high unless the look says otherwise. */
 export interface TextLook extends Omit<Run, 'text'> {
   readonly anchor?: 'start' | 'middle' | 'end';
-  /** If no wording fits, the last one loses its end, or its middle, or is left out. */
-  readonly cut?: 'end' | 'middle' | 'all';
+  /** If no wording fits, the last one loses its end, or its middle, or is left out. A `name` first loses whole words at its start. */
+  readonly cut?: 'end' | 'middle' | 'name' | 'all';
 }
 
 export const NAME: TextLook = { ink: 'strong', face: 'strong', size: 12 };
@@ -34,6 +34,11 @@ export function inFull(words: Words | undefined): string {
 }
 
 const MAX_LETTERS_AT_EACH_END = 60;
+
+/** The names of a Helm release all begin alike. An ending keeps a real word, and not just a number or a pod's random suffix. */
+function endingsOf(name: string): readonly string[] {
+  return [...name.matchAll(/-(?=[a-z]*[aeiou])(?=.{4})|(?=\/[^/])/g)].map(({ index, 0: dash }) => `…${name.slice(index + dash.length)}`);
+}
 
 export class Canvas {
   /** For shapes. Texts go through `text`, so that the audit knows their bodies. */
@@ -66,6 +71,7 @@ export class Canvas {
     const whole = wordings.find(fits);
     if (whole !== undefined || look.cut === 'all') return whole ?? '';
     const text = wordings.at(-1) ?? '';
+    if (look.cut === 'name') return endingsOf(text).find(fits) ?? this.fit(text, width, { ...look, cut: 'middle' });
     if (look.cut !== 'middle') return shortened(this.pen.measure, [{ size: 11, ...look, text }], width)[0]?.text.replace(/^…$/, '') ?? '';
     const letters = Array.from(text);
     for (let kept = Math.min(letters.length - 1, 2 * MAX_LETTERS_AT_EACH_END, Math.floor(width / 4)); kept > 1; kept--) {

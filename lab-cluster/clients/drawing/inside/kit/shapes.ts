@@ -22,7 +22,7 @@ export interface NamedBox {
 
 export function paintBody({ pen }: Canvas, box: Box, tone: Tone, form: BodyForm = 'plain', radius = 8): void {
   const { line, solid, face, soft, rim, dashes } = shadesOf(tone);
-  if (form === 'acting') for (const by of [2, 4]) pen.rect(grown(box, by), radius + by, { fill: soft, opacity: 0.5 });
+  if (form === 'acting') for (const by of [1, 2, 3, 5, 7]) pen.rect(grown(box, by), radius + by, { fill: line, opacity: 0.06 });
   const styles = {
     plain: { fill: face, stroke: rim, dashes },
     acting: { fill: face, stroke: line, width: 2, dashes },
@@ -46,9 +46,10 @@ export function paintNamed(canvas: Canvas, box: Area, { tone, icon, name, detail
   if (isComponent) paintHexagon(canvas.pen, icon, at(box.x + 15, y), shadesOf(tone).line, { size: Math.min(20, box.height - 5) });
   else canvas.pen.icon(icon, at(box.x + 13, y), shadesOf(tone).line, { size: 14, width: 1.4 });
   canvas.within(box, () => {
+    const cut = isComponent ? 'middle' : 'name';
     const isLarge = isComponent && canvas.widthOf(name, NAME) <= width;
-    const used = canvas.text(name, x, isStacked ? y - 6.5 : y, width, { ...(isLarge ? NAME : STRONG), cut: 'middle' });
-    const look = { ...toned(detail?.tone), cut: 'middle' } as const;
+    const used = canvas.text(name, x, isStacked ? y - 6.5 : y, width, { ...(isLarge ? NAME : STRONG), cut });
+    const look = { ...toned(detail?.tone), cut } as const;
     if (isDeep) canvas.text(detail.words, box.x + 8, y + 18, box.width - 12, look);
     else if (isStacked) canvas.text(detail.words, x, y + 6, width, look);
     else canvas.text(detail?.words, box.right - 8, y, width - used - 12, { ...look, anchor: 'end', cut: 'all' });

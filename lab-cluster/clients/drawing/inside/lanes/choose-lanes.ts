@@ -10,9 +10,14 @@ export function rowsOf(lanes: readonly Lane[]): number {
   return lanes.reduce((sum, { curve }) => sum + (curve ? 2 : 1), 0);
 }
 
-export function chooseLanes(lanes: readonly Lane[], maxRows: number): { readonly shown: readonly ShownLane[]; readonly hidden: number } {
-  if (rowsOf(lanes) <= maxRows) return { shown: lanes, hidden: 0 };
+/** Beyond `roomyRows`, passing probes fold. Beyond `maxRows`, lanes are left out. */
+export function chooseLanes(
+  lanes: readonly Lane[],
+  maxRows: number,
+  roomyRows = maxRows,
+): { readonly shown: readonly ShownLane[]; readonly hidden: number } {
   const all = withFoldedProbes(lanes);
+  if (rowsOf(lanes) <= (all.length < lanes.length ? Math.min(roomyRows, maxRows) : maxRows)) return { shown: lanes, hidden: 0 };
   const rank = ({ need, passingProbeOf }: Lane): number => (need === 'needed' ? 0 : need === 'spare' ? 3 : passingProbeOf ? 2 : 1);
   const kept = new Set<Lane>();
   for (const lane of [...all].sort((a, b) => rank(a) - rank(b))) {

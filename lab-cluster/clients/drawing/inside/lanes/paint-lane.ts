@@ -2,8 +2,8 @@
 import { type Area, areaAt, at } from '../../architecture/area.ts';
 import { pair, short } from '../../paint/geometry.ts';
 import { paintArrow } from '../../paint/marks.ts';
-import { type Canvas, MUTED, ON_SOLID, type TextLook, toned } from '../kit/canvas.ts';
-import { paintBody, paintSign } from '../kit/shapes.ts';
+import { type Canvas, inFull, MUTED, ON_SOLID, type TextLook, toned } from '../kit/canvas.ts';
+import { paintBody } from '../kit/shapes.ts';
 import { isTrouble, shadesOf } from '../kit/tones.ts';
 import type { Lane, LaneBar, LaneCurve, LaneMark, Lanes, Words } from '../lane-types.ts';
 import type { TimeScale } from '../painted-types.ts';
@@ -49,7 +49,10 @@ export function paintLane(track: Track, lane: Lane): void {
     const isSolid = form === 'solid' && fromUs <= lanes.nowUs;
     const look = isSolid ? ON_SOLID : isTrouble(tone) || tone === 'good' ? toned(tone) : shadesOf(tone).dashes ? MUTED : {};
     const end = isSolid ? Math.min(right, xOfTime(scale, lanes.nowUs)) : form === 'deadline' ? right - 8 : right;
-    const isWritten = write(words, widestFree([left, end], taken), look, form === 'deadline');
+    // The words stand in the part that has happened, if all of them fit there.
+    const past = widestFree([left, Math.min(end, xOfTime(scale, lanes.nowUs))], taken);
+    const isWritten =
+      write(inFull(words), past, look, form === 'deadline') || write(words, widestFree([left, end], taken), look, form === 'deadline');
     // The last bar has free room at its right, unless a kill or the handle ends it.
     if (!isWritten && stretches.every(([, other]) => other[1] <= right)) {
       const beside = widestFree([right, scale.right], taken);
@@ -102,7 +105,7 @@ function placeMarks({ lanes, scale, row }: Track, marks: readonly LaneMark[]): r
     const small = {
       mark: { ...whole, count: undefined },
       x,
-      radius: whole.kind === 'kill' ? 6 : whole.kind === 'request' || whole.kind === 'event' ? 3 : 4.5,
+      radius: whole.kind === 'kill' || whole.kind === 'assumed' ? 6 : whole.kind === 'request' || whole.kind === 'event' ? 3 : 4.5,
     };
     const isCounted = whole.kind === 'fail' && whole.count !== undefined && whole.count < 100;
     const forms = isCounted ? [{ mark: whole, x, radius: Math.min(8, row.height / 2 - 1) }, small] : [small];
@@ -121,7 +124,7 @@ function paintMark({ canvas, lanes, row }: Track, { mark: { kind, count, isDecis
     pen.disc(centre, radius, { fill: isFilled ? 'bad' : 'paper', stroke: 'bad', dashes: isDue ? '2.5 2.5' : undefined });
     canvas.text(String(count), x, row.midY, 2 * radius, { ...(isFilled ? ON_SOLID : toned('bad')), anchor: 'middle', cut: 'all' });
   } else if (isDue) pen.disc(centre, 3.5, { fill: 'paper', stroke: kind === 'kill' ? 'bad' : 'edge' });
-  else if (kind === 'assumed') paintSign(canvas, centre, 'assumed');
+  else if (kind === 'assumed') canvas.text('?', x, row.midY, 2 * radius, { ...MUTED, anchor: 'middle' });
   else if (kind === 'pass') pen.icon('tick', centre, 'ok', { size: 11, width: 2.4 });
   else if (kind === 'request' || kind === 'event') pen.disc(centre, radius - 0.5, { fill: kind === 'request' ? 'traffic' : 'store' });
   else if (kind === 'kill') {

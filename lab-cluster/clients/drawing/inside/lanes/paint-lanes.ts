@@ -8,6 +8,7 @@ import type { Lanes } from '../lane-types.ts';
 import type { Painted, Room, TimeScale } from '../painted-types.ts';
 import { chooseLanes, rowsOf, type ShownLane } from './choose-lanes.ts';
 import { laneText } from './lane-text.ts';
+import { placeMomentNames } from './moment-names.ts';
 import { paintLane, type Track } from './paint-lane.ts';
 import { timeOnScale, xOfTime } from './time-scale.ts';
 
@@ -25,6 +26,7 @@ export interface PaintedLanes extends Painted {
 
 const MIN_ROW = 17;
 const MAX_ROW = 26;
+const FOLDED_ROW = 21;
 const PADDING = 3;
 const SWITCH = 14;
 const AXIS = 40;
@@ -34,11 +36,17 @@ export function paintLanes(lanes: Lanes, room: LanesRoom): PaintedLanes {
   const { pen, width } = canvas;
   const isWide = width >= 800;
   const scale = { fromUs: lanes.fromUs, toUs: lanes.toUs, left: isWide ? 132 : 98, right: width - (isWide ? 104 : 80) };
-  const fitting = chooseLanes(lanes.lanes, Math.max(1, Math.floor((room.height - 2 * PADDING - SWITCH) / MIN_ROW)));
+  const fitting = chooseLanes(
+    lanes.lanes,
+    Math.max(1, Math.floor((room.height - 2 * PADDING - SWITCH) / MIN_ROW)),
+    Math.floor(room.height / MAX_ROW),
+  );
   const shown = room.isUnfolded ? lanes.lanes : fitting.shown;
   const hasSwitch = !room.isSaved && (room.isUnfolded ? fitting.shown !== lanes.lanes : fitting.hidden > 0);
   const around = 2 * PADDING + (hasSwitch ? SWITCH : 0);
-  const rowHeight = Math.max(MIN_ROW, Math.min(MAX_ROW, Math.floor((room.height - around) / Math.max(1, rowsOf(shown)))));
+  // What the fold of the probes saves goes to the picture.
+  const tallest = fitting.shown.some(({ folded }) => folded) ? FOLDED_ROW : MAX_ROW;
+  const rowHeight = Math.max(MIN_ROW, Math.min(tallest, Math.floor((room.height - around) / Math.max(1, rowsOf(shown)))));
   const height = shown.length === 0 ? 0 : around + rowHeight * rowsOf(shown);
   const bottom = height + (room.hasAxis ? 12 : 0);
   pen.rect(areaAt(0, 0, width, height), 0, { fill: 'frame' });
@@ -96,7 +104,7 @@ function paintRow(track: Track, lane: ShownLane): void {
       x,
       row.midY,
       box.right - x,
-      unfolds ? { ink: 'link' } : { ...(!lane.isIndented && STRONG), cut: 'middle' },
+      unfolds ? { ink: 'link' } : { ...(!lane.isIndented && STRONG), cut: 'name' },
     );
     if (unfolds) canvas.pen.icon('down', at(x + used + 8, row.midY), 'link', { size: 12 });
   });
@@ -108,26 +116,20 @@ function paintRow(track: Track, lane: ShownLane): void {
   paintLane(track, lane);
 }
 
-function paintAxis(canvas: Canvas, { moments, atUs, nowUs }: Lanes, scale: TimeScale, y: number): void {
+function paintAxis(canvas: Canvas, { moments, atUs, nowUs, originUs }: Lanes, scale: TimeScale, y: number): void {
   const { pen } = canvas;
   const start = `M${pair(at(scale.left, y))}`;
   pen.path(`${start}H${short(scale.right)}`, { stroke: 'edge', width: 1.4, dashes: '.1 4' });
   pen.path(`${start}H${short(xOfTime(scale, nowUs))}`, { stroke: 'storeLine', width: 3 });
-  let free = scale.right + 16;
-  for (const moment of [...moments].sort((a, b) => b.atUs - a.atUs)) {
-    const x = xOfTime(scale, moment.atUs);
+  for (const moment of moments) {
     const { line } = shadesOf(moment.tone);
-    pen.disc(at(x, y), 4, { fill: moment.atUs > nowUs ? 'paper' : line, stroke: line, width: 1.5 });
-    const text = free < x - 12 ? '' : canvas.fit(moment.words, Math.min(140, free - scale.left + 56), { cut: 'all' });
-    if (text === '') continue;
-    const width = canvas.widthOf(text);
-    const left = Math.min(free - width, Math.max(scale.left - 16, x - width / 2));
-    canvas.text(text, left, y + 17, width, MUTED);
-    free = left - 8;
+    pen.disc(at(xOfTime(scale, moment.atUs), y), 4, { fill: moment.atUs > nowUs ? 'paper' : line, stroke: line, width: 1.5 });
   }
-  const clock = timeOnScale(scale, atUs);
+  for (const { text, left, width } of placeMomentNames(canvas, moments, scale)) canvas.text(text, left, y + 17, width, MUTED);
+  const isRelative = originUs !== undefined && originUs <= atUs && atUs <= scale.toUs;
+  const clock = isRelative ? `+${((atUs - originUs) / 1e6).toFixed(scale.toUs - originUs < 10e6 ? 2 : 0)} s` : timeOnScale(scale, atUs);
   const width = canvas.widthOf(clock, ON_SOLID) + 12;
-  const handle = areaAt(Math.max(scale.left - 16, Math.min(xOfTime(scale, atUs) - width / 2, scale.right + 10 - width)), y - 8, width, 16);
+  const handle = areaAt(Math.max(scale.left - 16, Math.min(xOfTime(scale, atUs) - width / 2, scale.right + 4 - width)), y - 8, width, 16);
   pen.rect(handle, 8, { fill: 'strong' });
   canvas.text(clock, handle.midX, y, width, { ...ON_SOLID, anchor: 'middle' });
 }

@@ -44,7 +44,7 @@ export function containerLanes(pod: PodBox, container: PodContainer, history: Co
   }
   lanes.push({
     id,
-    name: container.name,
+    name: pod.containers.length === 1 ? [container.name, 'Container'] : container.name,
     place: fieldAt(pod, container.path),
     need: isFocus || container.isFailing ? 'needed' : pod.point.topic === 'parts' || pod.point.topic === 'starting' ? undefined : 'spare',
     summary: runSummary(pod, container),
@@ -135,17 +135,28 @@ function exitMarks({ exit, untilUs }: ContainerRun): readonly LaneMark[] {
   return [{ atUs: untilUs, kind: 'kill', label: `ended with exit code ${exit.code} (${exit.reason})` }];
 }
 
+/** The probe failed before its first success in this run, and without any effect. */
+function isOrdinaryStart(
+  { atUs, probe }: ProbeBeat,
+  beats: readonly ProbeBeat[],
+  { runs }: ContainerHistory,
+  scaleFromUs: number,
+): boolean {
+  const run = runs.findLast(({ fromUs }) => fromUs <= atUs);
+  const own = beats.filter((beat) => run !== undefined && beat.atUs >= run.fromUs && beat.atUs <= (run.untilUs ?? Infinity));
+  const first = own.find(({ decides, result }) => decides || result === 'passed' || result === 'assumed');
+  // If the run began before the scale, so may its successes.
+  const isFirst = probe === 'startup' || (run?.fromUs ?? 0) >= scaleFromUs;
+  return first !== undefined && first.atUs > atUs && first.result !== 'failed' && isFirst;
+}
+
 function probeLane(pod: PodBox, container: PodContainer, probe: PodProbe, history: ContainerHistory): Lane {
   const { failureThreshold, nextUs, decidesUs } = probe;
   const beats = history.probes.filter((beat) => beat.probe === probe.probe);
-  // Failures of a startup probe that passes in the end are an ordinary start.
-  const isHarmless = ({ atUs }: ProbeBeat): boolean =>
-    probe.probe === 'startup' &&
-    beats.find((later) => later.atUs >= atUs && (later.decides || later.result === 'passed'))?.result === 'passed';
   const marks = beats.map((beat): LaneMark => {
     const { atUs, result, count } = beat;
     if (result === 'passed' || result === 'assumed') return { atUs, kind: result === 'passed' ? 'pass' : 'assumed' };
-    if (result === 'errored' || isHarmless(beat)) return { atUs, kind: 'miss' };
+    if (result === 'errored' || isOrdinaryStart(beat, beats, history, pod.history.fromUs)) return { atUs, kind: 'miss' };
     return count > failureThreshold ? { atUs, kind: 'fail' } : { atUs, kind: 'fail', count, isDecisive: count === failureThreshold };
   });
   const hasFailed = isFailingProbe(probe) || marks.some(({ kind }) => kind === 'fail');

@@ -83,6 +83,11 @@ export function containerRows(space: ColumnSpace, container: PodContainer): read
   return rows;
 }
 
+/** A cause takes several lines, which would outweigh the picture in bold. */
+export function causeLook(tone: 'bad' | 'warn'): TextLook {
+  return { ...toned(tone), face: 'regular' };
+}
+
 export function failsToPull({ reason }: PodContainer): boolean {
   return ['ErrImagePull', 'ImagePullBackOff', 'ErrImageNeverPull', 'InvalidImageName'].includes(reason);
 }
@@ -100,7 +105,7 @@ function symptomsOf(
   pod: PodBox,
   container: PodContainer,
 ): readonly { readonly words: Words; readonly look: TextLook; readonly lines: number }[] {
-  const { lastLine, stopping, probes, faults, message } = container;
+  const { lastLine, stopping, probes, faults, message, ports } = container;
   const { tone } = containerStatus(pod, container);
   const problem = pod.problem?.container === container.name ? pod.problem.text : undefined;
   const warning = (words: Words) => ({ words, look: problem === undefined ? toned('warn') : {}, lines: 3 });
@@ -118,7 +123,10 @@ function symptomsOf(
         ? upperFirst(problem)
         : '';
   return [
-    { words: cause, look: toned(tone === 'bad' ? 'bad' : 'warn'), lines: 6 },
+    { words: cause, look: causeLook(tone === 'bad' ? 'bad' : 'warn'), lines: 6 },
+    ...(stopping?.step === 'SIGTERM' && ports.length > 0 && ports.every(({ state }) => state === 'closed')
+      ? [warning('accepts no new connections')]
+      : []),
     ...(stopping?.step === 'SIGTERM ignored' ? [warning('the process ignores SIGTERM')] : []),
     ...(stopping?.step === 'preStop' ? [{ words: 'has had no SIGTERM yet', look: {}, lines: 1 }] : []),
     ...[...failures].flatMap(([text, same]) => (problem?.includes(text) ? [] : warning(`${same.join(', ')}: ${text}`))),

@@ -58,7 +58,7 @@ function paintColumn(plan: PodPlan, { container, box, rows }: Column): void {
     canvas.text(names, title.x + indent, title.midY, width - indent, {
       ...(indent > 0 ? NAME : STRONG),
       ...(tone === 'idle' && { ink: 'text' }),
-      cut: 'middle',
+      cut: 'name',
     });
     for (const { row, area } of placed) if ('words' in row) canvas.text(row.words, area.x, area.midY - 1, area.width, row.look);
   });

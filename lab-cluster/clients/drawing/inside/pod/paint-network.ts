@@ -23,6 +23,8 @@ export function paintNetwork(plan: PodPlan): void {
   const start = x + canvas.widthOf(address, NAME) + 6;
   const { shown, hidden, next, width } = fittingPorts(plan, box.right - 2 - start);
   let left = box.right - 2 - width;
+  // The ports stand level with the Service's arrow, unless the second line needs their room.
+  const portY = x + canvas.widthOf(networkWords(pod)) + 4 <= left ? box.midY : y;
   const tone = pod.ip === undefined || pod.life === 'deleted' || pod.life === 'finished' ? 'idle' : 'traffic';
   canvas.part({ id: 'network', label: networkLabel(pod), box, place: fieldAt(pod, pod.networkPath) }, () => {
     paintBody(canvas, box, tone);
@@ -32,14 +34,14 @@ export function paintNetwork(plan: PodPlan): void {
     else canvas.text(networkWords(pod), start, y, left - start - 4, { ...MUTED, cut: 'all' });
   });
   if (hidden.length > 0) {
-    const fold = areaAt(left, y - 9, FOLD, 18);
+    const fold = areaAt(left, portY - 9, FOLD, 18);
     canvas.part({ id: 'ports', label: hidden.map(({ label }) => label).join('. '), box: fold, action: next }, () =>
-      canvas.text(`+${hidden.length}`, fold.midX, y, FOLD, { ink: 'link', anchor: 'middle' }),
+      canvas.text(`+${hidden.length}`, fold.midX, portY, FOLD, { ink: 'link', anchor: 'middle' }),
     );
     left += FOLD;
   }
   for (const { id, label, port, container, text, width: own } of shown) {
-    const chip = areaAt(left, y - 9, own - 4, 18);
+    const chip = areaAt(left, portY - 9, own - 4, 18);
     const isOpen = port.state === 'open' && !pod.isNodeLost;
     const isFed = getsRequests(pod, port);
     const column = plan.columns.find((each) => each.container === container)?.box;

@@ -19,6 +19,9 @@ interface Supply {
   readonly wires: (Wire & { readonly to: Area })[];
 }
 
+const NAME_INSET = 28;
+const SERVICE_FOLD = 22;
+const MIN_WIRE = 18;
 const SOURCE_ICONS = { ConfigMap: 'file', Secret: 'secret', PersistentVolumeClaim: 'claim', hostPath: 'node', nfs: 'folder' } as const;
 
 export function paintOutside(plan: PodPlan): void {
@@ -28,7 +31,7 @@ export function paintOutside(plan: PodPlan): void {
   if (column) {
     const kubelet = paintKubelet(plan, column, floor);
     if (isOutOfMemory(column.container)) paintKernel(plan, column, kubelet.bottom + 4, floor);
-    else if (supplies.length === 0) paintRace(plan, kubelet.bottom);
+    else if (supplies.length === 0 && plan.pod.point.topic !== 'sigkill') paintRace(plan, kubelet.bottom);
   }
   for (const supply of supplies) paintSupply(plan, supply);
   paintService(plan);
@@ -39,19 +42,28 @@ function hasWireWords({ pod }: PodPlan): boolean {
   return pod.containers.length === 1;
 }
 
-function paintWire(plan: PodPlan, { words, tone, form }: Wire, x: number, y: number): void {
+/** Long names, as Helm makes them, take the room of the wires that have nothing to say. All such boxes begin at one line. */
+function widened(plan: PodPlan, box: Area): Area {
+  const { canvas, pod, outside, frame } = plan;
+  const widest = Math.max(0, ...[...pod.sources, ...pod.services].map(({ name }) => canvas.widthOf(name)));
+  const lack = widest + NAME_INSET + (pod.services.length > 1 ? SERVICE_FOLD : 0) - outside.width;
+  const extra = hasWireWords(plan) ? Math.max(0, Math.min(Math.ceil(lack), outside.x - frame.right - MIN_WIRE)) : 0;
+  return areaAt(box.x - extra, box.y, box.width + extra, box.height);
+}
+
+function paintWire(plan: PodPlan, { words, tone, form }: Wire, x: number, y: number, from = plan.outside.x): void {
   const { canvas, frame, outside } = plan;
   const ink = form === 'cut' ? 'quiet' : shadesOf(tone === 'good' ? 'run' : tone).line;
   const line = form === 'due' ? 'dotted' : form === 'cut' || tone === 'assumed' ? 'dashed' : 'solid';
-  paintArrow(canvas.pen, [at(outside.x - 1, y), at(x + 1, y)], {
+  paintArrow(canvas.pen, [at(from - 1, y), at(x + 1, y)], {
     ink,
     line,
     width: form === 'traffic' ? 3 : 1.6,
     head: form === 'cut' ? 0 : form === 'traffic' ? 7.5 : 5.5,
   });
   const look = isTrouble(tone) || tone === 'good' ? toned(tone) : MUTED;
-  if (hasWireWords(plan))
-    canvas.text(words, (frame.right + outside.x) / 2, y - 9, outside.x - frame.right - 6, { ...look, anchor: 'middle' });
+  if (hasWireWords(plan) && from === outside.x)
+    canvas.text(words, (frame.right + outside.x) / 2, y - 9, outside.x - frame.right - 4, { ...look, anchor: 'middle' });
 }
 
 /** A wire ends at the frame where it would point at another container. */
@@ -175,7 +187,8 @@ function paintSupply(plan: PodPlan, supply: Supply): void {
   const { canvas } = plan;
   const [source, ...others] = supply.sources;
   const { kind, edited, state } = source;
-  const box = supplyBox(plan, supply);
+  const narrow = supplyBox(plan, supply);
+  const box = state === 'exists' && edited === undefined ? widened(plan, narrow) : narrow;
   const tone = sourceTrouble(source)?.tone ?? (state === 'absent' ? 'idle' : 'store');
   const name = others.length > 0 ? `${source.name} +${others.length}` : source.name;
   const isObject = kind !== 'hostPath' && kind !== 'nfs' && (state === 'exists' || state === 'pending');
@@ -198,7 +211,7 @@ function paintSupply(plan: PodPlan, supply: Supply): void {
       paintBody(canvas, box, tone, 'acting');
       canvas.pen.icon(icon, at(box.x + 13, box.midY - 16), 'store', { size: 14, width: 1.4 });
       canvas.text(SOURCE_NAMES[kind], box.x + 24, box.midY - 16, box.width - 28, STRONG);
-      canvas.text(name, box.x + 8, box.midY, box.width - 14, { ...MUTED, cut: 'middle' });
+      canvas.text(name, box.x + 8, box.midY, box.width - 14, { ...MUTED, cut: 'name' });
       canvas.text(
         `${edited.key}: ${kind === 'Secret' ? HIDDEN_VALUE : (edited.value ?? 'removed')}`,
         box.x + 8,
@@ -208,7 +221,7 @@ function paintSupply(plan: PodPlan, supply: Supply): void {
       );
     },
   );
-  for (const wire of supply.wires) paintWire(plan, wire, wire.to.right, wire.to.midY);
+  for (const wire of supply.wires) paintWire(plan, wire, wire.to.right, wire.to.midY, box.x);
 }
 
 function paintService(plan: PodPlan): void {
@@ -219,8 +232,10 @@ function paintService(plan: PodPlan): void {
   const [service] = shown;
   if (service === undefined) return;
   const height = Math.min(38, network.height);
-  const box = areaAt(outside.x, network.midY - height / 2, outside.width - (hidden.length > 0 ? 22 : 0), height);
+  const narrow = areaAt(outside.x, network.midY - height / 2, outside.width - (hidden.length > 0 ? SERVICE_FOLD : 0), height);
   const wire = serviceWire(pod, service);
+  const box =
+    wire.tone === 'traffic' && service.endpoint === 'ready' && pod.life === 'active' && !pod.isNodeLost ? widened(plan, narrow) : narrow;
   const trouble =
     !hasWireWords(plan) && wire.tone === 'bad'
       ? { words: [inFull(wire.words), inFull(wire.words).replace('sends ', '')], tone: wire.tone }
@@ -232,7 +247,7 @@ function paintService(plan: PodPlan): void {
   canvas.part({ id: idOf(service), label: serviceLabel(service), box, place: { object: service.key, path: [] } }, () =>
     paintNamed(canvas, box, { tone: 'traffic', icon: 'service', ...names }),
   );
-  paintWire(plan, wire, network.right, network.midY);
+  paintWire(plan, wire, network.right, network.midY, box.x);
   if (hidden.length === 0) return;
   const fold = areaAt(box.right, box.y, 24, box.height);
   canvas.part({ id: 'services', label: hidden.map(serviceLabel).join('. '), box: fold, action: next }, () =>
@@ -254,6 +269,6 @@ function serviceWire({ life, containers, isNodeLost }: PodBox, { sendsHere, targ
     });
   const refused = targetPorts.some(mayListen) ? undefined : targetPorts[0];
   const tone = refused === undefined ? 'traffic' : 'bad';
-  if (endpoint !== 'ready' || life !== 'active' || isNodeLost) return { words: 'still sends here', tone, form: 'traffic' };
+  if (endpoint !== 'ready' || life !== 'active' || isNodeLost) return { words: ['still sends here', 'still sends'], tone, form: 'traffic' };
   return { words: refused === undefined ? 'sends here' : `sends to :${refused}`, tone, form: 'traffic' };
 }

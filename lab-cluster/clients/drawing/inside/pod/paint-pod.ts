@@ -1,10 +1,9 @@
 // Paints the inside of a pod at one moment. Pure: the view, Save Picture and the CLI get the same picture.
 import { at } from '../../architecture/area.ts';
-import { toned } from '../kit/canvas.ts';
 import { paintBody, paintSign } from '../kit/shapes.ts';
 import type { Painted, Room } from '../painted-types.ts';
 import type { PodBox } from '../pod-types.ts';
-import { LINE_HEIGHT } from './container-rows.ts';
+import { causeLook, LINE_HEIGHT } from './container-rows.ts';
 import { paintColumns } from './paint-columns.ts';
 import { paintNetwork } from './paint-network.ts';
 import { paintOutside } from './paint-outside.ts';
@@ -33,6 +32,6 @@ function paintBanner({ canvas, pod, banner }: PodPlan): void {
   canvas.part({ id: 'problem', label: text, box }, () => {
     paintBody(canvas, box, tone, 'soft', 7);
     paintSign(canvas, at(box.x + 13, top), tone);
-    for (const [index, line] of lines.entries()) canvas.text(line, box.x + 24, top + index * LINE_HEIGHT, box.width - 28, toned(tone));
+    for (const [index, line] of lines.entries()) canvas.text(line, box.x + 24, top + index * LINE_HEIGHT, box.width - 28, causeLook(tone));
   });
 }

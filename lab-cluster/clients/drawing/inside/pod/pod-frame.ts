@@ -34,8 +34,8 @@ export function paintPodFrame(canvas: Canvas, pod: PodBox, frame: Area, headHeig
     const names = [withShortNames(pod.title), withShortNames(pod.name)];
     const x = head.x + 34;
     const width = head.right - x;
-    const look = { ...NAME, cut: 'middle' } as const;
-    if (headHeight >= 38 && (frame.width < 430 || canvas.widthOf(names, NAME) + canvas.widthOf(words, toned(tone)) + 8 > width)) {
+    const look = { ...NAME, cut: 'name' } as const;
+    if (headHeight >= 38 && (frame.width < 340 || canvas.widthOf(names, NAME) + canvas.widthOf(words, toned(tone)) + 8 > width)) {
       canvas.text(names, x, head.midY - 7, width, look);
       canvas.text(words, x, head.midY + 8, width, toned(tone));
     } else {

@@ -37,6 +37,7 @@ export function podLanes(pod: PodBox): Lanes {
       ...(isRace || history.requests.length > 0 ? [requestLane(pod, isRace)] : []),
     ],
     links: [...pairs.flatMap(([container, own]) => probeLinks(pod, container, own)), ...(edit ? editLinks(edit) : [])],
+    originUs: deletion?.atUs,
     band: isRace ? gapOf(pod, deletion) : undefined,
   };
 }

@@ -1,7 +1,7 @@
 // Lays out a pod. Containers are columns, what they share is a bar beneath, and what outlives the pod is outside.
 import { upperFirst } from '../../../../base/text/phrases.ts';
 import { type Area, areaAt } from '../../architecture/area.ts';
-import { Canvas, STRONG } from '../kit/canvas.ts';
+import { Canvas } from '../kit/canvas.ts';
 import { isTrouble } from '../kit/tones.ts';
 import type { Room } from '../painted-types.ts';
 import type { PodBox, PodContainer, PodVariable, PodVolume } from '../pod-types.ts';
@@ -93,7 +93,7 @@ function planWith(canvas: Canvas, pod: PodBox, density: Density, top: number): P
   const { padding, pitch } = density;
   const isSingle = pod.containers.length === 1;
   const outsideWidth = Math.round(Math.max(90, Math.min(150, 98 + (canvas.width - 500) / 5)));
-  const gap = isPlain(pod) ? 52 : isSingle ? 98 : canvas.width > 560 ? 28 : 16;
+  const gap = isPlain(pod) ? 52 : isSingle ? 104 : canvas.width > 560 ? 28 : 16;
   const width = Math.floor(Math.min(canvas.width - 16 - outsideWidth - gap, isSingle ? 420 : 720));
   const left = Math.round((canvas.width - width - gap - outsideWidth) / 2);
   const across = (y: number, height: number): Area => areaAt(left + padding, y, width - 2 * padding, height);
@@ -159,7 +159,7 @@ function planBanner(canvas: Canvas, pod: PodBox, density: Density, { x, y, width
   const lost = pod.isNodeLost ? `Node ${pod.node} does not report, so this status may be outdated.` : undefined;
   const text = pod.problem && !isProblemInColumn(pod) ? upperFirst(pod.problem.text) : lost;
   if (text === undefined) return undefined;
-  const lines = canvas.wrap(text, width - 30, density.lines, STRONG);
+  const lines = canvas.wrap(text, width - 30, density.lines);
   return { text, lines, box: areaAt(x, y, width, lines.length * LINE_HEIGHT + density.padding) };
 }
 

@@ -23,7 +23,11 @@ export function portsOf(facts: PodFacts, life: Life, all: readonly Life[]): read
   const { atUs, owner } = facts;
   const openIn = (each: Life): readonly OpenPort[] => openPorts(runAt(each, atUs)).filter((open) => covers(open, atUs));
   const declared = (life.spec.ports ?? []).map(({ containerPort: port, protocol = 'TCP' }) => ({ port, protocol }));
-  const ports = [...declared, ...openIn(life)].filter((each, index, list) => list.findIndex(({ port }) => port === each.port) === index);
+  // The stand-in for an unknown program listens on common ports. Only those that a Service names say something about this pod.
+  const isTarget = ({ port }: OpenPort): boolean => servicesOf(facts).some(({ targetPorts }) => targetPorts.includes(port));
+  const ports = [...declared, ...openIn(life).filter((open) => !life.isAssumed || isTarget(open))].filter(
+    (each, index, list) => list.findIndex(({ port }) => port === each.port) === index,
+  );
   const run = runAt(life, atUs);
   const record = run?.record;
   // A component opens its ports without a process.

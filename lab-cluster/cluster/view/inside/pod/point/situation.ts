@@ -16,8 +16,15 @@ export interface Draft extends Pick<PodPoint, 'topic' | 'sentence' | 'note'>, Pa
   readonly pokes: readonly (Poke | false | undefined)[];
 }
 
+const MAX_NAME_IN_BUTTON = 8;
+
 export function lastEndedRun({ box, focus }: Situation): ContainerRun | undefined {
   return box.history.containers.find(({ name }) => name === focus.name)?.runs.findLast(({ untilUs = Infinity }) => untilUs <= box.atUs);
+}
+
+/** A long name would push the verb out of its button. */
+export function nameInButton({ name }: PodContainer): string {
+  return name.length > MAX_NAME_IN_BUTTON ? 'it' : name;
 }
 
 export function wholeSeconds(us: number): string {
@@ -39,7 +46,7 @@ export function breakingPoke(situation: Situation): Poke | undefined {
   const { livenessProbe, readinessProbe } = facts.pod.spec.containers.find(({ name }) => name === focus.name) ?? {};
   if (focus.faults.length > 0) return repairPoke(situation);
   if ([livenessProbe, readinessProbe].some((probe) => probe !== undefined && probe.tcpSocket === undefined))
-    return faultPoke(situation, 'fail-program', `Make ${focus.name} fail`);
+    return faultPoke(situation, 'fail-program', `Make ${nameInButton(focus)} fail`);
   return endingPoke(situation);
 }
 
@@ -59,7 +66,7 @@ export function hangingPoke(situation: Situation): Poke | undefined {
 
 export function repairPoke({ facts, focus }: Situation): Poke | undefined {
   const active = facts.faults.findLast((each) => each.container === focus.name && each.fault !== 'kill' && covers(each, facts.atUs));
-  return active && { label: active.fault === 'leak' ? 'Stop the leak' : `Repair ${focus.name}`, repair: active.id };
+  return active && { label: active.fault === 'leak' ? 'Stop the leak' : `Repair ${nameInButton(focus)}`, repair: active.id };
 }
 
 /** It goes a little further, so that the status shows the result. */

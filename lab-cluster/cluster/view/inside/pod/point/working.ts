@@ -3,7 +3,17 @@ import { counted, upperFirst } from '../../../../../base/text/phrases.ts';
 import type { Phrase } from '../../../../../clients/drawing/flow-types.ts';
 import { covers } from '../periods.ts';
 import { SECOND_US } from '../pod-facts.ts';
-import { breakingPoke, deletePoke, type Draft, faultPoke, type Situation, skipPoke, endingPoke, hangingPoke } from './situation.ts';
+import {
+  breakingPoke,
+  deletePoke,
+  type Draft,
+  faultPoke,
+  nameInButton,
+  type Situation,
+  skipPoke,
+  endingPoke,
+  hangingPoke,
+} from './situation.ts';
 
 /** By default, the kubelet refreshes a volume within this time. */
 const REFRESH_US = 90 * SECOND_US;
@@ -49,7 +59,7 @@ export function configPoint(situation: Situation): Draft | undefined {
   if (box.sources.some(({ key, state }) => key === edit.source && state === 'missing'))
     return draft([`The ${edit.kind} is gone. `, { strong: `${focus.name} keeps its old value.` }], 'A new pod could not start.');
   const changed = (strong: string): Phrase => [`The ${edit.kind} changed. `, { strong }];
-  const restart = box.restartPolicy !== 'Never' && faultPoke(situation, 'kill-program', `Restart ${focus.name}`);
+  const restart = box.restartPolicy !== 'Never' && faultPoke(situation, 'kill-program', `Restart ${nameInButton(focus)}`);
   if (file?.isStale && edit.isSubPath)
     return draft(changed('The file does not follow.'), 'A subPath mount keeps the version from the container’s start.', restart);
   if (file?.isStale) {
@@ -106,11 +116,11 @@ export function throttledPoint({ box }: Situation): Draft | undefined {
 export function assumedPoint(situation: Situation): Draft | undefined {
   const { box, focus } = situation;
   if (!focus.isAssumed) return undefined;
-  const strong = box.containers.length === 1 ? 'does not know this program' : `does not know the program of ${focus.name}`;
+  const program = box.containers.length === 1 ? 'This program' : `The program of ${focus.name}`;
   return {
     topic: 'assumed',
     tone: 'assumed',
-    sentence: ['The simulation ', { strong }, ', and assumes that it works.'],
+    sentence: [`${program} is `, { strong: 'not simulated' }, ', only assumed to work.'],
     note: 'A wrong probe path or too low a limit would not show here.',
     pokes: [{ label: 'Describe the image', describeImage: focus.image }, breakingPoke(situation)],
   };
