@@ -201,6 +201,8 @@ function hasOwnPorts(image: ImageDefinition, container: Container, settings: Con
   // The files of these images name only the ports that the simulation needs.
   if (image.component !== undefined || image.operator !== undefined || !settings.hasAllVariables) return false;
   if (settings.unknownMounts.some((path) => WEB_SERVER_FOLDERS.test(path) && !isWithin(path, '/etc/localtime'))) return false;
+  // This is redis-server --sentinel under another name.
+  if (settings.words[0]?.text.endsWith('-sentinel')) return false;
   const mounts = (container.volumeMounts ?? []).map(({ mountPath }) => ({ path: mountPath }));
   const env = [...settings.variables].map(([name, { text }]) => ({ name, value: text }));
   // An option of a database or of a server with one port opens no port without naming it, unless it switches a web interface on.

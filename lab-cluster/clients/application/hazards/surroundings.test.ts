@@ -244,6 +244,7 @@ describe('network', () => {
   };
   check([
     ['two servers cannot share a port', pod('image: nginx}, {name: second, image: nginx'), 'port-taken fails containers[1].image'],
+    ['Sentinel does not take the port of Redis', pod('image: redis}, {name: second, image: redis, command: [redis-sentinel]')],
     ['the node does not know Services', [service('shop'), caller('hostNetwork: true')], 'node-resolver may-fail hostNetwork fixed'],
     ['egress rules must allow DNS', [SHOP, policy('egress: [{to: [{podSelector: {}}]}]')], 'egress-blocks-dns may-fail egress fixed'],
     ['DNS needs UDP', [SHOP, policy('egress: [{ports: [{port: 53}]}]')], 'egress-blocks-dns may-fail egress[0] fixed'],
