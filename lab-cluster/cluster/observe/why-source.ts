@@ -11,6 +11,7 @@ import { packetSent } from '../../components/network/decisions.ts';
 import { lacksEndpoints, verdictText } from '../../components/network/walk-words.ts';
 import type { PacketEnds } from '../../components/network/packet-spans.ts';
 import { troubleOf } from '../../components/node/kubelet/trouble.ts';
+import { findInPod } from '../../components/node/pod-records.ts';
 import { explainDecision } from '../../components/scheduler/explain.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Micros } from '../../base/sim/sim.ts';
@@ -72,6 +73,8 @@ export function createWhySource({ kernel, store, application, isUp, faults }: Wh
     activeFaults: () => faults.causes(timeUs),
     secretsAround: (subject) => secretsAround(store, subject, listAll('secrets')),
     hadFault: (pod, container, finishedAt) => faults.wasActive(`${keyOf(pod)}/${container}`, finishedAt, timeUs),
+    wasEditedInFirstRun: ({ metadata }, name) =>
+      findInPod(kernel, metadata.uid, 'run', (run) => run.name === name && run.container.config.attempt === 0)?.hasSeenUserEdit === true,
     isStopped(process) {
       // The screens ask about every node, and few processes are down.
       down ??= kernel.processes().flatMap(({ name, up }) => (up ? [] : [name]));

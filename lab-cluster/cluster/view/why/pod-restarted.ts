@@ -46,8 +46,9 @@ function wasReplaced(pod: Pod, { name, state, lastState }: ContainerStatus, sour
   return reports(message, 'killed-for-change') && startedAt < lastTimestamp && lastTimestamp <= finishedAt;
 }
 
-/** That end says nothing about the program. */
-function endedByFault(pod: Pod, { name, state, lastState }: ContainerStatus, source: WhySource): boolean {
+/** That end says nothing about the program: a fault or a user's command broke the container, and the new one is free of that. */
+function endedByFault(pod: Pod, { name, state, lastState, restartCount }: ContainerStatus, source: WhySource): boolean {
+  if (state?.running && restartCount === 1 && source.wasEditedInFirstRun?.(pod, name)) return true;
   const finishedAt = lastState?.terminated?.finishedAt;
   return Boolean(state?.running && finishedAt && source.hadFault?.(pod, name, finishedAt));
 }

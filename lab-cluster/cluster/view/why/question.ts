@@ -93,6 +93,8 @@ export interface WhySource {
   readonly dateMs: number;
   readonly hasCloud?: boolean;
   readonly activeFaults?: () => readonly ActiveFault[];
+  /** Whether the first run of the container used a file of its own that a user had changed or removed. */
+  readonly wasEditedInFirstRun?: (pod: Pod, container: string) => boolean;
   /** Whether the container had a fault when it ended at this time, and that fault is over. */
   readonly hadFault?: (pod: Pod, container: string, finishedAt: string) => boolean;
   /** Those whose values its containers may print. */

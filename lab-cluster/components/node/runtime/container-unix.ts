@@ -237,6 +237,7 @@ export class ContainerUnix extends ContainerSystem {
     const change = lastFileChange(sim, place);
     if (change === undefined || change.atUs < this.openedAtUs || this.#seen?.has(change)) return;
     (this.#seen ??= new WeakSet()).add(change);
+    if ('span' in change && place.owner === this && options.run !== undefined) options.run.hasSeenUserEdit = true;
     if ('span' in change) recordChange(sim, 'new input', podUid, change.span);
     else recordChange(sim, 'read revision', podUid, change.revision);
   }

@@ -30,6 +30,8 @@ export interface RunRecord {
   /** Sockets that closed earlier are forgotten. */
   socketsSinceUs?: Micros | undefined;
   probePlan?: ProbePlan;
+  /** Its programs or probes looked at a file that a user had changed outside the volumes. A restart undoes that change. */
+  hasSeenUserEdit?: true;
 }
 
 /** When each probe begins next. With ticks, a slow probe does not delay the following ones. */
