@@ -21,7 +21,7 @@ import { createSmallMap } from './small-map.ts';
 /** The card takes the first of these forms in which its content fits. The text view has what that form leaves out. */
 const forms = {
   side: ['', 'no-map', 'no-map small', 'no-map small snug', 'no-map small snug no-note'],
-  below: ['', 'snug', 'snug small', 'snug no-note', 'snug small no-note', 'snug small no-note row', 'snug small no-note row clamped'],
+  below: ['', 'small', 'snug small', 'snug no-note', 'snug small no-note', 'snug small no-note row', 'snug small no-note row clamped'],
 };
 
 @customElement('kl-box-card')

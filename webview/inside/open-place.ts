@@ -16,7 +16,8 @@ export function placeOpenButton(own: Box, room: Box, pods: readonly Box[], prefe
     ...openButtonSize,
   });
   // On a larger part it straddles an edge, so that the part itself still takes clicks.
-  if (!isTile) return at(right - width + 4, prefersTop ? own.y - 18 : bottom - 9);
+  const edges = [at(right - width + 4, prefersTop ? own.y - 18 : bottom - 4), at(right - width + 4, own.y - 20)];
+  if (!isTile) return edges.find((place) => pods.every((pod) => sharedArea(place, pod) === 0)) ?? at(right - width + 4, own.y);
   const [x, y] = [own.x + (own.width - width) / 2, own.y + (own.height - height) / 2];
   const places = [
     at(x, bottom),

@@ -55,20 +55,27 @@ describe('the picture of a pod', () => {
     expect(wordsIn(paintBox(new PodBoxLab().play({ setup }), USUAL))).toContain('80 9113 ?');
   });
 
-  test('invents no port and no failure for an unknown program, and keeps long names readable', () => {
+  test('invents no port for an unknown program, and keeps long names readable', () => {
     const setup = `kubectl create service clusterip my-mysql-exporter --tcp=80:9104; kubectl set selector svc my-mysql-exporter app=web
 ${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/exporter:1', readinessProbe: {httpGet: {port: 9104}, periodSeconds: 1}}]")}`;
     const pod = new PodBoxLab().play({ setup });
     expect(wordsIn(paintBox(pod, USUAL))).toContain('Service my-mysql-exporter');
     expect(pod.point.pokes.map(({ label }) => label)).toContain('Make it fail');
-    const kinds = lanesOf(pod).lanes.flatMap(({ marks = [] }) => marks.map(({ kind }) => kind));
-    expect(kinds).toContain('miss');
-    expect(kinds).not.toContain('fail');
     expect(new PodBoxLab().play({ setup: 'kubectl run agent --image=acme/agent:1' }).containers[0]?.ports).toEqual([]);
   });
 
+  test('does not count the failed probes of an ordinary start in red', () => {
+    const setup = barePod(
+      'web',
+      "containers: [{name: web, image: 'busybox:1.36', command: [sh, -c, 'sleep 5; httpd -f'], readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 3}}]",
+    );
+    const kinds = lanesOf(new PodBoxLab().play({ setup })).lanes.flatMap(({ marks = [] }) => marks.map(({ kind }) => kind));
+    expect(kinds).toContain('miss');
+    expect(kinds).not.toContain('fail');
+  });
+
   test('does not call a container done that waits for its restart', () => {
-    const pod = new PodBoxLab().play({ setup: 'kubectl run tools --image=busybox:1.36' });
+    const pod = new PodBoxLab({ kubernetes: '1.37' }).play({ setup: 'kubectl run tools --image=busybox:1.36' });
     expect(wordsIn(paintBox(pod, USUAL))).toContain('exited');
   });
 
@@ -78,6 +85,22 @@ ${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/ex
       expect(texts.length).toBeGreaterThan(1);
       expect(texts.filter(({ box }) => box.x < scale.left - 17 || box.x + box.width > scale.right + 5)).toEqual([]);
     }
+  });
+
+  test.each([
+    ['rm /usr/share/nginx/html/index.html', 'nginx', 'works'],
+    ['touch /tmp/note', '(sleep 40; rm /usr/share/nginx/html/index.html) & nginx', 'broken'],
+  ])('is healed at once only if the restart undid what a user broke: %s', (command, start, verdict) => {
+    const own = start === 'nginx' ? '' : `command: [sh, -c, '${start} -g "daemon off;"'],`;
+    const setup = barePod(
+      'web',
+      `terminationGracePeriodSeconds: 1, containers: [{name: web, image: 'nginx:1.27', ${own} livenessProbe: {httpGet: {port: 80}, periodSeconds: 2}}]`,
+    );
+    expect(new PodBoxLab().play({ setup, action: `kubectl exec web -- ${command}; sleep 22` })).toMatchObject({
+      restarts: 1,
+      ready: 1,
+      verdict,
+    });
   });
 
   test('keeps a stale variable in the smallest window, and drops the image', () => {

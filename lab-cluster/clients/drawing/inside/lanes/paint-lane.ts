@@ -27,7 +27,10 @@ interface PlacedMark {
 export function paintLane(track: Track, lane: Lane): void {
   const { canvas, lanes, scale, row } = track;
   const handle = xOfTime(scale, lanes.atUs);
-  canvas.pen.path(`M${pair(at(scale.left, lane.curve ? row.bottom - 2 : row.midY))}H${short(scale.right)}`, { stroke: 'hairline' });
+  canvas.pen.path(`M${pair(at(scale.left, lane.curve ? row.bottom - 2 : row.midY))}H${short(scale.right)}`, {
+    stroke: 'edge',
+    opacity: 0.2,
+  });
   if (lane.curve) paintCurve(track, lane.curve);
   const bars = (lane.bars ?? []).filter(({ fromUs, toUs = Infinity }) => fromUs <= scale.toUs && toUs > scale.fromUs);
   const stretches = bars.map((bar) => [bar, paintBar(track, bar)] as const);
@@ -55,7 +58,7 @@ export function paintLane(track: Track, lane: Lane): void {
       write(inFull(words), past, look, form === 'deadline') || write(words, widestFree([left, end], taken), look, form === 'deadline');
     // The last bar has free room at its right, unless a kill or the handle ends it.
     if (!isWritten && stretches.every(([, other]) => other[1] <= right)) {
-      const beside = widestFree([right, scale.right], taken);
+      const beside = widestFree([right, handle > right + 5 ? handle : scale.right], taken);
       if (beside[0] < right + 5 && Math.abs(right - handle) > 5) write(words, beside, toned(tone), true);
     }
     taken.push([left, right]);

@@ -144,7 +144,8 @@ function isOrdinaryStart(
 ): boolean {
   const run = runs.findLast(({ fromUs }) => fromUs <= atUs);
   const own = beats.filter((beat) => run !== undefined && beat.atUs >= run.fromUs && beat.atUs <= (run.untilUs ?? Infinity));
-  const first = own.find(({ decides, result }) => decides || result === 'passed' || result === 'assumed');
+  // A new container is not ready anyway, so its failed readiness probes change nothing.
+  const first = own.find(({ decides, result }) => (decides && probe !== 'readiness') || result === 'passed' || result === 'assumed');
   // If the run began before the scale, so may its successes.
   const isFirst = probe === 'startup' || (run?.fromUs ?? 0) >= scaleFromUs;
   return first !== undefined && first.atUs > atUs && first.result !== 'failed' && isFirst;

@@ -55,7 +55,8 @@ export function containerStatus(pod: PodBox, container: PodContainer): State {
   if (state === 'terminated') {
     const run = pod.history.containers.find(({ name }) => name === container.name)?.runs.findLast(({ fromUs }) => fromUs <= pod.atUs);
     if (run?.exit && run.exit.by !== 'itself') return { words: 'stopped', tone: 'idle' };
-    if (container.backOff) return { words: 'exited', tone: pod.verdict === 'broken' ? 'bad' : 'warn' };
+    const mustRun = pod.life === 'active' && role === 'main' && pod.restartPolicy === 'Always';
+    if (mustRun || container.backOff) return { words: 'exited', tone: pod.verdict === 'broken' ? 'bad' : 'warn' };
     if (exit?.code !== 0) return { words: reason || 'ended', tone: 'idle' };
     return isAssumed ? { words: ['assumed done', 'assumed'], tone: 'assumed' } : { words: 'done', tone: 'idle', isDone: true };
   }

@@ -60,8 +60,8 @@ export function endingPoke(situation: Situation): Poke | undefined {
 }
 
 export function hangingPoke(situation: Situation): Poke | undefined {
-  const { faults, name } = situation.focus;
-  return faults.length > 0 ? undefined : faultPoke(situation, 'hang-program', `Make ${name} hang`);
+  const { focus } = situation;
+  return focus.faults.length > 0 ? undefined : faultPoke(situation, 'hang-program', `Make ${nameInButton(focus)} hang`);
 }
 
 export function repairPoke({ facts, focus }: Situation): Poke | undefined {
