@@ -37,7 +37,7 @@ const MAX_LETTERS_AT_EACH_END = 60;
 
 /** The names of a Helm release all begin alike. An ending keeps a real word, and not just a number or a pod's random suffix. */
 function endingsOf(name: string): readonly string[] {
-  return [...name.matchAll(/-(?=[a-z]*[aeiouy])(?=.{4})|(?=\/[^/])/g)].map(({ index, 0: dash }) => `…${name.slice(index + dash.length)}`);
+  return [...name.matchAll(/-(?=.*[aeiouy])(?=.{4})|(?=\/[^/])/g)].map(({ index, 0: dash }) => `…${name.slice(index + dash.length)}`);
 }
 
 export class Canvas {
