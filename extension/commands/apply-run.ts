@@ -56,7 +56,7 @@ export async function showApplied(
   const { cause, underlinedIn, source, again } = shown;
   const failed = outcomes.find(({ ok }) => !ok);
   // The view itself says more about a server that fails.
-  if (failed === undefined || (failed.status?.code ?? 0) >= 500) app.rejections.clear();
+  if (failed === undefined || ((failed.status?.code ?? 0) >= 500 && !isUnreadablePatch(failed.status))) app.rejections.clear();
   else {
     const sentence = cause?.sentence ?? shortError(outcomeText([failed]));
     const [message, remedy] = [messageOf(outcomes, shown), refusalRemedy(failed.status)];

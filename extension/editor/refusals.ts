@@ -108,6 +108,8 @@ export function refusalRemedy(status: Status | undefined): Remedy | undefined {
 
 /** Such an error quotes the whole patch and names no field, so the editor's own error says more. */
 export function isUnreadablePatch(status: Status | undefined): boolean {
+  // Kubernetes reports a list item without its key as an internal error, with no cause.
+  if (status?.code === 500) return status.message?.includes('does not contain declared merge key') === true;
   return status?.details?.causes?.some(({ field }) => field === 'patch') === true;
 }
 

@@ -207,7 +207,7 @@ function lineStyle({ opacity, backgroundColor, borderColor }: api.DecorationRend
     typeof value === 'string' ? value : `var(--vscode-${value.id.replaceAll('.', '-')}, var(--tint))`;
   return [
     opacity && `opacity: ${opacity};`,
-    backgroundColor && `background: ${colour(backgroundColor)};`,
-    borderColor && `box-shadow: inset 2px 0 ${colour(borderColor)};`,
+    backgroundColor && `background: var(--first-background, ${colour(backgroundColor)});`,
+    borderColor && `box-shadow: inset 2px 0 var(--first-border, ${colour(borderColor)});`,
   ].join('');
 }

@@ -81,7 +81,9 @@ function paintPod(canvas: Canvas, box: Area, pod: NodePod, isFollowed: boolean):
   const hasLens = isFollowed && !canvas.room.isSaved;
   const width = box.width - (hasLens ? 63 : 35);
   const short = withShortNames(pod.name);
-  const names = isFollowed ? [`Pod ${pod.name}`, `Pod ${short}`, short] : [pod.name, short, short.replace(/(?:-…)?-[b-z2-9]{5}$/, '…')];
+  const names = isFollowed
+    ? [`Pod ${pod.name}`, `Pod ${short}`, short]
+    : [pod.name, short, short.replace(/(?:-\u2026)?-[b-z2-9]{5}$/, '…')];
   canvas.text(names, box.x + 32, box.midY - 6.5, width, { ...STRONG, cut: isFollowed ? 'middle' : 'end' });
   const facts = health !== 'ready' ? [stateOf(pod)] : cpu ? [`${cpu} CPU`] : ['no CPU request', '0 CPU'];
   const withIp = isFollowed && ip !== '' ? facts.map((fact) => `${fact} · ${ip}`) : [];
