@@ -33,13 +33,13 @@ test('after a lesson, an edit shows its effect, and each mistake has a way on', 
 
   const edited = sample.replace('nginx:1.27', 'nginx:9.99');
   await tab.replaceText(edited.replace('replicas', 'replcas').replace('containerPort', 'containerport'));
+  await button(tab, /^Show \d problems/).click();
   await tab.apply();
   await message(tab, 'replcas').waitFor();
   await tab.cluster.locator('.card').getByText('Apply failed for').waitFor();
-  await button(tab, /^Show \d problems/).click();
   await shoot(tab, 'rejected');
   await button(tab, 'Fix all auto-fixable problems').click();
-  await tab.cluster.getByRole('button', { name: 'Apply again' }).waitFor();
+  await tab.cluster.locator('.card').getByText('You have edited').waitFor();
   expect(await message(tab, 'replcas').count()).toBe(0);
   expect(await tab.copyText()).toBe(edited);
 
@@ -50,13 +50,15 @@ test('after a lesson, an edit shows its effect, and each mistake has a way on', 
   expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
   await shoot(tab, 'edited');
   await button(tab, 'edited').click();
-  await tab.editor.locator('del', { hasText: 'image: nginx:1.27' }).waitFor();
+  const removed = tab.editor.locator('del', { hasText: 'image: nginx:1.27' });
+  await expect.poll(() => removed.evaluate((line) => line.getBoundingClientRect().bottom - innerHeight)).toBeLessThan(0);
   await shoot(tab, 'diff');
   await tab.openFile('first-app.yaml');
   await button(tab, 'Apply: replaces 3 pods').click();
   await marked.waitFor({ state: 'detached' });
 
   await runCommand(tab, 'Show Events');
+  await tab.editor.getByText('OBJECT AND MESSAGE').waitFor();
   await tab.editor.getByText('Failed to pull image').first().waitFor();
   const repair = tab.cluster.getByRole('button', { name: 'Roll back to revision 1' });
   await repair.waitFor();

@@ -116,7 +116,7 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
   #events(namespace: string): string {
     this.#heldEvents ??= this.#store.hold('events');
     if (!this.#store.isListed('events')) return this.#lab.isRunning ? '# Reading the events…\n' : '# No cluster is running.\n';
-    return eventTable(namespace, this.#store.inNamespace('events', namespace), this.#lab.nowMs(), vscode.window.tabGroups.all.length > 1);
+    return eventTable(namespace, this.#store.inNamespace('events', namespace), this.#lab.nowMs(), this.#columns.areNarrow);
   }
 
   #touchEvents(): void {

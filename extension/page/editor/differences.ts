@@ -6,8 +6,10 @@ import { elementWith } from './editor-context.ts';
 
 const ADDED_LINE = Decoration.line({ class: 'added-line' });
 const ADDED_TEXT = Decoration.mark({ tagName: 'ins' });
+/** The API server raises these by itself. */
+const COUNTER = /^ {2}(?:generation|resourceVersion): /;
 
-/** Returns the line of the first difference, counted from 0. */
+/** Returns the line of the first difference that matters, counted from 0. */
 export function showDifferences(view: EditorView, before: readonly string[]): number | undefined {
   const { doc } = view.state;
   const edits = findEdits(before, doc.toJSON());
@@ -22,7 +24,8 @@ export function showDifferences(view: EditorView, before: readonly string[]): nu
     ];
   });
   setLayer(view, 'differences', decorations);
-  return edits[0]?.newFrom;
+  const telling = edits.find(({ from, to }) => from === to || !before.slice(from, to).every((line) => COUNTER.test(line)));
+  return (telling ?? edits[0])?.newFrom;
 }
 
 class RemovedLines extends WidgetType {

@@ -72,7 +72,8 @@ export class Canvas {
     if (whole !== undefined || look.cut === 'all') return whole ?? '';
     const text = wordings.at(-1) ?? '';
     if (look.cut === 'name') return endingsOf(text).find(fits) ?? this.fit(text, width, { ...look, cut: 'middle' });
-    if (look.cut !== 'middle') return shortened(this.pen.measure, [{ size: 11, ...look, text }], width)[0]?.text.replace(/^\u2026$/, '') ?? '';
+    if (look.cut !== 'middle')
+      return shortened(this.pen.measure, [{ size: 11, ...look, text }], width)[0]?.text.replace(/^\u2026$/, '') ?? '';
     const letters = Array.from(text);
     for (let kept = Math.min(letters.length - 1, 2 * MAX_LETTERS_AT_EACH_END, Math.floor(width / 4)); kept > 1; kept--) {
       const start = Math.floor(kept * 0.4);
