@@ -58,6 +58,7 @@ export class Course implements vscode.Disposable {
   readonly #handIns: HandIns;
   readonly #panel: PagePanel<Page, FromPage>;
   readonly #layout: Layout;
+  readonly #room: HomeRoom | undefined;
   readonly #subscriptions: vscode.Disposable;
   #place: Place = { at: 'lesson' };
   #running: RunningLesson | undefined;
@@ -90,12 +91,13 @@ export class Course implements vscode.Disposable {
       openRoute: (hash) => this.home.open(hash),
       onChange: update,
     });
+    this.#room = createLayout === undefined ? new HomeRoom() : undefined;
     this.home = new Home({
       services,
       catalog: this.#catalog,
       progress: this.progress,
       exams: this.exams,
-      room: createLayout === undefined ? new HomeRoom() : undefined,
+      room: this.#room,
       openStep: (step) => this.#openStep(step),
       openPlayground: () => this.#openPlayground(),
       runningStep: () => (this.#running === undefined || this.#isStarting ? undefined : stepIdOf(this.#running.entry)),
@@ -451,6 +453,8 @@ export class Course implements vscode.Disposable {
   }
 
   async #reveal(): Promise<void> {
+    // The layout notes the user's column widths, which are wrong while Home is maximised.
+    await this.#room?.giveBack();
     await this.#layout.revealPage();
     this.#update();
   }
