@@ -136,7 +136,8 @@ export const firstLesson: readonly Step[] = [
       await press(frame, 'Skip task');
       await press(frame, 'Next task');
       await untilText(frame, 'Task 3 of');
-      // The new task has chosen its own picture.
+      // The new task opens a controller, and a click on a tab closes it.
+      await cluster.locator('.crumb-here').filter({ hasText: 'ReplicaSet' }).waitFor();
       await readyPods(await clusterPage(page), 'web', 3);
     },
   },

@@ -25,7 +25,7 @@ export const runningDeployment: readonly Step[] = [
       await editorTab(page, 'deployment.yaml').click();
       await typeOver(page, 'replicas', 'replicas: 4');
       const diff = page.locator('.diff-editor, .monaco-diff-editor').first();
-      await codeLens(page, /Apply:\sadds\s1\spod/).waitFor();
+      await codeLens(page, /Apply:\sreplaces\s3\spods,\sadds\s1\spod/).waitFor();
       await clickLens(page, 'Diff');
       await diff.waitFor();
       await page.locator('.monaco-diff-editor .line-insert').first().waitFor();
@@ -62,6 +62,22 @@ export const runningDeployment: readonly Step[] = [
         .waitFor();
       await shoot('10-events-dark');
       await closeTab(page, 'events in default');
+    },
+  },
+  {
+    name: 'the button in the row of a pod opens its box, and the breadcrumb leads back',
+    async act({ page, shoot }) {
+      const frame = await clusterPage(page);
+      const [label = ''] = await readyPods(frame, 'web', 3);
+      const pod = /web-[\w-]+/.exec(label)?.[0] ?? '';
+      const row = treeRowNamed(page, pod);
+      await row.hover();
+      await row.getByRole('button', { name: 'Look Inside' }).click();
+      await frame.locator(`.crumb-here[title="Pod ${pod}"]`).waitFor();
+      await frame.locator('kl-box text').filter({ hasText: 'nginx' }).first().waitFor();
+      await shoot('10-inside-dark');
+      await frame.locator('.crumb-back').click();
+      await frame.locator('kl-architecture').waitFor();
     },
   },
   {

@@ -3,8 +3,10 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
+import { startFirstLesson } from './home.ts';
+import { press, untilTabs } from './lesson.ts';
 import type { Step } from './step.ts';
-import { clickLens, codeLens, openFile, runCommand, statusItem } from './workbench-actions.ts';
+import { clickLens, codeLens, editorTab, openFile, runCommand, statusItem } from './workbench-actions.ts';
 
 export const keptCluster: readonly Step[] = [
   {
@@ -60,6 +62,22 @@ export const keptPast: readonly Step[] = [
     },
   },
 ];
+
+export const leftLesson: Step = {
+  name: 'Leave closes a lesson, and returns to the user’s file and cluster',
+  async act({ page }) {
+    await runCommand(page, 'Open the Course');
+    const frame = await startFirstLesson(page);
+    await untilTabs(page, ['Lesson', 'Cluster', 'Kubelab']);
+    await statusItem(page, 'My cluster').waitFor({ state: 'hidden' });
+    await press(frame, 'Leave');
+    await editorTab(page, 'Lesson').waitFor({ state: 'hidden' });
+    await page.locator('.editor-group-container .xterm').waitFor({ state: 'detached' });
+    await statusItem(page, 'My cluster').waitFor();
+    await editorTab(page, 'extra.yaml').click();
+    await codeLens(page, '1/1 ready').first().waitFor();
+  },
+};
 
 /** Takes the newest bookmark with that name, and expects a replay. */
 async function continueFrom(page: Page, name: string): Promise<void> {

@@ -8,6 +8,7 @@ import { charts } from './charts.ts';
 import { consoleErrors } from './console-errors.ts';
 import { apiServer, pendingWrites } from './api-server.ts';
 import { preview } from './preview.ts';
+import { secondApply } from './second-apply.ts';
 import { standIns } from './stand-ins.ts';
 import type { Step } from './step.ts';
 import { twoWindows } from './two-windows.ts';
@@ -26,6 +27,7 @@ export const userSession: readonly Step[] = [
   ...pendingWrites,
   ...unusualStates,
   ...brokenLink,
+  ...secondApply,
   ...preview,
   ...charts,
   ...standIns,

@@ -1,0 +1,50 @@
+// Steps of daily work on one file: Fix All, a bad release, and its rollback from the card.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { deploymentText } from '../manifests.ts';
+import { card, clusterPage } from './cluster-page.ts';
+import type { Step } from './step.ts';
+import { clickLens, clickText, codeLens, openFile, quickFix, typeOver } from './workbench-actions.ts';
+
+export const secondApply: readonly Step[] = [
+  {
+    name: 'Fix All corrects two misspelt fields, and keeps their values',
+    async act({ page, folder }) {
+      const text = deploymentText('bakery', 2).replace('replicas', 'replcas').replace('image', 'imaeg');
+      writeFileSync(path.join(folder, 'bakery.yaml'), text);
+      await openFile(page, 'bakery.yaml');
+      const underline = page.locator('.monaco-editor .squiggly-error').first();
+      await underline.waitFor();
+      await clickText(page, 'replcas');
+      await quickFix(page, 'Fix all');
+      await underline.waitFor({ state: 'hidden' });
+      await clickLens(page, /^\s*Apply$/);
+      await codeLens(page, '2/2 ready').waitFor();
+    },
+  },
+  {
+    name: 'after an edit, the CodeLens has no tick and names the effect of Apply',
+    async act({ page, shoot }) {
+      const tick = page.locator('.codelens-decoration .codicon-pass');
+      await tick.waitFor();
+      await typeOver(page, 'nginx', 'image: nginx:none');
+      await codeLens(page, /Apply:\sreplaces\s2\spods/).waitFor();
+      await codeLens(page, 'edited').waitFor();
+      assert.equal(await tick.count(), 0);
+      await shoot('33-edited-dark');
+    },
+  },
+  {
+    name: 'the card rolls a bad release back, and the CodeLens then says that the cluster has changed',
+    async act({ page, shoot }) {
+      await page.keyboard.press('Control+s');
+      await clickLens(page, 'Apply');
+      const repair = card(await clusterPage(page), 'bakery').getByRole('button', { name: 'Roll back' });
+      await repair.click();
+      await codeLens(page, /changed\sin\sthe\scluster/).waitFor();
+      await repair.waitFor({ state: 'hidden' });
+      await shoot('34-rolled-back-dark');
+    },
+  },
+];
