@@ -12,5 +12,7 @@ const FULL_PX = 304;
 const MIN_VIEW_PX: Readonly<Record<LayoutKind, number>> = { lesson: 366, box: 452, drill: 366 };
 
 export function terminalHeightPx(heightPx: number, kind: LayoutKind): number {
+  // The box would not fit anyway, so the terminal keeps its rows.
+  if (kind === 'box' && heightPx * (1 - SHARES.box) < MIN_VIEW_PX.box) return terminalHeightPx(heightPx, 'lesson');
   return Math.round(Math.max(heightPx * SHARES[kind], Math.min(FULL_PX, heightPx - MIN_VIEW_PX[kind])));
 }
