@@ -54,7 +54,8 @@ export const walkthroughSample: Step = {
     await runCommand(page, 'View: Close All Editor Groups');
     await runCommand(page, 'Welcome: Open Walkthrough...', walkthrough.title);
     await take('Apply a manifest', 'Apply the Sample');
-    await codeLens(page, '3/3 ready').first().waitFor();
+    // VS Code first shows the cached CodeLenses of the earlier cluster, which are not links.
+    await codeLens(page, '3/3 ready').and(page.locator('a')).first().waitFor();
     await shoot('25-walkthrough-dark');
     await take('Survive a node failure', 'Switch node-1 Off');
     await card(await clusterView(page), /node-1 is (?:off|NotReady)/).waitFor();
