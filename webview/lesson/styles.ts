@@ -31,7 +31,7 @@ b,strong,.strong,legend{font-weight:600}
 .split>:last-child{flex:none}
 .top>*{flex:none}
 .top>:first-child{flex:1;min-width:0;overflow:hidden;white-space:nowrap;text-overflow:ellipsis}
-.top .link{margin-top:-6px}
+.top .link{margin-top:-8px;padding-top:8px}
 a{text-decoration:underline}
 code{font:.93em var(--mono);color:inherit;background:var(--tint);padding:1px 3px;border-radius:3px}
 .block{display:flex;align-items:flex-start;margin:0 0 10px;background:var(--tint);border:1px solid var(--line);border-radius:4px}
