@@ -104,6 +104,7 @@ test('a shared and an embedded link open at their box and moment', needsPage, as
   await frame.getByRole('button', { name: 'Start the cluster' }).click();
   const embedded = frame.frameLocator('iframe[data-view="kubelab.cluster"]');
   await embedded.locator('.box-part').first().waitFor();
+  await frame.locator('.lenses').getByText('not in the cluster').first().waitFor();
   await shoot(tab, 'box-embedded');
   expect(await partsIn(embedded)).toEqual(shared);
   expect(await embedded.locator('.box-paper').evaluate((paper) => paper.scrollWidth - paper.clientWidth)).toBe(0);

@@ -8,7 +8,7 @@ import { countOf } from '../kube/summary.ts';
 
 const MAX_ROWS = 300;
 /** What fits beside the age, between the side bar and the cluster view on a screen of 1366 px. */
-const NARROW_MESSAGE_COLUMNS = 39;
+const NARROW_MESSAGE_COLUMNS = 37;
 
 export function eventsCommand(namespace: string): string {
   return `kubectl events -n ${namespace}`;

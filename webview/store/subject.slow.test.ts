@@ -50,7 +50,8 @@ describe('the answer', () => {
     const served = bootedCluster({ seed: 3 });
     apply(served, deploymentManifest('shop', 0));
     served.runToIdle(60_000_000);
-    served.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/services', body: serviceManifest('shop') } });
+    const body = { metadata: { name: 'shop' }, spec: { type: 'NodePort', selector: { app: 'shop' }, ports: [{ port: 80 }] } };
+    served.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/services', body } });
     served.runToIdle(60_000_000);
     const order = { service: 'default/shop' };
     expect(answerOf(viewOf(served)).offer).toEqual({ label: 'Send a request', packet: order });

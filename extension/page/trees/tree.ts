@@ -139,7 +139,7 @@ export class Tree<Node> {
     const menu = only(({ clientX: x, clientY: y }) => this.#showMenu(row, { x, y }));
     const hasMenu = isActive && (this.#actions?.menuOf(item, row.node).length ?? 0) > 0;
     return html`<div role="treeitem" id="${this.#id}-${index}" aria-level=${level} aria-expanded=${isOpen ?? nothing} aria-selected=${isActive}
-      aria-label=${item.accessibilityInformation?.label ?? nothing} style="--level:${level}" @click=${only(() => this.#use(row))}
+      aria-description=${item.accessibilityInformation?.label ?? nothing} style="--level:${level}" @click=${only(() => this.#use(row))}
       @contextmenu=${menu} @mouseenter=${({ target }: Event) => void this.#explain(row, target as HTMLElement)}>
       <span class="twisty" @click=${only(() => this.#toggle(row))}>${isOpen === undefined ? nothing : icon(isOpen ? 'down' : 'next')}</span>
       ${id === undefined ? nothing : (namedIcon(id, ink) ?? icon('api', ink))}
