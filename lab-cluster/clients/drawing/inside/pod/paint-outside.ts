@@ -270,5 +270,5 @@ function serviceWire({ life, containers, isNodeLost }: PodBox, { sendsHere, targ
   const refused = targetPorts.some(mayListen) ? undefined : targetPorts[0];
   const tone = refused === undefined ? 'traffic' : 'bad';
   if (endpoint !== 'ready' || life !== 'active' || isNodeLost) return { words: ['still sends here', 'still sends'], tone, form: 'traffic' };
-  return { words: refused === undefined ? 'sends here' : `sends to :${refused}`, tone, form: 'traffic' };
+  return refused === undefined ? { words: 'sends here', tone, form: 'traffic' } : { words: `:${refused} refuses`, tone, form: 'cut' };
 }

@@ -56,7 +56,7 @@ function recordLanes({ history, node }: PodBox): readonly Lane[] {
     lanes.push({
       id: 'records',
       name: 'Records',
-      bars: [{ fromUs, toUs: forgottenUs, tone: 'idle', words: ['too old, so incomplete', 'incomplete'] }],
+      bars: [{ fromUs, toUs: forgottenUs, tone: 'idle', words: ['only partly kept', 'incomplete'] }],
     });
   const waitedUs = (scheduledUs ?? 0) - Math.max(createdUs, fromUs);
   if (node === undefined || waitedUs > (untilUs - fromUs) / 10)
