@@ -88,6 +88,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     extension,
     commands: [],
     lensProviders: [],
+    lensAnswers: new Set(),
     ...cluster,
     ...editor,
     ...applying,

@@ -62,6 +62,8 @@ export interface App {
   readonly declinedNeeds: Set<string>;
   /** The providers for plain manifests. The benchmark asks them without VS Code's own delay. */
   readonly lensProviders: vscode.CodeLensProvider[];
+  /** The CodeLenses that VS Code is waiting for. */
+  readonly lensAnswers: Set<Promise<unknown>>;
   readonly leftovers: Leftovers;
   /** Charts and overlays. */
   readonly sources: SourceSupport;

@@ -59,7 +59,7 @@ export async function showApplied(
   if (failed === undefined || ((failed.status?.code ?? 0) >= 500 && !isUnreadablePatch(failed.status))) app.rejections.clear();
   else {
     const sentence = cause?.sentence ?? shortError(outcomeText([failed]));
-    const [message, remedy] = [messageOf(outcomes, shown), refusalRemedy(failed.status)];
+    const [message, remedy] = [messageOf(outcomes, shown), refusalRemedy(failed)];
     await app.rejections.show({ sentence, source: underlinedIn ?? source, place: cause, remedy, message, again });
   }
   showOutcomes(app, outcomes, { ...shown, verdicts: await verdictsOf(app) });

@@ -176,3 +176,22 @@ test('an autoscaler that loses a write conflict on 1.37 is never blamed', () =>
     expect((await user.call('api', { method: 'PATCH', path, headers, body: { status: { conditions } } })).code).toBe(200);
     expect((await user.call('why', { object: 'horizontalpodautoscalers/default/web' }))?.verdict).toBe('works');
   }));
+
+test('a workload with a new selector is created again, if the text is valid and the user agrees', () =>
+  withUser({ files: { 'web.yaml': deploymentText('web', 1) }, settings }, async (user) => {
+    const noted = vi.spyOn(user.app.clusterView, 'noteRejection');
+    const stored = () => user.get('/apis/apps/v1/namespaces/default/deployments/web');
+    await user.opens('web.yaml');
+    await user.runs('applyFile');
+    for (const isValid of [false, true]) {
+      await user.replaces('app: web', 'app: shop');
+      await user.runs('applyFile');
+      expect(noted.mock.lastCall?.[0]?.remedy !== undefined).toBe(isValid);
+    }
+    await fixes(user, 'Delete web and create it again');
+    expect(user.transcript).toContain('All its pods stop');
+    expect(await stored()).toMatchObject({ spec: { selector: { matchLabels: { app: 'web' } } } });
+    await fixes(user.answers('Delete and Create'), 'Delete web and create it again');
+    expect(await problems(user)).toEqual([]);
+    expect(await stored()).toMatchObject({ spec: { selector: { matchLabels: { app: 'shop' } } }, status: { readyReplicas: 1 } });
+  }));

@@ -17,6 +17,8 @@ export const repair = defineCommand({
   async run(app, argument) {
     const remedy = argument as Remedy | undefined;
     if (remedy?.steps === undefined || !app.lab.isRunning || app.clusterView.hidesCauses) return;
+    const { label, warning } = remedy;
+    if (warning !== undefined && !(await app.confirm({ message: `${label}?`, detail: warning, action: 'Delete and Create' }))) return;
     for (const step of remedy.steps) await carryOut(app, step);
     app.clusterView.showLive();
     await app.rejections.continueAfter(remedy);

@@ -8,9 +8,11 @@ import type { ManifestOutline, Problem } from '../../lab-cluster/clients/manifes
 import type { Manifests } from './manifests.ts';
 import { explainedDiagnostic } from './original-texts.ts';
 import { namespaceRemedy, type Remedy } from '../../lab-cluster/base/text/remedy.ts';
+import { isImmutable } from '../../lab-cluster/base/text/immutable-field.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 
 const SERVER = 'kubelab API server';
+const WORKLOADS = new Set(['deployments', 'statefulsets', 'daemonsets', 'replicasets']);
 
 export interface UnderlinedError {
   readonly sentence: string;
@@ -100,8 +102,17 @@ export class Refusals implements vscode.Disposable {
   }
 }
 
-export function refusalRemedy(status: Status | undefined): Remedy | undefined {
-  const { kind, name = '' } = status?.details ?? {};
+export function refusalRemedy({ status, ref }: Outcome): Remedy | undefined {
+  const { kind, name = '', causes = [] } = status?.details ?? {};
+  // With any other error, the new object would be rejected too.
+  if (ref !== undefined && WORKLOADS.has(ref.plural) && causes.length > 0 && causes.every(isImmutable)) {
+    const claims = ref.plural === 'statefulsets' ? ' Its claims stay as they are, unless its retention policy deletes them.' : '';
+    return {
+      label: `Delete ${ref.name} and create it again`,
+      steps: [{ do: 'delete', target: ref }],
+      warning: `All its pods stop, so it is down until the new ones are ready. Its earlier revisions and the files in its pods are lost.${claims}`,
+    };
+  }
   const remedy = status?.reason === 'NotFound' && kind === 'namespaces' ? namespaceRemedy(name) : undefined;
   return remedy && { ...remedy, label: `${remedy.label} and apply` };
 }

@@ -8,6 +8,7 @@ import type { App } from '../app.ts';
 import { ForecastCache } from '../editor/lenses/forecast-cache.ts';
 import { LineMarks, type LineRange } from '../editor/lenses/line-marks.ts';
 import type { OpenSources } from './open-sources.ts';
+import { PacedCalls } from './paced-calls.ts';
 import { hasMadeUpValues, keyOf, type Plan, releaseOf } from './plan.ts';
 import type { Question } from './source-protocol.ts';
 import { pathOf, requestOfTarget, unsavedTexts } from './uris.ts';
@@ -20,6 +21,7 @@ export class SourceForecasts implements vscode.Disposable {
   readonly #open: OpenSources;
   readonly #cache: ForecastCache<ApplyForecast>;
   readonly #marks = new LineMarks();
+  readonly #renderings = new PacedCalls();
 
   constructor(app: App, open: OpenSources, onStale: () => void) {
     [this.#app, this.#open, this.#cache] = [app, open, new ForecastCache(app, onStale)];
@@ -43,6 +45,7 @@ export class SourceForecasts implements vscode.Disposable {
   dispose(): void {
     this.#cache.dispose();
     this.#marks.dispose();
+    this.#renderings.dispose();
   }
 
   async #forecastOf(document: vscode.TextDocument, plan: Plan, question: Question): Promise<ApplyForecast | undefined> {
@@ -68,7 +71,8 @@ export class SourceForecasts implements vscode.Disposable {
       ([path, content]) => path + (typeof content === 'string' ? content : fromByteArray(content)),
     );
     const key = [keyOf(plan.target), plan.installed?.revision, plan.installed?.status, JSON.stringify(preparation), ...contents].join('\0');
-    const ask = async () => [await lab.call('forecastRelease', { ...request, ...(await this.#madeUpFor(plan, question)) })];
+    const render = async () => [await lab.call('forecastRelease', { ...request, ...(await this.#madeUpFor(plan, question)) })];
+    const ask = async () => (await this.#renderings.run(document, render)) ?? [];
     return (await this.#cache.of(document, [key], ask))[0];
   }
 

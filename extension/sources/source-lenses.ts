@@ -49,10 +49,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
   readonly #open: OpenSources;
   readonly #releases: Releases;
   readonly #changed = new vscode.EventEmitter<void>();
-  readonly #requests = new LensRequests(
-    () => this.#visible().map(({ uri }) => String(uri)),
-    () => this.#changed.fire(),
-  );
+  readonly #requests: LensRequests;
   readonly #refresh = throttle(refreshMs, () => this.#announce());
   /** The CodeLenses that VS Code has, without their forecast, as JSON. */
   readonly #given = new WeakMap<vscode.TextDocument, string>();
@@ -69,6 +66,11 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
 
   constructor(app: App, open: OpenSources, releases: Releases) {
     [this.#app, this.#open, this.#releases] = [app, open, releases];
+    this.#requests = new LensRequests(
+      () => this.#visible().map(({ uri }) => String(uri)),
+      () => this.#changed.fire(),
+      app.lensAnswers,
+    );
     const { store, verdicts, clusterView } = app;
     const follow = (): void => {
       if (this.#held.size > 0) this.#refresh();
@@ -100,8 +102,12 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     );
   }
 
-  async provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
+  provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
     this.#requests.noteRequest(String(document.uri));
+    return this.#requests.protect(this.#lensesOf(document));
+  }
+
+  async #lensesOf(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
     const member = this.#memberOf(document);
     const plan = member && this.#releases.isKnown ? this.#open.planOf(member) : undefined;
     const forecast = await this.#forecasts.of(document, plan);

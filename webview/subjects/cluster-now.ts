@@ -141,7 +141,10 @@ function problemAnswer(view: ViewData, problem: Notice, index: number, count: nu
   }
   const applied = problem.isRefusal === true ? rejectedApply(view) : undefined;
   if (applied !== undefined) {
-    const links = applied.remedy === undefined ? [{ label: 'Apply again', ask: { type: 'applyAgain' } } as const] : [];
+    const links =
+      applied.remedy === undefined || applied.remedy.warning !== undefined
+        ? [{ label: 'Apply again', ask: { type: 'applyAgain' } } as const]
+        : [];
     return { ...answer, links, ...(applied.isEdited && { icon: 'file', tone: '' }) };
   }
   const refused =

@@ -4,7 +4,7 @@ import { host } from '#host';
 import { changedService, withEndpoints } from '../../kube/endpoints.ts';
 import { type Change, isBroken } from '../../kube/live-store.ts';
 import { keyText, ownersOf, refOf } from '../../kube/owners.ts';
-import { type ObjectRef, refText } from '../../../lab-cluster/clients/kubectl/resources.ts';
+import { isEarlyVersion, type ObjectRef, refText } from '../../../lab-cluster/clients/kubectl/resources.ts';
 import { refOfManifest } from '../../kube/resources.ts';
 import { summarize } from '../../kube/summary.ts';
 import type { LabClient } from '../../lab/lab-client.ts';
@@ -58,13 +58,7 @@ class LensProvider implements vscode.CodeLensProvider {
   readonly #forecasts: ForecastCache<TextForecast>;
   readonly #marks = new LineMarks();
   readonly #changed = new vscode.EventEmitter<void>();
-  readonly #requests = new LensRequests(
-    () =>
-      vscode.window.visibleTextEditors
-        .filter(({ document }) => vscode.languages.match(manifestFiles(), document) > 0)
-        .map(({ document }) => document.uri.toString()),
-    () => this.#changed.fire(),
-  );
+  readonly #requests: LensRequests;
   readonly #refresh = throttle(refreshMs, () => this.#requests.announce());
   readonly #subscriptions: vscode.Disposable[];
   /** A hold on each resource that a CodeLens shows, while a manifest is open. */
@@ -77,6 +71,14 @@ class LensProvider implements vscode.CodeLensProvider {
     const { lab, store, manifests, clusterView: picture, addresses, verdicts } = app;
     this.#app = app;
     this.#files = files;
+    this.#requests = new LensRequests(
+      () =>
+        vscode.window.visibleTextEditors
+          .filter(({ document }) => vscode.languages.match(manifestFiles(), document) > 0)
+          .map(({ document }) => document.uri.toString()),
+      () => this.#changed.fire(),
+      app.lensAnswers,
+    );
     this.#forecasts = new ForecastCache(app, this.#refresh);
     this.#phase = phaseOf(lab);
     this.#subscriptions = [
@@ -137,7 +139,7 @@ class LensProvider implements vscode.CodeLensProvider {
     const text = outlines.length === 0 ? '' : document.getText();
     const asked = outlines.filter((outline) => {
       const ref = outline.isTemplate ? undefined : refOfManifest(outline, namespace);
-      if (ref === undefined) return outline.items > 0;
+      if (ref === undefined) return outline.items > 0 || (!outline.isTemplate && isEarlyVersion(outline.apiVersion));
       this.#watch(ref, [ref.plural]);
       return outlines.length <= maxStates || store.get(ref.plural, keyText(ref)) !== undefined;
     });

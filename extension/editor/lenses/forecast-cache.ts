@@ -105,9 +105,11 @@ export class ForecastCache<T extends ApplyForecast> implements vscode.Disposable
   }
 }
 
-/** A difference stays on the screen until the new answer is there. */
+/** A difference, a failure or a rejection stays on the screen until the new answer is there. */
 function withoutTick<T extends ApplyForecast>(old: T | undefined): T | undefined {
-  return old?.objects.some(({ relation }) => relation !== 'same' && relation !== 'absent') === true ? old : undefined;
+  if (old === undefined || old.failure !== undefined) return old;
+  const isNew = old.objects.every(({ relation, rejection }) => relation === 'absent' && rejection === undefined);
+  return isNew || old.objects.every(({ relation }) => relation === 'same') ? undefined : old;
 }
 
 /** The answer fails if the cluster ends meanwhile. */

@@ -9,12 +9,15 @@ const maxRepeats = 5;
 export class LensRequests {
   readonly #visible: () => readonly string[];
   readonly #fire: () => void;
+  readonly #answers: Set<Promise<unknown>>;
+  #isWaiting = false;
   /** The visible documents whose CodeLenses were not requested since the last change. */
   #stale = new Set<string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** `visible` returns the URIs of the visible documents that can have CodeLenses. `fire` tells VS Code of a change. */
-  constructor(visible: () => readonly string[], fire: () => void) {
+  constructor(visible: () => readonly string[], fire: () => void, answers = new Set<Promise<unknown>>()) {
+    this.#answers = answers;
     this.#visible = visible;
     this.#fire = fire;
   }
@@ -31,13 +34,29 @@ export class LensRequests {
     this.#stale.delete(uri);
   }
 
+  /** VS Code drops a slow answer at its next request. So all providers that share `answers` announce nothing until it is there. */
+  protect<T>(answer: Promise<T>): Promise<T> {
+    this.#answers.add(answer);
+    return answer.finally(() => this.#answers.delete(answer));
+  }
+
   dispose(): void {
     clearTimeout(this.#timer);
+    this.#isWaiting = false;
+  }
+
+  async #fireAfterAnswers(): Promise<void> {
+    if (this.#isWaiting) return;
+    this.#isWaiting = true;
+    await Promise.allSettled(this.#answers);
+    if (this.#isWaiting) this.#fire();
+    this.#isWaiting = false;
   }
 
   #announce(repeats: number): void {
     clearTimeout(this.#timer);
-    this.#fire();
+    if (this.#answers.size === 0) this.#fire();
+    else void this.#fireAfterAnswers();
     if (repeats === maxRepeats) return;
     const repeat = (): void => {
       this.#timer = undefined;

@@ -205,6 +205,12 @@ scenario('ingress', 'a working Ingress shows its address, and offers traffic', {
   await clicksLens(user, 'Send traffic');
 });
 
+test('announces the rejection of a removed API version', () =>
+  withUser({ files: { 'in.yaml': oldIngress }, settings }, async (user) => {
+    await user.opens('in.yaml');
+    expect(await titles(user)).toContain('Apply will be rejected: invalid apiVersion');
+  }));
+
 const demanding = {
   'notes/Chart.yaml': 'apiVersion: v2\nname: notes\nversion: 1.0.0\n',
   'notes/values.yaml': 'owner: ""\nreplicas: 1\n',
@@ -235,3 +241,56 @@ scenario('old-patch', 'a folder leads to the line of an outdated patch', { files
   await user.clicks('Open the Line');
   await looks(user);
 });
+
+/** Makes each call of the method take a second, and counts them. */
+function slowDown(worker: object, slow: string): { calls: number } {
+  const client = worker as { call(method: string, ...rest: unknown[]): Promise<unknown> };
+  const call = client.call.bind(client);
+  const count = { calls: 0 };
+  vi.spyOn(client, 'call').mockImplementation(async (method, ...rest) => {
+    if (method === slow) {
+      count.calls++;
+      await new Promise((resolve) => setTimeout(resolve, 1000));
+    }
+    return call(method, ...rest);
+  });
+  return count;
+}
+
+/** The CodeLenses after the cluster has changed without a break. */
+async function titlesWhileBusy(user: User, seconds: number): Promise<string> {
+  const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { generateName: 'noise-' } };
+  for (let step = 0; step < seconds * 4; step++) {
+    await user.call('api', { method: 'POST', path: '/api/v1/namespaces/default/configmaps', body });
+    await user.waits(0.25);
+  }
+  return String([...lensRowsOf(user).values()].flat().map(({ title }) => title));
+}
+
+test('a slow overlay follows its edits while the cluster keeps changing', () =>
+  withUser({ files: overlays, settings }, async (user) => {
+    await user.runs('applyFile', user.uri('dev/kustomization.yaml'));
+    await user.opens('base/web.yaml');
+    await user.replaces('replicas: 3', 'replicas: -1');
+    expect(await titles(user)).toMatch(/will (?:be rejected|fail)/);
+    slowDown(user.app.reader, 'fieldsInSource');
+    await user.replaces('replicas: -1', 'replicas: 5');
+    expect(await titlesWhileBusy(user, 4)).toContain('adds 2 pods');
+  }));
+
+test('a slow chart leaves most of the time to the cluster, and an edit loses its tick before the answer', () =>
+  withUser({ files: { ...demanding, 'notes/values.yaml': 'owner: Kim\nreplicas: 1\n' }, settings }, async (user) => {
+    await user.runs('applySource', user.uri('notes'));
+    await user.call('skip', { ms: 20_000 });
+    await user.opens('notes/values.yaml');
+    expect(await titles(user)).toMatch(/\$\((?:pass|check)\)/);
+    const count = slowDown(user.app.lab, 'forecastRelease');
+    const start = performance.now();
+    for (let replicas = 1; replicas < 9; replicas++) {
+      await user.replaces(`replicas: ${replicas}`, `replicas: ${replicas + 1}`);
+      expect(await titlesWhileBusy(user, 0.75)).not.toMatch(/\$\((?:pass|check)\)/);
+    }
+    expect(await titlesWhileBusy(user, 6)).toContain('adds 8 pods');
+    // The first two calls have no rest before them.
+    expect(count.calls - 2).toBeLessThanOrEqual((performance.now() - start) / 3000);
+  }));

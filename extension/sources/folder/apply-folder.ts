@@ -127,7 +127,7 @@ async function showResult(
   const { place } = first;
   const reason = place?.sentence ?? shortError(outcomeText([first]));
   const text = `${applied}, ${counted(others.length + 1, 'error')}. ${place ? `${place.name}, line ${place.line}: ` : ''}${reason}`;
-  const remedy = refusalRemedy(first.status);
+  const remedy = refusalRemedy(first);
   const again = (): unknown => vscode.commands.executeCommand('kubelab.applySource', host.uriOf(request.paths[0] ?? ''));
   await app.rejections.show({ sentence: reason, source: place?.name ?? title, place, remedy, message: text, again });
   void showWarning(text, ...(place ? ['Open the Line'] : []), SHOW_OUTPUT).then(async (choice) => {

@@ -29,6 +29,8 @@ export class Languages {
   readonly #documents: Documents;
   readonly #tabs: Tabs;
   #timer: NodeJS.Timeout | undefined;
+  /** Like VS Code, it drops an answer that comes after the next request. */
+  #requests = 0;
 
   constructor(screen: Screen, documents: Documents, tabs: Tabs) {
     this.#screen = screen;
@@ -89,8 +91,11 @@ export class Languages {
   #askForLenses(): void {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => {
+      const request = ++this.#requests;
       for (const { document } of this.#tabs.visibleEditors)
-        void this.ask<api.CodeLens[]>('provideCodeLenses', document).then((lenses = []) => this.lenses.set(document, lenses));
+        void this.ask<api.CodeLens[]>('provideCodeLenses', document).then(
+          (lenses = []) => request === this.#requests && this.lenses.set(document, lenses),
+        );
     }, LENS_DELAY_MS);
   }
 }

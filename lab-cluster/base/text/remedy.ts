@@ -4,6 +4,8 @@ export interface Remedy {
   /** For a button: `Install ingress-nginx`. */
   readonly label: string;
   readonly steps: readonly RemedyStep[];
+  /** What the repair destroys. The user must agree first. */
+  readonly warning?: string;
 }
 
 export interface RemedyTarget {

@@ -111,6 +111,12 @@ export function resourceByKind(apiVersion: string, kind: string): Resource | und
   return byKind.get(`${apiVersion}/${kind}`);
 }
 
+/** An alpha or beta version of one of Kubernetes' own groups. No add-on brings it back once it is removed. */
+export function isEarlyVersion(apiVersion: string): boolean {
+  const group = /^(.+\/)v\d+(?:alpha|beta)\d+$/.exec(apiVersion)?.[1];
+  return group !== undefined && (group === 'extensions/' || [...byKind.keys()].some((key) => key.startsWith(group)));
+}
+
 /** A stock kubectl has the types of built-in kinds, except those of the servers for extensions. */
 export function hasGoType({ apiVersion, kind }: { readonly apiVersion: string; readonly kind: string }): boolean {
   return resourceByKind(apiVersion, kind) !== undefined && kind !== 'CustomResourceDefinition' && kind !== 'APIService';

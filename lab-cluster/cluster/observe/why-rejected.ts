@@ -4,7 +4,8 @@ import type { SpanRecord } from '../../base/sim/span-ring.ts';
 import type { Why } from '../view/why/why.ts';
 import { sentence } from '../view/why/words.ts';
 import { refusalMessage, requestRefused } from '../../components/apiserver/decisions.ts';
-import { firstLine, isImmutable, isUndecodable, quotesName } from '../../components/apiserver/status-messages.ts';
+import { firstLine, isUndecodable, quotesName } from '../../components/apiserver/status-messages.ts';
+import { isImmutable } from '../../base/text/immutable-field.ts';
 import { wordsOf } from '../view/why/diagnosis.ts';
 import { type RejectedWrite, rejectionCauses } from '../view/why/wording/rejected.ts';
 

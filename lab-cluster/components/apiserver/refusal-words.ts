@@ -3,7 +3,8 @@ import { objectionWords } from './admission/decisions.ts';
 import { denialText } from './authz/permission.ts';
 import { mismatchText, type Refusal } from './decisions.ts';
 import type { ServeDetail } from './serve-detail.ts';
-import { isImmutable, plainMessage } from './status-messages.ts';
+import { plainMessage } from './status-messages.ts';
+import { isImmutable } from '../../base/text/immutable-field.ts';
 
 /** A clause with its own subject. Undefined if only the server's message tells why. */
 export function refusalFact({ status, mismatch }: Refusal, { denied, objection, refusal }: Partial<ServeDetail>): string | undefined {

@@ -1,10 +1,5 @@
 // Reads what a Status says only in Kubernetes' own message.
-import type { Status, StatusCause } from '../../api/shared/errors/status.ts';
-
-/** Kubernetes has no reason code for this, only these wordings. */
-export function isImmutable({ message }: Pick<StatusCause, 'message'>): boolean {
-  return /immutable|updates .*are forbidden|may not change|cannot change roleRef/.test(message);
-}
+import type { Status } from '../../api/shared/errors/status.ts';
 
 /** Kubernetes' message, without the parts that repeat the request. */
 export function plainMessage({ message = '' }: Pick<Status, 'message'>): string {

@@ -7,7 +7,7 @@ import { hashText } from '../../base/text/hash-text.ts';
 import type { Outcome } from '../../clients/kubectl/apply.ts';
 import type { KubeApi } from '../../clients/kubectl/kube-api.ts';
 import { namesOf, withoutHash } from '../../clients/kubectl/manifest-names.ts';
-import { refText } from '../../clients/kubectl/resources.ts';
+import { isEarlyVersion, refText } from '../../clients/kubectl/resources.ts';
 import { sortedJson, valueAt } from '../../clients/kubectl/values.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { DryRun } from '../../components/apiserver/frozen-write.ts';
@@ -83,10 +83,9 @@ export class DryApply implements KubeApi {
     if (facts.isUnknown) return failed;
     if (status !== undefined) return { ...failed, rejection: rejectionOf(status, names.kind, changed) };
     const lacking = (['apiVersion', 'kind', 'name'] as const).find((field) => names[field] === '');
-    return {
-      ...failed,
-      rejection: { cause: lacking ? 'missing' : 'kind', subject: lacking ?? names.kind, message: outcome.lines.join('\n') },
-    };
+    const message = outcome.lines.join('\n');
+    if (!lacking && isEarlyVersion(names.apiVersion)) return { ...failed, rejection: { cause: 'invalid', subject: 'apiVersion', message } };
+    return { ...failed, rejection: { cause: lacking ? 'missing' : 'kind', subject: lacking ?? names.kind, message } };
   }
 
   /** An edit gives a generated ConfigMap or Secret a new name, so it is compared with its newest earlier version. */

@@ -12,7 +12,7 @@ import type { ApplyForecast, Forecast } from './forecast-types.ts';
 
 type Helm = ReturnType<typeof loadHelm>;
 
-/** A rendering this much later has other random values, and another date in each of its parts. */
+/** A rendering this much later has another date in each of its parts. */
 const LATER_MS = 400 * 86_400_000 + 3_661_001;
 
 export async function forecastRelease(
@@ -24,8 +24,9 @@ export async function forecastRelease(
 ): Promise<ApplyForecast> {
   const { name, namespace } = request;
   const dry = new DryApply(cluster, neighboursIn(cluster), { keepsStandIns: withStandIns !== undefined });
-  const diff = (dateMs: number): Promise<ReleaseResult> => {
-    const api: ReleaseApi = { request: (each) => dry.request(each), dateMs: () => dateMs, pause: () => Promise.resolve() };
+  // With fixed seeds, helm remembers the RSA keys of a chart. New ones would stop the cluster for seconds.
+  const diff = (seed: number, dateMs: number): Promise<ReleaseResult> => {
+    const api: ReleaseApi = { seed, request: (each) => dry.request(each), dateMs: () => dateMs, pause: () => Promise.resolve() };
     return helm.diffRelease(withStandIns?.(api) ?? api, files, request);
   };
   const revision = (selector: string): ReleaseSummary | undefined => {
@@ -34,7 +35,7 @@ export async function forecastRelease(
   };
   const manifestsOf = (text = ''): ReadonlyMap<string, unknown> =>
     new Map(flattenLists(documentsOf(text).objects).map((each) => [keyOf(each, namespace), each]));
-  const { outcomes, error, manifest } = await diff(cluster.dateMs);
+  const { outcomes, error, manifest } = await diff(1, cluster.dateMs);
   if (error !== undefined && outcomes.every(({ ok }) => ok)) return { objects: [], failure: error };
   const deployed = revision('status=deployed');
   // A rollback changes the cluster, not the files. So they are compared with the revision that it has undone.
@@ -47,7 +48,7 @@ export async function forecastRelease(
     return { key, forecast: dry.forecastOf(outcome, rendered.get(key), () => applied.get(key)) };
   });
   const isEdited = forecasts.some(({ forecast }) => forecast.relation === 'edited');
-  const again = isEdited ? manifestsOf((await diff(cluster.dateMs + LATER_MS)).manifest) : rendered;
+  const again = isEdited ? manifestsOf((await diff(2, cluster.dateMs + LATER_MS)).manifest) : rendered;
   const objects = forecasts.map(({ key, forecast }): Forecast => {
     if (forecast.relation !== 'edited' || !again.has(key)) return forecast;
     const random = new Set(changedFields(again.get(key), rendered.get(key)).map(String));

@@ -137,7 +137,11 @@ test('tells an edit of a chart from its random values', async () => {
   };
   const request = { name: 'c', namespace: 'default', chart: '/c', valueFiles: [], files };
   await lab.ask('installRelease', request);
-  expect((await lab.ask('forecastRelease', request)).objects).toMatchObject([{ relation: 'random' }]);
+  const first = await lab.ask('forecastRelease', request);
+  expect(first.objects).toMatchObject([{ relation: 'random' }]);
+  // The same digest means the same random values, so keys need not be generated again.
+  await lab.ask('skip', { ms: 1000 });
+  expect((await lab.ask('forecastRelease', { ...request, needs: [] })).objects[0]?.digest).toBe(first.objects[0]?.digest);
   expect((await lab.ask('forecastRelease', { ...request, set: ['side=b'] })).objects).toMatchObject([
     { relation: 'edited', fields: [['data', 'side']] },
   ]);

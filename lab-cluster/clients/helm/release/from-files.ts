@@ -109,7 +109,7 @@ function inputOf(api: ReleaseApi, files: SourceFiles, request: ChartRequest): Ch
       chart: loaded.chart,
       values: readUserValues({ files: texts, inline: preparation?.values, flags: { set } }),
       skipsSchema: preparation?.skipsSchema === true,
-      random: createRng(Math.floor(api.dateMs()) % 2 ** 31, 'helm'),
+      random: createRng(api.seed ?? Math.floor(api.dateMs()) % 2 ** 31, 'helm'),
     };
   } catch (error) {
     if (error instanceof ValuesError) fail(error.message);

@@ -6,6 +6,8 @@ import type { KubeApi } from '../../kubectl/kube-api.ts';
 export interface ReleaseApi extends Pick<KubeApi, 'request'> {
   /** The date in the cluster, in milliseconds since 1970. */
   dateMs(): number;
+  /** Decides the random values of a chart. Without it, the date does. */
+  readonly seed?: number;
   /** Resolves when this much time has passed in the cluster. Only hooks and new CustomResourceDefinitions need it. */
   pause(ms: number): Promise<void>;
 }

@@ -9,7 +9,8 @@ import { brief, cell, distinct } from './wording.ts';
 import { kubeletRefused, requestRefused, reviewAnswered } from '../../../components/apiserver/decisions.ts';
 import { actWords, objectionWords } from '../../../components/apiserver/admission/decisions.ts';
 import { isAdministrator, permissionText } from '../../../components/apiserver/authz/permission.ts';
-import { isImmutable, plainMessage } from '../../../components/apiserver/status-messages.ts';
+import { plainMessage } from '../../../components/apiserver/status-messages.ts';
+import { isImmutable } from '../../../base/text/immutable-field.ts';
 import { refusalFact } from '../../../components/apiserver/refusal-words.ts';
 
 const STATUS: Readonly<Record<number, string>> = {
