@@ -82,7 +82,8 @@ function certificateOf({ commonName, addresses, names, days, key, authority }: R
   const notAfterMs = notBeforeMs + Number(BigInt.asIntN(64, BigInt(days) * BigInt(DAY_MS) * 1_000_000n) / 1_000_000n);
   const inputs = JSON.stringify([commonName, ipAddresses, dnsNames, names === undefined, notBeforeMs, notAfterMs]);
   const pem = remembered(['certificate', inputs, key, issuerCertificate, issuerKey], () => {
-    const request = createRequest(key, { commonName, subject: {}, dnsNames, ipAddresses, uris: [], emailAddresses: [] }).pem;
+    const wanted = { commonName, subject: {}, dnsNames, ipAddresses, uris: [], emailAddresses: [] };
+    const request = remembered(['request', JSON.stringify(wanted), key], () => createRequest(key, wanted).pem);
     const isCA = names === undefined;
     const issued = issueCertificate({ request, issuerKey, issuerCertificate, isCA, usages: USAGES, notBeforeMs, notAfterMs });
     return issued.pem || failCall(`error creating certificate: ${issued.error}`);
