@@ -61,7 +61,7 @@ import { Rejections } from './views/rejections.ts';
 export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCourse, arrangement?: Arrangement): App {
   const file = (name: string): string => shippedPath(extension, `dist/${name}`);
   const lab = new LabClient(file('host/node.cjs'), () => vscode.workspace.isTrusted);
-  const api = new LabKubeApi(lab);
+  const [api, log] = [new LabKubeApi(lab), createLog()];
   const [store, mapper] = [new LiveStore(api), new RestMapper(api)];
   const reader = new ManifestClient(file('extension/manifest-worker.cjs'));
   const manifests = new Manifests(reader);
@@ -73,7 +73,6 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const addresses = new ServiceAddresses(lab, () => host.hasPorts && vscode.workspace.isTrusted);
   const documents = new ObjectDocuments({ api, store, reader, lab, columns, addresses, kubernetes });
   const clusterView = new ClusterView({ extension, lab, documents, columns, addresses, reader, manifests });
-  const log = createLog();
   const liveFiles = new LiveFiles({ api, store, reader, refusals, diffs, columns, log: (...lines) => log.append(...lines) });
   const keeper = new ClusterKeeper(lab, extension, (line) => log.append(line));
   const continueLesson = (noted: unknown): Promise<void> => app.course.load().continue(noted);

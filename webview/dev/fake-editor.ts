@@ -71,11 +71,8 @@ export function createFakeEditor(scene: Scene): EditorApi & { send(message: ToVi
   return {
     send,
     postMessage(message) {
-      if (message.type === 'ready') {
-        send({ type: 'state', state: lab });
-      } else if (message.type === 'call') {
-        send({ type: 'result', id: message.id, result: answer(message) });
-      }
+      if (message.type === 'ready') send({ type: 'state', state: lab });
+      else if (message.type === 'call') send({ type: 'result', id: message.id, result: answer(message) });
     },
     getState: () => kept,
     setState(state) {

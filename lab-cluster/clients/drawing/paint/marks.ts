@@ -43,7 +43,7 @@ export function paintHexagon(
 }
 
 /** A whole `svg` element, for a page that has the picture's styles. */
-export function hexagonSvg(icon: Icon, ink: Role | 'ok' | 'warn' | 'bad', size = 20): string {
+export function hexagonSvg(icon: Icon, ink: Role | 'ok' | 'warn' | 'bad' | 'edge', size = 20): string {
   const pen = new Pen(() => 0);
   paintHexagon(pen, icon, { x: size / 2, y: size / 2 }, ink, { size });
   return `<svg class="kl-tile" width="${size}" height="${size}" aria-hidden="true">${pen.markup}</svg>`;

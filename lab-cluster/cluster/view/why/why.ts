@@ -8,7 +8,7 @@ import { objectTexts } from '../object-texts.ts';
 import { faultsOf } from './active-faults.ts';
 import { assumptionsOf, assumptionsOfAnswer, restartAssumptions } from './assumptions.ts';
 import { causeOfFinding } from './cause-of-finding.ts';
-import { chainOf, mistakeIdentityOf } from './cause.ts';
+import { type Cause, chainOf, mistakeIdentityOf } from './cause.ts';
 import { withCause } from './causes/find-cause.ts';
 import { wordsOf } from './diagnosis.ts';
 import { placeOf } from './faulty-field.ts';
@@ -80,11 +80,6 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
   } as const;
   if (finding === undefined || cause === undefined) {
     const [risk, ...others] = remarks;
-    const curable = remarks.map((each) => wordsOf(each)).find(({ next }) => next.remedy !== undefined);
-    const cure = curable?.next.remedy && {
-      remedy: curable.next.remedy,
-      reminder: { state: curable.state, because: curable.because, repair: sentence(curable.next.text) },
-    };
     const [first] = general;
     const texts = objectTexts(object);
     const status = risk !== undefined && texts.isOnlyStored ? [] : [texts.state];
@@ -92,13 +87,12 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
     if (risk !== undefined) {
       const words = wordsOf(risk);
       const state = risk.outcome === 'can-hang' ? 'can hang later' : words.state;
-      return { ...common, text: sentence(`${name} ${state}: ${words.because}`), steps, ...advising(words.next), ...cure, hasRisk: true };
+      const advice = { ...advising(words.next), ...cureOf(remarks) };
+      return { ...common, text: sentence(`${name} ${state}: ${words.because}`), steps, ...advice, hasRisk: true };
     }
-    const text =
-      first === undefined
-        ? `${name} ${healthyState(object, source) ?? 'has no known problem'}.`
-        : sentence(`${name} is only assumed to work: ${first.text}`);
-    return { ...common, text, steps, next: first?.next ?? '' };
+    if (first === undefined)
+      return { ...common, text: `${name} ${healthyState(object, source) ?? 'has no known problem'}.`, steps, next: '' };
+    return { ...common, text: sentence(`${name} is only assumed to work: ${first.text}`), steps, next: first.next };
   }
   const { state, because, steps = [], next } = wordsOf(finding);
   const standing = standingOf(finding, stored, source, faults.length > 0);
@@ -116,23 +110,29 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
   // The advice for a lost node undoes its fault too, and says what happens otherwise.
   const isUndone = fault === undefined || (finding.lostNode !== undefined && fault.concerns.includes(`node/${finding.lostNode}`));
   const isBroken = standing === 'lasting' || ownMistakes(stored, source).some((mistake) => mistake.outcome === 'fails');
-  const remedy =
-    isBroken && fault === undefined
-      ? ((finding.mistake && mistakeRemedy(finding.mistake, source)) ?? rollbackRemedy(stored, cause, common.place, source))
-      : undefined;
   return {
     ...explained,
-    ...(remedy && { remedy }),
+    ...(isBroken && fault === undefined && remedyOf(stored, finding, cause, common.place, source)),
     verdict: isBroken ? 'broken' : isWaiting(standing, stored, finding) ? 'waiting' : common.verdict,
     ...(isBroken || standing === 'transient' ? { isProblem: true } : { hasRisk: true }),
     because,
     ...advising(isUndone ? next : inCluster(fault.repair)),
     ...(fault && { remedy: { label: fault.repair, steps: [{ do: 'end-fault', id: fault.id }] } }),
     ...(named.length > 0 && { faults: named }),
-
     ...(isUncertain(stored, cause, hasGap, source.application()) && { isUncertain: true }),
     ...(chainOf(cause).some(isUnserved) && { isUnserved: true }),
   };
+}
+
+function cureOf(remarks: readonly Remark[]): Pick<Why, 'remedy' | 'reminder'> {
+  for (const { state, because, next } of remarks.map((each) => wordsOf(each)))
+    if (next.remedy !== undefined) return { remedy: next.remedy, reminder: { state, because, repair: sentence(next.text) } };
+  return {};
+}
+
+function remedyOf(broken: KubeObject, { mistake }: Finding, cause: Cause, place: Why['place'], source: WhySource): Pick<Why, 'remedy'> {
+  const remedy = (mistake && mistakeRemedy(mistake, source)) ?? rollbackRemedy(broken, cause, place, source);
+  return remedy === undefined ? {} : { remedy };
 }
 
 /** An answer leaves the cluster, and an edit can have the value of a Secret. */
