@@ -39,6 +39,8 @@ export interface Surroundings {
 
 export function summarize(object: KubeObject, { note = '', brokenPod, hasEndpoints }: Surroundings = {}): Summary {
   if (isCustomObject(object)) return customSummary(object);
+  const address = object.kind === 'Ingress' ? externalAddress(object) : undefined;
+  if (address !== undefined) return plain(address);
   switch (object.kind) {
     case 'Pod':
       return summarizePod(object);
@@ -54,8 +56,6 @@ export function summarize(object: KubeObject, { note = '', brokenPod, hasEndpoin
       return taskSummary(object, brokenPod);
     case 'Service':
       return hasEndpoints === false ? unservedSummary(object) : serviceSummary(object);
-    case 'Ingress':
-      return plain(externalAddress(object) ?? '');
     case 'Node':
       return nodeSummary(object);
     case 'Namespace':
