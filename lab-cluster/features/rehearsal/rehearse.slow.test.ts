@@ -91,6 +91,10 @@ test('a request that was refused during the start does not make a Service broken
 });
 
 test('blames the liveness probe, and not the preStop hook, for a pod that is killed while it is replaced', async () => {
-  const { findings } = await reportOf(weakApplication('liveness-at-missing-path').weak, { only: ['rollout', 'drain'] });
+  const { weak } = weakApplication('liveness-at-missing-path');
+  expect((await reportOf(weak, { only: ['start'] })).findings).toMatchObject([{ cause: 'keeps-restarting' }]);
+  // The third failure comes after 30 s, when the scenarios have already replaced the pod.
+  const sooner = weak.replace('livenessProbe: {', 'livenessProbe: { failureThreshold: 2,');
+  const { findings } = await reportOf(sooner, { only: ['rollout', 'drain'] });
   expect(findings.map(({ cause }) => cause)).toEqual(['keeps-restarting']);
 });

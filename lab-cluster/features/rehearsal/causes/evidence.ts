@@ -53,6 +53,15 @@ export function eventsOf({ store }: Run, objects: readonly KubeObject[], reason:
   return events.map((event) => String(valueAt(event, ['message'])));
 }
 
+/** The same for the other pods of their owners. An evicted pod is gone, so only its generated name tells its owner. */
+export function eventsOfSiblings({ store }: Run, pods: readonly KubeObject[], reason: string): readonly string[] {
+  const prefixes = new Set(pods.map(({ metadata }) => `${metadata.namespace}/${metadata.generateName}`));
+  const prefixOf = (event: KubeObject): string =>
+    `${event.metadata.namespace}/${String(valueAt(event, ['involvedObject', 'name'])).replace(/[^-]+$/, '')}`;
+  const events = store.listAt('events').filter((event) => valueAt(event, ['reason']) === reason && prefixes.has(prefixOf(event)));
+  return events.map((event) => String(valueAt(event, ['message'])));
+}
+
 /** The mistakes of the object, and of the claims that its pods need. Certain ones come first. */
 export function mistakesOf({ application }: Run, object: KubeObject): readonly Mistake[] {
   const needed = application.linksOf(object).flatMap(({ role, targets }) => (role === 'needs' && workloadOf(object) ? targets : []));

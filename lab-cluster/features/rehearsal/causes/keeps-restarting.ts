@@ -2,7 +2,7 @@
 import { lastingStatuses } from '../../../api/core/pod/readiness.ts';
 import { reports } from '../../../cluster/view/why/kubernetes-messages.ts';
 import { defineCause, defineWording } from './cause.ts';
-import { eventsOf, fromAnswer, fromMistake, restartedPods } from './evidence.ts';
+import { eventsOf, eventsOfSiblings, fromAnswer, fromMistake, restartedPods } from './evidence.ts';
 import { probeKillIn } from '../../../cluster/view/why/settled/probe-kill.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
 
@@ -32,7 +32,7 @@ export const keepsRestarting = defineCause({
     const pods = [...run.podsOf(workload), ...(symptom.type === 'loss' && symptom.pod ? [symptom.pod] : [])];
     const kill = probeKillIn(
       workload,
-      (reason) => eventsOf(run, pods, reason),
+      (reason) => [...eventsOf(run, pods, reason), ...eventsOfSiblings(run, pods, reason)],
       () => run.application,
     );
     if (kill === undefined || isOfScenario(kill.evidence)) return undefined;
