@@ -34,8 +34,12 @@ export const inBoxes = [
   {
     name: 'inside: the keyboard opens a pod, switches to Linux, and gets the focus back',
     async use(page) {
+      // The case before this one ends in the past of the other tab.
+      await page.locator('kl-application').waitFor({ state: 'hidden' });
+      await page.waitForFunction(() => globalThis.view.store.state.goal.at === 'live');
       const object = await page.locator(tile).first().getAttribute('data-object');
       await page.locator(tile).first().press('Enter');
+      await page.getByRole('button', { name: /^Open web-/ }).waitFor();
       await page.keyboard.press('o');
       await page.locator('.box-part:focus').waitFor();
       const parts = await page.locator('.box-part').count();

@@ -36,7 +36,12 @@ export class OpenButton extends ViewElement {
       this.focused = (target as Element).matches(':focus-visible') ? nameAt(target) : '';
       if (this.focused !== '') this.pointed = '';
     });
-    this.listen('keydown', (event) => isShortcut(event) && /^o$/i.test(event.key) && this.#open());
+    this.listen('keydown', (event) => {
+      if (!isShortcut(event) || !/^o$/i.test(event.key)) return;
+      // A part that got the focus after a click had no focus ring then.
+      if (event.target instanceof Element) this.focused = nameAt(event.target) || this.focused;
+      this.#open();
+    });
     this.listen('scroll', this.#place, { capture: true });
   }
 
