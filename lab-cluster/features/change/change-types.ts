@@ -1,0 +1,114 @@
+// What a caller asks about a change, and the report that it gets. The report is plain data, and `--format json` prints it.
+import type { Micros, SpanId } from '../../base/sim/sim.ts';
+import type { ObjectName } from '../../clients/application/model-types.ts';
+import type { ProjectRequest } from '../../clients/project/project-types.ts';
+import type { SourceFiles } from '../../clients/rendering/rendering.ts';
+import type { FileLine, TryRequest } from '../try/try-types.ts';
+
+export type Side = 'previous' | 'next';
+
+export interface ChangeSide {
+  readonly request: ProjectRequest;
+  readonly files: SourceFiles;
+}
+
+export interface ChangeRequest extends Pick<TryRequest, 'cluster' | 'progress'>, Readonly<Record<Side, ChangeSide>> {
+  /** As for `--ignore`: the kind of an effect or the name of a mistake, alone or with an object's name, as in `data-deleted:archive`. */
+  readonly accepted: readonly string[];
+  /** Turns an absolute path into the one that the user reads. */
+  readonly showPath: (path: string, side: Side) => string;
+}
+
+export type ChangeResult =
+  | { readonly type: 'refused'; readonly errors: readonly string[] }
+  | { readonly type: 'report'; readonly report: ChangeReport };
+
+/** It has no value of a Secret. Its texts are plain, and may quote the user's names. */
+export interface ChangeReport {
+  /** `failed`: an effect fails. `not-judged`: none does, and a changed part could not be tried. */
+  readonly outcome: 'passed' | 'failed' | 'not-judged';
+  /** Empty if the change touches no object. */
+  readonly environments: readonly EnvironmentReport[];
+  /** The changed parts that belong to no environment above. */
+  readonly notJudged: readonly NotJudged[];
+}
+
+export interface EnvironmentReport {
+  readonly name: string;
+  readonly outcome: ChangeReport['outcome'];
+  /** Such as `v1.36.3`. */
+  readonly kubernetes: string;
+  /** Those that the change touches. `tool` is as the user reads it, such as `Helm 4`. */
+  readonly applications: readonly { readonly name: string; readonly tool: string }[];
+  /** Worst first. Each object that is created, changed or deleted has at least one. */
+  readonly effects: readonly ChangeEffect[];
+  readonly notJudged: readonly NotJudged[];
+  /** How many mistakes both versions have. They do not fail. */
+  readonly sharedMistakes: number;
+  /** Whole sentences. */
+  readonly assumptions: readonly string[];
+}
+
+/** Worst first, each with its heading. */
+export const effectTitles = {
+  'data-deleted': 'Data deleted',
+  rejected: 'Rejected',
+  'fails-now': 'Fails now',
+  'fails-at-restart': 'Will fail at the next restart',
+  unavailable: 'Unavailable meanwhile',
+  'old-configuration': 'Keeps old configuration',
+  'may-fail': 'May fail',
+  'new-need': 'The cluster must now have',
+  'random-value': 'Changes with every rendering',
+  'left-behind': 'Left behind',
+  deleted: 'Deleted',
+  'pods-replaced': 'Pods replaced',
+  changed: 'Changed',
+  created: 'Created',
+  repaired: 'Repaired',
+} as const;
+
+export type EffectKind = keyof typeof effectTitles;
+
+export interface ChangeEffect {
+  readonly kind: EffectKind;
+  /** The case within the kind, such as `immutable-field`, or the name of a mistake. */
+  readonly reason: string;
+  /** Absent for a file or a chart that gives no objects. */
+  readonly object?: ObjectName | undefined;
+  /** The fields that cause it, such as `spec.template.spec.containers[web].image`. */
+  readonly fields: readonly string[];
+  /** The other objects that it concerns, such as those that were not applied after a rejection. */
+  readonly others: readonly ObjectName[];
+  /** One or two short sentences that name the object. They need no heading. */
+  readonly text: string;
+  /** Without a full stop. May be empty. */
+  readonly advice: string;
+  readonly place?: SideLine | undefined;
+  /** False once it is accepted. */
+  readonly fails: boolean;
+  /** It would fail, and the user has accepted it. */
+  readonly isAccepted: boolean;
+  /** If it fails: the entry of `accepted` for exactly this effect. */
+  readonly acceptWith?: string | undefined;
+  readonly moment?: Moment | undefined;
+}
+
+/** What the change removes has its line in the previous version. */
+export interface SideLine extends FileLine {
+  readonly side: Side;
+}
+
+/** Where a replay shows an effect. */
+export interface Moment {
+  readonly timeUs: Micros;
+  /** The write that caused it. */
+  readonly span?: SpanId | undefined;
+}
+
+export interface NotJudged {
+  /** Whole sentences. */
+  readonly text: string;
+  readonly objects: readonly ObjectName[];
+  readonly place?: SideLine | undefined;
+}
