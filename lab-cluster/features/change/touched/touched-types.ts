@@ -1,0 +1,60 @@
+// What a change touches, as far as the files of its two sides tell.
+import type { Project, ProjectApplication, ProjectRequest } from '../../../clients/project/project-types.ts';
+import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
+
+/** One version of the files. A Git revision has the same paths as the working copy, and a folder has its own. */
+export interface Side {
+  readonly request: ProjectRequest;
+  readonly files: SourceFiles;
+}
+
+export interface Touched {
+  /** Empty if the change alters no object. */
+  readonly environments: readonly TouchedEnvironment[];
+  readonly unjudged: readonly Unjudged[];
+  /** The number of applications that stay as they are. */
+  readonly untouched: number;
+  /** The new side cannot be read, so a command must fail. */
+  readonly errors: readonly string[];
+}
+
+/** What shares one cluster. Both projects have only the applications of `pairs`, and none of them is an alternative. */
+export interface TouchedEnvironment {
+  /** Such as `overlays/prod`, `clusters/home` or `chart with values-prod.yaml`. */
+  readonly name: string;
+  /** It has no applications if all are new. */
+  readonly before: Project;
+  readonly after: Project;
+  /** In the order in which they are applied. The removed ones come last. */
+  readonly pairs: readonly ApplicationPair[];
+}
+
+/** Two versions of what one owner applies: a release, a Flux or Argo CD object, an overlay, or plain files. */
+export interface ApplicationPair {
+  /** Undefined for a new one. One that does not render is here, with its failures. */
+  readonly before: ProjectApplication | undefined;
+  /** Undefined for a removed one. */
+  readonly after: ProjectApplication | undefined;
+  /** False if it only runs because it uses a changed object, or a changed application uses it. It is not applied again. */
+  readonly isChanged: boolean;
+}
+
+/** A changed file or field whose effect the simulation cannot show. */
+export interface Unjudged {
+  readonly type:
+    | 'remote chart'
+    | 'remote base'
+    | 'dependency'
+    | 'plugin'
+    | 'encrypted'
+    | 'other tool'
+    | 'not rendered'
+    | 'not applied'
+    | 'old version';
+  /** The chart, base, object or file. */
+  readonly name: string;
+  /** One whole sentence. It has no value of the user, except for versions. */
+  readonly text: string;
+  /** `path` is absolute. It is one of the old side only if the new side lacks the file. */
+  readonly place: { readonly path: string; readonly line: number; readonly side: 'before' | 'after' } | undefined;
+}
