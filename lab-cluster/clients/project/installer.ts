@@ -7,15 +7,11 @@ import type { ChartRequest, ReleaseApi, ReleaseResult } from '../helm/release/re
 import { applyManifests, type ApplyOptions, createManifest, type Outcome, resolveTarget } from '../kubectl/apply.ts';
 import type { KubeApi } from '../kubectl/kube-api.ts';
 import { RestMapper } from '../kubectl/resources.ts';
+import type { Clock, DeliverOptions, Step } from './delivery/step-types.ts';
 import type { Part, RenderedPart } from './project-types.ts';
+import type { Release } from './release.ts';
 
 export type ChartPart = RenderedPart & { readonly rendered: { readonly request: ChartRequest } };
-
-interface Clock {
-  readonly dateMs: number;
-  readonly nowUs: number;
-  runUntil(us: number): unknown;
-}
 
 export class Installer {
   readonly #api: KubeApi;
@@ -30,6 +26,16 @@ export class Installer {
       dateMs: () => clock.dateMs,
       pause: (ms) => Promise.resolve(void clock.runUntil(clock.nowUs + ms * 1000)),
     };
+  }
+
+  /** Installs the old version as its tools have left it. No rejection, hook or wait stops anything. */
+  establish(_release: Release, _options: DeliverOptions = {}): Promise<readonly Step[]> {
+    return Promise.reject(new Error('not implemented'));
+  }
+
+  /** Leads from the version that this installer has installed last, or from none, to `release`, as each part's tool does. */
+  deliver(_release: Release, _options: DeliverOptions = {}): Promise<readonly Step[]> {
+    return Promise.reject(new Error('not implemented'));
   }
 
   /** `kubectl apply`. */

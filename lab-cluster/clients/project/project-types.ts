@@ -9,6 +9,7 @@ import type { ChartArguments } from '../sources/application-files.ts';
 import type { Place, SourceFiles } from '../rendering/rendering.ts';
 import type { RenderedSource } from '../sources/source-types.ts';
 import type { ProjectConfig } from './config/config-types.ts';
+import type { Delivery, ToolChoice } from './delivery/delivery-types.ts';
 import type { Need } from './needs/need-types.ts';
 import type { ReleaseChoice } from '../../api/shared/releases/choice.ts';
 
@@ -27,6 +28,8 @@ export interface ProjectRequest extends ReleaseChoice {
   readonly workingFolder?: string | undefined;
   /** In place of the config's: the names or paths of the alternatives to choose. */
   readonly prefer?: readonly string[] | undefined;
+  /** In place of the config's: the tool that applies the files. */
+  readonly tool?: ToolChoice | undefined;
   /** The files, overlays and charts of the versions that the user has not chosen. */
   readonly without?: readonly string[] | undefined;
   /** For `kubelab run`: nothing gets a stand-in, and a folder's files are applied as kubectl applies them. */
@@ -105,6 +108,8 @@ export interface Variables {
 }
 
 interface PartFacts {
+  /** From an Argo CD or Flux object, or the user's choice. `deliveryOf` also knows the default. */
+  readonly delivery?: Delivery | undefined;
   /** Those with which a file or an overlay was filled. */
   readonly variables?: Variables | undefined;
   /** For its objects that name none. Default: that of the project. */

@@ -1,0 +1,72 @@
+// Which tool applies a part of a project, and with which options. Plain data.
+import type { Place } from '../../rendering/rendering.ts';
+
+/** `flux` is a Kustomization, and `flux-helm` a HelmRelease. */
+export type Tool = 'kubectl' | 'helm3' | 'helm4' | 'argocd' | 'flux' | 'flux-helm';
+
+/** What the config's `tool` and the flag `--tool` accept. */
+export const TOOL_CHOICES = ['kubectl', 'helm3', 'helm4', 'argocd', 'flux'] as const;
+export type ToolChoice = (typeof TOOL_CHOICES)[number];
+
+/** What owns objects. A tool prunes only what the same unit has applied before. */
+export interface Unit {
+  readonly kind: 'files' | 'release' | 'Application' | 'Kustomization' | 'HelmRelease';
+  readonly name: string;
+  readonly namespace?: string | undefined;
+}
+
+export interface Delivery {
+  readonly tool: Tool;
+  readonly unit: Unit;
+  readonly options: DeliveryOptions;
+  /** With one of them, the unit's changed objects are not judged. */
+  readonly unmodelled: readonly UnmodelledOption[];
+  /** The config or `--tool` names the tool. */
+  readonly isChosen?: true | undefined;
+  /** Of the Argo CD or Flux object. */
+  readonly place?: Place | undefined;
+  /** When that object leaves the files, the tool that applies it deletes it. Undefined if no such tool is known. */
+  readonly isPruned?: boolean | undefined;
+  /** The unit that applies that object. */
+  readonly parent?: Delivery | undefined;
+}
+
+/** `server`: server-side apply. `patch`: Helm 3's patch. `replace`: a PUT. `recreate`: a deletion and a creation. */
+export type WriteMethod = 'client' | 'server' | 'patch' | 'replace' | 'recreate';
+
+/** Each one that is set replaces the tool's default in `tool-rules.ts`. */
+export interface DeliveryOptions {
+  readonly write?: WriteMethod;
+  /** Whether objects that have left the files are deleted. */
+  readonly prunes?: boolean;
+  readonly pruneOrder?: 'before its wave' | 'after the writes' | 'last';
+  readonly propagation?: 'Background' | 'Foreground' | 'Orphan';
+  /** A unit without any object is pruned too. */
+  readonly allowsEmpty?: boolean;
+  /** An object is deleted and created again if its update is rejected as invalid. */
+  readonly forces?: boolean;
+  /** The deletion of the unit deletes its objects. */
+  readonly cascades?: boolean;
+  readonly isSuspended?: boolean;
+  /** The tool waits until the objects are ready. */
+  readonly waits?: boolean;
+  readonly timeoutMs?: number;
+  readonly runsHooks?: boolean;
+  /** Unknown fields are rejected. */
+  readonly validates?: boolean;
+  /** The unit may write to existing objects of other owners. */
+  readonly adopts?: boolean;
+  /** What an upgrade does with a chart's `crds/`. `as others`: they are ordinary objects. */
+  readonly crds?: 'skip' | 'create' | 'update' | 'as others';
+  readonly onFailure?: 'stay' | 'roll back' | 'uninstall';
+  /** The unit is not applied if one of these fails. */
+  readonly dependsOn?: readonly Unit[];
+}
+
+export interface UnmodelledOption {
+  /** As the user wrote it, such as `RespectIgnoreDifferences=true` or `spec.postRenderers`. */
+  readonly name: string;
+  readonly place?: Place | undefined;
+  /** Only objects that match one of these are affected. Default: all. */
+  readonly targets?: readonly { readonly kind?: string | undefined; readonly name?: string | undefined }[] | undefined;
+}
