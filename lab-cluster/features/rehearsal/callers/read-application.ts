@@ -4,6 +4,7 @@ import type { Project, ProjectRequest } from '../../../clients/project/project-t
 import { partsOf } from '../../../clients/project/release.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { previousChart } from '../../../clients/sources/application-files.ts';
+import type { ChangeSide } from '../../change/change-types.ts';
 import type { RehearsalRequest, RehearsalSource } from '../rehearsal-types.ts';
 import { lineAt } from '../../../clients/manifests/picture/excerpt.ts';
 import { matchText } from '../../../clients/project/images/match-text.ts';
@@ -26,7 +27,8 @@ export interface ReadApplication extends Pick<RehearsalRequest, 'namespace' | 'l
   readonly folders: readonly string[];
 }
 
-export function readApplication(named: NamedApplication, files: SourceFiles): ReadApplication {
+/** `previous` takes the place of `named.from`. A Git revision has the same paths, and other files. */
+export function readApplication(named: NamedApplication, files: SourceFiles, previous?: ChangeSide): ReadApplication {
   const { readProject, projectNotes } = loadProject();
   const project = readProject(named, files);
   const sources = partsOf(project.applications);
@@ -34,10 +36,8 @@ export function readApplication(named: NamedApplication, files: SourceFiles): Re
   const { namespace, config, choice } = project;
   // Both versions run in one cluster, whatever the old config says.
   const same = { kubernetes: project.definitions.release.version, featureGates: choice.featureGates ?? {} };
-  const old =
-    named.from.length === 0
-      ? undefined
-      : readProject({ ...named, ...same, namespace, paths: named.from, chart: previousChart(named.chart, built) }, files);
+  const side = previous ?? (named.from.length === 0 ? undefined : { request: { ...named, paths: named.from }, files });
+  const old = side && readProject({ ...side.request, ...same, namespace, chart: previousChart(side.request.chart, built) }, side.files);
   const versions = old === undefined ? [project] : [old, project];
   return {
     sources,
