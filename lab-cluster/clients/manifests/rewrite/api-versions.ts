@@ -33,6 +33,10 @@ function convertWorkload(edited: EditedObject, from: string): void {
     edited.add(['spec', 'selector', 'matchLabels'], edited.get(['spec', 'template', 'metadata', 'labels']));
   if (['extensions/v1beta1 DaemonSet', 'apps/v1beta1 StatefulSet'].includes(`${from} ${kindOf(edited.object)}`))
     edited.add(['spec', 'updateStrategy'], { type: 'OnDelete' });
+  if (from !== 'extensions/v1beta1' || kindOf(edited.object) !== 'Deployment') return;
+  if (edited.get(['spec', 'strategy', 'type']) === 'Recreate') return;
+  for (const name of ['maxSurge', 'maxUnavailable'])
+    if (edited.get(['spec', 'strategy', 'rollingUpdate', name]) === undefined) edited.newDefaults.push(name);
 }
 
 function convertIngress(edited: EditedObject): void {

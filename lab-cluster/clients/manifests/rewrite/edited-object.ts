@@ -8,6 +8,8 @@ export class EditedObject {
   object: unknown;
   /** A step has chosen what only the author can know. */
   isGuess = false;
+  /** The fields that the author has not set, and that now get another default. */
+  readonly newDefaults: string[] = [];
   readonly #moves: { readonly from: FieldPath; readonly to: FieldPath }[] = [];
 
   constructor(object: unknown) {

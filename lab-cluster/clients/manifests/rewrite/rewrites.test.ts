@@ -117,6 +117,22 @@ test.each([
   }
 });
 
+test.each([
+  ['{}', ', with its default `maxSurge` and `maxUnavailable`'],
+  ['{ rollingUpdate: { maxSurge: 2 } }', ', with its default `maxUnavailable`'],
+  ['{ type: Recreate }', ''],
+])('names the defaults that a conversion changes in the strategy %s', (strategy, end) => {
+  expect(titlesIn(oldWeb.replace('spec:', `spec:\n  strategy: ${strategy}`))).toContain(`Convert to \`apps/v1\`${end}`);
+});
+
+test('Fix All leaves the rest of a huge document to its next use', () => {
+  const once = allFixed(
+    pod(`      workingDirr: /a\n      stdinn: true\n      ttyy: true\n      # ${'a'.repeat(600_000)}\n      args: []\n`),
+  );
+  expect(errorsIn(once)).toHaveLength(1);
+  expect(errorsIn(allFixed(once))).toEqual([]);
+});
+
 test('converts JSON and the items of a List like single YAML documents', () => {
   const text = ingress('extensions/v1beta1');
   const converted: unknown = parse(allFixed(text));

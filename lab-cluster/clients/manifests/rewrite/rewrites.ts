@@ -45,7 +45,8 @@ export class Rewrites {
     if (!isRepaired) return undefined;
     // If no field changes, the fix that replaces the word is enough.
     if (isEqual(edited.object, Object.assign({}, object, { apiVersion: meant }))) return undefined;
-    return this.#fix(`Convert to \`${apiVersion}\``, root, edited);
+    const defaults = edited.newDefaults.map((name) => `\`${name}\``).join(' and ');
+    return this.#fix(`Convert to \`${apiVersion}\`${defaults && `, with its default ${defaults}`}`, root, edited);
   }
 
   otherForm({ finding, kind }: Mistake): readonly Fix[] {
