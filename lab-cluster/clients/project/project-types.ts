@@ -4,12 +4,13 @@ import type { ImageDefinition } from '../../components/node/images/image-definit
 import type { Definitions } from '../manifests/definitions.ts';
 import type { FileRole } from '../manifests/file-role.ts';
 import type { TextChange } from '../manifests/manifest-types.ts';
-import type { Range } from '../manifests/field-ranges.ts';
+import type { FieldPath, Range } from '../manifests/field-ranges.ts';
 import type { ChartArguments } from '../sources/application-files.ts';
 import type { Place, SourceFiles } from '../rendering/rendering.ts';
 import type { RenderedSource } from '../sources/source-types.ts';
 import type { ProjectConfig } from './config/config-types.ts';
 import type { Delivery, ToolChoice } from './delivery/delivery-types.ts';
+import type { Declared } from './gitops/declared.ts';
 import type { Need } from './needs/need-types.ts';
 import type { ReleaseChoice } from '../../api/shared/releases/choice.ts';
 
@@ -32,6 +33,8 @@ export interface ProjectRequest extends ReleaseChoice {
   readonly tool?: ToolChoice | undefined;
   /** The files, overlays and charts of the versions that the user has not chosen. */
   readonly without?: readonly string[] | undefined;
+  /** The whole repository is searched for the Flux or Argo CD objects that apply the named files. */
+  readonly findsTool?: boolean | undefined;
   /** For `kubelab run`: nothing gets a stand-in, and a folder's files are applied as kubectl applies them. */
   readonly isLiteral?: boolean | undefined;
   /** For `kubelab check`: each named file of a chart or an overlay stands for all of it, also a patch or a complete object. */
@@ -56,6 +59,8 @@ export interface Project {
   readonly namespace: string;
   /** In the order in which they are applied. */
   readonly applications: readonly ProjectApplication[];
+  /** Of all versions, without examples and what is switched off. */
+  readonly owners: readonly Owner[];
   /** The YAML and JSON files of other tools. */
   readonly otherFiles: readonly string[];
   /** With one of them, a command must fail. */
@@ -72,6 +77,30 @@ export interface Project {
   images(): { readonly matches: readonly ImageMatch[]; readonly definitions: () => readonly ImageDefinition[] };
   /** Of the applications that are no alternative. A caller that has their model saves reading them again. */
   needs(model?: Application): readonly Need[];
+  /** The same project with only these applications, and their images and needs. */
+  narrowedTo(applications: readonly ProjectApplication[]): Project;
+}
+
+/** What a Flux or Argo CD object applies. */
+export interface Content {
+  readonly parts: readonly Part[];
+  readonly leftOut: readonly LeftOut[];
+  /** An Application's folder that gives no manifest. `source` is the path of its entry in the object. */
+  readonly empty?: { readonly source: FieldPath; readonly why: 'subfolders' | 'patterns' | 'no manifests' } | undefined;
+  /** The files of this repository that a remote chart gets. */
+  readonly valueFiles?: readonly string[];
+}
+
+/** A Kustomization, HelmRelease or Application, also one whose content is not in the repository. */
+export interface Owner extends Content {
+  readonly object: Declared;
+  readonly delivery: Delivery;
+  /** The part that has the object, and the owner of that part. */
+  readonly writtenIn: Part;
+  readonly parent: Owner | undefined;
+  readonly entryPoint: string;
+  /** The cluster that it writes to. Empty for the one in which the tool runs. */
+  readonly cluster: string;
 }
 
 /** What is applied together. */
@@ -92,6 +121,7 @@ export interface ProjectApplication {
   readonly isDelivered: boolean;
   /** If it is delivered: the file or folder with the first of the objects that lead to it. */
   readonly entryPoint?: string;
+  readonly owner?: Owner | undefined;
   /** With that of its parts. */
   readonly leftOut: readonly LeftOut[];
 }
@@ -108,6 +138,8 @@ export interface Variables {
 }
 
 interface PartFacts {
+  /** For a file or an overlay of which only some documents are needed: their texts. */
+  readonly only?: readonly string[] | undefined;
   /** From an Argo CD or Flux object, or the user's choice. `deliveryOf` also knows the default. */
   readonly delivery?: Delivery | undefined;
   /** Those with which a file or an overlay was filled. */

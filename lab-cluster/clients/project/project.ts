@@ -2,6 +2,6 @@
 import { readConfig } from './config/read-config.ts';
 import { absentObjects } from './needs/absent-objects.ts';
 import { projectNotes } from './project-notes.ts';
-import { readProject } from './read-project.ts';
+import { readProject, readRepository } from './read-project.ts';
 
-export const project = { absentObjects, readConfig, projectNotes, readProject } as const;
+export const project = { absentObjects, readConfig, projectNotes, readProject, readRepository } as const;

@@ -22,6 +22,8 @@ import { correctedNeeds } from './config/corrected-needs.ts';
 import { readConfig } from './config/read-config.ts';
 import { cached, cachedFiles, listFiles, MANIFEST_NAME, MAX_LISTED } from './files/listing.ts';
 import { ignoreTest } from './files/patterns.ts';
+import { DECLARING } from './gitops/declared.ts';
+import { withToolsOf } from './gitops/outside-owners.ts';
 import { projectImages } from './images/project-images.ts';
 import { needsOf, needsOfModel } from './needs/needs.ts';
 import { CONFIG_FILE, isRepository, rootOf } from './project-root.ts';
@@ -31,6 +33,7 @@ import { chosenRelease, gateMistake } from '../../api/shared/releases/choice.ts'
 import { releaseChoiceFor } from './config/release-choice.ts';
 
 type Shared = Omit<Reading, 'named' | 'yamlBelow'> & { readonly folders: string[] };
+type Facts = Omit<Project, 'applications' | 'images' | 'needs' | 'narrowedTo'>;
 
 /** The search for Dockerfiles ends there, because the repository may be a whole home folder. */
 const MAX_SEARCHED = 50_000;
@@ -64,6 +67,39 @@ export function readProject(request: ProjectRequest, given: SourceFiles, definit
     if (vendored === undefined || !isReplacedByChart(text, charts)) definitions.setFile(path, text);
   for (const part of parts) if ('rendered' in part) definitions.setFile(part.rendered.source.path, part.rendered.text());
   const namespace = request.namespace ?? config.namespace ?? 'default';
+  const facts = {
+    root,
+    files: shared.files,
+    config,
+    choice,
+    definitions,
+    namespace,
+    owners: read.flatMap((each) => each.owners),
+    manifests,
+    folders,
+    otherFiles: [...new Set(searches.flatMap(({ found }) => found.otherFiles))],
+    errors: [...new Set([...errors, ...searches.flatMap((each) => each.errors()), ...refused])],
+  };
+  const project = projectOf(shared, facts, applications);
+  const whole = request.findsTool ? readRepository(request, project) : undefined;
+  return whole === undefined ? project : projectOf(shared, facts, withToolsOf(whole, applications));
+}
+
+/** The whole repository of a project, if it has Flux or Argo CD objects outside the named paths. */
+export function readRepository(request: ProjectRequest, { root, files, config }: Project): Project | undefined {
+  if (request.paths.includes(root) || !isRepository(root, files)) return undefined;
+  const inside = projectFiles(files, root, []);
+  const isDeclaring = (path: string): boolean =>
+    /\.ya?ml$/.test(path) &&
+    !request.paths.some((named) => named !== path && isBelow(path, named)) &&
+    DECLARING.test(inside.text(path) ?? '');
+  if (!listFiles(files, root, { isExcluded: ignoreTest(root, config.exclude), limit: MAX_SEARCHED }).paths.some(isDeclaring))
+    return undefined;
+  return readProject({ ...request, paths: [root], chart: undefined, findsTool: false }, files);
+}
+
+function projectOf(shared: Shared, facts: Facts, applications: Project['applications']): Project {
+  const { config, namespace, definitions } = facts;
   const images = cached(() => imagesOf(shared, applications));
   const needs = cached((model: Application | undefined) => {
     const leftOut = applications.flatMap((each) => (each.alternativeTo === undefined ? each.leftOut : []));
@@ -73,21 +109,13 @@ export function readProject(request: ProjectRequest, given: SourceFiles, definit
     const found = needsOf({ manifests: objects, namespace, leftOut, images: catalogue, kubernetes: definitions.release });
     return correctedNeeds(found, config.needs, namespace);
   });
-  return {
-    root,
-    files: shared.files,
-    config,
-    choice,
-    definitions,
-    namespace,
-    applications,
-    manifests,
-    folders,
-    images,
-    needs,
-    otherFiles: [...new Set(searches.flatMap(({ found }) => found.otherFiles))],
-    errors: [...new Set([...errors, ...searches.flatMap((each) => each.errors()), ...refused])],
+  const narrowedTo = (kept: Project['applications']): Project => {
+    const sources = new Set(kept.flatMap(({ parts }) => parts.flatMap(documentsOf)).map(({ source }) => source));
+    const manifests = facts.manifests.filter(({ path }) => sources.has(path));
+    const owners = facts.owners.filter(({ object }) => sources.has(object.file.path));
+    return projectOf(shared, { ...facts, manifests, owners, errors: [] }, kept);
   };
+  return { ...facts, applications, images, needs, narrowedTo };
 }
 
 function sharedOf(request: ProjectRequest, files: SourceFiles, definitions: Definitions): Shared {

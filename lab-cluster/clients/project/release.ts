@@ -115,7 +115,10 @@ function manifestsOf(source: Part, usual: string, errors: string[]): Omit<Releas
   const isPlain = 'text' in source;
   const path = isPlain ? source.path : source.rendered.source.path;
   if (isPlain && source.isTemplate) return { path, manifests: [] };
-  const read = readObjects(isPlain ? filledText(source.text, source.fills) : source.rendered.text(), path);
+  const read = readObjects(
+    source.only?.join('\n---\n') ?? (isPlain ? filledText(source.text, source.fills) : source.rendered.text()),
+    path,
+  );
   const failures = isPlain ? [] : source.rendered.rendering.failures;
   errors.push(...(failures.length > 0 ? failures.map(({ message }) => `error: ${message}`) : read.errors));
   const isApplied = (manifest: unknown): boolean =>
@@ -125,7 +128,7 @@ function manifestsOf(source: Part, usual: string, errors: string[]): Omit<Releas
   return { path, manifests: namespace === usual ? manifests : manifests.map((manifest) => inNamespace(manifest, namespace)) };
 }
 
-function inNamespace(manifest: unknown, namespace: string): unknown {
+export function inNamespace(manifest: unknown, namespace: string): unknown {
   if (!isNamed(manifest) || manifest.metadata.namespace) return manifest;
   const { apiVersion, kind, metadata } = manifest;
   const isNamespaced = resourceByKind(apiVersion, kind)?.namespaced ?? !isClusterScoped(apiVersion.replace(/\/.*/, ''), kind);

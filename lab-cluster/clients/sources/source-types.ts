@@ -107,7 +107,7 @@ export interface RenderedSource {
   /** False for a chart that has an error before all its files are read. */
   readonly isLoaded: boolean;
   /** Only for a chart that is loaded. */
-  readonly chart: Pick<PreviewedChart, 'missing' | 'parts' | 'values' | 'content'> | undefined;
+  readonly chart: Pick<PreviewedChart, 'missing' | 'parts' | 'values' | 'content' | 'placeOfValue'> | undefined;
   missingValues(): readonly MissingValue[];
   /** The output as one file, to draw it together with others. */
   file(): ManifestFile;

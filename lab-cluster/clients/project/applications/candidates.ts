@@ -5,6 +5,7 @@ import { DECLARING } from '../gitops/declared.ts';
 import { createFollower } from '../gitops/follow.ts';
 import type { Part } from '../project-types.ts';
 import { chartPart } from './chart-part.ts';
+import { inputsOf } from './heads.ts';
 import { manifestPart, overlayPart, pipelineVariables } from './parts.ts';
 import { type Candidate, familyOf, nameIn, type Reading, type Seed } from './reading.ts';
 import { isExample } from './variants.ts';
@@ -26,7 +27,7 @@ export function candidatesOf(reading: Reading, seeds: readonly Seed[]): readonly
     if (isContained(seed)) continue;
     const { path, setting } = seed;
     const name = (setting?.path === path ? setting.name : undefined) ?? nameIn(reading, path);
-    const top: Candidate = { name, path, seed, parts: [partOf(reading, seed)], children: [], leftOut: [] };
+    const top: Candidate = { name, path, seed, parts: [partOf(reading, seed)], declared: [], children: [], leftOut: [] };
     if (isFolder) follow(top);
     const delivered = top.children.flatMap(familyOf).flatMap(pathsOf);
     // An example that uses a chart does not take its place.
@@ -39,7 +40,7 @@ export function candidatesOf(reading: Reading, seeds: readonly Seed[]): readonly
 }
 
 function pathsOf({ parts }: Candidate): readonly string[] {
-  return parts.flatMap((part) => ('rendered' in part ? part.rendered.paths : [part.path]));
+  return parts.flatMap(inputsOf);
 }
 
 /** The order only saves work: what an entry point contains need not be rendered alone. */

@@ -4,6 +4,7 @@ import { flattenLists } from '../../kubectl/apply.ts';
 import { stringAt, valueAt } from '../../kubectl/values.ts';
 import { readDocument } from '../../kubectl/yaml-documents.ts';
 import { splitDocuments } from '../../kubectl/yaml-text.ts';
+import { entryFileOf } from '../../sources/source-of.ts';
 import type { Part } from '../project-types.ts';
 import { filledText } from '../values/fills.ts';
 
@@ -17,7 +18,24 @@ export interface Head {
   readonly source: string;
 }
 
-export function documentsOf(part: Part): readonly { readonly text: string; readonly source: string }[] {
+type Documents = readonly { readonly text: string; readonly source: string }[];
+
+export function documentsOf(part: Part): Documents {
+  const only = part.only && new Set(part.only);
+  return only === undefined ? allDocumentsOf(part) : allDocumentsOf(part).filter(({ text }) => only.has(text));
+}
+
+/** The files and folders that it depends on. */
+export function inputsOf(part: Part): readonly string[] {
+  return 'rendered' in part ? part.rendered.paths : [part.path];
+}
+
+/** Its only file, its Chart.yaml or its kustomization. */
+export function entryOf(part: Part): string {
+  return 'rendered' in part ? entryFileOf(part.rendered.source, part.files) : part.path;
+}
+
+function allDocumentsOf(part: Part): Documents {
   if ('rendered' in part) return part.rendered.rendering.documents;
   if (part.vendored !== undefined || part.isTemplate) return [];
   return splitDocuments(filledText(part.text, part.fills)).map(({ text }) => ({ text, source: part.path }));

@@ -1,7 +1,7 @@
 // Reads one file or folder of a request into applications.
 import { grouped } from '../../application/surroundings.ts';
 import { applicationFolderOf, commonFolderOf } from '../../manifests/warnings/folders.ts';
-import type { CheckedManifest, ManifestPart, ProjectApplication } from '../project-types.ts';
+import type { CheckedManifest, ManifestPart, Owner, ProjectApplication } from '../project-types.ts';
 import { chooseAmong, isPlainFile } from './alternatives.ts';
 import { candidatesOf } from './candidates.ts';
 import type { Discovery } from './discover.ts';
@@ -11,6 +11,7 @@ import { isExample } from './variants.ts';
 
 export interface Named {
   readonly applications: readonly ProjectApplication[];
+  readonly owners: readonly Owner[];
   readonly manifests: readonly CheckedManifest[];
 }
 
@@ -18,7 +19,8 @@ export function readNamed(reading: Reading, { seeds, roles }: Discovery): Named 
   const tops = candidatesOf(reading, seeds);
   chooseAmong(reading, tops);
   const all = tops.flatMap(familyOf);
-  return { applications: applicationsOf(reading, all), manifests: manifestsOf(reading, all, roles) };
+  const owners = all.flatMap(({ skipped, declared }) => (skipped === undefined || skipped.reason === 'version' ? declared : []));
+  return { applications: applicationsOf(reading, all), owners, manifests: manifestsOf(reading, all, roles) };
 }
 
 /** The chosen plain files form one application, in kubectl's order. The others form one for each folder. */
@@ -54,7 +56,7 @@ function applicationsOf(reading: Reading, all: readonly Candidate[]): readonly P
       parts,
       namespace: parts[0]?.namespace,
       isDelivered: first.parent !== undefined,
-      ...(first.parent && { entryPoint: topOf(first).path }),
+      ...(first.parent && { entryPoint: topOf(first).path, owner: first.owner }),
       leftOut: [...members, ...parts]
         .flatMap(({ leftOut = [] }) => leftOut)
         .filter(({ report }) => report !== 'warning' || first.skipped?.reason !== 'example'),

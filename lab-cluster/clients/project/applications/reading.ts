@@ -3,7 +3,7 @@ import type { SourceFiles } from '../../rendering/rendering.ts';
 import type { SourceReader } from '../../sources/source-reader.ts';
 import type { OverlaySource, Source } from '../../sources/source-types.ts';
 import type { ApplicationSetting, ProjectConfig } from '../config/config-types.ts';
-import type { LeftOut, Part, ProjectApplication, ProjectRequest } from '../project-types.ts';
+import type { LeftOut, Owner, Part, ProjectApplication, ProjectRequest } from '../project-types.ts';
 
 export interface Reading {
   readonly request: ProjectRequest;
@@ -43,6 +43,9 @@ export interface Candidate {
   readonly parent?: Candidate;
   /** Equal for the Flux and Argo CD objects that name the same cluster. */
   readonly target?: string;
+  readonly owner?: Owner;
+  /** Its Flux and Argo CD objects. */
+  readonly declared: Owner[];
   readonly children: Candidate[];
   readonly leftOut: LeftOut[];
   skipped?: { readonly reason: NonNullable<ProjectApplication['reason']>; readonly rival?: Candidate | undefined };

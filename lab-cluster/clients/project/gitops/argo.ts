@@ -1,15 +1,17 @@
 // What an Application of Argo CD applies.
 import { type JsonMap, stringAt, valueAt } from '../../kubectl/values.ts';
 import type { FieldPath } from '../../manifests/field-ranges.ts';
+import { folderOf } from '../../manifests/warnings/folders.ts';
 import { kustomizationIn } from '../../sources/source-of.ts';
 import { chartPart } from '../applications/chart-part.ts';
 import { manifestPart, overlayPart, pipelineVariables } from '../applications/parts.ts';
 import type { Reading } from '../applications/reading.ts';
+import { listFiles, MANIFEST_NAME } from '../files/listing.ts';
 import { isMeantForCluster } from '../files/other-tools.ts';
 import { globTest, pathInside } from '../files/patterns.ts';
 import { leftOut } from '../left-out.ts';
-import type { LeftOut, Part } from '../project-types.ts';
-import type { Declared, Delivery } from './declared.ts';
+import type { Content, LeftOut, Part } from '../project-types.ts';
+import type { Declared } from './declared.ts';
 import type { Repository } from './repository.ts';
 
 interface Target {
@@ -20,13 +22,17 @@ interface Target {
   readonly namespace: string | undefined;
 }
 
-export function argoApplication(repository: Repository, object: Declared): Delivery {
+export function argoApplication(repository: Repository, object: Declared): Content {
   const several = object.list('spec', 'sources').map((_, index) => ['spec', 'sources', index]);
   const createsNamespace = object.list('spec', 'syncPolicy', 'syncOptions').includes('CreateNamespace=true');
   const namespace = object.text('spec', 'destination', 'namespace');
   const gaps: LeftOut[] = [];
+  const valueFiles: string[] = [];
+  let empty: Content['empty'];
   const parts = (several.length > 0 ? several : [['spec', 'source']]).flatMap((source) => {
     const [chart, path, url, revision] = ['chart', 'path', 'repoURL', 'targetRevision'].map((field) => object.text(...source, field));
+    for (const entry of object.list(...source, 'helm', 'valueFiles').map(String))
+      if (entry.startsWith('$')) valueFiles.push(...[pathInside(repository.reading.root, entry.replace(/^[^/]*/, '')) ?? []].flat());
     if (chart !== undefined) gaps.push(leftOut('remote chart', chart, object.placeOf(...source, 'chart')));
     if (chart !== undefined || path === undefined) return [];
     const folder = repository.locate({ url, revision, path }, () => object.placeOf(...source, 'path'));
@@ -39,9 +45,29 @@ export function argoApplication(repository: Repository, object: Declared): Deliv
           object.placeOf(...source, 'plugin'),
         ),
       );
-    return typeof folder === 'string' ? partsIn(repository.reading, { object, source, folder, namespace }, gaps) : [];
+    if (typeof folder !== 'string') return [];
+    const target = { object, source, folder, namespace };
+    const found = partsIn(repository.reading, target, gaps);
+    if (found.length === 0) empty ??= whyEmpty(repository.reading, target);
+    return found;
   });
-  return { parts: parts.map((part) => ({ ...part, createsNamespace })), leftOut: gaps };
+  return {
+    parts: parts.map((part) => ({ ...part, createsNamespace })),
+    leftOut: gaps,
+    valueFiles,
+    empty: parts.length + gaps.length === 0 ? empty : undefined,
+  };
+}
+
+/** Undefined if the folder has files that Argo CD or one of its plugins may render, or that the config excludes. */
+function whyEmpty({ files, yamlBelow }: Reading, { object, source, folder }: Target): Content['empty'] {
+  const listed = yamlBelow(folder);
+  const isUnread = (path: string): boolean =>
+    /\.(?:jsonnet|cue|gotmpl)$|\/helmfile\.[^/]*$/.test(path) || (MANIFEST_NAME.test(path) && !listed.includes(path));
+  const isRead = (path: string): boolean => object.at(...source, 'directory', 'recurse') === true || folderOf(path) === folder;
+  if (listFiles(files, folder).paths.filter(isRead).some(isUnread)) return undefined;
+  const manifests = listed.filter((path) => isMeantForCluster(files.text(path) ?? ''));
+  return { source, why: manifests.length === 0 ? 'no manifests' : manifests.some(isRead) ? 'patterns' : 'subfolders' };
 }
 
 function partsIn(reading: Reading, target: Target, gaps: LeftOut[]): readonly Part[] {

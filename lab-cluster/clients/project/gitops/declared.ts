@@ -6,15 +6,8 @@ import { parseYaml, readDocument, type YamlDocument } from '../../kubectl/yaml-d
 import { splitDocuments } from '../../kubectl/yaml-text.ts';
 import { type FieldPath, placeOf } from '../../manifests/field-ranges.ts';
 import type { Place } from '../../rendering/rendering.ts';
-import type { LeftOut, Part } from '../project-types.ts';
 
 export const DECLARING = /apiVersion"?: ["']?(?:(?:kustomize|helm)\.toolkit\.fluxcd\.io|argoproj\.io)\//;
-
-/** What one such object applies. */
-export interface Delivery {
-  readonly parts: readonly Part[];
-  readonly leftOut: readonly LeftOut[];
-}
 
 interface File {
   readonly path: string;
@@ -25,13 +18,13 @@ export class Declared {
   readonly value: unknown;
   readonly file: File;
   /** The ApplicationSet whose template has given this object. */
-  readonly #generator: Declared | undefined;
+  readonly generator: Declared | undefined;
   #written: { readonly start: number; readonly tree: YamlDocument } | undefined;
 
   constructor(value: unknown, file: File, generator?: Declared) {
     this.value = value;
     this.file = file;
-    this.#generator = generator;
+    this.generator = generator;
   }
 
   get kind(): string | undefined {
@@ -59,7 +52,7 @@ export class Declared {
 
   /** Of the field's value, or of its nearest parent in the file. */
   placeOf(...path: FieldPath): Place {
-    if (this.#generator !== undefined) return this.#generator.placeOf('spec', 'template', ...path);
+    if (this.generator !== undefined) return this.generator.placeOf('spec', 'template', ...path);
     const { start, tree } = (this.#written ??= this.#find());
     const { value = { start: 0, end: 0 } } = placeOf(tree, path);
     return { path: this.file.path, start: start + value.start, end: start + value.end };

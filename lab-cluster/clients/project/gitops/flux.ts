@@ -10,12 +10,12 @@ import type { Reading } from '../applications/reading.ts';
 import { isMeantForCluster } from '../files/other-tools.ts';
 import { ignoreTest, pathInside } from '../files/patterns.ts';
 import { leftOut } from '../left-out.ts';
-import type { LeftOut } from '../project-types.ts';
+import type { Content, LeftOut } from '../project-types.ts';
 import type { Variables } from '../values/placeholders.ts';
-import type { Declared, Delivery } from './declared.ts';
+import type { Declared } from './declared.ts';
 import type { Repository } from './repository.ts';
 
-export function fluxKustomization(repository: Repository, object: Declared): Delivery {
+export function fluxKustomization(repository: Repository, object: Declared): Content {
   const { reading } = repository;
   const folder = locate(repository, object, ['spec'], 'path');
   if (typeof folder !== 'string') return { parts: [], leftOut: [folder] };
@@ -33,7 +33,7 @@ export function fluxKustomization(repository: Repository, object: Declared): Del
   return { parts: [{ ...part, dropsUnknownFields: true }], leftOut: [] };
 }
 
-export function helmRelease(repository: Repository, object: Declared): Delivery {
+export function helmRelease(repository: Repository, object: Declared): Content {
   const { reading } = repository;
   const spec = ['spec', 'chart', 'spec'];
   if (object.text(...spec, 'sourceRef', 'kind') !== 'GitRepository') {

@@ -4,13 +4,15 @@ import { stringAt } from '../../kubectl/values.ts';
 import { commonFolderOf } from '../../manifests/warnings/folders.ts';
 import { documentsOf } from '../applications/heads.ts';
 import type { Candidate, Reading } from '../applications/reading.ts';
+import { readDelivery } from '../delivery/read-delivery.ts';
+import type { Content, LeftOut, Owner, Part } from '../project-types.ts';
 import { generatedApplications } from './application-sets.ts';
 import { argoApplication } from './argo.ts';
-import { DECLARING, type Declared, type Delivery } from './declared.ts';
+import { DECLARING, type Declared } from './declared.ts';
 import { fluxKustomization, helmRelease } from './flux.ts';
 import { Repository } from './repository.ts';
 
-const READERS = new Map<string | undefined, (repository: Repository, object: Declared) => Delivery>([
+const READERS = new Map<string | undefined, (repository: Repository, object: Declared) => Content>([
   ['Kustomization', fluxKustomization],
   ['HelmRelease', helmRelease],
   ['Application', argoApplication],
@@ -19,18 +21,18 @@ const READERS = new Map<string | undefined, (repository: Repository, object: Dec
 /** A chart or a name prefix can give an object a new name at each level. */
 const MAX_DEPTH = 12;
 const MAX_FOLLOWED = 5000;
+const OWN_CLUSTER = /^(?:in-cluster$|https:\/\/kubernetes\.default\b)/;
 
-/** The result fills `children` and `leftOut` of an application. */
+/** The result fills `declared`, `children` and `leftOut` of an application. */
 export function createFollower(reading: Reading): (top: Candidate) => void {
   const repository = new Repository(reading);
   let count = 0;
   const follow = (parent: Candidate, seen: Set<string>, depth: number): void => {
     repository.noteApplied(parent.parts);
-    const documents = parent.parts.flatMap((part) => ('text' in part && !DECLARING.test(part.text) ? [] : documentsOf(part)));
-    const objects = repository
-      .declaredIn(documents, DECLARING)
-      .flatMap((object) => (object.kind === 'ApplicationSet' ? generatedApplications(reading, object, parent.leftOut) : [object]));
-    for (const object of inOrder(objects)) {
+    const objects = new Map(
+      parent.parts.flatMap((part) => objectsIn(repository, part, parent.leftOut).map((each) => [each, part] as const)),
+    );
+    for (const object of inOrder([...objects.keys()])) {
       const read = READERS.get(object.kind);
       const key = `${object.kind}/${object.text('metadata', 'namespace')}/${object.name}`;
       if (read === undefined || seen.has(key) || count > MAX_FOLLOWED) continue;
@@ -42,7 +44,9 @@ export function createFollower(reading: Reading): (top: Candidate) => void {
         );
         return;
       }
-      const { parts, leftOut } = read(repository, object);
+      const owner = ownerOf(object, read(repository, object), objects.get(object) as Part, parent);
+      const { parts, leftOut } = owner;
+      parent.declared.push(owner);
       if (parts.length === 0) parent.leftOut.push(...leftOut);
       else {
         const path = commonFolderOf(parts.map((part) => ('text' in part ? part.path : `${part.rendered.source.path}/`)));
@@ -51,7 +55,18 @@ export function createFollower(reading: Reading): (top: Candidate) => void {
           object.at('spec', 'destination', 'name'),
           object.at('spec', 'kubeConfig'),
         ]);
-        const child = { name: object.name, path, target, parts, seed: parent.seed, parent, children: [], leftOut: [...leftOut] };
+        const child = {
+          name: object.name,
+          path,
+          target,
+          parts,
+          seed: parent.seed,
+          parent,
+          owner,
+          declared: [],
+          children: [],
+          leftOut: [...leftOut],
+        };
         parent.children.push(child);
         follow(child, seen, depth + 1);
       }
@@ -63,7 +78,25 @@ export function createFollower(reading: Reading): (top: Candidate) => void {
   };
 }
 
-/** By Argo CD's sync waves, and each after those that its `dependsOn` names. */
+function objectsIn(repository: Repository, part: Part, gaps: LeftOut[]): readonly Declared[] {
+  return repository
+    .declaredIn('text' in part && !DECLARING.test(part.text) ? [] : documentsOf(part), DECLARING)
+    .flatMap((object) => (object.kind === 'ApplicationSet' ? generatedApplications(repository.reading, object, gaps) : [object]));
+}
+
+function ownerOf(object: Declared, content: Content, writtenIn: Part, { owner: parent, path }: Candidate): Owner {
+  const delivery = readDelivery(object, parent?.delivery);
+  const named =
+    object.text('spec', 'destination', 'server') ??
+    object.text('spec', 'destination', 'name') ??
+    object.text('spec', 'kubeConfig', 'secretRef', 'name') ??
+    object.text('spec', 'kubeConfig', 'configMapRef', 'name');
+  const cluster = named === undefined || OWN_CLUSTER.test(named) ? (parent?.cluster ?? '') : named;
+  const parts = content.parts.map((part) => ({ ...part, delivery }));
+  return { ...content, parts, object, delivery, writtenIn, parent, entryPoint: parent?.entryPoint ?? path, cluster };
+}
+
+/** By Argo CD's sync waves, and each after those that its `dependsOn` names. Flux's own comes first, because it applies the others. */
 function inOrder(objects: readonly Declared[]): readonly Declared[] {
   const waveOf = (object: Declared): number => Number(object.at('metadata', 'annotations', 'argocd.argoproj.io/sync-wave')) || 0;
   const byName = grouped(objects, ({ kind, name }) => [`${kind}/${name}`]);
@@ -76,6 +109,7 @@ function inOrder(objects: readonly Declared[]): readonly Declared[] {
       for (const other of byName.get(`${object.kind}/${stringAt(entry, 'name')}`) ?? []) visit(other, depth + 1);
     ordered.push(object);
   };
+  for (const object of byName.get('Kustomization/flux-system') ?? []) visit(object, 0);
   for (const object of objects.toSorted((a, b) => waveOf(a) - waveOf(b))) visit(object, 0);
   return ordered;
 }

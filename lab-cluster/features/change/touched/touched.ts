@@ -1,10 +1,118 @@
 // Finds the applications that a change touches, in each environment. Pure.
-import { loadProject } from '../../../clients/project/load-project.ts';
-import type { Side, Touched } from './touched-types.ts';
+import { listed } from '../../../base/text/phrases.ts';
+import { commonFolderOf } from '../../../clients/manifests/warnings/folders.ts';
+import { changedEntries, createEntryReader, type EntriesOf, type Entry, isWanted, mayDiffer, ownerText } from './entries.ts';
+import { environmentsOf } from './environments.ts';
+import { failuresOf, hasChangedFiles, type Member } from './members.ts';
+import { narrowed, objectsToRun } from './narrow.ts';
+import { membersIn, type Pair, pairUp } from './pairs.ts';
+import { upgradesDifferently } from './templates.ts';
+import type { Side, Touched, TouchedEnvironment } from './touched-types.ts';
+import { unjudgedIn } from './unjudged/unjudged.ts';
+import { both, type Both, readVersions, type Version } from './versions.ts';
 
-export function touchedBy(old: Side, next: Side): Touched {
-  const { readProject } = loadProject();
-  const [before, after] = [readProject(old.request, old.files), readProject(next.request, next.files)];
-  const pairs = after.applications.map((each, index) => ({ before: before.applications[index], after: each, isChanged: true }));
-  return { environments: [{ name: '', before, after, pairs }], unjudged: [], untouched: 0, errors: after.errors };
+interface Run {
+  readonly pairs: readonly Pair[];
+  readonly changedPairs: readonly Pair[];
+  readonly changed: readonly Entry[];
+  readonly kept: ReadonlySet<string>;
+  /** All that it applies on either side, and how. */
+  readonly content: ReadonlySet<string>;
+}
+
+export function touchedBy(before: Side, after: Side): Touched {
+  const versions = readVersions({ before, after });
+  const { errors } = versions.after.project;
+  if (errors.length > 0) return { environments: [], unjudged: [], untouched: 0, errors };
+  const { pairs, unknown } = pairUp(versions);
+  const entriesOf = createEntryReader();
+  const wanted = pairs.filter((pair) => membersIn(pair).some((member) => isWanted(member)));
+  const whole = new Set(
+    wanted.filter((pair) => failsDifferently(pair) || membersIn(pair).some((each) => upgradesDifferently(versions, each))),
+  );
+  const suspects = new Set(pairs.filter((pair) => whole.has(pair) || mayDiffer(pair)));
+  const runs = (suspects.size === 0 ? [] : environmentsOf(pairs)).flatMap((all) => runOf(all, { suspects, whole }, entriesOf) ?? []);
+  const touched = new Set(runs.flatMap(({ changedPairs }) => changedPairs));
+  return {
+    environments: distinct(runs).map((same) => environmentOf(same, versions, entriesOf)),
+    unjudged: unjudgedIn({ versions, pairs: wanted, unknown, touched, changed: runs.flatMap(({ changed }) => changed) }),
+    untouched: wanted.filter((pair) => !touched.has(pair) && pair.after?.form !== 'values').length,
+    errors,
+  };
+}
+
+/** Paths and line numbers in a message can differ for the same mistake. */
+function failsDifferently(pair: Pair): boolean {
+  const { before, after } = both((side) => (pair[side] === undefined ? '' : failuresOf(pair[side].application).join()));
+  if (before === '' || after === '') return before !== after;
+  const essence = (text: string): string => text.replace(/[^\s'"]*\/|\d+/g, '');
+  return essence(before) !== essence(after) && membersIn(pair).some(hasChangedFiles);
+}
+
+/** `suspects` may have changed objects. All objects of `whole` count as changed. */
+function runOf(
+  all: readonly Pair[],
+  { suspects, whole }: Record<'suspects' | 'whole', ReadonlySet<Pair>>,
+  entriesOf: EntriesOf,
+): Run | undefined {
+  const objectsOf = (pair: Pair): readonly Entry[] => membersIn(pair).flatMap(entriesOf);
+  const different = new Set([
+    ...changedEntries(
+      all.filter((pair) => suspects.has(pair)),
+      entriesOf,
+    ),
+    ...all.filter((pair) => whole.has(pair)).flatMap(objectsOf),
+  ]);
+  const changed = [...different].filter(({ member, source }) => isWanted(member, source));
+  if (changed.length === 0 && !all.some((pair) => whole.has(pair))) return undefined;
+  const kept = objectsToRun(all, changed, entriesOf);
+  const keptOf = (pair: Pair): readonly Entry[] => objectsOf(pair).filter(({ id }) => kept.has(id));
+  const pairs = all.filter((pair) => whole.has(pair) || keptOf(pair).length > 0);
+  const changedPairs = pairs.filter((pair) => whole.has(pair) || keptOf(pair).some((entry) => different.has(entry)));
+  const content = new Set([
+    ...pairs.flatMap(keptOf).map(({ member, part, id, text }) => [member.version.side, ownerText(part), id, text].join()),
+    ...pairs.flatMap(membersIn).flatMap(({ version, application }) => failuresOf(application).map((text) => version.side + text)),
+  ]);
+  return { pairs, changedPairs, changed, kept, content };
+}
+
+/** Equal runs are joined. One that only repeats a part of another is dropped. */
+function distinct(runs: readonly Run[]): readonly (readonly Run[])[] {
+  const contains = (big: Run, small: Run): boolean => [...small.content].every((text) => big.content.has(text));
+  const isPartOf = (small: Run, big: Run): boolean =>
+    big.content.size > small.content.size &&
+    small.pairs.every((pair) => big.pairs.includes(pair)) &&
+    !small.pairs.some((pair) => membersIn(pair).some(({ hasWorkloads }) => hasWorkloads)) &&
+    contains(big, small);
+  const groups = new Map<Run, Run[]>();
+  for (const run of runs.filter((each) => !runs.some((other) => isPartOf(each, other)))) {
+    const same = [...groups.keys()].find((other) => other.content.size === run.content.size && contains(other, run)) ?? run;
+    groups.set(same, [...(groups.get(same) ?? []), run]);
+  }
+  return [...groups.values()];
+}
+
+function environmentOf(same: readonly Run[], versions: Both<Version>, entriesOf: EntriesOf): TouchedEnvironment {
+  const { pairs: all, changedPairs, kept } = same[0] as Run;
+  const pairs = all.map((pair) => ({
+    ...both((side) => pair[side] && narrowed(pair[side], kept, entriesOf)),
+    isChanged: changedPairs.includes(pair),
+  }));
+  const projects = both((side) => versions[side].project.narrowedTo(pairs.flatMap((pair) => pair[side] ?? [])));
+  return { name: listed([...new Set(same.flatMap(namesOf))]), ...projects, pairs };
+}
+
+/** The cluster's folder, or else the applications that tell it from other environments. */
+function namesOf({ pairs, changedPairs }: Run): readonly string[] {
+  const mainOf = (pair: Pair): Member => membersIn(pair)[0] as Member;
+  const telling = [changedPairs, pairs].map((list) =>
+    list.map(mainOf).filter(({ stage, application }) => stage >= 0 || application.reason !== undefined),
+  );
+  const members = telling.find(({ length }) => length > 0) ?? changedPairs.map(mainOf);
+  const names = members.map(({ name, variants }) => {
+    const cluster = variants.find(({ choice }) => choice.endsWith('/clusters/*'));
+    return cluster === undefined ? name : `${cluster.choice.slice(1, -1)}${cluster.option}`;
+  });
+  const folder = members.every(({ form }) => form === 'plain') ? commonFolderOf(names.map((name) => `${name}/`)) : '';
+  return folder === '' ? names : [folder];
 }

@@ -1,0 +1,107 @@
+// The objects of a member, and which of them differ between the sides.
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
+import { grouped } from '../../../clients/application/surroundings.ts';
+import { flattenLists } from '../../../clients/kubectl/apply.ts';
+import { stringAt, valueAt } from '../../../clients/kubectl/values.ts';
+import { readDocument } from '../../../clients/kubectl/yaml-documents.ts';
+import { splitDocuments } from '../../../clients/kubectl/yaml-text.ts';
+import { isTestHook } from '../../../clients/manifests/is-manifest.ts';
+import { documentsOf, inputsOf } from '../../../clients/project/applications/heads.ts';
+import { isKeptOfVendored } from '../../../clients/project/applications/vendored.ts';
+import { deliveryOf } from '../../../clients/project/delivery/detect.ts';
+import { cached } from '../../../clients/project/files/listing.ts';
+import { isChart } from '../../../clients/project/installer.ts';
+import type { Part } from '../../../clients/project/project-types.ts';
+import { inNamespace } from '../../../clients/project/release.ts';
+import type { Member } from './members.ts';
+import { membersIn, type Pair } from './pairs.ts';
+import { ancestorsOf, both } from './versions.ts';
+
+export interface Entry {
+  readonly id: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace: string | undefined;
+  /** The text of a document that cannot be parsed. */
+  readonly value: unknown;
+  /** Of its document. */
+  readonly text: string;
+  readonly source: string;
+  readonly part: Part;
+  readonly member: Member;
+}
+
+export type EntriesOf = (member: Member | undefined) => readonly Entry[];
+
+/** A document that both sides or several environments have is parsed once. */
+export function createEntryReader(): EntriesOf {
+  const valuesIn = cached((text: string): readonly unknown[] => {
+    const read = readDocument(text);
+    return !read.ok ? [text] : read.value === null ? [] : flattenLists([read.value]);
+  });
+  const entriesIn = (part: Part, member: Member): readonly Entry[] =>
+    appliedDocuments(part).flatMap(({ text, source }) =>
+      valuesIn(text).flatMap((written) => {
+        if ('rendered' in part && isTestHook(written)) return [];
+        const value = inNamespace(written, part.namespace ?? member.version.project.namespace);
+        const [kind = '', metadata] = [stringAt(value, 'kind'), valueAt(value, ['metadata'])];
+        const [name = '', namespace] = [stringAt(metadata, 'name'), stringAt(metadata, 'namespace')];
+        return {
+          id: `${kind}/${namespace}/${name || member.version.nameOf(source)}`,
+          kind,
+          name,
+          namespace,
+          value,
+          text,
+          source,
+          part,
+          member,
+        };
+      }),
+    );
+  return cached((member: Member | undefined) => member?.application.parts.flatMap((part) => entriesIn(part, member)) ?? []);
+}
+
+function appliedDocuments(part: Part): ReturnType<typeof documentsOf> {
+  if ('rendered' in part || part.vendored === undefined) return documentsOf(part);
+  return splitDocuments(part.text).flatMap(({ text }) =>
+    isKeptOfVendored(/^kind: (\w+)/m.exec(text)?.[1]) ? [{ text, source: part.path }] : [],
+  );
+}
+
+/** Who applies it, and how. */
+export function ownerText(part: Part): string {
+  const { tool, unit, options, unmodelled } = deliveryOf(part);
+  const release = tool === 'flux-helm' && isChart(part) ? [part.rendered.request.name, part.rendered.request.namespace] : [];
+  return JSON.stringify([tool, unit, options, unmodelled.map(({ name }) => name), release, part.createsNamespace === true]);
+}
+
+/** A quick test that parses nothing. */
+export function mayDiffer(pair: Pair): boolean {
+  const { before, after } = both((side) =>
+    pair[side]?.application.parts.map((part) => [
+      ownerText(part),
+      part.namespace ?? pair[side]?.version.project.namespace,
+      appliedDocuments(part).map(({ text }) => text),
+    ]),
+  );
+  return !deepEqual(before, after);
+}
+
+/** Those of both sides. An object that only moves to another file of its owner is unchanged. */
+export function changedEntries(pairs: readonly Pair[], entriesOf: EntriesOf): readonly Entry[] {
+  const ownerOf = cached(ownerText);
+  return [...grouped(pairs.flatMap(membersIn).flatMap(entriesOf), ({ id }) => [id]).values()].flatMap((same) => {
+    const { before, after } = both((side) =>
+      same.filter(({ member }) => member.version.side === side).map(({ part, value }) => [ownerOf(part), value]),
+    );
+    return deepEqual(before, after) ? [] : same;
+  });
+}
+
+/** Whether the user has asked about it: by naming its files, or those of its owner. */
+export function isWanted({ version, application }: Member, source?: string): boolean {
+  const { owner, parts } = application;
+  if (owner === undefined || ancestorsOf(owner).some(({ object }) => version.isNamed(object.file.path))) return true;
+  return parts.some((part) => inputsOf(part).some(version.isNamed) && (source === undefined || isChart(part) || version.isRead(source)));
+}

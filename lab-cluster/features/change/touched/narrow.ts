@@ -1,0 +1,80 @@
+// Narrows an environment to what must run: the changed applications, the objects that use a changed one, and all that these need.
+import { grouped } from '../../../clients/application/surroundings.ts';
+import { applicationFolderOf } from '../../../clients/manifests/warnings/folders.ts';
+import { isChart } from '../../../clients/project/installer.ts';
+import type { Part, ProjectApplication } from '../../../clients/project/project-types.ts';
+import type { EntriesOf, Entry } from './entries.ts';
+import { failuresOf, type Member } from './members.ts';
+import { membersIn, type Pair } from './pairs.ts';
+import { createNeeds, isWorkload } from './relations.ts';
+import { both } from './versions.ts';
+
+/** With more, a member is taken for several applications: one in each folder, or else in each file. */
+const MAX_WORKLOADS = 8;
+/** A change reaches workloads through these. */
+const PASSES_ON = /^(?:ConfigMap|Secret|ServiceAccount|PersistentVolumeClaim|\w*RoleBinding)$/;
+
+/** Returns their ids. */
+export function objectsToRun(pairs: readonly Pair[], changed: readonly Entry[], entriesOf: EntriesOf): ReadonlySet<string> {
+  const entries = both((side) => pairs.flatMap((pair) => entriesOf(pair[side])));
+  const needs = both((side) => createNeeds(entries[side]));
+  const needsOf = (entry: Entry): readonly Entry[] => needs[entry.member.version.side](entry);
+  const all = [...entries.before, ...entries.after];
+  const users = grouped(all, (entry) => needsOf(entry).map(({ id }) => id));
+  const usersOf = ({ id }: Entry): readonly Entry[] => users.get(id) ?? [];
+  // A policy also concerns the callers of its pods.
+  const guarded = changed
+    .filter(({ kind }) => kind === 'NetworkPolicy')
+    .flatMap(usersOf)
+    .flatMap(usersOf);
+  const passing = new Set([...changed, ...guarded]);
+  for (const entry of passing) for (const user of usersOf(entry)) if (PASSES_ON.test(user.kind)) passing.add(user);
+  const isChanged = new Set(changed);
+  const own = pairs.flatMap((pair) => {
+    const objects = membersIn(pair).flatMap(entriesOf);
+    return objects.some((entry) => isChanged.has(entry)) ? ownObjects(objects, isChanged) : [];
+  });
+  const kept = new Set([...own, ...[...passing].flatMap(usersOf)].map(({ id }) => id));
+  const byId = grouped(all, ({ id }) => [id]);
+  const charts = new Set<Part>();
+  for (const id of kept)
+    for (const entry of byId.get(id) ?? []) {
+      // helm installs all of a chart.
+      const isNewChart = isChart(entry.part) && charts.size < charts.add(entry.part).size;
+      for (const other of [...needsOf(entry), ...(isNewChart ? entriesOf(entry.member) : [])]) kept.add(other.id);
+    }
+  return kept;
+}
+
+/** `objects` are those of both sides of a changed pair. */
+function ownObjects(objects: readonly Entry[], changed: ReadonlySet<Entry>): readonly Entry[] {
+  const fileOf = ({ member, source }: Entry): string => `/${member.version.nameOf(source)}`;
+  const split = (keyOf: (entry: Entry) => string) => (group: readonly Entry[]) => {
+    const workloads = new Set(group.filter((each) => isWorkload(each) || each.kind === 'HelmRelease').map(({ id }) => id));
+    return workloads.size <= MAX_WORKLOADS ? [group] : [...grouped(group, (each) => [keyOf(each)]).values()];
+  };
+  const groups = [objects].flatMap(split((each) => applicationFolderOf(fileOf(each)))).flatMap(split(fileOf));
+  const kept = groups.filter((group) => group.some((entry) => changed.has(entry))).flat();
+  // Argo CD runs all hooks in each sync, and does not prune an Application that looks empty.
+  const hooks = objects.filter(({ text }) => /(?:argoproj\.io|helm\.sh)\/hook\b/.test(text));
+  const remains = ({ member }: Entry): boolean => member.version.side === 'after' && member.form === 'delivered';
+  return [...kept, ...hooks, ...(kept.some(remains) ? [] : objects.filter(remains).slice(0, 1))];
+}
+
+export function narrowed(member: Member, kept: ReadonlySet<string>, entriesOf: EntriesOf): ProjectApplication {
+  const { alternativeTo: _, reason: _reason, ...application } = member.application;
+  const entries = entriesOf(member);
+  const parts = application.parts.flatMap((part): readonly Part[] => {
+    const own = entries.filter((entry) => entry.part === part);
+    const wanted = own.filter(({ id }) => kept.has(id));
+    if (wanted.length === own.length || failuresOf({ parts: [part] }).length > 0) return [part];
+    return wanted.length === 0 ? [] : [{ ...part, only: [...new Set(wanted.map(({ text }) => text))] }];
+  });
+  const [first] = application.parts;
+  // The installer would take an owner without a part for new or removed.
+  const sign = first?.delivery === undefined || isChart(first) ? [] : [{ ...first, only: [] }];
+  const sources = new Set(entries.filter(({ id }) => kept.has(id)).map(({ source }) => source));
+  const dropped = new Set(entries.map(({ source }) => source).filter((source) => !sources.has(source)));
+  const leftOut = application.leftOut.filter(({ place }) => !dropped.has(place?.path ?? ''));
+  return { ...application, name: member.name, parts: parts.length > 0 ? parts : sign, leftOut };
+}

@@ -1,0 +1,105 @@
+// Finds the old version of each member, also after it was renamed or moved.
+import { grouped } from '../../../clients/application/surroundings.ts';
+import { readObjects } from '../../../clients/kubectl/read-objects.ts';
+import { documentsOf, entryOf, inputsOf } from '../../../clients/project/applications/heads.ts';
+import { cached } from '../../../clients/project/files/listing.ts';
+import type { Owner, Part } from '../../../clients/project/project-types.ts';
+import { failuresOf, hasChangedFiles, isApplied, type Member, membersOf, ownerKey, unitKey, withReleaseOf } from './members.ts';
+import { ancestorsOf, both, type Both, otherSide, type Version } from './versions.ts';
+
+export type Pair = Both<Member | undefined>;
+
+export interface Pairing {
+  readonly pairs: readonly Pair[];
+  /** They may well exist on the other side, where their owner cannot be read. */
+  readonly unknown: readonly Member[];
+}
+
+export function membersIn({ before, after }: Pair): readonly Member[] {
+  return [after ?? [], before ?? []].flat();
+}
+
+export function pairUp(versions: Both<Version>): Pairing {
+  const delivered = both((side) => new Set(versions[side].project.owners.flatMap(({ parts }) => parts.flatMap(inputsOf))));
+  const members = both((side) => {
+    // The first Flux or Argo CD object of a repository takes over what was applied by hand.
+    const isAdopted = side === 'before' && versions.before.project.owners.length === 0;
+    const isDormant = (path: string): boolean =>
+      !delivered[side].has(path) && delivered[otherSide(side)].has(versions[side].counterpartOf(path));
+    return membersOf(versions[side], (part) => !isAdopted && isDormant(entryOf(part)));
+  });
+  const isUnreadable = both((side) => unreadableTest(versions[side]));
+  const [pairs, unknown]: [Pair[], Member[]] = [[], []];
+  for (const pair of matched(members)) {
+    const [first, second] = membersIn(pair) as [Member, Member?];
+    if (!membersIn(pair).some(({ application }) => isApplied(application))) continue;
+    if (second !== undefined) pairs.push({ before: withReleaseOf(second, first), after: first });
+    else if (isUnreadable[otherSide(first.version.side)](first)) unknown.push(first);
+    else if (first.form === 'delivered' || first.form === 'values' || hasChangedFiles(first)) pairs.push(pair);
+  }
+  return { pairs, unknown };
+}
+
+/** The surest signs come first. */
+function matched(members: Both<readonly Member[]>): readonly Pair[] {
+  const open = new Set(members.before);
+  const found = new Map<Member, Member>();
+  const match = (keysOf: (member: Member) => readonly string[], fits: (old: Member, next: Member) => boolean): void => {
+    const index = grouped(open, keysOf);
+    for (const next of members.after.filter((each) => !found.has(each))) {
+      const scores = new Map<Member, number>();
+      for (const old of keysOf(next).flatMap((key) => index.get(key) ?? []))
+        if (open.has(old) && fits(old, next)) scores.set(old, (scores.get(old) ?? 0) + 1);
+      const [best] = [...scores].sort((a, b) => b[1] - a[1])[0] ?? [];
+      if (best === undefined) continue;
+      found.set(next, best);
+      open.delete(best);
+    }
+  };
+  const mayBeOne = (old: Member, next: Member): boolean =>
+    isApplied(old.application) && isApplied(next.application) && (old.form === 'values') === (next.form === 'values');
+  const isSameStage = (old: Member, next: Member): boolean => mayBeOne(old, next) && old.stage === next.stage;
+  const isSameCluster = (old: Member, next: Member): boolean =>
+    isSameStage(old, next) &&
+    old.variants.every((mine) => next.variants.every(({ choice, option }) => choice !== mine.choice || option === mine.option));
+  // An application that is switched on or off is new or removed. Only the reader's guess about the others can change.
+  const isSwitchedAlike = (old: Member, next: Member): boolean =>
+    old.form !== 'delivered' || isApplied(old.application) === isApplied(next.application);
+  match(({ key, application: { entryPoint }, version }) => [`${key} ${entryPoint && version.nameOf(entryPoint)}`], isSwitchedAlike);
+  match(({ key }) => [key], isSwitchedAlike);
+  for (const fits of [isSameCluster, isSameStage, mayBeOne]) match(signsOf, fits);
+  return [
+    ...members.after.map((after) => ({ before: found.get(after), after })),
+    ...[...open].map((before) => ({ before, after: undefined })),
+  ];
+}
+
+/** What stays when a folder or an owner gets another name. The names in a chart follow its folder. */
+function signsOf({ objects, application: { owner, parts }, version }: Member): readonly string[] {
+  const charts = parts.flatMap((part) => ('rendered' in part ? (part.rendered.chart?.parts[0]?.chart.metadata.name ?? []) : []));
+  return [...objects, ...(owner === undefined ? charts : [unitKey(owner)]), ...parts.map((part) => version.nameOf(entryOf(part)))];
+}
+
+/** Whether `version` lacks a member of the other side only because its owner, or one above it, is broken or remote there. */
+function unreadableTest(version: Version): (member: Member) => boolean {
+  const { owners, applications } = version.project;
+  const known = new Map(owners.map((owner) => [ownerKey(version, owner), owner]));
+  const tops = new Map(applications.flatMap(({ parts }) => parts.map((part) => [entryOf(part), part] as const)));
+  const isBroken = cached((part: Part): boolean =>
+    'text' in part ? documentsOf(part).some(({ text }) => readObjects(text).errors.length > 0) : failuresOf({ parts: [part] }).length > 0,
+  );
+  const isUnread = ({ parts, empty }: Owner): boolean => (parts.length === 0 ? empty === undefined : parts.some(isBroken));
+  const unrun = new Set(
+    applications.flatMap(({ leftOut }) => leftOut.flatMap(({ type, place }) => (type === 'plugin' && place ? [place.path] : []))),
+  );
+  return ({ application, version: own }) =>
+    ancestorsOf(application.owner).some((owner) => {
+      const same = known.get(ownerKey(own, owner));
+      if (same !== undefined) return isUnread(same);
+      const part = tops.get(own.counterpartOf(entryOf(owner.writtenIn)));
+      return (
+        (part !== undefined && isBroken(part)) ||
+        (owner.object.generator !== undefined && unrun.has(own.counterpartOf(owner.object.file.path)))
+      );
+    });
+}

@@ -1,0 +1,56 @@
+// What the searches for changes that cannot be judged share.
+import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
+import type { Path } from '../../../../api/shared/schema/field-path.ts';
+import { readObjects } from '../../../../clients/kubectl/read-objects.ts';
+import { valueAt } from '../../../../clients/kubectl/values.ts';
+import { lineAt } from '../../../../clients/manifests/picture/excerpt.ts';
+import type { Place } from '../../../../clients/rendering/rendering.ts';
+import { fileText } from '../../../../clients/sources/places.ts';
+import type { Entry } from '../entries.ts';
+import type { Pair, Pairing } from '../pairs.ts';
+import { ownLines } from '../templates.ts';
+import type { Unjudged } from '../touched-types.ts';
+import { type Both, otherSide, type Version } from '../versions.ts';
+
+export interface Comparison extends Pairing {
+  readonly versions: Both<Version>;
+  /** The pairs that run as changed ones. */
+  readonly touched: ReadonlySet<Pair>;
+  readonly changed: readonly Entry[];
+}
+
+export function lineOf({ side, project }: Version, place: Place | undefined): Unjudged['place'] {
+  return place && { path: place.path, line: lineAt(fileText(project.files, place), place.start), side };
+}
+
+/** The first line that the change adds, or else removes. Undefined if it only alters comments, layout or the order of keys. */
+export function changedLine(versions: Both<Version>, version: Version, path: string): Unjudged['place'] {
+  if (!version.hasChanged(path)) return undefined;
+  const files = [
+    { version, path },
+    { version: versions[otherSide(version.side)], path: version.counterpartOf(path) },
+  ].toSorted((a, b) => a.version.side.localeCompare(b.version.side));
+  const [next, old] = files.map((file) =>
+    /\.(?:ya?ml|json)$/.test(path) ? readObjects(fileText(file.version.project.files, file)) : undefined,
+  );
+  const isData = next?.errors.length === 0 && old?.errors.length === 0;
+  if (isData && deepEqual(next, old)) return undefined;
+  const places = files.flatMap((file) =>
+    ownLines(versions, file.version, file.path).map(({ line }) => ({ path: file.path, line, side: file.version.side })),
+  );
+  return places[0] ?? (isData ? { path, line: 1, side: version.side } : undefined);
+}
+
+/** The fields in which two values differ. */
+export function differences(old: unknown, next: unknown, path: Path = []): readonly Path[] {
+  if (deepEqual(old, next)) return [];
+  if (typeof old !== 'object' || typeof next !== 'object' || old === null || next === null) return [path];
+  const steps = Object.keys({ ...next, ...old }).map((key) => (Array.isArray(next) ? Number(key) : key));
+  return steps.flatMap((step) => differences(valueAt(old, [step]), valueAt(next, [step]), [...path, step]));
+}
+
+/** For example ` from 1.2.0 to 2.0.0`. Empty unless both look like versions. */
+export function versionStep(old: unknown, next: unknown): string {
+  const isVersion = (value: unknown): boolean => typeof value === 'string' && /^[\w.+*^~<>= /-]{1,40}$/.test(value);
+  return isVersion(old) && isVersion(next) ? ` from ${String(old)} to ${String(next)}` : '';
+}

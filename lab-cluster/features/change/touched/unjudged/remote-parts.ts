@@ -1,0 +1,123 @@
+// Names the changes to what a chart or an overlay takes from elsewhere: dependencies, remote bases and charts, and plugins.
+import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
+import { grouped } from '../../../../clients/application/surroundings.ts';
+import { readObjects } from '../../../../clients/kubectl/read-objects.ts';
+import { valueAt } from '../../../../clients/kubectl/values.ts';
+import { KUSTOMIZATIONS } from '../../../../clients/manifests/file-role.ts';
+import { folderOf } from '../../../../clients/manifests/warnings/folders.ts';
+import { documentsOf, inputsOf } from '../../../../clients/project/applications/heads.ts';
+import { isChart } from '../../../../clients/project/installer.ts';
+import type { LeftOut, RenderedPart } from '../../../../clients/project/project-types.ts';
+import { itemsAt } from '../../../../clients/project/release.ts';
+import { pathInside } from '../../../../clients/project/files/patterns.ts';
+import { isBelow } from '../../../../clients/rendering/is-below.ts';
+import { isComponent, kustomizationIn, namedPaths, nameOf } from '../../../../clients/sources/source-of.ts';
+import { failuresOf, type Member } from '../members.ts';
+import { membersIn, type Pair } from '../pairs.ts';
+import type { Unjudged } from '../touched-types.ts';
+import { both, type Both, type Version } from '../versions.ts';
+import { changedLine, type Comparison, differences, lineOf, versionStep } from './comparison.ts';
+
+type RemoteGap = LeftOut & { readonly type: 'remote base' | 'remote chart' | 'plugin' };
+
+export function remoteParts({ versions, pairs }: Comparison): readonly Unjudged[] {
+  return pairs
+    .filter(({ after }) => after === undefined || failuresOf(after.application).length === 0)
+    .flatMap((pair) => [...dependencies(versions, pair), ...remoteBases(versions, pair)]);
+}
+
+function dependenciesOf(member: Member | undefined) {
+  const found = (member?.application.parts ?? []).filter(isChart).flatMap(({ rendered: { chart, source }, files }) => {
+    const missing = chart?.missing.filter(({ isEnabled }) => isEnabled) ?? [];
+    return missing.map(({ name, prefix, place }) => {
+      const entryIn = (path: string): unknown =>
+        itemsAt(readObjects(files.text(path) ?? '').objects[0], ['dependencies']).find(
+          (each) => (valueAt(each, ['alias']) ?? valueAt(each, ['name'])) === name,
+        );
+      const entries = [entryIn(place?.path ?? ''), entryIn(`${source.path}/Chart.lock`)];
+      const values = [prefix, ['global']].map((path) => ({ path, value: valueAt(chart?.values(), path) }));
+      return [prefix.join('.'), { name, place, entries, values, chart }] as const;
+    });
+  });
+  return new Map(found);
+}
+
+function dependencies(versions: Both<Version>, pair: Pair): readonly Unjudged[] {
+  const all = both((side) => dependenciesOf(pair[side]));
+  return [...new Map([...all.before, ...all.after])].flatMap(([key, { name, place }]) => {
+    const { before, after } = both((side) => all[side].get(key));
+    const item = (what: string, at = lineOf(versions[after ? 'after' : 'before'], place)): Unjudged => ({
+      type: 'dependency',
+      name,
+      text: `The dependency ${name} ${what}, and is not in charts/. To include it, run: helm dependency build`,
+      place: at,
+    });
+    if (before === undefined || after === undefined)
+      return item(after === undefined ? 'is removed or switched off' : 'is added or switched on');
+    const at = after.entries.findIndex((entry, index) =>
+      ['version', 'repository'].some((field) => valueAt(entry, [field]) !== valueAt(before.entries[index], [field])),
+    );
+    const [old, next] = [before, after].map(({ entries }) => valueAt(entries[at], ['version']));
+    if (at >= 0) return item(`changes${old === next ? ' its repository' : versionStep(old, next)}`);
+    const [field] = after.values.flatMap(({ path, value }, index) => differences(before.values[index]?.value, value, path));
+    if (field === undefined) return [];
+    return item(
+      'gets other values',
+      lineOf(versions.after, after.chart?.placeOfValue(field)) ?? lineOf(versions.before, before.chart?.placeOfValue(field)),
+    );
+  });
+}
+
+function remoteBases(versions: Both<Version>, pair: Pair): readonly Unjudged[] {
+  const isRemote = (gap: LeftOut): gap is RemoteGap => /^(?:remote |plugin)/.test(gap.type);
+  const gaps = both((side) =>
+    (pair[side]?.application.parts ?? []).flatMap((part) =>
+      'rendered' in part ? (part.leftOut ?? []).filter(isRemote).map((gap) => ({ gap, part })) : [],
+    ),
+  );
+  const stemOf = ({ name }: LeftOut): string => name.replace(/\?.*|v?\d+(?:\.\d+)+/g, '');
+  const item = ({ type, name }: RemoteGap, verb: string, place: Unjudged['place']): Unjudged => ({
+    type,
+    name,
+    text: `The change ${verb} ${type === 'remote chart' ? 'the chart ' : ''}${name}, which ${type === 'plugin' ? 'kubelab cannot run' : 'is not in this repository'}.`,
+    place,
+  });
+  const removed = gaps.before.filter((old) => !gaps.after.some(({ gap }) => stemOf(gap) === stemOf(old.gap)));
+  const items = [
+    ...gaps.after.flatMap(({ gap, part }) => {
+      const olds = gaps.before.filter((old) => stemOf(old.gap) === stemOf(gap));
+      if (!olds.some((old) => old.gap.name === gap.name))
+        return item(gap, olds.length === 0 ? 'adds' : 'switches to', lineOf(versions.after, gap.place));
+      return changedSettings(versions, part, gap).map((place) => item(gap, 'can affect', place));
+    }),
+    ...removed.map(({ gap }) => item(gap, 'removes', lineOf(versions.before, gap.place))),
+  ];
+  return items.filter(({ place }) => place === undefined || membersIn(pair).some(({ version }) => version.isRead(place.path)));
+}
+
+/** The kustomizations that lead to the gap, with their patches and values files. */
+function changedSettings(versions: Both<Version>, part: RenderedPart, { place }: LeftOut): readonly Unjudged['place'][] {
+  const { after, before } = versions;
+  const { files, root } = after.project;
+  const inputs = inputsOf(part);
+  const contentOf = ({ project }: Version, path: string): object => readObjects(project.files.text(path) ?? '').objects[0] ?? {};
+  const valueFiles = itemsAt(contentOf(after, place?.path ?? ''), ['helmCharts'])
+    .flatMap((chart) => [valueAt(chart, ['valuesFile']), ...itemsAt(chart, ['additionalValuesFiles'])])
+    .flatMap((file) => (typeof file === 'string' ? (pathInside(root, file, folderOf(place?.path ?? '')) ?? []) : []));
+  if (![...inputs, ...valueFiles].some(after.hasChanged)) return [];
+  const users = grouped(inputs.filter((path) => KUSTOMIZATIONS.includes(nameOf(path))).map(folderOf), (folder) =>
+    namedPaths(folder, files),
+  );
+  const folders = new Set([folderOf(place?.path ?? '')]);
+  for (const folder of folders) for (const user of users.get(folder) ?? []) folders.add(user);
+  const settingsOf = (version: Version, path: string): object => ({ ...contentOf(version, path), resources: [], bases: [] });
+  const kustomizations = [...folders]
+    .flatMap((folder) => kustomizationIn(folder, files) ?? [])
+    .filter((path) => !deepEqual(settingsOf(after, path), settingsOf(before, after.counterpartOf(path))));
+  const resources = new Set(documentsOf(part).map(({ source }) => source));
+  const patches = [...folders]
+    .flatMap((folder) => namedPaths(folder, files))
+    .flatMap((path) => (isComponent(path, files) ? inputs.filter((input) => isBelow(input, path)) : path))
+    .filter((path) => !resources.has(path));
+  return [...kustomizations, ...patches, ...valueFiles].flatMap((path) => changedLine(versions, after, path) ?? []);
+}

@@ -1,0 +1,103 @@
+// Tests that each change that cannot be judged is named, with its line.
+import { expect, test } from 'vitest';
+import { argoText as argo, chartFiles, configMapText as map, fluxText as flux } from '../../../../testing/fixtures/project-files.ts';
+import { touchedWith } from '../testing.ts';
+
+const release = (spec: string): string =>
+  `apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: db}\nspec:\n  ${spec}\n`;
+const remote = (version: string, more = ''): string => release(`chart:\n    spec: {chart: pg, version: ${version}}\n  ${more}`);
+const source = 'apiVersion: source.toolkit.fluxcd.io/v1\nkind: OCIRepository\nmetadata: {name: pg}\nspec:\n  ref: {tag: @.0.0}';
+const depending = (version: string, values = '') =>
+  chartFiles('c', map('a'), values, `dependencies:\n- {name: pg, version: ${version}, repository: "https://example.com"}`);
+const base = (ref: string, more = ''): string => `resources:\n- https://example.com/a/b?ref=${ref}\n${more}`;
+const pulled = (more: string): string => `helmCharts:\n- name: pg\n  repo: https://example.com\n  ${more}`;
+const off = (text: string): string => `{{- if .Values.more }}\n${text}\n{{- end }}\n`;
+
+// `@` is 1 before the change, and 2 after it.
+test.each<[string, Readonly<Record<string, string>>, string?, string?]>([
+  [
+    "a remote chart's version",
+    { 'a.yaml': remote('@.0.0') },
+    'remote chart a.yaml:6',
+    'HelmRelease db changes its version from 1.0.0 to 2.0.0.',
+  ],
+  ['its values', { 'a.yaml': remote('v1', 'values: {password: secret@}') }, 'remote chart a.yaml:7', 'db changes its values. Its chart pg'],
+  ['its interval', { 'a.yaml': remote('v1', 'interval: @m') }],
+  [
+    'its ConfigMap',
+    { 'a.yaml': remote('v1', 'valuesFrom: [{kind: ConfigMap, name: v}]'), 'v.yaml': map('v', '{a: b@}') },
+    'remote chart v.yaml:5',
+    'uses ConfigMap v, which changes.',
+  ],
+  [
+    'its source',
+    { 'a.yaml': release('chartRef: {kind: OCIRepository, name: pg}'), 's.yaml': source },
+    'remote chart s.yaml:5',
+    'from 1.0.0 to 2.0.0',
+  ],
+  [
+    'its patch',
+    { 'a.yaml': remote('v1'), 'p.yaml': release('values: {a: @}'), 'kustomization.yaml': 'resources: [a.yaml]\npatches: [{path: p.yaml}]' },
+    'remote chart p.yaml:5',
+  ],
+  [
+    'its values file',
+    { 'a.yaml': argo('a', {}, { sources: [{ chart: 'pg', helm: { valueFiles: ['$own/values.yaml'] } }] }), 'values.yaml': 'a: 1\nb: @' },
+    'remote chart values.yaml:2',
+  ],
+  [
+    'a pinned revision',
+    { 'a.yaml': argo('a', { path: 'web', targetRevision: 'v@' }), 'web/a.yaml': map('a') },
+    'remote base a.yaml:10',
+    'from v1 to v2',
+  ],
+  ['a path that is missing', { 'a.yaml': flux('a', 'web@'), 'web1/a.yaml': map('a') }, 'not applied a.yaml:8', 'names web2'],
+  [
+    "a remote base's ref",
+    { 'kustomization.yaml': base('v@') },
+    'remote base kustomization.yaml:2',
+    'switches to https://example.com/a/b?ref=v2',
+  ],
+  [
+    'a patch of a remote base',
+    { 'kustomization.yaml': base('v1', 'patches: [{path: p.yaml}]'), 'p.yaml': map('far', '{a: b@}') },
+    'remote base p.yaml:5',
+  ],
+  ['a resource beside a remote base', { 'kustomization.yaml': base('v1', '- a.yaml'), 'a.yaml': map('a@') }],
+  ["a kustomization's chart", { 'kustomization.yaml': pulled('version: v@') }, 'remote chart kustomization.yaml:4'],
+  [
+    "the values of a kustomization's chart",
+    { 'kustomization.yaml': pulled('valuesFile: v.yaml'), 'v.yaml': 'a: @' },
+    'remote chart v.yaml:1',
+  ],
+  ['a dependency', depending('@.0.0'), 'dependency c/Chart.yaml:5', 'pg changes from 1.0.0 to 2.0.0'],
+  ["a dependency's values", depending('1.0.0', 'pg:\n  a: @'), 'dependency c/values.yaml:2'],
+  ['values beside a dependency', depending('1.0.0', 'own: @')],
+  ['an encrypted file', { 'a.yaml': `${map('a', '{a: "ENC[AES256_GCM,data:@]"}')}sops: {version: 3}` }, 'encrypted a.yaml:5'],
+  ['Jsonnet', { 'a.jsonnet': '{\na: @}' }, 'other tool a.jsonnet:2'],
+  ['a helmfile', { 'helmfile.yaml': 'releases: [{name: a@}]' }, 'other tool helmfile.yaml:1'],
+  ['Terraform', { 'a.tf': 'resource "helm_release" "a@" {}', 'b.tf': 'resource "aws_vpc" "a@" {}' }, 'other tool a.tf:1'],
+  ['files that deploy nothing', { '.github/workflows/a.yaml': 'jobs: @', 'compose.yaml': 'services: @', 'a.ts': '@' }],
+  ['a template that is off', chartFiles('c', off(map('a@'))), 'not rendered c/templates/a.yaml:5'],
+  ['a template that prod renders', { ...chartFiles('c', off(map('a@'))), 'c/values-prod.yaml': 'more: true' }],
+  ['a branch that is off', chartFiles('c', map('a@') + off('binaryData: {a@: ""}')), 'not rendered c/templates/a.yaml:7'],
+  ['a chart that stays broken', chartFiles('c', '{{ end }}', 'a: @'), 'not rendered c/values.yaml:1'],
+  [
+    'a file that is not listed',
+    { 'kustomization.yaml': 'resources: [a.yaml]', 'a.yaml': map('a'), 'b.yaml': map('b@') },
+    'not applied b.yaml:4',
+  ],
+  ['a comment in such a file', { 'kustomization.yaml': 'resources: [a.yaml]', 'a.yaml': map('a'), 'b.yaml': `# @\n${map('b')}` }],
+  ['values without a chart', { 'pg/values.yaml': 'a: @' }, 'not applied pg/values.yaml:1'],
+])('accounts for a change of %s', (_, texts, expected = '', words = '') => {
+  const filled = (digit: string) => Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, text.replaceAll('@', digit)]));
+  const { unjudged } = touchedWith(filled('1'), filled('2'));
+  expect(unjudged.map(({ type, place }) => `${type} ${place?.path.replace('/shop/', '')}:${place?.line}`).join()).toBe(expected);
+  expect(unjudged[0]?.text ?? '').toContain(words);
+});
+
+test('names a removed remote chart at its old line, and not a moved one', () => {
+  const old = { 'a.yaml': remote('v1') };
+  expect(touchedWith(old, { 'a.yaml': undefined }).unjudged).toMatchObject([{ type: 'remote chart', place: { line: 2, side: 'before' } }]);
+  expect(touchedWith(old, { 'a.yaml': undefined, 'b/a.yaml': remote('v1') })).toMatchObject({ unjudged: [], environments: [] });
+});

@@ -1,0 +1,45 @@
+// Lists all that a change alters and the simulation cannot show.
+import { isWanted } from '../entries.ts';
+import { hasChangedFiles } from '../members.ts';
+import type { Unjudged } from '../touched-types.ts';
+import { type Comparison, lineOf } from './comparison.ts';
+import { remoteOwners } from './remote-owners.ts';
+import { remoteParts } from './remote-parts.ts';
+import { unreadFiles } from './unread-files.ts';
+import { inputsOf } from '../../../../clients/project/applications/heads.ts';
+
+export function unjudgedIn(comparison: Comparison): readonly Unjudged[] {
+  const named = [...remoteOwners(comparison), ...remoteParts(comparison), ...unrunGenerators(comparison), ...unknownPast(comparison)];
+  const explained = new Set([
+    ...named.map(({ place }) => place?.path),
+    ...comparison.unknown.flatMap(({ application, version }) =>
+      application.parts.flatMap(inputsOf).flatMap((path) => [path, version.counterpartOf(path)]),
+    ),
+  ]);
+  const all = [...named, ...unreadFiles(comparison).filter(({ place }) => !explained.has(place?.path))];
+  return [...new Map(all.map((each) => [JSON.stringify([each.text, each.place]), each])).values()];
+}
+
+function unrunGenerators({ changed }: Comparison): readonly Unjudged[] {
+  const items = changed.flatMap(({ kind, name, source, member: { application, version } }) => {
+    const gap =
+      kind === 'ApplicationSet' ? application.leftOut.find(({ type, place }) => type === 'plugin' && place?.path === source) : undefined;
+    const text = `ApplicationSet ${name} changes, and kubelab cannot tell which Applications it generates.`;
+    return gap === undefined ? [] : [{ type: 'plugin', name, text, place: lineOf(version, gap.place) } as const];
+  });
+  return items.filter(({ name }, index) => items.findIndex((other) => other.name === name) === index);
+}
+
+function unknownPast({ versions, unknown }: Comparison): readonly Unjudged[] {
+  const type = 'old version' as const;
+  const members = unknown.filter((member) => member.version.side === 'after' && isWanted(member) && hasChangedFiles(member));
+  return [
+    ...versions.before.project.errors.map((error) => ({ type, name: '', text: `In the old version, ${error}.`, place: undefined })),
+    ...members.map(({ name, version, application }) => ({
+      type,
+      name,
+      text: `What ${name} applied before the change cannot be read.`,
+      place: lineOf(version, application.owner?.object.placeOf('kind')),
+    })),
+  ];
+}

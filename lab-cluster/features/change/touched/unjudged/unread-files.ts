@@ -1,0 +1,149 @@
+// Names the changed files that could reach a cluster, and whose change no rendered object shows.
+import { isSopsText } from '../../../../clients/application/sops.ts';
+import { grouped } from '../../../../clients/application/surroundings.ts';
+import { KUSTOMIZATIONS } from '../../../../clients/manifests/file-role.ts';
+import { foldersAbove } from '../../../../clients/manifests/warnings/folders.ts';
+import { documentsOf, inputsOf } from '../../../../clients/project/applications/heads.ts';
+import { isExample } from '../../../../clients/project/applications/variants.ts';
+import { listFiles, MANIFEST_NAME } from '../../../../clients/project/files/listing.ts';
+import { isMeantForCluster } from '../../../../clients/project/files/other-tools.ts';
+import { ignoreTest } from '../../../../clients/project/files/patterns.ts';
+import { isChart } from '../../../../clients/project/installer.ts';
+import type { Part } from '../../../../clients/project/project-types.ts';
+import { projectFiles } from '../../../../clients/sources/project-files.ts';
+import { nameOf } from '../../../../clients/sources/source-of.ts';
+import { failuresOf } from '../members.ts';
+import type { Pair } from '../pairs.ts';
+import { isTemplateFile, ownLines } from '../templates.ts';
+import type { Unjudged } from '../touched-types.ts';
+import { both, otherSide, SIDES, type Version } from '../versions.ts';
+import { changedLine, type Comparison } from './comparison.ts';
+
+interface Use {
+  readonly part: Part;
+  readonly pair: Pair;
+}
+
+interface Reason {
+  readonly type: Unjudged['type'];
+  /** To follow the file's name. */
+  readonly why: string;
+  readonly line?: number | undefined;
+}
+
+const CANDIDATE =
+  /\.(?:ya?ml|json|jsonnet|libsonnet|cue|tf|tfvars|nix|k|pkl|dhall|j2|jinja2?|gotmpl|tmpl|tpl|template|erb|env|enc|age|gpg)$|\/Tiltfile$/i;
+const OF_OTHER_TOOL =
+  /\.(?:jsonnet|libsonnet|cue|gotmpl)$|(?:^|\/)(?:helmfile|helmsman|skaffold|fleet|devspace|werf|\.kluctl|\.argocd-source|Tiltfile)(?:[.-].*)?$/;
+const DEPLOYS = /\bapiVersion\b|"(?:helm_release|kubernetes_\w+|kubectl_manifest)"|\bkubernetes\.core\./;
+
+export function unreadFiles(comparison: Comparison): readonly Unjudged[] {
+  const { versions, pairs } = comparison;
+  const uses = both((side) =>
+    grouped(
+      pairs.flatMap((pair) => pair[side]?.application.parts.map((part) => ({ part, pair })) ?? []),
+      ({ part }) => readBy(part),
+    ),
+  );
+  const changed = both((side) => {
+    const { isRead, hasChanged, project } = versions[side];
+    const paths = new Set([...[...uses[side].keys()].filter(isRead), ...candidatesIn(versions[side])]);
+    return [...paths].filter((path) => hasChanged(path) && project.files.text(path) !== undefined);
+  });
+  const texts = both((side) => new Set(changed[side].map((path) => versions[side].project.files.text(path))));
+  const found = new Map<string, Unjudged>();
+  for (const side of SIDES)
+    for (const path of changed[side]) {
+      const [version, other] = [versions[side], otherSide(side)];
+      const [own, counterpart] = [uses[side].get(path), version.counterpartOf(path)];
+      const hasCounterpart = versions[other].project.files.text(counterpart) !== undefined;
+      const isMoved = !hasCounterpart && texts[other].has(version.project.files.text(path));
+      if (isMoved || (own === undefined && hasCounterpart && uses[other].has(counterpart))) continue;
+      const reason = own === undefined ? whyUnused(version, path) : whyUnseen(comparison, version, path, own);
+      const place = reason?.line === undefined ? reason && changedLine(versions, version, path) : { path, line: reason.line, side };
+      const name = version.nameOf(path);
+      if (reason !== undefined && place !== undefined) found.set(name, { type: reason.type, name, text: `${name} ${reason.why}.`, place });
+    }
+  return [...found.values()];
+}
+
+/** helm loads every file in a chart's folder, also the values files that it is not given. */
+function readBy(part: Part): readonly string[] {
+  if (!isChart(part)) return inputsOf(part);
+  const { source, request } = part.rendered;
+  const isLoose = (path: string): boolean =>
+    path.startsWith(`${source.path}/`) &&
+    /\.ya?ml$/.test(path) &&
+    !/^\/(?:(?:templates|crds|charts|files)\/|(?:Chart|values|requirements)\.yaml$)/.test(path.slice(source.path.length));
+  return inputsOf(part).filter((path) => request.valueFiles.includes(path) || !isLoose(path));
+}
+
+function candidatesIn({ request, project: { files, root, config } }: Version): readonly string[] {
+  const isExcluded = ignoreTest(root, config.exclude);
+  return request.paths.flatMap((named) => {
+    const inside = projectFiles(files, named, [named]);
+    const isForTests = (path: string): boolean =>
+      /\/\.github\/|\/ci\/[^/]*values[^/]*$/.test(path) || (isExample(path) && !isMeantForCluster(inside.text(named + path) ?? ''));
+    return listFiles(files, named, { isExcluded }).paths.filter(
+      (path) => CANDIDATE.test(path) && inside.text(path) !== undefined && !isForTests(path.slice(named.length)),
+    );
+  });
+}
+
+function whyEncrypted(text: string): Reason | undefined {
+  const isEncrypted =
+    isSopsText(text) || /^kind: SealedSecret\b|^\0GITCRYPT|^\$ANSIBLE_VAULT|^-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE)/m.test(text);
+  return isEncrypted ? { type: 'encrypted', why: 'is encrypted, so its values are unknown' } : undefined;
+}
+
+function whyUnused({ project: { files }, nameOf: shown }: Version, path: string): Reason | undefined {
+  const text = files.text(path) ?? '';
+  const ofOtherTool = { type: 'other tool', why: 'belongs to a tool that kubelab does not run' } as const;
+  if (OF_OTHER_TOOL.test(shown(path))) return ofOtherTool;
+  const isInChart = isTemplateFile(path) && foldersAbove(path).some((folder) => files.text(`${folder}/Chart.yaml`) !== undefined);
+  const isSource = isInChart || [...KUSTOMIZATIONS, 'Chart.yaml'].includes(nameOf(path)) || /values.*\.ya?ml$/i.test(shown(path));
+  if (isSource || (MANIFEST_NAME.test(path) && (isMeantForCluster(text) || /^- op: /m.test(text))))
+    return { type: 'not applied', why: 'is not part of any application that kubelab found' };
+  return whyEncrypted(text) ?? (DEPLOYS.test(text) && !path.endsWith('.json') ? ofOtherTool : undefined);
+}
+
+function whyUnseen(comparison: Comparison, version: Version, path: string, uses: readonly Use[]): Reason | undefined {
+  const text = version.project.files.text(path) ?? '';
+  const encrypted = whyEncrypted(text);
+  if (encrypted !== undefined) return encrypted;
+  if (uses.every(({ part }) => part.vendored?.includes(path)))
+    return { type: 'other tool', why: 'installs another project, which is not run' };
+  if (uses.every(({ part }) => !isChart(part) && part.leftOut?.some(({ type }) => type === 'template')))
+    return { type: 'other tool', why: 'must be rendered by a tool that kubelab does not run' };
+  const isTouched = uses.some(({ pair }) => comparison.touched.has(pair));
+  const working = uses.filter(({ part }) => failuresOf({ parts: [part] }).length === 0);
+  if (working.length === 0)
+    return isTouched || path.endsWith('.md')
+      ? undefined
+      : { type: 'not rendered', why: 'belongs to an application that renders neither before nor after the change' };
+  const charts = working.filter(({ part, pair }) => isChart(part) && (version.side === 'after' || pair.after !== undefined));
+  if (charts.length === 0 || !isTemplateFile(path) || /helm\.sh\/hook"?: "?test/.test(text)) return undefined;
+  const line = unrenderedLine(
+    comparison,
+    version,
+    path,
+    charts.map(({ part }) => part),
+  );
+  return line === undefined ? undefined : { type: 'not rendered', why: 'has a change that these values do not render', line };
+}
+
+/** The first changed line whose key is in no output, or any changed line of a template with conditions whose output stays the same. */
+function unrenderedLine({ versions, changed }: Comparison, version: Version, path: string, charts: readonly Part[]): number | undefined {
+  const lines = ownLines(versions, version, path);
+  const isHelper = nameOf(path).startsWith('_');
+  const documents = charts.flatMap(documentsOf).filter(({ source }) => isHelper || source === path);
+  const sources = new Set(documents.map(({ source }) => version.nameOf(source))).add(version.nameOf(path));
+  if (!changed.some(({ member, source }) => sources.has(member.version.nameOf(source))))
+    return documents.length === 0 || /\{\{-? *(?:if|with|range|define)\b/.test(version.project.files.text(path) ?? '')
+      ? lines[0]?.line
+      : undefined;
+  return lines.find(({ text }) => {
+    const key = /^[ -]*([\w./-]+:)(?: |$)/.exec(text)?.[1];
+    return key !== undefined && !documents.some((document) => document.text.includes(key));
+  })?.line;
+}

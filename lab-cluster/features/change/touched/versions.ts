@@ -1,0 +1,152 @@
+// Reads the two sides of a change, and says which of their files correspond.
+import { cleanPath } from '../../../base/text/clean-path.ts';
+import { commonFolderOf, folderOf } from '../../../clients/manifests/warnings/folders.ts';
+import { entryOf, inputsOf } from '../../../clients/project/applications/heads.ts';
+import { cached } from '../../../clients/project/files/listing.ts';
+import { withToolsOfNewVersion } from '../../../clients/project/gitops/outside-owners.ts';
+import { loadProject } from '../../../clients/project/load-project.ts';
+import { CONFIG_FILE } from '../../../clients/project/project-root.ts';
+import type { Owner, Project, ProjectApplication, ProjectRequest } from '../../../clients/project/project-types.ts';
+import { isBelow } from '../../../clients/rendering/is-below.ts';
+import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
+import { isPacked, relativePath } from '../../../clients/sources/places.ts';
+import type { Side } from './touched-types.ts';
+
+export const SIDES = ['before', 'after'] as const;
+export type SideName = (typeof SIDES)[number];
+export type Both<T> = Readonly<Record<SideName, T>>;
+
+export interface Version {
+  readonly side: SideName;
+  readonly request: ProjectRequest;
+  /** It also has the applications outside the named paths, if Flux or Argo CD applies those paths. */
+  readonly project: Project;
+  /** The same file on the other side. */
+  counterpartOf(path: string): string;
+  /** Equal for a file and its counterpart. */
+  nameOf(path: string): string;
+  /** Whether the user has named the path, or a folder above it. */
+  isNamed(path: string): boolean;
+  /** Whether it is named, or a named application reads it. */
+  isRead(path: string): boolean;
+  hasChanged(path: string): boolean;
+}
+
+export function both<T>(make: (side: SideName) => T): Both<T> {
+  return { before: make('before'), after: make('after') };
+}
+
+export function otherSide(side: SideName): SideName {
+  return side === 'before' ? 'after' : 'before';
+}
+
+export function ancestorsOf(owner: Owner | undefined): readonly Owner[] {
+  return owner === undefined ? [] : [owner, ...ancestorsOf(owner.parent)];
+}
+
+export function readVersions(given: Both<Side>): Both<Version> {
+  const sides = both((side) => readable(given, side));
+  const own = both((side) => readSide(sides[side], side));
+  const projects = withRepositories(given, sides, own);
+  const counterparts = both((side) => pathMapper(given[side], given[otherSide(side)]));
+  return both((side) => {
+    const isNamed = (path: string): boolean => given[side].request.paths.some((named) => isBelow(path, named));
+    const inputs = new Set(own[side].applications.flatMap(({ parts }) => parts.flatMap(inputsOf)));
+    const counterpartOf = counterparts[side];
+    return {
+      side,
+      request: sides[side].request,
+      project: projects[side],
+      counterpartOf,
+      nameOf: (path) => relativePath(own.after.root, side === 'after' ? path : counterpartOf(path)),
+      isNamed,
+      isRead: (path) => isNamed(path) || inputs.has(path),
+      hasChanged: cached((path: string) => contentOf(own[side].files, path) !== contentOf(own[otherSide(side)].files, counterpartOf(path))),
+    };
+  });
+}
+
+/** A folder changes when it gains or loses a name. */
+function contentOf(files: SourceFiles, path: string): string | undefined {
+  return isPacked({ path })
+    ? files.bytes(path)?.join()
+    : (files.text(path)?.replaceAll('\r\n', '\n') ?? files.names(path)?.toSorted().join());
+}
+
+function exists(files: SourceFiles, path: string): boolean {
+  return (files.names(path) ?? files.text(path) ?? files.bytes(path)) !== undefined;
+}
+
+/** Leaves out what only the other side has, and the other side's folder if it lies inside this one. */
+function readable(given: Both<Side>, side: SideName): Side {
+  const { request, files } = given[side];
+  const other = given[otherSide(side)];
+  const paths = request.paths.filter(
+    (path) => exists(files, path) || (side === 'after' && !(other.request.paths.includes(path) && exists(other.files, path))),
+  );
+  const chart = request.chart && {
+    ...request.chart,
+    valueFiles: request.chart.valueFiles.filter((path) => side === 'after' || exists(files, path)),
+  };
+  const nested = other.request.paths.filter((path) => !request.paths.includes(path) && paths.some((named) => isBelow(path, named)));
+  // Without a path, the search for the top of the repository begins in the working folder.
+  const workingFolder = paths.length > 0 ? request.workingFolder : request.paths[0];
+  return { request: { ...request, paths, chart, workingFolder, findsTool: false }, files: without(files, nested) };
+}
+
+function without(files: SourceFiles, hidden: readonly string[]): SourceFiles {
+  if (hidden.length === 0) return files;
+  return {
+    text: (path) => (hidden.includes(path) ? undefined : files.text(path)),
+    bytes: (path) => files.bytes(path),
+    names: (folder) => files.names(folder)?.filter((name) => !hidden.includes(`${folder}/${name}`)),
+    realPath: (path) => files.realPath?.(path),
+  };
+}
+
+/** The change may repair the config, or turn plain files into the chart that the flags are for. */
+function readSide({ request, files }: Side, side: SideName): Project {
+  const { readProject } = loadProject();
+  const isRefused = ({ errors, applications }: Project): boolean => side === 'before' && errors.length > 0 && applications.length === 0;
+  let project = readProject(request, files);
+  if (isRefused(project)) project = readProject({ ...request, chart: undefined }, files);
+  return isRefused(project) ? readProject(request, without(files, [`${project.root}/${CONFIG_FILE}`])) : project;
+}
+
+/** A subfolder is rendered as its Flux or Argo CD objects say. If flags say how, or the old side is a plain copy, only the tool is theirs. */
+function withRepositories(given: Both<Side>, sides: Both<Side>, own: Both<Project>): Both<Project> {
+  const { readProject, readRepository } = loadProject();
+  const whole = both((side) => readRepository(given[side].request, own[side]));
+  if (whole.before === undefined && whole.after === undefined) return own;
+  const positions = both((side) => given[side].request.paths.map((path) => path.slice(own[side].root.length)).join());
+  const { chart, namespace } = given.after.request;
+  if (positions.before === positions.after && (namespace ?? chart?.release ?? chart?.valueFiles[0] ?? chart?.set[0]) === undefined)
+    return both((side) => joined(own[side], whole[side]));
+  const { before, after } = both((side) => readProject({ ...sides[side].request, findsTool: true }, own[side].files));
+  return { before: withToolsOfNewVersion(before, after), after };
+}
+
+function joined(own: Project, whole: Project | undefined): Project {
+  if (whole === undefined) return own;
+  const delivered = whole.applications.filter(({ isDelivered, reason = 'version' }) => isDelivered && reason === 'version');
+  const covered = new Set(delivered.flatMap(({ parts }) => parts.flatMap(inputsOf)));
+  const followed = new Set(whole.owners.map(({ object }) => object.file.path));
+  const owners = own.owners.filter(({ object }) => !followed.has(object.file.path));
+  const rest = own.applications.flatMap((each): readonly ProjectApplication[] => {
+    if (each.owner !== undefined) return owners.includes(each.owner) ? [each] : [];
+    return [{ ...each, parts: each.parts.filter((part) => !covered.has(entryOf(part))) }];
+  });
+  return { ...whole, applications: [...rest, ...delivered], owners: [...owners, ...whole.owners], errors: own.errors };
+}
+
+function pathMapper(from: Side, to: Side): (path: string) => string {
+  const [mine, theirs] = [from.request.paths, to.request.paths];
+  if (mine.join() === theirs.join()) return (path) => path;
+  const baseOf = ({ request, files }: Side): string =>
+    commonFolderOf(request.paths.map((path) => `${files.text(path) === undefined ? path : folderOf(path)}/`));
+  const [start, end] = [baseOf(from), baseOf(to)];
+  return (path) => {
+    if (path === start) return end;
+    return (mine.length === theirs.length ? theirs[mine.indexOf(path)] : undefined) ?? cleanPath(`${end}/${relativePath(start, path)}`);
+  };
+}
