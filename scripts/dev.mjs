@@ -75,11 +75,12 @@ async function rebuild(changed) {
   };
   for (const bundle of bundles) {
     if (!isStale(bundle)) continue;
-    const { file, shared = [] } = bundle;
+    const { file, shared = [], loaders = [] } = bundle;
     const before = new Set(shared);
     await attempt(file, async () => finishBundle(file, await bundle.rebuild()));
     // The programs that load a lazy bundle must provide exactly the modules that it shares.
-    if ([...shared].some((module) => !before.delete(module)) || before.size > 0) changed.push(path.join(dist, file));
+    if ([...shared].some((module) => !before.delete(module)) || before.size > 0)
+      changed.push(path.join(dist, file), ...loaders.map(({ source }) => path.join(root, source)));
   }
   for (const { file, write } of staleData) await attempt(file, write);
   if (flags.page && errors.size === 0) await attempt('page/', () => mustRun(process.execPath, ['scripts/page.mjs', '--built', '--quick']));

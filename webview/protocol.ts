@@ -141,6 +141,8 @@ export type FromView =
   /** Width of the whole window, which the extension cannot read. It decides how many columns have room. */
   | { readonly type: 'window'; readonly widthPx: number }
   | { readonly type: 'call'; readonly id: number; readonly method: ViewMethod; readonly params: LabMethods[ViewMethod]['params'] }
+  /** Asks for the script that draws open boxes. It is answered like a call. */
+  | { readonly type: 'readBoxScript'; readonly id: number }
   /** Actions that only the editor can do. `object` is `plural/namespace/name`. */
   | { readonly type: 'openYaml'; readonly object: string; readonly timeUs?: number }
   /** Runs a command of the extension on an object. */

@@ -1,5 +1,5 @@
 // Tests what an open box asks of the editor, and the ways into a box from the tree, a link and docker.
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { auditBox } from '../../lab-cluster/clients/drawing/inside/kit/testing.ts';
 import { paintBox } from '../../lab-cluster/clients/drawing/inside/paint-box.ts';
 import { tableMeasure } from '../../lab-cluster/clients/drawing/table-measure.ts';
@@ -32,6 +32,8 @@ test('a part shows its line in the file or the stored object, an image gets a dr
 
     await user.runs('lookInside', { plural: 'nodes', name: 'node-1' });
     expect(panelOf(user)?.received).toContainEqual({ type: 'showBox', box: 'nodes/node-1' });
+    await sends(user, { type: 'readBoxScript', id: 7 });
+    await vi.waitFor(() => expect(panelOf(user)?.received).toContainEqual({ type: 'result', id: 7, result: 'openBoxes()' }));
     await sends(user, { type: 'describeImage', image: 'example.com:5000/shop/api:1.2' });
     expect(await readUserImages()).toMatchObject({ problems: [], images: [{ repository: 'example.com:5000/shop/api', isUnlisted: true }] });
 

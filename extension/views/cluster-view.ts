@@ -21,7 +21,7 @@ import { FilePlaces } from './file-places.ts';
 import type { ObjectDocuments } from './object-documents.ts';
 import { allowedMethods, objectCommands } from './page-permissions.ts';
 import { clusterViewType } from './registry.ts';
-import { showPage } from './show-page.ts';
+import { scriptAnswer, showPage } from './show-page.ts';
 import { componentId } from './tree-node.ts';
 import { ViewOutbox } from './view-outbox.ts';
 import type { BoxAddress } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
@@ -444,6 +444,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       case 'boxShown':
         this.shownBox = message.address;
         return;
+      case 'readBoxScript':
+        return this.#sendBoxScript(message.id);
       case 'call':
         return this.#call(message.id, message.method, message.params);
       default:
@@ -533,6 +535,13 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     } catch (error) {
       this.#post({ type: 'error', id, error: textOf(error) });
     }
+  }
+
+  async #sendBoxScript(id: number): Promise<void> {
+    const asking = this.#outbox;
+    const answer = await scriptAnswer(this.#extensionUri, 'boxes.js', id);
+    // A reloaded page numbers its requests anew.
+    if (asking === this.#outbox) this.#post(answer);
   }
 
   async #resultOf(method: ViewMethod, params: LabMethods[ViewMethod]['params']): Promise<unknown> {

@@ -1,6 +1,7 @@
 // Puts a built page into a webview.
 import type * as vscode from 'vscode';
 import { host } from '#host';
+import type { ToView } from '../../webview/protocol.ts';
 import { shippedPath } from '../host/places.ts';
 import { textOf } from '../lab/errors.ts';
 import { showError } from '../notifications.ts';
@@ -20,5 +21,13 @@ export function showPage(panel: vscode.WebviewPanel, extensionUri: vscode.Uri, t
   host.files.readText(scriptFile).then(
     (fetched) => isOpen && show(fetched),
     (error: unknown) => showError(`“${title}” did not load. Check the network, and reload the tab. ${textOf(error)}`),
+  );
+}
+
+/** The answer to a page that asks for a further script. Its policy lets it load no file itself. */
+export function scriptAnswer(extensionUri: vscode.Uri, file: string, id: number): Promise<ToView> {
+  return host.files.readText(shippedPath({ extensionUri }, `dist/webview/${file}`)).then(
+    (result) => ({ type: 'result', id, result }),
+    (error: unknown) => ({ type: 'error', id, error: textOf(error) }),
   );
 }

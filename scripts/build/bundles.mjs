@@ -1,5 +1,5 @@
 // Lists the bundles, and says which of them each part of the product needs.
-import { lazyBundles, lazyInBrowsers } from '../lib/lazy-bundles.mjs';
+import { boxesOfView, lazyBundles, lazyInBrowsers } from '../lib/lazy-bundles.mjs';
 import { pageBundles } from '../lib/page-build.mjs';
 import { root } from '../lib/paths.mjs';
 
@@ -16,7 +16,7 @@ if (kind === 'manifests') require('./extension/editor/manifest-web-worker.ts');
 
 /**
  * Users get the `shipped` bundles in the extension or the web app. `shared` has the modules that a lazy bundle takes from its program.
- * @type {{ entry: string, file: string, shipped: boolean, shared?: Set<string>, options: object }[]}
+ * @type {{ entry: string, file: string, shipped: boolean, shared?: Set<string>, loaders?: { source: string }[], options: object }[]}
  */
 const bundles = [
   // First, because the others provide the modules that they share.
@@ -64,7 +64,13 @@ const bundles = [
   { entry: 'lab-cluster/command/program.ts', file: 'serve/program.cjs', shipped: false, options: { ...node, format: 'cjs' } },
   { entry: 'lab-cluster/command/rehearsal/thread-entry.ts', file: 'serve/thread.cjs', shipped: false, options: { ...node, format: 'cjs' } },
   { entry: 'lab-cluster/command/library/entry.ts', file: 'serve/library.cjs', shipped: false, options: { ...node, format: 'cjs' } },
-  { entry: 'webview/main.ts', file: 'webview/main.js', shipped: true, options: { ...browser, format: 'iife' } },
+  { ...boxesOfView, options: { ...browser, format: 'cjs', ...boxesOfView.options } },
+  {
+    entry: 'webview/main.ts',
+    file: 'webview/main.js',
+    shipped: true,
+    options: { ...browser, format: 'iife', plugins: [boxesOfView.viewLoader] },
+  },
   { entry: 'webview/lesson/main.ts', file: 'webview/lesson.js', shipped: true, options: { ...browser, format: 'iife' } },
   { entry: 'webview/rehearsal/main.ts', file: 'webview/rehearsal.js', shipped: true, options: { ...browser, format: 'iife' } },
   { entry: 'webview/home/main.ts', file: 'webview/home.js', shipped: true, options: { ...browser, format: 'iife' } },
@@ -80,7 +86,8 @@ const bundles = [
   },
 ];
 
-const isOfWorker = ({ file, shipped, shared }) => shipped && (shared !== undefined || /^(host|web)\//.test(file));
+const isLazy = (file) => lazyBundles.some((bundle) => bundle.file === file);
+const isOfWorker = ({ file, shipped }) => shipped && (isLazy(file) || /^(host|web)\//.test(file));
 const isDemo = ({ file }) => file.startsWith('demo/');
 const isPageCode = ({ file }) => file.startsWith('page-code/');
 const isOfPage = (bundle) => isOfWorker(bundle) || isPageCode(bundle) || bundle.file.startsWith('webview/');
@@ -93,7 +100,7 @@ export const PARTS = {
   page: isOfPage,
   'page-code': (bundle) => isPageCode(bundle) || lazyInBrowsers.some(({ file }) => file === bundle.file),
   workers: isOfWorker,
-  demo: (bundle) => isDemo(bundle) || bundle.shared !== undefined,
+  demo: (bundle) => isDemo(bundle) || isLazy(bundle.file),
 };
 
 /** Without names, it returns all bundles but the demo, which only `npm start` runs. */

@@ -316,12 +316,22 @@ export const lazyInBrowsers = lazyBundles.filter(({ file }) =>
   ['extension/downloads.cjs', 'extension/file-drop.cjs', 'host/zip.cjs'].includes(file),
 );
 
+/** The cluster view gets this script from the extension when the first box opens. */
+export const boxesOfView = lazyBundle({
+  entry: 'webview/inside/box-code.ts',
+  file: 'webview/boxes.js',
+  loaders: [{ source: 'webview/inside/load-box-code.ts', load: 'loadBoxCode' }],
+  ownModules: /^webview\/inside\/(?!open-)|^lab-cluster\/(base|clients\/drawing\/inside)\//,
+  exportsTo: 'document.currentScript.bundle',
+});
+
 /**
  * `options` build the file, which exports a function that gets the shared modules. Without `ownModules`, it shares none.
  * `loader` is a plugin for the programs that load it. `browserLoader` is one for the extension in browsers, which must await the part.
+ * `viewLoader` is one for a webview.
  */
 function lazyBundle(part) {
-  const { entry, file, loaders, ownModules, external = [], isOnlyForCommand = false } = part;
+  const { entry, file, loaders, ownModules, external = [], isOnlyForCommand = false, exportsTo = 'module.exports' } = part;
   // Without its loader, a part would silently be built into every program.
   for (const { source } of loaders) accessSync(path.join(root, source));
   /** Known when the file is built: paths, and names of packages. */
@@ -362,18 +372,18 @@ function lazyBundle(part) {
     },
   });
   const options = {
-    banner: { js: 'module.exports = (shared) => { const module = { exports: {} };' },
+    banner: { js: `${exportsTo} = (shared) => { const module = { exports: {} };` },
     footer: { js: 'return module.exports; };' },
     // The plugin costs a call into Node for each import.
     plugins: ownModules === undefined ? [] : [sharedModules],
     external,
   };
-  const [loader, browserLoader] = [loaderCode, browserLoaderCode].map(loaderWith);
-  return { entry, file, options, loader, browserLoader, shared, shipped: !isOnlyForCommand };
+  const [loader, browserLoader, viewLoader] = [loaderCode, browserLoaderCode, viewLoaderCode].map(loaderWith);
+  return { entry, file, options, loaders, loader, browserLoader, viewLoader, shared, shipped: !isOnlyForCommand };
 }
 
 function fromRoot(module) {
-  return module.includes('/') ? path.join(root, module) : module;
+  return module.includes('/') && !module.startsWith('lit/') ? path.join(root, module) : module;
 }
 
 function sharingCode(modules) {
@@ -388,6 +398,19 @@ function browserLoaderCode({ file }, names, modules) {
 import { host } from '#host';
 export async function ${names.load}() {
   return (await host.loadBundle('dist/${file}'))(${shared}).${names.exported};
+}`;
+}
+
+/** A webview runs only scripts with its nonce. With static imports, the shared modules would run before its first paint. */
+function viewLoaderCode({ file }, names, modules) {
+  const entries = modules.map((module) => `${JSON.stringify(module)}: await import(${JSON.stringify(fromRoot(module))})`);
+  return `export async function ${names.load}(readScript) {
+  const script = document.createElement('script');
+  script.nonce = document.querySelector('script[nonce]').nonce;
+  script.textContent = await readScript();
+  document.head.appendChild(script).remove();
+  if (script.bundle === undefined) throw new Error('dist/${file} is damaged.');
+  return script.bundle({ ${entries.join(', ')} });
 }`;
 }
 

@@ -8,6 +8,17 @@ const moment = (page) => page.evaluate(() => globalThis.view.store.state.goal);
 
 export const inBoxes = [
   { name: 'open-button', do: ['deploy~2', 'service', 'skip~30000'], select: 'kube-scheduler' },
+  {
+    name: 'inside: the first box loads the script of boxes, says that it is damaged, and the next one tries again',
+    async use(page) {
+      await page.route('**/boxes.js', (route) => route.fulfill({ body: '' }), { times: 1 });
+      const open = () => page.evaluate((box) => globalThis.view.conductor.boxes.open(box), pod);
+      await open();
+      await page.getByRole('alert').filter({ hasText: 'The inside did not load' }).getByRole('button').click();
+      await open();
+      await crumb(page, 'Pod web-');
+    },
+  },
   { name: 'inside-pod', box: pod },
   { name: 'inside-text', box: { ...pod, isLinux: true }, text: true },
   { name: 'inside-node', box: { kind: 'node', name: 'node-1' } },

@@ -53,7 +53,12 @@ if (live !== undefined) {
     ...etcd,
   });
 }
-Object.assign(globalThis, { acquireVsCodeApi: (): EditorApi => editor });
+const sendBoxScript = async (id: number) => editor.send({ type: 'result', id, result: await (await fetch('boxes.js')).text() });
+const api: EditorApi = {
+  ...editor,
+  postMessage: (message) => (message.type === 'readBoxScript' ? void sendBoxScript(message.id) : editor.postMessage(message)),
+};
+Object.assign(globalThis, { acquireVsCodeApi: () => api });
 const { view } = await import('../main.ts');
 view.conductor.chooseTab(hash.get('tab') === 'application' ? 'application' : 'cluster');
 

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { chromium } from 'playwright-core';
+import { boxesOfView } from '../../scripts/lib/lazy-bundles.mjs';
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 const types = { '.html': 'text/html', '.json': 'application/json', '.js': 'text/javascript', '.yaml': 'text/yaml' };
@@ -15,7 +16,15 @@ export async function servePage(out, executablePath = process.env.CHROMIUM ?? '/
   mkdirSync(work, { recursive: true });
   /** @type {import('esbuild').BuildOptions} */
   const options = { bundle: true, target: 'es2022', logLevel: 'error' };
-  await build({ ...options, entryPoints: ['dev.ts', 'exam-states.ts'].map((name) => path.join(here, name)), format: 'esm', outdir: work });
+  const boxes = path.join(here, '../..', boxesOfView.entry);
+  await build({ ...options, ...boxesOfView.options, entryPoints: [boxes], format: 'cjs', outfile: path.join(work, 'boxes.js') });
+  await build({
+    ...options,
+    plugins: [boxesOfView.viewLoader],
+    entryPoints: ['dev.ts', 'exam-states.ts'].map((name) => path.join(here, name)),
+    format: 'esm',
+    outdir: work,
+  });
   const lab = path.join(here, '../../lab-cluster/host/web.ts');
   await build({ ...options, entryPoints: [lab], format: 'iife', outfile: path.join(work, 'lab.js') });
   copyFileSync(path.join(here, 'shop.yaml'), path.join(work, 'shop.yaml'));

@@ -1,6 +1,7 @@
 // Opens and closes a box, keeps its data at the moment on screen, and carries out its pokes.
 import type { BoxAddress, ManifestPlace, Poke } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
 import type { Box } from '../../lab-cluster/clients/drawing/inside/box.ts';
+import { type BoxCode, loadBoxCode } from '../inside/load-box-code.ts';
 import type { HostLink } from './host-link.ts';
 import type { ViewStore } from './view-store.ts';
 import type { OpenedBox } from './opened-box.ts';
@@ -26,6 +27,7 @@ export class Boxes {
   #isPoking = false;
   #pause: ReturnType<typeof setTimeout> | undefined;
   #reported: string | undefined;
+  #code: Promise<BoxCode> | undefined;
 
   constructor(store: ViewStore, host: HostLink, effects: Effects) {
     this.#store = store;
@@ -42,6 +44,21 @@ export class Boxes {
   };
 
   readonly close = (): void => this.#store.dispatch({ do: 'openBox', address: undefined });
+
+  /** A failure closes the box. The next box tries again. */
+  async loadCode(): Promise<BoxCode> {
+    try {
+      return await (this.#code ??= loadBoxCode(() => this.#host.readBoxScript()));
+    } catch (error) {
+      this.#code = undefined;
+      this.close();
+      throw new Error(`The inside did not load. Check the network, and open it again. ${(error as Error).message}`, { cause: error });
+    }
+  }
+
+  withCode(use: (code: BoxCode) => void): void {
+    this.loadCode().then(use, this.#effects.fail);
+  }
 
   select(selected: string | undefined, place?: ManifestPlace): void {
     this.#store.dispatch({ do: 'box', part: { selected } });

@@ -167,7 +167,7 @@ export class Conductor implements UserActions {
   readonly closePreview = (): void => this.#store.dispatch({ do: 'preview', preview: undefined });
   readonly openFile = (file: string, line: number): void => this.#host.send({ type: 'openFile', file, line });
   readonly savePicture = (): void => {
-    savedPicture(this.#store.state, this.#host)
+    savedPicture(this.#store.state, this.#host, this.boxes)
       .then((pictures) => this.#host.send({ type: 'savePicture', pictures }))
       .catch(this.#fail);
   };

@@ -14,6 +14,7 @@ function started() {
   const store = createViewStore();
   const asked: unknown[] = [];
   const host: HostLink = {
+    readBoxScript: async () => '',
     call: (_method, params) => {
       asked.push(params);
       return Promise.resolve({ ...nothing, saw: `answer ${asked.length}` } as never);

@@ -11,6 +11,7 @@ export interface EditorApi {
 
 export interface HostLink {
   call<M extends ViewMethod>(method: M, params: LabMethods[M]['params']): Promise<LabMethods[M]['result']>;
+  readBoxScript(): Promise<string>;
   send(message: FromView): void;
   /** Returns true if the message is the answer to a request. */
   take(message: ToView): boolean;
@@ -26,14 +27,14 @@ interface Waiting {
 export function createHostLink(editor: EditorApi): HostLink {
   const waiting = new Map<number, Waiting>();
   let lastId = 0;
+  const ask = (message: FromView & { readonly id: number }): Promise<never> =>
+    new Promise((resolve, reject) => {
+      waiting.set(message.id, { resolve, reject });
+      editor.postMessage(message);
+    });
   return {
-    call(method, params) {
-      const id = ++lastId;
-      return new Promise((resolve, reject) => {
-        waiting.set(id, { resolve: resolve as (result: never) => void, reject });
-        editor.postMessage({ type: 'call', id, method, params });
-      });
-    },
+    call: (method, params) => ask({ type: 'call', id: ++lastId, method, params }),
+    readBoxScript: () => ask({ type: 'readBoxScript', id: ++lastId }),
     send: (message) => editor.postMessage(message),
     take(message) {
       if (message.type !== 'result' && message.type !== 'error') {

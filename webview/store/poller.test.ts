@@ -19,6 +19,7 @@ function bench(episode = ordinary.episode) {
     timeline: { ...ordinary.timeline, traceHash: '' },
   };
   const host: HostLink = {
+    readBoxScript: async () => '',
     call: (method, params) => {
       asked.push(method);
       return Promise.resolve((method === 'flow' ? { ...ordinary.flow, ...(params as object) } : answers[method]) as never);

@@ -89,8 +89,7 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
 
 async function withPod() {
   const opened = await openOnCluster();
-  await import('../inside/box-panel.ts');
-  await import('../../lab-cluster/clients/drawing/inside/box-file.ts');
+  await import('../inside/box-code.ts');
   await opened.apply(deploymentRequest('web', 1), 20_000);
   const crumb = async () => {
     await vi.dynamicImportSettled();
@@ -110,7 +109,9 @@ test('a pod opens, shows the line of a part, takes a poke, stays open after its 
     { type: 'boxShown', address: { kind: 'pod', name: `default/${name}` } },
     { type: 'showField', place: { object: 'deployments/default/web', path: ['spec', 'template', 'spec', 'containers', 0] } },
   ]);
+  button('Kill', '.pokes').click();
   await click(button('Kill', '.pokes'));
+  expect(view.asked('poke'), 'a double click pokes once').toHaveLength(1);
   await wait(20_000);
   expect(view.state.opened?.box).toMatchObject({ restarts: 1 });
   await apply({ method: 'DELETE', path: `/api/v1/namespaces/default/pods/${name}` }, 40_000);
@@ -125,6 +126,17 @@ test('a pod opens, shows the line of a part, takes a poke, stays open after its 
   await vi.waitFor(() => expect(view.sent().at(-1)).toMatchObject({ pictures }), 20_000);
   await press('Escape');
   expect([await crumb(), view.state.goal]).toEqual(['', goal]);
+});
+
+test('Save Picture refuses a moment at which the open pod did not exist', async () => {
+  const { view, crumb, name } = await withPod();
+  await view.receive({ type: 'showBox', box: `pods/default/${name}` });
+  await crumb();
+  view.conductor.lookAt(1_000_000);
+  await crumb();
+  await view.receive({ type: 'askPicture' });
+  expect(view.state.problem).toContain(`The cluster has no record of Pod ${name} at this moment.`);
+  expect(view.sent().map(({ type }) => type)).not.toContain('savePicture');
 });
 
 test('each step of a replay opens the box in which it happens, at its moment', async () => {

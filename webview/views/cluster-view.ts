@@ -130,8 +130,7 @@ export class ClusterView extends ViewElement {
   /** The code of open boxes loads with the first one. */
   #box(view: ViewState) {
     if (view.opened === undefined || view.requests.isOpen) return undefined;
-    if (this.boxPanel === undefined)
-      void import('../inside/box-panel.ts').then(({ BoxPanel }) => (this.boxPanel ??= new BoxPanel(this.conductor)));
+    if (this.boxPanel === undefined) this.conductor.boxes.withCode(({ BoxPanel }) => (this.boxPanel ??= new BoxPanel(this.conductor)));
     return this.boxPanel?.render(view, { width: this.width, height: this.height });
   }
 

@@ -28,6 +28,7 @@ export class Installation {
     this.#write('extension/walkthroughs', course);
     const pages = {
       'webview/main.js': 'clusterView()',
+      'webview/boxes.js': 'openBoxes()',
       'webview/lesson.js': 'lessonPage()',
       'webview/exam.js': 'examPage()',
       'webview/home.js': 'homePage()',
