@@ -3,7 +3,10 @@ import { renderChartEntry } from './chart-entry.ts';
 import { runHelm, runHelmOnNode } from './cli/run-helm.ts';
 import { previewChart } from './preview-chart.ts';
 import { diffRelease, installOrUpgrade, listReleases, uninstallRelease } from './release/from-files.ts';
+import { objectProblem, withOwner } from './release/objects.ts';
+import { addRevision, deleteRevisions, renderRevision } from './release/revisions.ts';
 import { checkOwner, checkRelease, writeObject } from './release/single-steps.ts';
+import { patchOf } from './release/write-objects.ts';
 import { createTextRenderer } from './render-text.ts';
 import { missingArchives } from './repository/remote/missing-archives.ts';
 
@@ -18,6 +21,12 @@ export const helm = {
   checkRelease,
   checkOwner,
   writeObject,
+  renderRevision,
+  addRevision,
+  deleteRevisions,
+  objectProblem,
+  withOwner,
+  patchOf,
   diffRelease,
   uninstallRelease,
   listReleases,

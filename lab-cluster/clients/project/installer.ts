@@ -1,15 +1,17 @@
 // Installs the user's objects for `run`, `test` and `try`. Our kubectl and helm make every request, so all three meet the same refusals.
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
-import { withoutEmbeddedStructs } from '../../api/shared/schema/embedded-structs.ts';
-import { type Path, parsePath } from '../../api/shared/schema/field-path.ts';
 import { loadHelm } from '../helm/load-helm.ts';
 import type { ChartRequest, ReleaseApi, ReleaseResult } from '../helm/release/release-requests.ts';
 import { applyManifests, type ApplyOptions, createManifest, type Outcome, resolveTarget } from '../kubectl/apply.ts';
 import type { KubeApi } from '../kubectl/kube-api.ts';
 import { RestMapper } from '../kubectl/resources.ts';
+import { Deliverer } from './delivery/deliverer.ts';
 import type { Clock, DeliverOptions, Step } from './delivery/step-types.ts';
+import { Writer } from './delivery/writer.ts';
 import type { Part, RenderedPart } from './project-types.ts';
 import type { Release } from './release.ts';
+
+export { refusalOf } from './delivery/refusal.ts';
 
 export type ChartPart = RenderedPart & { readonly rendered: { readonly request: ChartRequest } };
 
@@ -17,10 +19,12 @@ export class Installer {
   readonly #api: KubeApi;
   readonly #mapper: RestMapper;
   readonly #helmApi: ReleaseApi;
+  readonly #deliverer: Deliverer;
 
   constructor(api: KubeApi, clock: Clock) {
     this.#api = api;
     this.#mapper = new RestMapper(api);
+    this.#deliverer = new Deliverer(new Writer(api, this.#mapper, clock));
     this.#helmApi = {
       request: (request) => api.request(request),
       dateMs: () => clock.dateMs,
@@ -29,13 +33,13 @@ export class Installer {
   }
 
   /** Installs the old version as its tools have left it. No rejection, hook or wait stops anything. */
-  establish(_release: Release, _options: DeliverOptions = {}): Promise<readonly Step[]> {
-    return Promise.reject(new Error('not implemented'));
+  establish(release: Release, options: DeliverOptions = {}): Promise<readonly Step[]> {
+    return this.#deliverer.deliver(release, options, { isLenient: true });
   }
 
   /** Leads from the version that this installer has installed last, or from none, to `release`, as each part's tool does. */
-  deliver(_release: Release, _options: DeliverOptions = {}): Promise<readonly Step[]> {
-    return Promise.reject(new Error('not implemented'));
+  deliver(release: Release, options: DeliverOptions = {}): Promise<readonly Step[]> {
+    return this.#deliverer.deliver(release, options, { isLenient: false });
   }
 
   /** `kubectl apply`. */
@@ -75,11 +79,4 @@ export class Installer {
 
 export function isChart<T extends Part>(part: T): part is T & ChartPart {
   return 'rendered' in part && part.rendered.source.type === 'chart';
-}
-
-/** For a failed outcome: the message in one line, and the field that it names. */
-export function refusalOf({ status, lines }: Outcome): { readonly message: string; readonly field: Path } {
-  const message = (status?.message ?? lines.join(' ')).replaceAll(/\s+/g, ' ');
-  const named = status?.details?.causes?.[0]?.field ?? /(?:unknown field "|Go struct field \w+\.)([^" ]+)/.exec(message)?.[1];
-  return { message, field: parsePath(withoutEmbeddedStructs(named ?? '')) };
 }

@@ -22,6 +22,8 @@ export interface ReleasePart {
   readonly source: Part;
   readonly path: string;
   readonly manifests: readonly unknown[];
+  /** The one of them that no file has, because the tool creates it. It is never pruned. */
+  readonly createdNamespace?: unknown;
 }
 
 /** The applications that are no alternative of another one. */
@@ -54,7 +56,8 @@ export class Release {
       const isChart = 'rendered' in part.source && part.source.rendered.source.type === 'chart';
       if (!createsNamespace || isChart || name === undefined || declared.has(name)) return part;
       declared.add(name);
-      return { ...part, manifests: [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, ...part.manifests] };
+      const createdNamespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name } };
+      return { ...part, createdNamespace, manifests: [createdNamespace, ...part.manifests] };
     });
     const manifests = this.parts.flatMap((part) => part.manifests);
     this.objects = manifests.filter(isNamed);

@@ -99,7 +99,7 @@ export function listReleases(secrets: unknown): readonly ReleaseSummary[] {
   });
 }
 
-function inputOf(api: ReleaseApi, files: SourceFiles, request: ChartRequest): ChartInput {
+export function inputOf(api: ReleaseApi, files: SourceFiles, request: ChartRequest): ChartInput {
   const { valueFiles, set = [], preparation } = request;
   const loaded = loadRequested(files, request);
   if (!loaded.ok) return fail(loaded.failure.message);

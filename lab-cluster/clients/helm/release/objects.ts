@@ -93,7 +93,7 @@ export function isKept(object: unknown): boolean {
   );
 }
 
-export function withOwner(object: ReleaseObject, owner: Owner): ReleaseObject {
+export function withOwner<T extends Pick<ReleaseObject, 'manifest'>>(object: T, owner: Owner): T {
   const metadata = object.manifest['metadata'] as Readonly<Record<string, JsonMap | undefined>>;
   const texts = (map: JsonMap | undefined): JsonMap =>
     Object.fromEntries(Object.entries(map ?? {}).map(([key, text]) => [key, text ?? '']));
@@ -112,15 +112,26 @@ export function* adoptable(
   const existing: ReleaseObject[] = [];
   for (const object of objects) {
     if (object.name === '' && stringAt(object.manifest['metadata'], 'generateName')) continue;
-    const described = `${object.resource.kind} "${object.name}" in namespace "${object.namespace ?? ''}"`;
-    const live = yield* prefixed(`could not get information about the resource ${described}`, liveObject(client, object));
+    const live = yield* prefixed(`could not get information about the resource ${described(object)}`, liveObject(client, object));
     if (live === undefined) continue;
-    const problems = takesOwnership ? [] : ownershipProblems(live, owner);
-    if (problems.length > 0)
-      fail(`${described} exists and cannot be imported into the current release: invalid ownership metadata; ${problems.join('; ')}`);
+    const problem = takesOwnership ? undefined : objectProblem(object, live, owner);
+    if (problem !== undefined) fail(problem);
     existing.push(object);
   }
   return existing;
+}
+
+/** Why helm refuses an object before it sends any. `live` is the object that the release would adopt. */
+export function objectProblem(object: ReleaseObject, live: KubeObject | undefined, owner: Owner): string | undefined {
+  const built = buildObject(object.manifest, [object.resource], owner.namespace, { validates: true });
+  if (typeof built === 'string') return built;
+  const problems = live === undefined ? [] : ownershipProblems(live, owner);
+  if (problems.length === 0) return undefined;
+  return `${described(object)} exists and cannot be imported into the current release: invalid ownership metadata; ${problems.join('; ')}`;
+}
+
+function described({ resource, name, namespace = '' }: ObjectAddress): string {
+  return `${resource.kind} "${name}" in namespace "${namespace}"`;
 }
 
 function annotationsOf({ name, namespace }: Owner): Readonly<Record<string, string>> {

@@ -112,7 +112,7 @@ export function computedValues({ chart, config }: Release): GoMap {
 }
 
 /** Stored values are JSON. So a whole number of an earlier `--set` comes back as a float, as with the real helm. */
-function withOldValues(input: ChartInput, current: Release, { oldValues }: UpgradeOptions): ChartInput {
+export function withOldValues(input: ChartInput, current: Release, { oldValues }: Pick<UpgradeOptions, 'oldValues'>): ChartInput {
   const given = input.values.values;
   if (oldValues === 'reset' || (oldValues === undefined && given.size > 0)) return input;
   const values = coalesceTables(copyOf(given), fromJson(current.config ?? {}) as GoMap);

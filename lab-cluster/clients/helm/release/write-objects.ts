@@ -113,14 +113,24 @@ function* updateObject(
     const request = { method: 'PUT', path, ...bodyOf({ ...manifest, metadata }, 'json', options, { fieldValidation: 'Strict' }) } as const;
     return yield* prefixed('failed to replace object', write(client, object, live, request));
   }
-  const states = [earlier.manifest, manifest, live as unknown as JsonMap] as const;
-  const isStrategic = hasGoType({ apiVersion: apiVersionOf(resource), kind: resource.kind });
-  const mergePatch = (): JsonMap =>
-    options.mergesCustomKinds ? threeWayMergePatch(...states) : mergePatchBetween(earlier.manifest, manifest);
-  const patch = isStrategic ? threeWayPatch(resource.kind, ...states) : mergePatch();
+  const { type, patch } = patchOf(object, earlier.manifest, live, options);
   if (Object.keys(patch).length === 0) return void client.outcomes.push({ ...outcomeOf(object, 'unchanged'), before: live, after: live });
-  const request = { method: 'PATCH', path, ...bodyOf(patch, `${isStrategic ? 'strategic-' : ''}merge-patch+json`, options) } as const;
+  const request = { method: 'PATCH', path, ...bodyOf(patch, type, options) } as const;
   yield* prefixed(`cannot patch "${name}" with kind ${resource.kind}`, write(client, object, live, request));
+}
+
+/** The patch of Helm 3. */
+export function patchOf(
+  { resource, manifest }: ReleaseObject,
+  earlier: JsonMap,
+  live: KubeObject,
+  options: Pick<WriteOptions, 'mergesCustomKinds'>,
+): { readonly type: string; readonly patch: JsonMap } {
+  const states = [earlier, manifest, live as unknown as JsonMap] as const;
+  const isStrategic = hasGoType({ apiVersion: apiVersionOf(resource), kind: resource.kind });
+  const mergePatch = (): JsonMap => (options.mergesCustomKinds ? threeWayMergePatch(...states) : mergePatchBetween(earlier, manifest));
+  const patch = isStrategic ? threeWayPatch(resource.kind, ...states) : mergePatch();
+  return { type: `${isStrategic ? 'strategic-' : ''}merge-patch+json`, patch };
 }
 
 function* applyOnServer(client: ReleaseClient, object: ReleaseObject, live: KubeObject | undefined, options: WriteOptions): Task<void> {

@@ -4,15 +4,9 @@ import { TextCache } from '../../go-template/text-cache.ts';
 import { startOfLine } from '../../kubectl/yaml-text.ts';
 import type { Origin, RenderingFailure } from '../../rendering/rendering.ts';
 import { type Decoded, decodeStruct, type Shape, STRING_MAP } from '../chart/decode-struct.ts';
+import { INSTALL_ORDER } from './install-order.ts';
 import { rangeOfPath } from './origins/yaml-paths.ts';
 import type { ChartDocument, HookDocument, TemplateOutput } from './render-types.ts';
-
-/** Other kinds follow, in the order of their names. */
-const INSTALL_ORDER: readonly string[] = `PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodSecurityPolicy
-  PodDisruptionBudget ServiceAccount Secret SecretList ConfigMap StorageClass PersistentVolume PersistentVolumeClaim
-  CustomResourceDefinition ClusterRole ClusterRoleList ClusterRoleBinding ClusterRoleBindingList Role RoleList RoleBinding RoleBindingList
-  Service DaemonSet Pod ReplicationController ReplicaSet Deployment HorizontalPodAutoscaler StatefulSet Job CronJob IngressClass Ingress
-  APIService MutatingWebhookConfiguration ValidatingWebhookConfiguration`.split(/\s+/);
 
 const HOOK_EVENT = /^((pre|post)-(install|delete|upgrade|rollback)|test)$/;
 

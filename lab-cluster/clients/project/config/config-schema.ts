@@ -1,5 +1,6 @@
 // The JSON schema of .kubelab/config.yaml. `npm run contributes` writes it to a file, for editors.
 import { COMPARISON_NOTE, VERSION_NAMES, VERSION_WORDS } from '../../../api/shared/releases/choice.ts';
+import { TOOL_CHOICES } from '../delivery/delivery-types.ts';
 
 /** The part of JSON Schema that the config needs. */
 export interface ConfigSchema {
@@ -35,6 +36,12 @@ const about = (description: string, schema: ConfigSchema): ConfigSchema => ({ de
 
 const NAMESPACE = about('The namespace of the objects that name none.', NAME);
 const VARIABLES = about('The values of placeholders, such as TAG for ${TAG}.', PAIRS);
+const TOOL = about('The tool that applies the files, with its flags, such as helm3 --atomic.', {
+  ...TEXT,
+  pattern: `^(${TOOL_CHOICES.join('|')})( +--[a-z-]+(=[A-Za-z0-9.]+)?)*$`,
+  patternErrorMessage: `must be one of ${TOOL_CHOICES.join(', ')}. Flags such as --wait or --timeout=10m may follow`,
+  examples: TOOL_CHOICES,
+});
 const OF_CLUSTERS = { preset: TEXT, runtime: TEXT, nodes: NUMBER, seed: NUMBER, until: TEXT, images: PATH };
 
 export const CONFIG_SCHEMA: ConfigSchema = fields({
@@ -56,6 +63,7 @@ export const CONFIG_SCHEMA: ConfigSchema = fields({
         values: about('The values files of a chart.', { type: ['array'], items: PATH }),
         set: about('Values of a chart, as KEY=VALUE.', TEXTS),
         variables: VARIABLES,
+        tool: TOOL,
       }),
     },
   }),
@@ -63,6 +71,7 @@ export const CONFIG_SCHEMA: ConfigSchema = fields({
   exclude: about('Files and folders that are not searched, as in .gitignore.', TEXTS),
   namespace: NAMESPACE,
   variables: VARIABLES,
+  tool: TOOL,
   images: about('For each image, how it is built. With false, no Dockerfile of the repository builds it.', {
     type: ['object'],
     additionalProperties: {

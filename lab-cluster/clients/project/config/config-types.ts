@@ -10,6 +10,7 @@ export interface ProjectConfig extends ReleaseChoice {
   readonly exclude: readonly string[];
   readonly namespace?: string;
   readonly variables?: Pairs;
+  readonly tool?: string;
   readonly images?: Readonly<
     Record<string, false | { readonly dockerfile: string; readonly context?: string; readonly target?: string; readonly args?: Pairs }>
   >;
@@ -26,4 +27,5 @@ export interface ApplicationSetting {
   readonly values?: readonly string[];
   readonly set?: readonly string[];
   readonly variables?: Pairs;
+  readonly tool?: string;
 }

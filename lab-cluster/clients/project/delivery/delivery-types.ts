@@ -25,7 +25,7 @@ export interface Delivery {
   readonly isChosen?: true | undefined;
   /** Of the Argo CD or Flux object. */
   readonly place?: Place | undefined;
-  /** When that object leaves the files, the tool that applies it deletes it. Undefined if no such tool is known. */
+  /** Whether that object is deleted when it leaves the files. Undefined if its parent's options decide. */
   readonly isPruned?: boolean | undefined;
   /** The unit that applies that object. */
   readonly parent?: Delivery | undefined;
@@ -39,26 +39,41 @@ export interface DeliveryOptions {
   readonly write?: WriteMethod;
   /** Whether objects that have left the files are deleted. */
   readonly prunes?: boolean;
-  readonly pruneOrder?: 'before its wave' | 'after the writes' | 'last';
   readonly propagation?: 'Background' | 'Foreground' | 'Orphan';
   /** A unit without any object is pruned too. */
   readonly allowsEmpty?: boolean;
   /** An object is deleted and created again if its update is rejected as invalid. */
   readonly forces?: boolean;
+  /** A server-side apply takes the fields of other managers. */
+  readonly forcesConflicts?: boolean;
+  /** An object whose manifest stays the same is not written. */
+  readonly skipsUnchanged?: boolean;
   /** The deletion of the unit deletes its objects. */
   readonly cascades?: boolean;
   readonly isSuspended?: boolean;
   /** The tool waits until the objects are ready. */
   readonly waits?: boolean;
+  readonly waitsForJobs?: boolean;
+  /** If there are any, it waits only for these. */
+  readonly healthChecks?: readonly Target[];
   readonly timeoutMs?: number;
   readonly runsHooks?: boolean;
-  /** Unknown fields are rejected. */
+  /** Unknown fields are rejected. A server-side apply always rejects them. */
   readonly validates?: boolean;
   /** The unit may write to existing objects of other owners. */
   readonly adopts?: boolean;
   /** What an upgrade does with a chart's `crds/`. `as others`: they are ordinary objects. */
   readonly crds?: 'skip' | 'create' | 'update' | 'as others';
-  readonly onFailure?: 'stay' | 'roll back' | 'uninstall';
+  /** The first installation applies `crds/`. */
+  readonly installsCrds?: boolean;
+  /** What becomes of the user's values of the installed release. */
+  readonly oldValues?: 'reset' | 'reuse' | 'reset-then-reuse' | 'reuse if none';
+  /** A new chart name uninstalls the release first, as a new `storageNamespace` does. */
+  readonly reinstallsOtherChart?: boolean;
+  readonly storageNamespace?: string;
+  /** Those of an Application, which are the defaults of its objects. */
+  readonly syncOptions?: readonly string[];
+  readonly onFailure?: 'stay' | 'clean up' | 'roll back' | 'uninstall';
   /** The unit is not applied if one of these fails. */
   readonly dependsOn?: readonly Unit[];
 }
@@ -68,5 +83,10 @@ export interface UnmodelledOption {
   readonly name: string;
   readonly place?: Place | undefined;
   /** Only objects that match one of these are affected. Default: all. */
-  readonly targets?: readonly { readonly kind?: string | undefined; readonly name?: string | undefined }[] | undefined;
+  readonly targets?: readonly Target[] | undefined;
+}
+
+export interface Target {
+  readonly kind?: string | undefined;
+  readonly name?: string | undefined;
 }

@@ -27,18 +27,25 @@ export interface DeliverOptions {
   readonly seed?: number;
 }
 
-/** `unit removed` includes a renamed release, Application or Kustomization. */
-export type Removal = 'removed' | 'unit removed' | 'rolled back';
+/** `unit removed` includes a renamed release, Application or Kustomization. `forced`: the tool could not create it again. */
+export type Removal = 'removed' | 'unit removed' | 'rolled back' | 'forced';
 
 export type StepResult =
   | { readonly type: 'created'; readonly after: KubeObject }
   | { readonly type: 'updated' | 'unchanged' | 'recreated'; readonly before: KubeObject; readonly after: KubeObject }
   /** The API server has accepted the deletion. Finalizers can delay it, and what the object contains or owns has no step. */
-  | { readonly type: 'deleted'; readonly before: KubeObject; readonly why: Removal }
+  | {
+      readonly type: 'deleted';
+      readonly before: KubeObject;
+      readonly why: Removal;
+      /** The unit that has it now. If nothing orders the two units, that one may come first and save it. */
+      readonly movesTo?: Unit;
+    }
   | {
       readonly type: 'left behind';
       readonly before: KubeObject;
-      readonly why: 'no pruning' | 'protected' | 'unit removed' | 'hook' | 'crds';
+      /** `emptied`: Argo CD does not prune all objects of an Application. `crds`: Argo CD prunes no CRD, and Helm none of `crds/`. */
+      readonly why: 'no pruning' | 'emptied' | 'protected' | 'unit removed' | 'hook' | 'crds';
       /** The annotation that protects it. */
       readonly option?: string;
     }
@@ -51,7 +58,7 @@ export type StepResult =
       readonly before?: KubeObject | undefined;
     }
   /** Only for an object whose manifest is new, changed or removed. `ignored`: an annotation tells the tool to skip it. */
-  | { readonly type: 'not applied'; readonly why: 'earlier failure' | 'dependency' | 'suspended' | 'crds' | 'ignored' }
+  | { readonly type: 'not applied'; readonly why: 'earlier failure' | 'dependency' | 'suspended' | 'crds' | 'ignored' | 'install hook' }
   | {
       readonly type: 'hook';
       /** In the tool's words, such as `pre-upgrade` or `PreSync`. */

@@ -1,0 +1,174 @@
+// Leads one unit from what it has applied before to its new version.
+import { loadHelm } from '../../helm/load-helm.ts';
+import type { Release as Revision } from '../../helm/release/release-types.ts';
+import { isEqual } from '../../kubectl/values.ts';
+import { type Batch, definedBy, definitionsUsedBy } from './batches.ts';
+import type { Item } from './items.ts';
+import type { Pruning } from './prune-item.ts';
+import { helmApiOf, releaseRequestOf, renderBatch, type Rendered } from './render-batch.ts';
+import { runWaves, writeAll } from './run-waves.ts';
+import { UnitRun } from './unit-run.ts';
+import type { Action, Work } from './waves.ts';
+
+export interface Installed {
+  readonly batch: Batch;
+  readonly items: readonly Item[];
+  /** Of a Helm release. */
+  readonly history: readonly Revision[];
+}
+
+/** Returns what the next version starts from. */
+export async function deliverUnit(run: UnitRun, old: Installed | undefined): Promise<Installed> {
+  const { rules, batch, round } = run;
+  const { items: oldItems = [], history = [] } = old ?? {};
+  run.inventory = inventoryOf(oldItems);
+  let rendered = await renderBatch(run, history);
+  // Templates can ask for the new kinds.
+  if (await writeCrds(run, rendered.items, old)) rendered = await renderBatch(run, history);
+  const work = workOf(run, old === undefined ? 'install' : 'upgrade', oldItems, rendered.items);
+  if (rendered.error === undefined && (await staysInSync(run, work, oldItems))) return { batch, items: rendered.items, history };
+  await checkFirst(run, work, rendered);
+  if (run.hasFailed || (rendered.error !== undefined && !round.isLenient)) {
+    if (rendered.error === undefined) skipRest(run, work, 'earlier failure');
+    return { batch, items: oldItems, history };
+  }
+  await createNamespaces(run, work);
+  const isEmptied = rendered.items.length === 0 && !rules.allowsEmpty;
+  await runWaves(run, work, { why: 'removed', keepsAll: !rules.prunes ? 'no pruning' : isEmptied ? 'emptied' : undefined });
+  if (run.hasFailed) {
+    skipRest(run, work, 'earlier failure');
+    await recover(run, work, old);
+  } else if (old !== undefined && rules.runsHooks)
+    for (const hook of work.hooks)
+      if (hook.options.hook?.events.some((event) => event.endsWith('-install'))) run.skip(hook, 'install hook');
+  return { batch, items: run.hasFailed && old ? oldItems : rendered.items, history: await storeRevision(run, rendered, history) };
+}
+
+/** For a unit whose tool does not run. */
+export async function holdUnit(run: UnitRun, old: Installed | undefined, why: 'suspended' | 'dependency'): Promise<void> {
+  const { items } = await renderBatch(run, old?.history ?? []);
+  skipRest(run, workOf(run, 'upgrade', old?.items ?? [], items), why);
+}
+
+export async function removeUnit(run: UnitRun, { items, history }: Installed, pruning: Pruning): Promise<void> {
+  const stale = items.filter(isSent);
+  const isKept = pruning.keepsAll !== undefined;
+  await runWaves(run, { action: 'delete', objects: [], hooks: isKept ? [] : stale.filter(({ options }) => options.hook), stale }, pruning);
+  if (!isKept && history.length > 0) await loadHelm().deleteRevisions(helmApiOf(run), history);
+}
+
+const isSent = ({ sent }: Item): boolean => sent !== undefined;
+const isOrdinary = ({ options, isOfCrds }: Item): boolean => options.hook === undefined && !isOfCrds;
+
+function inventoryOf(items: readonly Item[]): ReadonlyMap<string, Item> {
+  return new Map([...items, ...items.filter(isOrdinary)].map((item) => [item.id, item]));
+}
+
+function workOf({ rules }: UnitRun, action: Action, from: readonly Item[], to: readonly Item[]): Work {
+  const next = inventoryOf(to);
+  const isStale = (item: Item): boolean => {
+    const successor = next.get(item.id);
+    if (successor === undefined) return !next.has(item.writtenId) || next.get(item.writtenId)?.sent !== undefined;
+    // An object that becomes a hook, or moves to `crds/`, leaves its release.
+    return rules.hasReleases && isOrdinary(item) && !isOrdinary(successor);
+  };
+  const sent = to.filter(isSent);
+  return {
+    action,
+    objects: sent.filter(isOrdinary),
+    hooks: sent.filter(({ options }) => options.hook),
+    stale: from.filter(isSent).filter(isStale),
+  };
+}
+
+/** Returns whether it has created one. */
+async function writeCrds(run: UnitRun, items: readonly Item[], old: Installed | undefined): Promise<boolean> {
+  const { rules, writer, round } = run;
+  const atFirst = rules.installsCrds || round.isLenient ? (rules.write === 'server' ? 'update' : 'create') : 'skip';
+  const policy = old === undefined ? atFirst : rules.crds;
+  const writes: Item[] = [];
+  for (const item of items.filter((each) => each.isOfCrds && isSent(each)))
+    if (policy === 'update' || (policy === 'create' && (await writer.read(await writer.target(item))) === undefined)) writes.push(item);
+    else run.skip(item, 'crds');
+  return (await writeAll(run, writes)).some(({ before }) => before === undefined);
+}
+
+async function staysInSync(run: UnitRun, { action, objects, hooks, stale }: Work, oldItems: readonly Item[]): Promise<boolean> {
+  const isOld = (hook: Item): boolean => oldItems.some(({ written }) => isEqual(written, hook.written));
+  if (!run.rules.needsDifference || action !== 'upgrade' || stale.length > 0) return false;
+  if (objects.some((item) => run.differs(item)) || !hooks.every(isOld)) return false;
+  const found = [];
+  for (const item of objects) {
+    const live = await run.writer.read(await run.writer.target(item));
+    if (live === undefined || live.metadata.deletionTimestamp !== undefined) return false;
+    found.push({ item, live });
+  }
+  for (const { item, live } of found) run.record(item, { type: 'unchanged', before: live, after: live });
+  return true;
+}
+
+/** What the tool refuses before its first write. */
+async function checkFirst(run: UnitRun, { objects }: Work, { content, error }: Rendered): Promise<void> {
+  const { rules, writer, round } = run;
+  const release = rules.hasReleases ? releaseRequestOf(run.batch) : undefined;
+  const problem = error ?? (release && content && (await loadHelm().checkRelease(helmApiOf(run), release, content)).error);
+  if (problem !== undefined) return run.reject(undefined, problem);
+  if (round.isLenient || rules.checksKinds === 'never') return;
+  const defined = new Set(rules.checksKinds === 'always' ? [] : objects.map(({ sent }) => definedBy(sent)));
+  for (const item of objects.filter((each) => run.unmodelled(each) === undefined && each.options.skips === undefined)) {
+    const target = await writer.target(item);
+    if (typeof target === 'string') {
+      if (!item.options.mayLackKind && !defined.has(definitionsUsedBy(item.id)[0])) run.reject(item, target);
+      continue;
+    }
+    const [earlier, owner] = [run.inventory.get(item.id), round.owners.get(item.id)];
+    const isTaken = !rules.adopts && owner !== undefined && !(earlier && isOrdinary(earlier));
+    const live = isTaken ? await writer.read(target) : undefined;
+    const shared = live && owner?.kind === 'Application' && run.other(owner) ? `it is part of the Application ${owner.name}` : undefined;
+    // Simplified: an object that the old version had rejected keeps the server's reason.
+    const isOldMistake = earlier !== undefined && owner === undefined;
+    const refusal = release === undefined ? shared : loadHelm().objectProblem(target, live, release);
+    if (refusal !== undefined && !isOldMistake) run.reject(item, refusal, live);
+  }
+}
+
+async function createNamespaces({ batch, rules, round, writer }: UnitRun, { objects, hooks }: Work): Promise<void> {
+  const names = batch.parts.map(({ source }) => (source.createsNamespace ? source.namespace : undefined));
+  // Simplified: Helm always runs with --create-namespace.
+  if (rules.hasReleases) names.push(releaseRequestOf(batch)?.namespace);
+  const own = new Set(hooks.length > 0 ? [] : objects.map(({ sent }) => definedBy(sent)));
+  // The old version may have grown step by step, into an order in which no new cluster accepts it.
+  for (const { object } of round.isLenient ? [...objects, ...hooks] : [])
+    if (round.version.holders.has(`/Namespace//${object.namespace}`)) names.push(object.namespace);
+  for (const name of new Set(names)) if (name !== undefined && !own.has(name)) await writer.ensureNamespace(name);
+}
+
+function skipRest(run: UnitRun, { objects, stale }: Work, why: 'earlier failure' | 'suspended' | 'dependency'): void {
+  for (const item of objects) run.skip(item, why);
+  for (const item of stale.filter(isOrdinary))
+    if (!run.results.has(item) && !run.round.version.holders.has(item.writtenId)) run.record(item, { type: 'not applied', why });
+}
+
+/** Simplified: a failed first installation stays, so that its pods can show the cause. */
+async function recover(failed: UnitRun, work: Work, old: Installed | undefined): Promise<void> {
+  const run = new UnitRun(failed.round, failed.batch, failed.rules);
+  const policy = old === undefined ? 'stay' : run.rules.onFailure;
+  const oldItems = old?.items.filter(({ isOfCrds }) => !isOfCrds) ?? [];
+  const created = work.objects.filter(({ id }) => !failed.inventory.has(id));
+  const plans: Readonly<Record<typeof policy, Work>> = {
+    stay: { ...work, action: 'fail', objects: [], stale: [] },
+    'clean up': { ...work, action: 'fail', objects: [], stale: created },
+    'roll back': workOf(run, 'rollback', work.objects, oldItems),
+    uninstall: { ...work, action: 'delete', objects: [], stale: work.objects },
+  };
+  run.inventory = inventoryOf(work.objects);
+  await runWaves(run, plans[policy], { why: 'rolled back' });
+}
+
+/** Simplified: a rollback stores no revision of its own, and Flux's `storageNamespace` does not move the Secret. */
+async function storeRevision(run: UnitRun, { content }: Rendered, history: readonly Revision[]): Promise<readonly Revision[]> {
+  const request = releaseRequestOf(run.batch);
+  if (!run.rules.hasReleases || request === undefined || content === undefined) return history;
+  const facts = { hasFailed: run.hasFailed, isServerSide: run.rules.write === 'server' };
+  return loadHelm().addRevision(helmApiOf(run), request, history, { content, ...facts });
+}

@@ -1,0 +1,117 @@
+// Leads a cluster from one version of a project to the next, unit by unit, and remembers what each unit has applied.
+import type { Release } from '../release.ts';
+import { type Batch, inOrder, unitKey, Version } from './batches.ts';
+import { deliverUnit, holdUnit, type Installed, removeUnit } from './deliver-unit.ts';
+import type { Delivery, Unit } from './delivery-types.ts';
+import { releaseRequestOf } from './render-batch.ts';
+import type { DeliverOptions, Step } from './step-types.ts';
+import { rulesOf, type ToolRules } from './tool-rules.ts';
+import { type Round, UnitRun } from './unit-run.ts';
+import type { Writer } from './writer.ts';
+
+/** What became of a unit. `stopped`: it has applied and pruned nothing. */
+type Fate = 'delivered' | 'failed' | 'stopped' | 'suspended' | 'deleted' | 'abandoned';
+
+export class Deliverer {
+  readonly #writer: Writer;
+  readonly #installed = new Map<string, Installed>();
+  readonly #fates = new Map<string, Fate>();
+  #last: Round | undefined;
+
+  constructor(writer: Writer) {
+    this.#writer = writer;
+  }
+
+  async deliver(release: Release, options: DeliverOptions, { isLenient }: Pick<Round, 'isLenient'>): Promise<readonly Step[]> {
+    const { number = 0, owners = new Map<string, Unit>(), oldRejections = new Set<string>() } = this.#last ?? {};
+    const version = new Version(release, this.#last?.version);
+    const earlier = new Map(
+      [...this.#installed.values()].flatMap(({ items, batch }) => items.map((item) => [item.id, { item, unit: batch.delivery.unit }])),
+    );
+    const round: Round = {
+      writer: this.#writer,
+      version,
+      options,
+      isLenient,
+      number: number + 1,
+      earlier,
+      owners,
+      oldRejections,
+      steps: [],
+    };
+    this.#last = round;
+    this.#fates.clear();
+    this.#writer.mapper.forgetCustom();
+    this.#handOverReleases(version);
+    for (const batch of inOrder(new Map([...this.#installed].map(([key, each]) => [key, each.batch])), version)) {
+      const old = this.#installed.get(batch.key);
+      const isRemoved = old !== undefined && !version.batches.has(batch.key);
+      this.#fates.set(batch.key, await (isRemoved ? this.#remove(round, old) : this.#update(round, batch, old)));
+    }
+    return round.steps;
+  }
+
+  /** A new HelmRelease upgrades the release of that name that helm has installed. */
+  #handOverReleases({ batches }: Version): void {
+    for (const batch of batches.values()) {
+      const request = releaseRequestOf(batch);
+      const key = request && rulesOf(batch.delivery).hasReleases ? unitKey({ kind: 'release', ...request }) : '';
+      const old = this.#installed.get(key);
+      if (old === undefined || batches.has(key) || this.#installed.has(batch.key)) continue;
+      this.#installed.delete(key);
+      this.#installed.set(batch.key, { ...old, batch });
+    }
+  }
+
+  async #update(round: Round, batch: Batch, installed: Installed | undefined): Promise<Fate> {
+    const { delivery, key } = batch;
+    const rules = rulesOf(delivery);
+    const isBlocked =
+      rules.dependsOn.some((unit) => this.#is(unit, 'failed', 'stopped')) ||
+      (installed === undefined && this.#is(delivery.parent?.unit, 'stopped', 'suspended'));
+    // In a new cluster, a suspended unit counts as one that was applied before.
+    if (isBlocked || (rules.isSuspended && round.number > 1)) {
+      await holdUnit(new UnitRun(round, batch, rules), installed, isBlocked ? 'dependency' : 'suspended');
+      return isBlocked ? 'stopped' : 'suspended';
+    }
+    const isOther =
+      installed !== undefined && rules.hasReleases && releaseTargetOf(installed.batch, rules) !== releaseTargetOf(batch, rules);
+    if (isOther) await removeUnit(new UnitRun(round, batch, rules), installed, { why: 'unit removed' });
+    const old = isOther ? undefined : installed;
+    // An upgrade keeps the method of its release.
+    const patches = delivery.options.write === undefined && old?.history.at(-1)?.apply_method === 'csa';
+    const run = new UnitRun(round, batch, patches ? { ...rules, write: 'patch' } : rules);
+    this.#installed.set(key, await deliverUnit(run, old));
+    if (!run.hasFailed) return 'delivered';
+    return rules.rejectionStops === 'its wave' && [...run.results.values()].some(({ type }) => type === 'rejected') ? 'stopped' : 'failed';
+  }
+
+  async #remove(round: Round, old: Installed): Promise<Fate> {
+    const { batch } = old;
+    const rules = rulesOf(batch.delivery);
+    const deletes = rules.cascades && !rules.isSuspended && this.#isDeleted(batch.delivery, round.version);
+    const reason = batch.delivery.unit.kind === 'files' ? 'no pruning' : 'unit removed';
+    await removeUnit(new UnitRun(round, batch, rules), old, { why: 'unit removed', keepsAll: deletes ? undefined : reason });
+    this.#installed.delete(batch.key);
+    return deletes ? 'deleted' : 'abandoned';
+  }
+
+  /** For an Argo CD or Flux object that has left the files. If they do not say what applies it, assume that it is deleted. */
+  #isDeleted({ isPruned, parent }: Delivery, { batches }: Version): boolean {
+    if (isPruned !== undefined || parent === undefined) return isPruned ?? true;
+    if (this.#is(parent.unit, 'deleted')) return true;
+    const { prunes, isSuspended } = rulesOf(batches.get(unitKey(parent.unit))?.delivery ?? parent);
+    return prunes && !isSuspended && !this.#is(parent.unit, 'abandoned', 'stopped');
+  }
+
+  #is(unit: Unit | undefined, ...fates: readonly Fate[]): boolean {
+    return unit !== undefined && fates.some((fate) => fate === this.#fates.get(unitKey(unit)));
+  }
+}
+
+/** If this changes, Flux uninstalls the release first. */
+function releaseTargetOf(batch: Batch, { reinstallsOtherChart }: ToolRules): string {
+  const { name, namespace } = releaseRequestOf(batch) ?? {};
+  const charts = batch.parts.map(({ source }) => 'rendered' in source && source.rendered.chart?.parts[0]?.chart.metadata.name);
+  return JSON.stringify([name, namespace, batch.delivery.options.storageNamespace, reinstallsOtherChart && charts]);
+}

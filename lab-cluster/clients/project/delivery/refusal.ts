@@ -1,0 +1,11 @@
+// Reads the API server's refusal of a write.
+import { withoutEmbeddedStructs } from '../../../api/shared/schema/embedded-structs.ts';
+import { type Path, parsePath } from '../../../api/shared/schema/field-path.ts';
+import type { Outcome } from '../../kubectl/apply.ts';
+
+/** For a failed outcome: the message in one line, and the field that it names. */
+export function refusalOf({ status, lines }: Pick<Outcome, 'status' | 'lines'>): { readonly message: string; readonly field: Path } {
+  const message = (status?.message ?? lines.join(' ')).replaceAll(/\s+/g, ' ');
+  const named = status?.details?.causes?.[0]?.field ?? /(?:unknown field "|Go struct field \w+\.)([^" ]+)/.exec(message)?.[1];
+  return { message, field: parsePath(withoutEmbeddedStructs(named ?? '')) };
+}

@@ -1,0 +1,131 @@
+// How each tool leads from one version to the next. docs/reference/deployment-tools.md has this table in words, with its sources.
+import type { Delivery, DeliveryOptions, Tool } from './delivery-types.ts';
+
+export interface ToolRules extends Required<DeliveryOptions> {
+  /** The field manager. */
+  readonly manager: string;
+  /** Whose annotations it reads (`object-options.ts`), and whose order it keeps (`waves.ts`). */
+  readonly family: 'kubectl' | 'helm' | 'argocd' | 'flux';
+  /** It renders charts with `lookup`, marks their objects, and stores a release. Other tools use `helm template`. */
+  readonly hasReleases: boolean;
+  /** An unknown kind stops the unit before its first write. `unless defined`: not if the unit has its CRD. */
+  readonly checksKinds: 'always' | 'unless defined' | 'never';
+  /** What a rejection stops, besides all later waves. `its wave`: a dry run on the server comes first. */
+  readonly rejectionStops: 'nothing' | 'the rest, if a creation' | 'its wave';
+  /** It converts built-in kinds to their Go types first, which drops unknown fields and encodes `stringData`. */
+  readonly normalizes: boolean;
+  /** It also prunes an object that another unit has taken over. */
+  readonly prunesTakenObjects: boolean;
+  readonly prunesDefinitions: boolean;
+  /** It tries again, so an object that is being deleted comes back. */
+  readonly retries: boolean;
+  /** It does nothing, and runs no hook, while the rendered manifests stay the same. */
+  readonly needsDifference: boolean;
+  readonly waveDelayMs: number;
+}
+
+const kubectl: ToolRules = {
+  manager: 'kubectl-client-side-apply',
+  family: 'kubectl',
+  write: 'client',
+  validates: true,
+  normalizes: false,
+  forces: false,
+  forcesConflicts: false,
+  adopts: true,
+  skipsUnchanged: false,
+  needsDifference: false,
+  checksKinds: 'never',
+  rejectionStops: 'nothing',
+  onFailure: 'stay',
+  retries: false,
+  prunes: false,
+  propagation: 'Background',
+  prunesTakenObjects: false,
+  prunesDefinitions: true,
+  allowsEmpty: true,
+  cascades: false,
+  hasReleases: false,
+  oldValues: 'reset',
+  crds: 'as others',
+  installsCrds: true,
+  reinstallsOtherChart: false,
+  storageNamespace: '',
+  runsHooks: false,
+  waits: false,
+  waitsForJobs: true,
+  healthChecks: [],
+  timeoutMs: 300_000,
+  waveDelayMs: 0,
+  isSuspended: false,
+  dependsOn: [],
+  syncOptions: [],
+};
+
+const helm3: ToolRules = {
+  ...kubectl,
+  manager: 'helm',
+  family: 'helm',
+  write: 'patch',
+  validates: false,
+  adopts: false,
+  checksKinds: 'always',
+  rejectionStops: 'the rest, if a creation',
+  prunes: true,
+  prunesTakenObjects: true,
+  hasReleases: true,
+  oldValues: 'reuse if none',
+  crds: 'skip',
+  runsHooks: true,
+  waitsForJobs: false,
+};
+
+const helm4: ToolRules = { ...helm3, write: 'server' };
+
+const TOOL_RULES: Readonly<Record<Tool, ToolRules>> = {
+  kubectl,
+  helm3,
+  helm4,
+  argocd: {
+    ...kubectl,
+    manager: 'argocd-controller',
+    family: 'argocd',
+    validates: false,
+    forcesConflicts: true,
+    needsDifference: true,
+    checksKinds: 'unless defined',
+    retries: true,
+    propagation: 'Foreground',
+    prunesDefinitions: false,
+    allowsEmpty: false,
+    runsHooks: true,
+    // Simplified: a sync has no timeout. This is a Deployment's usual progress deadline.
+    timeoutMs: 600_000,
+    waveDelayMs: 2000,
+  },
+  flux: {
+    ...kubectl,
+    manager: 'kustomize-controller',
+    family: 'flux',
+    write: 'server',
+    normalizes: true,
+    forcesConflicts: true,
+    rejectionStops: 'its wave',
+    retries: true,
+  },
+  'flux-helm': {
+    ...helm4,
+    manager: 'helm-controller',
+    forcesConflicts: true,
+    adopts: true,
+    cascades: true,
+    oldValues: 'reset',
+    reinstallsOtherChart: true,
+    waits: true,
+    waitsForJobs: true,
+  },
+};
+
+export function rulesOf({ tool, options }: Delivery): ToolRules {
+  return { ...TOOL_RULES[tool], ...options };
+}
