@@ -20,6 +20,7 @@ import type { Reading } from './applications/reading.ts';
 import { isReplacedByChart } from './applications/vendored.ts';
 import { correctedNeeds } from './config/corrected-needs.ts';
 import { readConfig } from './config/read-config.ts';
+import { withChosenTools } from './delivery/chosen-tool.ts';
 import { cached, cachedFiles, listFiles, MANIFEST_NAME, MAX_LISTED } from './files/listing.ts';
 import { ignoreTest } from './files/patterns.ts';
 import { DECLARING } from './gitops/declared.ts';
@@ -57,7 +58,7 @@ export function readProject(request: ProjectRequest, given: SourceFiles, definit
   const read = (refused.length > 0 ? [] : searches).map(({ reading, found }) =>
     readNamed(reading, { ...found, seeds: found.seeds.filter(({ source, setting }) => source === undefined || isNew([source, setting])) }),
   );
-  const applications = withUniqueNames(read.flatMap((each) => each.applications));
+  const applications = withUniqueNames(read.flatMap((each) => each.applications)).map((each) => withChosenTools(each, request, config));
   const manifests = read.flatMap((each) => each.manifests);
   const parts = applications.flatMap((each) => each.parts);
   const charts = new Set(

@@ -1,6 +1,8 @@
 // Corrects the detected tool by the config's `tool` or by `--tool`.
 import { parseDurationMs } from '../../../base/text/duration.ts';
-import type { Part } from '../project-types.ts';
+import { isBelow } from '../../rendering/is-below.ts';
+import type { ProjectConfig } from '../config/config-types.ts';
+import type { Part, ProjectApplication, ProjectRequest } from '../project-types.ts';
 import type { Delivery, DeliveryOptions, Tool, Unit } from './delivery-types.ts';
 
 type Flags = Readonly<Record<string, DeliveryOptions>>;
@@ -55,8 +57,17 @@ const UNIT_KINDS: Readonly<Record<Tool, Unit['kind']>> = {
   'flux-helm': 'HelmRelease',
 };
 
+export function withChosenTools(application: ProjectApplication, request: ProjectRequest, config: ProjectConfig): ProjectApplication {
+  const parts = application.parts.map((part) => {
+    const own = 'text' in part ? part.path : part.rendered.source.path;
+    const setting = config.applications.findLast(({ path, tool }) => tool !== undefined && isBelow(own, path));
+    return withChosenTool(part, request.tool ?? setting?.tool ?? config.tool);
+  });
+  return { ...application, parts };
+}
+
 /** `choice` is one of `TOOL_CHOICES`, which flags may follow. Helm is a choice only for charts. */
-export function withChosenTool(part: Part, choice: string | undefined): Part {
+function withChosenTool(part: Part, choice: string | undefined): Part {
   if (choice === undefined) return part;
   const [name, ...flags] = choice.trim().split(/\s+/);
   const request = 'rendered' in part ? part.rendered.request : undefined;

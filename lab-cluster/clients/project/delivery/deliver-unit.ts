@@ -4,6 +4,7 @@ import type { Release as Revision } from '../../helm/release/release-types.ts';
 import { isEqual } from '../../kubectl/values.ts';
 import { type Batch, definedBy, definitionsUsedBy } from './batches.ts';
 import type { Item } from './items.ts';
+import { optionsOf } from './object-options.ts';
 import type { Pruning } from './prune-item.ts';
 import { helmApiOf, releaseRequestOf, renderBatch, type Rendered } from './render-batch.ts';
 import { runWaves, writeAll } from './run-waves.ts';
@@ -77,7 +78,8 @@ function workOf({ rules }: UnitRun, action: Action, from: readonly Item[], to: r
     action,
     objects: sent.filter(isOrdinary),
     hooks: sent.filter(({ options }) => options.hook),
-    stale: from.filter(isSent).filter(isStale),
+    // The unit's new options count for them.
+    stale: from.filter((item) => isSent(item) && isStale(item)).map((item) => ({ ...item, options: optionsOf(item.manifest, rules) })),
   };
 }
 

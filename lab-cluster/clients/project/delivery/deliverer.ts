@@ -87,7 +87,9 @@ export class Deliverer {
   }
 
   async #remove(round: Round, old: Installed): Promise<Fate> {
-    const { batch } = old;
+    // A removed file falls under the flags with which kubectl applies the others.
+    const sibling = [...round.version.batches.values()].find(({ delivery }) => unitKey(delivery.unit) === unitKey(old.batch.delivery.unit));
+    const batch = { ...old.batch, delivery: (sibling ?? old.batch).delivery };
     const rules = rulesOf(batch.delivery);
     const deletes = rules.cascades && !rules.isSuspended && this.#isDeleted(batch.delivery, round.version);
     const reason = batch.delivery.unit.kind === 'files' ? 'no pruning' : 'unit removed';
