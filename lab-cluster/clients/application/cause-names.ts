@@ -30,6 +30,14 @@ export const findingNames = {
   'single-replica': 'The only pod of a workload is gone before its replacement is ready.',
 };
 
+/** The effects of a change that can fail it, besides `rejected`. Users accept those that they intend. */
+export const effectNames = {
+  'data-deleted': 'A change deletes stored data, or a program starts without its data.',
+  'fails-at-restart': 'After a change, the running pods work and new ones fail.',
+  'fails-now': 'An object does not work after a change.',
+  unavailable: 'A change leaves a Service without ready pods for a while, or a workload with too few.',
+};
+
 /** Losses that no manifest prevents, and reasons why a rehearsal cannot judge. Users cannot ignore these. */
 export const remarkNames = {
   'dead-machine': 'A dead node gets requests until its failure is detected.',

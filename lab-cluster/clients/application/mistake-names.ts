@@ -1,5 +1,5 @@
 // The one catalogue of what `check` warns about and `test` finds. Users write the names in comments and settings, so a name never changes.
-import { findingNames, remarkNames } from './cause-names.ts';
+import { effectNames, findingNames, remarkNames } from './cause-names.ts';
 import { hazardNames } from './hazards/names.ts';
 import { linkNames } from './links/names.ts';
 
@@ -33,10 +33,16 @@ const CASES: readonly (readonly [CauseName, CauseName])[] = [
 ];
 
 const mainNames = new Map<string, string>(Object.entries(ALIASES));
-const meanings = new Map(Object.entries({ ...mistakeNames, ...chartNames, ...findingNames, ...remarkNames }));
+const meanings = new Map(Object.entries({ ...mistakeNames, ...chartNames, ...findingNames, ...effectNames, ...remarkNames }));
 
 /** All that `--ignore` and `# kubelab-ignore` take. */
-export const ignorableNames: readonly string[] = Object.keys({ ...mistakeNames, ...chartNames, ...findingNames, ...ALIASES });
+export const ignorableNames: readonly string[] = Object.keys({
+  ...mistakeNames,
+  ...chartNames,
+  ...findingNames,
+  ...effectNames,
+  ...ALIASES,
+});
 
 export function meaningOf(name: string): string | undefined {
   return meanings.get(mainNameOf(name));

@@ -20,6 +20,8 @@ import { filledText, writtenRange } from './values/fills.ts';
 
 export interface ReleasePart {
   readonly source: Part;
+  /** It cannot be parsed or rendered, so objects may be missing. */
+  readonly isUnreadable?: boolean;
   readonly path: string;
   readonly manifests: readonly unknown[];
   /** The one of them that no file has, because the tool creates it. It is never pruned. */
@@ -128,7 +130,8 @@ function manifestsOf(source: Part, usual: string, errors: string[]): Omit<Releas
     isPlain ? !source.vendored || isKeptOfVendored(stringAt(manifest, 'kind')) : !isTestHook(manifest);
   const { namespace = usual } = source;
   const manifests = flattenLists(read.objects).filter(isApplied);
-  return { path, manifests: namespace === usual ? manifests : manifests.map((manifest) => inNamespace(manifest, namespace)) };
+  const isUnreadable = failures.length + read.errors.length > 0;
+  return { path, isUnreadable, manifests: namespace === usual ? manifests : manifests.map((manifest) => inNamespace(manifest, namespace)) };
 }
 
 export function inNamespace(manifest: unknown, namespace: string): unknown {

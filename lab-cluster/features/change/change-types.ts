@@ -1,5 +1,5 @@
 // What a caller asks about a change, and the report that it gets. The report is plain data, and `--format json` prints it.
-import type { Micros, SpanId } from '../../base/sim/sim.ts';
+import type { Micros } from '../../base/sim/sim.ts';
 import type { ObjectName } from '../../clients/application/model-types.ts';
 import type { ProjectRequest } from '../../clients/project/project-types.ts';
 import type { SourceFiles } from '../../clients/rendering/rendering.ts';
@@ -102,8 +102,8 @@ export interface SideLine extends FileLine {
 /** Where a replay shows an effect. */
 export interface Moment {
   readonly timeUs: Micros;
-  /** The write that caused it. */
-  readonly span?: SpanId | undefined;
+  /** `plural/namespace/name` or `plural/name`. */
+  readonly object?: string | undefined;
 }
 
 export interface NotJudged {

@@ -4,9 +4,9 @@ import type { FieldPath } from '../../clients/manifests/field-ranges.ts';
 import type { Rejection } from './forecast-types.ts';
 
 /** Kubernetes has no reason code for a field that cannot change, only these words. */
-const IMMUTABLE_WORDS = /\bimmutable\b|\bmay not change\b|\bcannot change\b|\bupdates to statefulset spec\b/;
+export const IMMUTABLE_WORDS = /\bimmutable\b|\bmay not change\b|\bcannot change\b|\bupdates to statefulset spec\b/;
 /** The errors of these kinds name only `spec`. These are the fields that may change. */
-const MUTABLE: Readonly<Record<string, RegExp>> = {
+export const MUTABLE: Readonly<Record<string, RegExp>> = {
   StatefulSet:
     /^spec\.(?:replicas|ordinals|template|updateStrategy|revisionHistoryLimit|persistentVolumeClaimRetentionPolicy|minReadySeconds)/,
   Pod: /^spec\.(?:\w+\.\d+\.image$|activeDeadlineSeconds|tolerations)/,

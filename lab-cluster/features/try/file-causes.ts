@@ -52,7 +52,7 @@ export function fileCauses(trial: Trial): readonly Found[] {
   return causes;
 }
 
-function errorsIn({ request, model }: Written, { source }: ReleasePart): readonly Found[] {
+export function errorsIn({ request, model }: Written, { source }: ReleasePart): readonly Found[] {
   const cause = (problem: Problem, path: string, text: string): readonly Found[] => {
     const { severity, outcome, message, start } = problem;
     // The model of all files gives the warnings about the application.

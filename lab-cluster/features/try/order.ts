@@ -43,7 +43,7 @@ export function stageOf(manifest: unknown): Stage {
   return /post-install|PostSync/.test(hooks ?? '') ? 'after-start' : 'workloads';
 }
 
-function hooksOf(manifest: unknown): string | undefined {
+export function hooksOf(manifest: unknown): string | undefined {
   const annotations = valueAt(manifest, ['metadata', 'annotations']);
   return stringAt(annotations, 'argocd.argoproj.io/hook') ?? stringAt(annotations, 'helm.sh/hook');
 }

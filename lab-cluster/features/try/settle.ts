@@ -1,12 +1,16 @@
 // Runs the cluster until the workloads are up or have stopped making progress.
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
+import type { KubeObject } from '../../api/shared/object/object.ts';
 import { imageOf } from '../../clients/application/hazards/reading/image-facts.ts';
 import { workloadOf } from '../../clients/application/workload.ts';
 import { probeWaits } from '../../cluster/observe/probe-watch.ts';
 import { liveObjects, type Trial } from './trial.ts';
-import { type WorkloadState, workloadState } from '../../cluster/view/why/settled/workload-state.ts';
+import type { TryRequest } from './try-types.ts';
+import { workloadState } from '../../cluster/view/why/settled/workload-state.ts';
 
+/** Without a readiness probe, a pod is ready before its program has started or crashed. Load balancers need as long. */
+export const START_SECONDS = 25;
 const STEP_SECONDS = 5;
 /** Enough for a pull, a disk, and the first restarts of a pod that waits for another. */
 const PATIENCE_SECONDS = 75;
@@ -15,23 +19,31 @@ const MAX_WATCH_SECONDS = 240;
 const MAX_JOB_SECONDS = 300;
 const MAX_SECONDS = 600;
 
+export interface Settling extends Pick<Trial, 'cluster' | 'model' | 'applied'> {
+  readonly request: Pick<TryRequest, 'progress' | 'until'>;
+  /** Default: the workload has its ready pods. */
+  readonly isDone?: (workload: KubeObject) => boolean;
+  /** For steps that show no progress, such as a grace period. */
+  readonly extraPatienceSeconds?: number;
+}
+
 export class Settler {
   /** The condition of the request has held at some instant. */
   hasMetGoal = false;
-  readonly #trial: Trial;
+  readonly #trial: Settling;
   readonly #startUs: number;
 
-  constructor(trial: Trial) {
+  constructor(trial: Settling) {
     this.#trial = trial;
     this.#startUs = trial.cluster.nowUs;
   }
 
   async untilSettled(): Promise<void> {
-    const patience = PATIENCE_SECONDS + this.#longest(['startupProbe', 'readinessProbe']);
+    const patience = PATIENCE_SECONDS + (this.#trial.extraPatienceSeconds ?? 0) + this.#longest(['startupProbe', 'readinessProbe']);
     const states = new Set<string>();
     for (let passed = 0, quiet = 0; passed < MAX_SECONDS && quiet < patience; passed += STEP_SECONDS) {
       await this.wait(STEP_SECONDS);
-      if (this.#states().every(({ isUp }) => isUp)) return;
+      if (this.#states().every(Boolean)) return;
       const before = states.size;
       const pods = this.#trial.cluster.parts.store.listAt<Pod>('pods');
       // A Job that keeps failing makes new pods, which is no progress.
@@ -56,7 +68,7 @@ export class Settler {
     for (let passed = 0; passed < seconds; passed += STEP_SECONDS) {
       const states = this.#states();
       await request.progress(
-        `running: ${states.filter(({ isUp }) => isUp).length} of ${states.length} up after ${Math.floor((cluster.nowUs - this.#startUs) / 1_000_000)} s`,
+        `running: ${states.filter(Boolean).length} of ${states.length} up after ${Math.floor((cluster.nowUs - this.#startUs) / 1_000_000)} s`,
       );
       const endUs = cluster.nowUs + STEP_SECONDS * 1_000_000;
       // A condition may hold only for one revision.
@@ -69,8 +81,9 @@ export class Settler {
     }
   }
 
-  #states(): readonly WorkloadState[] {
-    return liveObjects(this.#trial).flatMap(([, object]) => (workloadOf(object) === undefined ? [] : [workloadState(object)]));
+  #states(): readonly boolean[] {
+    const { isDone = (object) => workloadState(object).isUp } = this.#trial;
+    return liveObjects(this.#trial).flatMap(([, object]) => (workloadOf(object) === undefined ? [] : [isDone(object)]));
   }
 
   /** In seconds: until each program has started, and these probes have run once. */

@@ -16,7 +16,9 @@ import { stageOf } from './order.ts';
 import { type Answer, answersOf, runCauses } from './run-causes.ts';
 import { liveObjects, nameKey, objectNameOf, type Trial } from './trial.ts';
 
-const OWN_COMMANDS = ['command', 'args', 'lifecycle', 'startupProbe', 'readinessProbe', 'livenessProbe'];
+/** Each round skips one command of a workload. */
+export const MAX_ROUNDS = 3;
+export const OWN_COMMANDS = ['command', 'args', 'lifecycle', 'startupProbe', 'readinessProbe', 'livenessProbe'];
 
 interface Skip extends PlacedContainer {
   readonly edits: readonly FieldEdit[];
@@ -31,30 +33,45 @@ const diagnoses = defineWording({
 
 /** Changes `manifests`, and returns a warning for each command that it has skipped. */
 export async function skipUnjudgedCommands(trial: Trial, api: KubeApi, manifests: unknown[]): Promise<readonly Found[]> {
-  if (!liveObjects(trial).some(([, object]) => isDown(object))) return [];
-  const answers = answersOf(trial);
-  const causes = runCauses(trial, answers, []);
-  const live = trial.cluster.parts.application.at();
-  const broken = new Set(causes.flatMap(({ type, objects }) => (type === 'mistake' ? objects.map(nameKey) : [])));
   const warnings: Found[] = [];
-  for (const cause of causes.filter(({ type }) => type === 'limit')) {
-    const objects = cause.objects.slice(0, 1);
-    const answer = answers.find(({ object }) => objects.map(nameKey).includes(nameKey(objectNameOf(object))));
-    const skip = answer && skipFor(answer, trial);
-    if (answer === undefined || skip === undefined) continue;
-    const { object } = answer;
+  for (const { object, skip, warning } of unjudgedCommands(trial)) {
     const index = manifests.findIndex((manifest) => trial.release.isManifestOf(manifest, objectNameOf(object)));
-    // It may wait for something that is really broken.
-    if (index < 0 || objectsBehind(object, live).some((each) => broken.has(nameKey(objectNameOf(each))))) continue;
+    if (index < 0) continue;
     const changed = cloneValue(manifests[index]);
     for (const edit of skip.edits) applyEdit(changed, edit);
     manifests[index] = changed;
     const path = objectPath(resourceByKind(object.apiVersion, object.kind) as Resource, object.metadata.namespace, object.metadata.name);
     await api.request({ method: 'DELETE', path, query: { propagationPolicy: 'Background', gracePeriodSeconds: '0' } });
     await installStage(trial, api, [changed], stageOf(changed));
-    warnings.push({ ...cause, type: 'warning', ...diagnoses.triedWithout({ object, skip, answer }), objects });
+    warnings.push(warning);
   }
   return warnings;
+}
+
+export function unjudgedCommands(trial: Trial): readonly { readonly object: KubeObject; readonly skip: Skip; readonly warning: Found }[] {
+  if (!liveObjects(trial).some(([, object]) => isDown(object))) return [];
+  const answers = answersOf(trial);
+  const causes = runCauses(trial, answers, []);
+  const live = trial.cluster.parts.application.at();
+  const broken = new Set(causes.flatMap(({ type, objects }) => (type === 'mistake' ? objects.map(nameKey) : [])));
+  return causes.flatMap((cause) => {
+    const objects = cause.objects.slice(0, 1);
+    const answer = answers.find(({ object }) => objects.map(nameKey).includes(nameKey(objectNameOf(object))));
+    const skip = answer && skipFor(answer, trial);
+    if (cause.type !== 'limit' || answer === undefined || skip === undefined) return [];
+    const { object } = answer;
+    // It may wait for something that is really broken.
+    if (objectsBehind(object, live).some((each) => broken.has(nameKey(objectNameOf(each))))) return [];
+    return [
+      { object, skip, warning: { ...cause, type: 'warning' as const, ...diagnoses.triedWithout({ object, skip, answer }), objects } },
+    ];
+  });
+}
+
+/** Removes an init container, or the command and probes of another one. */
+export function skippingEdits({ container, path, role }: PlacedContainer): readonly FieldEdit[] {
+  if (role === 'init') return [{ op: 'remove', path }];
+  return OWN_COMMANDS.filter((field) => field in container).map((field) => ({ op: 'remove', path: [...path, field] }));
 }
 
 /** An unknown image is assumed to work in any case. The main container of a known one stays as it is. */
@@ -62,9 +79,7 @@ function skipFor({ object, why }: Answer, { model }: Trial): Skip | undefined {
   const name = why.cause?.origin === 'cluster' || why.cause?.name === 'not-ready' ? undefined : why.cause?.container;
   const placed = workloadOf(object)?.containers.find(({ container }) => container.name === name);
   if (placed === undefined || !isDown(object)) return undefined;
-  const { container, path, role } = placed;
-  if (role === 'init') return { ...placed, edits: [{ op: 'remove', path }] };
-  const edits = OWN_COMMANDS.filter((field) => field in container).map((field): FieldEdit => ({ op: 'remove', path: [...path, field] }));
-  const isUnknown = imageOf(container, model.around).traits?.isUnlisted === true;
-  return isUnknown && edits.length > 0 ? { ...placed, edits } : undefined;
+  const edits = skippingEdits(placed);
+  const isUnknown = imageOf(placed.container, model.around).traits?.isUnlisted === true;
+  return placed.role === 'init' || (isUnknown && edits.length > 0) ? { ...placed, edits } : undefined;
 }

@@ -27,7 +27,7 @@ export function withSubstitutes(manifests: readonly unknown[]): readonly unknown
   });
 }
 
-function assuming({ metadata }: KubeObject, text: string): KubeObject['metadata'] {
+export function assuming({ metadata }: KubeObject, text: string): KubeObject['metadata'] {
   return { ...metadata, annotations: { ...metadata.annotations, [SUBSTITUTE]: text } };
 }
 

@@ -65,7 +65,10 @@ export function linesOfName({ release, request }: Written, object: ObjectName, f
 }
 
 /** The user's objects as they are now. A Job may be gone. */
-export function liveObjects({ applied, cluster }: Trial): readonly (readonly [key: string, object: KubeObject])[] {
+export function liveObjects({
+  applied,
+  cluster,
+}: Pick<Trial, 'applied' | 'cluster'>): readonly (readonly [key: string, object: KubeObject])[] {
   return [...applied.keys()].flatMap((key) => {
     const object = cluster.objectAt(key);
     return object === undefined ? [] : [[key, object] as const];

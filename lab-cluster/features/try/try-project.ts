@@ -5,8 +5,6 @@ import { modelWithNeeds } from '../../clients/project/needs/needs.ts';
 import { roomFor } from '../../clients/project/needs/room.ts';
 import { withStandIns } from '../../clients/project/needs/stand-ins.ts';
 import { isNamed, type Release, releaseOf } from '../../clients/project/release.ts';
-import { bootToIdle } from '../../cluster/boot-to-idle.ts';
-import { createCluster } from '../../cluster/create-cluster.ts';
 import { ClusterApi } from '../../cluster/inputs/cluster-api.ts';
 import { ImageCatalogue } from '../../components/node/images/image-catalogue.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
@@ -16,21 +14,12 @@ import { metNeeds } from './met-needs.ts';
 import { stageOf } from './order.ts';
 import { chartRefusals } from './refusals.ts';
 import { reportOf } from './report.ts';
-import { Settler } from './settle.ts';
+import { Settler, START_SECONDS } from './settle.ts';
 import { keepingFailedPods, withSubstitutes } from './substitutes.ts';
-import { skipUnjudgedCommands } from './skipped-commands.ts';
-import { supplyNeeds } from './supply.ts';
+import { MAX_ROUNDS, skipUnjudgedCommands } from './skipped-commands.ts';
+import { clusterFor, prepareCluster } from './trial-cluster.ts';
 import { identityOf, type Trial } from './trial.ts';
 import type { TryRequest, TryResult } from './try-types.ts';
-
-const MAX_PODS = 2000;
-/** Each round skips one command of a workload. */
-const MAX_ROUNDS = 3;
-/** Without a readiness probe, a pod is ready before its program has started or crashed. Load balancers need as long. */
-const START_SECONDS = 25;
-const MIN_WORKERS = 3;
-const MAX_WORKERS = 60;
-const PODS_PER_NODE = 70;
 
 export async function tryProject(request: TryRequest): Promise<TryResult> {
   const { project, progress } = request;
@@ -43,21 +32,8 @@ export async function tryProject(request: TryRequest): Promise<TryResult> {
   const { manifests, model, needs: unmet } = needsToTry(project, release, images);
   const needs = [...unmet, ...metNeeds(model.around, project.images().matches)];
   const room = roomFor(model.around.objects, needs);
-  if (room.pods > MAX_PODS)
-    return refused(`error: the files ask for ${room.pods} pods, and a try takes at most ${MAX_PODS}. Name a smaller folder`);
-  await progress('starting the cluster');
-  // Any node holds all pods, so that none waits for room.
-  const size = {
-    workers: Math.min(MAX_WORKERS, Math.max(MIN_WORKERS, room.nodes, Math.ceil(room.pods / PODS_PER_NODE))),
-    nodeCpus: Math.min(1024, 4 + Math.ceil(room.cpus)),
-    nodeMemoryGi: Math.min(8192, 16 + Math.ceil(room.memoryMi / 1024)),
-  };
-  const cluster = createCluster({ ...(request.cluster.workers === undefined && size), ...request.cluster, ...project.choice, images });
-  if (!bootToIdle(cluster) || cluster.parts.machines.isBare)
-    return refused('error: this preset has no running cluster to try the files in');
-  const { preset } = cluster.parts.machines;
-  if (preset.names !== undefined && needs.some(({ kind, name }) => kind === 'node' || name.includes('/hostname=node-')))
-    return refused(`error: a try with the preset ${preset.name} does not support files that name a node. Use --preset kubeadm`);
+  const cluster = await clusterFor(request, { images, needs, room });
+  if (typeof cluster === 'string') return refused(cluster);
   const trial: Trial = { request, release, model, needs, cluster, applied: new Map(), rejected: [], skipped: [] };
   trial.skipped.push(...(await chartRefusals(trial, new Installer(new ClusterApi(cluster), cluster))));
   await progress('supplying the stand-ins');
@@ -93,15 +69,6 @@ function distinctManifests(release: Release): readonly unknown[] {
   const all = release.parts.flatMap(({ manifests }) => manifests).filter((manifest) => stageOf(manifest) !== 'never');
   const idOf = (each: unknown): unknown => (isNamed(each) ? identityOf(each, release) : each);
   return [...new Map(withSubstitutes(all).map((manifest) => [idOf(manifest), manifest])).values()];
-}
-
-async function prepareCluster({ cluster, needs }: Trial): Promise<void> {
-  const api = new ClusterApi(cluster);
-  // The user's cluster has its own classes, so each that the files use must be a listed stand-in.
-  await api.request({ method: 'DELETE', path: '/apis/storage.k8s.io/v1/storageclasses' });
-  await supplyNeeds(api, needs);
-  // The pods of stand-ins start before the user's quotas and Pod Security labels could stop them.
-  cluster.runToIdle(60_000_000);
 }
 
 /** Returns whether the condition of the request was met. */

@@ -1,13 +1,9 @@
 // Finds the folders in which the pods of a workload keep data.
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { listed } from '../../../base/text/phrases.ts';
-import { settingsOf } from '../../../clients/application/container-settings.ts';
-import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { isPersistent, type Mount, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
-import { usualDataFolder } from '../../../clients/application/hazards/storage/database-folder.ts';
-import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
-import { resolvePath } from '../../../components/node/images/conditions/start-paths.ts';
-import { imageVariable } from '../../../components/node/images/versions.ts';
+import { knownDataFolders } from '../../../clients/application/known-data-folders.ts';
+import type { Workload } from '../../../clients/application/workload.ts';
 import type { Run } from './run.ts';
 import type { DataFolder } from './symptom.ts';
 
@@ -27,7 +23,7 @@ export function dataFoldersOf(run: Run, workload: Workload): readonly DataFolder
   return workload.containers.flatMap((placed) => {
     if (placed.role !== 'main') return [];
     const mounts = mountsOf(placed, workload).filter((mount) => mount.mount.readOnly !== true && (isPersistent(mount) || seemsData(mount)));
-    const known = knownFolders(run, workload, placed);
+    const known = knownDataFolders(workload, placed, run.application.around);
     return (known ?? mounts.map(({ at }) => at)).map((folder) => ({ placed, folder, isGuessed: known === undefined }));
   });
 }
@@ -65,28 +61,4 @@ export function hasDisk({ store }: Run, workload: Workload): boolean {
     );
     return (claim as PersistentVolumeClaim | undefined)?.spec.accessModes?.some((mode) => mode.endsWith('Many')) !== true;
   });
-}
-
-/** Undefined if the program is not known to keep data. */
-function knownFolders(run: Run, workload: Workload, placed: PlacedContainer): readonly string[] | undefined {
-  const { around } = run.application;
-  const { name, definition } = imageOf(placed.container, around);
-  const usual = usualDataFolder(name);
-  if (definition?.data === undefined && usual === undefined) return undefined;
-  const { variables, words, files } = settingsOf(workload, placed, around);
-  const options = words.map(({ text }) => text);
-  const line = options.join(' ');
-  // A replica gets its data again, and a cache that saves nothing has none.
-  if (/--(?:replicaof|slaveof)\b|--save (?:""|''| |$)/.test(line) && !/--appendonly yes/.test(line)) return [];
-  // A script or a configuration file may move the folder, or run only a client.
-  const settings = [...words, ...files.values()];
-  const named = mountsOf(placed, workload).filter((mount) => isPersistent(mount) && settings.some(({ text }) => text.includes(mount.at)));
-  if (named.length > 0) return named.map(({ at }) => at);
-  if (placed.container.command !== undefined && definition?.executables.some((program) => line.includes(program)) !== true)
-    return undefined;
-  const variable = (key: string): string =>
-    variables.get(key)?.text ?? (definition && imageVariable(definition, placed.container.image ?? '', key)) ?? '';
-  const workingDir = placed.container.workingDir ?? definition?.workingDir ?? '/';
-  const folder = definition?.data === undefined ? usual : resolvePath('{data}', definition, { options, variable, workingDir });
-  return folder === undefined ? undefined : [folder];
 }

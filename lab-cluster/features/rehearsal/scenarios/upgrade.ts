@@ -11,7 +11,7 @@ import { install } from '../run/install.ts';
 import { hasMarker, hasShell, writeMarker } from '../run/marker-file.ts';
 import { nodesWithDisks, onOtherNodes } from '../run/placement.ts';
 import type { Run } from '../run/run.ts';
-import { containerSuccessors, lastingOf, workloadSuccessors } from '../run/successors.ts';
+import { containerSuccessors, lastingOf, workloadSuccessors } from '../../../clients/application/successors.ts';
 import type { DataFolder } from '../run/symptom.ts';
 import { underTraffic } from '../run/traffic.ts';
 import { identityOf } from '../run/workloads.ts';

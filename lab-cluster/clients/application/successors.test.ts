@@ -1,7 +1,7 @@
 // Tests which container of a new version replaces an old one.
 import { expect, test } from 'vitest';
-import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import { type Workload, workloadOf } from './workload.ts';
 import { containerSuccessors } from './successors.ts';
 
 /** Each container is `name=image`. */

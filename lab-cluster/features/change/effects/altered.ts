@@ -1,0 +1,151 @@
+// Lists the objects that the change creates or updates, with their fields and what follows for their pods.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
+import { counted } from '../../../base/text/phrases.ts';
+import { fieldsBelow } from '../../forecast/changed-fields.ts';
+import { effectsOf } from '../../forecast/effects.ts';
+import type { Effect, KeepReason } from '../../forecast/forecast-types.ts';
+import { Neighbours } from '../../forecast/neighbours.ts';
+import { hooksOf } from '../../try/order.ts';
+import { editedFields, isEdited, type ObjectChange } from '../watch/object-changes.ts';
+import type { Finding, Observed } from '../watch/observed.ts';
+import { hasRolledOut } from '../watch/settling.ts';
+import { idOf, namesakeIn, survivesIn } from '../watch/snapshot.ts';
+import { fieldsText, titleOf, toolOf } from '../watch/words.ts';
+
+const KEEPS_PODS: Readonly<Record<KeepReason, string>> = {
+  paused: 'its rollout is paused',
+  onDelete: 'its update strategy is OnDelete',
+  partition: 'of its partition',
+  noRollout: 'this kind has no rollouts',
+};
+const SKIPPED: Readonly<Record<string, string>> = {
+  suspended: 'its application is suspended',
+  crds: 'an upgrade skips the folder crds/',
+  'install hook': 'this hook runs only at the first installation',
+  ignored: 'an annotation tells it to skip the object',
+};
+
+export function alteredObjects(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
+  const { cluster, before, changes, steps } = observed;
+  const around = new Neighbours((plural) => cluster.parts.store.listAt(plural, before.timeUs));
+  const told = new Set(
+    earlier.flatMap(({ kind, object }) => (object && ['old-configuration', 'pods-replaced', 'changed'].includes(kind) ? idOf(object) : [])),
+  );
+  const hooks = steps.flatMap((step): readonly Finding[] => {
+    if (step.type !== 'hook' || step.result === 'failed' || step.result === 'timed out') return [];
+    const change = changes.get(idOf(step.after));
+    const runs = step.after.kind === 'Job' || step.after.kind === 'Pod';
+    if (!runs && change !== undefined && !isEdited(change)) return [];
+    const fields = change === undefined ? [] : editedFields(change);
+    const edit = fields.length === 0 ? '' : `, with a change in ${fieldsText(step.after, fields)}`;
+    const text = `${titleOf(step.after)} ${runs ? 'runs' : 'is created'} as a ${step.event} hook${edit}.`;
+    return [{ kind: 'created', reason: 'hook', object: step.after, fields, text, part: step.path, timeUs: step.atUs }];
+  });
+  return [...[...changes].flatMap(([id, change]) => (told.has(id) ? [] : ofObject(change, around, observed))), ...hooks];
+}
+
+function ofObject(change: ObjectChange, around: Neighbours, observed: Observed): readonly Finding[] {
+  const { previous, next, before, step, fields, name } = change;
+  const title = titleOf(name);
+  if (step?.type === 'not applied' && step.why in SKIPPED) {
+    const text = `${toolOf(step)} does not apply the change to ${title}, because ${SKIPPED[step.why]}.`;
+    const advice = step.why === 'crds' ? 'Apply the definition with kubectl before the upgrade' : '';
+    return [{ kind: 'old-configuration', reason: 'not-applied', object: before ?? next, fields: editedFields(change), text, advice }];
+  }
+  if (step === undefined && hooksOf(next ?? previous) !== undefined && isEdited(change)) {
+    const text = `The hook ${title} ${next ? (previous ? 'changes' : 'is new') : 'is removed'}, and does not run in this upgrade.`;
+    return [{ kind: 'changed', reason: 'hook', object: next ?? previous, fields: editedFields(change), text }];
+  }
+  // A Job may have ended and gone by now.
+  const object = change.after ?? (step?.type === 'created' ? step.after : undefined);
+  if (next === undefined || object === undefined || step?.type === 'hook' || step?.type === 'rejected' || step?.type === 'not applied')
+    return [];
+  if (previous === undefined || before === undefined) {
+    if (step === undefined && before !== undefined) return [];
+    if (previous !== undefined && namesakeIn(observed.previous, object) === undefined)
+      return [
+        {
+          kind: 'repaired',
+          reason: 'rejected',
+          object,
+          fields: editedFields(change),
+          text: `${title} was not valid before, and is now created.`,
+        },
+      ];
+    return [{ kind: 'created', reason: 'new', object, text: `${title} is created.` }];
+  }
+  if (before.metadata.uid !== object.metadata.uid) {
+    const text = `${title} is deleted and created again${fields.length === 0 ? '' : `, with a change in ${fieldsText(object, fields)}`}.`;
+    return [{ kind: podsOf(before, observed).length > 0 ? 'pods-replaced' : 'changed', reason: 'recreated', object, fields, text }];
+  }
+  if (fields.length === 0) return [];
+  const effects = step?.type === 'updated' ? effectsOf(step.before, step.after, around) : effectsOf(before, object, around);
+  const ofPods = effects.flatMap((effect) => ofEffect(effect, object, fields, observed));
+  const rest = fields.filter((field) => !ofPods.some((each) => each.fields?.includes(field)));
+  const text = `${title} changes ${fieldsText(object, rest)}.${effects.map((effect) => remarkOn(effect, before, object)).find(Boolean) ?? ''}`;
+  return [...ofPods, ...(rest.length === 0 ? [] : [{ kind: 'changed', reason: 'updated', object, fields: rest, text } as const])];
+}
+
+function ofEffect(effect: Effect, object: KubeObject, all: readonly Path[], observed: Observed): readonly Finding[] {
+  const fields = object.kind === 'Pod' ? all : fieldsBelow(all, 'spec', 'template');
+  const [title, cause] = [titleOf(object), fields.length === 0 ? '' : ` for a change in ${fieldsText(object, fields)}`];
+  switch (effect.type) {
+    case 'replacesPods': {
+      // The user's cluster has another number of nodes.
+      const pods = object.kind === 'DaemonSet' || effect.count === undefined ? 'its pod on each node' : counted(effect.count, 'pod');
+      const text = `${title} ${hasRolledOut(object) ? 'replaces' : 'tries to replace'} ${pods}${cause}.`;
+      return [{ kind: 'pods-replaced', reason: 'template-changed', object, fields, text }];
+    }
+    case 'restartsContainers':
+      return [
+        {
+          kind: 'pods-replaced',
+          reason: 'containers-restarted',
+          object,
+          fields,
+          text: `${title} restarts ${counted(effect.containers.length, 'container')}${cause}.`,
+        },
+      ];
+    case 'keepsPods': {
+      const text = `${title} does not replace ${counted(effect.count, 'pod')}${cause}, because ${KEEPS_PODS[effect.reason]}.`;
+      return [{ kind: 'old-configuration', reason: 'no-rollout', object, fields, text }];
+    }
+    case 'waitsForPod': {
+      const isStuck = podsOf(object, observed).some((pod) => pod.metadata.name === effect.pod && survivesIn(observed.after, pod));
+      if (!isStuck || hasRolledOut(object) || observed.before.rulings.get(idOf(object))?.ruling.state !== 'broken') return [];
+      const text = `${title} does not update while its pod ${effect.pod} fails, as it does in the previous version.`;
+      return [
+        {
+          kind: 'old-configuration',
+          reason: 'waits-for-pod',
+          object,
+          text,
+          advice: 'If that pod fails in your cluster too, delete it after the change',
+        },
+      ];
+    }
+    default:
+      return [];
+  }
+}
+
+function remarkOn({ type }: Effect, before: KubeObject, after: KubeObject): string {
+  if (type === 'changesNextJobs') return ' That applies from its next run on.';
+  const [from, to] = [Number(valueAt(before, ['spec', 'replicas'])), Number(valueAt(after, ['spec', 'replicas']))];
+  return (type === 'addsPods' || type === 'removesPods') && (from < to || from > to)
+    ? ` It goes from ${from} to ${counted(to, 'pod')}.`
+    : '';
+}
+
+/** Those before the change. */
+function podsOf(
+  workload: KubeObject,
+  {
+    before: {
+      model: { around },
+    },
+  }: Observed,
+): readonly KubeObject[] {
+  return around.ofKind('Pod').filter((pod) => idOf(around.topOwner(pod)) === idOf(workload));
+}

@@ -1,0 +1,117 @@
+// Finds what the judge rules broken after the change and did not before, and the hooks and waits that stop the tool.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { grouped } from '../../../clients/application/surroundings.ts';
+import { workloadOf } from '../../../clients/application/workload.ts';
+import { rootCauses } from '../../../cluster/observe/root-causes.ts';
+import { causeKeyOf, type Ruled } from '../../../cluster/view/why/settled/ruling.ts';
+import { adviceForFiles } from '../../../cluster/view/why/short-answer.ts';
+import { hooksOf } from '../../try/order.ts';
+import { nameKey, objectNameOf } from '../../try/trial.ts';
+import { hadTrouble, isFailing } from '../watch/comparison.ts';
+import { mayMakeObjects } from '../watch/custom-kinds.ts';
+import type { Finding, Observed } from '../watch/observed.ts';
+import { hasRolledOut } from '../watch/settling.ts';
+import { idOf, isWell, judged, namesakeIn, type Snapshot } from '../watch/snapshot.ts';
+import { titleOf, titlesOf, toolOf } from '../watch/words.ts';
+import { stopsUnit, withSkipped } from './rejected.ts';
+
+/** Without their counterpart, requests fail. */
+const SERVING = ['Service', 'Ingress', 'HTTPRoute'];
+
+export function newFailures(observed: Observed, restarted: Snapshot): readonly Finding[] {
+  const { after } = observed;
+  const stops = stoppedUnits(observed);
+  const stopped = new Set(stops.flatMap(({ object }) => (object ? idOf(object) : [])));
+  const failsLater = ({ object }: Ruled): boolean => {
+    const later = restarted.rulings.get(idOf(object));
+    return object.kind === 'CronJob' || (later !== undefined && isFailing(later) && !hasRolledOut(later.object));
+  };
+  const roots = newRoots(after, observed).filter(({ root }) => !stopped.has(idOf(root.object)) && !failsLater(root));
+  const failures = roots.map(({ root, others }): Finding => {
+    const fails = isHarm(root, observed);
+    return { ...failureOf(root, observed), kind: fails ? 'fails-now' : 'may-fail', fails, others, timeUs: after.timeUs };
+  });
+  return [...lostObjects(observed), ...stops, ...failures];
+}
+
+/** One for each new cause, with the other objects that fail because of it. */
+export function newRoots(
+  { rulings, model }: Snapshot,
+  observed: Observed,
+): readonly { root: Ruled; others: NonNullable<Finding['others']> }[] {
+  const troubled = [...rulings.values()].filter((each) => !isWell(each));
+  const roots = rootCauses(troubled, model).filter(({ root }) => isFailing(root) && !hadTrouble(root, observed));
+  return [...grouped(roots, ({ root }) => [`${root.object.kind === 'CronJob'} ${causeKeyOf(root)}`]).values()].flatMap((same) => {
+    const [root, ...rest] = same.flatMap((each) => [each.root, ...each.affected]);
+    return root === undefined ? [] : [{ root, others: rest.map(({ object }) => objectNameOf(object)) }];
+  });
+}
+
+export function failureOf(ruled: Ruled, observed: Observed): Omit<Finding, 'kind'> {
+  const {
+    object,
+    why,
+    ruling: { mistake },
+  } = ruled;
+  const at = mistake === undefined ? why.place : { object: objectNameOf(mistake.object), path: mistake.path };
+  const isWritten = at !== undefined && observed.changes.has(nameKey(at.object));
+  const deleted = deletedTargetOf(ruled, observed);
+  const text = deleted
+    ? `${titleOf(object)} needs ${titleOf(deleted)}, which this change deletes.`
+    : observed.hide(why.short?.text ?? why.text);
+  return {
+    reason: mistake?.name ?? 'broken',
+    object,
+    fields: isWritten && nameKey(at.object) === idOf(object) && at.path.length > 0 ? [at.path] : [],
+    text: why.outcome === undefined ? text : `${text} ${why.outcome}`,
+    advice: deleted ? `Keep ${titleOf(deleted)}, or stop using it` : observed.hide(adviceForFiles(why)),
+    at: isWritten ? at : undefined,
+  };
+}
+
+function deletedTargetOf({ ruling: { mistake } }: Ruled, { before, after, changes }: Observed): KubeObject | undefined {
+  const user = mistake && namesakeIn(after, mistake.object);
+  const link = user && after.model.linksOf(user).find(({ path }) => path.join() === mistake.path.join());
+  const gone = link && before.model.around.named(link.wants).find((each) => namesakeIn(after, each) === undefined);
+  // After a rename, the judge's own advice has the new name.
+  return gone && changes.has(idOf(gone)) && mistake?.repair.edits?.some(({ path }) => path.join() === link.path.join()) !== true
+    ? gone
+    : undefined;
+}
+
+/** What an object lacks may come from elsewhere, unless it came from these files until now. */
+export function isHarm({ object, ruling }: Ruled, { before, changes }: Observed): boolean {
+  if (ruling.state === 'broken') return true;
+  if ([...changes.values()].some(({ previous, next }) => previous === undefined && next !== undefined && mayMakeObjects(next)))
+    return false;
+  return workloadOf(object) !== undefined || (SERVING.includes(object.kind) && isWell(before.rulings.get(idOf(object))));
+}
+
+function stoppedUnits(observed: Observed): readonly Finding[] {
+  const { cluster, next, steps } = observed;
+  return steps.flatMap((step) => {
+    if (!stopsUnit(step) || !('after' in step)) return [];
+    const ruled = judged(cluster, next, step.after, step.atUs);
+    const failure = ruled ? failureOf(ruled, observed) : { reason: 'broken', object: step.after, text: `${titleOf(step.after)} fails.` };
+    const text = step.type === 'hook' ? `${failure.text} This ${step.event} hook stops ${toolOf(step)}.` : failure.text;
+    return withSkipped({ ...failure, kind: 'fails-now', text, fails: true }, step, observed);
+  });
+}
+
+/** They are still in the files, and went with their Namespace, their definition or their former owner. */
+function lostObjects({ changes, after }: Observed): readonly Finding[] {
+  const lost = [...changes.values()].filter(
+    (each) => each.next && each.before && !each.after && each.name.kind !== 'Job' && hooksOf(each.next) === undefined,
+  );
+  return [...grouped(lost, ({ name }) => [name.namespace ?? (name.kind === 'Namespace' ? name.name : '')])].map(([name, same]): Finding => {
+    const space = changes.get(nameKey({ kind: 'Namespace', name }));
+    const others = same.map((each) => each.name);
+    const finding = { kind: 'fails-now', reason: 'still-in-files', others, fails: true, timeUs: after.timeUs } as const;
+    if (space?.before === undefined || space.after !== undefined) {
+      const text = `The change deletes ${titlesOf(others)}, which the files still have.`;
+      return { ...finding, object: same[0]?.before, text, advice: 'Protect objects from pruning before they move to another owner' };
+    }
+    const text = `Namespace ${name} is deleted with ${titlesOf(others)}, which the files still have.`;
+    return { ...finding, object: space.before, text, advice: 'Keep the Namespace' };
+  });
+}

@@ -1,0 +1,55 @@
+// Names the changes whose consequences the simulation cannot show.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { grouped } from '../../../clients/application/surroundings.ts';
+import { rootCauses } from '../../../cluster/observe/root-causes.ts';
+import { hooksOf } from '../../try/order.ts';
+import { objectNameOf } from '../../try/trial.ts';
+import { hasActingOperator } from '../watch/custom-kinds.ts';
+import { editedFields, isEdited, type ObjectChange } from '../watch/object-changes.ts';
+import type { Finding, Observed } from '../watch/observed.ts';
+import { idOf, isWell } from '../watch/snapshot.ts';
+import { titleOf, titlesOf, toolOf } from '../watch/words.ts';
+
+export function unjudgedChanges(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
+  const told = new Set(earlier.flatMap(({ object }) => (object ? idOf(object) : [])));
+  const groups = grouped(observed.changes, ([id, change]) => [obstacleTo(change, told.has(id), observed) ?? []].flat());
+  const ofObjects = [...groups].map(([obstacle, same]): Finding => {
+    const [object, ...others] = same.map(([, { after, before, next, previous }]) => (after ?? before ?? next ?? previous) as KubeObject);
+    const text = `What follows from the change to ${titlesOf(same.map(([, { name }]) => name))} is unknown: ${obstacle}.`;
+    return { kind: 'not-judged', reason: 'outside-simulation', object, others: others.map(objectNameOf), text };
+  });
+  return [...ofObjects, ...uncertainObjects(observed)];
+}
+
+function altersBehaviour(change: ObjectChange): boolean {
+  return change.previous === undefined || change.next === undefined || editedFields(change).some((field) => !field.includes('metadata'));
+}
+
+function obstacleTo(change: ObjectChange, isTold: boolean, { before, after }: Observed): string | undefined {
+  const { step, next } = change;
+  if (step?.type === 'not judged') return `kubelab does not model the option ${step.option.name} of ${toolOf(step)}`;
+  if (step?.type === 'hook')
+    return step.result === 'excused' && altersBehaviour(change) ? 'the simulation cannot run this hook to its end' : undefined;
+  if (step?.type === 'rejected') return step.isShared && isEdited(change) ? 'the simulated cluster rejects both versions' : undefined;
+  if (step === undefined && !isTold && next !== undefined && hooksOf(next) === undefined && isEdited(change))
+    return 'it was not applied in the simulation';
+  const object = change.after ?? change.before;
+  if (object === undefined || !hasActingOperator(object)) return undefined;
+  const isAltered = change.before?.metadata.uid !== change.after?.metadata.uid || change.fields.some(([first]) => first !== 'metadata');
+  const isOnlyStored = (change.after ? after : before).model.assumptionsOf(object).some(({ name }) => name === 'only-stored');
+  return isAltered && isOnlyStored ? 'kubelab does not run the operator' : undefined;
+}
+
+/** The simulation may be at fault for their failure. */
+function uncertainObjects({ before, after, changes, hide }: Observed): readonly Finding[] {
+  const troubled = [...after.rulings.values()].filter((each) => !isWell(each));
+  return rootCauses(troubled, after.model).flatMap(({ root: { object, why, ruling } }): readonly Finding[] => {
+    const change = changes.get(idOf(object));
+    if (ruling.state !== 'uncertain' && ruling.state !== 'unfinished') return [];
+    if (!isWell(before.rulings.get(idOf(object))) && change !== undefined && !altersBehaviour(change)) return [];
+    const text = why.short
+      ? `${hide(why.short.text)} A real cluster may differ.`
+      : `${titleOf(object)} had not finished when the simulation ended.`;
+    return [{ kind: 'not-judged', reason: 'outside-simulation', object, text }];
+  });
+}

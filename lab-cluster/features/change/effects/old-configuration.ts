@@ -1,0 +1,62 @@
+// Finds the pods that go on running after their ConfigMap or Secret has changed.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { isMap } from '../../../clients/kubectl/values.ts';
+import { effectsOf } from '../../forecast/effects.ts';
+import { Neighbours } from '../../forecast/neighbours.ts';
+import { nameKey, objectNameOf } from '../../try/trial.ts';
+import type { Finding, Observed } from '../watch/observed.ts';
+import { survivesIn } from '../watch/snapshot.ts';
+import { fieldsText, titleOf, titlesOf } from '../watch/words.ts';
+
+export function oldConfiguration({ cluster, before, after, changes }: Observed): readonly Finding[] {
+  const lasting = new Neighbours((plural) => cluster.parts.store.listAt(plural, before.timeUs).filter((each) => survivesIn(after, each)));
+  return [...changes.values()].flatMap(({ before: old, after: object, previous, fields }): readonly Finding[] => {
+    if (previous === undefined || old === undefined || (object?.kind !== 'ConfigMap' && object?.kind !== 'Secret') || fields.length === 0)
+      return [];
+    const effects = effectsOf(old, object, lasting);
+    const usersOf = (type: string): readonly KubeObject[] =>
+      effects
+        .flatMap((each) => (each.type === type && 'users' in each ? each.users : []))
+        .flatMap((user) => changes.get(nameKey(user))?.after ?? []);
+    const reloaded = [...new Set([...usersOf('keepsOldValue'), ...usersOf('updatesFiles')])].filter((user) => isReloaded(user, object));
+    const stale = usersOf('keepsOldValue').filter((user) => !reloaded.includes(user));
+    const updated = usersOf('updatesFiles').filter((user) => !reloaded.includes(user) && !stale.includes(user));
+    const start = `${titleOf(object)} changes ${fieldsText(object, fields)}`;
+    const about = (users: readonly KubeObject[], finding: Omit<Finding, 'object'>): readonly Finding[] =>
+      users.length === 0 ? [] : [{ ...finding, object, fields, others: users.map(objectNameOf), timeUs: after.timeUs }];
+    return [
+      ...about(stale, {
+        kind: 'old-configuration',
+        reason: 'read-at-start',
+        text: `${start}, but the pods of ${titlesOf(stale)} keep the old values until they restart.`,
+        advice: 'Run kubectl rollout restart afterwards, or put a checksum of the values into the pod template',
+      }),
+      ...about(reloaded, {
+        kind: 'pods-replaced',
+        reason: 'reloader',
+        text: `${start}. An annotation asks a controller such as Reloader to replace the pods of ${titlesOf(reloaded)}.`,
+      }),
+      ...about(updated, {
+        kind: 'changed',
+        reason: 'files-updated',
+        text: `${start}. The pods of ${titlesOf(updated)} get the new files without a restart, so their program must read them again.`,
+      }),
+    ];
+  });
+}
+
+/** By the annotations of Stakater's Reloader and of Wave. */
+function isReloaded(workload: KubeObject, { kind, metadata }: KubeObject): boolean {
+  const ofPods = valueAt(workload, ['spec', 'template', 'metadata', 'annotations']);
+  const annotations: Record<string, unknown> = { ...(isMap(ofPods) && ofPods), ...workload.metadata.annotations };
+  const [group, type] = ['reloader.stakater.com', kind.toLowerCase()];
+  const lists = (key: string): boolean => {
+    const names = annotations[key];
+    return typeof names === 'string' && names.split(',').some((name) => name.trim() === metadata.name);
+  };
+  if (metadata.annotations?.[`${group}/ignore`] === 'true' || lists(`${type}s.exclude.${group}/reload`)) return false;
+  const switches = [`${group}/auto`, `${type}.${group}/auto`, 'wave.pusher.com/update-on-config-change'];
+  if (metadata.annotations?.[`${group}/match`] === 'true') switches.push(`${group}/search`);
+  return switches.some((key) => annotations[key] === 'true') || lists(`${type}.${group}/reload`);
+}

@@ -1,0 +1,103 @@
+// Words the writes that the API server or the tool rejects, with the field that changed and what was then not applied.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Path } from '../../../api/shared/schema/field-path.ts';
+import { hasPlaceholder } from '../../../clients/application/placeholders.ts';
+import { isSops } from '../../../clients/application/sops.ts';
+import type { Step } from '../../../clients/project/delivery/step-types.ts';
+import { changedFields, fieldsBelow } from '../../forecast/changed-fields.ts';
+import { IMMUTABLE_WORDS, MUTABLE } from '../../forecast/rejection.ts';
+import { nameKey } from '../../try/trial.ts';
+import { editedFields, manifestOf } from '../watch/object-changes.ts';
+import type { Finding, Observed } from '../watch/observed.ts';
+import { idOf, namesakeIn } from '../watch/snapshot.ts';
+import { fieldsText, shortened, titleOf, titlesOf, toolOf } from '../watch/words.ts';
+
+type Rejected = Extract<Step, { type: 'rejected' }>;
+
+const CANNOT_CHANGE = /updates to \w+ are forbidden|may not be changed/;
+const ADVICE: Readonly<Record<string, string>> = {
+  StatefulSet: 'Keep the old value, or first run kubectl delete --cascade=orphan on it. Existing claims do not follow their template',
+  Job: 'Give the Job a new name, or delete it first',
+  PersistentVolumeClaim: 'Keep the old value, or copy the data to a new claim. Deleting the claim deletes its data',
+  PersistentVolume: 'Keep the old value, or create a volume with a new name',
+  CustomResourceDefinition: 'Keep the old value. Deleting the definition deletes all its objects',
+  Deployment: 'Keep the old selector, or delete the Deployment first, which stops its pods',
+  DaemonSet: 'Keep the old selector, or delete the DaemonSet first, which stops its pods',
+};
+
+export function rejections(observed: Observed): readonly Finding[] {
+  return observed.steps.flatMap((step) =>
+    step.type === 'rejected' && !step.isShared ? withSkipped(rejectionOf(step, observed), step, observed) : [],
+  );
+}
+
+/** Adds what the tool does not apply after this step, if that is the first failure of its unit. */
+export function withSkipped(finding: Finding, step: Step, { steps }: Observed): Finding {
+  const stops = steps.filter(stopsUnit);
+  const blamed = (other: Step): Step | undefined =>
+    stops.find(({ delivery }) => nameKey(delivery.unit) === nameKey(other.delivery.unit)) ?? stops[0];
+  const skipped = steps.flatMap((each) =>
+    each.type === 'not applied' && (each.why === 'earlier failure' || each.why === 'dependency') && blamed(each) === step
+      ? (each.object ?? [])
+      : [],
+  );
+  const rest =
+    skipped.length === 0 ? '' : ` ${toolOf(step)} then skips the ${skipped.length === 1 ? 'change' : 'changes'} to ${titlesOf(skipped)}.`;
+  return { ...finding, text: finding.text + rest, others: [...(finding.others ?? []), ...skipped], part: step.path, timeUs: step.atUs };
+}
+
+export function stopsUnit(step: Step): boolean {
+  return step.type === 'hook'
+    ? step.result === 'failed' || step.result === 'timed out'
+    : (step.type === 'rejected' && !step.isShared) || step.type === 'not ready';
+}
+
+function rejectionOf(step: Rejected, observed: Observed): Finding {
+  const { message, field, by } = step;
+  const object = manifestOf(step);
+  const finding = { kind: 'rejected', object, fails: true } as const;
+  const quoted = shortened(observed.hide(withoutDumps(message)));
+  if (object === undefined) return { ...finding, reason: 'refused-by-tool', text: `${toolOf(step)} fails: ${quoted}` };
+  const title = titleOf(object);
+  if (message.includes('conversion webhook') || isSops(object) || hasPlaceholder(String(object.metadata.namespace)))
+    return { kind: 'not-judged', reason: 'outside-simulation', object, text: `${title} could not be applied in the simulation.` };
+  if (IMMUTABLE_WORDS.test(message) || CANNOT_CHANGE.test(message)) {
+    const fields = fixedFields(object, step, observed);
+    const text = `${title} is rejected: ${fieldsText(object, fields) || 'a field'} cannot change once the object exists.`;
+    return {
+      ...finding,
+      reason: 'immutable-field',
+      fields,
+      text,
+      advice: ADVICE[object.kind] ?? 'Keep the old value, or delete the object first',
+    };
+  }
+  const fields = field.length === 0 ? [] : [field];
+  if (message.includes('invalid ownership metadata')) {
+    const text = `${title} is rejected: it exists already, and does not belong to this Helm release.`;
+    return { ...finding, reason: 'other-owner', text, advice: 'Upgrade once with --take-ownership, or give it another name' };
+  }
+  // A message about a Secret can quote a value of any length, or a part of one.
+  const because = object.kind === 'Secret' ? `${fieldsText(object, fields) || 'its content'} is not valid.` : quoted;
+  return {
+    ...finding,
+    reason: by === 'tool' ? 'refused-by-tool' : 'invalid',
+    fields,
+    text: `${title} is rejected: ${because}`,
+    advice: 'Correct the manifest',
+  };
+}
+
+/** The server often names only `spec`, or a whole template. */
+function fixedFields(object: KubeObject, { field, before }: Rejected, { previous, next, changes }: Observed): readonly Path[] {
+  const [old, wanted] = [namesakeIn(previous, object), namesakeIn(next, object)];
+  const edited =
+    old && wanted ? changedFields(old, wanted) : editedFields({ previous: changes.get(idOf(object))?.previous ?? before, next: object });
+  const fixed = edited.filter((each) => each[0] !== 'metadata' && MUTABLE[object.kind]?.test(each.join('.')) !== true);
+  const named = fieldsBelow(fixed, ...field);
+  return named.length > 0 ? named : fixed.length > 0 ? fixed : [field];
+}
+
+function withoutDumps(message: string): string {
+  return message.replace(/^.*?"[^"]*" is (?:invalid|forbidden): /, '').replaceAll(/Invalid value: [\w.[\]&]*\{.*?\}\]?: /g, '');
+}

@@ -1,0 +1,42 @@
+// Lists the objects that have left the files: those that the tool deletes, and those that it leaves behind.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Step } from '../../../clients/project/delivery/step-types.ts';
+import { workloadCounts } from '../../../cluster/view/workload-counts.ts';
+import { objectNameOf } from '../../try/trial.ts';
+import type { Finding, Observed } from '../watch/observed.ts';
+import { idOf } from '../watch/snapshot.ts';
+import { titleOf, titlesOf, toolOf } from '../watch/words.ts';
+
+type LeftBehind = Extract<Step, { type: 'left behind' }>;
+
+export function removedObjects(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
+  const told = new Set(
+    earlier.flatMap(({ kind, object }) => (object && (kind === 'data-deleted' || kind === 'deleted') ? idOf(object) : [])),
+  );
+  return [...observed.changes].flatMap(([id, { before, after, next, step }]): readonly Finding[] => {
+    if (before === undefined || next !== undefined) return [];
+    if (after !== undefined) return step?.type === 'left behind' ? [leftBehind(after, step, observed)] : [];
+    if (told.has(id)) return [];
+    const content = before.kind === 'Namespace' ? ', with everything in it' : '';
+    const text = step?.type === 'deleted' ? `${toolOf(step)} deletes ${titleOf(before)}${content}.` : `${titleOf(before)} is deleted.`;
+    return [{ kind: 'deleted', reason: 'removed', object: before, text }];
+  });
+}
+
+function leftBehind(object: KubeObject, step: LeftBehind, { after }: Observed): Finding {
+  const because = {
+    'no pruning': step.delivery.tool === 'kubectl' ? 'kubectl apply deletes nothing' : `${toolOf(step)} does not prune it`,
+    protected: `it has ${step.option ?? 'an annotation that protects it'}`,
+    'unit removed': 'nothing uninstalls its application',
+    emptied: `${toolOf(step)} does not prune an application that has become empty`,
+    hook: `${toolOf(step)} does not delete old hooks`,
+    crds: `${toolOf(step)} does not delete this definition`,
+  }[step.why];
+  const users = [...after.rulings.values()]
+    .map((each) => each.object)
+    .filter((each) => after.model.linksOf(each).some(({ role, targets }) => role !== 'governs' && targets.includes(object)));
+  const state = object.kind === 'CronJob' || workloadCounts(object).ready > 0 ? 'keeps running' : 'stays in the cluster';
+  const use = users.length === 0 ? '' : ` ${titlesOf(users)} still ${users.length === 1 ? 'uses' : 'use'} it.`;
+  const text = `${titleOf(object)} ${state}, because ${because}.${use}`;
+  return { kind: 'left-behind', reason: step.why.replace(' ', '-'), object, others: users.map(objectNameOf), text };
+}

@@ -1,0 +1,117 @@
+// Reads from the stored history when a Service had no ready endpoint, and when a workload fell below its autoscaler.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { counted } from '../../../base/text/phrases.ts';
+import { itemsAt } from '../../../clients/project/release.ts';
+import { workloadCounts } from '../../../cluster/view/workload-counts.ts';
+import { fieldsBelow } from '../../forecast/changed-fields.ts';
+import { objectNameOf } from '../../try/trial.ts';
+import type { ObjectChange } from '../watch/object-changes.ts';
+import type { Finding, Observed } from '../watch/observed.ts';
+import { idOf, isWell, storeKeyOf, survivesIn } from '../watch/snapshot.ts';
+import { titleOf, titlesOf } from '../watch/words.ts';
+
+export function downtime(observed: Observed): readonly Finding[] {
+  const gaps = gapsIn(observed);
+  return [...observed.changes.values()].flatMap((change) => {
+    const timeUs = change.name.kind === 'Service' ? gaps.get(`${change.name.namespace}/${change.name.name}`) : undefined;
+    return timeUs === undefined ? dipOf(change, observed) : gapOf(change, timeUs, observed);
+  });
+}
+
+/** `namespace/name` of a Service → when it lost its last ready endpoint. */
+function gapsIn({ cluster, before }: Observed): ReadonlyMap<string, number> {
+  const { store } = cluster.parts;
+  const slices = new Map(before.model.around.ofKind('EndpointSlice').map((each) => [storeKeyOf(cluster, each), each]));
+  const serviceOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`;
+  const isReady = (slice: KubeObject): boolean =>
+    itemsAt(slice, ['endpoints']).some((each) => valueAt(each, ['conditions', 'ready']) !== false);
+  const serving = new Set([...slices.values()].filter(isReady).map(serviceOf));
+  const gaps = new Map<string, number>();
+  for (const { object: key, next, revision } of store.changesSince(before.revision).filter(({ plural }) => plural === 'endpointslices')) {
+    const slice = next ?? slices.get(key);
+    if (next === undefined) slices.delete(key);
+    else slices.set(key, next);
+    const service = slice === undefined ? '' : serviceOf(slice);
+    if ([...slices.values()].some((each) => serviceOf(each) === service && isReady(each)) || !serving.delete(service)) continue;
+    gaps.set(service, store.versionsOf(key).find((each) => each.revision === revision)?.timeUs ?? before.timeUs);
+  }
+  return gaps;
+}
+
+function gapOf({ before: old, after: object, next, fields }: ObjectChange, timeUs: number, observed: Observed): readonly Finding[] {
+  const { before, after } = observed;
+  if (old === undefined || object === undefined || next === undefined || !isWell(before.rulings.get(idOf(old)))) return [];
+  const behind = before.model.linksOf(old).flatMap(({ role, targets }) => (role === 'selects' ? targets : []));
+  const [first] = behind;
+  const now = after.rulings.get(idOf(object));
+  if (first === undefined || valueAt(object, ['spec', 'selector']) === undefined) return [];
+  const finding = { kind: 'unavailable', object, others: behind.map(objectNameOf), timeUs } as const;
+  if (now?.ruling.state === 'off')
+    return [{ ...finding, reason: 'scaled-to-zero', text: `${titleOf(object)} has no pods any more, because they are scaled to zero.` }];
+  // A gap without an end is a failure, which the judge explains.
+  if (!isWell(now)) return [];
+  const start = `${titleOf(object)} has no ready pod for a while`;
+  const fails = !behind.every(pausesInEveryUpdate);
+  const gone = [old, ...behind].filter((each) => !survivesIn(after, each));
+  if (gone[0] !== undefined) {
+    const text = `${start}: the change deletes ${titlesOf(gone)} before a replacement is ready.`;
+    const advice = 'Add the new object under another name first, and remove the old one in a later change';
+    return [{ ...finding, reason: 'deleted-first', text, advice, fails, at: { object: objectNameOf(gone[0]), path: [] } }];
+  }
+  const selector = fieldsBelow(fields, 'spec', 'selector');
+  if (selector.length > 0) {
+    const advice = 'Deploy the pods with the new labels first, and change the selector in a later change';
+    return [
+      {
+        ...finding,
+        reason: 'selector-changed',
+        fields: selector,
+        text: `${start}: its new selector matches none of the running pods.`,
+        advice,
+        fails,
+      },
+    ];
+  }
+  const ports = fieldsBelow(fields, 'spec', 'ports').filter(
+    (field) => typeof valueAt(object, field) === 'string' && field.at(-1) === 'targetPort',
+  );
+  if (ports.length > 0)
+    return [{ ...finding, reason: 'port-renamed', fields: ports, text: `${start}: the running pods lack its new targetPort.` }];
+  if (!behind.some((each) => fieldsBelow(observed.changes.get(idOf(each))?.fields ?? [], 'spec', 'template').length > 0)) return [];
+  const text = `${start}: ${titleOf(first)} stops its old pods before new ones are ready${fails ? '' : ', as in each of its updates'}.`;
+  return [{ ...finding, reason: 'update-strategy', text, at: { object: objectNameOf(first), path: [] } }];
+}
+
+function pausesInEveryUpdate(workload: KubeObject): boolean {
+  const { wanted } = workloadCounts(workload);
+  if (workload.kind !== 'Deployment') return wanted <= 1;
+  const most = valueAt(workload, ['spec', 'strategy', 'rollingUpdate', 'maxUnavailable']);
+  return valueAt(workload, ['spec', 'strategy', 'type']) === 'Recreate' || most === '100%' || Number(most) >= wanted;
+}
+
+/** A removed `replicas` gets its default of 1, until the autoscaler next acts. */
+function dipOf({ step, after: object, previous, next }: ObjectChange, { after }: Observed): readonly Finding[] {
+  if (step?.type !== 'updated' || object === undefined) return [];
+  const field = ['spec', 'replicas'];
+  const [from, to] = [Number(valueAt(step.before, field)), Number(valueAt(step.after, field))];
+  const scaler = after.model.around
+    .ofKind('HorizontalPodAutoscaler')
+    .find((each) => after.model.linksOf(each).some(({ targets }) => targets.includes(object)));
+  if (scaler === undefined || !(to < from) || to === 0) return [];
+  const isRemoved = valueAt(previous, field) !== undefined && valueAt(next, field) === undefined;
+  const isBelowMinimum = to < Number(valueAt(scaler, ['spec', 'minReplicas']) ?? 1);
+  if (!isRemoved && !isBelowMinimum) return [];
+  return [
+    {
+      kind: 'unavailable',
+      reason: 'replicas-reset',
+      object,
+      fields: [field],
+      others: [objectNameOf(scaler)],
+      text: `${titleOf(object)} drops from ${from} to ${counted(to, 'pod')} until ${titleOf(scaler)} scales it up, because ${isRemoved ? 'removing replicas resets it' : 'its manifest sets replicas'}.`,
+      advice: isRemoved ? 'Deploy the autoscaler first, and remove replicas when the load is low' : '',
+      fails: isRemoved && isBelowMinimum,
+    },
+  ];
+}

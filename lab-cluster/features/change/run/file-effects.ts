@@ -1,0 +1,83 @@
+// Compares what is wrong in the files of the two versions before anything runs, such as a chart that does not render.
+import { isIgnored } from '../../../clients/application/mistake-names.ts';
+import type { ProjectApplication } from '../../../clients/project/project-types.ts';
+import type { Release } from '../../../clients/project/release.ts';
+import { errorsIn, withoutFilledLines } from '../../try/file-causes.ts';
+import { type Found, reportedCause } from '../../try/finding.ts';
+import { orderCauses } from '../../try/order.ts';
+import { nameKey, type Written } from '../../try/trial.ts';
+import type { ChangeEffect, EnvironmentReport, Side } from '../change-types.ts';
+import { verdictOn } from '../watch/reported.ts';
+import { hidingValuesOf } from '../watch/secret-values.ts';
+import { shortened } from '../watch/words.ts';
+import type { Sides } from './needs.ts';
+
+/** These show only in a new cluster. */
+const OF_FIRST_INSTALL = ['late-namespace', 'late-definition', 'rejected'];
+
+interface FileCause extends Found {
+  /** Its part gives no objects, or not all. */
+  readonly isFatal: boolean;
+  readonly mayQuoteSecret: boolean;
+}
+
+/** Whether all its parts can be parsed and rendered. */
+export function isReadable(application: ProjectApplication | undefined, { parts }: Release): boolean {
+  return parts.every(({ source, isUnreadable }) => !isUnreadable || application?.parts.includes(source) !== true);
+}
+
+/** `observed`: the effects of the run, which say the same about a rejected object. */
+export function fileEffects(sides: Sides, observed: readonly ChangeEffect[]): Pick<EnvironmentReport, 'effects' | 'sharedMistakes'> {
+  const [old, next] = [causesIn(sides.previous), causesIn(sides.next)];
+  const hide = hidingValuesOf([...sides.previous.release.objects, ...sides.next.release.objects]);
+  const effectOf = (found: FileCause, side: Side): ChangeEffect => {
+    const {
+      type,
+      name,
+      text,
+      advice,
+      places: [line],
+      objects: [object, ...others],
+    } = reportedCause(found);
+    const isHarm = side === 'next' && type === 'mistake' && (found.isFatal || name !== 'invalid');
+    const kind = side === 'previous' ? 'repaired' : isHarm ? 'fails-now' : 'may-fail';
+    const words = found.mayQuoteSecret ? 'A file with a Secret has an error, which kubelab check explains.' : shortened(hide(text));
+    const isWanted = side === 'next' && [kind, name].some((each) => isIgnored(each, object?.name, sides.next.request.ignored));
+    return {
+      kind,
+      reason: name,
+      object,
+      fields: [],
+      others,
+      text: side === 'previous' ? `This problem is gone: ${words}` : words,
+      advice: side === 'previous' ? '' : hide(advice),
+      place: line && { ...line, side },
+      ...verdictOn({ kind, object }, isHarm, isWanted),
+    };
+  };
+  const isTold = ({ isFatal, name, places: [line] }: FileCause): boolean =>
+    !isFatal && name === 'invalid' && observed.some(({ kind, place }) => kind === 'rejected' && place?.file === line?.file);
+  const added = [...next].flatMap(([key, each]) => (old.has(key) || isTold(each) ? [] : effectOf(each, 'next')));
+  // An error that stops the rendering hides all others.
+  const isWhole = [...next.values()].every(({ isFatal }) => !isFatal);
+  const isOwn = ({ isFatal, name }: FileCause): boolean => isFatal || (name !== 'invalid' && name !== 'doubtful');
+  const gone = [...old].flatMap(([key, each]) => (isWhole && !next.has(key) && isOwn(each) ? effectOf(each, 'previous') : []));
+  return { effects: [...added, ...gone], sharedMistakes: [...next].filter(([key, each]) => old.has(key) && isOwn(each)).length };
+}
+
+/** By a key that stays the same when lines move. */
+function causesIn(written: Written): ReadonlyMap<string, FileCause> {
+  const ofParts = written.release.parts.flatMap((part) => {
+    const { source, isUnreadable = false } = part;
+    const mayQuoteSecret = 'text' in source && /kind["']?:\s*["']?Secret\b/.test(source.text);
+    return withoutFilledLines(written, errorsIn(written, part)).map((found) => {
+      const isFatal = isUnreadable && found.type === 'mistake';
+      const facts = isFatal ? [part.path.slice(written.request.project.root.length)] : found.identity;
+      return [JSON.stringify([found.name, facts]), { ...found, isFatal, mayQuoteSecret }] as const;
+    });
+  });
+  const ofProject = orderCauses(written)
+    .filter(({ name }) => !OF_FIRST_INSTALL.includes(name))
+    .map((found) => [[found.name, ...found.objects.map(nameKey)].join(), { ...found, isFatal: false, mayQuoteSecret: false }] as const);
+  return new Map<string, FileCause>([...ofParts.toReversed(), ...ofProject]);
+}

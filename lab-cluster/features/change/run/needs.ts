@@ -1,0 +1,105 @@
+// Decides which stand-ins a change gets, and when. What the change removes gets none, and what it creates replaces its stand-in.
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { standInTexts } from '../../../api/shared/object/stand-in.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { listed } from '../../../base/text/phrases.ts';
+import type { KubeApi } from '../../../clients/kubectl/kube-api.ts';
+import { objectPath, resourceByKind } from '../../../clients/kubectl/resources.ts';
+import { isMap } from '../../../clients/kubectl/values.ts';
+import { needText, needTitle } from '../../../clients/project/needs/need-text.ts';
+import type { Need, StandInManifest } from '../../../clients/project/needs/need-types.ts';
+import { linesOfField, nameKey, objectNameOf, type Written } from '../../try/trial.ts';
+import type { ChangeEffect, Side } from '../change-types.ts';
+import { titlesOf } from '../watch/words.ts';
+
+export type Sides = Readonly<Record<Side, Written>>;
+
+/** Their deletion would take other objects with it, so the tool writes over the stand-in. */
+const CONTAINERS = ['Namespace', 'CustomResourceDefinition'];
+
+function creates({ release }: Written, need: Need): boolean {
+  return release.objects.some((manifest) => release.isManifestOf(manifest, need));
+}
+
+/** For both versions, before the previous one starts. */
+export function earlyNeeds({ previous, next }: Sides): readonly Need[] {
+  // A claim cannot be replaced while a pod mounts it.
+  const old = previous.needs.filter((need) => need.kind !== 'PersistentVolumeClaim' || !creates(next, need));
+  const needs = new Map(old.map((need) => [nameKey(need), need]));
+  for (const need of next.needs.filter((each) => !creates(previous, each))) {
+    const same = needs.get(nameKey(need));
+    const manifests = same?.standIn.manifests?.map((each, index) => united(each, need.standIn.manifests?.[index]) as StandInManifest);
+    needs.set(nameKey(need), same && manifests ? { ...same, standIn: { ...same.standIn, manifests } } : need);
+  }
+  return [...needs.values()];
+}
+
+/** An operator now makes what the files had, as when an ExternalSecret replaces a Secret. */
+export function lateNeeds({ previous, next }: Sides): readonly Need[] {
+  return next.needs.filter((need) => need.madeFrom !== undefined && creates(previous, need) && !creates(next, need));
+}
+
+/** It has the keys, ports and versions that either side uses. */
+function united(first: unknown, second: unknown): unknown {
+  if (isMap(first) && isMap(second))
+    return Object.fromEntries(Object.keys({ ...first, ...second }).map((key) => [key, united(first[key], second[key])]));
+  if (!Array.isArray(first) || !Array.isArray(second)) return first ?? second;
+  const isSame = (left: unknown, right: unknown): boolean =>
+    deepEqual(left, right) ||
+    ['name', 'port'].some((key) => valueAt(left, [key]) !== undefined && valueAt(left, [key]) === valueAt(right, [key]));
+  const added: readonly unknown[] = second.filter((item) => !first.some((each) => isSame(each, item)));
+  return [
+    ...first.map((item) =>
+      united(
+        item,
+        second.find((each) => isSame(each, item)),
+      ),
+    ),
+    // A definition stores only one version.
+    ...added.map((item) => (isMap(item) && item['storage'] === true ? { ...item, storage: false } : item)),
+  ];
+}
+
+export async function retireStandIns(api: KubeApi, { previous, next }: Sides): Promise<void> {
+  const replaced = previous.needs.filter((need) => !CONTAINERS.includes(need.kind) && creates(next, need));
+  for (const { apiVersion, kind, metadata } of replaced.flatMap(({ standIn }) => standIn.manifests ?? [])) {
+    const resource = resourceByKind(apiVersion, kind);
+    if (resource === undefined) continue;
+    const path = objectPath(resource, metadata.namespace, metadata.name);
+    const stored = (await api.request({ method: 'GET', path })).body as KubeObject;
+    if (stored.kind === kind && standInTexts(stored).length > 0) await api.request({ method: 'DELETE', path });
+  }
+}
+
+export function newNeeds({ previous, next }: Sides): readonly ChangeEffect[] {
+  const known = new Map(previous.needs.map((need) => [nameKey(need), need]));
+  return next.needs.flatMap((need): readonly ChangeEffect[] => {
+    const { kind, namespace, name, neededBy, madeFrom, keys = [] } = need;
+    const [first] = neededBy;
+    const old = known.get(nameKey(need));
+    // A new image is named with the pods that it replaces.
+    if (first === undefined || kind === 'image' || madeFrom !== undefined || creates(previous, need)) return [];
+    const added = keys.filter((key) => old?.keys?.includes(key) !== true);
+    if (old !== undefined && old.madeFrom === undefined && added.length === 0) return [];
+    const what = old?.madeFrom
+      ? `${needTitle(need)}, which no ${old.madeFrom.kind} makes any more`
+      : `${old ? `the ${added.length === 1 ? 'key' : 'keys'} ${listed(added)} in ${needTitle(need)}` : needText(need)}, which the files do not create`;
+    const others = [...new Set(neededBy.map(({ object }) => object))].map(objectNameOf);
+    const [line] = linesOfField(next, first.object, first.path);
+    return [
+      {
+        kind: 'new-need',
+        reason: old === undefined || old.madeFrom ? 'outside-object' : 'outside-key',
+        object: { kind, namespace, name },
+        fields: [],
+        others,
+        text: `${titlesOf(others)} ${others.length === 1 ? 'needs' : 'need'} ${what}.`,
+        advice: '',
+        place: line && { ...line, side: 'next' },
+        fails: false,
+        isAccepted: false,
+      },
+    ];
+  });
+}

@@ -1,0 +1,106 @@
+// Starts the previous version in a cluster of its own as a try does, applies the new one with its tools, and watches.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { objectPath, type Resource, resourceByKind } from '../../../clients/kubectl/resources.ts';
+import { Installer } from '../../../clients/project/installer.ts';
+import { roomFor } from '../../../clients/project/needs/room.ts';
+import { ClusterApi } from '../../../cluster/inputs/cluster-api.ts';
+import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
+import { MAX_ROUNDS, unjudgedCommands } from '../../try/skipped-commands.ts';
+import { Settler, START_SECONDS } from '../../try/settle.ts';
+import { withSubstitutes } from '../../try/substitutes.ts';
+import { supplyNeeds } from '../../try/supply.ts';
+import { clusterFor, prepareCluster } from '../../try/trial-cluster.ts';
+import type { Trial } from '../../try/trial.ts';
+import type { ChangeRequest, Side } from '../change-types.ts';
+import { deletePodsOf } from '../watch/restart.ts';
+import { ROLLING_KINDS } from '../watch/settling.ts';
+import { storeKeyOf, Version } from '../watch/snapshot.ts';
+import { titleOf } from '../watch/words.ts';
+import { ChangeWatcher, type Watched } from '../watcher.ts';
+import { Adapter, without } from './adapter.ts';
+import { earlyNeeds, lateNeeds, retireStandIns, type Sides } from './needs.ts';
+
+export interface Plan extends Sides {
+  readonly images: readonly ImageDefinition[];
+  /** The object belongs to an application that only runs beside the changed ones. */
+  readonly isBystander: (manifest: KubeObject) => boolean;
+}
+
+const MAX_WAIT_MS = 180_000;
+
+/** A text says why the files cannot be tried. */
+export async function runChange(plan: Plan, request: ChangeRequest): Promise<Watched | string> {
+  const { previous, next, images } = plan;
+  const needs = earlyNeeds(plan);
+  const [first, second] = [roomFor(previous.model.around.objects, needs), roomFor(next.model.around.objects, needs)];
+  // Old and new pods run side by side.
+  const room = {
+    nodes: Math.max(first.nodes, second.nodes) + 1,
+    pods: Math.max(first.pods, second.pods),
+    cpus: first.cpus + second.cpus,
+    memoryMi: first.memoryMi + second.memoryMi,
+  };
+  const cluster = await clusterFor(next.request, { images, needs, room });
+  if (typeof cluster === 'string') return cluster;
+  const [adapter, api] = [new Adapter(plan, cluster), new ClusterApi(cluster)];
+  const installer = new Installer(api, cluster);
+  const applyRollouts = async (side: Side): Promise<void> => {
+    const { objects, namespace } = plan[side].release;
+    const deployments = objects.flatMap((each) => withSubstitutes([each]).slice(1)) as readonly KubeObject[];
+    await installer.apply(
+      deployments.map((each) => adapter.adapt(side, each)),
+      { source: '', namespace },
+    );
+  };
+  await prepareCluster({ cluster, needs });
+  await request.progress('starting the previous version');
+  await installer.establish(previous.release, { adapt: (manifest) => adapter.adapt('previous', manifest) });
+  await applyRollouts('previous');
+  const applied = new Version(previous.release, cluster).objectsIn(cluster.parts.application.at());
+  const trial = {
+    ...previous,
+    cluster,
+    applied: new Map(applied.map((each) => [storeKeyOf(cluster, each), each])),
+    rejected: [],
+    skipped: [],
+  };
+  const skipped = await settlePrevious(trial, api, adapter);
+  const watcher = new ChangeWatcher({ ...request, cluster, previous: previous.release, next: next.release });
+  await request.progress('applying the change');
+  await retireStandIns(api, plan);
+  const adapt = (manifest: KubeObject): unknown => (plan.isBystander(manifest) ? undefined : adapter.adapt('next', manifest));
+  const late = lateNeeds(plan);
+  const excuses = (live: KubeObject): boolean => late.length > 0 || watcher.excuses(live);
+  const steps = await installer.deliver(next.release, { adapt, excuses, maxWaitMs: MAX_WAIT_MS });
+  await applyRollouts('next');
+  await supplyNeeds(api, late);
+  const watched = await watcher.finish(steps);
+  return { ...watched, notJudged: [...watched.notJudged, ...adapter.unjudged()], assumptions: [...watched.assumptions, ...skipped] };
+}
+
+/** Returns a sentence for each command that it has skipped. */
+async function settlePrevious(trial: Trial, api: ClusterApi, adapter: Adapter): Promise<readonly string[]> {
+  const settler = new Settler(trial);
+  const sentences: string[] = [];
+  await settler.untilSettled();
+  for (let round = 0; round < MAX_ROUNDS; round++) {
+    await settler.wait(START_SECONDS);
+    const unjudged = unjudgedCommands(trial).filter(({ object }) => ROLLING_KINDS.includes(object.kind));
+    if (unjudged.length === 0) break;
+    for (const {
+      object,
+      skip: { container },
+    } of unjudged) {
+      const { resourceVersion: _version, ...metadata } = object.metadata;
+      const path = objectPath(resourceByKind(object.apiVersion, object.kind) as Resource, metadata.namespace, metadata.name);
+      const body = JSON.stringify(without({ ...object, metadata } as KubeObject, container.name));
+      await api.request({ method: 'PUT', path, headers: { 'content-type': 'application/json' }, body });
+      await deletePodsOf(trial.cluster, api, [object]);
+      adapter.skip(object, container.name);
+      sentences.push(`${titleOf(object)} ran without the command of container ${container.name}, which kubelab cannot judge.`);
+    }
+    await settler.untilSettled();
+  }
+  await settler.watch();
+  return sentences;
+}

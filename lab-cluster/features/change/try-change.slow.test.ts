@@ -1,0 +1,323 @@
+// Tests the effects of whole changes, with each tool.
+import { expect, test } from 'vitest';
+import { argo, CHART, claim, database, type Files, flux, jobSpec, manifest, triedChange, web } from './testing.ts';
+
+const settings = (mode: string): string => manifest('v1 ConfigMap', 'settings', `data: {mode: ${mode}}`);
+const USES_SETTINGS = 'env: [{name: MODE, valueFrom: {configMapKeyRef: {name: settings, key: mode}}}]';
+const configured = web({ container: USES_SETTINGS });
+const job = (word: string, annotations = ''): string =>
+  manifest('batch/v1 Job', 'migrate', jobSpec(`command: [${word}]`), `annotations: {${annotations}}`);
+const cronJob = (container: string): string =>
+  manifest('batch/v1 CronJob', 'report', `spec: {schedule: "0 3 * * *", jobTemplate: {${jobSpec(container)}}}`);
+const MOUNT = 'volumeMounts: [{name: data, mountPath: /data}]';
+const volume = (name: string): string => `volumes: [{name: data, persistentVolumeClaim: {claimName: ${name}}}]`;
+const storing = (name: string): string => web({ spec: 'strategy: {type: Recreate}', container: MOUNT, pod: volume(name) });
+const FROM_LOGIN = 'valueFrom: {secretKeyRef: {name: db-login, key: password}}';
+const client = web({ container: `env: [{name: TOKEN, ${FROM_LOGIN}}]` });
+const login = (value: string): string => manifest('v1 Secret', 'db-login', `data:\n  password: ${value}`);
+const LOOKED_UP = '{{ dig "data" "password" (randAlphaNum 16 | b64enc) (lookup "v1" "Secret" .Release.Namespace "db-login") }}';
+const guarded = database({ password: FROM_LOGIN });
+const PRE_SYNC = 'argocd.argoproj.io/hook: PreSync';
+const REPLACE = 'argocd.argoproj.io/sync-options: "Force=true,Replace=true"';
+const SCALER = manifest(
+  'autoscaling/v2 HorizontalPodAutoscaler',
+  'web',
+  'spec: {minReplicas: 4, maxReplicas: 8, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}',
+);
+const RETAINING = manifest('storage.k8s.io/v1 StorageClass', 'kept', 'provisioner: ebs.csi.aws.com\nreclaimPolicy: Retain');
+const DEFINITION = manifest(
+  'apiextensions.k8s.io/v1 CustomResourceDefinition',
+  'carts.example.com',
+  'spec: {group: example.com, scope: Namespaced, names: {kind: Cart, plural: carts}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}',
+);
+const EXTERNAL = manifest(
+  'external-secrets.io/v1 ExternalSecret',
+  'db-login',
+  'spec: {data: [{secretKey: password, remoteRef: {key: db}}]}',
+);
+const shrinking = (replicas: number): string =>
+  database({ spec: `replicas: ${replicas}\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}` });
+const fetching = (tag: number): string =>
+  web({ pod: `initContainers: [{name: fetch, image: "example.com/fetch:${tag}", command: [sh, -c, "test -f /opt/ready"]}]` });
+
+const plain = (text: string): Files => ({ 'app/all.yaml': text });
+const helm = (text: string): Files => ({ ...CHART, 'templates/all.yaml': text });
+const withFlux = (text: string, spec?: string): Files => ({ ...flux(spec), ...plain(text) });
+const withArgo = (text: string): Files => ({ ...argo(), ...plain(text) });
+const argoChart = (text: string): Files => ({ ...argo(), 'app/Chart.yaml': CHART['Chart.yaml'], 'app/templates/all.yaml': text });
+const FORCE = 'targetNamespace: default, force: true';
+
+/** What changes, the two versions, and all effects. Those that fail begin with `!`. */
+const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
+  ['a new image', plain(web()), plain(web({ image: 'nginx:1.28' })), ['pods-replaced template-changed web']],
+  [
+    'a new image for the only pod of a database',
+    plain(database()),
+    plain(database({ image: 'postgres:16.4' })),
+    ['unavailable update-strategy db', 'pods-replaced template-changed db'],
+  ],
+  [
+    'a database that cannot read its old data',
+    plain(database()),
+    plain(database({ image: 'postgres:17' })),
+    ['!fails-now broken db', 'pods-replaced template-changed db'],
+  ],
+  [
+    'Flux renames a Deployment',
+    withFlux(web()),
+    plain(web({ name: 'site' })),
+    ['!unavailable deleted-first web', 'deleted removed web', 'created new site'],
+  ],
+  [
+    'Helm renames a Deployment',
+    helm(web()),
+    helm(web({ name: 'site' })),
+    ['!unavailable deleted-first web', 'deleted removed web', 'created new site'],
+  ],
+  ['kubectl renames a Deployment', plain(web()), plain(web({ name: 'site' })), ['left-behind no-pruning web', 'created new site']],
+  [
+    'Flux prunes a needed ConfigMap',
+    withFlux(settings('a') + configured),
+    plain(configured),
+    ['!fails-at-restart missing-config-map web', 'deleted removed settings'],
+  ],
+  [
+    'Argo CD prunes a needed ConfigMap',
+    withArgo(settings('a') + configured),
+    plain(configured),
+    ['!fails-at-restart missing-config-map web', 'deleted removed settings'],
+  ],
+  [
+    'Helm deletes a needed ConfigMap',
+    helm(settings('a') + configured),
+    helm(configured),
+    ['!fails-at-restart missing-config-map web', 'deleted removed settings'],
+  ],
+  [
+    'Helm deletes the ConfigMap of a CronJob',
+    helm(settings('a') + cronJob(`command: [date], ${USES_SETTINGS}`)),
+    helm(cronJob(`command: [date], ${USES_SETTINGS}`)),
+    ['!fails-at-restart missing-config-map report', 'deleted removed settings'],
+  ],
+  [
+    'a CronJob gets a program that its image lacks',
+    plain(cronJob('command: [date]')),
+    plain(cronJob('command: [dote]')),
+    ['!fails-at-restart broken report', 'changed updated report'],
+  ],
+  [
+    'a PreSync Job changes',
+    withArgo(settings('a') + job('date', PRE_SYNC)),
+    plain(settings('a') + job('id', PRE_SYNC)),
+    ['created hook migrate'],
+  ],
+  ['a new hook fails', helm(settings('a')), helm(settings('b') + job('dote', 'helm.sh/hook: pre-upgrade')), ['!fails-now broken migrate']],
+  ['a Job changes under force', withFlux(job('date'), FORCE), plain(job('id')), ['pods-replaced recreated migrate']],
+  ['a Job changes under Force and Replace', withArgo(job('date', REPLACE)), plain(job('id', REPLACE)), ['pods-replaced recreated migrate']],
+  ['a selector changes', plain(web()), plain(web().replaceAll('app: web', 'app: shop')), ['!rejected immutable-field web']],
+  [
+    'Helm deletes a claim that a Job wrote to',
+    helm(
+      settings('a') +
+        claim('archive') +
+        manifest('batch/v1 Job', 'export', jobSpec(`command: [touch, /data/a], ${MOUNT}`, volume('archive'))),
+    ),
+    helm(settings('a')),
+    ['!data-deleted claim-deleted archive', 'deleted removed export'],
+  ],
+  [
+    'Helm deletes a claim whose volume is retained',
+    helm(RETAINING + claim('archive', 'storageClassName: kept')),
+    helm(RETAINING),
+    ['deleted volume-retained archive'],
+  ],
+  [
+    'force recreates a claim',
+    withFlux(claim('archive'), FORCE),
+    plain(claim('archive', 'volumeMode: Block')),
+    ['!data-deleted claim-recreated archive'],
+  ],
+  [
+    'Flux prunes a Namespace',
+    withFlux(manifest('v1 Namespace', 'shop') + database(), 'targetNamespace: shop'),
+    plain(database()),
+    ['!data-deleted namespace-deleted data-db-0', '!fails-now still-in-files shop', 'deleted removed shop'],
+  ],
+  [
+    'Argo CD prunes a Namespace',
+    withArgo(manifest('v1 Namespace', 'shop') + database().replaceAll('name: db, ', 'name: db, namespace: shop')),
+    plain(database().replaceAll('name: db, ', 'name: db, namespace: shop')),
+    ['!data-deleted namespace-deleted data-db-0', '!fails-now still-in-files shop', 'deleted removed shop'],
+  ],
+  [
+    'Helm deletes a definition',
+    helm(DEFINITION + settings('a')),
+    helm(settings('a')),
+    ['!data-deleted definition-deleted carts.example.com'],
+  ],
+  [
+    'a StatefulSet shrinks with whenScaled: Delete',
+    plain(shrinking(2)),
+    plain(shrinking(1)),
+    ['!data-deleted retention-policy data-db-1', 'changed updated db'],
+  ],
+  [
+    'a claim gets another name',
+    plain(claim('a') + storing('a')),
+    plain(claim('b') + storing('b')),
+    [
+      '!data-deleted starts-empty a',
+      'unavailable update-strategy web',
+      'left-behind no-pruning a',
+      'pods-replaced template-changed web',
+      'created new b',
+    ],
+  ],
+  [
+    'PGDATA moves',
+    plain(database()),
+    plain(database().replace('data/pg', 'data/new')),
+    ['!data-deleted starts-empty data-db-0', 'unavailable update-strategy db', 'pods-replaced template-changed db'],
+  ],
+  [
+    'a chart renews the password of its database',
+    helm(login('{{ randAlphaNum 16 | b64enc }}') + guarded),
+    { 'templates/more.yaml': settings('a') },
+    [
+      '!fails-at-restart set-at-first-start db-login',
+      'old-configuration read-at-start db-login',
+      'random-value rendered-anew db-login',
+      'created new settings',
+    ],
+  ],
+  ['lookup keeps a password under Helm', helm(login(LOOKED_UP)), { 'templates/more.yaml': settings('a') }, ['created new settings']],
+  [
+    'lookup keeps no password under Argo CD',
+    argoChart(login(LOOKED_UP)),
+    { 'app/templates/more.yaml': settings('a') },
+    ['random-value rendered-anew db-login', 'changed updated db-login', 'created new settings'],
+  ],
+  [
+    'only a ConfigMap changes',
+    plain(settings('a') + configured),
+    plain(settings('b') + configured),
+    ['old-configuration read-at-start settings'],
+  ],
+  [
+    'a mounted ConfigMap changes',
+    { ...plain(settings('a')), 'app/web.yaml': web({ container: MOUNT, pod: 'volumes: [{name: data, configMap: {name: settings}}]' }) },
+    plain(settings('b')),
+    ['changed files-updated settings'],
+  ],
+  [
+    'a ConfigMap changes beside Reloader',
+    {
+      ...plain(settings('a')),
+      'app/web.yaml': web({ container: USES_SETTINGS, metadata: 'annotations: {reloader.stakater.com/auto: "true"}' }),
+    },
+    plain(settings('b')),
+    ['pods-replaced reloader settings'],
+  ],
+  [
+    'replicas gives way to an autoscaler',
+    plain(web({ spec: 'replicas: 4' })),
+    plain(web({ spec: '' }) + SCALER),
+    ['!unavailable replicas-reset web', 'changed updated web', 'created new web'],
+  ],
+  [
+    'a Service loses its pods',
+    plain(web()),
+    plain(web().replace('{tier: front}', '{tier: fromt}')),
+    ['!fails-now selector-matches-nothing web', 'changed updated web'],
+  ],
+  [
+    'a wrong key is corrected',
+    plain(settings('a') + configured.replace('key: mode', 'key: mood')),
+    plain(settings('a') + configured),
+    ['pods-replaced template-changed web', 'repaired missing-key web'],
+  ],
+  ['a chart no longer renders', helm(web()), helm(`${web()}{{ end }}`), ['!fails-now invalid']],
+  ['a chart renders again', helm(`${settings('a')}{{ end }}`), helm(settings('a')), ['created new settings', 'repaired invalid']],
+  [
+    'a pod needs a Secret from elsewhere',
+    plain(web()),
+    plain(client),
+    ['new-need outside-object db-login', 'pods-replaced template-changed web'],
+  ],
+  ['the files now create what had a stand-in', helm(client), helm(client + login('c2VzYW1lLTQy')), ['created new db-login']],
+  ['only an init container changes that kubelab cannot run', helm(fetching(1)), helm(fetching(2)), ['pods-replaced template-changed web']],
+];
+
+test.each(CASES)('%s', async (_, old, edits, expected) => {
+  const { lines, outcome, effects } = await triedChange(old, edits);
+  expect(lines).toEqual(expected);
+  expect(outcome).toBe(expected.some((line) => line.startsWith('!')) ? 'failed' : 'passed');
+  expect(effects.filter(({ place, text }) => place === undefined || text.length > 300)).toEqual([]);
+});
+
+test('a deleted claim that is still mounted has its old line, and no advice to delete the pod', async () => {
+  const { lines, effects } = await triedChange(helm(claim('uploads') + storing('uploads')), helm(storing('uploads')));
+  expect(lines).toEqual(['!data-deleted claim-deleted uploads', '!fails-at-restart missing-claim web']);
+  expect(effects[0]).toMatchObject({
+    place: { file: 'templates/all.yaml', line: 3, side: 'previous' },
+    acceptWith: 'data-deleted:uploads',
+  });
+  expect(JSON.stringify(effects)).not.toMatch(/delete the pod/i);
+});
+
+test('accepts only the deletion that is named', async () => {
+  const { effects } = await triedChange(helm(claim('a') + claim('b') + claim('c')), helm(claim('c')), { accepted: ['data-deleted:a'] });
+  expect(effects).toMatchObject([
+    { object: { name: 'b' }, fails: true },
+    { object: { name: 'a' }, fails: false, isAccepted: true },
+  ]);
+});
+
+test('a rejection names the field that changed, and what the tool then skips', async () => {
+  const { effects } = await triedChange(withFlux(database() + settings('a')), plain(database({ size: '5Gi' }) + settings('b')));
+  const fields = ['spec.volumeClaimTemplates[data].spec.resources.requests.storage'];
+  expect(effects).toMatchObject([{ kind: 'rejected', fields, place: { line: 20, side: 'next' }, others: [{ name: 'settings' }] }]);
+  expect(effects[0]?.advice).toContain('--cascade=orphan');
+});
+
+test('a changed Job is rejected in one short sentence', async () => {
+  const { effects } = await triedChange(plain(job('date')), plain(job('id')));
+  expect(effects.map(({ text }) => text)).toEqual([
+    'Job migrate is rejected: containers[main].command[0] cannot change once the object exists.',
+  ]);
+});
+
+test('counts the mistakes of both versions, which stop nothing', async () => {
+  const broken =
+    configured.replace('key: mode', 'key: mood') + manifest('policy/v1beta1 PodDisruptionBudget', 'web', 'spec: {minAvailable: 1}');
+  const { outcome, lines, environments } = await triedChange(helm(settings('a') + broken), helm(settings('b') + broken));
+  expect([outcome, lines, environments[0]?.sharedMistakes]).toEqual(['passed', ['changed updated settings'], 2]);
+});
+
+test('a Secret that an operator now makes gets a stand-in, and the operator is not judged', async () => {
+  const { outcome, environments } = await triedChange(withFlux(client + login('c2VzYW1lLTQy')), plain(client + EXTERNAL));
+  expect([outcome, environments[0]?.notJudged.map(({ objects }) => objects[0]?.kind)]).toEqual(['not-judged', ['ExternalSecret']]);
+});
+
+test.each([
+  ['a rejected Secret', plain(manifest('v1 Secret', 'db-login', 'stringData: {password: 4242424242}'))],
+  ['a Secret that cannot be parsed', plain(login('sesame-42: x: y'))],
+  ['a Secret of a chart that cannot be parsed', helm(login('sesame-42: x: y'))],
+  ['a message about another object', plain(login('c2VzYW1lLTQy') + manifest('v1 ConfigMap', 'a', '', 'labels: {a: "sesame-42!"}'))],
+  [
+    'the log of a container',
+    plain(
+      login('c2VzYW1lLTQy') + web({ container: `env: [{name: A, ${FROM_LOGIN}}]\n          command: [sh, -c, "echo error $A; exit 1"]` }),
+    ),
+  ],
+])('shows no value of a Secret for %s', async (_, next) => {
+  const report = await triedChange(('Chart.yaml' in next ? helm : plain)(login('b2xkLXZhbHVl')), next);
+  expect(report.outcome).toBe('failed');
+  expect(JSON.stringify(report)).not.toMatch(/sesame|c2VzYW1l|424242|old-value|b2xkLX/);
+});
+
+test('starts no cluster for a change that alters no object', async () => {
+  const steps: string[] = [];
+  const report = await triedChange(plain(web()), plain(`# A comment.\n${web()}`), { progress: (text) => void steps.push(text) });
+  expect([report.outcome, report.environments, steps]).toEqual(['passed', [], []]);
+});

@@ -1,0 +1,93 @@
+// Says what a change does to the running application, in each environment that it touches.
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import { deliveryOf, TOOL_NAMES } from '../../clients/project/delivery/detect.ts';
+import type { Project, ProjectApplication } from '../../clients/project/project-types.ts';
+import { type Release, releaseOf } from '../../clients/project/release.ts';
+import { needsToTry } from '../try/try-project.ts';
+import { objectNameOf, type Written } from '../try/trial.ts';
+import type { ChangeReport, ChangeRequest, ChangeResult, EnvironmentReport, NotJudged, Side } from './change-types.ts';
+import { fileEffects, isReadable } from './run/file-effects.ts';
+import { newNeeds, type Sides } from './run/needs.ts';
+import { type Plan, runChange } from './run/run-change.ts';
+import { touchedBy } from './touched/touched.ts';
+import type { ApplicationPair, TouchedEnvironment } from './touched/touched-types.ts';
+import { worstFirst } from './watch/reported.ts';
+import type { Watched } from './watcher.ts';
+
+const NOTHING: Watched = { effects: [], notJudged: [], sharedMistakes: 0, assumptions: [] };
+
+export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
+  const touched = touchedBy(request.previous, request.next);
+  if (touched.errors.length > 0) return { type: 'refused', errors: touched.errors.map((error) => `error: ${error}`) };
+  const environments: EnvironmentReport[] = [];
+  for (const environment of touched.environments) {
+    const report = await tryEnvironment(environment, request);
+    if (typeof report === 'string') return { type: 'refused', errors: [report] };
+    environments.push(report);
+  }
+  const notJudged = touched.unjudged.map(({ text, place }): NotJudged => {
+    const side = place?.side === 'before' ? 'previous' : 'next';
+    return { text, objects: [], place: place && { file: request.showPath(place.path, side), line: place.line, side } };
+  });
+  return { type: 'report', report: { outcome: outcomeOf([...environments, { effects: [], notJudged }]), environments, notJudged } };
+}
+
+function outcomeOf(parts: readonly Pick<EnvironmentReport, 'effects' | 'notJudged'>[]): ChangeReport['outcome'] {
+  if (parts.some(({ effects }) => effects.some(({ fails }) => fails))) return 'failed';
+  return parts.some(({ notJudged }) => notJudged.length > 0) ? 'not-judged' : 'passed';
+}
+
+async function tryEnvironment(
+  { name, before, after, pairs }: TouchedEnvironment,
+  request: ChangeRequest,
+): Promise<EnvironmentReport | string> {
+  await request.progress('building the images');
+  const images = [...(request.cluster.images ?? []), ...before.images().definitions(), ...after.images().definitions()];
+  const write = (project: Project, side: Side): Written => {
+    const { cluster, accepted: ignored, progress } = request;
+    const release = releaseOf(project);
+    const showPath = (path: string): string => request.showPath(path, side);
+    return { request: { project, cluster, ignored, progress, showPath }, release, ...needsToTry(project, release, images) };
+  };
+  const sides: Sides = { previous: write(before, 'previous'), next: write(after, 'next') };
+  // Without all its new objects, an application would seem to delete the others. So it stays as it is.
+  const unread = pairs.filter((pair) => pair.isChanged && !isReadable(pair.after, sides.next.release));
+  const applied = pairs.filter((pair) => pair.isChanged && !unread.includes(pair));
+  const applications = pairs.flatMap((pair) => (unread.includes(pair) ? pair.before : pair.after) ?? []);
+  const next = unread.length === 0 ? sides.next : write({ ...after, applications }, 'next');
+  const plan: Plan = { previous: sides.previous, next, images, isBystander: bystandersIn(next.release, applied) };
+  const watched = applied.length === 0 ? NOTHING : await runChange(plan, request);
+  if (typeof watched === 'string') return watched;
+  const ofFiles = fileEffects(sides, watched.effects);
+  const effects = worstFirst([...watched.effects.map(({ source: _source, ...effect }) => effect), ...ofFiles.effects, ...newNeeds(plan)]);
+  const isExplained = ofFiles.effects.some(({ fails }) => fails);
+  const notJudged = [
+    ...watched.notJudged,
+    ...(isExplained ? [] : unread).map((pair) => ({
+      text: `${pair.after?.name} was not tried, because its files have an error. kubelab check explains it.`,
+      objects: [],
+    })),
+  ];
+  return {
+    name,
+    outcome: outcomeOf([{ effects, notJudged }]),
+    kubernetes: after.definitions.release.version,
+    applications: pairs.flatMap((pair) => (pair.isChanged ? (pair.after ?? pair.before ?? []) : [])).map(withTool),
+    effects,
+    notJudged,
+    sharedMistakes: watched.sharedMistakes + ofFiles.sharedMistakes,
+    assumptions: watched.assumptions,
+  };
+}
+
+function withTool({ name, parts }: ProjectApplication): EnvironmentReport['applications'][number] {
+  return { name, tool: [...new Set(parts.map((part) => TOOL_NAMES[deliveryOf(part).tool]))].join(' and ') };
+}
+
+function bystandersIn(release: Release, applied: readonly ApplicationPair[]): (manifest: KubeObject) => boolean {
+  const changed = new Set(applied.flatMap(({ after }) => after?.parts ?? []));
+  return (manifest) => {
+    const holders = release.parts.filter(({ manifests }) => manifests.some((each) => release.isManifestOf(each, objectNameOf(manifest))));
+    return holders.length > 0 && !holders.some(({ source }) => changed.has(source));
+  };
+}

@@ -1,0 +1,25 @@
+// Says what the result of a change rests on.
+import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
+import { workloadOf } from '../../../clients/application/workload.ts';
+import { isDown } from '../../../cluster/view/why/settled/workload-state.ts';
+import type { Observed } from './observed.ts';
+import { titlesOf } from './words.ts';
+
+export function assumptionsOf({ changes, after: { model } }: Observed): readonly string[] {
+  const altered = [...changes.values()].filter(
+    ({ before, after, fields }) => after !== undefined && (before === undefined || fields.length > 0),
+  );
+  const unknown = altered.flatMap(({ after }) =>
+    after && workloadOf(after)?.containers.some(({ container }) => imageOf(container, model.around).definition === undefined) ? after : [],
+  );
+  const down = [...changes.values()].flatMap(({ before, after }) => (before && after && isDown(before) && isDown(after) ? after : []));
+  const hasWebhooks = [...changes.values()].some(({ name }) => name.kind.endsWith('WebhookConfiguration'));
+  return [
+    'Your cluster runs the previous version as its files describe it.',
+    ...(unknown.length > 0 ? [`kubelab does not know all images of ${titlesOf(unknown)}, and assumes that they work.`] : []),
+    ...(down.length > 0
+      ? [`Neither version of ${titlesOf(down)} came up, so downtime and later failures could not show. kubelab try says why.`]
+      : []),
+    ...(hasWebhooks ? ['Webhooks accept the change.'] : []),
+  ];
+}

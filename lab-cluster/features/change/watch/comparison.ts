@@ -1,0 +1,71 @@
+// Tells the troubles that a change brings from those that both versions have.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { sharedCauseKey } from '../../../clients/application/cause-key.ts';
+import type { Mistake } from '../../../clients/application/model-types.ts';
+import { rootCauses } from '../../../cluster/observe/root-causes.ts';
+import { causeKeyOf, type Ruled } from '../../../cluster/view/why/settled/ruling.ts';
+import { hooksOf } from '../../try/order.ts';
+import { editedFields } from './object-changes.ts';
+import type { Observed } from './observed.ts';
+import { idOf, isWell, namesakeIn, type Snapshot, type Version } from './snapshot.ts';
+
+type Past = Pick<Observed, 'before' | 'previous' | 'next'> & Partial<Pick<Observed, 'successors'>>;
+
+/** The object as it was, also under another name. A hook may have only a manifest. */
+function predecessorOf(object: KubeObject, { before, previous, successors }: Past): KubeObject | undefined {
+  const renamed = [...(successors ?? [])].find(([, next]) => idOf(next.object) === idOf(object));
+  return namesakeIn(before, object) ?? renamed?.[0].object ?? namesakeIn(previous, object);
+}
+
+/** Those that the cluster shows, and those that only the files show. */
+export function mistakesIn(snapshot: Snapshot, version: Version, object: KubeObject): readonly Mistake[] {
+  return [snapshot, version].flatMap((each) => {
+    const own = namesakeIn(each, object);
+    return own === undefined ? [] : each.model.mistakesOf(own);
+  });
+}
+
+/** A new value in a field that was wrong in the same way is the same mistake. A second absent object is another one. */
+function isAlike(left: Mistake, right: Mistake): boolean {
+  const wanted = ({ name, object, path }: Mistake): unknown => {
+    const value = name.startsWith('missing-') ? valueAt(object, path) : undefined;
+    return typeof value === 'string' ? value : undefined;
+  };
+  return left.name === right.name && wanted(left) === wanted(right);
+}
+
+export function hadMistake(mistake: Mistake, past: Past, owner = mistake.object): boolean {
+  const old = predecessorOf(mistake.object, past) ?? predecessorOf(owner, past);
+  return old !== undefined && mistakesIn(past.before, past.previous, old).some((each) => isAlike(each, mistake));
+}
+
+/** Without a new mistake, a failure of an object that failed before may only have been hidden by the first. */
+export function hadTrouble({ object, why, ruling: { mistake } }: Ruled, past: Past): boolean {
+  const old = predecessorOf(object, past);
+  const earlier = old && past.before.rulings.get(idOf(old));
+  if (mistake !== undefined) {
+    if (earlier?.ruling.mistake !== undefined && isAlike(earlier.ruling.mistake, mistake)) return true;
+    // A risk of both versions, such as a disk that blocks updates, is new harm once the change makes it come true.
+    return hadMistake(mistake, past, object) && (mistake.outcome === 'fails' || !isWell(earlier));
+  }
+  if (earlier !== undefined) return !isWell(earlier) && earlier.ruling.state !== 'off';
+  if (old === undefined || hooksOf(object) === undefined) return false;
+  // The previous version of a hook may never have run.
+  const edited = editedFields({ previous: namesakeIn(past.previous, object), next: namesakeIn(past.next, object) });
+  return why.cause?.name !== 'config-invalid' && edited.every((field) => field.includes('metadata'));
+}
+
+export function isFailing({ ruling }: Ruled): boolean {
+  return ruling.state === 'broken' || ruling.state === 'incomplete';
+}
+
+export function sharedMistakesIn(observed: Observed): number {
+  const { after, next } = observed;
+  const all = [...after.rulings.values()];
+  const failing = rootCauses(all.filter(isFailing), after.model).flatMap(({ root }) => (hadTrouble(root, observed) ? [root] : []));
+  const written = next.model.around.objects.flatMap((object) => next.model.mistakesOf(object)).filter((each) => hadMistake(each, observed));
+  const isWritten = ({ ruling: { mistake } }: Ruled): boolean => mistake !== undefined && written.some((each) => isAlike(each, mistake));
+  const rejected = observed.steps.filter((step) => step.type === 'rejected' && step.isShared);
+  return rejected.length + new Set([...failing.filter((each) => !isWritten(each)).map(causeKeyOf), ...written.map(sharedCauseKey)]).size;
+}

@@ -1,0 +1,43 @@
+// What the watcher has seen of a change, and what the rules in `effects/` make of it.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Path } from '../../../api/shared/schema/field-path.ts';
+import type { ObjectName } from '../../../clients/application/model-types.ts';
+import type { Workload } from '../../../clients/application/workload.ts';
+import type { Step } from '../../../clients/project/delivery/step-types.ts';
+import type { Cluster } from '../../../cluster/cluster-types.ts';
+import type { EffectKind, Side } from '../change-types.ts';
+import type { ObjectChange } from './object-changes.ts';
+import type { Snapshot, Version } from './snapshot.ts';
+
+export interface Observed extends Readonly<Record<Side, Version>> {
+  readonly cluster: Cluster;
+  readonly steps: readonly Step[];
+  readonly before: Snapshot;
+  /** Once the change has settled, and before any pod is restarted. */
+  readonly after: Snapshot;
+  /** All objects of both versions, by `nameKey`. */
+  readonly changes: ReadonlyMap<string, ObjectChange>;
+  /** Also for a workload with a new name, kind or namespace. */
+  readonly successors: ReadonlyMap<Workload, Workload>;
+  /** For each text that a server, a tool or a program had a part in. It removes the values of Secrets. */
+  readonly hide: (text: string) => string;
+}
+
+/** An effect before it has its line, and before the user's acceptance counts. */
+export interface Finding {
+  readonly kind: EffectKind | 'not-judged';
+  readonly reason: string;
+  readonly object: KubeObject | undefined;
+  /** Paths in `object`. */
+  readonly fields?: readonly Path[];
+  readonly others?: readonly ObjectName[];
+  readonly text: string;
+  readonly advice?: string;
+  readonly fails?: boolean;
+  /** Default: the first field of the object. */
+  readonly at?: { readonly object: ObjectName; readonly path: Path } | undefined;
+  /** The file, chart or overlay, if no object has a line. */
+  readonly part?: string;
+  /** Default: that of the object's step. */
+  readonly timeUs?: number | undefined;
+}

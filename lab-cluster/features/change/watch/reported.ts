@@ -1,0 +1,79 @@
+// Gives a finding its line and its moment, and applies what the user accepts.
+import { isAccepted } from '../../../clients/project/accepted.ts';
+import type { FilePlace } from '../../../clients/project/project-types.ts';
+import { entryFileOf } from '../../../clients/sources/source-of.ts';
+import { fieldsInManifest } from '../../forecast/changed-fields.ts';
+import { nameKey, objectNameOf } from '../../try/trial.ts';
+import { type ChangeEffect, type ChangeRequest, type EffectKind, effectTitles, type NotJudged } from '../change-types.ts';
+import type { Finding, Observed } from './observed.ts';
+import { idOf, storeKeyOf } from './snapshot.ts';
+import { byWeight, fieldName } from './words.ts';
+
+export interface WatchedEffect extends ChangeEffect {
+  /** `place` with its absolute path. */
+  readonly source?: FilePlace | undefined;
+}
+
+type Reader = Pick<ChangeRequest, 'accepted' | 'showPath'>;
+
+export function effectOf(finding: Finding, kind: EffectKind, observed: Observed, reader: Reader): WatchedEffect {
+  const { reason, object: stored, fields = [], others = [], text, advice = '' } = finding;
+  const object = stored && objectNameOf(stored);
+  const spot = spotOf(finding, observed);
+  const rules = { release: observed.next.release, ignored: reader.accepted };
+  const accepts = (name: string): boolean =>
+    isAccepted({ name, object, field: [] }, rules) || isAccepted({ name, object: spot?.object, field: spot?.path ?? [] }, rules);
+  const isWanted = (finding.fails === true || kind === 'may-fail') && [kind, reason].some(accepts);
+  const timeUs = finding.timeUs ?? (stored && observed.changes.get(idOf(stored))?.step?.atUs) ?? observed.after.timeUs;
+  return {
+    kind,
+    reason,
+    object,
+    fields: [...new Set(byWeight(fields).map((field) => fieldName(stored, field)))],
+    others: [...new Map(others.map((each) => [nameKey(each), each])).values()],
+    text,
+    advice,
+    ...placesOf(finding, observed, reader),
+    ...verdictOn({ kind, object }, finding.fails === true, isWanted),
+    moment: { timeUs, object: stored && storeKeyOf(observed.cluster, stored) },
+  };
+}
+
+export function verdictOn(
+  { kind, object }: Pick<ChangeEffect, 'kind' | 'object'>,
+  isHarm: boolean,
+  isWanted: boolean,
+): Pick<ChangeEffect, 'fails' | 'isAccepted' | 'acceptWith'> {
+  const fails = isHarm && !isWanted;
+  return { fails, isAccepted: isWanted, acceptWith: fails && object !== undefined ? `${kind}:${object.name}` : undefined };
+}
+
+export function notJudgedOf(finding: Finding, observed: Observed, reader: Reader): NotJudged {
+  const { text, object, others = [] } = finding;
+  return { text, objects: [...(object ? [objectNameOf(object)] : []), ...others], place: placesOf(finding, observed, reader).place };
+}
+
+export function worstFirst<T extends ChangeEffect>(effects: readonly T[]): readonly T[] {
+  const kinds = Object.keys(effectTitles);
+  return effects.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind) || Number(b.fails) - Number(a.fails));
+}
+
+function spotOf({ at, object, fields = [] }: Finding, { changes }: Observed): Finding['at'] {
+  if (at !== undefined || object === undefined) return at;
+  const [path = []] = fieldsInManifest(byWeight(fields), object, changes.get(idOf(object))?.next);
+  return { object: objectNameOf(object), path };
+}
+
+function placesOf(finding: Finding, observed: Observed, { showPath }: Reader): Pick<WatchedEffect, 'place' | 'source'> {
+  const spot = spotOf(finding, observed);
+  for (const side of ['next', 'previous'] as const) {
+    const { release } = observed[side];
+    const source = spot && (release.placeOf(spot.object, spot.path) ?? release.placeOf({ ...spot.object, kind: 'Rollout' }, spot.path));
+    if (source !== undefined) return { source, place: { file: showPath(source.path, side), line: source.line, side } };
+  }
+  const wanted = finding.part ?? (spot && observed.changes.get(nameKey(spot.object))?.step?.path);
+  const part = observed.next.release.parts.find((each) => each.path === wanted)?.source;
+  if (part === undefined) return {};
+  const path = 'text' in part ? part.path : entryFileOf(part.rendered.source, part.files);
+  return { source: { path, start: 0, end: 0, line: 1 }, place: { file: showPath(path, 'next'), line: 1, side: 'next' } };
+}

@@ -1,0 +1,96 @@
+// The cluster at one instant, with the judge's ruling on each of the user's objects.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { type Application, createApplication } from '../../../clients/application/application.ts';
+import { objectOfManifest } from '../../../clients/application/manifest-object.ts';
+import { kindKeyOf } from '../../../clients/application/surroundings.ts';
+import { mayHaveMore } from '../../../clients/project/needs/survey.ts';
+import type { Release } from '../../../clients/project/release.ts';
+import type { Cluster } from '../../../cluster/cluster-types.ts';
+import { type InstalledFiles, type Ruled, rulingOn } from '../../../cluster/view/why/settled/ruling.ts';
+import { hooksOf } from '../../try/order.ts';
+import { withSubstitutes } from '../../try/substitutes.ts';
+import { nameKey, objectNameOf } from '../../try/trial.ts';
+import { mayMakeObjects } from './custom-kinds.ts';
+
+/** One version of the application. Its model is built when a ruling first needs it. */
+export class Version implements InstalledFiles {
+  readonly release: Release;
+  readonly manifests: readonly KubeObject[];
+  readonly isWhole: boolean;
+  readonly #cluster: Cluster;
+  #model: Application | undefined;
+
+  constructor(release: Release, cluster: Cluster) {
+    this.release = release;
+    this.#cluster = cluster;
+    this.manifests = release.objects.flatMap((each) => (each.kind === 'Rollout' ? (withSubstitutes([each]) as KubeObject[]) : [each]));
+    this.isWhole = !release.parts.some(({ source }) => mayHaveMore(source.leftOut)) && !release.objects.some(mayMakeObjects);
+  }
+
+  get model(): Application {
+    const { store, images } = this.#cluster.parts;
+    return (this.#model ??= createApplication({
+      objects: this.manifests.flatMap((each) => objectOfManifest(each, this.release.namespace, store.release) ?? []),
+      scope: 'files',
+      release: store.release,
+      images,
+    }));
+  }
+
+  storedIn({ around }: Application, manifest: KubeObject): KubeObject | undefined {
+    const { name, namespace } = manifest.metadata;
+    return around.named({ kind: kindKeyOf(manifest), namespace: namespace || this.release.namespace, name })[0];
+  }
+
+  /** Hooks have their own steps. `more`: manifests that only the tool's own rendering has. */
+  objectsIn(model: Application, more: readonly KubeObject[] = []): readonly KubeObject[] {
+    const stored = [...this.manifests, ...more].flatMap((each) => (hooksOf(each) === undefined ? (this.storedIn(model, each) ?? []) : []));
+    return [...new Set(stored)].filter(isPresent);
+  }
+}
+
+export interface Snapshot {
+  readonly timeUs: number;
+  readonly revision: number;
+  readonly model: Application;
+  /** By `idOf`. */
+  readonly rulings: ReadonlyMap<string, Ruled>;
+}
+
+export function snapshotOf(cluster: Cluster, version: Version, objects: readonly KubeObject[]): Snapshot {
+  const rulings = objects.flatMap((object) => judged(cluster, version, object) ?? []);
+  const { nowUs: timeUs, revision, parts } = cluster;
+  return { timeUs, revision, model: parts.application.at(), rulings: new Map(rulings.map((each) => [idOf(each.object), each])) };
+}
+
+export function judged(cluster: Cluster, version: Version, earlier: KubeObject, timeUs?: number): Ruled | undefined {
+  const key = storeKeyOf(cluster, earlier);
+  const [object, why] = [cluster.objectAt(key, timeUs), cluster.why(key, timeUs)];
+  return object && why && { object, why, ruling: rulingOn(object, why, cluster.parts.application.at(timeUs), version) };
+}
+
+export function isWell(ruled: Ruled | undefined): boolean {
+  return ruled?.ruling.state === 'well' || ruled?.ruling.state === 'recovered';
+}
+
+export function idOf(object: KubeObject): string {
+  return nameKey(objectNameOf(object));
+}
+
+export function storeKeyOf({ parts }: Cluster, { apiVersion, kind, metadata: { namespace, name } }: KubeObject): string {
+  return [parts.store.catalog.kindOf(apiVersion, kind)?.collection, namespace ?? [], name].flat().join('/');
+}
+
+/** An object that only finalizers hold counts as deleted. */
+export function isPresent(object: KubeObject | undefined): boolean {
+  return object !== undefined && object.metadata.deletionTimestamp === undefined;
+}
+
+/** The object of the same name. */
+export function namesakeIn({ model }: Pick<Snapshot, 'model'>, object: KubeObject): KubeObject | undefined {
+  return model.around.named({ ...objectNameOf(object), kind: kindKeyOf(object) }).find(isPresent);
+}
+
+export function survivesIn(snapshot: Snapshot, object: KubeObject): boolean {
+  return namesakeIn(snapshot, object)?.metadata.uid === object.metadata.uid;
+}

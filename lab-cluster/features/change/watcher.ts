@@ -1,0 +1,102 @@
+// Watches a cluster while a new version is applied over the previous one, and says what that does. `try` and `test` share it.
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import { workloadSuccessors } from '../../clients/application/successors.ts';
+import { type Workload, workloadOf } from '../../clients/application/workload.ts';
+import type { Step } from '../../clients/project/delivery/step-types.ts';
+import type { Release } from '../../clients/project/release.ts';
+import type { Cluster } from '../../cluster/cluster-types.ts';
+import type { ChangeRequest, EnvironmentReport, Side } from './change-types.ts';
+import { alteredObjects } from './effects/altered.ts';
+import { deletedData } from './effects/data-deleted.ts';
+import { unmountedData } from './effects/data-unmounted.ts';
+import { delayedFailures } from './effects/fails-at-restart.ts';
+import { newFailures } from './effects/fails-now.ts';
+import { keptFromFirstStart } from './effects/first-start.ts';
+import { newWarnings } from './effects/may-fail.ts';
+import { unjudgedChanges } from './effects/not-judged.ts';
+import { oldConfiguration } from './effects/old-configuration.ts';
+import { randomValues } from './effects/random-value.ts';
+import { rejections } from './effects/rejected.ts';
+import { removedObjects } from './effects/removed.ts';
+import { repairs } from './effects/repaired.ts';
+import { downtime } from './effects/unavailable.ts';
+import { assumptionsOf } from './watch/assumptions.ts';
+import { hadTrouble, sharedMistakesIn } from './watch/comparison.ts';
+import { manifestOf, objectChanges } from './watch/object-changes.ts';
+import type { Observed } from './watch/observed.ts';
+import { effectOf, notJudgedOf, type WatchedEffect, worstFirst } from './watch/reported.ts';
+import { restartPods } from './watch/restart.ts';
+import { hidingValuesOf } from './watch/secret-values.ts';
+import { settle } from './watch/settling.ts';
+import { idOf, judged, namesakeIn, type Snapshot, snapshotOf, Version } from './watch/snapshot.ts';
+
+export type { WatchedEffect };
+
+export interface WatchRequest extends Pick<ChangeRequest, 'accepted' | 'showPath'>, Readonly<Record<Side, Release>> {
+  readonly cluster: Cluster;
+  readonly progress?: ChangeRequest['progress'];
+}
+
+export interface Watched extends Pick<EnvironmentReport, 'notJudged' | 'sharedMistakes' | 'assumptions'> {
+  readonly effects: readonly WatchedEffect[];
+}
+
+const RULES = [deletedData, unmountedData, rejections, keptFromFirstStart, downtime, oldConfiguration, repairs];
+
+/** Create it once the previous version has settled. It reads the stored history, so the caller may run the cluster freely. */
+export class ChangeWatcher {
+  readonly #request: WatchRequest;
+  readonly #start: Pick<Observed, 'cluster' | 'previous' | 'next' | 'before'>;
+
+  constructor(request: WatchRequest) {
+    const { cluster } = request;
+    const [previous, next] = [new Version(request.previous, cluster), new Version(request.next, cluster)];
+    this.#request = request;
+    this.#start = { cluster, previous, next, before: snapshotOf(cluster, previous, previous.objectsIn(cluster.parts.application.at())) };
+  }
+
+  /** For the installer: the change is not to blame for an object that its tool waits for in vain. */
+  readonly excuses = (live: KubeObject): boolean => {
+    const ruled = judged(this.#start.cluster, this.#start.next, live);
+    return ruled === undefined || !['broken', 'incomplete'].includes(ruled.ruling.state) || hadTrouble(ruled, this.#start);
+  };
+
+  /** Lets the cluster settle, and then restarts pods. So call it last. */
+  async finish(steps: readonly Step[]): Promise<Watched> {
+    const { progress = () => undefined } = this.#request;
+    const observed = await this.#observe(steps, progress);
+    const findings = RULES.flatMap((rule) => rule(observed));
+    const restarted = await restartPods(observed, progress);
+    findings.push(...newFailures(observed, restarted));
+    findings.push(...delayedFailures(observed, restarted, findings));
+    for (const rule of [newWarnings, removedObjects, alteredObjects, unjudgedChanges]) findings.push(...rule(observed, findings));
+    findings.push(...(await randomValues(observed)));
+    return {
+      effects: worstFirst(
+        findings.flatMap((each) => (each.kind === 'not-judged' ? [] : effectOf(each, each.kind, observed, this.#request))),
+      ),
+      notJudged: findings.flatMap((each) => (each.kind === 'not-judged' ? notJudgedOf(each, observed, this.#request) : [])),
+      sharedMistakes: sharedMistakesIn(observed),
+      assumptions: assumptionsOf(observed),
+    };
+  }
+
+  async #observe(steps: readonly Step[], progress: ChangeRequest['progress']): Promise<Observed> {
+    const { cluster, previous, next, before } = this.#start;
+    const written = steps.flatMap((step) => ('after' in step ? (manifestOf(step) ?? []) : []));
+    const objects = (): readonly KubeObject[] => next.objectsIn(cluster.parts.application.at(), written);
+    const isUntouched = (object: KubeObject): boolean => namesakeIn(before, object) === object;
+    // An untouched workload that failed may recover.
+    const moving = objects().filter((each) => !isUntouched(each) || before.rulings.get(idOf(each))?.ruling.state !== 'well');
+    await settle(cluster, moving, progress);
+    const known = { ...this.#start, steps, after: snapshotOf(cluster, next, objects()) };
+    const stored = [before, known.after].flatMap(({ model }) => model.around.ofKind('Secret'));
+    const hide = hidingValuesOf([...previous.manifests, ...next.manifests, ...steps.flatMap((step) => manifestOf(step) ?? []), ...stored]);
+    const successors = workloadSuccessors(workloadsIn(before), workloadsIn(known.after));
+    return { ...known, changes: objectChanges(known), successors, hide };
+  }
+}
+
+function workloadsIn({ rulings }: Snapshot): readonly Workload[] {
+  return [...rulings.values()].flatMap(({ object }) => workloadOf(object) ?? []);
+}
