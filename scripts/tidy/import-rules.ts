@@ -165,6 +165,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/features/rehearsal': feature('features/change', 'features/try/supply.ts', 'features/try/hidden-secrets.ts'),
   'lab-cluster/features/small-cluster': feature('features/computer'),
   'lab-cluster/features/forecast': feature(),
+  'lab-cluster/features/change': feature('features/try', 'features/forecast'),
   'lab-cluster/features/try': feature(),
   'lab-cluster/features/links': feature('features/computer'),
   'lab-cluster/features/debug': feature(),

@@ -59,7 +59,7 @@ async function tryEnvironment(
   const watched = applied.length === 0 ? NOTHING : await runChange(plan, request);
   if (typeof watched === 'string') return watched;
   const ofFiles = fileEffects(sides, watched.effects);
-  const effects = worstFirst([...watched.effects.map(({ source: _source, ...effect }) => effect), ...ofFiles.effects, ...newNeeds(plan)]);
+  const effects = worstFirst([...watched.effects, ...ofFiles.effects, ...newNeeds(plan)]);
   const isExplained = ofFiles.effects.some(({ fails }) => fails);
   const notJudged = [
     ...watched.notJudged,

@@ -1,4 +1,4 @@
-// Watches a cluster while a new version is applied over the previous one, and says what that does. `try` and `test` share it.
+// Watches a cluster while a new version is applied over the previous one, and says what that does.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { workloadSuccessors } from '../../clients/application/successors.ts';
 import { type Workload, workloadOf } from '../../clients/application/workload.ts';
@@ -24,22 +24,17 @@ import { assumptionsOf } from './watch/assumptions.ts';
 import { hadTrouble, sharedMistakesIn } from './watch/comparison.ts';
 import { manifestOf, objectChanges } from './watch/object-changes.ts';
 import type { Observed } from './watch/observed.ts';
-import { effectOf, notJudgedOf, type WatchedEffect, worstFirst } from './watch/reported.ts';
+import { effectOf, notJudgedOf, worstFirst } from './watch/reported.ts';
 import { restartPods } from './watch/restart.ts';
 import { hidingValuesOf } from './watch/secret-values.ts';
 import { settle } from './watch/settling.ts';
 import { idOf, judged, namesakeIn, type Snapshot, snapshotOf, Version } from './watch/snapshot.ts';
 
-export type { WatchedEffect };
-
-export interface WatchRequest extends Pick<ChangeRequest, 'accepted' | 'showPath'>, Readonly<Record<Side, Release>> {
+interface WatchRequest extends Pick<ChangeRequest, 'accepted' | 'showPath' | 'progress'>, Readonly<Record<Side, Release>> {
   readonly cluster: Cluster;
-  readonly progress?: ChangeRequest['progress'];
 }
 
-export interface Watched extends Pick<EnvironmentReport, 'notJudged' | 'sharedMistakes' | 'assumptions'> {
-  readonly effects: readonly WatchedEffect[];
-}
+export type Watched = Pick<EnvironmentReport, 'effects' | 'notJudged' | 'sharedMistakes' | 'assumptions'>;
 
 const RULES = [deletedData, unmountedData, rejections, keptFromFirstStart, downtime, oldConfiguration, repairs];
 
@@ -63,7 +58,7 @@ export class ChangeWatcher {
 
   /** Lets the cluster settle, and then restarts pods. So call it last. */
   async finish(steps: readonly Step[]): Promise<Watched> {
-    const { progress = () => undefined } = this.#request;
+    const { progress } = this.#request;
     const observed = await this.#observe(steps, progress);
     const findings = RULES.flatMap((rule) => rule(observed));
     const restarted = await restartPods(observed, progress);

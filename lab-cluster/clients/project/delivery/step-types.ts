@@ -53,6 +53,8 @@ export type StepResult =
       readonly type: 'rejected';
       /** `tool`: the tool itself refuses, such as Helm for an object of another release. */
       readonly by: 'server' | 'tool';
+      /** The established version was rejected in the same words, so this stops nothing. */
+      readonly isShared: boolean;
       readonly message: string;
       readonly field: Path;
       readonly before?: KubeObject | undefined;

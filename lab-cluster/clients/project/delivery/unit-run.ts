@@ -80,7 +80,7 @@ export class UnitRun {
     if (isLenient) oldRejections.add(key);
     this.hasFailed ||= !oldRejections.has(key);
     const named = message.startsWith('no matches for kind') ? ['apiVersion'] : field;
-    this.record(item, { type: 'rejected', by: isOwn ? 'tool' : 'server', message, field: named, before });
+    this.record(item, { type: 'rejected', by: isOwn ? 'tool' : 'server', isShared: oldRejections.has(key), message, field: named, before });
   }
 
   /** Records nothing for a manifest that stays the same. */

@@ -7,7 +7,7 @@ import { effectsOf } from '../../forecast/effects.ts';
 import type { Effect, KeepReason } from '../../forecast/forecast-types.ts';
 import { Neighbours } from '../../forecast/neighbours.ts';
 import { hooksOf } from '../../try/order.ts';
-import { editedFields, isEdited, type ObjectChange } from '../watch/object-changes.ts';
+import { editedFields, isEdited, isPrunedInRace, type ObjectChange } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { hasRolledOut } from '../watch/settling.ts';
 import { idOf, namesakeIn, survivesIn } from '../watch/snapshot.ts';
@@ -30,7 +30,7 @@ export function alteredObjects(observed: Observed, earlier: readonly Finding[]):
   const { cluster, before, changes, steps } = observed;
   const around = new Neighbours((plural) => cluster.parts.store.listAt(plural, before.timeUs));
   const told = new Set(
-    earlier.flatMap(({ kind, object }) => (object && ['old-configuration', 'pods-replaced', 'changed'].includes(kind) ? idOf(object) : [])),
+    earlier.flatMap(({ kind, object }) => (object && ['data-deleted', 'old-configuration', 'pods-replaced', 'changed'].includes(kind) ? idOf(object) : [])),
   );
   const hooks = steps.flatMap((step): readonly Finding[] => {
     if (step.type !== 'hook' || step.result === 'failed' || step.result === 'timed out') return [];
@@ -76,7 +76,7 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
     return [{ kind: 'created', reason: 'new', object, text: `${title} is created.` }];
   }
   if (before.metadata.uid !== object.metadata.uid) {
-    const text = `${title} is deleted and created again${fields.length === 0 ? '' : `, with a change in ${fieldsText(object, fields)}`}.`;
+    const text = `${title} ${isPrunedInRace(before, observed.steps) ? 'moves to another owner, and can be' : 'is'} deleted and created again${fields.length === 0 ? '' : `, with a change in ${fieldsText(object, fields)}`}.`;
     return [{ kind: podsOf(before, observed).length > 0 ? 'pods-replaced' : 'changed', reason: 'recreated', object, fields, text }];
   }
   if (fields.length === 0) return [];

@@ -2,10 +2,10 @@
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { Step } from '../../../clients/project/delivery/step-types.ts';
 import { nameKey, objectNameOf } from '../../try/trial.ts';
+import { isPrunedInRace } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, isPresent, namesakeIn, type Snapshot, survivesIn } from '../watch/snapshot.ts';
 import { fieldsText, titleOf, toolOf } from '../watch/words.ts';
@@ -70,6 +70,11 @@ function wayOf(
   const { changes, after } = observed;
   const [own, title] = [changes.get(idOf(claim)), titleOf(claim)];
   const space = changes.get(nameKey({ kind: 'Namespace', name: claim.metadata.namespace ?? '' }));
+  const moved = [space, own].find((each) => each?.before !== undefined && isPrunedInRace(each.before, observed.steps));
+  if (moved?.step !== undefined) {
+    const text = `${titleOf(moved.name)} moves to another owner, and ${toolOf(moved.step)} can prune it first${moved === own ? '' : `, with ${title}`}.`;
+    return { reason: 'owner-changed', text, advice: keeping('old owner', moved.step), at: { object: moved.name, path: [] } };
+  }
   if (space?.step !== undefined && space.before !== undefined && !survivesIn(after, space.before)) {
     const text = `${toolOf(space.step)} deletes ${titleOf(space.name)}, and with it ${title}.`;
     return { reason: 'namespace-deleted', text, advice: keeping('Namespace', space.step), at: { object: space.name, path: [] } };
@@ -97,7 +102,7 @@ function wayOf(
 }
 
 function keeping(noun: string, { delivery }: Step): string {
-  return `Keep the ${noun}, or first deploy it with the annotation ${PROTECTIONS[delivery.tool] ?? HELM_KEEPS}`;
+  return `Keep the ${noun}, or first deploy the annotation ${PROTECTIONS[delivery.tool] ?? HELM_KEEPS}`;
 }
 
 /** Undefined if the files do not tell. */
@@ -107,7 +112,7 @@ export function reclaimPolicyOf(claim: PersistentVolumeClaim, { changes }: Obser
   if (volume !== undefined) return valueAt(volume.after ?? volume.before, ['spec', 'persistentVolumeReclaimPolicy']);
   // A volume that an administrator has made is retained by default.
   const isStatic = storageClassName === '' || valueAt(changes.get(idOf(claim))?.previous, ['spec', 'volumeName']) !== undefined;
-  if (isStatic && standInTexts(claim).length === 0) return 'Retain';
+  if (isStatic) return 'Retain';
   const own = changes.get(nameKey({ kind: 'StorageClass', name: storageClassName }));
   return own?.previous && valueAt(own.before, ['reclaimPolicy']);
 }

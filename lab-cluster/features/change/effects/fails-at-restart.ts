@@ -40,7 +40,7 @@ function failedRuns({ after, changes, hide }: Observed, { jobs, timeUs }: Restar
     const { before, after: object, fields = [] } = changes.get(id) ?? {};
     if (object === undefined || job === undefined || !isFailing(job) || !isWell(after.rulings.get(id))) return [];
     const { cause, short, because } = job.why;
-    const suspects = cause?.field.length ? cause.field.slice(0, 1) : ['command', 'args'];
+    const suspects = ['command', 'args', ...(cause?.field.slice(0, 1) ?? [])];
     const blamed = fields.filter((field) => suspects.some((step) => field.includes(step)));
     if (before !== undefined && blamed.length === 0) return [];
     const fails = cause?.origin === 'manifest';

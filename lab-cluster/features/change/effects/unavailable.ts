@@ -6,7 +6,7 @@ import { itemsAt } from '../../../clients/project/release.ts';
 import { workloadCounts } from '../../../cluster/view/workload-counts.ts';
 import { fieldsBelow } from '../../forecast/changed-fields.ts';
 import { objectNameOf } from '../../try/trial.ts';
-import type { ObjectChange } from '../watch/object-changes.ts';
+import { isPrunedInRace, type ObjectChange } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, isWell, storeKeyOf, survivesIn } from '../watch/snapshot.ts';
 import { titleOf, titlesOf } from '../watch/words.ts';
@@ -54,6 +54,10 @@ function gapOf({ before: old, after: object, next, fields }: ObjectChange, timeU
   const start = `${titleOf(object)} has no ready pod for a while`;
   const fails = !behind.every(pausesInEveryUpdate);
   const gone = [old, ...behind].filter((each) => !survivesIn(after, each));
+  if (gone.length > 0 && gone.every((each) => isPrunedInRace(each, observed.steps)))
+    return [
+      { ...finding, reason: 'owner-changed', text: `${start} if the old owner prunes ${titlesOf(gone)} before the new one takes over.` },
+    ];
   if (gone[0] !== undefined) {
     const text = `${start}: the change deletes ${titlesOf(gone)} before a replacement is ready.`;
     const advice = 'Add the new object under another name first, and remove the old one in a later change';

@@ -88,3 +88,14 @@ function alteredFields(change: Omit<ObjectChange, 'fields'>): readonly Path[] {
   // A stand-in can hide a field of the user, or add one.
   return isAdapted && !deepEqual(change.previous, change.next) && change.previous !== undefined ? editedFields(change) : stored;
 }
+
+/** Two units of Argo CD or Flux race for the object, and the installer has played the order in which it is pruned first. */
+export function isPrunedInRace(object: KubeObject, steps: readonly Step[]): boolean {
+  return steps.some(
+    (step) =>
+      step.type === 'deleted' &&
+      step.movesTo !== undefined &&
+      step.delivery.place !== undefined &&
+      step.before.metadata.uid === object.metadata.uid,
+  );
+}

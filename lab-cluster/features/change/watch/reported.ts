@@ -1,6 +1,5 @@
 // Gives a finding its line and its moment, and applies what the user accepts.
 import { isAccepted } from '../../../clients/project/accepted.ts';
-import type { FilePlace } from '../../../clients/project/project-types.ts';
 import { entryFileOf } from '../../../clients/sources/source-of.ts';
 import { fieldsInManifest } from '../../forecast/changed-fields.ts';
 import { nameKey, objectNameOf } from '../../try/trial.ts';
@@ -9,14 +8,9 @@ import type { Finding, Observed } from './observed.ts';
 import { idOf, storeKeyOf } from './snapshot.ts';
 import { byWeight, fieldName } from './words.ts';
 
-export interface WatchedEffect extends ChangeEffect {
-  /** `place` with its absolute path. */
-  readonly source?: FilePlace | undefined;
-}
-
 type Reader = Pick<ChangeRequest, 'accepted' | 'showPath'>;
 
-export function effectOf(finding: Finding, kind: EffectKind, observed: Observed, reader: Reader): WatchedEffect {
+export function effectOf(finding: Finding, kind: EffectKind, observed: Observed, reader: Reader): ChangeEffect {
   const { reason, object: stored, fields = [], others = [], text, advice = '' } = finding;
   const object = stored && objectNameOf(stored);
   const spot = spotOf(finding, observed);
@@ -33,7 +27,7 @@ export function effectOf(finding: Finding, kind: EffectKind, observed: Observed,
     others: [...new Map(others.map((each) => [nameKey(each), each])).values()],
     text,
     advice,
-    ...placesOf(finding, observed, reader),
+    place: placeOf(finding, observed, reader),
     ...verdictOn({ kind, object }, finding.fails === true, isWanted),
     moment: { timeUs, object: stored && storeKeyOf(observed.cluster, stored) },
   };
@@ -50,10 +44,10 @@ export function verdictOn(
 
 export function notJudgedOf(finding: Finding, observed: Observed, reader: Reader): NotJudged {
   const { text, object, others = [] } = finding;
-  return { text, objects: [...(object ? [objectNameOf(object)] : []), ...others], place: placesOf(finding, observed, reader).place };
+  return { text, objects: [...(object ? [objectNameOf(object)] : []), ...others], place: placeOf(finding, observed, reader) };
 }
 
-export function worstFirst<T extends ChangeEffect>(effects: readonly T[]): readonly T[] {
+export function worstFirst(effects: readonly ChangeEffect[]): readonly ChangeEffect[] {
   const kinds = Object.keys(effectTitles);
   return effects.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind) || Number(b.fails) - Number(a.fails));
 }
@@ -64,16 +58,16 @@ function spotOf({ at, object, fields = [] }: Finding, { changes }: Observed): Fi
   return { object: objectNameOf(object), path };
 }
 
-function placesOf(finding: Finding, observed: Observed, { showPath }: Reader): Pick<WatchedEffect, 'place' | 'source'> {
+function placeOf(finding: Finding, observed: Observed, { showPath }: Reader): ChangeEffect['place'] {
   const spot = spotOf(finding, observed);
   for (const side of ['next', 'previous'] as const) {
     const { release } = observed[side];
     const source = spot && (release.placeOf(spot.object, spot.path) ?? release.placeOf({ ...spot.object, kind: 'Rollout' }, spot.path));
-    if (source !== undefined) return { source, place: { file: showPath(source.path, side), line: source.line, side } };
+    if (source !== undefined) return { file: showPath(source.path, side), line: source.line, side };
   }
   const wanted = finding.part ?? (spot && observed.changes.get(nameKey(spot.object))?.step?.path);
   const part = observed.next.release.parts.find((each) => each.path === wanted)?.source;
-  if (part === undefined) return {};
+  if (part === undefined) return undefined;
   const path = 'text' in part ? part.path : entryFileOf(part.rendered.source, part.files);
-  return { source: { path, start: 0, end: 0, line: 1 }, place: { file: showPath(path, 'next'), line: 1, side: 'next' } };
+  return { file: showPath(path, 'next'), line: 1, side: 'next' };
 }
