@@ -20,6 +20,7 @@ import { measureLibrary } from './bench/library.mjs';
 import { measureLinks } from './bench/links.mjs';
 import { measureEtcd } from './bench/etcd.mjs';
 import { measureHttps } from './bench/https.mjs';
+import { measureChange } from './bench/change.mjs';
 import { measureInstalled } from './bench/installed.mjs';
 import { measureLargest, measureNodes } from './bench/nodes.mjs';
 import { measurePortForward } from './bench/port-forward.mjs';
@@ -74,6 +75,7 @@ Measures this version of kubelab, and prints a table.
                   warnings    warnings about applications: while typing, and in kubelab check
                   check       kubelab check of 1,200 objects, beside kubeconform and the version of --before
                   installed   a second kubelab try and test after an installation, beside the first or the version of --before
+                  change      kubelab try --from beside kubelab try, and among 5 and 50 applications
                   typing      from a keystroke in a template to the problems of a small and a large chart
                   editor      the editor's checks of manifests
                   keystroke   from a keystroke to its diagnostics and its CodeLens in a real VS Code. It runs only if it is named
@@ -135,6 +137,7 @@ const parts = {
   warnings: () => measureWarnings(),
   check: () => measureCheck({ quick, other }),
   installed: () => measureInstalled({ quick, other }),
+  change: () => measureChange({ quick }),
   typing: () => measureChartTyping({ say }),
   // These need a browser and VS Code, so they are loaded only when they run.
   paint: async () => (await import('./bench/first-paint.mjs')).measureFirstPaint({ quick, say, other }),

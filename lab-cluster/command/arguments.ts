@@ -4,7 +4,7 @@ import { configFlags } from '../clients/project/config/config-flags.ts';
 import { CONFIG_FILE } from '../clients/project/project-root.ts';
 import { diskFiles } from '../clients/sources/disk-files.node.ts';
 import { type ClusterCommand, isClusterCommand, parseClusterCommand } from '../features/cluster-commands/arguments.ts';
-import { readCommandLine, type Values, wholeNumber } from '../features/cluster-commands/command-line.ts';
+import { type CommandLine, readCommandLine, type Values, wholeNumber } from '../features/cluster-commands/command-line.ts';
 import {
   choiceIn,
   DEFAULT_PRESET,
@@ -55,7 +55,9 @@ export interface RunArguments extends SourceArguments {
 
 export interface TryArguments extends Omit<RunArguments, 'command'> {
   readonly command: 'try';
-  readonly format: 'text' | 'json' | 'sarif' | 'github';
+  readonly format: (typeof TRY_FORMATS)[number];
+  /** The files of the previous version, or one Git revision. Empty for a try of one version. */
+  readonly from: readonly string[];
   readonly ignored: readonly string[];
   /** The user has chosen the number of nodes, so they have their usual size. */
   readonly hasOwnSize: boolean;
@@ -168,9 +170,12 @@ const RUN_FLAGS = [
   ...SOURCE_FLAGS,
 ];
 
+const TRY_FORMATS = ['text', 'json', 'markdown', 'sarif', 'github'] as const;
+const FOR_ONE_VERSION = ['--until', '--fail', '--trace', '--sequence'];
+
 const VALUE_FLAGS = {
   run: new Set(RUN_FLAGS),
-  try: new Set([...RUN_FLAGS, '--format', '--ignore', ...DOWNLOAD_FLAGS]),
+  try: new Set([...RUN_FLAGS, '--from', '--tool', '--format', '--ignore', ...DOWNLOAD_FLAGS]),
   check: new Set(['--format', '--unchecked', '--schemas', '--ignore', '--images', '--kubeconfig', '--context', ...SOURCE_FLAGS]),
   shell: new Set(['--preset', '--files', '--nodes', '--seed', '--runtime', '--images', ...RELEASE_FLAGS, ...DOWNLOAD_FLAGS]),
   draw: DRAW_FLAGS,
@@ -266,7 +271,9 @@ function parseOrExplain(command: Command, rest: readonly string[]): Parsed {
     const parsed = parse(command, rest);
     const flags = typeof parsed === 'object' && 'chart' in parsed ? flagsOfConfig(command, parsed.files, rest) : [];
     if (flags.length === 0) return parsed;
-    const completed = parse(command, [...flags, ...rest]);
+    const isChange = typeof parsed === 'object' && parsed.command === 'try' && parsed.from.length > 0;
+    const usual = flags.filter((word) => !isChange || !FOR_ONE_VERSION.includes(word.replace(/=.*/s, '')));
+    const completed = parse(command, [...usual, ...rest]);
     return typeof completed === 'string' ? `${CONFIG_FILE}: flags.${command}: ${completed}` : completed;
   } catch (error) {
     return expectedMessage(error);
@@ -327,7 +334,7 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   const common = { seed, nodes, runtime, ...choice };
   const downloads = downloadArguments(line, values);
   if (typeof downloads === 'string') return downloads;
-  if (command === 'try') return tryArguments(sources, values, common, downloads);
+  if (command === 'try') return tryArguments(sources, { ...line, values }, common, downloads);
   if (command === 'shell') return shellArguments(files, values, common, downloads);
   return command === 'run' ? runArguments(sources, values, common) : serveArguments(files, values, common);
 }
@@ -364,13 +371,19 @@ function runArguments(sources: SourceArguments, values: Values, { seed, nodes, r
   };
 }
 
-function tryArguments(sources: SourceArguments, values: Values, cluster: NewCluster, downloads: DownloadFlags): Parsed {
+function tryArguments(sources: SourceArguments, { values, given }: CommandLine, cluster: NewCluster, downloads: DownloadFlags): Parsed {
   const run = runArguments(sources.files.length === 0 ? { ...sources, files: ['.'] } : sources, values, cluster);
-  const format = (['text', 'json', 'sarif', 'github'] as const).find((each) => each === (values.get('--format') ?? 'text'));
+  const format = TRY_FORMATS.find((each) => each === (values.get('--format') ?? 'text'));
   if (typeof run === 'string') return run;
-  if (format === undefined) return `--format takes text, json, sarif or github, not "${values.get('--format')}"`;
-  const ignored = values.get('--ignore')?.match(/[^\s,]+/g) ?? [];
-  return { ...run, command: 'try', format, ignored, downloads, hasOwnSize: values.has('--nodes') || values.has('--max-nodes') };
+  if (format === undefined) return `--format takes text, json, markdown, sarif or github, not "${values.get('--format')}"`;
+  const all = (wanted: string): readonly string[] => given.flatMap(([flag, value]) => (flag === wanted ? [value] : []));
+  const from = all('--from').flatMap(expandPattern);
+  if (from.length === 0 && format === 'markdown') return '--format markdown describes a change: add --from, such as --from main';
+  const misfit = FOR_ONE_VERSION.find((flag) => from.length > 0 && values.has(flag));
+  if (misfit !== undefined) return `${misfit} is for a try of one version: leave out ${misfit} or --from`;
+  if (from.includes('-') && run.files.includes('-')) return 'only one version can come from standard input';
+  const ignored = all('--ignore').flatMap((list) => list.match(/[^\s,]+/g) ?? []);
+  return { ...run, command: 'try', format, from, ignored, downloads, hasOwnSize: values.has('--nodes') || values.has('--max-nodes') };
 }
 
 function shellArguments([script, other]: readonly string[], values: Values, cluster: NewCluster, downloads: DownloadFlags): Parsed {

@@ -23,7 +23,10 @@ export function keyOf(file: string): string {
 }
 
 /** `others` are further arguments that the same files must serve, such as those of `--from`. */
-export function requestOf({ files: words, chart, namespace, ...flags }: SourceArguments, others: readonly string[] = []): NamedRequest {
+export function requestOf(
+  { files: words, chart, namespace, tool, ...flags }: SourceArguments,
+  others: readonly string[] = [],
+): NamedRequest {
   const typed = new Map([...words, ...others, ...(chart?.valueFiles ?? [])].map((word) => [keyOf(word), word]));
   const shown = (key: string): string => {
     const named = typed.get(key);
@@ -55,6 +58,7 @@ export function requestOf({ files: words, chart, namespace, ...flags }: SourceAr
     paths: words.map(keyOf),
     chart: chart && { ...chart, valueFiles: chart.valueFiles.map(keyOf) },
     namespace,
+    tool,
     ...choiceIn(flags),
     workingFolder: keyOf('.'),
     commandLine: { nameOf: shown, whyUnreadable },

@@ -2,14 +2,12 @@
 import path from 'node:path';
 import type { Output } from '../host/node/terminal-output.ts';
 import { loadRehearsal, type RehearsalRequest, type RehearsalResult, type Remark } from '../index.ts';
-import { readImageFolder } from './image-folder.ts';
+import { readRehearsed } from './change/rehearsed-versions.ts';
 import { EXIT_CODES, type RehearsalArguments } from '../features/cluster-commands/rehearsal-arguments.ts';
 import { printForCi } from './ci/print-for-ci.ts';
 import { reports } from './code-caches.ts';
-import { keyOf, requestOf } from './project-request.ts';
 import { ciFindings } from './rehearsal/ci-findings.ts';
 import type { ThreadData } from './rehearsal/helper-thread.ts';
-import { type Reads, recordedFiles } from './rehearsal/recorded-files.ts';
 import { Threads } from './rehearsal/threads.ts';
 import { problemLine, problemsOf } from './source-findings.ts';
 import { RunScreen } from './run-screen.ts';
@@ -44,16 +42,12 @@ async function rehearseFiles(
   output: Output,
   errors: string[],
 ): Promise<{ readonly code: number; readonly junit: string } | undefined> {
-  const { readApplication, foundLines, junitOfReport, reportJson, reportLines } = loadRehearsal();
-  const { request, files, shown } = requestOf(args, args.from);
-  const named = { ...request, from: args.from.map(keyOf), images: args.images === undefined ? [] : readImageFolder(args.images) };
-  const reads: Reads = new Map();
-  const application = readApplication(named, recordedFiles(reads, files));
+  const { foundLines, junitOfReport, reportJson, reportLines } = loadRehearsal();
+  const { application, data, shown } = readRehearsed(args);
   const parts = [...application.sources, ...(application.from ?? [])];
   const broken = parts.flatMap((part) => ('rendered' in part && part.rendered.rendering.failures.length > 0 ? [{ ...part, shown }] : []));
   errors.push(...application.errors, ...problemsOf(broken, { purpose: 'command' }).map(problemLine));
   if (errors.length > 0) return undefined;
-  const data = { named: { ...named, commandLine: undefined }, reads, ignored: args.ignored };
   const screen = args.format === 'text' && output.terminal ? new RunScreen(output.terminal) : undefined;
   let hasShownFindings = false;
   const result = await rehearseWithProgress({ ...args, ...application }, data, output, (found) => {

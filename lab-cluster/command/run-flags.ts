@@ -2,7 +2,7 @@
 import { expectedMessage } from '../base/text/internal-error.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { type Cluster, type ClusterOptions, failureLines, historyLimits, type ImageDefinition } from '../index.ts';
-import type { RunArguments } from './arguments.ts';
+import type { RunArguments, TryArguments } from './arguments.ts';
 import { readImageFolder } from './image-folder.ts';
 import { checkOutput, type OutputFile } from './output-file.ts';
 
@@ -26,6 +26,12 @@ export function clusterOptionsOf(args: RunFlags, images: Prepared['images']): Cl
     ...(args.podLimit === undefined ? {} : { podLimit: args.podLimit }),
     ...(args.etcdMembers === undefined ? {} : { etcdMembers: args.etcdMembers }),
   };
+}
+
+/** Without `workers`, a try gives the cluster the size that the application needs. */
+export function tryOptionsOf(args: TryArguments, images: Prepared['images']): ClusterOptions {
+  const { workers: _, ...unsized } = clusterOptionsOf(args, images);
+  return args.hasOwnSize ? { ...unsized, workers: args.nodes } : unsized;
 }
 
 interface Prepared {

@@ -2,10 +2,20 @@
 import { wrappedRows } from '../base/text/wrapped-rows.ts';
 import { flowLines } from '../clients/drawing/flow-lines.ts';
 import type { Flow } from '../clients/drawing/flow-types.ts';
-import type { Terminal, Tone, TonedText } from '../host/node/terminal-output.ts';
+import type { Output, Terminal, Tone, TonedText } from '../host/node/terminal-output.ts';
 import { withHelpCommands } from './help-references.ts';
 
 const MIN_COLUMNS = 30;
+const PIPE_COLUMNS = 140;
+
+/** Prints the screen of a try. A pipe gets whole lines. */
+export function printScreen(output: Output, linesFor: (columns: number) => readonly Record<'lead' | 'body', readonly TonedText[]>[]): void {
+  const { terminal } = output;
+  for (const { lead, body } of linesFor(Math.max(MIN_COLUMNS, terminal?.columns ?? PIPE_COLUMNS))) {
+    if (terminal !== undefined) new RunScreen(terminal).hang(lead, body);
+    else output.out([...lead, ...body].reduce((line, { text }) => line + text, '').trimEnd());
+  }
+}
 
 export class RunScreen {
   readonly #terminal: Terminal;

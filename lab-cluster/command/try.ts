@@ -5,18 +5,18 @@ import { EXIT_CODES } from '../features/cluster-commands/rehearsal-arguments.ts'
 import type { Output } from '../host/node/terminal-output.ts';
 import { loadTry, type TryReport } from '../index.ts';
 import type { TryArguments } from './arguments.ts';
+import { tryFrom } from './change/try-from.ts';
 import type { CiFinding } from './ci/ci-finding.ts';
 import { printForCi } from './ci/print-for-ci.ts';
 import { reports } from './code-caches.ts';
 import { parseCondition } from './condition.ts';
 import { commandDownload } from './downloads.ts';
 import { requestOf } from './project-request.ts';
-import { attempt, clusterOptionsOf, failNode, prepareRun, traceText, writeOutput } from './run-flags.ts';
+import { attempt, failNode, prepareRun, traceText, tryOptionsOf, writeOutput } from './run-flags.ts';
 import { flowsOfRun } from './run-flows.ts';
-import { RunScreen } from './run-screen.ts';
+import { printScreen } from './run-screen.ts';
 import { sequenceOfRun } from './run-sequence.ts';
 
-const PIPE_COLUMNS = 140;
 const SEVERITIES = { mistake: 'error', warning: 'warning', limit: 'information' } as const;
 
 /** Returns the exit code. */
@@ -27,19 +27,19 @@ export async function runTry(args: TryArguments, output: Output): Promise<number
     output.err(`error: ${wrong}\nSee 'kubelab try --help' for usage.`);
     return 1;
   }
+  if (args.from.length > 0) return tryFrom(args, output);
   const progress = (text: string): undefined => {
     output.terminal?.showProgress(text);
   };
   const prepared = attempt(output, () => prepareRun(args));
   if (prepared === undefined) return 1;
   progress('reading the files');
-  const { workers: _, ...unsized } = clusterOptionsOf(args, prepared.images);
   const named = requestOf(args);
   const download = commandDownload(args.downloads, output);
   const reading = loadTry().readWithDependencies(named.request, named.files);
   let step = reading.next();
   while (step.done !== true) step = reading.next(await download(step.value));
-  const request = { ...step.value, cluster: args.hasOwnSize ? { ...unsized, workers: args.nodes } : unsized, showPath: named.shown };
+  const request = { ...step.value, cluster: tryOptionsOf(args, prepared.images), showPath: named.shown };
   const result = await loadTry()
     .tryProject({ ...request, ignored: args.ignored, until, progress })
     .finally(() => progress(''));
@@ -62,13 +62,8 @@ export async function runTry(args: TryArguments, output: Output): Promise<number
 
 function printReport(report: TryReport, { format, showsAll }: TryArguments, output: Output): void {
   if (format === 'json') return output.out(JSON.stringify(report, undefined, 2));
-  if (format !== 'text') return printForCi(format, findingsForCi(report), output);
-  const { terminal } = output;
-  const { screenLines, plainLine } = loadTry();
-  for (const line of screenLines(report, { columns: terminal?.columns ?? PIPE_COLUMNS, showsAll })) {
-    if (terminal === undefined) output.out(plainLine(line));
-    else new RunScreen(terminal).hang(line.lead, line.body);
-  }
+  if (format === 'sarif' || format === 'github') return printForCi(format, findingsForCi(report), output);
+  printScreen(output, (columns) => loadTry().screenLines(report, { columns, showsAll }));
 }
 
 function findingsForCi({ causes, until }: TryReport): readonly CiFinding[] {

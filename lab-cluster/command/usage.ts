@@ -12,7 +12,7 @@ export const MAX_NODES = 5000;
 
 export const OVERVIEW = `kubelab simulates Kubernetes ${BASE_RELEASE.minor} to ${NEWEST_RELEASE.minor} on this computer.
 Try manifests, Helm charts and Kustomize overlays:
-  try [FOLDER]         run a whole repository, and list what its cluster needs
+  try [FOLDER]         run a repository; --from main: see what a change does
   check FILE…          print their errors and warnings, without a cluster
   run FILE…            apply them, and print what each component did
   test FILE…           find downtime or data loss in rollouts, drains, failures
@@ -90,9 +90,16 @@ const DOWNLOAD_USAGE = `Nothing is downloaded from the real internet unless you 
   --allow-address A,B    also allow these private host names, IP addresses or CIDR ranges. A proxy may resolve these names
   --download-cache FILE  keep the downloads in FILE. Without --allow-downloads, take them from there`;
 
+const CHANGE_USAGE = `With --from, it shows what a change does: it runs the old version, applies your files over it as your tool would, and restarts
+the pods. It lists what is deleted, rejected, unavailable or replaced, worst first. A harmless change exits with 0.
+
+  --from OLD            a Git revision such as main or HEAD, or a folder. For a branch, the merge base counts
+  --format markdown     a comment for a pull request. kubelab does not post it
+  --ignore EFFECT:NAME  accept an effect that you intend, such as data-deleted:cache`;
+
 const FLAGS_OF_RUN = `It also takes these flags of "kubelab run": --until CONDITION, --fail NODE, --nodes N, --max-nodes N, --preset NAME,
 --runtime NAME, --pod-limit N, --etcd-members N, --trace FILE and --sequence FILE. Without --nodes and --max-nodes, the nodes
-are as many and as large as the application needs.`;
+are as many and as large as the application needs. --until, --fail, --trace and --sequence do not work with --from.`;
 
 const SHELL_USAGE = `kubelab shell [SCRIPT] [--preset NAME] [--files DIR] [--nodes N] [--seed N] [--runtime NAME] [--images DIR]
   ${RELEASE_SYNOPSIS}
@@ -306,10 +313,9 @@ restore makes a data directory for "kubelab serve --data DIR". DIR must be new o
   --skip-hash-check  accept a file without the SHA-256 at its end, or with a wrong one`;
 
 export const USAGE = {
-  try: TRY_USAGE.replace('or json', 'or json; for CI, sarif or github').replace(
-    '\nExits',
-    `\n${DOWNLOAD_USAGE}\n\n${FLAGS_OF_RUN}\n\nExits`,
-  ),
+  try: TRY_USAGE.replace('[--all]', '[--from OLD] [--all]')
+    .replace('or json', 'or json; for CI, sarif or github')
+    .replace('\nExits', `\n${CHANGE_USAGE}\n\n${DOWNLOAD_USAGE}\n\n${FLAGS_OF_RUN}\n\nExits`),
   run: RUN_USAGE,
   serve: SERVE_USAGE,
   shell: SHELL_USAGE,

@@ -203,6 +203,14 @@ export const lazyBundles = [
     ownModules: /^lab-cluster\/(features\/try|clients\/project)\/(?!.*\bload-)/,
   }),
   lazyBundle({
+    what: 'The code of kubelab try --from',
+    entry: 'lab-cluster/features/change/change.ts',
+    file: 'serve/change.cjs',
+    loaders: [{ source: 'lab-cluster/features/change/load-change.ts', load: 'loadChange', exported: 'change' }],
+    ownModules: /^lab-cluster\/(features\/(change|try|forecast)|clients\/project)\/(?!.*\bload-)/,
+    isOnlyForCommand: true,
+  }),
+  lazyBundle({
     what: 'The forecasts of Apply',
     entry: 'lab-cluster/features/forecast/forecasts.ts',
     file: 'host/forecasts.cjs',
@@ -246,7 +254,7 @@ export const lazyBundles = [
     file: 'serve/commands.cjs',
     loaders: [{ source: 'lab-cluster/command/load-other-commands.ts', load: 'loadOtherCommands', exported: 'commands' }],
     ownModules:
-      /^lab-cluster\/(command|host|features\/(links|hand-in)|unix\/compress|clients\/(drawing\/(paint|layout|svg-file)|project\/project-(picture|notes)|manifests\/picture))\b(?!.*\/load-)|^node:|^package.json$/,
+      /^lab-cluster\/(command|host|features\/(links|hand-in|change\/report)|unix\/compress|clients\/(sources\/git|drawing\/(paint|layout|svg-file)|project\/project-(picture|notes)|manifests\/picture))\b(?!.*\/load-)|^node:|^package.json$/,
     isOnlyForCommand: true,
   }),
   lazyBundle({

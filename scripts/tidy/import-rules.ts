@@ -129,6 +129,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/clients/manifests/manifest-file.node.ts': { ours: lab('base/text', 'clients/manifests'), packages: ['node:*'] },
   'lab-cluster/clients/project': { ours: lab('base', 'api', 'components/node/images', 'clients'), packages: ['yaml'] },
   'lab-cluster/clients/sources': { ours: lab('base', 'api', 'clients'), packages: ['yaml'] },
+  'lab-cluster/clients/sources/git': { ours: lab('base/text', 'clients'), packages: ['node:*'] },
   'lab-cluster/clients/sources/disk-files.node.ts': { ours: lab('clients'), packages: ['node:*'] },
 
   'lab-cluster/cluster': { ours: lab(...belowCluster), packages: pure },
@@ -146,7 +147,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
 
   'lab-cluster/features/cluster-commands': {
-    ours: lab('base', 'api', 'clients/kubectl', 'clients/drawing'),
+    ours: lab('base', 'api', 'clients/kubectl', 'clients/drawing', 'clients/project/delivery/delivery-types.ts'),
     types: lab('components', 'cluster', 'clients/sources/application-files.ts'),
     packages: [],
   },
@@ -190,6 +191,11 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/command/class': {
     ours: lab('base', 'index.ts', 'host', 'clients', 'command', 'features/hand-in', 'features/paths'),
     packages: ['node:*', 'yaml'],
+  },
+  'lab-cluster/command/change': {
+    ours: lab('base', 'index.ts', 'host', 'clients', 'command', 'features/cluster-commands', 'features/change'),
+    types: lab('features/rehearsal'),
+    packages: ['node:*'],
   },
   // Its threads play the single runs of a rehearsal.
   'lab-cluster/command/rehearsal': {

@@ -2,6 +2,7 @@
 import { on } from 'node:events';
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { invariant } from '../../base/sim/invariant.ts';
+import type { ProjectRequest } from '../../clients/project/project-types.ts';
 import type { NamedApplication } from '../../features/rehearsal/callers/read-application.ts';
 import type { RunOrder } from '../../features/rehearsal/run/play.ts';
 import { loadRehearsal } from '../../index.ts';
@@ -11,16 +12,18 @@ import { type Reads, recordedFiles } from './recorded-files.ts';
 export interface ThreadData {
   readonly named: NamedApplication & { readonly commandLine: undefined };
   readonly reads: Reads;
+  readonly previous?: { readonly request: ProjectRequest & { readonly commandLine: undefined }; readonly reads: Reads } | undefined;
   readonly ignored: readonly string[];
 }
 
 export async function helpRehearsal(): Promise<void> {
-  const { named, reads, ignored } = workerData as ThreadData;
+  const { named, reads, previous, ignored } = workerData as ThreadData;
   const port = parentPort as MessagePort;
   const { readApplication, playerFor } = loadRehearsal();
   // These functions only word errors, which the main thread has ruled out.
   const commandLine = { nameOf: String, whyUnreadable: () => undefined };
-  const play = playerFor({ ...readApplication({ ...named, commandLine }, recordedFiles(reads)), ignored });
+  const old = previous && { request: { ...previous.request, commandLine }, files: recordedFiles(previous.reads) };
+  const play = playerFor({ ...readApplication({ ...named, commandLine }, recordedFiles(reads), old), ignored });
   invariant(play !== undefined, () => 'the files have errors that the main thread has not seen');
   for await (const [order] of on(port, 'message')) port.postMessage(await play(order as RunOrder));
 }

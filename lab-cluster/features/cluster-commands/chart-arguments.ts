@@ -1,4 +1,5 @@
 // The flags with which `kubelab run`, `check` and `draw` choose the values and the release of a chart, and the Kubernetes to read it for.
+import { TOOL_CHOICES, type ToolChoice } from '../../clients/project/delivery/delivery-types.ts';
 import type { ChartArguments } from '../../clients/sources/application-files.ts';
 import type { CommandLine, Values } from './command-line.ts';
 import type { ReleaseChoice } from '../../api/shared/releases/choice.ts';
@@ -10,9 +11,13 @@ export interface SourceArguments extends ReleaseChoice {
   readonly chart: ChartArguments | undefined;
   /** Undefined: `default`. */
   readonly namespace: string | undefined;
+  /** Only `try` and `test` have this flag. */
+  readonly tool?: ToolChoice | undefined;
 }
 
 export const SOURCE_FLAGS = ['--values', '-f', '--set', '--release', '--namespace', '-n', ...RELEASE_FLAGS];
+
+export const TOOL_USAGE = `  --tool NAME       what deploys the files, if kubelab detects the wrong one: ${TOOL_CHOICES.join(', ')}`;
 
 const MAX_RELEASE_LENGTH = 53;
 const LABEL = '[a-z\\d](?:[-a-z\\d]{0,61}[a-z\\d])?';
@@ -35,6 +40,8 @@ export function sourceArguments(
     return `--namespace takes the name of a namespace, not "${namespace}"`;
   const choice = releaseArguments({ values, given });
   if (typeof choice === 'string') return choice;
+  const tool = TOOL_CHOICES.find((name) => name === values.get('--tool'));
+  if (tool === undefined && values.has('--tool')) return `--tool takes one of ${TOOL_CHOICES.join(', ')}, not "${values.get('--tool')}"`;
   const hasFlags = valueFiles.length > 0 || set.length > 0 || release !== undefined;
-  return { files, chart: hasFlags ? { valueFiles, set, release } : undefined, namespace, ...choice };
+  return { files, chart: hasFlags ? { valueFiles, set, release } : undefined, namespace, ...(tool && { tool }), ...choice };
 }

@@ -1,6 +1,6 @@
 // The arguments, help and exit codes of `kubelab test`, for the real command and for the simulated shell.
 import type { CommandLine, Values } from './command-line.ts';
-import { SOURCE_FLAGS, type SourceArguments } from './chart-arguments.ts';
+import { SOURCE_FLAGS, type SourceArguments, TOOL_USAGE } from './chart-arguments.ts';
 import { AS_IN_CONFIG, RELEASE_SYNOPSIS, releaseUsage } from './release-arguments.ts';
 
 const FORMATS = ['text', 'json', 'sarif', 'github'] as const;
@@ -9,7 +9,7 @@ export interface RehearsalArguments extends SourceArguments {
   readonly command: 'test';
   /** Empty: all scenarios. */
   readonly only: readonly string[];
-  /** The files of the previous version. */
+  /** The files of the previous version, or one Git revision. */
   readonly from: readonly string[];
   readonly ignored: readonly string[];
   readonly format: (typeof FORMATS)[number];
@@ -19,7 +19,7 @@ export interface RehearsalArguments extends SourceArguments {
 }
 
 export const TEST_USAGE = `kubelab test FILE… [--only NAMES] [--from OLD] [--ignore CAUSES] [--format FORMAT] [--junit FILE] [--seed N]
-  [--images DIR] [--namespace NAME] [--values FILE] [--set KEY=VALUE] [--release NAME]
+  [--tool NAME] [--images DIR] [--namespace NAME] [--values FILE] [--set KEY=VALUE] [--release NAME]
   ${RELEASE_SYNOPSIS}
 
 Rehearses what will happen to an application, under steady requests to its Services and routes. A finding says what can
@@ -28,7 +28,9 @@ happen and why, with file and line. A second run proves its repair. All files fo
   FILE              a file, - for standard input, a pattern, a folder, a chart or an overlay, as for "kubelab run"
   --only NAMES      runs these scenarios, with commas between them: start, rollout, drain, node-loss, zone-loss, scale,
                     restart, upgrade
-  --from OLD        the previous version, for the scenario upgrade. Repeat it for several files
+  --from OLD        the previous version, for the scenario upgrade: a folder, a file, or a Git revision such as main.
+                    Repeat it for several files
+${TOOL_USAGE}
   --ignore CAUSES   accepts these findings, with commas between them: single-replica, or single-replica:NAME for one object.
                     It also takes the names of "kubelab check". In a file: # kubelab-ignore: NAME
   --format FORMAT   text (default), json, sarif, or github for annotations in GitHub Actions
@@ -46,7 +48,17 @@ Exits with 0 if the application has passed, with 1 after a finding or an error, 
 
 export const EXIT_CODES = { passed: 0, failed: 1, 'not-judged': 2 } as const;
 
-export const REHEARSAL_FLAGS = new Set(['--only', '--from', '--ignore', '--format', '--junit', '--seed', '--images', ...SOURCE_FLAGS]);
+export const REHEARSAL_FLAGS = new Set([
+  '--only',
+  '--from',
+  '--tool',
+  '--ignore',
+  '--format',
+  '--junit',
+  '--seed',
+  '--images',
+  ...SOURCE_FLAGS,
+]);
 
 /** Returns a sentence if an argument is wrong. The rehearsal itself checks the names of scenarios and causes. */
 export function rehearsalArguments(

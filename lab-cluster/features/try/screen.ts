@@ -131,7 +131,7 @@ function sectionsOf(report: TryReport, width: number): readonly Section[] {
 }
 
 /** As many of the names as fit, and at least one. */
-function fitted(names: readonly string[], width: number): string {
+export function fitted(names: readonly string[], width: number): string {
   const textOf = (count: number): string =>
     count < names.length ? `${names.slice(0, count).join(', ')} and ${names.length - count} more` : listed(names, Infinity);
   let count = Math.min(names.length, Math.max(1, width));

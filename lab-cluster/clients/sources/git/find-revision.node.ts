@@ -39,7 +39,8 @@ function repositoryAround(near: string, name: string): Repository | string {
   if (isOk && top !== undefined) return { top: (disk.realPath?.(top) ?? top).replace(/\/$/, ''), isShallow: shallow === 'true' };
   if (error.startsWith('not a git repository')) return `${lead} ${folder} is not in a Git repository: name a folder with the old version`;
   const foreign = /dubious ownership in repository at ('.*')/.exec(error)?.[1];
-  if (foreign !== undefined) return `another user owns this repository: if you trust it, run "git config --global --add safe.directory ${foreign}"`;
+  if (foreign !== undefined)
+    return `another user owns this repository: if you trust it, run "git config --global --add safe.directory ${foreign}"`;
   return `${lead} git cannot read ${folder} (${error}): name a folder with the old version`;
 }
 

@@ -28,16 +28,17 @@ export function revisionFiles(revision: Revision): RevisionFiles {
     bytes: (path) => reader.bytes(path),
     names: (path) => reader.names(path),
     realPath: (path) => reader.find(path)?.path,
-    unread: () => [...reader.unread].map(([path, reason]) => ({ path, reason })),
+    unread: (named = []) => reader.unread(named),
     borrowed: () => [...reader.borrowed],
     statusOf: (path) => reader.statusOf(path),
   };
 }
 
 class RevisionReader {
-  readonly unread = new Map<string, UnreadFile['reason']>();
   readonly borrowed = new Set<string>();
   readonly #revision: Revision;
+  readonly #gaps = new Map<string, UnreadFile['reason']>();
+  readonly #read = new Set<string>();
   readonly #targets = new Map<string, Target | undefined>();
   readonly #repositories = new Map<string, Repository>();
 
@@ -47,12 +48,13 @@ class RevisionReader {
 
   bytes(path: string): Uint8Array | undefined {
     const target = this.find(path);
+    this.#read.add(target?.path ?? path);
     if (target === undefined || target.type === 'folder') return undefined;
     const today = disk.bytes(target.path);
     if (target.type === 'ignored' && today !== undefined) this.borrowed.add(path);
     const content = target.type === 'file' ? checkedOut(target.repository, target.path, today) : today;
     if (typeof content !== 'string') return content;
-    this.unread.set(path, content);
+    this.#gaps.set(path, content);
     return today;
   }
 
@@ -65,6 +67,12 @@ class RevisionReader {
     const kept = [...old].filter((name) => today.has(name) || working.staged(`${target.path}/${name}`)?.isSkipped !== true);
     const added = [...today].filter((name) => !old.has(name) && (name === '.git' || working.isIgnored(`${target.path}/${name}`)));
     return [...kept, ...added].sort();
+  }
+
+  unread(named: readonly string[]): readonly UnreadFile[] {
+    const isUsed = (folder: string): boolean =>
+      named.some((each) => isBelow(folder, this.find(each)?.path ?? each)) || [...this.#read].some((each) => isBelow(each, folder));
+    return [...this.#gaps].flatMap(([path, reason]) => (reason !== 'submodule' || isUsed(path) ? [{ path, reason }] : []));
   }
 
   statusOf(path: string): ReturnType<RevisionFiles['statusOf']> {
@@ -141,7 +149,7 @@ class RevisionReader {
   }
 
   #unknown(path: string, reason: UnreadFile['reason']): Target | undefined {
-    this.unread.set(path, reason);
+    this.#gaps.set(path, reason);
     return this.#onDisk('unmanaged', path);
   }
 }

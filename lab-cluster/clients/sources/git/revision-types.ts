@@ -21,8 +21,8 @@ export interface UnreadFile {
 
 /** The computer's files as they would be after a checkout: the paths stay the same, and so do all files that Git does not manage. */
 export interface RevisionFiles extends SourceFiles {
-  /** Among those that were asked for so far. */
-  unread(): readonly UnreadFile[];
+  /** Among the files that were read so far, and the submodules that were listed below the `named` folders. */
+  unread(named?: readonly string[]): readonly UnreadFile[];
   /** The ignored files that were read so far. Both versions have today's content. */
   borrowed(): readonly string[];
   statusOf(path: string): 'tracked' | 'untracked' | 'ignored' | 'outside';

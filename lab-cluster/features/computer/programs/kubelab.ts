@@ -19,6 +19,7 @@ import { isSvg } from '../../../base/text/xml.ts';
 import { writeText } from '../../../clients/kubectl/cli/files.ts';
 import { loadKubeconfig } from '../../../clients/kubectl/config/kubeconfig.ts';
 import { stringAt } from '../../../clients/kubectl/values.ts';
+import { TOOL_CHOICES } from '../../../clients/project/delivery/delivery-types.ts';
 import { changeableMachines, checkMachineName, setComponent } from '../../../cluster/faults/components.ts';
 import { componentsOf } from '../../../cluster/faults/switches.ts';
 import { changeControlPlane } from '../../../cluster/wiring/control-plane-changes.ts';
@@ -67,6 +68,7 @@ export function createKubelab(link: ComputerLink): Tool {
     *run(process) {
       const args = process.argv.slice(1).map(toText);
       const [name = 'help', ...rest] = args;
+      if (name === '__complete' && rest.at(-2) === '--tool') return yield* printChoices(process, TOOL_CHOICES);
       // Without an answer, the shell completes the names of files.
       if (name === '__complete' && OWN_CLUSTER_USAGE.has(rest[0] ?? '') && rest.length > 1) return 0;
       if (name === '__complete' && rest.at(-2) === '--sequence') return 0;

@@ -35,6 +35,9 @@ export function* runRehearsal(process: Process, { cluster, waitFor }: ComputerLi
   const earlier = args.junit === undefined || args.junit.startsWith('/dev/') ? '' : (own.text(args.junit) ?? '');
   if (earlier.trim() !== '' && !isJunitXml(earlier))
     throw new Error(`"${args.junit}" cannot be written: it exists and is not a JUnit report. Write the output to another place`);
+  const missing = args.from.find((path) => path !== '-' && (own.names(path || '/') ?? own.text(path)) === undefined);
+  if (missing !== undefined)
+    throw new Error(`the path "${shown(missing)}" does not exist. This terminal has no Git, so --from takes only files and folders`);
   const stdin = process.descriptors.get(0);
   const input = stdin && [...args.files, ...args.from].includes('-') ? decodeText(yield* readAll(process, stdin)) : undefined;
   const files = { ...own, text: (path: string) => (path === '-' ? input : own.text(path)) };

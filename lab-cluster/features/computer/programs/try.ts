@@ -14,7 +14,7 @@ import { loadTry } from '../../try/load-try.ts';
 import type { ComputerLink } from '../computer-link.ts';
 import { imagesIn, pathsOf, runningChoice, stepByStep, styled } from './own-cluster.ts';
 
-const FLAGS = new Set(['--format', '--ignore', '--seed', '--images', ...SOURCE_FLAGS]);
+const FLAGS = new Set(['--format', '--ignore', '--seed', '--images', '--tool', ...SOURCE_FLAGS]);
 const COLUMNS = 100;
 
 /** Returns the exit code. Throws an error with a sentence for the user. */
@@ -23,6 +23,8 @@ export function* tryInShell(process: Process, { cluster, waitFor }: ComputerLink
     if (typeof read === 'string') throw new Error(`${read}\nSee 'kubelab try --help' for usage.`);
     return read;
   };
+  if (words.some((word) => /^--from(?:=|$)/.test(word)))
+    throw new Error('only the installed kubelab command has "try --from". Here, use "kubelab test NEW --from OLD" with two folders');
   const { absolute, shown } = pathsOf(process);
   const line = valid(readCommandLine(words, FLAGS, ['--all']));
   const { files, ...named } = valid(sourceArguments(line.words.length === 0 ? ['.'] : line.words, line.values, line, absolute));

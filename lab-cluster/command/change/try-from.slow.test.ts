@@ -1,0 +1,105 @@
+// Tests `kubelab try --from` and `kubelab test --from` on small Git repositories.
+import { expect, onTestFinished, test } from 'vitest';
+import { flowClaim, flowManifest, flowWorkload } from '../../clients/project/needs/testing.ts';
+import { GitRepository, type RepositoryFiles } from '../../testing/fixtures/git-repository.ts';
+import { parseArguments } from '../arguments.ts';
+import { runCommand } from '../run-command.ts';
+
+function enter(files: RepositoryFiles): GitRepository {
+  const [before, repository] = [process.cwd(), new GitRepository().commit(files)];
+  process.chdir(repository.top);
+  onTestFinished(() => process.chdir(before));
+  return repository;
+}
+
+/** The exit code, and all output. */
+async function kubelab(line: string): Promise<string> {
+  const lines: string[] = [];
+  const print = (text: string): void => void lines.push(text);
+  return `${await runCommand(parseArguments(line.split(' ')), { out: print, err: print })} ${lines.join('\n')}`;
+}
+
+const CHART = {
+  'shop/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+  'shop/values.yaml': 'archive: false\n',
+  'shop/templates/web.yaml': flowWorkload('web'),
+  'shop/templates/archive.yaml': `{{ if .Values.archive }}\n${flowClaim('archive')}\n{{ end }}\n`,
+  'prod.yaml': 'archive: true\n',
+};
+
+test('each version has its own values, and an intended deletion can be accepted', async () => {
+  enter(CHART).write({ 'prod.yaml': 'archive: false\n' });
+  const command = 'try shop --from main --values prod.yaml';
+  const failed = await kubelab(command);
+  expect(failed).toMatch(/^1 Data deleted\n.*archive\.yaml:\d+ \(old\)[^]*Applied with Helm 4[^]*Compared with main at \w{8}/);
+  expect(await kubelab(`${command} ${/--ignore \S+/.exec(failed)?.[0]} --tool helm3`)).toMatch(/^0 [^]*\[accepted\][^]*Helm 3/);
+  expect(await kubelab('test shop --from main --values prod.yaml --only upgrade')).toMatch(/^1 [^]*archive[^]*previous version is main at/);
+});
+
+test('a folder may be a copy of the whole repository, and lie inside it', async () => {
+  const repository = enter(CHART);
+  repository.git('worktree', 'add', 'old');
+  expect(await kubelab('try --from ./old')).toMatch(/^0 ✓ No object changes/);
+  expect(await kubelab('try --from old')).toBe('1 error: "old" is both a path and a branch: use --from ./old or --from heads/old');
+  repository.write({ 'prod.yaml': 'archive: false\n' });
+  expect(await kubelab('try shop --from ./old --values prod.yaml')).toMatch(/^1 Data deleted\n.*old.shop.templates/);
+});
+
+test('later commits of main, comments and local values are not changes', async () => {
+  const repository = enter(CHART).commit({ 'shop/templates/api.yaml': flowWorkload('api') });
+  repository.git('checkout', '-b', 'work', 'main~');
+  repository.write({ 'shop/values.yaml': '# off\narchive: false\n', 'local.yaml': 'archive: true\n' });
+  const text = await kubelab('try shop --from main --values local.yaml --format json');
+  expect(JSON.parse(text.replace(/^0 /, ''))).toEqual({
+    outcome: 'passed',
+    from: { type: 'revision', name: 'main', commit: repository.git('rev-parse', 'HEAD'), isMergeBase: true },
+    environments: [],
+    notJudged: [],
+    notes: ["Git does not track local.yaml, so both versions get today's content."],
+  });
+});
+
+test('a file whose old content is unknown is not judged', async () => {
+  enter({ 'web.yaml': '\0GITCRYPT\0...' }).write({ 'web.yaml': flowWorkload('web') });
+  expect(await kubelab('try --from HEAD')).toMatch(/^2 Not judged\n.*web\.yaml needs a Git filter/);
+  expect(await kubelab('test . --from HEAD')).toMatch(/^1 error: .*web\.yaml needs a Git filter/);
+});
+
+test('wrong arguments get one sentence, and a comment that says so', async () => {
+  enter({ ...CHART, '.gitignore': 'out\n', '.kubelab/config.yaml': 'flags: { try: { until: idle } }\n' }).write({
+    'out/web.yaml': flowWorkload('web'),
+  });
+  const errors = {
+    'try --from master': 'such as --from main',
+    'test shop --from master': 'such as --from main',
+    'try --from ../old': 'the path "../old" does not exist',
+    'try shpo --from main': 'the path "shpo" does not exist',
+    'try out --from main': 'Git ignores "out"',
+    'try - --from main': 'no old version of standard input',
+    'try --from main --fail node-1': 'leave out --fail or --from',
+    'try --from main --tool helm': '--tool takes one of kubectl, helm3',
+    'try --format markdown': 'add --from',
+    'try --from master --format markdown': '\n<!-- kubelab-change -->\n.*could not be tried',
+  };
+  for (const [line, error] of Object.entries(errors)) expect(await kubelab(line)).toMatch(new RegExp(`^1 error: .*${error}`));
+});
+
+test.each(['text --all', 'json', 'markdown', 'sarif', 'github'])('--format %s has no value of a Secret', async (format) => {
+  const version = (value: string, command: string): RepositoryFiles => ({
+    'login.yaml': flowManifest('Secret', 'login', `stringData: { PASSWORD: ${value} }`),
+    'fixed.yaml': flowManifest('Secret', 'fixed', `immutable: true\ndata: { token: ${btoa(value)} }`),
+    'web.yaml': flowWorkload('web', { container: 'envFrom: [{ secretRef: { name: login } }]' }),
+    'api.yaml': flowWorkload('api', { container: `envFrom: [{ secretRef: { name: login } }], command: [sh, -c, '${command}']` }),
+  });
+  enter({ ...version('walrusTango', 'sleep 9999'), 'gone.yaml': flowManifest('Secret', 'gone', 'stringData: { a: badgerPolka }') }).write({
+    ...version('otterFoxtrot', 'echo error: $PASSWORD $(printf %s $PASSWORD | base64); exit 1'),
+    'gone.yaml': undefined,
+    'plain.yaml': flowManifest('Secret', 'plain', 'data: { a: heronSamba! }'),
+    'number.yaml': flowManifest('Secret', 'number', 'stringData: { pin: 73914628 }'),
+  });
+  const text = await kubelab(`try --from main --format ${format}`);
+  expect(text).toMatch(/^1 /);
+  for (const name of ['login', 'fixed', 'api', 'gone', 'plain', 'number']) expect(text).toContain(name);
+  for (const value of ['walrusTango', 'otterFoxtrot', 'badgerPolka', 'heronSamba', '73914628'])
+    for (const form of [value, btoa(value).slice(0, 10)]) expect(text).not.toContain(form);
+});

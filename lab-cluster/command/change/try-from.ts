@@ -1,0 +1,61 @@
+// `kubelab try --from`: runs the old version, applies the new one, and prints what that does.
+import { expectedMessage } from '../../base/text/internal-error.ts';
+import type { ChangeSide } from '../../features/change/change-types.ts';
+import { loadChange } from '../../features/change/load-change.ts';
+import type { Comparison } from '../../features/change/report/summary.ts';
+import { EXIT_CODES } from '../../features/cluster-commands/rehearsal-arguments.ts';
+import type { Output } from '../../host/node/terminal-output.ts';
+import type { TryArguments } from '../arguments.ts';
+import { printForCi } from '../ci/print-for-ci.ts';
+import { reports } from '../code-caches.ts';
+import { commandDownload } from '../downloads.ts';
+import { prepareRun, tryOptionsOf } from '../run-flags.ts';
+import { printScreen } from '../run-screen.ts';
+import { versionsOf } from './versions.ts';
+
+/** Returns the exit code. */
+export async function tryFrom(args: TryArguments, output: Output): Promise<number> {
+  const { changeFindings, changeJson, changeMarkdown, changeScreen, errorMarkdown } = loadChange();
+  const { format, showsAll } = args;
+  const report = await compare(args, output)
+    .catch((error: unknown) => ({ errors: [`error: ${expectedMessage(error)}`] }))
+    .finally(() => output.terminal?.showProgress(''));
+  if ('errors' in report) {
+    for (const line of report.errors) output.err(line);
+    if (format === 'markdown') output.out(errorMarkdown(report.errors));
+    return 1;
+  }
+  if (report.environments.length > 0) reports.publish('change');
+  if (format === 'text') printScreen(output, (columns) => changeScreen(report, { columns, showsAll }));
+  else if (format === 'json') output.out(changeJson(report));
+  else if (format === 'markdown') output.out(changeMarkdown(report));
+  else printForCi(format, changeFindings(report), output);
+  return EXIT_CODES[report.outcome];
+}
+
+async function compare(args: TryArguments, output: Output): Promise<Comparison | { readonly errors: readonly string[] }> {
+  const { sideWithDependencies, tryChange } = loadChange();
+  const progress = (text: string): undefined => void output.terminal?.showProgress(text);
+  const cluster = tryOptionsOf(args, prepareRun(args).images);
+  progress('reading both versions');
+  const versions = versionsOf(args);
+  const download = commandDownload(args.downloads, output);
+  const complete = async (side: ChangeSide): Promise<ChangeSide & Pick<Comparison, 'notes'>> => {
+    const reading = sideWithDependencies(side);
+    let step = reading.next();
+    while (step.done !== true) step = reading.next(await download(step.value));
+    return step.value;
+  };
+  const [previous, next] = [await complete(versions.previous), await complete(versions.next)];
+  const result = await tryChange({ previous, next, cluster, progress, accepted: args.ignored, showPath: versions.shown });
+  if (result.type === 'refused') return result;
+  const { outcome, environments, notJudged } = result.report;
+  const { unknown, notes } = versions.remarks();
+  return {
+    outcome: outcome === 'passed' && unknown.length > 0 ? 'not-judged' : outcome,
+    from: versions.from,
+    environments,
+    notJudged: [...unknown.map((text) => ({ text, objects: [] })), ...notJudged],
+    notes: [...new Set([...notes, ...(environments.length + notJudged.length === 0 ? [] : [...previous.notes, ...next.notes])])],
+  };
+}

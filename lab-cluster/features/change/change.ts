@@ -1,0 +1,17 @@
+// The entry of this folder's bundle, which loads for `kubelab try --from`.
+import { changeFindings } from './report/findings.ts';
+import { changeJson } from './report/json.ts';
+import { changeMarkdown, errorMarkdown } from './report/markdown.ts';
+import { changeScreen } from './report/screen.ts';
+import { sideWithDependencies } from './side-dependencies.ts';
+import { tryChange } from './try-change.ts';
+
+export const change = {
+  sideWithDependencies,
+  tryChange,
+  changeScreen,
+  changeMarkdown,
+  errorMarkdown,
+  changeJson,
+  changeFindings,
+} as const;

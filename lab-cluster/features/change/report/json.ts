@@ -1,0 +1,35 @@
+// The report of a change as JSON. Scripts rely on these fields, so each one is named here.
+import type { ObjectName } from '../../../clients/application/model-types.ts';
+import type { ChangeEffect, NotJudged, SideLine } from '../change-types.ts';
+import type { Comparison } from './summary.ts';
+
+export function changeJson({ outcome, from, notes, ...report }: Comparison): string {
+  const environments = report.environments.map((each) => ({
+    name: each.name,
+    outcome: each.outcome,
+    kubernetes: each.kubernetes,
+    applications: each.applications.map(({ name, tool }) => ({ name, tool })),
+    effects: each.effects.map(effectFields),
+    notJudged: each.notJudged.map(notJudgedFields),
+    sharedMistakes: each.sharedMistakes,
+    assumptions: each.assumptions,
+  }));
+  return JSON.stringify({ outcome, from, environments, notJudged: report.notJudged.map(notJudgedFields), notes }, undefined, 2);
+}
+
+function effectFields({ kind, reason, object, fields, others, text, advice, place, fails, isAccepted, acceptWith }: ChangeEffect): object {
+  const objects = { object: object && nameFields(object), others: others.map(nameFields) };
+  return { kind, reason, ...objects, fields, text, advice, place: place && placeFields(place), fails, isAccepted, acceptWith };
+}
+
+function notJudgedFields({ text, objects, place }: NotJudged): object {
+  return { text, objects: objects.map(nameFields), place: place && placeFields(place) };
+}
+
+function nameFields({ kind, namespace, name }: ObjectName): object {
+  return { kind, namespace, name };
+}
+
+function placeFields({ file, line, side }: SideLine): object {
+  return { file, line, side };
+}

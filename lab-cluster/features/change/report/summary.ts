@@ -1,0 +1,145 @@
+// What all formats say about a change: each effect once, whatever the number of environments, and the sentences around them.
+import { chosenRelease, releaseTitle } from '../../../api/shared/releases/choice.ts';
+import { counted, listed } from '../../../base/text/phrases.ts';
+import { grouped } from '../../../clients/application/surroundings.ts';
+import { type ChangeEffect, type ChangeReport, type EffectKind, effectTitles, type NotJudged, type SideLine } from '../change-types.ts';
+import { type Baseline, baselineText } from './baseline.ts';
+
+export interface Comparison extends ChangeReport {
+  readonly from: Baseline;
+  /** Sentences about the files of both versions. */
+  readonly notes: readonly string[];
+}
+
+export interface Folded<Item> {
+  readonly item: Item;
+  readonly places: readonly SideLine[];
+  /** Such as `in dev and prod`. Empty if there is only one environment and namespace. */
+  readonly scope: string;
+}
+
+export interface Summary {
+  /** Worst first. */
+  readonly groups: readonly { readonly kind: EffectKind; readonly effects: readonly Folded<ChangeEffect>[] }[];
+  readonly notJudged: readonly Folded<NotJudged>[];
+  readonly assumed: readonly string[];
+  readonly compared: string;
+  /** A sentence for each tool. */
+  readonly tools: readonly string[];
+  /** At most one sentence. */
+  readonly shared: readonly string[];
+  readonly level: 'failed' | 'not-judged' | 'risky' | 'harmless';
+  readonly verdict: string;
+  /** Such as `2 created`. */
+  readonly counts: readonly string[];
+}
+
+type Level = 'fails' | 'accepted' | 'risky' | 'harmless';
+
+const HARMLESS: ReadonlySet<EffectKind> = new Set(['deleted', 'pods-replaced', 'changed', 'created', 'repaired']);
+const COUNTS: Partial<Record<EffectKind, (count: number) => string>> = {
+  'data-deleted': (count) => `${counted(count, 'deletion')} of data`,
+  'fails-now': (count) => `${count} failing now`,
+  'old-configuration': (count) => `${count} with old configuration`,
+  'new-need': (count) => counted(count, 'new need'),
+  'random-value': (count) => `${count} with random values`,
+  'pods-replaced': (count) => counted(count, 'rollout'),
+};
+
+export function levelOf({ fails, isAccepted, kind }: ChangeEffect): Level {
+  return fails ? 'fails' : isAccepted ? 'accepted' : HARMLESS.has(kind) ? 'harmless' : 'risky';
+}
+
+export function placeText({ file, line, side }: SideLine): string {
+  return `${file}:${line}${side === 'previous' ? ' (old)' : ''}`;
+}
+
+/** `most`: the number of names in a list. */
+export function summaryOf(report: Comparison, most = 4): Summary {
+  const { environments, outcome } = report;
+  const effects = foldedEffects(report, most);
+  const byKind = grouped(effects, ({ item }) => [item.kind]);
+  const groups = (Object.keys(effectTitles) as EffectKind[]).flatMap((kind) => {
+    const same = byKind.get(kind)?.toSorted((a, b) => Number(b.item.fails) - Number(a.item.fails));
+    return same === undefined ? [] : [{ kind, effects: same }];
+  });
+  const open = [...environments, { name: undefined, notJudged: report.notJudged }].flatMap(({ name, notJudged }) =>
+    notJudged.map((item) => ({ item, key: item.text, environment: name })),
+  );
+  const notJudged = fold(open, environments.length, most);
+  const level = outcome !== 'passed' ? outcome : effects.some(({ item }) => levelOf(item) !== 'harmless') ? 'risky' : 'harmless';
+  const verdicts = {
+    failed: 'This change does harm',
+    'not-judged': environments.length === 0 ? 'This change could not be judged' : 'No harm found, but not everything could be judged',
+    risky: 'Passed, with effects to review',
+    harmless: effects.length === 0 ? 'No object changes' : 'No harm found',
+  };
+  const counts = groups.map(({ kind, effects: { length } }) => COUNTS[kind]?.(length) ?? `${length} ${effectTitles[kind].toLowerCase()}`);
+  return {
+    groups,
+    notJudged,
+    assumed: [...new Set([...report.notes, ...environments.flatMap(({ assumptions }) => assumptions)])],
+    compared: comparedText(report),
+    tools: toolTexts(report, most),
+    shared: sharedTexts(report),
+    level,
+    verdict: verdicts[level],
+    counts: notJudged.length === 0 ? counts : [...counts, `${notJudged.length} not judged`],
+  };
+}
+
+interface Occurrence<Item> {
+  readonly item: Item;
+  readonly key: string;
+  readonly environment: string | undefined;
+  readonly namespace?: string | undefined;
+}
+
+function foldedEffects({ environments }: Comparison, most: number): readonly Folded<ChangeEffect>[] {
+  const all = environments.flatMap(({ name, effects }) => {
+    const isSpread = new Set(effects.flatMap(({ object }) => object?.namespace || [])).size > 1;
+    return effects.map((item) => {
+      const { kind, reason, object, text, advice, acceptWith } = item;
+      const namespace = isSpread ? object?.namespace : undefined;
+      const key = JSON.stringify([kind, reason, object?.kind, object?.name, namespace, text, advice, acceptWith, levelOf(item)]);
+      return { item, key, environment: name, namespace };
+    });
+  });
+  return fold(all, environments.length, most);
+}
+
+function fold<Item extends Pick<NotJudged, 'place'>>(all: readonly Occurrence<Item>[], total: number, most: number): Folded<Item>[] {
+  return [...grouped(all, ({ key }) => [key]).values()].flatMap((same) => {
+    const names = total < 2 ? [] : [...new Set(same.flatMap(({ environment }) => environment ?? []))];
+    const where = names.length === total && total > 2 ? `all ${total} environments` : listed(names, most);
+    const places = new Map(same.flatMap(({ item: { place } }) => (place === undefined ? [] : [[placeText(place), place] as const])));
+    return same.slice(0, 1).map(({ item, namespace }) => {
+      const scope = [where, namespace ? `namespace ${namespace}` : ''].filter(Boolean).join(', ');
+      return { item, places: [...places.values()], scope: scope && `in ${scope}` };
+    });
+  });
+}
+
+function comparedText({ from, environments }: Comparison): string {
+  const releases = [...new Set(environments.map((each) => releaseTitle(chosenRelease(each))))];
+  const cluster = releases.length === 0 ? '. No cluster was started' : `, on simulated ${listed(releases)}`;
+  return `Compared with ${baselineText(from)}${cluster}.`;
+}
+
+function toolTexts({ environments }: Comparison, most: number): readonly string[] {
+  const all = environments.flatMap(({ applications }) => applications);
+  return [...grouped(all, ({ tool }) => [tool])].map(([tool, same]) => {
+    const names = new Set(same.map(({ name }) => (name === '.' || name === '' ? 'the top folder' : name)));
+    return `Applied with ${tool}: ${listed([...names], most)}.`;
+  });
+}
+
+/** Environments of one base have the same mistakes, so a sum would count them several times. */
+function sharedTexts({ environments }: Comparison): readonly string[] {
+  const having = environments.filter(({ sharedMistakes }) => sharedMistakes > 0);
+  if (having.length === 0) return [];
+  const count = Math.max(...having.map(({ sharedMistakes }) => sharedMistakes));
+  const bound = having.every(({ sharedMistakes }) => sharedMistakes === count) ? '' : 'up to ';
+  const where = environments.length === 1 ? '' : ` in ${having.length === 1 ? having[0]?.name : `each of ${having.length} environments`}`;
+  return [`Not counted: ${bound}${counted(count, 'mistake')} that both versions have${where} (see kubelab try).`];
+}

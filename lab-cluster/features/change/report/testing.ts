@@ -1,0 +1,51 @@
+// Builds reports of changes, for the tests of their formats.
+import { type ChangeEffect, type EffectKind, effectTitles, type EnvironmentReport } from '../change-types.ts';
+import type { Comparison } from './summary.ts';
+
+export const KINDS = Object.keys(effectTitles) as EffectKind[];
+
+export function effectOf(kind: EffectKind, name: string, fields: Partial<ChangeEffect> = {}): ChangeEffect {
+  const fails = KINDS.indexOf(kind) <= KINDS.indexOf('unavailable');
+  return {
+    kind,
+    reason: kind,
+    object: { kind: 'Deployment', namespace: 'default', name },
+    fields: [],
+    others: [],
+    text: `Deployment ${name} has the effect ${kind}.`,
+    advice: fails ? 'Keep it as it was' : '',
+    place: { file: `base/${name}.yaml`, line: 7, side: kind === 'data-deleted' ? 'previous' : 'next' },
+    fails,
+    isAccepted: false,
+    acceptWith: fails ? `${kind}:${name}` : undefined,
+    ...fields,
+  };
+}
+
+export function comparisonOf(...given: readonly Partial<EnvironmentReport>[]): Comparison {
+  const outcome = given.some(({ effects }) => effects?.some(({ fails }) => fails)) ? 'failed' : 'passed';
+  const usual = { outcome, kubernetes: 'v1.34.1', effects: [], notJudged: [], sharedMistakes: 0, assumptions: [] } as const;
+  return {
+    outcome,
+    from: { type: 'revision', name: 'main', commit: '3f2a1bc9'.repeat(5), isMergeBase: true },
+    environments: given.map(({ name = 'shop', ...rest }) => ({ ...usual, name, applications: [{ name, tool: 'Helm 4' }], ...rest })),
+    notJudged: [],
+    notes: [],
+  };
+}
+
+const notJudged = [{ text: 'The remote chart redis goes from 19.0.1 to 20.1.0.', objects: [] }];
+const common = [effectOf('created', 'cart'), effectOf('pods-replaced', 'web')];
+const accepted = effectOf('data-deleted', 'cache', { fails: false, isAccepted: true, acceptWith: undefined });
+
+export const THREE_ENVIRONMENTS = comparisonOf(
+  { name: 'dev', effects: [accepted, ...common], sharedMistakes: 2 },
+  { name: 'staging', effects: [effectOf('old-configuration', 'api'), ...common], sharedMistakes: 2, notJudged },
+  { name: 'prod', effects: [effectOf('data-deleted', 'db'), ...common], notJudged, assumptions: ['Unknown images start.'] },
+);
+
+/** It has `count` effects of each kind. */
+export function crowded(count: number, kinds: readonly EffectKind[] = KINDS): Comparison {
+  const effects = kinds.flatMap((kind) => Array.from({ length: count }, (_, index) => effectOf(kind, `web-${index}`)));
+  return comparisonOf({ effects, notJudged });
+}

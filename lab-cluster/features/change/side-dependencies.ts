@@ -1,0 +1,25 @@
+// Gives one version of a project the dependencies that its charts lack.
+import { listFiles } from '../../clients/project/files/listing.ts';
+import { isRepository, rootOf } from '../../clients/project/project-root.ts';
+import type { Fetching } from '../../unix/download-types.ts';
+import { readWithDependencies } from '../try/with-dependencies.ts';
+import type { ChangeSide } from './change-types.ts';
+
+const MAX_SEARCHED = 50_000;
+
+/** `notes` say why a dependency was not downloaded. */
+export function* sideWithDependencies(side: ChangeSide): Fetching<ChangeSide & { readonly notes: readonly string[] }> {
+  if (!hasRemoteDependencies(side)) return { ...side, notes: [] };
+  const { project, downloadNotes } = yield* readWithDependencies(side.request, side.files);
+  return { ...side, files: project.files, notes: downloadNotes === undefined ? [] : [...downloadNotes, ...project.errors] };
+}
+
+/** Most projects have none, and this search costs less than rendering their charts once more. */
+function hasRemoteDependencies({ request, files }: ChangeSide): boolean {
+  const root = rootOf(request, files);
+  return [...new Set([...request.paths, ...(isRepository(root, files) ? [root] : [])])].some((top) =>
+    listFiles(files, top, { limit: MAX_SEARCHED }).paths.some(
+      (path) => /\/(?:Chart|requirements)\.yaml$/.test(path) && /\brepository"?:\s*["']?(?!file:)[\w@]/.test(files.text(path) ?? ''),
+    ),
+  );
+}
