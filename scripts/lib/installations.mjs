@@ -97,6 +97,10 @@ async function useCommands(folder, env) {
   await mustRun(installedCommand(folder), ['grade', 'shop-does-not-start', '--submission', submission], { cwd: folder, env });
   await mustRun(installedCommand(folder), ['test', path.join(samples, 'my-app.yaml'), '--only', 'start'], { cwd: folder, env });
   expectFiles(path.join(folder, 'node_modules/kubelab/dist/serve'), ['test.v8']);
+  const changed = path.join(folder, 'changed.yaml');
+  writeFileSync(changed, readFileSync(path.join(samples, 'my-app.yaml'), 'utf8').replace('replicas: 3', 'replicas: 4'));
+  await mustRun(installedCommand(folder), ['try', changed, '--from', path.join(samples, 'my-app.yaml')], { cwd: folder, env });
+  expectFiles(path.join(folder, 'node_modules/kubelab/dist/serve'), ['change.v8']);
   await mustRun(installedCommand(folder), ['page', '--lessons', path.join(root, 'walkthroughs/lessons/02-first-pod')], {
     cwd: folder,
     env,

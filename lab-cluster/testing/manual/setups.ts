@@ -64,6 +64,10 @@ export const setups: Readonly<Record<string, PageSetup>> = {
   'control-plane-flags.md': { options: { preset: 'kubeadm' } },
   'kubeadm.md': { options: { preset: 'bare' } },
   'try.md': { copies: { k8s: 'lab-cluster/testing/manual/testdata/misspelt-secret' }, instead: { 'try .': 'try k8s' } },
+  'changes.md': {
+    copies: { shop: 'lab-cluster/testing/manual/testdata/change/new', 'old/shop': 'lab-cluster/testing/manual/testdata/change/old' },
+    instead: { '--from main': 'shop --from old/shop' },
+  },
   'rehearsals.md': { files: { 'my-app.yaml': 'walkthroughs/samples/my-app.yaml' } },
   'verdicts.md': { script: server('web', 'ClusterIP --target-port=8111') },
   'certificates.md': { options: { preset: 'kubeadm' } },

@@ -1,6 +1,6 @@
 // The effects of a change as findings for CI. GitHub shows only ten annotations of each level, so the worst come first.
 import { effectTitles } from '../change-types.ts';
-import { type Comparison, type Folded, levelOf, placeText, summaryOf } from './summary.ts';
+import { acceptingFlag, type Comparison, type Folded, levelOf, placeText, summaryOf } from './summary.ts';
 
 interface Finding {
   readonly severity: 'error' | 'warning' | 'information';
@@ -25,8 +25,9 @@ export function changeFindings(report: Comparison): readonly Finding[] {
   return [
     ...groups.flatMap(({ kind, effects }) =>
       effects.flatMap((effect) => {
-        const { advice, acceptWith, isAccepted } = effect.item;
-        const more = `${advice && ` ${advice}.`}${acceptWith === undefined ? '' : ` If you intend this: --ignore ${acceptWith}`}`;
+        const { advice, isAccepted } = effect.item;
+        const flag = acceptingFlag(effect.item);
+        const more = `${advice && ` ${advice}.`}${flag === undefined ? '' : ` If you intend this: ${flag}`}`;
         const facts = { severity: SEVERITIES[levelOf(effect.item)], rule: kind, meaning: `${effectTitles[kind]}.` };
         return placed(effect, facts, isAccepted ? ' This is accepted.' : more);
       }),

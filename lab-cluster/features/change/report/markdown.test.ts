@@ -36,7 +36,7 @@ test('begins with the hidden marker, and lists the worst first', async () => {
 });
 
 test('no text becomes HTML, a link, a mention, a reference or a quick action', () => {
-  const commentsOf = (text: string): string => `${changeMarkdown(quoting(text, 2, ['rejected']))}\n\n${errorMarkdown([text])}`;
+  const commentsOf = (text: string): string => `${changeMarkdown(quoting(text, 2, ['data-deleted']))}\n\n${errorMarkdown([text])}`;
   const tags = outsideCode(commentsOf('word')).match(/<.*?>/g);
   const staysText = (text: string): void => {
     const markdown = commentsOf(text || ' ');

@@ -3,7 +3,7 @@ import { listed } from '../../../base/text/phrases.ts';
 import { utf8ByteText } from '../../../base/text/utf8.ts';
 import { type ChangeEffect, type EffectKind, effectTitles } from '../change-types.ts';
 import { markdownCode, markdownText } from './markdown-text.ts';
-import { type Comparison, type Folded, levelOf, placeText, summaryOf } from './summary.ts';
+import { acceptingFlag, type Comparison, type Folded, levelOf, placeText, summaryOf } from './summary.ts';
 
 /** A workflow finds its earlier comment by this first line. */
 const MARKER = '<!-- kubelab-change -->';
@@ -70,12 +70,13 @@ function blocksOf({ title, isCollapsed, items }: Section, count: number): readon
 }
 
 function effectItem(effect: Folded<ChangeEffect>): string {
-  const { kind, advice, acceptWith } = effect.item;
+  const { kind, advice } = effect.item;
+  const flag = acceptingFlag(effect.item);
   const level = levelOf(effect.item);
   return [
     placedItem((level === 'harmless' ? KIND_SIGNS[kind] : undefined) ?? LEVEL_SIGNS[level], effect),
     ...(advice === '' || level === 'accepted' ? [] : [`→ ${markdownText(advice)}`]),
-    ...(acceptWith === undefined ? [] : [`If you intend this: ${markdownCode(`--ignore ${acceptWith}`)}`]),
+    ...(flag === undefined ? [] : [`If you intend this: ${markdownCode(flag)}`]),
   ].join('<br>');
 }
 

@@ -2,7 +2,7 @@
 import { wrappedRows } from '../../../base/text/wrapped-rows.ts';
 import { fitted, type ScreenLine, type ScreenOptions } from '../../try/screen.ts';
 import { type ChangeEffect, type EffectKind, effectTitles } from '../change-types.ts';
-import { type Comparison, type Folded, levelOf, placeText, type Summary, summaryOf } from './summary.ts';
+import { acceptingFlag, type Comparison, type Folded, levelOf, placeText, type Summary, summaryOf } from './summary.ts';
 
 type Piece = ScreenLine['body'][number];
 
@@ -33,7 +33,7 @@ export function changeScreen(report: Comparison, options: ScreenOptions): readon
   const sections = sectionsOf(summary, options).filter(({ items }) => items.length > 0);
   const counts = new Map(sections.map((section) => [section, showsAll ? section.items.length : 0]));
   const draw = (): readonly ScreenLine[] => {
-    const lines = [...[...counts].flatMap(([section, count]) => sectionLines(section, count, columns)), ...closingLines(summary, showsAll)];
+    const lines = [...[...counts].flatMap(([section, count]) => sectionLines(section, count, columns)), ...closingLines(summary, options)];
     const shown = showsAll ? lines : lines.map((line) => clipped(line, columns));
     const isCut = [...counts].some(([{ items }, count]) => count < items.length) || shown.some((line, index) => line !== lines[index]);
     return isCut ? [...shown, { lead: [], body: [piece('--all shows everything.', 'faint')] }] : shown;
@@ -103,10 +103,12 @@ function effectLines(effect: Folded<ChangeEffect>, options: ScreenOptions): read
   const level = levelOf(effect.item);
   const mark = (level === 'harmless' ? KIND_SIGNS[kind] : undefined) ?? LEVEL_SIGNS[level];
   if (level === 'accepted') return placedLines(mark, { ...effect, scope: `${effect.scope} [accepted]`.trim() }, 'faint', options);
+  const flag = acceptingFlag(effect.item);
+  const scope = flag === undefined && acceptWith !== undefined ? `${effect.scope}  [${acceptWith}]`.trim() : effect.scope;
   return [
-    ...placedLines(mark, effect, level === 'harmless' ? 'faint' : 'strong', options),
+    ...placedLines(mark, { ...effect, scope }, level === 'harmless' ? 'faint' : 'strong', options),
     ...(advice === '' ? [] : [{ lead: [piece('    → ', 'good')], body: [piece(advice)] }]),
-    ...(acceptWith === undefined ? [] : [{ lead: [INDENT], body: [piece(`If you intend this: --ignore ${acceptWith}`, 'faint')] }]),
+    ...(flag === undefined ? [] : [{ lead: [INDENT], body: [piece(`If you intend this: ${flag}`, 'faint')] }]),
   ];
 }
 
@@ -141,11 +143,17 @@ function sectionLines({ title, items }: Section, count: number, columns: number)
   ];
 }
 
-function closingLines({ tools, shared, level, verdict, counts, compared }: Summary, showsAll: boolean): readonly ScreenLine[] {
+function closingLines({ tools, shared, level, verdict, counts, compared }: Summary, { columns, showsAll }: ScreenOptions): readonly ScreenLine[] {
   const [mark, tone] = VERDICTS[level];
+  // A row never ends between a number and its noun.
+  const rows = [counts.length === 0 ? `${verdict}.` : `${verdict}:`];
+  for (const [index, count] of counts.entries()) {
+    const [last = '', part] = [rows.pop(), `${count}${index === counts.length - 1 ? '.' : ','}`];
+    rows.push(...(`${mark}${last} ${part}`.length > columns ? [last, part] : [`${last} ${part}`]));
+  }
   return [
     ...[...(showsAll ? tools : tools.slice(0, MAX_TOOLS)), ...shared].map((text) => ({ lead: [], body: [piece(text)] })),
-    { lead: [piece(mark, tone)], body: [piece(counts.length === 0 ? `${verdict}.` : `${verdict}: ${counts.join(', ')}.`, tone)] },
+    ...rows.map((row, index) => ({ lead: [piece(index === 0 ? mark : '  ', tone)], body: [piece(row, tone)] })),
     { lead: [], body: [piece(compared, 'faint')] },
   ];
 }

@@ -50,6 +50,11 @@ export function levelOf({ fails, isAccepted, kind }: ChangeEffect): Level {
   return fails ? 'fails' : isAccepted ? 'accepted' : HARMLESS.has(kind) ? 'harmless' : 'risky';
 }
 
+/** The flag that accepts an effect which users may well intend. */
+export function acceptingFlag({ kind, acceptWith }: ChangeEffect): string | undefined {
+  return acceptWith !== undefined && (kind === 'data-deleted' || kind === 'unavailable') ? `--ignore ${acceptWith}` : undefined;
+}
+
 export function placeText({ file, line, side }: SideLine): string {
   return `${file}:${line}${side === 'previous' ? ' (old)' : ''}`;
 }
@@ -136,10 +141,8 @@ function toolTexts({ environments }: Comparison, most: number): readonly string[
 
 /** Environments of one base have the same mistakes, so a sum would count them several times. */
 function sharedTexts({ environments }: Comparison): readonly string[] {
-  const having = environments.filter(({ sharedMistakes }) => sharedMistakes > 0);
-  if (having.length === 0) return [];
-  const count = Math.max(...having.map(({ sharedMistakes }) => sharedMistakes));
-  const bound = having.every(({ sharedMistakes }) => sharedMistakes === count) ? '' : 'up to ';
-  const where = environments.length === 1 ? '' : ` in ${having.length === 1 ? having[0]?.name : `each of ${having.length} environments`}`;
-  return [`Not counted: ${bound}${counted(count, 'mistake')} that both versions have${where} (see kubelab try).`];
+  const count = Math.max(0, ...environments.map(({ sharedMistakes }) => sharedMistakes));
+  const bound = environments.every(({ sharedMistakes }) => sharedMistakes === count) ? '' : 'up to ';
+  const mistakes = `${bound}${counted(count, 'mistake')}${environments.length === 1 ? '' : ' per environment'}`;
+  return count === 0 ? [] : [`Both versions have ${mistakes}: see kubelab try.`];
 }
