@@ -25,6 +25,7 @@ test('names what is wrong in its arguments', async () => {
     'none.yaml': 'the path "none.yaml" does not exist',
     'web.yaml --only rain': 'no scenario has the name "rain"',
     '--junit web.yaml none.yaml': 'it exists and is not a JUnit report',
+    'web.yaml --from main': 'This terminal has no Git',
     'web.yaml --set a=b': 'are for a Helm chart',
     'web.yaml --images .': './web.yaml: ',
   };
@@ -55,6 +56,7 @@ test('kubelab try runs the working folder, and leaves the cluster alone', async 
   expect(cluster.inputs).toEqual([]);
   for (const words of ['--format yaml', '--seed yaml', '--ignore yaml', 'none.yaml'])
     expect(await runner.runWaiting(`kubelab try ${words}`)).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('yaml"') });
+  expect((await runner.runWaiting('kubelab try --from main')).stderr).toContain('only the installed kubelab');
   await runner.runWaiting(`mkdir .kubelab own; echo 'flags: {try: {nodes: 2, images: own}}' > .kubelab/config.yaml`);
   expect((await runner.runWaiting('kubelab try')).stderr).toContain('own: no file there');
   cluster.faults.hidesCauses = true;

@@ -143,7 +143,10 @@ function sectionLines({ title, items }: Section, count: number, columns: number)
   ];
 }
 
-function closingLines({ tools, shared, level, verdict, counts, compared }: Summary, { columns, showsAll }: ScreenOptions): readonly ScreenLine[] {
+function closingLines(
+  { tools, shared, level, verdict, counts, compared }: Summary,
+  { columns, showsAll }: ScreenOptions,
+): readonly ScreenLine[] {
   const [mark, tone] = VERDICTS[level];
   // A row never ends between a number and its noun.
   const rows = [counts.length === 0 ? `${verdict}.` : `${verdict}:`];
