@@ -162,13 +162,15 @@ class LensProvider implements vscode.CodeLensProvider {
     const { showsPast, hidesCauses } = this.#app.clusterView;
     const hidesEffects = hidesCauses || this.#app.lab.hasExam;
     const context = { uri, showsPast, hidesCauses, hidesEffects, canOpenPorts: host.hasPorts && vscode.workspace.isTrusted };
+    // Each use reads the settings.
+    const { namespace } = this.#app;
     let states = 0;
     const rowOf = (outline: ManifestOutline, forecast: TextForecast | undefined): Row => {
       if (outline.isTemplate) return templateRow;
       const hasState =
         outlines.length <= maxStates || (forecast?.objects.some(({ relation }) => relation !== 'same') && states++ < maxStates);
       return hasState
-        ? objectRow(outline, this.#presenceOf(outline), context, forecast)
+        ? objectRow(outline, this.#presenceOf(outline, namespace), context, forecast)
         : { ...emptyRow, apply: [applyAction(outline, uri)] };
     };
     // "Apply file" is on the first line, so that a long comment at the top does not hide it.
@@ -179,9 +181,9 @@ class LensProvider implements vscode.CodeLensProvider {
     );
   }
 
-  #presenceOf(outline: ManifestOutline): Presence {
+  #presenceOf(outline: ManifestOutline, namespace: string): Presence {
     if (this.#phase === 'none') return 'none';
-    const ref = refOfManifest(outline, this.#app.namespace);
+    const ref = refOfManifest(outline, namespace);
     if (ref === undefined) return outline.items > 0 ? 'unknown' : 'none';
     if (this.#phase === 'starting') return 'starting';
     this.#watch(ref, withPods.has(ref.plural) ? [ref.plural, 'replicasets', 'pods', 'events'] : withEndpoints(ref.plural));

@@ -65,6 +65,7 @@ export class Leftovers {
 
   /** kubectl's record does not show whether the user has edited this text after an Apply of another file, a rewind, or stand-ins. */
   withHistory<T extends ApplyForecast>(source: string, forecast: T | undefined): T | undefined {
+    if (forecast === undefined || forecast.objects.every(({ relation }) => APPLIED.includes(relation))) return forecast;
     const corrected = (object: Forecast): Forecast => {
       const { relation, stored, digest } = object;
       const known = stored && !APPLIED.includes(relation) ? this.#of(source).find(({ uid }) => uid === stored.uid) : undefined;
@@ -72,7 +73,7 @@ export class Leftovers {
       if (known.digest !== digest) return { ...object, relation: 'edited' };
       return relation === 'standIn' ? object : { ...object, relation: 'drifted' };
     };
-    return forecast && { ...forecast, objects: forecast.objects.map(corrected) };
+    return { ...forecast, objects: forecast.objects.map(corrected) };
   }
 
   /** `written` are all objects that the source describes now. `hold` must make the store watch a resource. */
@@ -87,7 +88,8 @@ export class Leftovers {
 
   /** The earlier versions of a generated ConfigMap count as written, because running pods and rollbacks need them. */
   without(objects: readonly AppliedObject[], written: readonly ManifestNames[]): readonly AppliedObject[] {
-    if (objects.length === 0) return objects;
+    // Most edits keep all names and their order.
+    if (objects.every(({ names }, index) => isSameName(names, written[index]))) return [];
     const keyOf = ({ kind, namespace, name }: ManifestNames): string => `${kind}/${namespace}/${withoutHash(name)}`;
     const keys = new Set(written.map(keyOf));
     const others = objects.filter(({ names }) => !keys.has(keyOf(names)));
@@ -117,4 +119,8 @@ export class Leftovers {
     const lasting = [...this.#sources].filter(([uri]) => !uri.startsWith('untitled:'));
     void this.#app().extension.workspaceState.update(STATE_KEY, lasting.slice(-MAX_SOURCES));
   }
+}
+
+function isSameName(a: ManifestNames, b: ManifestNames | undefined): boolean {
+  return a.name === b?.name && a.kind === b.kind && a.namespace === b.namespace;
 }

@@ -67,7 +67,7 @@ export function lensesOfRow(row: Row): readonly vscode.Command[] {
   const { text = '', long, short = text } = state ?? {};
   const fits = (lenses: readonly vscode.Command[]): boolean => widthOf(lenses) <= ROW_CHARACTERS;
   const richest = layoutOf(row, endings[0] ?? '', long ?? text, 0);
-  if (fits(richest)) return richest;
+  if ((state === undefined && endings.length === 0) || fits(richest)) return richest;
   const savings = endings.length > 0 ? [0, 1, 2, 3, 4] : state?.mark === 'differs' ? [0, 1] : [0];
   const texts = [...[text, short].flatMap((shown) => endings.map((ending) => [ending, shown])), ['', text], ['', short]];
   const layouts = texts.flatMap(([ending = '', shown = '']) => savings.map((count) => layoutOf(row, ending, shown, count)));
