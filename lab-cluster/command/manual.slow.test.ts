@@ -7,6 +7,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { ScriptRunner } from '../features/computer/script-runner.ts';
 import { bootedCluster } from '../testing/fixtures/boot.ts';
 import { fakeDownloads } from '../testing/fixtures/fake-downloads.ts';
+import { GitRepository } from '../testing/fixtures/git-repository.ts';
 import { ServedCommand } from '../testing/fixtures/served-command.ts';
 import { NOT_RUN, type PageSetup, setups } from '../testing/manual/setups.ts';
 import { type ShownCommand, shownCommands } from '../testing/manual/shown-commands.ts';
@@ -61,8 +62,8 @@ interface Result {
 }
 
 /** The folder is also the home folder, so that no command changes the kubeconfig of the user. */
-function enterFolder(files: Readonly<Record<string, string>>, { copies = {} }: PageSetup): void {
-  const [before, folder] = [process.cwd(), mkdtempSync(path.join(tmpdir(), 'kubelab-manual-'))];
+function enterFolder(files: Readonly<Record<string, string>>, { copies = {}, committed }: PageSetup): void {
+  const [before, folder] = [process.cwd(), committed ? repositoryWith(committed) : mkdtempSync(path.join(tmpdir(), 'kubelab-manual-'))];
   for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, folder);
   vi.stubEnv('KUBECONFIG', undefined);
   process.chdir(folder);
@@ -80,6 +81,13 @@ function enterFolder(files: Readonly<Record<string, string>>, { copies = {} }: P
     writeFileSync(name, text);
   }
   for (const [name, from] of Object.entries(copies)) cpSync(path.join(ROOT, from), name, { recursive: true });
+}
+
+function repositoryWith(committed: Readonly<Record<string, string>>): string {
+  const repository = new GitRepository();
+  for (const [name, from] of Object.entries(committed)) cpSync(path.join(ROOT, from), path.join(repository.top, name), { recursive: true });
+  repository.commit().git('rm', '-r', '.');
+  return repository.top;
 }
 
 function openTerminal(files: Readonly<Record<string, string>>, { options = {}, script = '', downloads }: PageSetup): ScriptRunner {

@@ -1,5 +1,5 @@
 // Lays out the short form of `kubelab run` for a terminal: within its width, and with a tone for each part.
-import { wrappedRows } from '../base/text/wrapped-rows.ts';
+import { plainLine, wrappedRows } from '../base/text/wrapped-rows.ts';
 import { flowLines } from '../clients/drawing/flow-lines.ts';
 import type { Flow } from '../clients/drawing/flow-types.ts';
 import type { Output, Terminal, Tone, TonedText } from '../host/node/terminal-output.ts';
@@ -13,7 +13,7 @@ export function printScreen(output: Output, linesFor: (columns: number) => reado
   const { terminal } = output;
   for (const { lead, body } of linesFor(Math.max(MIN_COLUMNS, terminal?.columns ?? PIPE_COLUMNS))) {
     if (terminal !== undefined) new RunScreen(terminal).hang(lead, body);
-    else output.out([...lead, ...body].reduce((line, { text }) => line + text, '').trimEnd());
+    else output.out(plainLine({ lead, body }));
   }
 }
 

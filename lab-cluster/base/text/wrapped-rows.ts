@@ -19,3 +19,8 @@ export function wrappedRows<Piece extends { readonly text: string }>(
   });
   return rows.length === 0 ? [[]] : rows;
 }
+
+/** For a pipe, which gets neither looks nor rows. */
+export function plainLine({ lead, body }: Readonly<Record<'lead' | 'body', readonly { readonly text: string }[]>>): string {
+  return [...lead, ...body].reduce((line, { text }) => line + text, '').trimEnd();
+}

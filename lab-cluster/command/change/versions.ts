@@ -75,6 +75,7 @@ function besideRevision({ request, files, shown }: NamedRequest, name: string): 
 
 function whyUnread(reason: UnreadFile['reason'], commit: string): string {
   if (reason === 'filter') return 'needs a Git filter, such as git-crypt or LFS: check it out into a folder, and give that to --from';
+  if (reason === 'dependency') return 'is not in Git: run "helm dependency build" in a checkout of the old chart, and give that to --from';
   if (reason === 'submodule') return 'is in a submodule commit that this clone lacks: check the submodule out with its full history';
   return `is not in this partial clone: "git diff --stat ${commit.slice(0, 12)}" fetches it`;
 }

@@ -1,7 +1,8 @@
 // Tests that a try ticks only what has run, assumes only what matters, and counts a cause once.
 import { expect, test } from 'vitest';
+import { plainLine } from '../../base/text/wrapped-rows.ts';
 import { flowIngress, flowManifest as manifest, flowService, flowWorkload as workload } from '../../clients/project/needs/testing.ts';
-import { plainLine, screenLines } from './screen.ts';
+import { screenLines } from './screen.ts';
 import { triedFiles } from './testing.ts';
 
 test('ticks a workload in a supplied Namespace, but no CronJob that has not run and no program of the project', async () => {

@@ -1,7 +1,8 @@
 // Tests that the report of a try fits one screen.
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { plainLine, screenLines } from './screen.ts';
+import { plainLine } from '../../base/text/wrapped-rows.ts';
+import { screenLines } from './screen.ts';
 import type { Result, TryReport } from './try-types.ts';
 
 function reportOf(count: number): TryReport {

@@ -72,13 +72,6 @@ export function screenLines(report: TryReport, { columns, showsAll }: ScreenOpti
   return [...shown.flatMap(linesOf), ...scopes, { lead: [], body: [conclusion(report)] }, { lead: [], body: [hint] }];
 }
 
-export function plainLine({ lead, body }: ScreenLine): string {
-  return [...lead, ...body]
-    .map(({ text }) => text)
-    .join('')
-    .trimEnd();
-}
-
 function piece(text: string, tone: Tone = 'plain'): Piece {
   return { text, tone };
 }

@@ -1,6 +1,7 @@
 // Tries whole applications. Each has many parts, because a cluster takes a while to start.
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { plainLine } from '../../base/text/wrapped-rows.ts';
 import {
   flowClaim as claim,
   flowIngress as ingress,
@@ -9,7 +10,7 @@ import {
   flowWorkload as workload,
   mounting,
 } from '../../clients/project/needs/testing.ts';
-import { plainLine, screenLines } from './screen.ts';
+import { screenLines } from './screen.ts';
 import { triedFiles } from './testing.ts';
 import type { TryReport } from './try-types.ts';
 

@@ -1,7 +1,7 @@
 // The entry of this folder's bundle, which loads with the first try.
 import { withStandIns } from '../../clients/project/needs/stand-ins.ts';
 import { stageOf } from './order.ts';
-import { plainLine, screenLines } from './screen.ts';
+import { screenLines } from './screen.ts';
 import { missingNeeds, supplyNeeds } from './supply.ts';
 import { needsToTry, tryProject } from './try-project.ts';
 import { readWithDependencies } from './with-dependencies.ts';
@@ -11,7 +11,6 @@ export const trying = {
   readWithDependencies,
   tryProject,
   screenLines,
-  plainLine,
   needsToTry,
   needsAlone,
   missingNeeds,

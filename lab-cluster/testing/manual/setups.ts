@@ -7,6 +7,8 @@ export interface PageSetup {
   readonly files?: Readonly<Record<string, string>>;
   /** Folders and other files, which only the real command gets. */
   readonly copies?: Readonly<Record<string, string>>;
+  /** Folders that only the branch `main` has. With them, the commands run in a Git repository. */
+  readonly committed?: Readonly<Record<string, string>>;
   /** What the internet answers, by URL. */
   readonly downloads?: Readonly<Record<string, string>>;
   /** Runs in the terminal before the first command. */
@@ -65,8 +67,9 @@ export const setups: Readonly<Record<string, PageSetup>> = {
   'kubeadm.md': { options: { preset: 'bare' } },
   'try.md': { copies: { k8s: 'lab-cluster/testing/manual/testdata/misspelt-secret' }, instead: { 'try .': 'try k8s' } },
   'changes.md': {
-    copies: { shop: 'lab-cluster/testing/manual/testdata/change/new', 'old/shop': 'lab-cluster/testing/manual/testdata/change/old' },
-    instead: { '--from main': 'shop --from old/shop' },
+    copies: { shop: 'lab-cluster/testing/manual/testdata/change/new' },
+    committed: { shop: 'lab-cluster/testing/manual/testdata/change/old' },
+    instead: { 'try --from': 'try shop --from' },
   },
   'rehearsals.md': { files: { 'my-app.yaml': 'walkthroughs/samples/my-app.yaml' } },
   'verdicts.md': { script: server('web', 'ClusterIP --target-port=8111') },

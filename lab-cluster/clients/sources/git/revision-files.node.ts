@@ -6,6 +6,7 @@ import { isBelow } from '../../rendering/is-below.ts';
 import { diskFiles } from '../disk-files.node.ts';
 import { checkedOut, type Repository } from './checked-out.node.ts';
 import { CommitTree, type Entry, hasHash } from './commit-tree.node.ts';
+import { dependencyChange } from './packed-dependency.ts';
 import type { Revision, RevisionFiles, UnreadFile } from './revision-types.ts';
 import { WorkingTree } from './working-tree.node.ts';
 
@@ -19,23 +20,24 @@ const disk = diskFiles();
 
 /** It starts no process before the first read. */
 export function revisionFiles(revision: Revision): RevisionFiles {
-  const reader = new RevisionReader(revision);
-  return {
-    text(path) {
-      const bytes = reader.bytes(path);
-      return bytes === undefined || bytes.length > MAX_FILE_BYTES ? undefined : decodeText(bytes);
-    },
-    bytes: (path) => reader.bytes(path),
-    names: (path) => reader.names(path),
-    realPath: (path) => reader.find(path)?.path,
-    unread: (named = []) => reader.unread(named),
-    borrowed: () => [...reader.borrowed],
-    statusOf: (path) => reader.statusOf(path),
-  };
+  return new RevisionReader(revision).files;
 }
 
 class RevisionReader {
-  readonly borrowed = new Set<string>();
+  /** Callers copy its functions with `...`. */
+  readonly files: RevisionFiles = {
+    text: (path) => {
+      const bytes = this.#bytes(path);
+      return bytes === undefined || bytes.length > MAX_FILE_BYTES ? undefined : decodeText(bytes);
+    },
+    bytes: (path) => this.#bytes(path),
+    names: (path) => this.#names(path),
+    realPath: (path) => this.#find(path)?.path,
+    unread: (named = []) => this.#unread(named),
+    borrowed: () => [...this.#borrowed].filter((path) => !this.#gaps.has(path)),
+    statusOf: (path) => this.#statusOf(path),
+  };
+  readonly #borrowed = new Set<string>();
   readonly #revision: Revision;
   readonly #gaps = new Map<string, UnreadFile['reason']>();
   readonly #read = new Set<string>();
@@ -46,44 +48,45 @@ class RevisionReader {
     this.#revision = revision;
   }
 
-  bytes(path: string): Uint8Array | undefined {
-    const target = this.find(path);
+  #bytes(path: string): Uint8Array | undefined {
+    const target = this.#find(path);
     this.#read.add(target?.path ?? path);
     if (target === undefined || target.type === 'folder') return undefined;
     const today = disk.bytes(target.path);
-    if (target.type === 'ignored' && today !== undefined) this.borrowed.add(path);
+    if (target.type === 'ignored' && today !== undefined) this.#borrowed.add(path);
     const content = target.type === 'file' ? checkedOut(target.repository, target.path, today) : today;
     if (typeof content !== 'string') return content;
     this.#gaps.set(path, content);
     return today;
   }
 
-  names(path: string): readonly string[] | undefined {
-    const target = this.find(path);
+  #names(path: string): readonly string[] | undefined {
+    const target = this.#find(path);
     if (target === undefined || target.type === 'file') return undefined;
-    if (target.type !== 'folder') return disk.names(target.path);
+    const exists = (name: string): boolean => !name.endsWith('.tgz') || this.#find(`${target.path}/${name}`) !== undefined;
+    if (target.type !== 'folder') return disk.names(target.path)?.filter((name) => target.type !== 'ignored' || exists(name));
     const { tree, working } = target.repository;
     const [old, today] = [new Set(tree.names.get(target.path)), new Set(disk.names(target.path))];
     const kept = [...old].filter((name) => today.has(name) || working.staged(`${target.path}/${name}`)?.isSkipped !== true);
     const added = [...today].filter((name) => !old.has(name) && (name === '.git' || working.isIgnored(`${target.path}/${name}`)));
-    return [...kept, ...added].sort();
+    return [...kept, ...added.filter(exists)].sort();
   }
 
-  unread(named: readonly string[]): readonly UnreadFile[] {
+  #unread(named: readonly string[]): readonly UnreadFile[] {
     const isUsed = (folder: string): boolean =>
-      named.some((each) => isBelow(folder, this.find(each)?.path ?? each)) || [...this.#read].some((each) => isBelow(each, folder));
-    return [...this.#gaps].flatMap(([path, reason]) => (reason !== 'submodule' || isUsed(path) ? [{ path, reason }] : []));
+      named.some((each) => isBelow(folder, this.#find(each)?.path ?? each)) || [...this.#read].some((each) => isBelow(each, folder));
+    return [...this.#gaps].flatMap(([path, reason]) => (reason === 'filter' || reason === 'partial clone' || isUsed(path) ? [{ path, reason }] : []));
   }
 
-  statusOf(path: string): ReturnType<RevisionFiles['statusOf']> {
-    const type = this.find(path)?.type;
+  #statusOf(path: string): ReturnType<RevisionFiles['statusOf']> {
+    const type = this.#find(path)?.type;
     if (type !== undefined) return type === 'outside' || type === 'ignored' ? type : 'tracked';
     const real = disk.realPath?.(path) ?? path;
     const around = [...this.#repositories.values()].findLast(({ top }) => isBelow(real, top));
     return around === undefined ? 'outside' : around.working.staged(real) === undefined ? 'untracked' : 'tracked';
   }
 
-  find(path: string): Target | undefined {
+  #find(path: string): Target | undefined {
     if (!this.#targets.has(path)) {
       // A loop of links ends here.
       this.#targets.set(path, undefined);
@@ -97,11 +100,11 @@ class RevisionReader {
     if (path === top) return this.#open(top, commit) ?? this.#unknown(top, 'partial clone');
     // The root, a drive, or a network share of Windows.
     if (/^(?:|[a-z]:|\/\/[^/]+\/[^/]+)$/i.test(path)) return this.#onDisk('outside', path);
-    const parent = path.includes('/') ? this.find(folderOf(path)) : undefined;
+    const parent = path.includes('/') ? this.#find(folderOf(path)) : undefined;
     const name = path.slice(path.lastIndexOf('/') + 1);
     if (parent === undefined || parent.type === 'file') return undefined;
     if (name === '' || name === '.') return parent;
-    if (name === '..') return this.find(folderOf(parent.path));
+    if (name === '..') return this.#find(folderOf(parent.path));
     const child = `${parent.path}/${name}`;
     return 'repository' in parent ? this.#inCommit(parent.repository, child) : this.#onDisk(parent.type, child);
   }
@@ -110,7 +113,11 @@ class RevisionReader {
   #onDisk(type: 'outside' | 'ignored' | 'unmanaged', path: string): Target | undefined {
     const real = disk.realPath?.(path)?.replace(/\/$/, '');
     if (real === undefined) return undefined;
-    return isBelow(real, this.#revision.top) && (real !== path || type === 'outside') ? this.find(real) : { type, path: real };
+    const change = type === 'ignored' ? dependencyChange(path, this.files, disk) : undefined;
+    // helm would install an archive that the chart does not list.
+    if (change === 'added') return undefined;
+    if (change === 'changed') this.#gaps.set(path, 'dependency');
+    return isBelow(real, this.#revision.top) && (real !== path || type === 'outside') ? this.#find(real) : { type, path: real };
   }
 
   #inCommit(repository: Repository, path: string): Target | undefined {
@@ -123,7 +130,7 @@ class RevisionReader {
     if (today !== undefined && lstatSync(path).isFile() && hasHash(today, entry.hash)) return { type: 'file', path, repository };
     const target = repository.tree.content(path)?.toString();
     if (target === undefined) return this.#unknown(path, 'partial clone');
-    return this.find(/^(?:[a-z]:)?\//i.test(target) ? target : `${folderOf(path)}/${target}`);
+    return this.#find(/^(?:[a-z]:)?\//i.test(target) ? target : `${folderOf(path)}/${target}`);
   }
 
   #notCommitted({ working }: Repository, path: string): Target | undefined {
@@ -133,7 +140,7 @@ class RevisionReader {
     if (working.isIgnored(path)) return this.#onDisk('ignored', path);
     // Windows and macOS accept other spellings of a name.
     const spelling = real.normalize();
-    return spelling !== path && spelling.toLowerCase() === path.normalize().toLowerCase() ? this.find(spelling) : undefined;
+    return spelling !== path && spelling.toLowerCase() === path.normalize().toLowerCase() ? this.#find(spelling) : undefined;
   }
 
   #submodule({ working }: Repository, path: string, { hash }: Entry): Target | undefined {

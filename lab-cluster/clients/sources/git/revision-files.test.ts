@@ -37,6 +37,19 @@ test('takes ignored files from the disk, except in a new folder', () => {
   expect(files.borrowed()).toEqual([`${repository.top}/.env`, `${repository.top}/a/charts/db.tgz`]);
 });
 
+test("today's archive of a dependency does not pass for its old version", () => {
+  const chart = (...more: readonly string[]): string =>
+    `dependencies: [{ name: same, version: 1.0.0 }, { name: lib, repository: "file://../lib" }, ${more.join()}]`;
+  const repository = new GitRepository().commit({ '.gitignore': '*.tgz', 'lib/file': 'old', 'a/Chart.yaml': chart('{ name: db, version: 0.9.0 }') });
+  repository.write({ 'a/Chart.yaml': chart('{ name: db, version: 1.0.0 }', '{ name: added }') });
+  for (const name of ['same', 'lib', 'db', 'added']) repository.write({ [`a/charts/${name}-1.0.0.tgz`]: name });
+  const unread = (): readonly string[] => read(repository).unread().map((each) => path.basename(each.path));
+  expect(read(repository).names(`${repository.top}/a/charts`)).toEqual(['db-1.0.0.tgz', 'lib-1.0.0.tgz', 'same-1.0.0.tgz']);
+  expect(unread()).toEqual(['db-1.0.0.tgz']);
+  repository.write({ 'lib/file': 'new' });
+  expect(unread()).toEqual(['db-1.0.0.tgz', 'lib-1.0.0.tgz']);
+});
+
 test('line ends differ only if Git stores the difference', () => {
   const repository = new GitRepository().commit({ same: 'a\nb\n', edited: 'a\nb\n', real: 'a\n' }).commit({ real: 'a\r\n' });
   const clone = new GitRepository('clone', '--config', 'core.autocrlf=true', repository.top).write({ edited: 'a\r\nc\r\n' });

@@ -16,7 +16,7 @@ export interface Revision {
 /** A file or submodule that may have changed, but whose earlier content is unknown. Today's content stands in for it. */
 export interface UnreadFile {
   readonly path: string;
-  readonly reason: 'filter' | 'partial clone' | 'submodule';
+  readonly reason: 'filter' | 'partial clone' | 'submodule' | 'dependency';
 }
 
 /** The computer's files as they would be after a checkout: the paths stay the same, and so do all files that Git does not manage. */
