@@ -8,7 +8,7 @@ import { isBelow } from '../../clients/rendering/is-below.ts';
 import type { SourceFiles } from '../../clients/rendering/rendering.ts';
 import { findRevision } from '../../clients/sources/git/find-revision.node.ts';
 import { revisionFiles } from '../../clients/sources/git/revision-files.node.ts';
-import type { UnreadFile } from '../../clients/sources/git/revision-types.ts';
+import { unreadText } from '../../clients/sources/git/unread-text.ts';
 import type { ChangeSide, Side } from '../../features/change/change-types.ts';
 import type { Baseline } from '../../features/change/report/baseline.ts';
 import type { SourceArguments } from '../../features/cluster-commands/chart-arguments.ts';
@@ -66,18 +66,11 @@ function besideRevision({ request, files, shown }: NamedRequest, name: string): 
     remarks() {
       const shared = [...local, ...stored.borrowed()].map(shown);
       return {
-        unknown: stored.unread(request.paths).map(({ path, reason }) => `The old version of ${shown(path)} ${whyUnread(reason, commit)}.`),
+        unknown: stored.unread(request.paths).map(({ path, reason }) => unreadText(shown(path), reason, revision)),
         notes: shared.length === 0 ? [] : [`Git does not track ${listed(shared)}, so both versions get today's content.`],
       };
     },
   };
-}
-
-function whyUnread(reason: UnreadFile['reason'], commit: string): string {
-  if (reason === 'filter') return 'needs a Git filter, such as git-crypt or LFS: check it out into a folder, and give that to --from';
-  if (reason === 'dependency') return 'is not in Git: run "helm dependency build" in a checkout of the old chart, and give that to --from';
-  if (reason === 'submodule') return 'is in a submodule commit that this clone lacks: check the submodule out with its full history';
-  return `is not in this partial clone: "git diff --stat ${commit.slice(0, 12)}" fetches it`;
 }
 
 function besideFolder({ request, files, shown }: NamedRequest, { command, from }: VersionArguments): Versions {

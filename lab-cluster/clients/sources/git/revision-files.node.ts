@@ -75,7 +75,9 @@ class RevisionReader {
   #unread(named: readonly string[]): readonly UnreadFile[] {
     const isUsed = (folder: string): boolean =>
       named.some((each) => isBelow(folder, this.#find(each)?.path ?? each)) || [...this.#read].some((each) => isBelow(each, folder));
-    return [...this.#gaps].flatMap(([path, reason]) => (reason === 'filter' || reason === 'partial clone' || isUsed(path) ? [{ path, reason }] : []));
+    return [...this.#gaps].flatMap(([path, reason]) =>
+      reason === 'filter' || reason === 'partial clone' || isUsed(path) ? [{ path, reason }] : [],
+    );
   }
 
   #statusOf(path: string): ReturnType<RevisionFiles['statusOf']> {

@@ -40,10 +40,17 @@ test('takes ignored files from the disk, except in a new folder', () => {
 test("today's archive of a dependency does not pass for its old version", () => {
   const chart = (...more: readonly string[]): string =>
     `dependencies: [{ name: same, version: 1.0.0 }, { name: lib, repository: "file://../lib" }, ${more.join()}]`;
-  const repository = new GitRepository().commit({ '.gitignore': '*.tgz', 'lib/file': 'old', 'a/Chart.yaml': chart('{ name: db, version: 0.9.0 }') });
+  const repository = new GitRepository().commit({
+    '.gitignore': '*.tgz',
+    'lib/file': 'old',
+    'a/Chart.yaml': chart('{ name: db, version: 0.9.0 }'),
+  });
   repository.write({ 'a/Chart.yaml': chart('{ name: db, version: 1.0.0 }', '{ name: added }') });
   for (const name of ['same', 'lib', 'db', 'added']) repository.write({ [`a/charts/${name}-1.0.0.tgz`]: name });
-  const unread = (): readonly string[] => read(repository).unread().map((each) => path.basename(each.path));
+  const unread = (): readonly string[] =>
+    read(repository)
+      .unread()
+      .map((each) => path.basename(each.path));
   expect(read(repository).names(`${repository.top}/a/charts`)).toEqual(['db-1.0.0.tgz', 'lib-1.0.0.tgz', 'same-1.0.0.tgz']);
   expect(unread()).toEqual(['db-1.0.0.tgz']);
   repository.write({ 'lib/file': 'new' });
