@@ -2,6 +2,7 @@
 import type { Application } from '../clients/application/application.ts';
 import type { Problem } from '../clients/manifests/manifest-types.ts';
 import type { WarningOptions } from '../clients/manifests/warnings/file-warnings.ts';
+import { loadProject } from '../clients/project/load-project.ts';
 import type { CheckedManifest } from '../clients/project/project-types.ts';
 import { filledText, writtenRange } from '../clients/project/values/fills.ts';
 import { createStandInTest, problemsOfGaps } from '../clients/project/gap-problems.ts';
@@ -69,7 +70,33 @@ export function checkProject(project: NamedProject, { unchecked, ...rest }: Chec
     .map(({ source, problem }) => findingOf({ source, problem: judged(problem, problem.path) }));
   const notes = problemsOfGaps(gaps).map((problem) => findingIn(project, judged(problem, problem.path)));
   const model = (): Application | undefined => (options.cluster === undefined && isPlain(project) ? warnings.model() : undefined);
-  return { findings: [...inFiles, ...inSources, ...notes, ...unusedValueFiles(rendered)], objects, model, isTooLarge };
+  return {
+    findings: [...inFiles, ...inSources, ...notes, ...ownerFindings(project, options.ignored), ...unusedValueFiles(rendered)],
+    objects,
+    model,
+    isTooLarge,
+  };
+}
+
+/** Several clusters can share the file with the mistake. */
+function ownerFindings(project: NamedProject, ignored: CheckOptions['ignored']): readonly Finding[] {
+  const mistakes = new Map(
+    loadProject()
+      .ownerMistakes(project, ignored)
+      .map((each) => [`${each.name} ${each.place.path} ${each.place.start}`, each]),
+  );
+  return [...mistakes.values()].map(({ name, place: { path, start, end }, text, advice }) =>
+    findingIn(project, {
+      path,
+      start,
+      end,
+      severity: 'warning',
+      code: name,
+      outcome: 'may-fail',
+      message: `${text} ${advice}.`,
+      fixes: [],
+    }),
+  );
 }
 
 /** All its files are applied together, as they are. */

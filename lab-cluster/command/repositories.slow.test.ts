@@ -132,6 +132,25 @@ test.each([
   expect(output).toContain(expected);
 });
 
+test.each(['check', 'try --all'])('%s warns once of each mistake of Argo CD and Flux objects', async (line) => {
+  const chart = 'chart: { spec: { chart: pg, sourceRef: { kind: HelmRepository, name: charts, namespace: ops } } }';
+  const [, output] = await kubelab(line, {
+    'argocd/a.yaml': ['shop', 'till', 'apps']
+      .map((name) => argoText(name, { path: name }, { project: 'default', destination: {} }))
+      .join(''),
+    'shop/a.yaml': configMapText('both', '{a: b}'),
+    'till/a.yaml': configMapText('both'),
+    'apps/db/a.yaml': flowManifest('helm.toolkit.fluxcd.io/v2 HelmRelease', 'db', `spec: { interval: 1h, ${chart} }`),
+    'apps/db/b.yaml': flowManifest(
+      'source.toolkit.fluxcd.io/v1 HelmRepository',
+      'charts, namespace: default',
+      'spec: { url: "https://example.com" }',
+    ),
+  });
+  expect(output.match(/(?<=\[)[a-z-]+(?=\])/g)?.toSorted()).toEqual(['applies-nothing', 'duplicate-object', 'source-in-other-namespace']);
+  expect(output).toContain('Application shop and Application till both apply ConfigMap both');
+});
+
 test('a made-up password is not shown as the name of a needed Secret', async () => {
   const template = `${web}          envFrom:\n            - secretRef:\n                name: {{ required "Name it" .Values.existingSecret }}\n`;
   const [, output] = await kubelab('check', chartFiles('notes', template, 'existingSecret: ""'));

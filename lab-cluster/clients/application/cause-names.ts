@@ -11,7 +11,7 @@ export const findingNames = {
   'closed-port': 'No pod listens at one of the ports of a Service.',
   'data-not-kept': 'A file in a data folder is gone in the next pod.',
   'dead-endpoints': 'A Service sends requests to pods that are not ready.',
-  'duplicate-object': 'The files define one object twice, so a field is lost or helm fails.',
+  'duplicate-object': 'The files define one object twice, so a field is lost, helm fails, or it has two owners.',
   'failing-prestop': 'A preStop hook fails, so its container stops while it still gets requests.',
   'keeps-restarting': 'A container is restarted again and again.',
   'late-definition': 'A CustomResourceDefinition is among the files that use it, so the first kubectl apply fails.',

@@ -14,6 +14,12 @@ export const chartNames = {
   'unread-value': 'No template reads a value.',
 };
 
+/** The warnings that need a whole repository with its Flux and Argo CD objects. */
+export const gitopsNames = {
+  'applies-nothing': 'An Argo CD Application finds no manifest in its folder.',
+  'source-in-other-namespace': 'A Flux object looks for its source in the wrong namespace.',
+};
+
 /** The names under which a rehearsal prints these mistakes. */
 const ALIASES = {
   'full-quota': 'quota-has-no-room',
@@ -33,12 +39,15 @@ const CASES: readonly (readonly [CauseName, CauseName])[] = [
 ];
 
 const mainNames = new Map<string, string>(Object.entries(ALIASES));
-const meanings = new Map(Object.entries({ ...mistakeNames, ...chartNames, ...findingNames, ...effectNames, ...remarkNames }));
+const meanings = new Map(
+  Object.entries({ ...mistakeNames, ...chartNames, ...gitopsNames, ...findingNames, ...effectNames, ...remarkNames }),
+);
 
 /** All that `--ignore` and `# kubelab-ignore` take. */
 export const ignorableNames: readonly string[] = Object.keys({
   ...mistakeNames,
   ...chartNames,
+  ...gitopsNames,
   ...findingNames,
   ...effectNames,
   ...ALIASES,

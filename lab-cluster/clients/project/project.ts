@@ -1,7 +1,8 @@
 // The entry of this folder's bundle, which loads when a command or the editor first reads a project.
 import { readConfig } from './config/read-config.ts';
+import { ownerMistakes } from './gitops/owner-mistakes.ts';
 import { absentObjects } from './needs/absent-objects.ts';
 import { projectNotes } from './project-notes.ts';
 import { readProject, readRepository } from './read-project.ts';
 
-export const project = { absentObjects, readConfig, projectNotes, readProject, readRepository } as const;
+export const project = { absentObjects, ownerMistakes, readConfig, projectNotes, readProject, readRepository } as const;

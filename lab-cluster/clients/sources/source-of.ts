@@ -76,7 +76,7 @@ export function isComponent(folder: string, files: SourceFiles): boolean {
 }
 
 /** The folders of the kustomizations that this one uses, directly or not. */
-function basesOf({ path }: OverlaySource, files: SourceFiles): readonly string[] {
+export function basesOf({ path }: OverlaySource, files: SourceFiles): readonly string[] {
   // Links can give one folder any number of names.
   const keyOf = (folder: string): string => files.realPath?.(folder) ?? folder;
   const folders = new Map([[keyOf(path), path]]);

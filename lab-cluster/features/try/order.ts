@@ -9,6 +9,7 @@ import { isClusterWide } from '../../clients/project/needs/definition-needs.ts';
 import { isNamed, type ReleasePart } from '../../clients/project/release.ts';
 import { duplicateCauses } from './duplicates.ts';
 import { defineWording, type Found } from './finding.ts';
+import { ownerCauses } from './owner-causes.ts';
 import { isDelivered, linesOfField, objectNameOf, type Written } from './trial.ts';
 
 /**
@@ -54,8 +55,18 @@ export function orderCauses(written: Written): readonly Found[] {
   const charts = parts.filter(({ source }) => isChart(source));
   // Flux and Argo CD sort the objects themselves.
   const plain = parts.filter((part) => 'text' in part.source && !isDelivered(written, part)).flatMap(objectsOf);
-  const duplicates = duplicateCauses(written, (object) => hooksOf(object) !== undefined);
-  return [...duplicates, ...lateDefinitions(written, plain), ...charts.flatMap((chart) => earlyHooks(written, objectsOf(chart)))];
+  const ofOwners = ownerCauses(written);
+  const shared = ofOwners.flatMap(({ name, objects }) => (name === 'duplicate-object' ? objects : []));
+  const duplicates = duplicateCauses(
+    written,
+    (object) => hooksOf(object) !== undefined || shared.some((each) => written.release.isManifestOf(object, each)),
+  );
+  return [
+    ...ofOwners,
+    ...duplicates,
+    ...lateDefinitions(written, plain),
+    ...charts.flatMap((chart) => earlyHooks(written, objectsOf(chart))),
+  ];
 }
 
 function failureAt({ kind, metadata }: KubeObject): string {

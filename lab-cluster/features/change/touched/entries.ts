@@ -11,11 +11,12 @@ import { isKeptOfVendored } from '../../../clients/project/applications/vendored
 import { deliveryOf } from '../../../clients/project/delivery/detect.ts';
 import { cached } from '../../../clients/project/files/listing.ts';
 import { isChart } from '../../../clients/project/installer.ts';
+import { ancestorsOf } from '../../../clients/project/gitops/owner-facts.ts';
 import type { Part } from '../../../clients/project/project-types.ts';
 import { inNamespace } from '../../../clients/project/release.ts';
 import type { Member } from './members.ts';
 import { membersIn, type Pair } from './pairs.ts';
-import { ancestorsOf, both } from './versions.ts';
+import { both } from './versions.ts';
 
 export interface Entry {
   readonly id: string;

@@ -14,8 +14,10 @@ export function environmentsOf(pairs: readonly Pair[]): readonly (readonly Pair[
     if (covered.has(seed)) return [];
     const first = mainOf(seed);
     const environment = new Environment(first);
-    const related = isChosen(first) ? [] : others.filter((pair) => areRelated(first, mainOf(pair)));
-    const taken = new Set([...new Set([seed, ...related, ...chosen])].filter((pair) => environment.admit(pair)));
+    const order = isChosen(first)
+      ? [...chosen, ...others.filter((pair) => haveOneRoot(first, mainOf(pair)))]
+      : [...others.filter((pair) => areRelated(first, mainOf(pair))), ...chosen];
+    const taken = new Set([...new Set([seed, ...order])].filter((pair) => environment.admit(pair)));
     for (const pair of taken) covered.add(pair);
     return [pairs.filter((pair) => taken.has(pair))];
   });
@@ -23,6 +25,10 @@ export function environmentsOf(pairs: readonly Pair[]): readonly (readonly Pair[
 
 function isChosen({ application }: Member): boolean {
   return application.reason === undefined;
+}
+
+function haveOneRoot(left: Member, right: Member): boolean {
+  return right.form === 'delivered' && right.stage === left.stage && right.application.entryPoint === left.application.entryPoint;
 }
 
 function areRelated(left: Member, right: Member): boolean {
@@ -61,7 +67,7 @@ class Environment {
       ({ choice, option }) => (options.get(choice) ?? first.variants.find((each) => each.choice === choice)?.option ?? option) !== option,
     );
     // The reader has decided that these run together, but it does not tell clusters apart.
-    if (isChosen(first) && member.version === first.version) return member.form !== 'delivered' || lost.length === 0;
+    if (isChosen(first) && isChosen(member) && member.version === first.version) return member.form !== 'delivered' || lost.length === 0;
     if (lost.length > 0 || (first.stage >= 0 && member.stage >= 0 && first.stage !== member.stage)) return false;
     if (member.hasWorkloads && members.some((other) => replaces(member, other) || replaces(other, member))) return false;
     // Two owners in one cluster can define the same object.

@@ -6,10 +6,11 @@ import { entryOf, headsOf, inputsOf } from '../../../clients/project/application
 import { environmentRank, folderVariants, isExample, nameVariants, type Variant } from '../../../clients/project/applications/variants.ts';
 import { type ChartPart, isChart } from '../../../clients/project/installer.ts';
 import { loadProject } from '../../../clients/project/load-project.ts';
+import { ancestorsOf, unitKey } from '../../../clients/project/gitops/owner-facts.ts';
 import type { Owner, Part, ProjectApplication } from '../../../clients/project/project-types.ts';
 import { relativePath } from '../../../clients/sources/places.ts';
 import { nameOf, sourceOf, valueFilesOf } from '../../../clients/sources/source-of.ts';
-import { ancestorsOf, type Version } from './versions.ts';
+import { type Version } from './versions.ts';
 
 export interface Member {
   readonly version: Version;
@@ -53,10 +54,6 @@ export function hasChangedFiles({ version, application }: Member): boolean {
   return application.parts.flatMap(inputsOf).some(version.hasChanged);
 }
 
-export function unitKey({ object }: Owner): string {
-  return `${object.kind}/${object.text('metadata', 'namespace')}/${object.name}`;
-}
-
 /** Each cluster can have an owner of the same name. */
 export function ownerKey(version: Version, owner: Owner): string {
   return [unitKey(owner), ...entryVariants(version, owner).map(({ option }) => option)].join(' ');
@@ -96,7 +93,12 @@ function deliveredMember(version: Version, application: ProjectApplication, owne
     name: application.name,
     form: 'delivered',
     key: ownerKey(version, owner),
-    variants: [...ofEntry, { choice: 'cluster', option: owner.cluster }],
+    // Two entry points with the same root, such as Flux's own, are two clusters whatever their folders are called.
+    variants: [
+      ...ofEntry,
+      { choice: 'cluster', option: owner.cluster },
+      { choice: unitKey(ancestorsOf(owner).at(-1) ?? owner), option: version.nameOf(owner.entryPoint) },
+    ],
     stage: environmentRank([...ofEntry.map(({ option }) => option), ...names.toReversed()].join(' ')),
   });
 }

@@ -3,9 +3,10 @@ import { grouped } from '../../../clients/application/surroundings.ts';
 import { readObjects } from '../../../clients/kubectl/read-objects.ts';
 import { documentsOf, entryOf, inputsOf } from '../../../clients/project/applications/heads.ts';
 import { cached } from '../../../clients/project/files/listing.ts';
+import { ancestorsOf, unitKey } from '../../../clients/project/gitops/owner-facts.ts';
 import type { Owner, Part } from '../../../clients/project/project-types.ts';
-import { failuresOf, hasChangedFiles, isApplied, type Member, membersOf, ownerKey, unitKey, withReleaseOf } from './members.ts';
-import { ancestorsOf, both, type Both, otherSide, type Version } from './versions.ts';
+import { failuresOf, hasChangedFiles, isApplied, type Member, membersOf, ownerKey, withReleaseOf } from './members.ts';
+import { both, type Both, otherSide, type Version } from './versions.ts';
 
 export type Pair = Both<Member | undefined>;
 

@@ -10,6 +10,8 @@ import type { Entry } from './entries.ts';
 /** Other objects do not name these. */
 const NEVER_NAMED =
   /^(?:Ingress|\w+Route|\w*RoleBinding|NetworkPolicy|PodDisruptionBudget|HorizontalPodAutoscaler|Namespace|Application(?:Set)?|Kustomization|HelmRelease)$/;
+const NO_REFERENCE =
+  /\.(?:apiVersion|kind|image|selector|matchLabels|labels|affinity)$|^(?:metadata|containers|initContainers|ports|volumes|volumeMounts|env)\.name$/;
 const ADMISSION = /AdmissionPolicy(?:Binding)?$/;
 
 export function isWorkload({ kind }: Entry): boolean {
@@ -98,16 +100,16 @@ function namesOf(entry: Entry): readonly string[] {
 /** Each text in its fields, and the parts of addresses such as `db.shop:5432`. */
 function wordsOf({ kind, value }: Entry): ReadonlySet<string> {
   const words = new Set<string>();
-  const visit = (inner: unknown, isEncoded: boolean): void => {
-    if (typeof inner === 'string')
-      for (const word of [inner, ...((isEncoded ? latinOfBase64(inner) : inner).match(/[a-z\d][a-z\d-]*/g) ?? [])]) words.add(word);
-    else if (typeof inner === 'object' && inner !== null)
-      for (const [key, each] of Object.entries(inner))
-        if (key === 'metadata') visit(valueAt(each, ['annotations']), false);
-        else if (!/^(?:apiVersion|kind|image|selector|matchLabels)$/.test(key))
-          visit(each, isEncoded || (kind === 'Secret' && key === 'data'));
+  const visit = (inner: unknown, field: string, parent: string): void => {
+    if (NO_REFERENCE.test(`${parent}.${field}`)) return;
+    if (Array.isArray(inner)) for (const item of inner) visit(item, field, parent);
+    else if (isMap(inner)) for (const [key, each] of Object.entries(inner)) visit(each, key, field);
+    if (typeof inner !== 'string') return;
+    const text = kind === 'Secret' && parent === 'data' ? latinOfBase64(inner) : inner;
+    // A step of a path such as /etc/nginx is no host.
+    for (const word of [inner, ...(text.replace(/(?<![\w:/])(?:\/[\w.-]+)+/g, '').match(/[a-z\d][a-z\d-]*/g) ?? [])]) words.add(word);
   };
-  if (kind !== 'CustomResourceDefinition') visit(value, false);
+  if (kind !== 'CustomResourceDefinition') visit(value, '', '');
   return words;
 }
 

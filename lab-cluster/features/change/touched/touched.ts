@@ -1,6 +1,7 @@
 // Finds the applications that a change touches, in each environment. Pure.
 import { listed } from '../../../base/text/phrases.ts';
 import { commonFolderOf } from '../../../clients/manifests/warnings/folders.ts';
+import { folderVariants } from '../../../clients/project/applications/variants.ts';
 import { changedEntries, createEntryReader, type EntriesOf, type Entry, isWanted, mayDiffer, ownerText } from './entries.ts';
 import { environmentsOf } from './environments.ts';
 import { failuresOf, hasChangedFiles, type Member } from './members.ts';
@@ -85,11 +86,23 @@ function distinct(runs: readonly Run[]): readonly (readonly Run[])[] {
     !small.pairs.some((pair) => membersIn(pair).some(({ hasWorkloads }) => hasWorkloads)) &&
     contains(big, small);
   const groups = new Map<Run, Run[]>();
-  for (const run of runs.filter((each) => !runs.some((other) => isPartOf(each, other)))) {
+  for (const run of withoutCopies(runs.filter((each) => !runs.some((other) => isPartOf(each, other))))) {
     const same = [...groups.keys()].find((other) => other.content.size === run.content.size && contains(other, run)) ?? run;
     groups.set(same, [...(groups.get(same) ?? []), run]);
   }
   return [...groups.values()];
+}
+
+/** An unchanged copy of some plain files, such as the next step of a tutorial, is no reason to try the same change again. */
+function withoutCopies(runs: readonly Run[]): readonly Run[] {
+  const isEnvironment = ({ form, stage, name, application }: Member): boolean =>
+    form === 'delivered' || (application.reason !== undefined && (form !== 'plain' || stage >= 0 || folderVariants(name).length > 0));
+  const tried = new Set<Pair>();
+  return runs.filter(({ pairs, changedPairs }) => {
+    const isNew = changedPairs.some((pair) => !tried.has(pair));
+    for (const pair of changedPairs) tried.add(pair);
+    return isNew || pairs.flatMap(membersIn).some(isEnvironment);
+  });
 }
 
 function environmentOf(same: readonly Run[], versions: Both<Version>, entriesOf: EntriesOf): TouchedEnvironment {

@@ -6,7 +6,7 @@ import { cached } from '../../../clients/project/files/listing.ts';
 import { withToolsOfNewVersion } from '../../../clients/project/gitops/outside-owners.ts';
 import { loadProject } from '../../../clients/project/load-project.ts';
 import { CONFIG_FILE } from '../../../clients/project/project-root.ts';
-import type { Owner, Project, ProjectApplication, ProjectRequest } from '../../../clients/project/project-types.ts';
+import type { Project, ProjectApplication, ProjectRequest } from '../../../clients/project/project-types.ts';
 import { isBelow } from '../../../clients/rendering/is-below.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { isPacked, relativePath } from '../../../clients/sources/places.ts';
@@ -38,10 +38,6 @@ export function both<T>(make: (side: SideName) => T): Both<T> {
 
 export function otherSide(side: SideName): SideName {
   return side === 'before' ? 'after' : 'before';
-}
-
-export function ancestorsOf(owner: Owner | undefined): readonly Owner[] {
-  return owner === undefined ? [] : [owner, ...ancestorsOf(owner.parent)];
 }
 
 export function readVersions(given: Both<Side>): Both<Version> {

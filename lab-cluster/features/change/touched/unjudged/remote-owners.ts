@@ -3,12 +3,13 @@ import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { grouped } from '../../../../clients/application/surroundings.ts';
 import { stringAt, valueAt } from '../../../../clients/kubectl/values.ts';
 import { inputsOf } from '../../../../clients/project/applications/heads.ts';
+import { ancestorsOf, fieldOf, unitKey } from '../../../../clients/project/gitops/owner-facts.ts';
 import type { Owner } from '../../../../clients/project/project-types.ts';
 import { Release } from '../../../../clients/project/release.ts';
 import type { Entry } from '../entries.ts';
-import { failuresOf, ownerKey, unitKey } from '../members.ts';
+import { failuresOf, ownerKey } from '../members.ts';
 import type { Unjudged } from '../touched-types.ts';
-import { ancestorsOf, both, type Both, otherSide, type SideName, type Version } from '../versions.ts';
+import { both, type Both, otherSide, type SideName, type Version } from '../versions.ts';
 import { changedLine, type Comparison, differences, lineOf, versionStep } from './comparison.ts';
 
 interface Change {
@@ -63,7 +64,7 @@ function ofOwner(comparison: Comparison, owners: Both<Owner | undefined>): reado
         type: 'not applied',
         name: title,
         text: `${title} moves to another cluster, which is not simulated.`,
-        place: fieldLine(version, after, ['spec', 'destination']),
+        place: lineOf(version, fieldOf(after, ['spec', 'destination'])),
       },
     ];
   const gap = [after, before].flatMap((each) => each?.leftOut ?? []).find(({ type }) => type !== 'missing path');
@@ -72,7 +73,7 @@ function ofOwner(comparison: Comparison, owners: Both<Owner | undefined>): reado
     before === undefined || after === undefined
       ? gap === undefined || isHidden(versions, version.side, owner)
         ? []
-        : [{ what: after === undefined ? 'is removed' : 'is new', place: fieldLine(version, owner, ['kind']) }]
+        : [{ what: after === undefined ? 'is removed' : 'is new', place: lineOf(version, fieldOf(owner, ['kind'])) }]
       : [
           ...ownChanges(version, before, after, counts),
           ...namedChanges(comparison, after, counts),
@@ -106,7 +107,10 @@ function ownChanges(version: Version, before: Owner, after: Owner, counts: (path
       ? 'changes its values'
       : `changes ${path.slice(0, 2).join('.')}`;
   };
-  return [...grouped(fields, (path) => [whatOf(path)])].map(([what, [path = []]]) => ({ what, place: fieldLine(version, after, path) }));
+  return [...grouped(fields, (path) => [whatOf(path)])].map(([what, [path = []]]) => ({
+    what,
+    place: lineOf(version, fieldOf(after, path)),
+  }));
 }
 
 /** In its source, or in the ConfigMaps and Secrets with its values. */
@@ -143,10 +147,4 @@ function fileChanges(versions: Both<Version>, { valueFiles = [] }: Owner): reado
   return valueFiles
     .flatMap((path) => changedLine(versions, versions.after, path) ?? [])
     .map((place) => ({ what: 'changes its values', place }));
-}
-
-/** A patch or a values file may have written the field. */
-function fieldLine(version: Version, { object, writtenIn }: Owner, field: Path): Unjudged['place'] {
-  const name = { kind: object.kind ?? '', name: object.name, namespace: object.text('metadata', 'namespace') };
-  return lineOf(version, ('rendered' in writtenIn ? writtenIn.rendered.sourceOfField(name, field) : undefined) ?? object.placeOf(...field));
 }

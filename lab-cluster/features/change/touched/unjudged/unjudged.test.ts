@@ -77,10 +77,23 @@ test.each<[string, Readonly<Record<string, string>>, string?, string?]>([
   ['Jsonnet', { 'a.jsonnet': '{\na: @}' }, 'other tool a.jsonnet:2'],
   ['a helmfile', { 'helmfile.yaml': 'releases: [{name: a@}]' }, 'other tool helmfile.yaml:1'],
   ['Terraform', { 'a.tf': 'resource "helm_release" "a@" {}', 'b.tf': 'resource "aws_vpc" "a@" {}' }, 'other tool a.tf:1'],
-  ['files that deploy nothing', { '.github/workflows/a.yaml': 'jobs: @', 'compose.yaml': 'services: @', 'a.ts': '@' }],
+  [
+    'files that deploy nothing',
+    {
+      '.github/workflows/a.yaml': 'jobs: @',
+      'compose.yaml': 'services: @',
+      'a.ts': '@',
+      'kind.yaml': 'apiVersion: kind.x-k8s.io/v1alpha4\nkind: Cluster\nname: a@',
+    },
+  ],
   ['a template that is off', chartFiles('c', off(map('a@'))), 'not rendered c/templates/a.yaml:5'],
   ['a template that prod renders', { ...chartFiles('c', off(map('a@'))), 'c/values-prod.yaml': 'more: true' }],
   ['a branch that is off', chartFiles('c', map('a@') + off('binaryData: {a@: ""}')), 'not rendered c/templates/a.yaml:7'],
+  [
+    'an overlay that stays broken',
+    { 'kustomization.yaml': 'resources: [none.yaml, a.yaml]', 'a.yaml': map('a@') },
+    'not rendered a.yaml:4',
+  ],
   ['a chart that stays broken', chartFiles('c', '{{ end }}', 'a: @'), 'not rendered c/values.yaml:1'],
   [
     'a file that is not listed',

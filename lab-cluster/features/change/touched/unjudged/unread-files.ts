@@ -11,7 +11,7 @@ import { ignoreTest } from '../../../../clients/project/files/patterns.ts';
 import { isChart } from '../../../../clients/project/installer.ts';
 import type { Part } from '../../../../clients/project/project-types.ts';
 import { projectFiles } from '../../../../clients/sources/project-files.ts';
-import { nameOf } from '../../../../clients/sources/source-of.ts';
+import { basesOf, kustomizationIn, namedPaths, nameOf } from '../../../../clients/sources/source-of.ts';
 import { failuresOf } from '../members.ts';
 import type { Pair } from '../pairs.ts';
 import { isTemplateFile, ownLines } from '../templates.ts';
@@ -67,15 +67,23 @@ export function unreadFiles(comparison: Comparison): readonly Unjudged[] {
   return [...found.values()];
 }
 
-/** helm loads every file in a chart's folder, also the values files that it is not given. */
 function readBy(part: Part): readonly string[] {
-  if (!isChart(part)) return inputsOf(part);
+  if (!isChart(part)) return [...inputsOf(part), ...unreachedFiles(part)];
+  // helm loads every file in a chart's folder, also the values files that it is not given.
   const { source, request } = part.rendered;
   const isLoose = (path: string): boolean =>
     path.startsWith(`${source.path}/`) &&
     /\.ya?ml$/.test(path) &&
     !/^\/(?:(?:templates|crds|charts|files)\/|(?:Chart|values|requirements)\.yaml$)/.test(path.slice(source.path.length));
   return inputsOf(part).filter((path) => request.valueFiles.includes(path) || !isLoose(path));
+}
+
+/** A build stops at its first error. */
+function unreachedFiles(part: Part): readonly string[] {
+  if (!('rendered' in part) || part.rendered.rendering.failures.length === 0) return [];
+  const { files, rendered } = part;
+  const folders = [rendered.source.path, ...basesOf({ type: 'overlay', path: rendered.source.path }, files)];
+  return folders.flatMap((folder) => [kustomizationIn(folder, files) ?? folder, ...namedPaths(folder, files)]);
 }
 
 function candidatesIn({ request, project: { files, root, config } }: Version): readonly string[] {
@@ -104,7 +112,9 @@ function whyUnused({ project: { files }, nameOf: shown }: Version, path: string)
   const isSource = isInChart || [...KUSTOMIZATIONS, 'Chart.yaml'].includes(nameOf(path)) || /values.*\.ya?ml$/i.test(shown(path));
   if (isSource || (MANIFEST_NAME.test(path) && (isMeantForCluster(text) || /^- op: /m.test(text))))
     return { type: 'not applied', why: 'is not part of any application that kubelab found' };
-  return whyEncrypted(text) ?? (DEPLOYS.test(text) && !path.endsWith('.json') ? ofOtherTool : undefined);
+  // The settings of kind, eksctl and others have an apiVersion, too.
+  const isSettings = MANIFEST_NAME.test(path) && !/\{[{%]|^#@|kubernetes\.core\./m.test(text);
+  return whyEncrypted(text) ?? (DEPLOYS.test(text) && !isSettings ? ofOtherTool : undefined);
 }
 
 function whyUnseen(comparison: Comparison, version: Version, path: string, uses: readonly Use[]): Reason | undefined {
