@@ -15,6 +15,7 @@ import { rootMessage } from './words.ts';
 export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, end: ContainerStateTerminated, source: WhySource): Ground {
   const container = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((each) => each.name === name);
   if (end.reason === RESTARTING_ALL) return restartOfAll(pod);
+  if (end.reason === 'Unknown') return { ...endCauses.endedWithMachine({ name }), cause: 'container-crashes', hasCause: true };
   if (end.reason === 'OOMKilled') return outOfMemory(name, container, pod);
   if (wasStoppedByProbe(pod, name, end, source)) return failedProbeEnd(pod, name, source);
   if (wasStoppedByHook(pod, name, end, source))

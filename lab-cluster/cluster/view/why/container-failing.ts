@@ -2,12 +2,14 @@
 import { RESTARTING_ALL } from '../../../api/core/pod/spec/restart-rules.ts';
 import { allContainers } from '../../../api/core/pod/spec/used-features.ts';
 import type { ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { popularNameNear } from '../../../clients/application/hazards/commands/unpullable-image.ts';
 import { pullCause } from '../../../clients/application/unpulled-image.ts';
 import { awaitsRestart, containerFailure } from '../pod-health.ts';
 import { containerEnd, startErrorOf } from './container-end.ts';
 import { withoutSecretValues } from './hidden-secrets.ts';
-import { nameIn, reports, runtimeCause } from './kubernetes-messages.ts';
+import { missingConfigIn, nameIn, reports, runtimeCause } from './kubernetes-messages.ts';
 import { newestEvent } from './object-events.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
 import { containerCauses } from './wording/container-failing.ts';
@@ -37,13 +39,18 @@ function endedForGood({ spec, status }: Pod): Finding | undefined {
 /** The container never ran: its message says why. */
 const START_ERROR = 'StartError';
 
+/** After a reboot, the kubelet starts the containers again within this time. */
+const BOOT_MS = 60_000;
+
 function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Finding {
   const { waiting, terminated } = status.state ?? {};
   const end =
     terminated ?? (waiting?.reason === 'CrashLoopBackOff' || waiting?.reason === RESTARTING_ALL ? status.lastState?.terminated : undefined);
   if (end !== undefined) {
     const state = end.reason === START_ERROR ? 'unstartable' : status.restartCount > 0 ? 'restarting' : 'failing';
-    return inState(state, containerEnd(pod, status, end, source));
+    const found = inState(state, containerEnd(pod, status, end, source));
+    const isBooting = end.reason === 'Unknown' && source.dateMs - parseDateMs(end.finishedAt ?? '') < BOOT_MS;
+    return isBooting && awaitsRestart(pod, status) ? { ...found, isTransient: true } : found;
   }
   const error = startErrorOf(waiting?.message ?? waiting?.reason ?? '');
   const ofOwnImage = /^(?:ErrImage|ImagePull)/.test(waiting?.reason ?? '') ? ownImageFinding(pod, status, source) : undefined;
@@ -58,7 +65,7 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
         cause: 'image-not-pulled',
       };
     case 'CreateContainerConfigError':
-      return envFileFinding(pod, status) ?? misconfigured(status, waiting.message ?? '');
+      return envFileFinding(pod, status) ?? suppliedSince(pod, status, source) ?? misconfigured(status, waiting.message ?? '');
     default:
       return {
         ...containerCauses.startError({ name: status.name, error: withoutSecretValues(error.trim(), pod, source) }),
@@ -136,6 +143,15 @@ function meantImage(image: string, source: WhySource): string | undefined {
   const written = /^[\w.-]+(?=(:[^/]*)?$)/.exec(image)?.[0] ?? '';
   const near = found !== undefined && 'missing' in found && found.missing === 'repository' ? popularNameNear(written) : undefined;
   return near && image.replace(written, near);
+}
+
+/** The status keeps its message until the kubelet tries again. */
+function suppliedSince({ metadata }: Pod, { name, state }: ContainerStatus, source: WhySource): Finding | undefined {
+  const missed = missingConfigIn(state?.waiting?.message ?? '');
+  if (missed === undefined) return undefined;
+  const found = source.list(`${missed.kind.toLowerCase()}s`, metadata.namespace).find((each) => each.metadata.name === missed.name);
+  if (found === undefined || (missed.key !== undefined && valueAt(found, ['data', missed.key]) === undefined)) return undefined;
+  return { ...containerCauses.configSupplied({ name, title: `${found.kind} ${missed.name}`, key: missed.key }), isTransient: true };
 }
 
 function misconfigured({ name }: ContainerStatus, message: string): Finding {

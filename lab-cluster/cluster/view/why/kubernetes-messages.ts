@@ -83,6 +83,15 @@ export function probeFieldIn(message: string): Path {
   return probe === undefined ? [] : [`${probe.toLowerCase()}Probe`];
 }
 
+/** The ConfigMap or Secret, or the key in it, that a container's variables lack. */
+export function missingConfigIn(message: string): { readonly kind: string; readonly name: string; readonly key?: string } | undefined {
+  const [, key, kind, name] =
+    /^couldn't find key (\S+) in (ConfigMap|Secret) \S+\/(\S+)$/.exec(message) ??
+    /^()(configmap|secret) "(\S+)" not found$/.exec(message) ??
+    [];
+  return kind === undefined || name === undefined ? undefined : { kind, name, ...(key && { key }) };
+}
+
 export function isWriteConflict(message: string): boolean {
   return message.includes('the object has been modified; please apply your changes');
 }

@@ -346,3 +346,16 @@ test('a sidecar that keeps ending is a problem between its ends too', () => {
   new ScriptRunner(cluster, { files: {} }).run(`printf '%s\\n' --- '${pod}' | kubectl apply -n sound -f -; sleep 32`);
   expect(why('pods/sound/sided')).toMatchObject({ verdict: 'broken', cause: { container: 'side' } });
 });
+
+test('a workload only waits once its missing ConfigMap or key is there', () => {
+  const verdictAfter = (script: string): string => {
+    new ScriptRunner(cluster, { files: {} }).run(script);
+    return why('deployments/supplied/web').verdict;
+  };
+  const apply = (text: string): string => `printf '%s\\n' --- '${text}' | kubectl apply -n supplied -f -`;
+  const user = web('image: nginx, env: [{name: A, valueFrom: {configMapKeyRef: {name: paint, key: a}}}]');
+  expect(verdictAfter(`kubectl create ns supplied; ${apply(user)}; sleep 20`)).toBe('broken');
+  expect(verdictAfter(`${apply(object('ConfigMap', 'paint', 'data: {b: x}'))}; sleep 20`)).toBe('broken');
+  expect(verdictAfter(apply(object('ConfigMap', 'paint', 'data: {a: x}')))).toBe('waiting');
+  expect(verdictAfter('sleep 20')).toBe('works');
+});

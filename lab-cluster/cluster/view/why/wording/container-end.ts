@@ -65,6 +65,10 @@ export const endCauses = defineCauses({
       next: inCluster('Read its logs', logs),
     };
   },
+  endedWithMachine: ({ name }: { name: string }) => ({
+    because: `container ${name} ended when its node went down`,
+    next: safe('The container needs no change. If this happens again, examine the node'),
+  }),
   allRestarted: ({ names, metadata }: { names: string[]; metadata: ObjectMeta }) => ({
     because: `container ${names.join(' or ')} ended with an exit code that matches its rule RestartAllContainers`,
     steps: [
