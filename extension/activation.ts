@@ -82,7 +82,8 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const sources = new SourceLoader(() => app);
   const cluster = { lab, keeper, starter, api, mapper, store, terminals, addresses, verdicts: new ClusterVerdicts(lab, clusterView) };
   const editor = { kubernetes, reader, manifests, refusals, sources, documents, liveFiles, diffs, columns, clusterView };
-  const applying = { rejections: new Rejections(lab, clusterView), declinedNeeds: new Set<string>(), leftovers: new Leftovers(() => app) };
+  const rejections = new Rejections(lab, clusterView, { columns, showLog: () => log.show() });
+  const applying = { rejections, declinedNeeds: new Set<string>(), leftovers: new Leftovers(() => app) };
   const app: App = {
     extension,
     commands: [],

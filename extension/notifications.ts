@@ -11,15 +11,15 @@ export interface Question {
 
 /** Resolves with the button that the user has clicked, like the two functions below. */
 export function showInformation<Button extends string>(text: string, ...buttons: readonly Button[]): Thenable<Button | undefined> {
-  return vscode.window.showInformationMessage(withoutLinks(text), ...buttons);
+  return vscode.window.showInformationMessage(notificationText(text), ...buttons);
 }
 
 export function showWarning<Button extends string>(text: string, ...buttons: readonly Button[]): Thenable<Button | undefined> {
-  return vscode.window.showWarningMessage(withoutLinks(text), ...buttons);
+  return vscode.window.showWarningMessage(notificationText(text), ...buttons);
 }
 
 export function showError<Button extends string>(text: string, ...buttons: readonly Button[]): Thenable<Button | undefined> {
-  return vscode.window.showErrorMessage(withoutLinks(text), ...buttons);
+  return vscode.window.showErrorMessage(notificationText(text), ...buttons);
 }
 
 /** Asks in a dialog, which shows no links. */
@@ -32,6 +32,7 @@ export function choose({ message, detail }: Omit<Question, 'action'>, ...buttons
   return vscode.window.showWarningMessage(message, { modal: true, detail }, ...buttons);
 }
 
-function withoutLinks(text: string): string {
-  return text.replaceAll('](', '] (');
+/** A notification has no style for code. Quotes would look like a part of the YAML. */
+export function notificationText(text: string): string {
+  return text.replaceAll('](', '] (').replace(/`([^`\n]+)`/g, '$1');
 }

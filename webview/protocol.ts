@@ -76,6 +76,13 @@ export interface RejectedApply {
   readonly isEdited: boolean;
 }
 
+export interface RepairedFault {
+  readonly id: number;
+  readonly text: string;
+  /** The action that repaired it. */
+  readonly root: SpanId;
+}
+
 export interface SavedPicture {
   readonly kind: 'application' | 'architecture' | 'sequence' | 'inside';
   readonly svg: string;
@@ -150,6 +157,8 @@ export type FromView =
   | { readonly type: 'remedy'; readonly remedy: Remedy }
   /** Repeats the rejected Apply. */
   | { readonly type: 'applyAgain' }
+  /** Opens the line of a rejected Apply. Without one, it shows the output. */
+  | { readonly type: 'openRejected' }
   | { readonly type: 'applyFault'; readonly wish: FaultWish }
   | { readonly type: 'repairFault' | 'showFaultReport'; readonly id: number | 'all' }
   /** Opens the file that the object was applied from, at its line. */
@@ -215,6 +224,7 @@ export type ToView =
   | { readonly type: 'showLive' }
   /** The user has applied a fault. The view shows the present, with the forecast. */
   | { readonly type: 'showFault' }
+  | { readonly type: 'repaired'; readonly repair: RepairedFault }
   | { readonly type: 'result'; readonly id: number; readonly result: unknown }
   | { readonly type: 'error'; readonly id: number; readonly error: string }
   /** The extension asks the view to show a request, an object or a packet, after a command or a click in the editor. */

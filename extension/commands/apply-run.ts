@@ -60,7 +60,9 @@ export async function showApplied(
   else {
     const sentence = cause?.sentence ?? shortError(outcomeText([failed]));
     const [message, remedy] = [messageOf(outcomes, shown), refusalRemedy(failed)];
-    await app.rejections.show({ sentence, source: underlinedIn ?? source, place: cause, remedy, message, again });
+    const isOnCard = await app.rejections.show({ sentence, source: underlinedIn ?? source, place: cause, remedy, message, again });
+    // The card has only the first error.
+    if (isOnCard && underlinedIn === undefined && outcomes.filter(({ ok }) => !ok).length === 1) return;
   }
   showOutcomes(app, outcomes, { ...shown, verdicts: await verdictsOf(app) });
 }
@@ -114,8 +116,8 @@ async function send(app: App, manifest: ManifestText, verb: 'apply' | 'delete'):
   if (advice !== undefined) {
     app.log('', `$ kubectl ${verb} -f ${source}`, ...errors);
     const message = `Nothing was sent. ${source}, line ${advice.line}: ${advice.sentence}`;
-    if (verb === 'apply')
-      await app.rejections.show({ sentence: advice.sentence, source, place: advice, message, again: repeater(app, manifest) });
+    const rejection = { sentence: advice.sentence, source, place: advice, message, again: repeater(app, manifest) };
+    if (verb === 'apply' && (await app.rejections.show(rejection))) return undefined;
     // A warning disappears by itself, and the error stays underlined.
     void showWarning(message);
     return undefined;
@@ -190,8 +192,7 @@ export function showOutcomes(app: App, outcomes: readonly Outcome[], { underline
     vscode.window.setStatusBarMessage(acceptedText(outcomes, verdicts), 8000);
     return;
   }
-  const isInView = app.clusterView.isVisible && !app.clusterView.showsPast && !outcomes.some(({ status }) => isUnreadablePatch(status));
-  if (underlinedIn !== undefined && isInView) {
+  if (underlinedIn !== undefined && app.clusterView.showsLiveCard) {
     // The view explains the error and the file underlines the fields. A message would cover one of them.
     vscode.window.setStatusBarMessage(`$(error) Rejected: the errors are underlined in ${underlinedIn}`, 12_000);
     return;

@@ -2,17 +2,20 @@
 import { vscode } from '../vscode.ts';
 import { applyText } from './apply-run.ts';
 import { defineCommand } from './command.ts';
-import { firstSample, sampleDocument } from './open-sample.ts';
+import { firstSample, sampleDocument, sampleText } from './open-sample.ts';
 
 export const applySample = defineCommand({
   id: 'kubelab.applySample',
   title: 'Apply the Sample',
   palette: false,
   async run(app) {
-    const document = await sampleDocument(app, firstSample, vscode.window.visibleTextEditors);
-    if (!vscode.window.visibleTextEditors.some((editor) => editor.document === document)) {
+    const text = await sampleText(app, firstSample);
+    let document = vscode.window.visibleTextEditors.find((editor) => editor.document.getText() === text)?.document;
+    if (document === undefined) {
+      // The columns come first, because VS Code soon opens a tab of its own for an unsaved document.
       const { file, view } = await app.columns.aroundWalkthrough();
-      await vscode.window.showTextDocument(document, { viewColumn: file, preview: false });
+      document = await sampleDocument(app, firstSample);
+      await vscode.window.showTextDocument(document, { viewColumn: file, preview: false, preserveFocus: true });
       app.clusterView.show(true, view);
     }
     await applyText(app, { text: document.getText(), source: firstSample, document });

@@ -17,15 +17,12 @@ export const openSample = defineCommand({
   },
 });
 
-/** If one of the `editors` has the sample's text, no second copy is made. */
-export async function sampleDocument(
-  { extension }: App,
-  name: string,
-  editors: readonly vscode.TextEditor[] = [],
-): Promise<vscode.TextDocument> {
-  const content = await textOf(vscode.Uri.joinPath(extension.extensionUri, 'walkthroughs', 'samples', name));
-  const shown = editors.find(({ document }) => document.getText() === content);
-  if (shown !== undefined) return shown.document;
+export function sampleText({ extension }: App, name: string): Promise<string> {
+  return textOf(vscode.Uri.joinPath(extension.extensionUri, 'walkthroughs', 'samples', name));
+}
+
+export async function sampleDocument(app: App, name: string): Promise<vscode.TextDocument> {
+  const content = await sampleText(app, name);
   const [namesake] = await host.findFiles(name, undefined, 1);
   // The user's own file may have the same name.
   return namesake !== undefined && (await textOf(namesake)) === content

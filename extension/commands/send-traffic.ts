@@ -1,4 +1,5 @@
 // Starts steady requests to a Service, Ingress, Gateway or route. The Application picture counts them on its lines.
+import { vscode } from '../vscode.ts';
 import { showInformation, showWarning } from '../notifications.ts';
 import { defineCommand } from './command.ts';
 import { stopTraffic } from './stop-traffic.ts';
@@ -19,6 +20,7 @@ export const sendTraffic = defineCommand({
     app.log('', ...lines.map((line) => `# ${line}`));
     if (isRejected) return void showWarning(lines.join(' '));
     if (picture === 'show') app.clusterView.showApplication();
+    if (picture === 'show' || app.clusterView.showsLiveCard) return void vscode.window.setStatusBarMessage(lines.join(' '), 12_000);
     // The message may outlast the cluster, and its button must not start a new one.
     void showInformation(lines.join(' '), stopTraffic.title).then((button) =>
       button === undefined || !app.lab.isRunning ? undefined : stopTraffic.run(app, ref),

@@ -63,6 +63,7 @@ scenario('apply-and-repair', 'a fault has a row and a report that follows the cl
   await user.runs('showFaultReport', 9);
   user.seesText();
   await user.quietly(() => user.runs('killComponent', 'kube-controller-manager'));
+  user.app.clusterView.close();
   await user.runs('repairAllFaults');
   await user.clicks('Show What Happened');
   await user.waits(2);

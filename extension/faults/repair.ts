@@ -3,10 +3,8 @@ import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
 import { showInformation } from '../notifications.ts';
 import { parseNodeId } from '../views/tree-node.ts';
-import { showReport } from './report.ts';
+import { announceRepair, showReport } from './report.ts';
 import { walkthroughKeys } from '../views/walkthrough.ts';
-
-const reportButton = 'Show What Happened';
 
 export async function repair(app: App, argument: unknown): Promise<void> {
   const fault = argument === 'all' ? argument : await faultOf(app, argument, 'Repair a fault', 'active');
@@ -16,9 +14,7 @@ export async function repair(app: App, argument: unknown): Promise<void> {
   const last = faults.at(-1);
   if (last === undefined) return void showInformation(staying ?? 'No fault is active.');
   const text = faults.length === 1 ? `Fault ${last.id} was repaired after ${last.seconds} s.` : `${faults.length} faults were repaired.`;
-  void showInformation(staying === undefined ? text : `${text} ${staying}`, reportButton).then(
-    (picked) => picked && showReport(app, last.id),
-  );
+  await announceRepair(app, last.id, staying === undefined ? text : `${text} ${staying}`);
 }
 
 export async function report(app: App, argument: unknown): Promise<void> {

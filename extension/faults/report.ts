@@ -1,6 +1,7 @@
 // Shows the forecast and the report of a fault as a document, which follows the cluster while it is visible.
 import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
+import { showInformation } from '../notifications.ts';
 
 const scheme = 'kubelab-fault';
 const refreshMs = 2000;
@@ -12,6 +13,13 @@ export async function showReport(app: App, id: number): Promise<void> {
   registered.add(app);
   const document = await vscode.workspace.openTextDocument(vscode.Uri.from({ scheme, path: `/Fault ${id}.md`, query: String(id) }));
   await vscode.window.showTextDocument(document, { preview: true, viewColumn: await app.columns.forFiles() });
+}
+
+export async function announceRepair(app: App, id: number, text: string): Promise<void> {
+  const [action] = await app.lab.call('episodes', { limit: 1 });
+  if (action !== undefined) app.clusterView.noteRepair({ id, text, root: action.root });
+  if (app.clusterView.isVisible) vscode.window.setStatusBarMessage(`$(tools) ${text}`, 8000);
+  else void showInformation(text, 'Show What Happened').then((picked) => picked && showReport(app, id));
 }
 
 function register(app: App): vscode.Disposable {

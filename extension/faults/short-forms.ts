@@ -4,10 +4,9 @@ import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
 import { inOneLine } from '../commands/picker-width.ts';
 import { withShortNames } from '../../lab-cluster/clients/drawing/short-names.ts';
-import { showInformation } from '../notifications.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 import { confirmForecast } from './confirm-forecast.ts';
-import { showReport } from './report.ts';
+import { announceRepair } from './report.ts';
 
 export type Order = Pick<LabMethods['fault']['params'], 'fault' | 'parameters'>;
 
@@ -32,9 +31,7 @@ export async function announceFault(app: App, name: string, target: string, chan
   if (fault === undefined) return;
   if (change === 'begun') return app.clusterView.showFault();
   const { id, title, seconds } = fault;
-  void showInformation(`Fault ${id} was repaired after ${seconds} s (${title}).`, 'Show What Happened').then(
-    (picked) => picked && showReport(app, id),
-  );
+  await announceRepair(app, id, `Fault ${id} was repaired after ${seconds} s (${title}).`);
 }
 
 /**

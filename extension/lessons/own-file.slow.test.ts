@@ -29,6 +29,8 @@ test('Apply on an own file or overlay asks in a lesson, and can return to the us
     await user.runs('applyFile');
     await user.waits(2);
     const [columns, actions] = [await layout(), await user.call('episodes', { limit: 9 })];
+    await user.runs('openLesson', '#/');
+    expect(await layout(), 'Home is maximised').not.toEqual(columns);
     await startsLesson(user);
     for (const file of ['own.yaml', 'app/next.yaml']) await user.runs('applyFile', user.uri(file));
     expect([await has('own'), await has('next')]).toEqual([false, false]);

@@ -159,9 +159,7 @@ export class SourceActions {
         return this.#showFailure(verb, prepared, check.failure);
       const message = lines.findLast((line) => /^error: /i.test(line)) ?? lines.at(-1) ?? '';
       const sentence = shortError(message);
-      if (verb === 'apply') await app.rejections.show({ ...applied, sentence, message: sentence });
-      // A message would cover the card.
-      if (verb === 'apply' && app.clusterView.isVisible && !app.clusterView.showsPast) return;
+      if (verb === 'apply' && (await app.rejections.show({ ...applied, sentence, message: sentence }))) return;
       return void showWarning(sentence, 'Show Output').then((choice) => choice !== undefined && app.showLog());
     }
     if (!ok) {
@@ -209,7 +207,7 @@ export class SourceActions {
     const text = `Nothing was sent. ${failurePlace(source, { message, spot })}: ${message}`;
     const place = spot && { uri: host.uriOf(spot.path), line: spot.start[0] + 1 };
     const rejected = { sentence: shortError(message), source: spot ? nameIn(source, spot.path) : lastParts(source.path, 1), place };
-    if (verb === 'apply') await this.#app.rejections.show({ ...rejected, message: text, again: () => applyAgain(source) });
+    if (verb === 'apply' && (await this.#app.rejections.show({ ...rejected, message: text, again: () => applyAgain(source) }))) return;
     // A warning disappears by itself, and the error stays underlined.
     const shown = showWarning(text, ...(spot ? ['Open the Line'] : []));
     void shown.then((choice) => (choice === undefined || spot === undefined ? undefined : this.#reveal(spot)));

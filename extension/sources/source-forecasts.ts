@@ -10,16 +10,19 @@ import { LineMarks, type LineRange } from '../editor/lenses/line-marks.ts';
 import type { OpenSources } from './open-sources.ts';
 import { PacedCalls } from './paced-calls.ts';
 import { hasMadeUpValues, keyOf, type Plan, releaseOf } from './plan.ts';
-import type { Question } from './source-protocol.ts';
+import type { Question, Target } from './source-protocol.ts';
 import { pathOf, requestOfTarget, unsavedTexts } from './uris.ts';
 
 /** One value may change a label in every object. */
 const MAX_MARKED_FIELDS = 200;
 
+/** `preparation` has the made-up values, without which the chart does not render. */
+type SourceForecast = ApplyForecast & Pick<Target, 'preparation'>;
+
 export class SourceForecasts implements vscode.Disposable {
   readonly #app: App;
   readonly #open: OpenSources;
-  readonly #cache: ForecastCache<ApplyForecast>;
+  readonly #cache: ForecastCache<SourceForecast>;
   readonly #marks = new LineMarks();
   readonly #renderings = new PacedCalls();
 
@@ -48,7 +51,7 @@ export class SourceForecasts implements vscode.Disposable {
     this.#renderings.dispose();
   }
 
-  async #forecastOf(document: vscode.TextDocument, plan: Plan, question: Question): Promise<ApplyForecast | undefined> {
+  async #forecastOf(document: vscode.TextDocument, plan: Plan, question: Question): Promise<SourceForecast | undefined> {
     const { lab, reader } = this.#app;
     const { source, namespace } = plan.target;
     if (source.type === 'overlay') {
@@ -71,7 +74,11 @@ export class SourceForecasts implements vscode.Disposable {
       ([path, content]) => path + (typeof content === 'string' ? content : fromByteArray(content)),
     );
     const key = [keyOf(plan.target), plan.installed?.revision, plan.installed?.status, JSON.stringify(preparation), ...contents].join('\0');
-    const render = async () => [await lab.call('forecastRelease', { ...request, ...(await this.#madeUpFor(plan, question)) })];
+    const render = async () => {
+      const madeUp = await this.#madeUpFor(plan, question);
+      const forecast = await lab.call('forecastRelease', { ...request, ...madeUp });
+      return [{ ...forecast, ...(madeUp?.preparation && { preparation: madeUp.preparation }) }];
+    };
     const ask = async () => (await this.#renderings.run(document, render)) ?? [];
     return (await this.#cache.of(document, [key], ask))[0];
   }
@@ -87,10 +94,11 @@ export class SourceForecasts implements vscode.Disposable {
     return preparation && { preparation, needs };
   }
 
-  async #linesOf(path: string, question: Question, forecast: ApplyForecast | undefined): Promise<readonly LineRange[]> {
+  async #linesOf(path: string, question: Question, forecast: SourceForecast | undefined): Promise<readonly LineRange[]> {
     const all = forecast?.objects.flatMap(({ names, fields }) => fields.map((field) => ({ object: names, paths: [field] }))) ?? [];
     if (all.length === 0) return [];
-    const spots = await this.#app.reader.call('fieldsInSource', { ...question, fields: all.slice(0, MAX_MARKED_FIELDS) });
+    const target = { ...question.target, ...(forecast?.preparation && { preparation: forecast.preparation }) };
+    const spots = await this.#app.reader.call('fieldsInSource', { ...question, target, fields: all.slice(0, MAX_MARKED_FIELDS) });
     return spots.flatMap((spot) => (spot?.path === path ? [[spot.start[0], spot.end[0]] as const] : []));
   }
 }

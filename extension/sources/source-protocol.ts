@@ -43,6 +43,8 @@ export interface Target {
   readonly isSealed?: true;
   /** In a lesson, nothing is filled or left out. The same holds without `project`. */
   readonly isLiteral?: true;
+  /** Only for a chart. It replaces the one that the files alone lead to, and may have made-up values. */
+  readonly preparation?: ChartPreparation;
 }
 
 export interface Question {

@@ -1,10 +1,10 @@
 // Tests the extension's side of the Application picture: the preview, the places of problems, Save Picture and the shared selection.
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Problem } from '../../lab-cluster/clients/drawing/diagram-types.ts';
 import type { FromView, ToView } from '../../webview/protocol.ts';
 import { configMapText, deploymentText, together } from '../test/manifests.ts';
 import type { Panel } from '../test/stand-in/panels.ts';
-import { scenariosIn } from '../test/stand-in/scenario.ts';
+import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { Selection, TextEditorSelectionChangeKind } from '../test/stand-in/values.ts';
 
@@ -153,3 +153,26 @@ scenario('selection', 'picture, tree and editor share the selection without an e
   await movesCursor('ports', 'Command');
   await movesCursor('ports', 'Keyboard');
 });
+
+test('after a preview, Apply again sends the corrected file, and the card takes the place of notifications', () =>
+  withUser({ files }, async (user) => {
+    await user.has(deploymentText('web', 1).replaceAll('app: web', 'app: old'));
+    await user.opens('app/web.yaml');
+    await user.runs('previewApplication');
+    await seesPicture(user);
+    await sends(user, { type: 'applyPreview' });
+    await sends(user, { type: 'closePreview' });
+    const seen = user.transcript.length;
+    await user.replaces('kind: Deployment', 'kind: [Deployment');
+    await user.waits(1);
+    await sends(user, { type: 'applyAgain' });
+    await user.replaces('[Deployment', 'Deployment');
+    for (const _ of ['selector', 'template']) await user.replaces('app: web', 'app: old');
+    await user.opens('app/service.yaml');
+    await sends(user, { type: 'openRejected' });
+    expect(user.editor.document.uri.path).toMatch(/web\.yaml$/);
+    await sends(user, { type: 'applyAgain' });
+    expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({ spec: { replicas: 2 } });
+    await user.runs('sendTraffic', 'object::services/default/web');
+    expect(user.transcript.slice(seen)).not.toMatch(/^ {2}(?:warning|information):/m);
+  }));

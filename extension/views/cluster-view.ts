@@ -3,7 +3,16 @@ import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { PacketWalk, TraceStep } from '../../lab-cluster/index.ts';
-import type { FaultyLines, FromView, LessonStrip, Preview, RejectedApply, ToView, ViewMethod } from '../../webview/protocol.ts';
+import type {
+  FaultyLines,
+  FromView,
+  LessonStrip,
+  Preview,
+  RejectedApply,
+  RepairedFault,
+  ToView,
+  ViewMethod,
+} from '../../webview/protocol.ts';
 import { type ObjectRef, parseRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { ManifestClient } from '../editor/manifest-client.ts';
 import type { Manifests } from '../editor/manifests.ts';
@@ -78,7 +87,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   readonly #sourceChanges = new Emitter<void>();
   #faultyLines: FaultyLines = {};
   #rejection: RejectedApply | undefined;
-  readonly #repeats = new Emitter<void>();
+  readonly #rejectionWishes = new Emitter<'applyAgain' | 'openRejected'>();
   readonly #relay: ApplicationRelay;
   readonly #selections = new Emitter<string>();
   readonly #boxWishes = new Emitter<Extract<FromView, { type: 'showField' | 'describeImage' }>>();
@@ -133,6 +142,11 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     return this.#panel?.visible === true;
   }
 
+  /** The card lies where VS Code shows notifications, so it takes their place. An open box has a card of its own. */
+  get showsLiveCard(): boolean {
+    return this.isVisible && this.#lab.isRunning && !this.showsPast && !this.hasPreview && this.shownBox === undefined;
+  }
+
   get hidesCauses(): boolean {
     return this.#isDrillStarting || this.#strip?.hidesCauses === true;
   }
@@ -163,7 +177,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   /** Fires when an open box needs the editor. */
   readonly onBoxWish = this.#boxWishes.event;
-  readonly onApplyAgain = this.#repeats.event;
+  readonly onRejectionWish = this.#rejectionWishes.event;
 
   get hasPreview(): boolean {
     return this.#previewOwner !== undefined;
@@ -260,6 +274,10 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   showFault(): void {
     this.#deliver({ type: 'showFault' });
+  }
+
+  noteRepair(repair: RepairedFault): void {
+    this.#post({ type: 'repaired', repair });
   }
 
   showPast(timeUs: number): void {
@@ -465,7 +483,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       case 'remedy':
         return vscode.commands.executeCommand('kubelab.repair', message.remedy);
       case 'applyAgain':
-        return this.#repeats.fire();
+      case 'openRejected':
+        return this.#rejectionWishes.fire(message.type);
       case 'applyFault':
         await vscode.commands.executeCommand('kubelab.applyFault', message.wish);
         return;

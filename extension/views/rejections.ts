@@ -5,7 +5,10 @@ import type { RejectedApply } from '../../webview/protocol.ts';
 import { remedyAction, remedyDocuments } from '../editor/remedy-action.ts';
 import { Emitter } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
+import { notificationText } from '../notifications.ts';
 import type { ClusterView } from './cluster-view.ts';
+import type { Columns } from './editor-columns.ts';
+import { showLine } from './show-line.ts';
 
 interface Rejection extends Pick<RejectedApply, 'sentence' | 'source' | 'remedy'> {
   /** The line counts from 1. */
@@ -16,9 +19,15 @@ interface Rejection extends Pick<RejectedApply, 'sentence' | 'source' | 'remedy'
   readonly again: () => unknown;
 }
 
+interface Editor {
+  readonly columns: Columns;
+  showLog(): void;
+}
+
 export class Rejections implements vscode.Disposable {
   readonly #lab: LabClient;
   readonly #view: ClusterView;
+  readonly #editor: Editor;
   readonly #outdated = new Emitter<string>();
   readonly #subscriptions: vscode.Disposable;
   #newest: (Rejection & Pick<RejectedApply, 'after' | 'isEdited'>) | undefined;
@@ -26,29 +35,30 @@ export class Rejections implements vscode.Disposable {
   /** Fires with the text of a notification whose cause is gone. VS Code hides a warning by itself, and the page needs this. */
   readonly onOutdated = this.#outdated.event;
 
-  constructor(lab: LabClient, view: ClusterView) {
-    [this.#lab, this.#view] = [lab, view];
+  constructor(lab: LabClient, view: ClusterView, editor: Editor) {
+    [this.#lab, this.#view, this.#editor] = [lab, view, editor];
     this.#subscriptions = vscode.Disposable.from(
       lab.onOtherHistory(() => this.clear()),
-      view.onApplyAgain(() => void this.#newest?.again()),
+      view.onRejectionWish((wish) => void (wish === 'applyAgain' ? this.#newest?.again() : this.#open())),
       vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => contentChanges.length > 0 && this.#noteEdit(document)),
       vscode.languages.registerCodeActionsProvider(remedyDocuments, this, { providedCodeActionKinds: [vscode.CodeActionKind.QuickFix] }),
     );
   }
 
-  /** Call this before the notification appears. */
-  async show(rejection: Rejection): Promise<void> {
+  /** Returns whether the user sees it on the card. Otherwise the caller shows the notification. */
+  async show(rejection: Rejection): Promise<boolean> {
     const [action] = this.#lab.isRunning ? await this.#lab.call('episodes', { limit: 1 }).catch(() => []) : [];
     // In a drill or an exam, the repair is the learner's task.
     const remedy = this.#view.hidesCauses || this.#lab.hasExam ? undefined : rejection.remedy;
     this.clear();
     this.#newest = { ...rejection, remedy, after: action?.root ?? 0, isEdited: false };
     this.#post();
+    return this.#view.showsLiveCard;
   }
 
   clear(): void {
     if (this.#newest === undefined) return;
-    this.#outdated.fire(this.#newest.message);
+    this.#outdated.fire(notificationText(this.#newest.message));
     this.#newest = undefined;
     this.#post();
   }
@@ -68,9 +78,15 @@ export class Rejections implements vscode.Disposable {
     this.#subscriptions.dispose();
   }
 
+  async #open(): Promise<void> {
+    const { place } = this.#newest ?? {};
+    if (place === undefined) return this.#editor.showLog();
+    await showLine(place.uri, place.line, await this.#editor.columns.forFiles());
+  }
+
   #noteEdit({ uri }: vscode.TextDocument): void {
     if (this.#newest?.isEdited !== false || String(this.#newest.place?.uri) !== String(uri)) return;
-    this.#outdated.fire(this.#newest.message);
+    this.#outdated.fire(notificationText(this.#newest.message));
     this.#newest = { ...this.#newest, isEdited: true, remedy: undefined };
     this.#post();
   }

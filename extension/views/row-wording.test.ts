@@ -43,7 +43,7 @@ test.each<[string, string, Health, number, string, string]>([
   ['…-pzb4v', '1/1 Running, 2 restarts', 'ok', 2, 'node-1', '…-pzb4v Pod · 1/1 · ↻2 · node-1 · 5m'],
   ['…-pzb4v', 'ImagePullBackOff, 2 restarts', 'bad', 2, 'node-1', '…-pzb4v Pod · ImagePullBackOff · ↻2 · node-1 · 5m'],
   ['…-pzb4v', '0/1 ContainerCreating', 'busy', 0, 'node-1', '…-pzb4v Pod · ContainerCreating · node-1 · 5m'],
-  ['coredns-66bc5c9577-6gfw6', '0/1 Running', 'busy', 0, '', 'coredns-…-6gfw6 Pod 0/1 · 5m'],
+  ['coredns-66bc5c9577-6gfw6', '0/1 Running', 'busy', 0, '', 'coredns-…-6gfw6 Pod · 0/1 · 5m'],
 ])('the row of pod %s with the state "%s" keeps its restarts, node and age', (label, description, health, restarts, node, expected) => {
   const row = { ...clusterWideRow, label, kind: 'Pod', description, health, pod: { node, restarts, age: '5m' } };
   expect(Object.values(wordingOf(row, 2)).join(' ')).toBe(expected);

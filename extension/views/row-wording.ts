@@ -77,9 +77,11 @@ function podWording(row: TreeNode, { node, age, restarts }: NonNullable<TreeNode
   const description = row.description.replace(/, \d+ restarts?/, '');
   // The count of ready containers implies "Running". Every other state keeps its word.
   const count = description.replace(/(?<=\d) Running(?:, assumed)?$/, '');
-  const whole = [`Pod · ${description}`, `Pod · ${count}`, `Pod ${count}`].flatMap(labelled);
-  const cut = objectTexts({ ...row, description: count }, 'Pod').flatMap(labelled);
-  return whole.map(withFacts).find(fits) ?? withFacts(cut.find(fits) ?? { label: row.label, details: `Pod · ${description}` });
+  const whole = [`Pod · ${description}`, `Pod · ${count}`].flatMap(labelled);
+  const cut = objectTexts({ ...row, description: count }, 'Pod')
+    .filter((text) => text.startsWith('Pod · '))
+    .flatMap(labelled);
+  return whole.map(withFacts).find(fits) ?? withFacts(cut.find(fits) ?? { label: withShortNames(row.label), details: `Pod · ${count}` });
 }
 
 function objectTexts({ description, health }: TreeNode, kind: string): readonly string[] {

@@ -19,6 +19,11 @@ test('each button completes its own step without a question, the manifest stays 
     for (const [index, { id }] of walkthrough.steps.entries()) {
       await clicks(id);
       expect(walkthrough.steps.filter(({ completionEvents }) => completionEvents.some(hasHappened))).toHaveLength(index + 1);
+      for (let turn = 0; id === 'recovery' && turn < 40; turn++) {
+        await user.call('skip', { ms: 250 });
+        const causes = (await user.call('verdicts', null)).problems.map(({ cause }) => cause?.name);
+        expect(causes, 'a reboot is not a crash').not.toContain('container-crashes');
+      }
       await user.call('skip', { ms: id === 'failure' ? 380_000 : 20_000 });
       if (id !== 'failure') continue;
       expect((await pods()).filter(({ node }) => node === 'node-1')).toMatchObject([{ terminating: true }]);

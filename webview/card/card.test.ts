@@ -211,10 +211,23 @@ test('a rejected Apply has its plain sentence until the file is edited, and goes
   const rejection = { source: 'web.yaml', line: 7, sentence: '`replicas` must be at least 0.', after, isEdited: false };
   await view.receive({ type: 'rejection', rejection });
   expect(card()[0]).toBe('Apply failed for web.yaml, line 7: replicas must be at least 0.');
+  await click(button('Open line 7'));
+  expect(view.sent()).toEqual([{ type: 'openRejected' }]);
   await view.receive({ type: 'rejection', rejection: { ...rejection, isEdited: true } });
   expect(card()[0]).toBe('You have edited web.yaml since its Apply failed.');
   await click(button('Apply again'));
   expect(view.sent()).toEqual([{ type: 'applyAgain' }]);
   await view.lab({ newest: after + 1 });
   expect(card()[0]).not.toContain('web.yaml');
+});
+
+test('after a repair it describes the application and offers the report, and running traffic can be stopped', async () => {
+  const view = await open({ trafficTo: ['services/default/web'] });
+  const root = view.state.lab?.newest ?? 0;
+  await view.receive({ type: 'repaired', repair: { id: 2, text: 'Fault 2 was repaired after 5 s.', root } });
+  expect(card()[0]).toMatch(/^web is ready\. The cluster/);
+  for (const name of ['Report', 'Stop traffic to web']) await click(button(name));
+  expect(view.sent()).toMatchObject([{ type: 'showFaultReport', id: 2 }, { command: 'stopTraffic' }]);
+  await view.lab({ newest: root + 1 });
+  expect(texts('.card-links button')).not.toContain('Report');
 });

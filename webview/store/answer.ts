@@ -74,7 +74,7 @@ export type Deed =
   | { readonly tab: 'cluster' }
   | { readonly manifest: Repair }
   /** The editor does it. */
-  | { readonly ask: Extract<FromView, { readonly type: 'remedy' | 'applyAgain' }> }
+  | { readonly ask: Extract<FromView, { readonly type: 'remedy' | 'applyAgain' | 'openRejected' }> }
   | { readonly fault: FaultWish }
   /** These two take the id of a fault. */
   | { readonly repair: number | 'all' }

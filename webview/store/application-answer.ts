@@ -85,7 +85,10 @@ export function withApplication(view: ViewData, problem: Notice, answer: Answer)
 
 /** Beside another object's name, "this name" would mean that one. */
 function titleWithName({ title, wrong }: Note): string {
-  return title.replace('this name', /^[\w.-]+$/.test(wrong?.value ?? '') ? `the name **${wrong?.value}**` : 'the name that it uses');
+  return title.replace(
+    /this (name|key|port)\b/,
+    /^[\w.-]+$/.test(wrong?.value ?? '') ? `the $1 **${wrong?.value}**` : 'the $1 that it uses',
+  );
 }
 
 /** Only the Application picture shows traffic, so only there a selected Service or route offers it beside the answer. */

@@ -120,6 +120,8 @@ export class Conductor implements UserActions {
         return this.#store.dispatch({ do: 'sources', sources: message.sources });
       case 'services':
         return this.#store.dispatch({ do: 'services', ports: message.ports });
+      case 'repaired':
+        return this.#store.dispatch({ do: 'switch', part: { repaired: message.repair } });
       case 'knowsOpening':
         return this.#store.dispatch({ do: 'switch', part: { knowsOpening: true } });
       case 'noPorts':

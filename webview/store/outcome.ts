@@ -42,7 +42,8 @@ export function outcomeAnswer(view: ViewData): Answer {
   }
   const doubt = doubtText(view);
   if (doubt !== undefined) return { ...plainAnswer, icon: 'warning', text: doubt };
-  const outcome = episode !== undefined && hasNews(view) ? outcomeOf(view, episode) : undefined;
+  // After a repair, the state of the application matters more than the last step of a controller.
+  const outcome = episode !== undefined && hasNews(view) && episode.root !== view.repaired?.root ? outcomeOf(view, episode) : undefined;
   if (outcome === undefined || episode === undefined) {
     return summary(view, own);
   }

@@ -2,7 +2,16 @@
 import type { ActionRow, Analogy, DueRow, Episode, Explanation, FlowRow, Micros } from '../../lab-cluster/index.ts';
 import type { Diagram, Traffic } from '../../lab-cluster/clients/drawing/diagram-types.ts';
 import type { BookmarkRow, Cursor, LabMethods, LabState, ServicePort } from '../../lab-cluster/host/protocol.ts';
-import { clockText, labClock, type FaultyLines, type RejectedApply, type LessonStrip, type Preview, type Source } from '../protocol.ts';
+import {
+  clockText,
+  labClock,
+  type FaultyLines,
+  type RejectedApply,
+  type RepairedFault,
+  type LessonStrip,
+  type Preview,
+  type Source,
+} from '../protocol.ts';
 import { type DrawingChoices, firstChoices } from './drawing-choices.ts';
 import { firstTabs, type Tabs } from './tabs.ts';
 import { emptyPicture, type Picture } from './picture.ts';
@@ -82,6 +91,7 @@ export interface ViewData {
   readonly lesson: LessonStrip | undefined;
   /** Files that objects were applied from. */
   readonly sources: readonly Source[];
+  readonly repaired?: RepairedFault;
   readonly rejection?: RejectedApply | undefined;
   readonly faultyLines: FaultyLines;
   /** The object whose manifest has the editor's cursor. Its card is outlined while nothing is selected. */
@@ -98,7 +108,7 @@ export interface ViewData {
 }
 
 export type Switches = Partial<
-  Pick<ViewData, 'showsSequence' | 'showsEveryMessage' | 'showsSystemPods' | 'showsAllParts' | 'knowsOpening'>
+  Pick<ViewData, 'showsSequence' | 'showsEveryMessage' | 'showsSystemPods' | 'showsAllParts' | 'knowsOpening' | 'repaired'>
 >;
 
 export const live: Cursor = { at: 'live' };

@@ -8,6 +8,7 @@ import { forecastPart, keysPart, overview } from '../explanation/overview-part.t
 import { type Answer, plainAnswer, type Repair, restartOffer, withRemedy } from '../store/answer.ts';
 import { withApplication, withFailingCalls } from '../store/application-answer.ts';
 import { factText } from '../store/facts.ts';
+import { nameOf } from '../store/format.ts';
 import { outcomeAnswer } from '../store/outcome.ts';
 import { placeOf } from '../store/places.ts';
 import type { Notice } from '../card/notices/notice.ts';
@@ -110,11 +111,23 @@ function outcomeOrWaiting(view: ViewData): Answer {
   const [waiter] = waitingClients(view);
   if (waiter === undefined) {
     const outcome = withFailingCalls(view, outcomeAnswer(view));
-    return reminderAnswer(view, outcome) ?? restingAnswer(view, outcome);
+    return withTrafficStop(view, withRepaired(view, reminderAnswer(view, outcome) ?? restingAnswer(view, outcome)));
   }
   const reason = view.lab?.paused === true ? 'The cluster is paused.' : 'The cluster is running slowly.';
   const text = `**${waiter.client}** is waiting for a response to ${waiter.request}. ${reason}`;
   return { ...plainAnswer, icon: 'clock', text };
+}
+
+function withRepaired({ repaired, lab }: ViewData, answer: Answer): Answer {
+  if (repaired === undefined || repaired.root !== lab?.newest) return answer;
+  return { ...answer, note: repaired.text, links: [...(answer.links ?? []), { label: 'Report', report: repaired.id }] };
+}
+
+/** The traffic of a lesson is part of its task. */
+function withTrafficStop({ picture, lesson }: ViewData, answer: Answer): Answer {
+  const object = picture.trafficTo?.findLast((each) => each !== picture.entrance || answer.evidence === undefined);
+  if (object === undefined || lesson !== undefined) return answer;
+  return { ...answer, links: [...(answer.links ?? []), { label: `Stop traffic to ${nameOf(object)}`, command: 'stopTraffic', object }] };
 }
 
 /** Work in progress and failures come first. A lesson asks the learner to find this out. */
@@ -145,7 +158,11 @@ function problemAnswer(view: ViewData, problem: Notice, index: number, count: nu
       applied.remedy === undefined || applied.remedy.warning !== undefined
         ? [{ label: 'Apply again', ask: { type: 'applyAgain' } } as const]
         : [];
-    return { ...answer, links, ...(applied.isEdited && { icon: 'file', tone: '' }) };
+    const open = {
+      label: applied.line === undefined ? 'Show output' : `Open line ${applied.line}`,
+      ask: { type: 'openRejected' },
+    } as const;
+    return { ...answer, links: applied.isEdited ? links : [open, ...links], ...(applied.isEdited && { icon: 'file', tone: '' }) };
   }
   const refused =
     problem.isRefusal === true && view.flow?.root === view.episode?.root ? view.flow?.steps.find(({ isFailed }) => isFailed) : undefined;

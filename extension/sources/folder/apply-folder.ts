@@ -34,14 +34,14 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
   if (!(await app.chooseClusterFor(request.paths.map((path) => host.uriOf(path))[0]))) return false;
   const isBare = isLearning(app);
   const read = await planFor(app, isBare ? { ...request, isLiteral: true } : request);
-  if (!canSend(read)) return options.applyAlone?.() ?? showRefusal(app, title, read);
+  if (!canSend(read)) return options.applyAlone?.() ?? showRefusal(app, request, read);
   if (!(await app.ensureCluster())) return false;
   const offered = isBare ? [] : await app.lab.call('offerStandIns', { needs: read.needs });
   const hasStandIns = offered.length === 0 ? !isBare : await askForStandIns(title, offered);
   if (hasStandIns === undefined) return false;
   if (!isBare) for (const need of read.needs) app.declinedNeeds[hasStandIns ? 'delete' : 'add'](needKey(need));
   const plan = hasStandIns || !read.hasMadeUpValues ? read : await planFor(app, { ...request, isLiteral: true });
-  if (!canSend(plan)) return showRefusal(app, title, plan);
+  if (!canSend(plan)) return showRefusal(app, request, plan);
   const needs = hasStandIns ? plan.needs : [];
   const changesManifests = needs.some(({ neededBy }) => neededBy.some(({ edits }) => edits !== undefined));
   const guesses = { matches: isBare ? [] : plan.matches, notes: [...plan.notes, ...(hasStandIns ? webhookNotes(plan) : [])] };
@@ -90,17 +90,32 @@ function webhookNotes({ steps }: FolderPlan): readonly string[] {
   return hasOne ? ['Webhooks and APIServices are left out, because their servers may not run here. To add one, apply its file.'] : [];
 }
 
-function showRefusal(app: App, title: string, { errors, failures, notes, cause }: FolderPlan): false {
+async function showRefusal(app: App, request: ProjectRequest, { errors, failures, notes, cause }: FolderPlan): Promise<false> {
   const reasons = [...errors, ...failures, ...notes];
   app.log(...reasons);
-  if (reasons.length === 0) void showInformation(`${title} has no manifest, chart or overlay.`);
-  else if (errors.length === 0 && cause !== undefined)
-    void showWarning(
-      `Nothing was sent. ${cause.name}, line ${cause.line}: ${cause.sentence ?? shortError(failures[0] ?? '')}`,
-      'Open the Line',
-    ).then(async (choice) => choice !== undefined && showLine(host.uriOf(cause.path), cause.line, await app.columns.forFiles()));
-  else void showWarning(`Nothing was sent. ${reasons[0]?.replace(/^error: /, '')}`);
+  const place = errors.length === 0 && cause !== undefined ? { ...cause, uri: host.uriOf(cause.path) } : undefined;
+  const sentence = place ? (place.sentence ?? shortError(failures[0] ?? '')) : reasons[0]?.replace(/^error: /, '');
+  if (sentence === undefined) void showInformation(`${folderTitle(request)} has no manifest, chart or overlay.`);
+  else await showRejection(app, request, { result: 'Nothing was sent', sentence, place });
   return false;
+}
+
+interface Rejected {
+  readonly result: string;
+  readonly sentence: string;
+  readonly place: PlacedOutcome['place'];
+  readonly remedy?: ReturnType<typeof refusalRemedy>;
+}
+
+async function showRejection(app: App, request: ProjectRequest, { result, sentence, place, remedy }: Rejected): Promise<void> {
+  const message = `${result}. ${place ? `${place.name}, line ${place.line}: ` : ''}${sentence}`;
+  const again = (): unknown => vscode.commands.executeCommand('kubelab.applySource', host.uriOf(request.paths[0] ?? ''));
+  if (await app.rejections.show({ sentence, source: place?.name ?? folderTitle(request), place, remedy, message, again }))
+    return void vscode.window.setStatusBarMessage(`$(error) ${result}`, 12_000);
+  void showWarning(message, ...(place ? ['Open the Line'] : []), SHOW_OUTPUT).then(async (choice) => {
+    if (choice === SHOW_OUTPUT) app.showLog();
+    else if (choice !== undefined && place !== undefined) await showLine(place.uri, place.line, await app.columns.forFiles());
+  });
 }
 
 function showGuesses(app: App, { matches, notes }: Pick<FolderPlan, 'matches' | 'notes'>): void {
@@ -125,14 +140,8 @@ async function showResult(
     return true;
   }
   const { place } = first;
-  const reason = place?.sentence ?? shortError(outcomeText([first]));
-  const text = `${applied}, ${counted(others.length + 1, 'error')}. ${place ? `${place.name}, line ${place.line}: ` : ''}${reason}`;
-  const remedy = refusalRemedy(first);
-  const again = (): unknown => vscode.commands.executeCommand('kubelab.applySource', host.uriOf(request.paths[0] ?? ''));
-  await app.rejections.show({ sentence: reason, source: place?.name ?? title, place, remedy, message: text, again });
-  void showWarning(text, ...(place ? ['Open the Line'] : []), SHOW_OUTPUT).then(async (choice) => {
-    if (choice === SHOW_OUTPUT) app.showLog();
-    else if (choice !== undefined && place !== undefined) await showLine(place.uri, place.line, await app.columns.forFiles());
-  });
+  const sentence = place?.sentence ?? shortError(outcomeText([first]));
+  const result = `${applied}, ${counted(others.length + 1, 'error')}`;
+  await showRejection(app, request, { result, sentence, place, remedy: refusalRemedy(first) });
   return false;
 }

@@ -91,7 +91,9 @@ scenario('versions', 'asks which version to draw and apply, and nothing else if 
   await user.writes('.kubelab/config.yaml', 'prefer: [dev]\n');
   await user.writes('broken.yaml', `${configMapText('broken')}\t[\n`);
   await user.runs('applySource', user.uri(''));
-  await user.clicks('Show Output');
+  await user.does('follows the link on the card', () =>
+    user.window.panels.find('kubelab.cluster')?.fromPage.fire({ type: 'openRejected' }),
+  );
 });
 
 const withWebhook = {

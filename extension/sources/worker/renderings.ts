@@ -36,7 +36,8 @@ export class Renderings {
   }
 
   #render({ source, project, isLiteral, ...options }: Target, files: SourceFiles, { variables, isDelivered }: FileSettings): RenderedPart {
-    if (project === undefined || isLiteral) return { files, rendered: this.#reader.render(source, files, options) };
+    if (project === undefined || isLiteral || options.preparation !== undefined)
+      return { files, rendered: this.#reader.render(source, files, options) };
     // Nothing is searched, so that a keystroke costs one rendering.
     const reading: Reading = {
       request: { paths: [source.path], project, isLiteral: true },

@@ -21,6 +21,8 @@ interface Cell<Group> {
 export class Grid<Group> {
   widthPx = 1500;
   heightPx = 800;
+  /** VS Code reports the whole width for it, and the earlier widths for the hidden groups. */
+  maximised: Group | undefined;
   #orientation = 0;
   readonly #root: Cell<Group>;
 
@@ -36,8 +38,8 @@ export class Grid<Group> {
 
   get layout(): Layout {
     const parts = (cells: readonly Cell<Group>[], alongPx: number, acrossPx: number): readonly LayoutPart[] =>
-      cells.map(({ share, cells: inner }) => {
-        const size = Math.round(share * alongPx);
+      cells.map(({ share, group, cells: inner }) => {
+        const size = group !== undefined && group === this.maximised ? alongPx : Math.round(share * alongPx);
         return inner.length === 0 ? { size } : { size, groups: parts(inner, acrossPx, size) };
       });
     const [alongPx, acrossPx] = this.#orientation === 0 ? [this.widthPx, this.heightPx] : [this.heightPx, this.widthPx];
@@ -46,6 +48,7 @@ export class Grid<Group> {
 
   /** Sizes are proportions. Returns the groups that have no place any more. */
   arrange({ orientation, groups }: Layout, create: () => Group): readonly Group[] {
+    this.maximised = undefined;
     const waiting = [...this.groups];
     const cellsOf = (parts: readonly LayoutPart[]): Cell<Group>[] => {
       const total = parts.reduce((sum, { size = 1 }) => sum + size, 0);

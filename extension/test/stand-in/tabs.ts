@@ -135,7 +135,7 @@ export class Tabs {
     'vscode.setEditorLayout': (layout: Layout) => this.#arrange(layout),
     'workbench.action.editorLayoutSingle': () => this.#arrange({ orientation: 0, groups: [{}] }),
     'workbench.action.focusFirstEditorGroup': () => this.#focus(this.grid.groups[0]),
-    'workbench.action.toggleMaximizeEditorGroup': () => undefined,
+    'workbench.action.toggleMaximizeEditorGroup': () => void (this.grid.maximised = this.grid.maximised ? undefined : this.#active),
     'workbench.action.focusLastEditorGroup': () => this.#focus(this.grid.groups.at(-1)),
     'workbench.action.newGroupLeft': () => this.#focus(this.#split(this.#active, 'left')),
     'workbench.action.newGroupRight': () => this.#focus(this.#split(this.#active, 'right')),
@@ -212,6 +212,7 @@ export class Tabs {
   }
 
   #focus(group = this.#active): void {
+    if (group !== this.grid.maximised) this.grid.maximised = undefined;
     this.#active = group;
     this.groupChanges.fire();
     this.#noteActiveEditor();

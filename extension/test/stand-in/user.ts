@@ -358,6 +358,8 @@ function viewText(message: ToView): string | undefined {
   switch (message.type) {
     case 'showEpisode':
       return message.episode.title;
+    case 'rejection':
+      return message.rejection?.isEdited === false ? `${message.rejection.source}: ${message.rejection.sentence}` : undefined;
     case 'select':
     case 'highlight':
       return message.object;
