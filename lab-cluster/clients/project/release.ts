@@ -44,10 +44,13 @@ export class Release {
   readonly objects: readonly KubeObject[];
   readonly errors: readonly string[];
 
-  constructor(sources: readonly Part[], namespace: string) {
+  constructor(sources: readonly Part[], namespace: string, convert = (manifest: unknown) => manifest) {
     const errors: string[] = [];
     this.namespace = namespace;
-    const parts = sources.map((source) => ({ source, ...manifestsOf(source, namespace, errors) }));
+    const parts = sources.map((source) => {
+      const read = manifestsOf(source, namespace, errors);
+      return { source, ...read, manifests: read.manifests.map(convert) };
+    });
     const declared = new Set([
       'default',
       ...parts.flatMap(({ manifests }) => manifests.filter(isNamespace).map((each) => valueAt(each, ['metadata', 'name']))),

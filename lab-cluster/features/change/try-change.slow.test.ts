@@ -40,6 +40,12 @@ const shrinking = (replicas: number): string =>
 const fetching = (tag: number): string =>
   web({ pod: `initContainers: [{name: fetch, image: "example.com/fetch:${tag}", command: [sh, -c, "test -f /opt/ready"]}]` });
 
+const ancient = web()
+  .replace('apps/v1', 'extensions/v1beta1')
+  .replace(/selector: .*/, '');
+const space = (labels: string): string => manifest('v1 Namespace', 'shop', '', `labels: {${labels}}`);
+const spaced = web().replaceAll('{name: web, ', '$&namespace: shop');
+
 const plain = (text: string): Files => ({ 'app/all.yaml': text });
 const helm = (text: string): Files => ({ ...CHART, 'templates/all.yaml': text });
 const withFlux = (text: string, spec?: string): Files => ({ ...flux(spec), ...plain(text) });
@@ -246,6 +252,30 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
   ],
   ['the files now create what had a stand-in', helm(client), helm(client + login('c2VzYW1lLTQy')), ['created new db-login']],
   ['only an init container changes that kubelab cannot run', helm(fetching(1)), helm(fetching(2)), ['pods-replaced template-changed web']],
+  [
+    'a removed API version is replaced, with a narrower selector',
+    helm(ancient),
+    helm(web()),
+    ['!rejected immutable-field web', 'repaired removed-api-version web'],
+  ],
+  [
+    'both versions use a removed API version',
+    plain(ancient),
+    plain(ancient.replace('tier: front}}', 'tier: front, a: b}}')),
+    ['pods-replaced template-changed web'],
+  ],
+  [
+    'both versions work only with Helm 3',
+    helm(web({ container: 'enabled: true' })),
+    helm(web({ container: 'enabled: true', image: 'nginx:1.28' })),
+    ['pods-replaced template-changed web'],
+  ],
+  [
+    'a Namespace begins to enforce Pod Security',
+    plain(space('') + spaced),
+    plain(space('pod-security.kubernetes.io/enforce: restricted') + spaced),
+    ['!fails-at-restart pod-security-violated web', 'changed updated shop'],
+  ],
 ];
 
 test.each(CASES)('%s', async (_, old, edits, expected) => {
@@ -288,8 +318,7 @@ test('a changed Job is rejected in one short sentence', async () => {
 });
 
 test('counts the mistakes of both versions, which stop nothing', async () => {
-  const broken =
-    configured.replace('key: mode', 'key: mood') + manifest('policy/v1beta1 PodDisruptionBudget', 'web', 'spec: {minAvailable: 1}');
+  const broken = configured.replace('key: mode', 'key: mood') + manifest('v1 Service', 'portless', 'spec: {}');
   const { outcome, lines, environments } = await triedChange(helm(settings('a') + broken), helm(settings('b') + broken));
   expect([outcome, lines, environments[0]?.sharedMistakes]).toEqual(['passed', ['changed updated settings'], 2]);
 });

@@ -6,12 +6,15 @@ import { type Release, releaseOf } from '../../clients/project/release.ts';
 import { needsToTry } from '../try/try-project.ts';
 import { objectNameOf, type Written } from '../try/trial.ts';
 import type { ChangeReport, ChangeRequest, ChangeResult, EnvironmentReport, NotJudged, Side } from './change-types.ts';
-import { fileEffects, isReadable } from './run/file-effects.ts';
+import { fileEffects, isReadable, restsOnMadeUpValue } from './run/file-effects.ts';
+import { withHelm3 } from './run/helm-version.ts';
+import { OldVersions } from './run/old-versions.ts';
 import { newNeeds, type Sides } from './run/needs.ts';
 import { type Plan, runChange } from './run/run-change.ts';
 import { touchedBy } from './touched/touched.ts';
 import type { ApplicationPair, TouchedEnvironment } from './touched/touched-types.ts';
 import { worstFirst } from './watch/reported.ts';
+import { titlesOf } from './watch/words.ts';
 import type { Watched } from './watcher.ts';
 
 const NOTHING: Watched = { effects: [], notJudged: [], sharedMistakes: 0, assumptions: [] };
@@ -37,32 +40,45 @@ function outcomeOf(parts: readonly Pick<EnvironmentReport, 'effects' | 'notJudge
   return parts.some(({ notJudged }) => notJudged.length > 0) ? 'not-judged' : 'passed';
 }
 
-async function tryEnvironment(
-  { name, before, after, pairs }: TouchedEnvironment,
-  request: ChangeRequest,
-): Promise<EnvironmentReport | string> {
+async function tryEnvironment(environment: TouchedEnvironment, request: ChangeRequest): Promise<EnvironmentReport | string> {
+  const { name, before, after, pairs } = environment;
   await request.progress('building the images');
   const images = [...(request.cluster.images ?? []), ...before.images().definitions(), ...after.images().definitions()];
-  const write = (project: Project, side: Side): Written => {
+  const [oldRelease, newRelease] = [releaseOf(before), releaseOf(after)];
+  const oldVersions = new OldVersions(oldRelease);
+  const write = (project: Project, side: Side, asWritten = releaseOf(project)): Written => {
     const { cluster, accepted: ignored, progress } = request;
-    const release = releaseOf(project);
+    const release = oldVersions.releaseOf(asWritten, side);
     const showPath = (path: string): string => request.showPath(path, side);
     return { request: { project, cluster, ignored, progress, showPath }, release, ...needsToTry(project, release, images) };
   };
-  const sides: Sides = { previous: write(before, 'previous'), next: write(after, 'next') };
+  const sides: Sides = { previous: write(before, 'previous', oldRelease), next: write(after, 'next', newRelease) };
   // Without all its new objects, an application would seem to delete the others. So it stays as it is.
   const unread = pairs.filter((pair) => pair.isChanged && !isReadable(pair.after, sides.next.release));
   const applied = pairs.filter((pair) => pair.isChanged && !unread.includes(pair));
   const applications = pairs.flatMap((pair) => (unread.includes(pair) ? pair.before : pair.after) ?? []);
   const next = unread.length === 0 ? sides.next : write({ ...after, applications }, 'next');
-  const plan: Plan = { previous: sides.previous, next, images, isBystander: bystandersIn(next.release, applied) };
+  const plan: Plan = { previous: sides.previous, next, images, oldVersions, isBystander: bystandersIn(next.release, applied) };
   const watched = applied.length === 0 ? NOTHING : await runChange(plan, request);
   if (typeof watched === 'string') return watched;
+  if ('delivery' in watched) {
+    const report = await tryEnvironment(withHelm3(environment), request);
+    const note = `You use Helm 3, because Helm 4 rejects an unknown or repeated field of ${titlesOf([watched.object ?? []].flat())}.`;
+    return typeof report === 'string' ? report : { ...report, assumptions: [note, ...report.assumptions] };
+  }
+  const ofVersions = oldVersions.remarks(newRelease.objects, sides.next);
+  const madeUp = watched.effects.filter((effect) => restsOnMadeUpValue(effect, next));
+  const sure = watched.effects.filter((effect) => !madeUp.includes(effect));
   const ofFiles = fileEffects(sides, watched.effects);
-  const effects = worstFirst([...watched.effects, ...ofFiles.effects, ...newNeeds(plan)]);
+  const effects = worstFirst([...sure, ...ofFiles.effects, ...ofVersions.effects, ...newNeeds(plan)]);
   const isExplained = ofFiles.effects.some(({ fails }) => fails);
   const notJudged = [
     ...watched.notJudged,
+    ...madeUp.map(({ text, object, place }) => ({
+      text: `${text} kubelab has only a made-up value there.`,
+      objects: [object ?? []].flat(),
+      place,
+    })),
     ...(isExplained ? [] : unread).map((pair) => ({
       text: `${pair.after?.name} was not tried, because its files have an error. kubelab check explains it.`,
       objects: [],
@@ -75,8 +91,8 @@ async function tryEnvironment(
     applications: pairs.flatMap((pair) => (pair.isChanged ? (pair.after ?? pair.before ?? []) : [])).map(withTool),
     effects,
     notJudged,
-    sharedMistakes: watched.sharedMistakes + ofFiles.sharedMistakes,
-    assumptions: watched.assumptions,
+    sharedMistakes: watched.sharedMistakes + ofFiles.sharedMistakes + ofVersions.sharedMistakes,
+    assumptions: [...watched.assumptions, ...ofVersions.assumptions],
   };
 }
 

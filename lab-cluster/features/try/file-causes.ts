@@ -85,21 +85,28 @@ function identityOfProblem({ rule, code, subject, original, start, end }: Proble
 function shortened(message: string): string {
   const [, missing] = /accumulating resources from '([^']*)': evalsymlink failure/.exec(message) ?? [];
   if (missing !== undefined) return `kustomize fails: ${missing} does not exist.`;
+  const [, patch] = /failed to get the patch file from path\((.*?)\): evalsymlink failure/.exec(message) ?? [];
+  if (patch !== undefined) return `kustomize fails: ${patch} does not exist.`;
   return message.replace(/^accumulating resources: .* path '[^']*': /, 'kustomize fails: ');
 }
 
 /** A cause on the line of a placeholder, or of a value that a chart requires, may come from what was filled in. */
-export function withoutFilledLines({ request: { project, showPath } }: Written, causes: readonly Found[]): readonly Found[] {
-  const gaps = project.applications.flatMap(({ leftOut }) => leftOut).filter(({ type }) => type === 'placeholder' || type === 'value');
-  const filled = grouped(gaps, ({ place }) =>
-    place === undefined ? [] : [`${showPath(place.path)}:${lineAt(fileText(project.files, place), place.start)}`],
-  );
+export function withoutFilledLines(written: Written, causes: readonly Found[]): readonly Found[] {
+  const filled = filledLinesOf(written);
   return causes.flatMap((cause): readonly Found[] => {
     const [gap] = cause.places.flatMap(({ file, line }) => filled.get(`${file}:${line}`) ?? []);
     if (gap === undefined) return [cause];
     if (cause.type === 'warning' || cause.objects.length === 0) return [];
     return [{ ...cause, type: 'limit', ...diagnoses.madeUpValue({ cause, gap }), advice: undefined }];
   });
+}
+
+/** By `FILE:LINE`. */
+export function filledLinesOf({ request: { project, showPath } }: Written): ReadonlyMap<string, readonly LeftOut[]> {
+  const gaps = project.applications.flatMap(({ leftOut }) => leftOut).filter(({ type }) => type === 'placeholder' || type === 'value');
+  return grouped(gaps, ({ place }) =>
+    place === undefined ? [] : [`${showPath(place.path)}:${lineAt(fileText(project.files, place), place.start)}`],
+  );
 }
 
 function rejectionCause(written: Written, { manifest, field, message }: Rejection): Found {

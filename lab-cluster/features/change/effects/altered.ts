@@ -1,5 +1,6 @@
 // Lists the objects that the change creates or updates, with their fields and what follows for their pods.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { SUBSTITUTE } from '../../../api/shared/object/stand-in.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
 import { counted } from '../../../base/text/phrases.ts';
 import { fieldsBelow } from '../../forecast/changed-fields.ts';
@@ -7,10 +8,11 @@ import { effectsOf } from '../../forecast/effects.ts';
 import type { Effect, KeepReason } from '../../forecast/forecast-types.ts';
 import { Neighbours } from '../../forecast/neighbours.ts';
 import { hooksOf } from '../../try/order.ts';
+import { isRepairedInFiles } from '../watch/comparison.ts';
 import { editedFields, isEdited, isPrunedInRace, type ObjectChange } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { hasRolledOut } from '../watch/settling.ts';
-import { idOf, namesakeIn, survivesIn } from '../watch/snapshot.ts';
+import { idOf, isWell, namesakeIn, survivesIn } from '../watch/snapshot.ts';
 import { fieldsText, titleOf, toolOf } from '../watch/words.ts';
 
 const KEEPS_PODS: Readonly<Record<KeepReason, string>> = {
@@ -30,7 +32,9 @@ export function alteredObjects(observed: Observed, earlier: readonly Finding[]):
   const { cluster, before, changes, steps } = observed;
   const around = new Neighbours((plural) => cluster.parts.store.listAt(plural, before.timeUs));
   const told = new Set(
-    earlier.flatMap(({ kind, object }) => (object && ['data-deleted', 'old-configuration', 'pods-replaced', 'changed'].includes(kind) ? idOf(object) : [])),
+    earlier.flatMap(({ kind, object }) =>
+      object && ['data-deleted', 'old-configuration', 'pods-replaced', 'changed'].includes(kind) ? idOf(object) : [],
+    ),
   );
   const hooks = steps.flatMap((step): readonly Finding[] => {
     if (step.type !== 'hook' || step.result === 'failed' || step.result === 'timed out') return [];
@@ -57,6 +61,12 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
     const text = `The hook ${title} ${next ? (previous ? 'changes' : 'is new') : 'is removed'}, and does not run in this upgrade.`;
     return [{ kind: 'changed', reason: 'hook', object: next ?? previous, fields: editedFields(change), text }];
   }
+  if (change.after === undefined && (step === undefined || (step.type === 'rejected' && step.isShared))) {
+    const edited = editedFields(change);
+    return edited.length === 0
+      ? []
+      : [{ kind: 'changed', reason: 'updated', object: next, fields: edited, text: `${title} changes ${fieldsText(next, edited)}.` }];
+  }
   // A Job may have ended and gone by now.
   const object = change.after ?? (step?.type === 'created' ? step.after : undefined);
   if (next === undefined || object === undefined || step?.type === 'hook' || step?.type === 'rejected' || step?.type === 'not applied')
@@ -81,7 +91,12 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
   }
   if (fields.length === 0) return [];
   const effects = step?.type === 'updated' ? effectsOf(step.before, step.after, around) : effectsOf(before, object, around);
-  const ofPods = effects.flatMap((effect) => ofEffect(effect, object, fields, observed));
+  // The stored object may lack a container that was skipped.
+  const shown =
+    object.metadata.annotations?.[SUBSTITUTE] === undefined
+      ? object
+      : { ...object, spec: valueAt(namesakeIn(observed.next, object), ['spec']) };
+  const ofPods = effects.flatMap((effect) => ofEffect(effect, shown, fields, observed));
   const rest = fields.filter((field) => !ofPods.some((each) => each.fields?.includes(field)));
   const text = `${title} changes ${fieldsText(object, rest)}.${effects.map((effect) => remarkOn(effect, before, object)).find(Boolean) ?? ''}`;
   return [...ofPods, ...(rest.length === 0 ? [] : [{ kind: 'changed', reason: 'updated', object, fields: rest, text } as const])];
@@ -90,11 +105,12 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
 function ofEffect(effect: Effect, object: KubeObject, all: readonly Path[], observed: Observed): readonly Finding[] {
   const fields = object.kind === 'Pod' ? all : fieldsBelow(all, 'spec', 'template');
   const [title, cause] = [titleOf(object), fields.length === 0 ? '' : ` for a change in ${fieldsText(object, fields)}`];
+  const earlier = observed.before.rulings.get(idOf(object));
   switch (effect.type) {
     case 'replacesPods': {
       // The user's cluster has another number of nodes.
       const pods = object.kind === 'DaemonSet' || effect.count === undefined ? 'its pod on each node' : counted(effect.count, 'pod');
-      const text = `${title} ${hasRolledOut(object) ? 'replaces' : 'tries to replace'} ${pods}${cause}.`;
+      const text = `${title} ${hasRolledOut(object) || !isWell(earlier) ? 'replaces' : 'tries to replace'} ${pods}${cause}.`;
       return [{ kind: 'pods-replaced', reason: 'template-changed', object, fields, text }];
     }
     case 'restartsContainers':
@@ -113,7 +129,7 @@ function ofEffect(effect: Effect, object: KubeObject, all: readonly Path[], obse
     }
     case 'waitsForPod': {
       const isStuck = podsOf(object, observed).some((pod) => pod.metadata.name === effect.pod && survivesIn(observed.after, pod));
-      if (!isStuck || hasRolledOut(object) || observed.before.rulings.get(idOf(object))?.ruling.state !== 'broken') return [];
+      if (!isStuck || hasRolledOut(object) || earlier === undefined || !isRepairedInFiles(earlier, observed)) return [];
       const text = `${title} does not update while its pod ${effect.pod} fails, as it does in the previous version.`;
       return [
         {

@@ -3,13 +3,15 @@ import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-
 import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { absolutePath, isPersistent, type Mount, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
+import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { knownDataFolders } from '../../../clients/application/known-data-folders.ts';
 import { containerSuccessors } from '../../../clients/application/successors.ts';
 import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
 import { parseImageReference } from '../../../components/node/images/image-reference.ts';
 import { nameKey, objectNameOf } from '../../try/trial.ts';
+import { isRepairedInFiles, mistakesIn } from '../watch/comparison.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
-import { idOf, namesakeIn, type Snapshot, survivesIn } from '../watch/snapshot.ts';
+import { idOf, isWell, namesakeIn, type Snapshot, survivesIn } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 import { reclaimPolicyOf, usersOfClaim } from './data-deleted.ts';
 
@@ -31,19 +33,28 @@ export function unmountedData(observed: Observed): readonly Finding[] {
   const lost = programsIn(observed).flatMap(([old, next]) => ofProgram(old, next, observed));
   const named = new Set(lost.flatMap(({ object }) => (object ? idOf(object) : [])));
   const distinct = [...new Map(lost.toReversed().map((each) => [each.object, each])).values()];
-  return [...distinct, ...unusedClaims(observed).filter(({ object }) => object && !named.has(idOf(object)))];
+  return [
+    ...distinct,
+    ...programsIn(observed).flatMap(([old]) => temporaryData(old, observed)),
+    ...unusedClaims(observed).filter(({ object }) => object && !named.has(idOf(object))),
+  ];
 }
 
 /** The two versions of each container that may have written data. */
-export function programsIn({ successors, before, after }: Observed): readonly (readonly [PlacedProgram, PlacedProgram])[] {
+export function programsIn(observed: Observed): readonly (readonly [PlacedProgram, PlacedProgram])[] {
+  const { successors, before, after } = observed;
   const programOf = ({ container }: PlacedContainer): unknown =>
     parseImageReference(container.image ?? '')
       ?.repository.split('/')
       .at(-1);
   return [...successors].flatMap(([old, next]) => {
     const earlier = before.rulings.get(idOf(old.object));
-    // An image that is withdrawn today may still run in the user's cluster.
-    if (earlier?.ruling.state === 'broken' && earlier.why.cause?.name !== 'image-not-pulled') return [];
+    // A failure of both versions, such as a withdrawn image, may not occur in the user's cluster. A repaired one left no data.
+    const hasNeverRun =
+      earlier?.ruling.state === 'broken' &&
+      earlier.why.cause?.name !== 'image-not-pulled' &&
+      (earlier.ruling.mistake === undefined || isRepairedInFiles(earlier, observed));
+    if (hasNeverRun || old.object.kind.endsWith('Job')) return [];
     return [...containerSuccessors(old, next)]
       .filter(([first, second]) => old.object.metadata.name === next.object.metadata.name || programOf(first) === programOf(second))
       .map(
@@ -93,7 +104,12 @@ function ofProgram(old: PlacedProgram, next: PlacedProgram, observed: Observed):
     if (!isKnown && (now.mount === undefined || now.mount.isProjected)) return [];
     const { object } = next.workload;
     const isSameClaim = now.claim?.metadata.uid === claim.metadata.uid;
-    const isSure = !mayCopy(old, next, claim, observed) && (isSameClaim ? isKnown : startsEmpty(now, observed));
+    // On the user's disks, the old layout may never have started.
+    const mayHaveFailed = mistakesIn(observed.before, observed.previous, old.workload.object).some(
+      ({ name }) => name === 'image-start-fails',
+    );
+    const isSure =
+      !(isSameClaim && mayHaveFailed) && !mayCopy(old, next, claim, observed) && (isSameClaim ? isKnown : startsEmpty(now, observed));
     const place = isSameClaim
       ? `the folder ${now.folder} of the claim instead of ${was.folder}`
       : now.claim
@@ -138,6 +154,18 @@ function startsEmpty({ claim, mount }: DataPlace, { before, changes }: Observed)
     (dataSource ?? dataSourceRef ?? valueAt(changes.get(idOf(claim))?.next, ['spec', 'volumeName'])) !== undefined ||
     changes.has(nameKey({ kind: 'PersistentVolume', name: volumeName }));
   return !isPrepared && !survivesIn(before, claim) && standInTexts(claim).length === 0;
+}
+
+/** Each update of such a database does this, so it fails no change. */
+function temporaryData(old: PlacedProgram, { before, after }: Observed): readonly Finding[] {
+  const [{ object }, { around }] = [old.workload, before.model];
+  const [folder] = imageOf(old.placed.container, around).definition?.data?.setOnce.length ? (dataFoldersOf(old) ?? []) : [];
+  if (folder === undefined || !isWell(before.rulings.get(idOf(object)))) return [];
+  const { mount } = dataPlaceOf(old, folder);
+  const isReplaced = around.ofKind('Pod').some((pod) => around.topOwner(pod) === object && !survivesIn(after, pod));
+  if (!isReplaced || (mount !== undefined && mount.volume?.emptyDir === undefined)) return [];
+  const text = `${titleOf(object)} loses the data in ${folder} with its old pods, because that folder is on no claim.`;
+  return [{ kind: 'may-fail', reason: 'data-not-kept', object, text, advice: 'Export the data first, if you need it' }];
 }
 
 /** Such as those of a StatefulSet that is deleted or scaled down. */

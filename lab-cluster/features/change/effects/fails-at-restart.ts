@@ -2,9 +2,10 @@
 import type { Ruled } from '../../../cluster/view/why/settled/ruling.ts';
 import { objectsBehind } from '../../../cluster/view/why/uncertainty.ts';
 import { isFailing } from '../watch/comparison.ts';
+import { isAltered } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import type { Restarted } from '../watch/restart.ts';
-import { idOf, isWell } from '../watch/snapshot.ts';
+import { idOf, isWell, namesakeIn } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 import { failureOf, isHarm, newRoots } from './fails-now.ts';
 
@@ -20,7 +21,7 @@ export function delayedFailures(observed: Observed, restarted: Restarted, earlie
   const failures = roots
     .filter(({ root }) => !isExplained(root))
     .map(({ root, others }): Finding => {
-      const [failure, fails] = [failureOf(root, observed), isHarm(root, observed)];
+      const [failure, fails] = [failureOf(root, observed), isHarm(root, observed) && followsFromChange(root, observed)];
       const when = root.object.kind === 'CronJob' ? 'This shows at its next run.' : 'This shows only when its pods restart.';
       return {
         ...failure,
@@ -31,7 +32,22 @@ export function delayedFailures(observed: Observed, restarted: Restarted, earlie
         timeUs: restarted.timeUs,
       };
     });
-  return [...failures, ...failedRuns(observed, restarted)];
+  const unsure = [...restarted.rulings].flatMap(([id, each]): readonly Finding[] => {
+    const { object, why, ruling } = each;
+    if (ruling.state !== 'uncertain' || !isWell(after.rulings.get(id)) || isExplained(each) || !followsFromChange(each, observed))
+      return [];
+    const text = `After a restart, ${observed.hide(why.short?.text ?? why.text)} A real cluster may differ.`;
+    return [{ kind: 'not-judged', reason: 'outside-simulation', object, text }];
+  });
+  return [...failures, ...unsure, ...failedRuns(observed, restarted)];
+}
+
+/** The previous version was not restarted, and a program may fail at each second start. */
+function followsFromChange({ object, why, ruling }: Ruled, { before, changes }: Observed): boolean {
+  if (ruling.mistake !== undefined || why.cause?.name === 'pods-refused' || why.cause?.name === 'access-denied') return true;
+  return objectsBehind(namesakeIn(before, object) ?? object, before.model)
+    .slice(1)
+    .some((each) => isAltered(changes.get(idOf(each))));
 }
 
 /** The previous version has not run, so only a new CronJob or a changed field is to blame. A script may lack real data. */

@@ -31,7 +31,18 @@ export function newFailures(observed: Observed, restarted: Snapshot): readonly F
     const fails = isHarm(root, observed);
     return { ...failureOf(root, observed), kind: fails ? 'fails-now' : 'may-fail', fails, others, timeUs: after.timeUs };
   });
-  return [...lostObjects(observed), ...stops, ...failures];
+  return [...lostObjects(observed), ...stops, ...failures, ...risksComeTrue(observed)];
+}
+
+/** Such as a disk that blocks each update whose pod lands on another node. */
+function risksComeTrue(observed: Observed): readonly Finding[] {
+  const { before, after } = observed;
+  return rootCauses([...after.rulings.values()].filter(isFailing), after.model)
+    .filter(
+      ({ root }) => workloadOf(root.object) !== undefined && isWell(before.rulings.get(idOf(root.object))) && hadTrouble(root, observed),
+    )
+    .map(({ root }) => failureOf(root, observed))
+    .map((failure) => ({ ...failure, kind: 'may-fail', text: `${failure.text} Both versions have this risk.`, timeUs: after.timeUs }));
 }
 
 /** One for each new cause, with the other objects that fail because of it. */

@@ -5,7 +5,7 @@ import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import { hooksOf } from '../../try/order.ts';
 import { objectNameOf } from '../../try/trial.ts';
 import { hasActingOperator } from '../watch/custom-kinds.ts';
-import { editedFields, isEdited, type ObjectChange } from '../watch/object-changes.ts';
+import { editedFields, isAltered, type ObjectChange } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, isWell } from '../watch/snapshot.ts';
 import { titleOf, titlesOf, toolOf } from '../watch/words.ts';
@@ -30,14 +30,20 @@ function obstacleTo(change: ObjectChange, isTold: boolean, { before, after }: Ob
   if (step?.type === 'not judged') return `kubelab does not model the option ${step.option.name} of ${toolOf(step)}`;
   if (step?.type === 'hook')
     return step.result === 'excused' && altersBehaviour(change) ? 'the simulation cannot run this hook to its end' : undefined;
-  if (step?.type === 'rejected') return step.isShared && isEdited(change) ? 'the simulated cluster rejects both versions' : undefined;
-  if (step === undefined && !isTold && next !== undefined && hooksOf(next) === undefined && isEdited(change))
+  if (step?.type === 'rejected')
+    return step.isShared && altersBehaviour(change) ? 'the simulated cluster rejects both versions' : undefined;
+  if (
+    step === undefined &&
+    (!isTold || change.before === change.after) &&
+    next !== undefined &&
+    hooksOf(next) === undefined &&
+    altersBehaviour(change)
+  )
     return 'it was not applied in the simulation';
   const object = change.after ?? change.before;
   if (object === undefined || !hasActingOperator(object)) return undefined;
-  const isAltered = change.before?.metadata.uid !== change.after?.metadata.uid || change.fields.some(([first]) => first !== 'metadata');
   const isOnlyStored = (change.after ? after : before).model.assumptionsOf(object).some(({ name }) => name === 'only-stored');
-  return isAltered && isOnlyStored ? 'kubelab does not run the operator' : undefined;
+  return isAltered(change) && isOnlyStored ? 'kubelab does not run the operator' : undefined;
 }
 
 /** The simulation may be at fault for their failure. */

@@ -1,6 +1,6 @@
 // Words the writes that the API server or the tool rejects, with the field that changed and what was then not applied.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import type { Path } from '../../../api/shared/schema/field-path.ts';
+import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
 import { hasPlaceholder } from '../../../clients/application/placeholders.ts';
 import { isSops } from '../../../clients/application/sops.ts';
 import type { Step } from '../../../clients/project/delivery/step-types.ts';
@@ -81,7 +81,7 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
   const because = object.kind === 'Secret' ? `${fieldsText(object, fields) || 'its content'} is not valid.` : quoted;
   return {
     ...finding,
-    reason: by === 'tool' ? 'refused-by-tool' : 'invalid',
+    reason: by === 'tool' && field.length === 0 ? 'refused-by-tool' : 'invalid',
     fields,
     text: `${title} is rejected: ${because}`,
     advice: 'Correct the manifest',
@@ -94,8 +94,10 @@ function fixedFields(object: KubeObject, { field, before }: Rejected, { previous
   const edited =
     old && wanted ? changedFields(old, wanted) : editedFields({ previous: changes.get(idOf(object))?.previous ?? before, next: object });
   const fixed = edited.filter((each) => each[0] !== 'metadata' && MUTABLE[object.kind]?.test(each.join('.')) !== true);
-  const named = fieldsBelow(fixed, ...field);
-  return named.length > 0 ? named : fixed.length > 0 ? fixed : [field];
+  // Defaults can follow a field that the user has changed, as `clusterIPs` follows `clusterIP`.
+  const written = fixed.filter((each) => valueAt(object, each) !== undefined || valueAt(wanted, each) === undefined);
+  const alike = written.filter((each) => field.join('.').startsWith(each.join('.')));
+  return [fieldsBelow(written, ...field), alike, fieldsBelow(fixed, ...field), written].find(({ length }) => length > 0) ?? [field];
 }
 
 function withoutDumps(message: string): string {

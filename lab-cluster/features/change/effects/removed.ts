@@ -9,6 +9,11 @@ import { titleOf, titlesOf, toolOf } from '../watch/words.ts';
 
 type LeftBehind = Extract<Step, { type: 'left behind' }>;
 
+const CONTENTS = new Map([
+  ['Namespace', ', with everything in it'],
+  ['HelmRelease', ', which uninstalls its release'],
+]);
+
 export function removedObjects(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
   const told = new Set(
     earlier.flatMap(({ kind, object }) => (object && (kind === 'data-deleted' || kind === 'deleted') ? idOf(object) : [])),
@@ -17,7 +22,7 @@ export function removedObjects(observed: Observed, earlier: readonly Finding[]):
     if (before === undefined || next !== undefined) return [];
     if (after !== undefined) return step?.type === 'left behind' ? [leftBehind(after, step, observed)] : [];
     if (told.has(id)) return [];
-    const content = before.kind === 'Namespace' ? ', with everything in it' : '';
+    const content = CONTENTS.get(before.kind) ?? '';
     const text = step?.type === 'deleted' ? `${toolOf(step)} deletes ${titleOf(before)}${content}.` : `${titleOf(before)} is deleted.`;
     return [{ kind: 'deleted', reason: 'removed', object: before, text }];
   });

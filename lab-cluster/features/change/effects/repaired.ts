@@ -6,7 +6,7 @@ import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, isWell, namesakeIn } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 
-export function repairs({ before, after, previous, next, changes, hide }: Observed): readonly Finding[] {
+export function repairs({ before, after, previous, next, changes, steps, hide }: Observed): readonly Finding[] {
   const repaired = (object: Finding['object'], reason: string, text: string): Finding => {
     const fields = (object && changes.get(idOf(object))?.fields) ?? [];
     return { kind: 'repaired', reason, object, fields, text, timeUs: after.timeUs };
@@ -26,6 +26,8 @@ export function repairs({ before, after, previous, next, changes, hide }: Observ
   const gone = [...after.rulings].flatMap(([id, { object }]) => {
     const [old, change] = [namesakeIn(previous, object), changes.get(id)];
     if (told.has(id) || old === undefined || change?.step?.type === 'rejected' || change?.step?.type === 'not applied') return [];
+    // What it conflicts with may stay in the cluster.
+    if (change?.fields.length === 0 && steps.some(({ type }) => type === 'left behind')) return [];
     const remaining = mistakesIn(after, next, object);
     const own = previous.model.mistakesOf(old).filter((mistake) => !remaining.some((each) => each.name === mistake.name));
     return [...new Map(own.map((each) => [each.name, each])).values()].map(({ name, because }) =>

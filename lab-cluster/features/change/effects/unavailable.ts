@@ -2,10 +2,12 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { counted } from '../../../base/text/phrases.ts';
+import { grouped } from '../../../clients/application/surroundings.ts';
 import { itemsAt } from '../../../clients/project/release.ts';
+import { isDown } from '../../../cluster/view/why/settled/workload-state.ts';
 import { workloadCounts } from '../../../cluster/view/workload-counts.ts';
 import { fieldsBelow } from '../../forecast/changed-fields.ts';
-import { objectNameOf } from '../../try/trial.ts';
+import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { isPrunedInRace, type ObjectChange } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, isWell, storeKeyOf, survivesIn } from '../watch/snapshot.ts';
@@ -13,9 +15,15 @@ import { titleOf, titlesOf } from '../watch/words.ts';
 
 export function downtime(observed: Observed): readonly Finding[] {
   const gaps = gapsIn(observed);
-  return [...observed.changes.values()].flatMap((change) => {
+  const all = [...observed.changes.values()].flatMap((change) => {
     const timeUs = change.name.kind === 'Service' ? gaps.get(`${change.name.namespace}/${change.name.name}`) : undefined;
     return timeUs === undefined ? dipOf(change, observed) : gapOf(change, timeUs, observed);
+  });
+  // One workload often has several Services.
+  return [...grouped(all, ({ reason, others = [] }) => [reason + others.map(nameKey).join()]).values()].flatMap(([first, ...rest]) => {
+    const more = rest.flatMap(({ object }) => (object ? objectNameOf(object) : []));
+    if (first === undefined || more.length === 0) return first ?? [];
+    return { ...first, text: `${first.text} The same goes for ${titlesOf(more)}.`, others: [...(first.others ?? []), ...more] };
   });
 }
 
@@ -45,7 +53,7 @@ function gapOf({ before: old, after: object, next, fields }: ObjectChange, timeU
   const behind = before.model.linksOf(old).flatMap(({ role, targets }) => (role === 'selects' ? targets : []));
   const [first] = behind;
   const now = after.rulings.get(idOf(object));
-  if (first === undefined || valueAt(object, ['spec', 'selector']) === undefined) return [];
+  if (first === undefined || behind.every(isDown) || valueAt(object, ['spec', 'selector']) === undefined) return [];
   const finding = { kind: 'unavailable', object, others: behind.map(objectNameOf), timeUs } as const;
   if (now?.ruling.state === 'off')
     return [{ ...finding, reason: 'scaled-to-zero', text: `${titleOf(object)} has no pods any more, because they are scaled to zero.` }];

@@ -16,22 +16,25 @@ import type { NotJudged, Side } from '../change-types.ts';
 import { idOf, namesakeIn } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 import type { Sides } from './needs.ts';
+import type { OldVersions } from './old-versions.ts';
 
 const SIDES = ['previous', 'next'] as const;
 const TEMPLATE = ['spec', 'template'];
 
 export class Adapter {
   readonly #sides: Sides;
+  readonly #oldVersions: OldVersions;
   readonly #standIns: Readonly<Record<Side, ReturnType<typeof withStandIns>>>;
   /** The simulated cluster's own add-ons must keep working. */
   readonly #taken: ReadonlySet<string>;
   readonly #skipped: { readonly object: KubeObject; readonly container: string }[] = [];
 
   /** The cluster has no stand-ins yet. */
-  constructor(sides: Sides, cluster: Cluster) {
+  constructor(sides: Sides, oldVersions: OldVersions, cluster: Cluster) {
     const standIns = (side: Side): ReturnType<typeof withStandIns> => withStandIns(sides[side].needs, sides[side].release.namespace);
     const { objects } = cluster.parts.application.at().around;
     this.#sides = sides;
+    this.#oldVersions = oldVersions;
     this.#standIns = { previous: standIns('previous'), next: standIns('next') };
     this.#taken = new Set(
       objects.filter(({ kind, metadata }) => metadata.namespace === 'kube-system' || kind.startsWith('ClusterRole')).map(idOf),
@@ -44,8 +47,9 @@ export class Adapter {
   }
 
   /** Undefined leaves the object out. */
-  adapt(side: Side, manifest: KubeObject): unknown {
-    if (manifest.kind === 'APIService' || this.#taken.has(idOf(manifest))) return undefined;
+  adapt(side: Side, written: KubeObject): unknown {
+    const manifest = this.#oldVersions.convert(written, side);
+    if (this.#oldVersions.isLeftOut(manifest) || manifest.kind === 'APIService' || this.#taken.has(idOf(manifest))) return undefined;
     if (manifest.kind.endsWith('WebhookConfiguration')) {
       const webhooks = itemsAt(manifest, ['webhooks']).map((hook) => ({ ...(hook as object), rules: [] }));
       return { ...manifest, metadata: assuming(manifest, 'kubelab does not call its webhooks'), webhooks };

@@ -2,7 +2,7 @@
 import { isIgnored } from '../../../clients/application/mistake-names.ts';
 import type { ProjectApplication } from '../../../clients/project/project-types.ts';
 import type { Release } from '../../../clients/project/release.ts';
-import { errorsIn, withoutFilledLines } from '../../try/file-causes.ts';
+import { errorsIn, filledLinesOf, withoutFilledLines } from '../../try/file-causes.ts';
 import { type Found, reportedCause } from '../../try/finding.ts';
 import { orderCauses } from '../../try/order.ts';
 import { nameKey, type Written } from '../../try/trial.ts';
@@ -24,6 +24,10 @@ interface FileCause extends Found {
 /** Whether all its parts can be parsed and rendered. */
 export function isReadable(application: ProjectApplication | undefined, { parts }: Release): boolean {
   return parts.every(({ source, isUnreadable }) => !isUnreadable || application?.parts.includes(source) !== true);
+}
+
+export function restsOnMadeUpValue({ fails, place, reason }: ChangeEffect, next: Written): boolean {
+  return fails && reason !== 'immutable-field' && place?.side === 'next' && filledLinesOf(next).has(`${place.file}:${place.line}`);
 }
 
 /** `observed`: the effects of the run, which say the same about a rejected object. */
@@ -72,7 +76,9 @@ function causesIn(written: Written): ReadonlyMap<string, FileCause> {
     const mayQuoteSecret = 'text' in source && /kind["']?:\s*["']?Secret\b/.test(source.text);
     return withoutFilledLines(written, errorsIn(written, part)).map((found) => {
       const isFatal = isUnreadable && found.type === 'mistake';
-      const facts = isFatal ? [part.path.slice(written.request.project.root.length)] : found.identity;
+      const facts = isFatal
+        ? [part.path.slice(written.request.project.root.length)]
+        : [found.identity].flat().filter((fact) => typeof fact === 'string' && !fact.startsWith('/'));
       return [JSON.stringify([found.name, facts]), { ...found, isFatal, mayQuoteSecret }] as const;
     });
   });

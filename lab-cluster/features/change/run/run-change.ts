@@ -1,6 +1,7 @@
 // Starts the previous version in a cluster of its own as a try does, applies the new one with its tools, and watches.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { objectPath, type Resource, resourceByKind } from '../../../clients/kubectl/resources.ts';
+import type { Step } from '../../../clients/project/delivery/step-types.ts';
 import { Installer } from '../../../clients/project/installer.ts';
 import { roomFor } from '../../../clients/project/needs/room.ts';
 import { ClusterApi } from '../../../cluster/inputs/cluster-api.ts';
@@ -18,18 +19,21 @@ import { storeKeyOf, Version } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 import { ChangeWatcher, type Watched } from '../watcher.ts';
 import { Adapter, without } from './adapter.ts';
+import { needsHelm3 } from './helm-version.ts';
+import type { OldVersions } from './old-versions.ts';
 import { earlyNeeds, lateNeeds, retireStandIns, type Sides } from './needs.ts';
 
 export interface Plan extends Sides {
   readonly images: readonly ImageDefinition[];
+  readonly oldVersions: OldVersions;
   /** The object belongs to an application that only runs beside the changed ones. */
   readonly isBystander: (manifest: KubeObject) => boolean;
 }
 
 const MAX_WAIT_MS = 180_000;
 
-/** A text says why the files cannot be tried. */
-export async function runChange(plan: Plan, request: ChangeRequest): Promise<Watched | string> {
+/** A text says why the files cannot be tried. A step is a rejection that only Helm 4 makes. */
+export async function runChange(plan: Plan, request: ChangeRequest): Promise<Watched | Step | string> {
   const { previous, next, images } = plan;
   const needs = earlyNeeds(plan);
   const [first, second] = [roomFor(previous.model.around.objects, needs), roomFor(next.model.around.objects, needs)];
@@ -42,7 +46,7 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   };
   const cluster = await clusterFor(next.request, { images, needs, room });
   if (typeof cluster === 'string') return cluster;
-  const [adapter, api] = [new Adapter(plan, cluster), new ClusterApi(cluster)];
+  const [adapter, api] = [new Adapter(plan, plan.oldVersions, cluster), new ClusterApi(cluster)];
   const installer = new Installer(api, cluster);
   const applyRollouts = async (side: Side): Promise<void> => {
     const { objects, namespace } = plan[side].release;
@@ -54,7 +58,9 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   };
   await prepareCluster({ cluster, needs });
   await request.progress('starting the previous version');
-  await installer.establish(previous.release, { adapt: (manifest) => adapter.adapt('previous', manifest) });
+  const established = await installer.establish(previous.release, { adapt: (manifest) => adapter.adapt('previous', manifest) });
+  const strict = established.find(needsHelm3);
+  if (strict !== undefined) return strict;
   await applyRollouts('previous');
   const applied = new Version(previous.release, cluster).objectsIn(cluster.parts.application.at());
   const trial = {
@@ -72,9 +78,11 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   const late = lateNeeds(plan);
   const excuses = (live: KubeObject): boolean => late.length > 0 || watcher.excuses(live);
   const steps = await installer.deliver(next.release, { adapt, excuses, maxWaitMs: MAX_WAIT_MS });
+  const newlyStrict = steps.find(needsHelm3);
+  if (newlyStrict !== undefined) return newlyStrict;
   await applyRollouts('next');
   await supplyNeeds(api, late);
-  const watched = await watcher.finish(steps);
+  const watched = await watcher.finish(steps.map((step) => ({ ...step, manifest: plan.oldVersions.convert(step.manifest, 'next') })));
   return { ...watched, notJudged: [...watched.notJudged, ...adapter.unjudged()], assumptions: [...watched.assumptions, ...skipped] };
 }
 
@@ -87,10 +95,8 @@ async function settlePrevious(trial: Trial, api: ClusterApi, adapter: Adapter): 
     await settler.wait(START_SECONDS);
     const unjudged = unjudgedCommands(trial).filter(({ object }) => ROLLING_KINDS.includes(object.kind));
     if (unjudged.length === 0) break;
-    for (const {
-      object,
-      skip: { container },
-    } of unjudged) {
+    for (const { object, skip } of unjudged) {
+      const { container } = skip;
       const { resourceVersion: _version, ...metadata } = object.metadata;
       const path = objectPath(resourceByKind(object.apiVersion, object.kind) as Resource, metadata.namespace, metadata.name);
       const body = JSON.stringify(without({ ...object, metadata } as KubeObject, container.name));

@@ -32,10 +32,16 @@ function isAlike(left: Mistake, right: Mistake): boolean {
     const value = name.startsWith('missing-') ? valueAt(object, path) : undefined;
     return typeof value === 'string' ? value : undefined;
   };
-  return left.name === right.name && wanted(left) === wanted(right);
+  return left.name === right.name && (left.outcome === 'fails' || right.outcome !== 'fails') && wanted(left) === wanted(right);
 }
 
 export function hadMistake(mistake: Mistake, past: Past, owner = mistake.object): boolean {
+  // A cluster that runs one withdrawn image has a mirror.
+  if (
+    mistake.name === 'image-tag-withdrawn' &&
+    [...past.before.rulings.values()].some(({ ruling }) => ruling.mistake?.name === mistake.name)
+  )
+    return true;
   const old = predecessorOf(mistake.object, past) ?? predecessorOf(owner, past);
   return old !== undefined && mistakesIn(past.before, past.previous, old).some((each) => isAlike(each, mistake));
 }
@@ -46,14 +52,19 @@ export function hadTrouble({ object, why, ruling: { mistake } }: Ruled, past: Pa
   const earlier = old && past.before.rulings.get(idOf(old));
   if (mistake !== undefined) {
     if (earlier?.ruling.mistake !== undefined && isAlike(earlier.ruling.mistake, mistake)) return true;
-    // A risk of both versions, such as a disk that blocks updates, is new harm once the change makes it come true.
-    return hadMistake(mistake, past, object) && (mistake.outcome === 'fails' || !isWell(earlier));
+    return hadMistake(mistake, past, object);
   }
   if (earlier !== undefined) return !isWell(earlier) && earlier.ruling.state !== 'off';
   if (old === undefined || hooksOf(object) === undefined) return false;
   // The previous version of a hook may never have run.
   const edited = editedFields({ previous: namesakeIn(past.previous, object), next: namesakeIn(past.next, object) });
   return why.cause?.name !== 'config-invalid' && edited.every((field) => field.includes('metadata'));
+}
+
+/** Whether the new files lack the mistake for which the object has failed. */
+export function isRepairedInFiles({ ruling: { mistake }, object }: Ruled, { next }: Past): boolean {
+  const own = namesakeIn(next, object);
+  return mistake !== undefined && own !== undefined && !next.model.mistakesOf(own).some(({ name }) => name === mistake.name);
 }
 
 export function isFailing({ ruling }: Ruled): boolean {

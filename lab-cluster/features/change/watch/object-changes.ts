@@ -2,12 +2,12 @@
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { INVENTED, STAND_IN, SUBSTITUTE } from '../../../api/shared/object/stand-in.ts';
-import type { Path } from '../../../api/shared/schema/field-path.ts';
+import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { ObjectName } from '../../../clients/application/model-types.ts';
 import type { Step } from '../../../clients/project/delivery/step-types.ts';
 import { isClusterWide } from '../../../clients/project/needs/definition-needs.ts';
-import { isNamed } from '../../../clients/project/release.ts';
-import { changedFields } from '../../forecast/changed-fields.ts';
+import { isNamed, itemsAt } from '../../../clients/project/release.ts';
+import { changedFields, fieldsBelow, fieldsInManifest } from '../../forecast/changed-fields.ts';
 import { nameKey } from '../../try/trial.ts';
 import type { Observed } from './observed.ts';
 import { isPresent, type Version } from './snapshot.ts';
@@ -69,12 +69,38 @@ export function manifestOf({ manifest, object }: Step): KubeObject | undefined {
 }
 
 export function editedFields({ previous, next }: Pick<ObjectChange, 'previous' | 'next'>): readonly Path[] {
-  const fields = previous === undefined || next === undefined ? [] : changedFields(previous, next);
+  const fields = previous === undefined || next === undefined ? [] : wholeFields(previous, next);
   return fields.filter((field) => field[0] !== 'sops' && field.join('.') !== 'metadata.namespace');
+}
+
+/** An added block, such as a probe or a variable, counts as one field. Labels and data keep their keys. */
+function wholeFields(before: KubeObject, after: KubeObject): readonly Path[] {
+  const fields = changedFields(before, after);
+  const isAdded = (path: Path): boolean => {
+    const [old = []] = fieldsInManifest([path], after, before);
+    const nameAt = (object: KubeObject, at: Path): unknown => valueAt(object, [...at, 'name']);
+    return old.length < path.length || (typeof path.at(-1) === 'number' && nameAt(before, old) !== nameAt(after, path));
+  };
+  const blocks = fields.map((field) => {
+    const depth = field.includes('metadata')
+      ? -1
+      : field.findIndex((_, at) => at > 0 && typeof field[at + 1] !== 'number' && isAdded(field.slice(0, at + 1)));
+    return depth < 0 ? field : field.slice(0, depth + 1);
+  });
+  // An item in the middle of a list also changes the order.
+  const hasOnlyGrown = (path: Path): boolean =>
+    itemsAt(after, path).length > itemsAt(before, path).length && fieldsBelow(blocks, ...path).some(({ length }) => length > path.length);
+  return [...new Map(blocks.map((path) => [JSON.stringify(path), path])).values()].filter((path) => !hasOnlyGrown(path));
 }
 
 export function isEdited(change: ObjectChange): boolean {
   return change.previous === undefined || change.next === undefined || editedFields(change).length > 0;
+}
+
+/** It is created, deleted, or changed in more than its labels. Those of a Namespace govern its pods. */
+export function isAltered(change: ObjectChange | undefined): boolean {
+  const { before, after, fields = [] } = change ?? {};
+  return before?.metadata.uid !== after?.metadata.uid || fields.some(([first]) => first !== 'metadata' || after?.kind === 'Namespace');
 }
 
 function alteredFields(change: Omit<ObjectChange, 'fields'>): readonly Path[] {
@@ -83,7 +109,7 @@ function alteredFields(change: Omit<ObjectChange, 'fields'>): readonly Path[] {
   if (before.metadata.uid !== after.metadata.uid) return editedFields(change);
   if (step === undefined) return after.metadata.annotations?.[SUBSTITUTE] === undefined ? [] : editedFields(change);
   if (step.type !== 'updated' && step.type !== 'unchanged') return [];
-  const stored = changedFields(step.before, step.after);
+  const stored = wholeFields(step.before, step.after);
   const isAdapted = [before, after].some(({ metadata }) => metadata.annotations?.[STAND_IN] ?? metadata.annotations?.[SUBSTITUTE]);
   // A stand-in can hide a field of the user, or add one.
   return isAdapted && !deepEqual(change.previous, change.next) && change.previous !== undefined ? editedFields(change) : stored;

@@ -9,7 +9,7 @@ import type { Ruled } from '../../../cluster/view/why/settled/ruling.ts';
 import { objectsBehind } from '../../../cluster/view/why/uncertainty.ts';
 import { keepingFailedPods } from '../../try/substitutes.ts';
 import type { TryRequest } from '../../try/try-types.ts';
-import type { ObjectChange } from './object-changes.ts';
+import { isAltered } from './object-changes.ts';
 import type { Observed } from './observed.ts';
 import { hasRolledOut, settle } from './settling.ts';
 import { idOf, judged, namesakeIn, type Snapshot, snapshotOf, survivesIn } from './snapshot.ts';
@@ -49,10 +49,6 @@ export async function deletePodsOf(cluster: Cluster, api: KubeApi, workloads: re
 
 /** A workload beyond the reach of the change would restart as it did before. */
 function reachedBy({ changes, before, after }: Observed): (workload: KubeObject) => boolean {
-  const isAltered = (change: ObjectChange | undefined): boolean =>
-    change !== undefined &&
-    (change.before?.metadata.uid !== change.after?.metadata.uid ||
-      change.fields.some(([first]) => first !== 'metadata' || change.name.kind === 'Namespace'));
   const governing = [...changes.values()].filter((change) => isAltered(change) && GOVERNING.test(change.name.kind));
   const deleted = (object: KubeObject): boolean => object.kind !== 'Pod' && !survivesIn(after, object);
   return (workload) => {

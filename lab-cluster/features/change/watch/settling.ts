@@ -10,6 +10,7 @@ import { Settler, START_SECONDS } from '../../try/settle.ts';
 import type { TryRequest } from '../../try/try-types.ts';
 import { storeKeyOf } from './snapshot.ts';
 
+const ATTEMPT_SECONDS = 10;
 export const ROLLING_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet'];
 
 export async function settle(cluster: Cluster, objects: readonly KubeObject[], progress: TryRequest['progress']): Promise<void> {
@@ -27,6 +28,10 @@ export async function settle(cluster: Cluster, objects: readonly KubeObject[], p
   await settler.untilSettled();
   await settler.wait(START_SECONDS);
   await settler.watch();
+  // A Job that has just begun its next attempt does not show why the earlier ones failed.
+  const isRetrying = (each: KubeObject): boolean =>
+    each.kind === 'Job' && cluster.why(storeKeyOf(cluster, each))?.cause?.name === 'starting';
+  if (objects.some(isRetrying)) await settler.wait(ATTEMPT_SECONDS);
 }
 
 export function hasRolledOut(workload: KubeObject): boolean {

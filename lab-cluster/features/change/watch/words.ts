@@ -36,7 +36,12 @@ export function fieldsText(object: unknown, fields: readonly Path[]): string {
   const names = byWeight(fields).map((field) =>
     fieldName(object, field).replace(/^spec\.(?:jobTemplate\.spec\.)?template\.(?:spec\.|metadata\.)/, ''),
   );
-  return listed([...new Set(names)], 3);
+  const distinct = [...new Set(names)];
+  // `containers[web].image and .args`
+  const containerOf = (name = ''): string => /^\w+ontainers\[.*?\](?=\.)/.exec(name)?.[0] ?? '';
+  return listed(
+    distinct.map((name, index) => (containerOf(name) === containerOf(distinct[index - 1]) ? name.slice(containerOf(name).length) : name)),
+  );
 }
 
 export function byWeight(fields: readonly Path[]): readonly Path[] {
@@ -46,5 +51,6 @@ export function byWeight(fields: readonly Path[]): readonly Path[] {
 
 /** Hide the values of Secrets first, because the cut may divide one. */
 export function shortened(message: string): string {
-  return message.length > MAX_QUOTED_CHARACTERS ? `${message.slice(0, MAX_QUOTED_CHARACTERS)}…` : message.replace(/\.?$/, '.');
+  const line = message.replaceAll(/\s+/g, ' ').trim();
+  return line.length > MAX_QUOTED_CHARACTERS ? `${line.slice(0, MAX_QUOTED_CHARACTERS)}…` : line.replace(/[^.?]$/, '$&.');
 }

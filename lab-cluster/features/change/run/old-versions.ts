@@ -1,0 +1,72 @@
+// If the previous version uses API versions that are removed, the user's cluster must be an older one. Both versions then run converted.
+import { groupOf } from '../../../api/custom/catalog-for.ts';
+import { isServedGroup, kindOf } from '../../../api/registry.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { listed } from '../../../base/text/phrases.ts';
+import { usualApiVersion } from '../../../clients/kubectl/resources.ts';
+import { convertTo } from '../../../clients/manifests/rewrite/api-versions.ts';
+import { EditedObject } from '../../../clients/manifests/rewrite/edited-object.ts';
+import { isNamed, Release } from '../../../clients/project/release.ts';
+import { linesOfField, objectNameOf, type Written } from '../../try/trial.ts';
+import type { ChangeEffect, Side } from '../change-types.ts';
+import { titleOf } from '../watch/words.ts';
+import type { Watched } from '../watcher.ts';
+
+const SELECTOR = ['spec', 'selector'];
+
+export class OldVersions {
+  readonly #previous: Release;
+  readonly #old: readonly KubeObject[];
+
+  constructor(previous: Release) {
+    this.#previous = previous;
+    this.#old = previous.objects.filter(isRemoved);
+  }
+
+  releaseOf(release: Release, side: Side): Release {
+    const sources = release.parts.map(({ source }) => source);
+    return this.#old.length === 0 ? release : new Release(sources, release.namespace, (manifest) => this.convert(manifest, side));
+  }
+
+  convert<T>(manifest: T, side: Side): T {
+    if (this.#old.length === 0 || !isNamed(manifest) || !isRemoved(manifest)) return manifest;
+    const edited = new EditedObject(manifest);
+    // The server derived an absent selector only once, from the first labels.
+    const first = side === 'next' && valueAt(manifest, ['spec', 'template']) !== undefined ? this.#oldVersionOf(manifest) : undefined;
+    edited.add(SELECTOR, valueAt(this.convert(first, 'previous'), SELECTOR));
+    convertTo(edited, usualApiVersion(manifest.kind) ?? manifest.apiVersion);
+    return edited.object as T;
+  }
+
+  /** Its kind has no successor, like PodSecurityPolicy. */
+  isLeftOut(converted: KubeObject): boolean {
+    return this.#old.length > 0 && isRemoved(converted);
+  }
+
+  /** `objects`: those of the new version as written. */
+  remarks(objects: readonly KubeObject[], next: Written): Omit<Watched, 'notJudged'> {
+    const effects = objects.flatMap((object): readonly ChangeEffect[] => {
+      const old = isRemoved(object) ? undefined : this.#oldVersionOf(object);
+      if (old === undefined) return [];
+      const [line] = linesOfField(next, object, ['apiVersion']);
+      const words = { text: `${titleOf(object)} no longer uses the removed API version ${old.apiVersion}.`, advice: '' };
+      const facts = { object: objectNameOf(object), fields: ['apiVersion'], others: [], fails: false, isAccepted: false };
+      return [{ kind: 'repaired', reason: 'removed-api-version', ...facts, ...words, place: line && { ...line, side: 'next' } }];
+    });
+    const remaining = this.#old.length === 0 ? [] : objects.filter(isRemoved);
+    const versions = listed([...new Set(remaining.map(({ apiVersion }) => apiVersion))]);
+    const assumptions =
+      remaining.length === 0 ? [] : [`Your cluster is old enough to serve ${versions}. kubelab has converted these objects.`];
+    return { effects, sharedMistakes: remaining.length, assumptions };
+  }
+
+  #oldVersionOf(manifest: KubeObject): KubeObject | undefined {
+    return this.#old.find((each) => this.#previous.isManifestOf(each, objectNameOf(manifest)));
+  }
+}
+
+function isRemoved({ apiVersion, kind }: KubeObject): boolean {
+  const group = groupOf(apiVersion);
+  return /\/v\dbeta\d$/.test(apiVersion) && (group === 'extensions' || isServedGroup(group)) && kindOf(apiVersion, kind) === undefined;
+}
