@@ -40,6 +40,14 @@ const shrinking = (replicas: number): string =>
 const fetching = (tag: number): string =>
   web({ pod: `initContainers: [{name: fetch, image: "example.com/fetch:${tag}", command: [sh, -c, "test -f /opt/ready"]}]` });
 
+const share = (host: string): string =>
+  manifest(
+    'v1 PersistentVolume',
+    'share',
+    `spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], nfs: {server: ${host}.example, path: /a}}`,
+  );
+const onDisk = claim('a', 'storageClassName: gp2') + web({ spec: '', container: MOUNT, pod: volume('a') });
+const caller = web({ image: 'example.com/web:1', container: 'env: [{name: API_URL, value: "http://api"}]' });
 const ancient = web()
   .replace('apps/v1', 'extensions/v1beta1')
   .replace(/selector: .*/, '');
@@ -120,6 +128,25 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
   ['a new hook fails', helm(settings('a')), helm(settings('b') + job('dote', 'helm.sh/hook: pre-upgrade')), ['!fails-now broken migrate']],
   ['a Job changes under force', withFlux(job('date'), FORCE), plain(job('id')), ['pods-replaced recreated migrate']],
   ['a Job changes under Force and Replace', withArgo(job('date', REPLACE)), plain(job('id', REPLACE)), ['pods-replaced recreated migrate']],
+  ['a claim grows that no pod of the files mounts', plain(claim('a')), plain(claim('a').replace('1Gi', '2Gi')), ['changed updated a']],
+  [
+    'a volume gets another NFS server',
+    plain(share('a')),
+    plain(share('b')),
+    ['!rejected immutable-field share', 'new-need outside-object b.example:/a'],
+  ],
+  [
+    'a disk blocks the updates of both versions',
+    plain(onDisk),
+    plain(onDisk.replace('1.27', '1.28')),
+    ['may-fail broken web', 'pods-replaced template-changed web'],
+  ],
+  [
+    'a called Service is deleted',
+    helm(caller + manifest('v1 Service', 'api', 'spec: {type: ExternalName, externalName: example.com}')),
+    helm(caller),
+    ['may-fail missing-service web', 'deleted removed api'],
+  ],
   ['a selector changes', plain(web()), plain(web().replaceAll('app: web', 'app: shop')), ['!rejected immutable-field web']],
   [
     'Helm deletes a claim that a Job wrote to',
@@ -282,7 +309,7 @@ test.each(CASES)('%s', async (_, old, edits, expected) => {
   const { lines, outcome, effects } = await triedChange(old, edits);
   expect(lines).toEqual(expected);
   expect(outcome).toBe(expected.some((line) => line.startsWith('!')) ? 'failed' : 'passed');
-  expect(effects.filter(({ place, text }) => place === undefined || text.length > 300)).toEqual([]);
+  expect(effects.filter(({ place, text }) => place === undefined || text.length > 400)).toEqual([]);
 });
 
 test('a deleted claim that is still mounted has its old line, and no advice to delete the pod', async () => {

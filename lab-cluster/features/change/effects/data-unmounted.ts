@@ -60,11 +60,17 @@ export function programsIn(observed: Observed): readonly (readonly [PlacedProgra
       .map(
         ([first, second]) =>
           [
-            { workload: old, placed: first, snapshot: before },
-            { workload: next, placed: second, snapshot: after },
+            { workload: old, placed: asPublished(first), snapshot: before },
+            { workload: next, placed: asPublished(second), snapshot: after },
           ] as const,
       );
   });
+}
+
+/** A tag that Bitnami has withdrawn keeps its data as its copy in bitnamilegacy does. */
+function asPublished(placed: PlacedContainer): PlacedContainer {
+  const { image = '' } = placed.container;
+  return { ...placed, container: { ...placed.container, image: image.replace(/(?<=^|docker\.io\/)bitnami\//, 'bitnamilegacy/') } };
 }
 
 export function dataFoldersOf({ workload, placed, snapshot }: PlacedProgram): readonly string[] | undefined {
@@ -113,7 +119,7 @@ function ofProgram(old: PlacedProgram, next: PlacedProgram, observed: Observed):
     const place = isSameClaim
       ? `the folder ${now.folder} of the claim instead of ${was.folder}`
       : now.claim
-        ? titleOf(now.claim)
+        ? titleOf(now.claim) + (now.claim.metadata.namespace === claim.metadata.namespace ? '' : ` in ${now.claim.metadata.namespace}`)
         : 'no claim';
     return [
       {

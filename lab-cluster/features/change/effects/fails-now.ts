@@ -12,7 +12,7 @@ import { mayMakeObjects } from '../watch/custom-kinds.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { hasRolledOut } from '../watch/settling.ts';
 import { idOf, isWell, judged, namesakeIn, type Snapshot } from '../watch/snapshot.ts';
-import { titleOf, titlesOf, toolOf } from '../watch/words.ts';
+import { shortened, titleOf, titlesOf, toolOf } from '../watch/words.ts';
 import { stopsUnit, withSkipped } from './rejected.ts';
 
 /** Without their counterpart, requests fail. */
@@ -67,9 +67,11 @@ export function failureOf(ruled: Ruled, observed: Observed): Omit<Finding, 'kind
   const at = mistake === undefined ? why.place : { object: objectNameOf(mistake.object), path: mistake.path };
   const isWritten = at !== undefined && observed.changes.has(nameKey(at.object));
   const deleted = deletedTargetOf(ruled, observed);
-  const text = deleted
-    ? `${titleOf(object)} needs ${titleOf(deleted)}, which this change deletes.`
-    : observed.hide(why.short?.text ?? why.text);
+  const full = why.short?.text ?? why.text;
+  // The mistake says it without the symptom.
+  const brief =
+    mistake !== undefined && why.short?.cause !== undefined ? `${titleOf(object)} ${why.short.state}: ${why.short.cause}` : full;
+  const text = deleted ? `${titleOf(object)} needs ${titleOf(deleted)}, which this change deletes.` : shortened(observed.hide(brief));
   return {
     reason: mistake?.name ?? 'broken',
     object,

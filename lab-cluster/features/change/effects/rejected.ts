@@ -63,6 +63,14 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
     return { kind: 'not-judged', reason: 'outside-simulation', object, text: `${title} could not be applied in the simulation.` };
   if (IMMUTABLE_WORDS.test(message) || CANNOT_CHANGE.test(message)) {
     const fields = fixedFields(object, step, observed);
+    // Only a bound claim can grow, and the user's one may be bound.
+    if (valueAt(step.before, ['status', 'phase']) === 'Pending' && object.kind === 'PersistentVolumeClaim' && fields[0]?.length === 1)
+      return {
+        kind: 'not-judged',
+        reason: 'outside-simulation',
+        object,
+        text: `${title} has no volume in the simulation, so it could not be resized.`,
+      };
     const text = `${title} is rejected: ${fieldsText(object, fields) || 'a field'} cannot change once the object exists.`;
     return {
       ...finding,

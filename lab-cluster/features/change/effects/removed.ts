@@ -20,12 +20,26 @@ export function removedObjects(observed: Observed, earlier: readonly Finding[]):
   );
   return [...observed.changes].flatMap(([id, { before, after, next, step }]): readonly Finding[] => {
     if (before === undefined || next !== undefined) return [];
+    if (after !== undefined && isTakenAsDeleted(after, observed.steps))
+      return [
+        {
+          kind: 'deleted',
+          reason: 'removed',
+          object: before,
+          text: `${titleOf(before)} has left the files, so kubelab assumes that it is deleted.`,
+        },
+      ];
     if (after !== undefined) return step?.type === 'left behind' ? [leftBehind(after, step, observed)] : [];
     if (told.has(id)) return [];
     const content = CONTENTS.get(before.kind) ?? '';
     const text = step?.type === 'deleted' ? `${toolOf(step)} deletes ${titleOf(before)}${content}.` : `${titleOf(before)} is deleted.`;
     return [{ kind: 'deleted', reason: 'removed', object: before, text }];
   });
+}
+
+/** The files do not say what applies this Argo CD or Flux object, and the installer has removed what it owns. */
+function isTakenAsDeleted({ kind, metadata }: KubeObject, steps: readonly Step[]): boolean {
+  return steps.some(({ type, delivery: { unit } }) => type === 'deleted' && unit.kind === kind && unit.name === metadata.name);
 }
 
 function leftBehind(object: KubeObject, step: LeftBehind, { after }: Observed): Finding {

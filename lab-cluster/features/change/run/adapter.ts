@@ -19,6 +19,11 @@ import type { Sides } from './needs.ts';
 import type { OldVersions } from './old-versions.ts';
 
 const SIDES = ['previous', 'next'] as const;
+/** The immutable fields that a stand-in replaces, and one that it has in their place. */
+const FIXED = new Map([
+  ['PersistentVolume', { fields: /^spec\.(?:nfs|csi|local|iscsi|cephfs|rbd)\b/, standIn: ['spec', 'nfs', 'path'] }],
+  ['StorageClass', { fields: /^(?:provisioner|parameters)\b/, standIn: ['parameters', 'standIn'] }],
+]);
 const TEMPLATE = ['spec', 'template'];
 
 export class Adapter {
@@ -58,6 +63,10 @@ export class Adapter {
     const isSame = (path: readonly string[]): boolean => changedFields(valueAt(old, path), valueAt(next, path)).length === 0;
     const standIns = this.#standIns[valueAt(old, ['spec']) !== undefined && isSame(['spec']) ? 'previous' : side];
     const adapted = standIns(withSubstitutes([manifest])[0] as KubeObject);
+    // The stand-in of a volume or a class must be rejected if what it replaces cannot change.
+    const fixed = side === 'next' && adapted !== manifest && old !== undefined ? FIXED.get(manifest.kind) : undefined;
+    if (fixed !== undefined && changedFields(old, next).some((field) => fixed.fields.test(field.join('.'))))
+      applyEdit(adapted, { op: 'set', path: fixed.standIn, value: '/changed' });
     if (side === 'previous' || old === undefined || next === undefined || workloadOf(next) === undefined) return keepingFailedPods(adapted);
     const result = this.#skipped
       .filter(({ object }) => idOf(object) === idOf(manifest))

@@ -1,4 +1,7 @@
 // Starts the previous version in a cluster of its own as a try does, applies the new one with its tools, and watches.
+import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
+import { SELECTED_NODE } from '../../../api/core/persistent-volume/binding.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { objectPath, type Resource, resourceByKind } from '../../../clients/kubectl/resources.ts';
 import type { Step } from '../../../clients/project/delivery/step-types.ts';
@@ -15,7 +18,7 @@ import type { Trial } from '../../try/trial.ts';
 import type { ChangeRequest, Side } from '../change-types.ts';
 import { deletePodsOf } from '../watch/restart.ts';
 import { ROLLING_KINDS } from '../watch/settling.ts';
-import { storeKeyOf, Version } from '../watch/snapshot.ts';
+import { namesakeIn, storeKeyOf, Version } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 import { ChangeWatcher, type Watched } from '../watcher.ts';
 import { Adapter, without } from './adapter.ts';
@@ -70,7 +73,7 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
     rejected: [],
     skipped: [],
   };
-  const skipped = await settlePrevious(trial, api, adapter);
+  const skipped = await settlePrevious(trial, api, adapter, plan);
   const watcher = new ChangeWatcher({ ...request, cluster, previous: previous.release, next: next.release });
   await request.progress('applying the change');
   await retireStandIns(api, plan);
@@ -86,11 +89,24 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   return { ...watched, notJudged: [...watched.notJudged, ...adapter.unjudged()], assumptions: [...watched.assumptions, ...skipped] };
 }
 
+/** Only a bound claim can grow. In the user's cluster, a CronJob or a remote chart has used it long ago. */
+async function bindResizedClaims(cluster: Trial['cluster'], api: ClusterApi, { previous, next }: Sides): Promise<void> {
+  const body = { metadata: { annotations: { [SELECTED_NODE]: cluster.parts.machines.workers[0]?.name } } };
+  for (const claim of cluster.parts.store.listAt<PersistentVolumeClaim>('persistentvolumeclaims')) {
+    const { metadata, spec } = claim;
+    const [from, to] = [previous, next].map((side) => valueAt(namesakeIn(side, claim), ['spec', 'resources', 'requests', 'storage']));
+    if (spec.volumeName || metadata.annotations?.[SELECTED_NODE] !== undefined || to === undefined || from === to) continue;
+    const path = `/api/v1/namespaces/${metadata.namespace}/persistentvolumeclaims/${metadata.name}`;
+    await api.request({ method: 'PATCH', path, headers: { 'content-type': 'application/merge-patch+json' }, body });
+  }
+}
+
 /** Returns a sentence for each command that it has skipped. */
-async function settlePrevious(trial: Trial, api: ClusterApi, adapter: Adapter): Promise<readonly string[]> {
+async function settlePrevious(trial: Trial, api: ClusterApi, adapter: Adapter, sides: Sides): Promise<readonly string[]> {
   const settler = new Settler(trial);
   const sentences: string[] = [];
   await settler.untilSettled();
+  await bindResizedClaims(trial.cluster, api, sides);
   for (let round = 0; round < MAX_ROUNDS; round++) {
     await settler.wait(START_SECONDS);
     const unjudged = unjudgedCommands(trial).filter(({ object }) => ROLLING_KINDS.includes(object.kind));

@@ -4,6 +4,7 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { sharedCauseKey } from '../../../clients/application/cause-key.ts';
 import type { Mistake } from '../../../clients/application/model-types.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
+import type { ObservedName } from '../../../cluster/view/why/cause-names.ts';
 import { causeKeyOf, type Ruled } from '../../../cluster/view/why/settled/ruling.ts';
 import { hooksOf } from '../../try/order.ts';
 import { editedFields } from './object-changes.ts';
@@ -11,6 +12,14 @@ import type { Observed } from './observed.ts';
 import { idOf, isWell, namesakeIn, type Snapshot, type Version } from './snapshot.ts';
 
 type Past = Pick<Observed, 'before' | 'previous' | 'next'> & Partial<Pick<Observed, 'successors'>>;
+
+/** The judge explains these causes from what it observes, and does not name the warning that foretells them. */
+const RISKS: Partial<Record<ObservedName, readonly Mistake['name'][]>> = {
+  'volume-not-mounted': ['disk-blocks-update', 'disk-shared-by-replicas'],
+  unschedulable: ['no-room-for-update'],
+  'no-node': ['no-room-for-update'],
+  'pods-refused': ['no-room-for-update'],
+};
 
 /** The object as it was, also under another name. A hook may have only a manifest. */
 function predecessorOf(object: KubeObject, { before, previous, successors }: Past): KubeObject | undefined {
@@ -54,6 +63,8 @@ export function hadTrouble({ object, why, ruling: { mistake } }: Ruled, past: Pa
     if (earlier?.ruling.mistake !== undefined && isAlike(earlier.ruling.mistake, mistake)) return true;
     return hadMistake(mistake, past, object);
   }
+  const risks = RISKS[why.cause?.name ?? 'note'] ?? [];
+  if (old !== undefined && mistakesIn(past.before, past.previous, old).some(({ name }) => risks.includes(name))) return true;
   if (earlier !== undefined) return !isWell(earlier) && earlier.ruling.state !== 'off';
   if (old === undefined || hooksOf(object) === undefined) return false;
   // The previous version of a hook may never have run.

@@ -6,7 +6,7 @@ import type { ObjectName } from '../../../clients/application/model-types.ts';
 import { TOOL_NAMES } from '../../../clients/project/delivery/detect.ts';
 import type { Step } from '../../../clients/project/delivery/step-types.ts';
 
-const MAX_QUOTED_CHARACTERS = 240;
+const MAX_QUOTED_CHARACTERS = 320;
 
 export function titleOf(object: KubeObject | ObjectName): string {
   return `${object.kind} ${'metadata' in object ? object.metadata.name : object.name}`;
