@@ -3,6 +3,7 @@ image: wordpress
 sizeMB: 240
 server: [wordpress]
 ports: [80]
+configuredBy: [/etc/apache2/ports.conf]
 startTime: 1200ms
 memory: 30Mi
 executables: [apache2-foreground, docker-entrypoint.sh]

@@ -21,6 +21,7 @@ const HISTORIES = [
   { generation: 2, kubernetes: '1.37', hash: '7a13911be75f7783', objects: 460028802, isWhole: true },
   { generation: 3, kubernetes: '1.37', hash: '7a13911be75f7783', objects: 460028802, isWhole: true },
   { generation: 4, kubernetes: '1.37', hash: '7a13911be75f7783', objects: 460028802, isWhole: true },
+  { generation: 5, kubernetes: '1.37', hash: '7a13911be75f7783', objects: 460028802, isWhole: true },
 ];
 
 test.each(HISTORIES)(

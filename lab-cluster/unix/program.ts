@@ -144,7 +144,9 @@ export interface System {
   /** The CPUs that the container may use: 0.5 for a limit of 500m. */
   readonly cpus: number;
   /** False in a history from before that correction of the simulator. */
-  isCorrected(name: 'CheckedNginxConfiguration' | 'NginxResolversAndValues' | 'UnknownSiblingPorts'): boolean;
+  isCorrected(
+    name: 'CheckedNginxConfiguration' | 'NginxResolversAndValues' | 'UnknownSiblingPorts' | 'WordPressPorts' | 'DatabaseBehindScript',
+  ): boolean;
   /** Whether another container with the same network runs a placeholder, whose real program may listen on any port. */
   hasUnknownSibling(): boolean;
   /** Calls `act` after a time, for deadlines. */

@@ -18,8 +18,18 @@ const LOGIN = '/wp-login.php';
 export const wordpress = defineServer({
   names: ['wordpress'],
   folder: '/usr/local/bin',
-  run: (process) => runHttpServer(process, { ports: [80], handle: answer, headers: [['Server', 'Apache/2.4.65 (Debian)']] }),
+  run: (process) => runHttpServer(process, { ports: portsOf(process), handle: answer, headers: [['Server', 'Apache/2.4.65 (Debian)']] }),
 });
+
+/** Simplified: of Apache's configuration, only Listen in this file has an effect. The image enables no module for TLS. */
+function portsOf({ files, environment, system }: Process): readonly number[] {
+  const found = system.isCorrected('WordPressPorts') ? files.readFile('/etc/apache2/ports.conf') : undefined;
+  if (found?.ok !== true) return [80];
+  const text = found.value
+    .replaceAll(/<IfModule (?:mod_)?(?:ssl|gnutls)[^<]*/gi, '')
+    .replaceAll(/\$\{(\w+)\}/g, (_, name: Bytes) => environment.get(name) ?? '');
+  return [...new Set([...text.matchAll(/^[ \t]*Listen[ \t]+(?:\S*:)?(\d+)/gim)].map(([, port]) => Number(port)))];
+}
 
 function* answer(request: HttpRequest, worker: Process): Task<HttpResponse> {
   const response = yield* respond(request, worker);

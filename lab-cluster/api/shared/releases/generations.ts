@@ -9,7 +9,7 @@ interface Correction {
   readonly minor?: string;
 }
 
-/** Generation 1 is kubelab 0.1 to 0.9, 2 is 0.10 and 0.11, 3 is 0.12 to 0.16, and 4 follows. Never add to a released generation: begin the next one. */
+/** Generation 1 is kubelab 0.1 to 0.9, 2 is 0.10 and 0.11, 3 is 0.12 to 0.16, 4 is 0.17, and 5 follows. Never add to a released generation: begin the next one. */
 export const CORRECTIONS = {
   /** Before, the APIService of resource.k8s.io came with the group's first object. */
   AllApiServicesAtStart: { since: 2, minor: '1.34' },
@@ -43,6 +43,10 @@ export const CORRECTIONS = {
   PreStopAfterFailedPostStart: { since: 4 },
   /** Before, a container with hostPID saw only its own processes, numbered from 1. */
   HostProcesses: { since: 4 },
+  /** Before, WordPress listened on port 80 whatever its ports.conf said. */
+  WordPressPorts: { since: 5 },
+  /** Before, a database that a script had started through the image's entry point accepted connections, but never answered. */
+  DatabaseBehindScript: { since: 5 },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 export const NEWEST_GENERATION = Math.max(...Object.values(CORRECTIONS).map(({ since }) => since));

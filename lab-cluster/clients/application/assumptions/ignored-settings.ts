@@ -39,7 +39,7 @@ const SERVERS: Readonly<Record<string, Gaps>> = {
   nginx: { files: /^\/docker-entrypoint\.d/ },
   httpd: { files: /^\/usr\/local\/apache2\/conf|\.htaccess$/ },
   wordpress: {
-    files: /^\/etc\/apache2|^\/usr\/local\/etc\/php|wp-config|\.htaccess$/,
+    files: /^\/etc\/apache2(?!\/ports\.conf$)|^\/usr\/local\/etc\/php|wp-config|\.htaccess$/,
     variables: /^(?:WORDPRESS_CONFIG_EXTRA$|APACHE_)/,
   },
 };

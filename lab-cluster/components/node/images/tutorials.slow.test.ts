@@ -95,6 +95,24 @@ test('WordPress asks for a set-up while its MySQL answers, and then shows the si
   expect(logOf('wordpress')).toContain('"GET /wp-admin/install.php HTTP/1.1" 200');
 });
 
+test('WordPress listens where its ports.conf says', () => {
+  const data = { ports: 'Listen 8000\n<IfModule ssl_module>\n  Listen 443\n</IfModule>\n' };
+  ask('POST', '/api/v1/namespaces/default/configmaps', { kind: 'ConfigMap', metadata: { name: 'apache' }, data });
+  const volumeMounts = [{ name: 'v', mountPath: '/etc/apache2/ports.conf', subPath: 'ports' }];
+  run('moved', { image: 'wordpress:6.2.1-apache', volumeMounts }, { volumes: [{ name: 'v', configMap: { name: 'apache' } }], seconds: 20 });
+  expect(exec('moved', 'for port in 80 443 8000; do curl -so /dev/null localhost:$port && echo $port; done')).toBe('8000\n');
+});
+
+test.each([
+  ['mongo', '--quiet', `mongosh --eval "db.adminCommand('ping')"`, 'ok: 1'],
+  ['postgres', 'postgres', "psql -U postgres -c 'select 1'", '(1 row)'],
+  ['redis', 'redis-server', 'redis-cli ping', 'PONG'],
+])('%s answers when a script has called its entry point', (image, words, client, answer) => {
+  const command = ['sh', '-c', `docker-entrypoint.sh ${words} & wait`];
+  run(`wrapped-${image}`, { image, command, env: [{ name: 'POSTGRES_PASSWORD', value: 'secret' }] }, { seconds: 20 });
+  expect(exec(`wrapped-${image}`, client)).toContain(answer);
+});
+
 test('the start script of nginx says whether it may change the default configuration', () => {
   ask('POST', '/api/v1/namespaces/default/configmaps', {
     kind: 'ConfigMap',

@@ -1,5 +1,6 @@
 // Containers that are a part of the cluster, such as kube-proxy. Their image file names the component. Its simulated process runs as
 // long as the container: each ends with the other.
+import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { keepFact } from '../../../unix/unsimulated.ts';
 import { rulesFor } from '../../operators/operator-definition.ts';
 import { slot, type Machine } from '../../../base/sim/machine.ts';
@@ -41,11 +42,13 @@ function componentsIn({ definition: { component, operator }, argv }: ContainerRe
 
 /** As the cluster's own component, the program is not the image's server. */
 export function definitionFor(
-  { components }: Daemon,
+  { components, sim }: Daemon,
   image: ImageDefinition,
   sandbox: CriSandbox,
   config: ContainerConfig,
 ): ImageDefinition {
+  if (image.server?.[0] === 'wordpress' && !isCorrected(sim, 'WordPressPorts'))
+    return { ...image, configuredBy: image.configuredBy.filter((path) => path !== '/etc/apache2/ports.conf') };
   if (image.onlyWith !== undefined) {
     const forms = new Set([image.onlyWith, `${image.onlyWith}=true`].map((form) => form.toLowerCase()));
     const { server: _, component: __, ...plain } = image;

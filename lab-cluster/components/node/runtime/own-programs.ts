@@ -48,7 +48,9 @@ export function ownPrograms(hostOf: (system: System) => ProgramHost): ReadonlyMa
       dropIgnoredVariables(process, image, result);
       const program = programAfter(imageProgram(image, { ...host.config, env }, process.argv.slice(1).map(toText)), result);
       if (program.isPlaceholder) process.record({ type: 'placeholder' });
-      const isServer = result.met?.effect !== 'exit' && (process.argv[0] === SERVER_ENTRY || result.met?.effect === 'loopback');
+      const isServer =
+        result.met?.effect !== 'exit' &&
+        (process.argv[0] === SERVER_ENTRY || result.met?.effect === 'loopback' || startsDatabase(process, image, program));
       if (result.met?.effect === 'loopback') keepOnLoopback(process.system);
       return yield* isServer ? startServer(process, host, program) : run(process, host, program);
     };
@@ -59,6 +61,14 @@ export function ownPrograms(hostOf: (system: System) => ProgramHost): ReadonlyMa
     [CLIENT_PROGRAM, (process) => askServer(process, hostOf(process.system))],
     [UNKNOWN_PROGRAM, (process) => (hasItsScript(process) ? (serverOf(process.argv.map(toText))?.run ?? unlisted) : unlisted)(process)],
   ]);
+}
+
+/** A script calls the image's entry point. A description cannot answer the clients of a database. */
+function startsDatabase({ argv, system }: Process, image: ImageDefinition, { ports }: DescribedProgram): boolean {
+  const [first = '', ...words] = argv.map(toText);
+  const isDatabase = image.server !== undefined && image.protocol === 'tcp' && ports.length > 0;
+  const isEntryPoint = first.includes('entrypoint') && ownOptions(image, [first], words) !== undefined;
+  return isDatabase && isEntryPoint && system.isCorrected('DatabaseBehindScript');
 }
 
 function* printExit(process: Process, { lines, exitCode }: Exit): Task<number> {
