@@ -1,5 +1,6 @@
 // The states of open boxes that `npm run view` checks, and what it does in them as a user.
 import assert from 'node:assert/strict';
+import { shell } from './cluster-stories.mjs';
 
 const pod = { kind: 'pod', name: '', follows: 'deployments/default/web' };
 const tile = '.in-picture svg [data-object^="pods/default/web-"]';
@@ -62,4 +63,5 @@ export const inBoxes = [
       await page.locator(`[data-object="${object}"]:focus`).waitFor();
     },
   },
+  { name: 'inside-docker', do: [shell('docker run -d --name web -p 8080:80 nginx:1.27')], box: { kind: 'container', name: '' } },
 ];

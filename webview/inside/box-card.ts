@@ -21,7 +21,17 @@ import { createSmallMap } from './small-map.ts';
 /** The card takes the first of these forms in which its content fits. The text view has what that form leaves out. */
 const forms = {
   side: ['', 'no-map', 'no-map small', 'no-map small snug', 'no-map small snug no-note'],
-  below: ['', 'small', 'snug small', 'snug no-note', 'snug small no-note', 'snug small no-note row', 'snug small no-note row clamped'],
+  below: [
+    '',
+    'small',
+    'snug small',
+    'snug small wide-note',
+    'snug small short-note',
+    'snug no-note',
+    'snug small no-note',
+    'snug small no-note row',
+    'snug small no-note row clamped',
+  ],
 };
 
 @customElement('kl-box-card')
@@ -112,6 +122,8 @@ function iconOf(poke: Poke): IconName {
 addStyles(`
 .card.box-card{--rim:var(--kl-runRim);--lines:3;display:grid;grid-template:"sign sentence sentence why" max-content "note note pokes pokes" max-content/20px minmax(0,1fr) auto max-content;align-content:safe center;align-items:center;gap:5px 7px;padding-block:6px}
 .card.box-card[data-fit~=snug]{gap:1px 7px;padding-block:1px}
+.card.box-card[data-fit~=wide-note]{grid-template-areas:"sign sentence pokes why" "note note note note"}
+.box-card[data-fit~=short-note] .card-note{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:3;overflow:hidden}
 .card.box-card[data-fit~=row]{grid-template:"sign sentence pokes why" max-content/20px minmax(0,1fr) auto max-content}
 .box-card.card.tone-bad{--rim:var(--kl-badRim)}
 .box-card.card.tone-waiting{--rim:var(--kl-warnRim)}

@@ -17,12 +17,14 @@ export function breadcrumb({ title, parent, choices = [], address }: Box, boxes:
     (choice, index) => html`<option value=${index} .selected=${live(choice.address.name === address.name)}>${choice.label}</option>`,
   );
   const menu = html`${icon('down', 'size-12')}<select aria-label="Choose the ${address.kind}" @change=${pick}>${options}</select>`;
+  // The end tells the pods of a workload apart.
+  const [start, end] = withShortNames(title).split(/(?=-\w{1,5}$)/);
   const group = address.kind === 'controller' ? html`<span class="crumb muted ellipsis">Controllers</span>${arrow}` : nothing;
   return html`<nav class="breadcrumb" aria-label="Breadcrumb">
     <button class="link crumb-back" title="Back to the cluster (Esc)" @click=${boxes.close}>${icon('left', 'size-14')}Cluster</button>${arrow}
     ${parent ? html`<button class="link crumb ellipsis" @click=${() => boxes.open(parent.address)}>${parent.label}</button>${arrow}` : group}
     <span class="crumb-here ${choices.length > 1 ? 'speed' : ''}" aria-current="location" title=${title}>
-      <b class="ellipsis">${withShortNames(title)}</b>${choices.length > 1 ? menu : nothing}</span>
+      <b><span class="ellipsis">${start}</span>${end}</b>${choices.length > 1 ? menu : nothing}</span>
   </nav>`;
 }
 
@@ -33,6 +35,6 @@ addStyles(`
 .crumb-back{display:flex;align-items:center;gap:3px;flex:none}
 .crumb{flex:none;max-width:30%}
 .crumb-here{display:flex;min-width:0}
-.crumb-here b{font-weight:600;color:var(--kl-strong)}
+.crumb-here b{display:flex;min-width:0;white-space:nowrap;font-weight:600;color:var(--kl-strong)}
 @media (max-width:439px){.crumb,.crumb+.icon{display:none}}
 `);

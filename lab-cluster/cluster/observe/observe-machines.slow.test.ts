@@ -8,6 +8,8 @@ import { tableMeasure as measure } from '../../clients/drawing/table-measure.ts'
 import { describeObject } from '../../clients/kubectl/describe/describe.ts';
 import { MACHINE_STATES, MachineLab } from '../../testing/fixtures/machine-boxes.ts';
 import { sampleRng } from '../../testing/slice.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { observeNode } from './observe-machines.ts';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 
 const linesOf = (lab: MachineLab): string => paintBox(lab.box(), { width: 510, height: 430, measure }).lines.join('\n');
@@ -24,6 +26,16 @@ function describedRequests(lab: MachineLab): readonly number[] {
   const [, cpu, memory] = /^ {2}cpu +(\S+) \(.*\n {2}memory +(\S+) \(/m.exec(step.value) ?? [];
   return [milliValue(cpu), wholeValue(memory)];
 }
+
+test('a node in the past has the network plugin of that time', () => {
+  const cluster = bootedCluster({ preset: 'kubeadm', workers: 1 });
+  const shell = new ScriptRunner(cluster);
+  const moments = ['true', 'sed -i s/bridge/ptp/ /etc/cni/net.d/*', 'rm /etc/cni/net.d/*'].map((command) => {
+    shell.run(`ssh node-1 '${command}'; sleep 30`);
+    return cluster.nowUs;
+  });
+  expect(moments.map((atUs) => observeNode(cluster, { kind: 'node', name: 'node-1' }, atUs)?.plugin)).toEqual(['bridge', 'ptp', undefined]);
+});
 
 test('a node shows each call through CRI at its moment, and Docker behind cri-dockerd', () => {
   const lab = MACHINE_STATES['node-docker']();

@@ -9,6 +9,7 @@ import type { NodeBox } from '../../clients/drawing/inside/node/node-types.ts';
 import { queueRecords } from '../../components/client/queue-records.ts';
 import { readCniConfiguration } from '../../components/node/cni-files.ts';
 import type { ProxyRuleset } from '../../components/node/kube-proxy/proxy-ruleset.ts';
+import { pluginFoundAt } from '../../components/node/plugin-history.ts';
 import { runtimeOf } from '../../components/node/runtime/products/registry.ts';
 import { explainDecision, isDecisionDetail } from '../../components/scheduler/explain.ts';
 import { nodeNamed } from '../../components/scheduler/snapshot.ts';
@@ -50,12 +51,13 @@ export function observeNode(cluster: Cluster, address: BoxAddress, timeUs?: Micr
   if (machine === undefined) return undefined;
   const ruleset = machine.kernel.get(NETFILTER_SLOT) as (ProxyRuleset & Ruleset) | undefined;
   const mode = ruleset?.format === 'nftables' ? 'nftables' : ruleset?.ipvs ? 'ipvs' : 'iptables';
+  const earlier = timeUs !== undefined && timeUs < cluster.nowUs ? pluginFoundAt(kernel, name, timeUs) : undefined;
   return readNode(
     {
       ...machineSource(cluster, timeUs),
       name,
       product: runtimeOf(machine),
-      plugin: readCniConfiguration(machine)?.types[0],
+      plugin: earlier ? earlier.type : readCniConfiguration(machine)?.types[0],
       rules: ruleset && { mode, blocks: ruleset.blocks },
       spans: nodeSpans(kernel, name),
       masked: (pod, text) =>

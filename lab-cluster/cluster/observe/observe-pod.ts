@@ -11,7 +11,7 @@ import { ProxyRuleset } from '../../components/node/kube-proxy/proxy-ruleset.ts'
 import { routedPods } from '../../components/node/kube-proxy/route-records.ts';
 import { forgottenUntil, podRecords } from '../../components/node/pod-records.ts';
 import { memoryRoom } from '../../components/node/runtime/program-faults.ts';
-import { isMemoryGuessed } from '../../components/node/runtime/server-memory.ts';
+import { isMemoryGuessed, isServerUncounted } from '../../components/node/runtime/server-memory.ts';
 import type { Cluster } from '../cluster-types.ts';
 import { podBoxOf } from '../view/inside/pod/pod-box.ts';
 import { type ContainerFault, membersOf, type PodFacts, type Version } from '../view/inside/pod/pod-facts.ts';
@@ -68,6 +68,7 @@ export function podBox(cluster: Cluster, address: BoxAddress, timeUs?: number): 
     ...{ atUs, nowUs, owner, records, list, versionsOf },
     release: store.release,
     why: goneUs <= atUs || cluster.faults.hidesCauses ? undefined : cluster.why(`pods/${address.name}`, pastUs),
+    whyOf: (object) => (cluster.faults.hidesCauses ? undefined : cluster.why(object, pastUs)),
     forgottenUs: forgottenUntil(kernel, uid) ?? (records.length === 0 && pod.status.podIP !== undefined ? lifetime.goneUs : undefined),
     instantOf: (timestamp) => kernel.calendar.instantOf(timestamp),
     isAssumed(name) {
@@ -75,7 +76,7 @@ export function podBox(cluster: Cluster, address: BoxAddress, timeUs?: number): 
       const own = runs.filter((run) => run.name === name && run.container.config.image === image);
       return unknown.includes(name) || own.some(({ container, unsimulated = [] }) => runsPlaceholder(container, unsimulated));
     },
-    isMemoryKnown: ({ container }) => !isMemoryGuessed(container),
+    isMemoryKnown: ({ container, sockets = [] }) => !isMemoryGuessed(container) && !(sockets.length > 0 && isServerUncounted(container)),
     presentMemory({ container }) {
       const found = pastUs === undefined ? locate(kernel, pod, container.id) : undefined;
       return found && memoryRoom(found.machine, found.record).usedBytes;

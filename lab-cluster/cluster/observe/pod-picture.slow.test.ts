@@ -128,6 +128,58 @@ ${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/ex
     ]);
   });
 
+  test('marks the field at fault, and skips no number of a failing probe at any width', () => {
+    const setup = barePod(
+      'web',
+      "containers: [{name: web, image: 'nginx:1.27', livenessProbe: {httpGet: {port: 8080}, periodSeconds: 2}}]",
+    );
+    const pod = new PodBoxLab().play({ setup });
+    expect(paintBox(pod, USUAL).parts.find(({ id }) => id === 'container/web/blamed')).toMatchObject({
+      label: 'Check this field: livenessProbe.httpGet.port: 8080',
+      place: { path: ['spec', 'containers', 0, 'livenessProbe', 'httpGet', 'port'] },
+    });
+    const counts = [500, 560, 620, 700, 1600].map((width) =>
+      lanesIn(pod, { ...USUAL, width })
+        .texts.filter(({ text }) => /^\d$/.test(text))
+        .sort((a, b) => a.box.x - b.box.x)
+        .map(({ text }) => text)
+        .join(''),
+    );
+    expect(counts.at(-1)).toContain('123123');
+    for (const count of counts) expect('123'.repeat(20)).toContain(count);
+  });
+
+  test('says on the card that a Service sends to the wrong port', () => {
+    const { point } = new PodBoxLab().play({
+      setup: 'kubectl run web --image=nginx:1.27; kubectl expose pod web --port 80 --target-port 8080',
+    });
+    expect(point).toMatchObject({ tone: 'bad', sentence: expect.arrayContaining([{ strong: 'port 8080, which is closed' }]) });
+  });
+
+  test('has a green band for a preStop hook only if requests prove it', () => {
+    const pod = boxIn('prestop');
+    expect(lanesOf(pod).band).toEqual({ fromUs: pod.history.deletion?.atUs, toUs: pod.history.deletion?.rulesUs, tone: 'good' });
+    expect(lanesOf({ ...pod, history: { ...pod.history, requests: [] } }).band).toBeUndefined();
+  });
+
+  test('says that a container has started before its status does', () => {
+    const lab = new PodBoxLab();
+    const startedUs = lab.play(POD_STATES.plain).containers[0]?.startedUs ?? 0;
+    expect(wordsIn(paintBox(lab.box(startedUs - 1), USUAL))).toContain('will start it');
+    expect(wordsIn(paintBox(lab.box(startedUs + 1), USUAL))).toMatch(/ContainerCreating.*started, but not reported yet.*started it/);
+  });
+
+  test.each(['1.34', '1.37'])('skips ahead to after the restart in %s', (kubernetes) => {
+    const lab = new PodBoxLab({ kubernetes });
+    lab.play({ setup: 'kubectl run crash --image=busybox:1.36 -- false' });
+    for (let round = 0; round < 3; round++) {
+      while (lab.box().containers[0]?.backOff === undefined) lab.run('sleep 2');
+      const { restarts, point } = lab.box();
+      lab.cluster.runUntil(point.pokes.find((poke) => 'skipToUs' in poke)?.skipToUs ?? 0);
+      expect(lab.box().restarts).toBe(restarts + 1);
+    }
+  });
+
   test('says "not tested" of a deletion without traffic', () => {
     expect(wordsIn(lanesIn(boxIn('deleted'), SMALL))).toContain('not tested');
   });

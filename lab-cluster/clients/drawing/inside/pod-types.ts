@@ -28,6 +28,8 @@ export interface PodBox extends BoxBase {
   readonly verdict: 'works' | 'broken' | 'waiting' | 'assumed';
   /** The judge's cause in few words, if the pod has a problem. */
   readonly problem: { readonly text: string; readonly container: string | undefined } | undefined;
+  /** The field that the judge blames for the problem, with its value: `livenessProbe.httpGet.port: 8080`. */
+  readonly blamed: { readonly path: ManifestPath; readonly words: readonly string[] } | undefined;
   /** The status may be outdated, because the machine is off or the kubelet cannot report. */
   readonly isNodeLost: boolean;
   /** In the order of their start. */
@@ -73,7 +75,8 @@ export interface PodContainer {
   readonly faults: readonly ProgramFault[];
   /** `dueUs`: that of SIGTERM after a hook that sleeps, or of SIGKILL after SIGTERM. */
   readonly stopping: { readonly step: 'preStop' | 'SIGTERM' | 'SIGTERM ignored'; readonly dueUs: number | undefined } | undefined;
-  readonly backOff: { readonly before: 'restart' | 'pull'; readonly dueUs: number } | undefined;
+  /** The kubelet tries again at its first pass after `dueUs`, and by `latestUs`. */
+  readonly backOff: { readonly before: 'restart' | 'pull'; readonly dueUs: number; readonly latestUs: number } | undefined;
   /** In bytes. */
   readonly memory: PodMeter;
   /** In millicores. */

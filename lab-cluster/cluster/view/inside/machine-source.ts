@@ -5,7 +5,6 @@ import type { RunChange, RunState } from '../../../base/sim/process-history.ts';
 import type { Micros, SpanId } from '../../../base/sim/sim.ts';
 import type { SpanRecord } from '../../../base/sim/span-ring.ts';
 import type { Poke } from '../../../clients/drawing/inside/box-types.ts';
-import { durationText } from '../flow/wording.ts';
 import type { ClusterPicture, FaultMark } from '../picture-types.ts';
 import type { Why } from '../why/why-types.ts';
 
@@ -41,12 +40,6 @@ export function repairPokes({ faults }: MachineSource, process: string, machine:
     faults.findLast(({ machines, fault: name }) => machines.includes(machine) && (name === 'switch-off' || name === 'unplug'));
   const labels: Readonly<Record<string, string>> = { pause: 'Resume it', 'switch-off': 'Switch it on', unplug: 'Plug it in' };
   return fault === undefined ? [] : [{ label: labels[fault.fault] ?? 'End the fault', repair: fault.id }];
-}
-
-/** From `5 ms` to `3 h`. */
-export function periodText(us: Micros): string {
-  if (us < 120e6) return us < 4e6 ? durationText(us) : `${Math.round(us / 1e6)} s`;
-  return us < 7200e6 ? `${Math.round(us / 60e6)} min` : `${Math.round(us / 3600e6)} h`;
 }
 
 /** How long before its first event a scale begins. */

@@ -67,7 +67,7 @@ export function startKubelet(sim: Sim, given: KubeletOptions): void {
     host: options.nodeName,
   });
   const runtime = createRuntimeClient(sim, options.runtimeAddress);
-  const network = new PodNetworkState(sim.machine, (ctx) => {
+  const network = new PodNetworkState(sim, (ctx) => {
     sim.spawn(agent.report(ctx));
     if (network.isReady) for (const worker of kubelet.workers.values()) requestSync(kubelet, worker, ctx);
   });

@@ -1,7 +1,7 @@
 // Follows whether the node can give pods a network: its plugin has a configuration, and addresses.
-import type { Machine } from '../../../base/sim/machine.ts';
-import type { Context } from '../../../base/sim/sim.ts';
+import type { Context, Sim } from '../../../base/sim/sim.ts';
 import { hasAgent, readCniConfiguration } from '../cni-files.ts';
+import { recordPlugin } from '../plugin-history.ts';
 
 /** The kernel slot in which the network plugin finds the node's range of pod addresses. */
 const POD_CIDR_SLOT = 'podCidr';
@@ -10,12 +10,12 @@ const POD_CIDR_RECORD = '/etc/cni/net.d/10-bridge.conflist';
 
 export class PodNetworkState {
   isReady = false;
-  readonly #machine: Machine;
+  readonly #sim: Sim;
   readonly #onChange: (ctx: Context) => void;
 
-  constructor(machine: Machine, onChange: (ctx: Context) => void) {
-    const { disk, kernel } = machine;
-    this.#machine = machine;
+  constructor(sim: Sim, onChange: (ctx: Context) => void) {
+    const { disk, kernel } = sim.machine;
+    this.#sim = sim;
     this.#onChange = onChange;
     if (disk.has(POD_CIDR_RECORD) && !kernel.has(POD_CIDR_SLOT)) kernel.set(POD_CIDR_SLOT, disk.get(POD_CIDR_RECORD));
     this.isReady = this.#look();
@@ -23,7 +23,7 @@ export class PodNetworkState {
 
   /** Takes the `podCIDR` of the Node. */
   setRange(range: string | undefined, ctx: Context): void {
-    const { disk, kernel } = this.#machine;
+    const { disk, kernel } = this.#sim.machine;
     if (range === undefined || range === '' || kernel.has(POD_CIDR_SLOT)) return;
     kernel.set(POD_CIDR_SLOT, range);
     disk.set(POD_CIDR_RECORD, range);
@@ -38,8 +38,9 @@ export class PodNetworkState {
   }
 
   #look(): boolean {
-    const { kernel } = this.#machine;
-    const found = readCniConfiguration(this.#machine);
+    const { kernel } = this.#sim.machine;
+    const found = readCniConfiguration(this.#sim.machine);
+    recordPlugin(this.#sim, found?.types[0]);
     if (found?.subnet !== undefined && !kernel.has(POD_CIDR_SLOT)) kernel.set(POD_CIDR_SLOT, found.subnet);
     return found !== undefined && (hasAgent(found) || kernel.has(POD_CIDR_SLOT));
   }

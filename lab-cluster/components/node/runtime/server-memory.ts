@@ -17,6 +17,11 @@ export function isMemoryGuessed(container: ContainerRecord): boolean {
   return container.definition.memoryBytes === 0 && usualBytes(container) > 0;
 }
 
+/** Simplified: if a script starts the image's server, only the script's memory counts. */
+export function isServerUncounted(container: ContainerRecord): boolean {
+  return container.definition.server !== undefined && usualBytes(container) === 0;
+}
+
 function usualBytes({ isProcess, argv, definition, config }: ContainerRecord): number {
   // A pod's command may name the server by its path, as in `/agnhost netexec`.
   const isNamed = definition.memoryBytes > 0 && argv[0] === `/${definition.server?.[0]}`;

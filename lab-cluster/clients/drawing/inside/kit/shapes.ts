@@ -42,15 +42,18 @@ export function paintNamed(canvas: Canvas, box: Area, { tone, icon, name, detail
   const y = isDeep ? box.midY - 8 : box.midY;
   const x = box.x + (isComponent ? 28 : 24);
   const width = box.right - x - 4;
+  // A long detail also takes the room under the icon.
+  const isLong = isStacked && !isComponent && canvas.widthOf(detail.words, toned(detail.tone)) > width;
   paintBody(canvas, box, tone, form);
   if (isComponent) paintHexagon(canvas.pen, icon, at(box.x + 15, y), shadesOf(tone).line, { size: Math.min(20, box.height - 5) });
-  else canvas.pen.icon(icon, at(box.x + 13, y), shadesOf(tone).line, { size: 14, width: 1.4 });
+  else canvas.pen.icon(icon, at(box.x + 13, isLong ? y - 6.5 : y), shadesOf(tone).line, { size: isLong ? 12 : 14, width: 1.4 });
   canvas.within(box, () => {
     const cut = isComponent ? 'middle' : 'name';
     const isLarge = isComponent && canvas.widthOf(name, NAME) <= width;
     const used = canvas.text(name, x, isStacked ? y - 6.5 : y, width, { ...(isLarge ? NAME : STRONG), cut });
     const look = { ...toned(detail?.tone), cut } as const;
     if (isDeep) canvas.text(detail.words, box.x + 8, y + 18, box.width - 12, look);
+    else if (isLong) canvas.text(detail.words, box.x + 6, y + 6, box.width - 9, look);
     else if (isStacked) canvas.text(detail.words, x, y + 6, width, look);
     else canvas.text(detail?.words, box.right - 8, y, width - used - 12, { ...look, anchor: 'end', cut: 'all' });
   });

@@ -97,23 +97,36 @@ function paintBar({ canvas, lanes, scale, row }: Track, { fromUs, toUs = lanes.n
   return [left, right];
 }
 
-/** Where marks crowd, the weightier and then the later one stays. A counted failure shrinks to a cross before it goes. */
-function placeMarks({ lanes, scale, row }: Track, marks: readonly LaneMark[]): readonly PlacedMark[] {
-  const weight = ({ kind, isDecisive, atUs }: LaneMark): number =>
-    atUs > lanes.nowUs ? 0 : isDecisive || kind === 'kill' ? 3 : kind === 'fail' ? 2 : 1;
+/** Where marks crowd, the weightier and then the later one stays. */
+function placeMarks(track: Track, marks: readonly LaneMark[]): readonly PlacedMark[] {
+  const { lanes, scale } = track;
   const visible = marks.filter(({ atUs }) => atUs >= scale.fromUs && atUs <= scale.toUs);
+  const placed = [...numberedMarks(track, visible)];
+  const weight = ({ kind, isDecisive, atUs }: LaneMark): number =>
+    atUs > lanes.nowUs ? Number(isDecisive === true) : isDecisive || kind === 'kill' ? 4 : kind === 'fail' ? 3 : 2;
+  for (const { atUs, kind: own, isDecisive } of visible
+    .filter((each) => placed.every(({ mark }) => mark !== each))
+    .sort((a, b) => weight(b) - weight(a) || b.atUs - a.atUs)) {
+    const x = xOfTime(scale, atUs);
+    const kind = isDecisive ? 'kill' : own;
+    const radius = kind === 'kill' || kind === 'assumed' ? 6 : kind === 'request' || kind === 'event' ? 3 : 4.5;
+    if (placed.every((other) => Math.abs(other.x - x) >= other.radius + radius)) placed.push({ mark: { atUs, kind }, x, radius });
+  }
+  return placed;
+}
+
+/** The failures of a lane have their numbers only if all of them fit, so that no count has gaps. */
+function numberedMarks({ scale, row }: Track, marks: readonly LaneMark[]): readonly PlacedMark[] {
+  const counted = marks.flatMap((mark) => (mark.count === undefined ? [] : { mark, x: xOfTime(scale, mark.atUs) }));
+  const digits = Math.max(...counted.map(({ mark }) => String(mark.count).length));
+  const gaps = counted.map(({ x }, index) => Math.abs(x - (counted[index - 1]?.x ?? Infinity)));
+  const radius = Math.max(6.5, 4 * digits, Math.min(8, row.height / 2 - 1, Math.min(...gaps) / 2));
   const placed: PlacedMark[] = [];
-  for (const whole of visible.sort((a, b) => weight(b) - weight(a) || b.atUs - a.atUs)) {
-    const x = xOfTime(scale, whole.atUs);
-    const small = {
-      mark: { ...whole, count: undefined },
-      x,
-      radius: whole.kind === 'kill' || whole.kind === 'assumed' ? 6 : whole.kind === 'request' || whole.kind === 'event' ? 3 : 4.5,
-    };
-    const isCounted = whole.kind === 'fail' && whole.count !== undefined && whole.count < 100;
-    const forms = isCounted ? [{ mark: whole, x, radius: Math.min(8, row.height / 2 - 1) }, small] : [small];
-    const form = forms.find(({ radius }) => placed.every((other) => Math.abs(other.x - x) >= other.radius + radius));
-    if (form) placed.push(form);
+  // The kubelet also probes out of turn, so a number may step aside by its own width. The decisive one points at its effect, and stays.
+  for (const { mark, x: exact } of counted.reverse()) {
+    const x = Math.min(exact, (placed.at(-1)?.x ?? Infinity) - 2 * radius);
+    if (exact - x > (mark.isDecisive ? 1 : 2 * radius) || x < scale.left - 3 || digits > 2) return [];
+    placed.push({ mark, x, radius });
   }
   return placed;
 }

@@ -7,7 +7,7 @@ import { type NamedBox, paintNamed, paintSign } from '../kit/shapes.ts';
 import { isTrouble } from '../kit/tones.ts';
 import type { Words } from '../lane-types.ts';
 import type { Painted, Room } from '../painted-types.ts';
-import { amountText } from './amounts.ts';
+import { capacityText } from '../amounts.ts';
 import { layOutNode, MIN_NODE_HEIGHT, type NodeLayout } from './node-layout.ts';
 import { paintPods } from './node-pods.ts';
 import { paintPrograms } from './node-programs.ts';
@@ -74,7 +74,7 @@ function paintHead(canvas: Canvas, { title, status, capacity }: NodeBox, { head,
 
 function paintCapacity(canvas: Canvas, box: Area, { resource, requested, allocatable, shares }: Capacity): void {
   const name = resource === 'cpu' ? 'CPU' : 'Memory';
-  const amounts = `${amountText(resource, requested)} of ${amountText(resource, allocatable)}`;
+  const amounts = `${capacityText(resource, requested)} of ${capacityText(resource, allocatable)}`;
   const percent = `${Math.floor((100 * requested) / (allocatable || 1))}%`;
   canvas.part({ id: resource, box, label: `${name}: ${amounts} requested (${percent}). Requests count, not use` }, () => {
     const used = canvas.text(name, box.x, box.y + 8, box.width, STRONG);

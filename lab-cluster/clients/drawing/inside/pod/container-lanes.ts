@@ -3,7 +3,7 @@ import { counted } from '../../../../base/text/phrases.ts';
 import type { Lane, LaneBar, LaneLink, LaneMark, Said } from '../lane-types.ts';
 import type { ContainerHistory, ContainerRun, Period, ProbeBeat, RunPhase } from '../pod-history-types.ts';
 import type { PodBox, PodContainer, PodProbe } from '../pod-types.ts';
-import { amountText, periodText } from './amounts.ts';
+import { amountText, periodText } from '../amounts.ts';
 import { containerId, fieldAt, isFailingProbe, ROLE_NAMES } from './states.ts';
 
 export type BarLook = Omit<LaneBar, 'fromUs' | 'toUs'>;
@@ -19,6 +19,7 @@ const PHASES: Readonly<Record<Exclude<RunPhase, 'running'>, BarLook>> = {
   'SIGTERM ignored': { tone: 'warn', words: ['SIGTERM ignored', 'ignored'] },
 };
 
+const MAX_DUE_FAILURES = 100;
 const PROBE_ORDER = ['startup', 'liveness', 'readiness'];
 
 export function barOver({ fromUs, untilUs }: Period, look: BarLook): LaneBar {
@@ -77,15 +78,14 @@ export function containerLanes(pod: PodBox, container: PodContainer, history: Co
   if (backOffs.length > 0) {
     const bars = backOffs.map((period) => {
       const wait = periodText(period.untilUs - period.fromUs);
-      return barOver(period, { tone: 'warn', words: [`waits ${wait}`, wait, wait.replace(' ', '')] });
+      const next = period.before === 'pull' ? 'the next pull' : 'the restart';
+      return barOver(period, { tone: 'warn', words: [`waits ${wait} before ${next}`, `waits ${wait}`, wait, wait.replace(' ', '')] });
     });
-    const words = backOffs.at(-1)?.before === 'pull' ? 'then pulls' : ['then restarts', 'to restart'];
     lanes.push({
       id: `${id}/back-off`,
       name: 'back-off',
       isIndented: true,
       need: isFocus ? 'needed' : undefined,
-      summary: { words },
       bars,
     });
   }
@@ -151,6 +151,19 @@ function isOrdinaryStart(
   return first !== undefined && first.atUs > atUs && first.result !== 'failed' && isFirst;
 }
 
+/** The rest of the count, if the probe keeps failing. */
+function dueFailures({ failures, failureThreshold, periodS }: PodProbe, decidesUs: number): readonly LaneMark[] {
+  return Array.from(
+    { length: Math.min(MAX_DUE_FAILURES, failureThreshold - failures) },
+    (_, left): LaneMark => ({
+      atUs: decidesUs - left * periodS * 1e6,
+      kind: 'fail',
+      count: failureThreshold - left,
+      isDecisive: left === 0,
+    }),
+  ).reverse();
+}
+
 function probeLane(pod: PodBox, container: PodContainer, probe: PodProbe, history: ContainerHistory): Lane {
   const { failureThreshold, nextUs, decidesUs } = probe;
   const beats = history.probes.filter((beat) => beat.probe === probe.probe);
@@ -162,9 +175,9 @@ function probeLane(pod: PodBox, container: PodContainer, probe: PodProbe, histor
   });
   const hasFailed = isFailingProbe(probe) || marks.some(({ kind }) => kind === 'fail');
   const notes: (Said & { fromUs: number })[] = [];
-  if (nextUs !== undefined && nextUs > pod.history.nowUs && nextUs !== decidesUs) marks.push({ atUs: nextUs, kind: 'event' });
+  if (nextUs !== undefined && nextUs > pod.history.nowUs && decidesUs === undefined) marks.push({ atUs: nextUs, kind: 'event' });
   if (decidesUs !== undefined && decidesUs > pod.history.nowUs) {
-    marks.push({ atUs: decidesUs, kind: 'fail', count: failureThreshold, isDecisive: true });
+    marks.push(...dueFailures(probe, decidesUs).filter(({ atUs }) => atUs > pod.history.nowUs));
     if (probe.probe !== 'readiness')
       notes.push({
         fromUs: decidesUs,

@@ -1,13 +1,23 @@
 // Chooses what stands inside a container's column. What explains a failure stays at every density.
 import { upperFirst } from '../../../../base/text/phrases.ts';
-import { type Canvas, MUTED, NAME, type TextLook, toned, wordingsOf } from '../kit/canvas.ts';
+import { type Canvas, MUTED, NAME, STRONG, type TextLook, toned, wordingsOf } from '../kit/canvas.ts';
 import { isTrouble } from '../kit/tones.ts';
 import type { Words } from '../lane-types.ts';
 import type { PodBox, PodContainer } from '../pod-types.ts';
-import type { Resource } from './amounts.ts';
+import type { Resource } from '../amounts.ts';
 import type { Density } from './densities.ts';
 import { FAULT_TEXTS, userText } from './pod-text.ts';
-import { containerId, containerStatus, isFailingProbe, isOutOfMemory, ROLE_NAMES } from './states.ts';
+import {
+  containerId,
+  containerStatus,
+  isBlamed,
+  isFailingProbe,
+  isOutOfMemory,
+  isUnreported,
+  ROLE_NAMES,
+  variableState,
+  volumeState,
+} from './states.ts';
 
 export interface MeterRow {
   readonly height: number;
@@ -16,7 +26,13 @@ export interface MeterRow {
   readonly hasScale: boolean;
 }
 
-export type ContainerRow = MeterRow | { readonly height: number; readonly words: Words; readonly look: TextLook };
+/** The field at fault. */
+export interface BlameRow {
+  readonly height: number;
+  readonly blamed: Words;
+}
+
+export type ContainerRow = MeterRow | BlameRow | { readonly height: number; readonly words: Words; readonly look: TextLook };
 
 export interface ColumnSpace {
   readonly canvas: Canvas;
@@ -30,6 +46,7 @@ export interface ColumnSpace {
 export const LINE_HEIGHT = 14;
 /** The icon, the sign of the state, and their gaps. */
 const TITLE_MARKS = 40;
+const SIGN_WIDTH = 11;
 
 const MIN_METER_WIDTH = 80;
 
@@ -37,6 +54,15 @@ const MIN_METER_WIDTH = 80;
 export function stateInTitle({ canvas, pod, width }: Pick<ColumnSpace, 'canvas' | 'pod' | 'width'>, container: PodContainer): string {
   const { words, tone } = containerStatus(pod, container);
   return canvas.fit(words, width - TITLE_MARKS - canvas.widthOf(container.name, NAME), { ...toned(tone), cut: 'all' });
+}
+
+/** A long name goes on in a second line. */
+export function nameLines(
+  { canvas, density, width }: Pick<ColumnSpace, 'canvas' | 'density' | 'width'>,
+  { name }: PodContainer,
+): readonly string[] {
+  const [first = ''] = canvas.wrap(name, width - SIGN_WIDTH, 2, STRONG);
+  return first.endsWith('-') && density.lines > 3 ? [first, name.slice(first.length)] : [name];
 }
 
 /** With several containers, the problem needs the width of the whole pod. */
@@ -57,6 +83,7 @@ export function containerRows(space: ColumnSpace, container: PodContainer): read
   const addGap = (): void => {
     if (density.hasCaptions) rows.push({ height: 4, words: '', look: {} });
   };
+  add(nameLines(space, container)[1], { ...STRONG, cut: 'name' });
   const isDone = role === 'init' && state === 'terminated' && exit?.code === 0;
   const isSignEnough = status.tone === 'good' || status.isDone;
   if (stateInTitle(space, container) === '' && !isSignEnough)
@@ -69,7 +96,9 @@ export function containerRows(space: ColumnSpace, container: PodContainer): read
   if (density.extras.includes('user') || (isWide && status.tone === 'bad' && density.troubles > 1))
     add(processWords(container), container.isAssumed ? MUTED : {});
   if (isWide) {
-    for (const { words, look, lines } of symptomsOf(pod, container).slice(0, density.troubles)) {
+    const blamed = density.troubles > 2 ? blamedWords(pod, container) : undefined;
+    if (blamed !== undefined) rows.push({ height: 24, blamed });
+    for (const { words, look, lines } of symptomsOf(pod, container, blamed !== undefined).slice(0, density.troubles)) {
       addGap();
       add(words, look, Math.min(lines, density.lines));
     }
@@ -92,7 +121,9 @@ export function failsToPull({ reason }: PodContainer): boolean {
   return ['ErrImagePull', 'ImagePullBackOff', 'ErrImageNeverPull', 'InvalidImageName'].includes(reason);
 }
 
-function processWords({ process, isAssumed, state, exit }: PodContainer): Words | undefined {
+function processWords(container: PodContainer): Words | undefined {
+  const { process, isAssumed, state, exit } = container;
+  if (isUnreported(container)) return ['started, but not reported yet', 'just started', 'started'];
   if (process) return [`runs ${process.name} as ${userText(process.uid)}`, `runs as ${userText(process.uid)}`, userText(process.uid)];
   if (state === 'running') return isAssumed ? ['its program is not simulated', 'not simulated', ''] : undefined;
   return (
@@ -100,17 +131,32 @@ function processWords({ process, isAssumed, state, exit }: PodContainer): Words 
   );
 }
 
+/** Undefined if the field belongs to another container, or to a part that is marked itself. */
+function blamedWords(pod: PodBox, container: PodContainer): Words | undefined {
+  const holder = pod.containers.find(({ path }) => isBlamed(pod, path))?.name ?? pod.focus;
+  const marked = [
+    ...container.variables.filter((variable) => isTrouble(variableState(pod, variable)?.tone)),
+    ...pod.volumes.filter((volume) => isTrouble(volumeState(pod, volume)?.tone)),
+    ...(isOutOfMemory(container) ? [container.memory] : []),
+  ];
+  if (holder !== container.name || marked.some(({ path }) => isBlamed(pod, path))) return undefined;
+  const probe = container.probes.find(({ path }) => isBlamed(pod, path) && path.length === pod.blamed?.path.length);
+  return probe ? [`${probe.probe}Probe: ${probe.action}`, `${probe.probe}: ${probe.action}`] : pod.blamed?.words;
+}
+
 /** The most telling one first. */
 function symptomsOf(
   pod: PodBox,
   container: PodContainer,
+  showsBlame: boolean,
 ): readonly { readonly words: Words; readonly look: TextLook; readonly lines: number }[] {
   const { lastLine, stopping, probes, faults, message, ports } = container;
   const { tone } = containerStatus(pod, container);
   const problem = pod.problem?.container === container.name ? pod.problem.text : undefined;
   const warning = (words: Words) => ({ words, look: problem === undefined ? toned('warn') : {}, lines: 3 });
   const failures = new Map<string, readonly string[]>();
-  for (const { probe, action, failure = 'fails' } of probes.filter(isFailingProbe)) {
+  for (const { probe, action, path, failure = 'fails' } of probes.filter(isFailingProbe)) {
+    if (showsBlame && isBlamed(pod, path)) continue;
     const text = `${action} ${failure}`;
     failures.set(text, [...(failures.get(text) ?? []), probe]);
   }

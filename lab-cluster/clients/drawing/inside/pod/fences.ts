@@ -2,7 +2,7 @@
 import { counted, listed } from '../../../../base/text/phrases.ts';
 import type { Said } from '../lane-types.ts';
 import type { ContainerLinux, ManifestPath, PodBox, PodContainer } from '../pod-types.ts';
-import { amountText } from './amounts.ts';
+import { amountText } from '../amounts.ts';
 
 export interface Fence {
   readonly title: string;

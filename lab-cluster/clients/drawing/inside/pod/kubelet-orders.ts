@@ -3,7 +3,7 @@ import { minutesLeft } from '../../time-left.ts';
 import type { Tone, Words } from '../lane-types.ts';
 import type { PodBox, PodContainer, PodProbe } from '../pod-types.ts';
 import { failsToPull } from './container-rows.ts';
-import { isFailingProbe } from './states.ts';
+import { isFailingProbe, isUnreported } from './states.ts';
 
 export interface Wire {
   readonly words?: Words | undefined;
@@ -40,9 +40,10 @@ export function ordersFor(pod: PodBox, container: PodContainer): Orders {
       true,
     );
   }
-  if (backOff) return one('backs off', due(backOff.before, backOff.dueUs));
+  if (backOff) return one('backs off', due(backOff.before === 'pull' ? 'retry' : 'restart', backOff.dueUs));
   if (pod.life === 'finished')
     return one(idle, pod.status === 'Evicted' ? { words: 'evicted it', tone: 'bad' } : { words: 'no restart', tone: 'idle', form: 'cut' });
+  if (isUnreported(container)) return one(idle, { words: 'started it', tone: 'run' });
   if (state === 'terminated') return one(idle, { words: 'saw it end', tone: 'run', form: 'due' });
   if (container.reason === 'CrashLoopBackOff') return one('backs off', { words: 'will restart it', tone: 'warn', form: 'due' });
   if (failsToPull(container)) return one(idle, { words: 'has no image', tone: 'bad', form: 'cut' });
@@ -64,6 +65,6 @@ function probeWire({ probe, result, failures, failureThreshold }: PodProbe): Wir
   if (result === 'passed') return { words: `${probe} ✓`, tone: 'good' };
   if (result === 'assumed') return { words: `${probe} ?`, tone: 'assumed' };
   if (result === 'errored') return { words: `${probe} error`, tone: 'warn' };
-  const words = [...(failures <= 3 ? [`${probe} ${'×'.repeat(failures)}`] : []), `${probe} ×${failures}`, `${probe} ×`];
+  const words = [`${probe} fails`, 'probe fails'];
   return { words, tone: failures >= failureThreshold ? 'bad' : 'warn' };
 }

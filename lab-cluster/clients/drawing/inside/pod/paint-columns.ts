@@ -2,13 +2,13 @@
 import { counted, upperFirst } from '../../../../base/text/phrases.ts';
 import { type Area, areaAt, at } from '../../architecture/area.ts';
 import { pair } from '../../paint/geometry.ts';
-import { MUTED, NAME, STRONG, toned, wordingsOf } from '../kit/canvas.ts';
+import { inFull, MUTED, NAME, STRONG, toned, wordingsOf } from '../kit/canvas.ts';
 import { paintBody, paintSign } from '../kit/shapes.ts';
 import { isTrouble, shadesOf } from '../kit/tones.ts';
 import type { Words } from '../lane-types.ts';
 import type { PodBox, PodContainer } from '../pod-types.ts';
-import { amountText, RESOURCE_NAMES } from './amounts.ts';
-import { type MeterRow, stateInTitle } from './container-rows.ts';
+import { amountText, RESOURCE_NAMES } from '../amounts.ts';
+import { type BlameRow, type MeterRow, nameLines, stateInTitle } from './container-rows.ts';
 import { paintContainerFold, worstTone } from './pod-frame.ts';
 import { type Column, FOLD_WIDTH, insetOf, type PodPlan, TITLE_HEIGHT } from './pod-plan.ts';
 import { assignmentOf, containerLabel, meterLabel, variableLabel } from './pod-text.ts';
@@ -29,7 +29,9 @@ export function paintColumns(plan: PodPlan): void {
 /** Only init containers and sidecars claim an order. */
 function roleCaption({ containers }: PodBox, container: PodContainer): Words {
   const role = ROLE_NAMES[container.role];
-  if (container.role === 'ephemeral' || containers[0]?.role === 'main') return [`${upperFirst(role)} container`, upperFirst(role)];
+  const isOneOfApps = container.role === 'main' && containers.filter((each) => each.role === 'main').length > 1;
+  if (isOneOfApps || container.role === 'ephemeral' || containers[0]?.role === 'main')
+    return [`${upperFirst(role)} container`, upperFirst(role)];
   const order = container.role === 'main' ? 'Last' : container === containers[0] ? 'First' : 'Then';
   return [...(container.role === 'sidecar' ? [] : [`${order}: ${role} container`]), `${order}: ${role}`, upperFirst(role)];
 }
@@ -54,7 +56,10 @@ function paintColumn(plan: PodPlan, { container, box, rows }: Column): void {
     const width = sign.x - 7 - title.x;
     const indent = canvas.widthOf(container.name, NAME) + 19 <= width ? 19 : 0;
     if (indent > 0) canvas.pen.icon('pod', at(title.x + 7, title.midY), shadesOf(bodyTone).line, { size: 15, width: 1.4 });
-    const names = [...(pod.containers.length === 1 ? [`Container ${container.name}`] : []), container.name];
+    const names = [
+      ...(pod.containers.length === 1 ? [`Container ${container.name}`] : []),
+      ...nameLines({ ...plan, width: title.width }, container).slice(0, 1),
+    ];
     canvas.text(names, title.x + indent, title.midY, width - indent, {
       ...(indent > 0 ? NAME : STRONG),
       ...(tone === 'idle' && { ink: 'text' }),
@@ -63,7 +68,8 @@ function paintColumn(plan: PodPlan, { container, box, rows }: Column): void {
     for (const { row, area } of placed) if ('words' in row) canvas.text(row.words, area.x, area.midY - 1, area.width, row.look);
   });
   for (const { row, area } of placed) {
-    if ('words' in row) continue;
+    if ('blamed' in row) paintBlame(plan, container, row, area);
+    if (!('resource' in row)) continue;
     const part = {
       id: `${containerId(container)}/${row.resource}`,
       label: meterLabel(container, row.resource),
@@ -73,6 +79,16 @@ function paintColumn(plan: PodPlan, { container, box, rows }: Column): void {
       paintMeter(plan, container, row, area),
     );
   }
+}
+
+function paintBlame({ canvas, pod }: PodPlan, container: PodContainer, { blamed }: BlameRow, { x, y, width }: Area): void {
+  const box = areaAt(x - 3, y + 2, width + 6, 20);
+  const part = { id: `${containerId(container)}/blamed`, label: `Check this field: ${inFull(blamed)}`, box };
+  canvas.part({ ...part, place: fieldAt(pod, pod.blamed?.path ?? []) }, () => {
+    paintBody(canvas, box, 'bad', 'outline', 5);
+    paintSign(canvas, at(box.x + 10, box.midY), 'bad');
+    canvas.text(blamed, box.x + 19, box.midY, box.width - 22, toned('bad'));
+  });
 }
 
 /** A meter ends at the limit, and a tick marks the request. Without a limit it has no bar. */

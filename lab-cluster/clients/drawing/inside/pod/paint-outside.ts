@@ -5,12 +5,23 @@ import { inFull, MUTED, STRONG, toned } from '../kit/canvas.ts';
 import { type NamedBox, paintBody, paintNamed } from '../kit/shapes.ts';
 import { isTrouble, shadesOf } from '../kit/tones.ts';
 import type { PodBox, PodService, PodSource } from '../pod-types.ts';
-import { periodText } from './amounts.ts';
+import { periodText } from '../amounts.ts';
 import { foldList } from './folding.ts';
 import { ordersFor, type Wire } from './kubelet-orders.ts';
 import type { Column, PodPlan } from './pod-plan.ts';
 import { HIDDEN_VALUE, probeLabel, serviceLabel, sourceLabel } from './pod-text.ts';
-import { containerId, fieldAt, isOutOfMemory, SOURCE_NAMES, sourcesOf, sourceTrouble, variableState, volumeState } from './states.ts';
+import { nameBesidePod } from './source-names.ts';
+import {
+  containerId,
+  fieldAt,
+  isOutOfMemory,
+  refusedPort,
+  SOURCE_NAMES,
+  sourcesOf,
+  sourceTrouble,
+  variableState,
+  volumeState,
+} from './states.ts';
 
 /** Neighbouring rows that have the same source share its box. */
 interface Supply {
@@ -53,7 +64,7 @@ function widened(plan: PodPlan, box: Area): Area {
 
 function paintWire(plan: PodPlan, { words, tone, form }: Wire, x: number, y: number, from = plan.outside.x): void {
   const { canvas, frame, outside } = plan;
-  const ink = form === 'cut' ? 'quiet' : shadesOf(tone === 'good' ? 'run' : tone).line;
+  const ink = form === 'cut' && tone !== 'bad' ? 'quiet' : shadesOf(tone === 'good' ? 'run' : tone).line;
   const line = form === 'due' ? 'dotted' : form === 'cut' || tone === 'assumed' ? 'dashed' : 'solid';
   paintArrow(canvas.pen, [at(from - 1, y), at(x + 1, y)], {
     ink,
@@ -190,7 +201,7 @@ function paintSupply(plan: PodPlan, supply: Supply): void {
   const narrow = supplyBox(plan, supply);
   const box = state === 'exists' && edited === undefined ? widened(plan, narrow) : narrow;
   const tone = sourceTrouble(source)?.tone ?? (state === 'absent' ? 'idle' : 'store');
-  const name = others.length > 0 ? `${source.name} +${others.length}` : source.name;
+  const name = nameBesidePod(source.name, plan.pod.name).map((each) => (others.length > 0 ? `${each} +${others.length}` : each));
   const isObject = kind !== 'hostPath' && kind !== 'nfs' && (state === 'exists' || state === 'pending');
   canvas.part(
     {
@@ -242,8 +253,8 @@ function paintService(plan: PodPlan): void {
       : undefined;
   const names =
     box.height < 28 || trouble
-      ? { name: [`Service ${service.name}`, service.name], detail: trouble }
-      : { name: 'Service', detail: { words: service.name } };
+      ? { name: [`Service ${service.name}`, ...nameBesidePod(service.name, pod.name)], detail: trouble }
+      : { name: 'Service', detail: { words: nameBesidePod(service.name, pod.name) } };
   canvas.part({ id: idOf(service), label: serviceLabel(service), box, place: { object: service.key, path: [] } }, () =>
     paintNamed(canvas, box, { tone: 'traffic', icon: 'service', ...names }),
   );
@@ -260,14 +271,7 @@ function serviceWire({ life, containers, isNodeLost }: PodBox, { sendsHere, targ
     return life === 'active' || life === 'unscheduled'
       ? { words: 'sends nothing', tone: 'warn', form: 'cut' }
       : { words: 'sends no more', tone: 'idle', form: 'cut' };
-  // Without any open port, the records may just not know what a running program listens on.
-  const knowsPorts = containers.some(({ ports }) => ports.some(({ state }) => state !== 'unknown'));
-  const mayListen = (target: number): boolean =>
-    containers.some(({ ports, isAssumed, state }) => {
-      const port = ports.find((each) => each.port === target);
-      return port ? port.state !== 'closed' && port.state !== 'loopback' : (isAssumed || !knowsPorts) && state === 'running';
-    });
-  const refused = targetPorts.some(mayListen) ? undefined : targetPorts[0];
+  const refused = refusedPort(containers, targetPorts);
   const tone = refused === undefined ? 'traffic' : 'bad';
   if (endpoint !== 'ready' || life !== 'active' || isNodeLost) return { words: ['still sends here', 'still sends'], tone, form: 'traffic' };
   return refused === undefined ? { words: 'sends here', tone, form: 'traffic' } : { words: `:${refused} refuses`, tone, form: 'cut' };

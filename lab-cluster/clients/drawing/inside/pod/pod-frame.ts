@@ -4,7 +4,7 @@ import { type Area, areaAt, at } from '../../architecture/area.ts';
 import type { PodState } from '../../diagram-types.ts';
 import { paintTile, tileGradients } from '../../paint/pod-tile.ts';
 import { withShortNames } from '../../short-names.ts';
-import { type Canvas, inFull, NAME, toned, wordingsOf } from '../kit/canvas.ts';
+import { type Canvas, inFull, NAME, type TextLook, toned, wordingsOf } from '../kit/canvas.ts';
 import { paintBody, paintSign } from '../kit/shapes.ts';
 import type { Tone } from '../lane-types.ts';
 import type { PodBox, PodContainer } from '../pod-types.ts';
@@ -31,17 +31,21 @@ export function paintPodFrame(canvas: Canvas, pod: PodBox, frame: Area, headHeig
   const head = areaAt(frame.x + 5, frame.y + 2, frame.width - (hasSwitch ? 66 : 12), headHeight - 3);
   canvas.part({ id: 'pod', label: podLabel(pod), box: head, place: { object: pod.manifest, path: [] } }, () => {
     paintTile(pen, at(head.x + 5, head.midY - 11), { look: pod.look, state: tileState(pod, tone) }, GRADIENT_PREFIX);
-    const names = [withShortNames(pod.title), withShortNames(pod.name)];
+    const name = withShortNames(pod.name);
+    // The name of the workload says more than the random end, which the breadcrumb keeps.
+    const names = [withShortNames(pod.title), name, name.replace(/-\u2026-\w+$/, '…')];
+    // With a problem, the part at fault has the bold text.
+    const statusLook: TextLook = { ...toned(tone), ...(pod.problem && { face: 'regular' }) };
     const x = head.x + 34;
     const width = head.right - x;
     const look = { ...NAME, cut: 'name' } as const;
     if (headHeight >= 38 && (frame.width < 340 || canvas.widthOf(names, NAME) + canvas.widthOf(words, toned(tone)) + 8 > width)) {
       canvas.text(names, x, head.midY - 7, width, look);
-      canvas.text(words, x, head.midY + 8, width, toned(tone));
+      canvas.text(words, x, head.midY + 8, width, statusLook);
     } else {
       const used =
         8 + canvas.text(names, x, head.midY, Math.max(56, width - 8 - canvas.widthOf(wordingsOf(words).at(-1), toned(tone))), look);
-      canvas.text(words, x + used, head.midY, width - used, toned(tone));
+      canvas.text(words, x + used, head.midY, width - used, statusLook);
     }
   });
   if (!hasSwitch) return;

@@ -2,7 +2,7 @@
 import type { Lane, LaneBar, LaneLink, Lanes, Said } from '../lane-types.ts';
 import type { ConfigEdit, Period, PodDeletion, ValuePeriod } from '../pod-history-types.ts';
 import type { PodBox } from '../pod-types.ts';
-import { periodText } from './amounts.ts';
+import { periodText } from '../amounts.ts';
 import { barOver, containerLanes, isOnScale, probeLinks, READY_LANE } from './container-lanes.ts';
 import { successTone } from './states.ts';
 
@@ -38,7 +38,7 @@ export function podLanes(pod: PodBox): Lanes {
     ],
     links: [...pairs.flatMap(([container, own]) => probeLinks(pod, container, own)), ...(edit ? editLinks(edit) : [])],
     originUs: deletion?.atUs,
-    band: isRace ? gapOf(pod, deletion) : undefined,
+    band: isRace ? (gapOf(pod, deletion) ?? bridgedGap(pod, deletion)) : undefined,
   };
 }
 
@@ -46,6 +46,13 @@ export function podLanes(pod: PodBox): Lanes {
 function gapOf({ history }: PodBox, { closedUs, rulesUs = history.nowUs }: PodDeletion): Lanes['band'] {
   const tone = history.requests.some(({ result }) => result !== 'answered') ? 'bad' : 'warn';
   return closedUs !== undefined && closedUs < rulesUs ? { fromUs: closedUs, toUs: rulesUs, tone } : undefined;
+}
+
+/** The time in which the pod still served what the old rules sent. Only answered requests prove that. */
+function bridgedGap(pod: PodBox, { atUs, rulesUs = atUs }: PodDeletion): Lanes['band'] {
+  const requests = pod.history.requests.filter((request) => request.atUs >= atUs && request.atUs <= rulesUs);
+  const isProven = requests.length > 0 && requests.every(({ result }) => result === 'answered');
+  return isProven ? { fromUs: atUs, toUs: rulesUs, tone: successTone(pod) } : undefined;
 }
 
 /** They explain why the other lanes begin empty. */
@@ -72,9 +79,7 @@ function recordLanes({ history, node }: PodBox): readonly Lane[] {
 
 function readyBars(pod: PodBox, periods: readonly Period[], words: readonly string[]): readonly LaneBar[] {
   const tone = successTone(pod);
-  return periods.map((period) =>
-    barOver(period, { tone, words: tone === 'assumed' ? ['assumed ready', 'assumed'] : [...words, 'ready', 'yes'] }),
-  );
+  return periods.map((period) => barOver(period, { tone, words: tone === 'assumed' ? [`${words.at(-1)}, assumed`, 'assumed'] : words }));
 }
 
 function readyLane(pod: PodBox): Lane {
@@ -84,18 +89,20 @@ function readyLane(pod: PodBox): Lane {
   const gaps = ready.flatMap(({ untilUs }, index): LaneBar[] => {
     const toUs = ready[index + 1]?.fromUs ?? deletion?.goneUs;
     if (untilUs === undefined || untilUs === toUs) return [];
-    if (index === ready.length - 1 && pod.life !== 'active') return [{ fromUs: untilUs, toUs, tone: 'idle', words: ['no longer', 'no'] }];
+    if (index === ready.length - 1 && pod.life !== 'active') return [{ fromUs: untilUs, toUs, tone: 'idle', words: 'no' }];
     const isOut = hasService && routed.some((period) => period.untilUs !== undefined && period.untilUs >= untilUs);
-    return [
-      { fromUs: untilUs, toUs, tone: 'warn', words: [...(isOut ? ['out of the Service', 'out of Service'] : []), 'not ready', 'no'] },
-    ];
+    return [{ fromUs: untilUs, toUs, tone: 'warn', words: [...(isOut ? ['no: out of the Service'] : []), 'no'] }];
   });
   const start = { fromUs: Math.max(createdUs, forgottenUs), untilUs: ready[0]?.fromUs ?? deletion?.goneUs };
-  const before =
-    (start.untilUs ?? Infinity) > start.fromUs ? [barOver(start, { tone: 'idle', words: ready.length > 0 ? 'not yet' : 'not ready' })] : [];
-  const words = hasService ? ['ready: in the Service'] : hasProbe ? [] : ['ready at once: it has no readiness probe', 'ready at once'];
+  const before = (start.untilUs ?? Infinity) > start.fromUs ? [barOver(start, { tone: 'idle', words: 'no' })] : [];
+  const words = hasService ? ['yes: in the Service'] : hasProbe ? [] : ['yes, at once: it has no readiness probe'];
   const isSpare = pod.point.topic === 'config' || pod.point.topic === 'memory' || pod.point.topic === 'finished';
-  return { id: READY_LANE, name: 'Ready', need: isSpare ? 'spare' : 'needed', bars: [...before, ...gaps, ...readyBars(pod, ready, words)] };
+  return {
+    id: READY_LANE,
+    name: 'Ready',
+    need: isSpare ? 'spare' : 'needed',
+    bars: [...before, ...gaps, ...readyBars(pod, ready, [...words, 'yes'])],
+  };
 }
 
 function graceLane({ point: { topic } }: PodBox, { atUs, graceS }: PodDeletion): Lane {
@@ -122,7 +129,7 @@ function serviceLanes(pod: PodBox, { endpointUs, rulesUs, goneUs }: PodDeletion)
       id: 'endpoint',
       name: 'Endpoint',
       need: 'needed',
-      bars: [...readyBars(pod, listed, []), ...after(endpointUs, goneUs, ['terminating'])],
+      bars: [...readyBars(pod, listed, ['ready']), ...after(endpointUs, goneUs, ['terminating'])],
     },
     {
       id: 'rules',

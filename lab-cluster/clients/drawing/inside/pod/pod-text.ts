@@ -2,7 +2,7 @@
 import { counted, listed, upperFirst } from '../../../../base/text/phrases.ts';
 import { inFull } from '../kit/canvas.ts';
 import type { PodBox, PodContainer, PodMount, PodPort, PodProbe, PodService, PodSource, PodVariable, PodVolume } from '../pod-types.ts';
-import { amountText, RESOURCE_NAMES, type Resource } from './amounts.ts';
+import { amountText, RESOURCE_NAMES, type Resource } from '../amounts.ts';
 import { containerStatus, isFailingProbe, podStatus, ROLE_NAMES, sourcesOf, variableState, volumeState } from './states.ts';
 
 export const HIDDEN_VALUE = '••••';
@@ -118,6 +118,7 @@ export function podLines(pod: PodBox): readonly string[] {
   return [
     podLabel(pod),
     ...(pod.problem ? [pod.problem.text] : []),
+    ...(pod.blamed ? [`Check this field: ${pod.blamed.words[0]}`] : []),
     ...pod.containers.flatMap((container) => [
       containerLabel(pod, container),
       meterLabel(container, 'memory'),

@@ -61,8 +61,8 @@ export function containerStatus(pod: PodBox, container: PodContainer): State {
     return isAssumed ? { words: ['assumed done', 'assumed'], tone: 'assumed' } : { words: 'done', tone: 'idle', isDone: true };
   }
   if (state === 'waiting') {
-    const isNext = reason !== '' && reason !== 'PodInitializing';
-    return isNext ? { words: [reason, 'waiting'], tone: 'warn' } : { words: ['not started', 'waiting'], tone: 'idle' };
+    const isNext = isUnreported(container) || (reason !== '' && reason !== 'PodInitializing');
+    return isNext ? { words: [reason || 'waiting', 'waiting'], tone: 'warn' } : { words: ['not started', 'waiting'], tone: 'idle' };
   }
   if (pod.isNodeLost) return { words: ['last seen running', 'unknown'], tone: 'assumed' };
   if (stopping?.step === 'preStop') return { words: ['in preStop', 'preStop'], tone: 'run' };
@@ -79,12 +79,34 @@ export function containerStatus(pod: PodBox, container: PodContainer): State {
   return { words: ageUs < NEW_FOR_US ? [`new, ${Math.max(0, Math.floor(ageUs / 1e6))} s old`, 'running'] : 'running', tone: 'good' };
 }
 
+/** Its process runs, and the status does not say so yet. */
+export function isUnreported({ state, linux }: PodContainer): boolean {
+  return state !== 'running' && linux !== undefined;
+}
+
+/** Whether the field that the judge blames is this one, or lies within it. */
+export function isBlamed({ blamed }: PodBox, path: ManifestPath): boolean {
+  return path.length > 0 && path.every((step, index) => step === blamed?.path[index]);
+}
+
 export function isOutOfMemory({ state, exit }: PodContainer): boolean {
   return state !== 'running' && exit?.reason === 'OOMKilled';
 }
 
 export function isFailingProbe({ result }: PodProbe): boolean {
   return result === 'failed' || result === 'errored';
+}
+
+/** The port to which a Service sends, if the pod listens on none of its targets. */
+export function refusedPort(containers: readonly PodContainer[], targetPorts: readonly number[]): number | undefined {
+  // Without any open port, the records may just not know what a running program listens on.
+  const knowsPorts = containers.some(({ ports }) => ports.some(({ state }) => state !== 'unknown'));
+  const mayListen = (target: number): boolean =>
+    containers.some(({ ports, isAssumed, state }) => {
+      const port = ports.find((each) => each.port === target);
+      return port ? port.state !== 'closed' && port.state !== 'loopback' : (isAssumed || !knowsPorts) && state === 'running';
+    });
+  return targetPorts.some(mayListen) ? undefined : targetPorts[0];
 }
 
 export function sourcesOf(pod: PodBox, keys: readonly (string | undefined)[]): readonly PodSource[] {
@@ -98,11 +120,12 @@ export function sourceTrouble(source: PodSource | undefined): State | undefined 
   return source?.state === 'pending' ? { words: ['PVC not bound', 'unbound'], tone: 'warn' } : undefined;
 }
 
-export function variableState(pod: PodBox, { freshness, source }: PodVariable): State | undefined {
+export function variableState(pod: PodBox, { freshness, source, path }: PodVariable): State | undefined {
   const [origin] = sourcesOf(pod, [source]);
   if (freshness === 'stale') return { words: 'stale', tone: 'warn' };
   if (origin?.state === 'absent') return { words: ['optional, not set', 'not set'], tone: 'idle' };
   if (freshness === 'missing') return sourceTrouble(origin) ?? { words: ['key not found', 'no key'], tone: 'bad' };
+  if (path.at(-2) === 'env' && isBlamed(pod, path)) return { words: ['causes the failure', 'cause'], tone: 'bad' };
   return freshness === 'current' && origin?.edited ? { words: 'current', tone: successTone(pod) } : undefined;
 }
 

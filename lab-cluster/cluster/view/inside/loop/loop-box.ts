@@ -3,7 +3,7 @@ import type { BoxAddress, BoxLink } from '../../../../clients/drawing/inside/box
 import type { LoopBox } from '../../../../clients/drawing/inside/loop/loop-types.ts';
 import { distinct, nameOf } from '../../flow/wording.ts';
 import { actorTitle } from '../../titles.ts';
-import { periodText } from '../machine-source.ts';
+import { periodText } from '../../../../clients/drawing/inside/amounts.ts';
 import { chooseRun, programOf, SCHEDULER } from './choose-run.ts';
 import { controllerStations } from './controller-stations.ts';
 import { loopLanes } from './loop-lanes.ts';

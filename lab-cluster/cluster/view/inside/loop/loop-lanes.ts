@@ -1,7 +1,8 @@
 // The lanes of a loop: the changes, passes and waits of the followed object's latest burst.
+import { periodText } from '../../../../clients/drawing/inside/amounts.ts';
 import { counted } from '../../../../base/text/phrases.ts';
 import type { Lane, LaneBar, LaneMark, LaneMoment, Lanes } from '../../../../clients/drawing/inside/lane-types.ts';
-import { periodText, scaleAround } from '../machine-source.ts';
+import { scaleAround } from '../machine-source.ts';
 import { outageLanes } from '../outage-lanes.ts';
 import { SCHEDULER } from './choose-run.ts';
 import { eventsOf, passOf, storedUsOf } from './pass.ts';

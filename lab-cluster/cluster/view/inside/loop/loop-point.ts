@@ -1,11 +1,12 @@
 // What the card says about a controller or the scheduler.
+import { periodText } from '../../../../clients/drawing/inside/amounts.ts';
 import { outcomeOf, wordsOf } from '../../../../base/sim/decision.ts';
 import { upperFirst } from '../../../../base/text/phrases.ts';
 import type { Phrase } from '../../../../clients/drawing/flow-types.ts';
 import type { Point, Poke } from '../../../../clients/drawing/inside/box-types.ts';
 import { podPlaced, podsPreempted } from '../../../../components/scheduler/decisions.ts';
 import { brief, kindOf, nameOf, say, strong } from '../../flow/wording.ts';
-import { periodText, repairPokes } from '../machine-source.ts';
+import { repairPokes } from '../machine-source.ts';
 import { SCHEDULER } from './choose-run.ts';
 import { pausePoke, provokingPokes, waitingPokes } from './loop-pokes.ts';
 import type { Scheduling } from './loop-source.ts';

@@ -1,7 +1,7 @@
 // Fills the stations of the scheduler from the decision that is shown, and from the copy of the cluster that it used.
 import { counted } from '../../../../base/text/phrases.ts';
 import type { StationRow, Stations } from '../../../../clients/drawing/inside/loop/loop-types.ts';
-import { amountText } from '../../../../clients/drawing/inside/node/amounts.ts';
+import { capacityText } from '../../../../clients/drawing/inside/amounts.ts';
 import { obstacleOf } from '../../flow/placement/obstacles.ts';
 import type { Scheduling } from './loop-source.ts';
 import type { Story } from './story.ts';
@@ -41,11 +41,13 @@ export function schedulerStations(story: Story, scheduling: Scheduling | undefin
     .slice(0, MAX_NODES);
   const freeRow = ({ node }: Judged): StationRow => {
     const { allocatableMilliCpu = 0, milliCpu = 0, allocatableMemoryBytes = 0, memoryBytes = 0 } = scheduling.node(node) ?? {};
-    const free = amountText(resource, resource === 'cpu' ? allocatableMilliCpu - milliCpu : allocatableMemoryBytes - memoryBytes);
+    const free = capacityText(resource, resource === 'cpu' ? allocatableMilliCpu - milliCpu : allocatableMemoryBytes - memoryBytes);
     return { words: node, value: { words: [`${free} free`, free] } };
   };
   const asked =
-    resource === 'cpu' ? `${pod.milliCpu === 0 ? 'no' : amountText(resource, pod.milliCpu)} CPU` : amountText(resource, pod.memoryBytes);
+    resource === 'cpu'
+      ? `${pod.milliCpu === 0 ? 'no' : capacityText(resource, pod.milliCpu)} CPU`
+      : capacityText(resource, pod.memoryBytes);
   const isNew = story.event?.verb === 'added' && story.event.object === story.object;
   const newPod = [
     { words: ['New pod', 'Pod'], value: { words: story.name } },

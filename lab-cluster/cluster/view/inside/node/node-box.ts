@@ -4,7 +4,7 @@ import type { Pod } from '../../../../api/core/pod/types.ts';
 import { keyOf, type KubeObject } from '../../../../api/shared/object/object.ts';
 import type { BoxAddress } from '../../../../clients/drawing/inside/box-types.ts';
 import type { Said } from '../../../../clients/drawing/inside/lane-types.ts';
-import { amountText } from '../../../../clients/drawing/inside/node/amounts.ts';
+import { capacityText } from '../../../../clients/drawing/inside/amounts.ts';
 import type { Capacity, NodeBox, NodePod } from '../../../../clients/drawing/inside/node/node-types.ts';
 import { addLoad, emptyLoad, type NodeLoad } from '../../node-row.ts';
 import type { NodeRow, PodRow } from '../../picture-types.ts';
@@ -115,7 +115,7 @@ function podOf(source: NodeSource, { pod, row, load }: Placed, isOff: boolean): 
     status: row.status,
     isReady: row.ready,
     health: isOff ? 'lost' : verdict === 'broken' || (verdict === 'assumed' && row.health === 'ready') ? verdict : unjudged,
-    cpu: load.cpuMilli > 0 ? amountText('cpu', load.cpuMilli) : undefined,
+    cpu: load.cpuMilli > 0 ? capacityText('cpu', load.cpuMilli) : undefined,
     ip: row.ip,
     isOnBridge: !isOff && row.ip !== '' && pod.spec.hostNetwork !== true && !isPodTerminal(pod),
   };

@@ -1,9 +1,10 @@
 // The lanes of a node: the calls of the latest attempt to build, restart or stop the followed pod.
+import { periodText } from '../../../../clients/drawing/inside/amounts.ts';
 import type { Lane, LaneBar, LaneMoment, Lanes } from '../../../../clients/drawing/inside/lane-types.ts';
 import type { BuildStep } from '../../../../clients/drawing/inside/node/node-types.ts';
 import { sandboxMade } from '../../../../components/node/runtime/decisions.ts';
 import { distinct } from '../../flow/wording.ts';
-import { type MachineSource, periodText, scaleAround } from '../machine-source.ts';
+import { type MachineSource, scaleAround } from '../machine-source.ts';
 import { isPluginFailure, type RuntimeCall } from './runtime-calls.ts';
 
 /** Less than the shortest back-off. */

@@ -7,7 +7,7 @@ import type { MachineSource } from '../machine-source.ts';
 
 export interface NodeSource extends MachineSource {
   readonly name: string;
-  /** Simplified: a picture of the past has the runtime and the plugin that are installed now. */
+  /** A machine keeps the runtime that it was created with. */
   readonly product: RuntimeProduct;
   readonly plugin: string | undefined;
   /** The rules in the kernel now. */

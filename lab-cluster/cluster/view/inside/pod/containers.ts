@@ -49,7 +49,7 @@ export function containerAt(facts: PodFacts, life: Life, all: readonly Life[]): 
       process === undefined || uid === undefined || isAssumed ? undefined : { name: facts.masked(process.name).replace(/^.*\//, ''), uid },
     faults: facts.faults.flatMap((each) => (each.container === name && each.fault !== 'kill' && covers(each, atUs) ? [each.fault] : [])),
     stopping: run && stoppingOf(facts, life, run),
-    backOff: backOff && { before: backOff.before, dueUs: backOff.dueUs },
+    backOff: backOff && { before: backOff.before, dueUs: backOff.dueUs, latestUs: latestTryUs(facts, backOff) },
     memory: meterOf(facts, life, 'memory', run === undefined ? 'none' : memoryAt(facts, life, run)),
     cpu: cpuMeter(facts, life, run),
     probes: probesOf(facts, life),
@@ -69,6 +69,12 @@ export function backOffsOf(facts: PodFacts, life: Life): readonly BackOff[] {
     const untilUs = Math.min(dueUs, deletedUs, life.runs.find((run) => run.fromUs > notedUs)?.fromUs ?? Infinity);
     return fromUs < untilUs ? [{ before, fromUs, untilUs, notedUs, dueUs }] : [];
   });
+}
+
+/** The kubelet sleeps 10 s between passes, or for the rest of the back-off, up to a minute. Its jitter adds up to half. */
+function latestTryUs({ release }: PodFacts, { before, fromUs, dueUs }: BackOff): number {
+  const awaitsEnd = before === 'restart' && release.has('SyncAtBackOffEnd');
+  return dueUs + Math.max(15 * SECOND_US, awaitsEnd ? Math.ceil(Math.min(dueUs - fromUs, 60 * SECOND_US) / 2) : 0);
 }
 
 function reportedState(facts: PodFacts, life: Life): Reported {

@@ -6,6 +6,7 @@ import type { Look } from '../../../../clients/drawing/diagram-types.ts';
 import type { BoxAddress } from '../../../../clients/drawing/inside/box-types.ts';
 import type { PodBox, PodContainer } from '../../../../clients/drawing/inside/pod-types.ts';
 import { podHealth } from '../../pod-health.ts';
+import { blamedField } from './blamed-field.ts';
 import { editsOf } from './config-edit.ts';
 import { containerAt } from './containers.ts';
 import { historyOf } from './history.ts';
@@ -47,6 +48,7 @@ export function podBoxOf(facts: PodFacts, address: BoxAddress, look: Look | unde
     restartPolicy: pod.spec.restartPolicy ?? 'Always',
     verdict: facts.why?.verdict ?? verdictOfStatus(facts, containers),
     problem: problemOf(facts),
+    blamed: blamedField(facts),
     isNodeLost: facts.isNodeLost,
     volumes: volumesOf(facts, lives, edits),
     sources: sourcesOf(facts, lives, edits),

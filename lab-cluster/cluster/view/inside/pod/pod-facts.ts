@@ -38,6 +38,7 @@ export interface PodFacts {
   readonly release: Release;
   /** Undefined for a deleted pod, and while a drill hides causes. */
   readonly why: Why | undefined;
+  whyOf(object: string): Why | undefined;
   readonly records: readonly PodRecord[];
   readonly forgottenUs: number | undefined;
   readonly faults: readonly ContainerFault[];

@@ -1,6 +1,7 @@
 // The points of a pod in which something fails, or has just failed.
 import { counted, upperFirst } from '../../../../../base/text/phrases.ts';
 import type { PodProbe } from '../../../../../clients/drawing/inside/pod-types.ts';
+import { refusedPort } from '../../../../../clients/drawing/inside/pod/states.ts';
 import type { ObservedName } from '../../../why/cause-names.ts';
 import { covers } from '../periods.ts';
 import {
@@ -44,7 +45,7 @@ export function memoryPoint(situation: Situation): Draft | undefined {
           hasLimit ? '. At its limit, the kernel will kill it.' : ', and no limit protects its node.',
         ],
     note: backOff ? 'Each wait doubles, by default up to 5 minutes.' : 'The kernel sends SIGKILL, so the program cannot clean up.',
-    pokes: [repairPoke(situation) ?? edit, skipPoke(backOff?.dueUs)],
+    pokes: [repairPoke(situation) ?? edit, skipPoke(backOff?.latestUs)],
   };
 }
 
@@ -61,7 +62,7 @@ export function probePoint(situation: Situation): Draft | undefined {
   const unready = isSkipped ? 'the Service skips this pod' : 'the pod is not ready';
   const effect = probe.probe === 'readiness' ? unready : `the kubelet ${focus.state === 'running' ? 'stops' : 'stopped'} ${focus.name}`;
   const hasEffect = decided !== undefined || (probe.probe === 'readiness' && !focus.isReady);
-  const dueUs = focus.stopping?.dueUs ?? focus.backOff?.dueUs ?? probe.decidesUs ?? failing.find((each) => each.decidesUs)?.decidesUs;
+  const dueUs = focus.stopping?.dueUs ?? focus.backOff?.latestUs ?? probe.decidesUs ?? failing.find((each) => each.decidesUs)?.decidesUs;
   return {
     topic: 'probe',
     tone: 'waiting',
@@ -99,8 +100,26 @@ export function problemPoint(situation: Situation): Draft | undefined {
     badge: box.life === 'unscheduled' ? 'scheduler' : 'pod',
     sentence: ['This pod ', { strong: short?.ownState ?? `has the status ${box.status}` }, '.'],
     note: short === undefined ? '' : `${upperFirst(facts.masked(short.headline)).replace(/\.$/, '')}.`,
-    pokes: [repairPoke(situation) ?? fieldPoke(situation), skipPoke(focus.backOff?.dueUs)],
+    pokes: [repairPoke(situation) ?? fieldPoke(situation), skipPoke(focus.backOff?.latestUs)],
   };
+}
+
+/** The pod works, and the judge finds the fault in its Service. */
+export function wrongPortPoint({ facts, box }: Situation): Draft | undefined {
+  for (const { key, name, sendsHere, targetPorts } of box.services) {
+    const port = sendsHere ? refusedPort(box.containers, targetPorts) : undefined;
+    const why = port === undefined ? undefined : facts.whyOf(key);
+    if (why?.verdict !== 'broken') continue;
+    return {
+      topic: 'problem',
+      tone: 'bad',
+      badge: 'proxy',
+      sentence: [`Service ${name} sends to `, { strong: `port ${port}, which is closed` }, '.'],
+      note: 'Its targetPort must be a port on which the pod listens.',
+      pokes: [{ label: 'Show the field', edit: { object: key, path: ['spec', 'ports'] } }],
+    };
+  }
+  return undefined;
 }
 
 export function restartedPoint(situation: Situation): Draft | undefined {
@@ -132,7 +151,7 @@ export function restartedPoint(situation: Situation): Draft | undefined {
     sentence:
       threshold === undefined
         ? [`${focus.name} ${end}, and `, { strong: 'the kubelet started a new container' }, '.']
-        : [...first, { strong: upperFirst(by) }, ' restarted the container.'],
+        : [...first, { strong: upperFirst(by) }, ` restarted ${first.length > 0 ? focus.name : 'the container'}.`],
     note: `${threshold === undefined ? 'Only the files in volumes remain.' : `That took ${counted(threshold, 'failed probe')}.`} It is still the same pod.`,
     pokes: [hangingPoke(situation), breakingPoke(situation)],
   };

@@ -3,7 +3,7 @@ import type { PodPoint } from '../../../../../clients/drawing/inside/pod-history
 import type { PodBox, PodContainer } from '../../../../../clients/drawing/inside/pod-types.ts';
 import { covers } from '../periods.ts';
 import type { PodFacts } from '../pod-facts.ts';
-import { faultPoint, memoryPoint, probePoint, problemPoint, restartedPoint } from './failing.ts';
+import { faultPoint, memoryPoint, probePoint, problemPoint, restartedPoint, wrongPortPoint } from './failing.ts';
 import type { Draft, Situation } from './situation.ts';
 import { stoppingPoint } from './stopping.ts';
 import { assumedPoint, configPoint, linuxPoint, partsPoint, stagePoint, throttledPoint } from './working.ts';
@@ -19,6 +19,7 @@ const RULES = [
   restartedPoint,
   problemPoint,
   stagePoint,
+  wrongPortPoint,
   throttledPoint,
   assumedPoint,
 ];

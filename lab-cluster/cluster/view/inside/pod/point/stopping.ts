@@ -2,7 +2,7 @@
 import { counted } from '../../../../../base/text/phrases.ts';
 import type { Poke } from '../../../../../clients/drawing/inside/box-types.ts';
 import type { PodDeletion } from '../../../../../clients/drawing/inside/pod-history-types.ts';
-import { durationText } from '../../../flow/wording.ts';
+import { periodText } from '../../../../../clients/drawing/inside/amounts.ts';
 import { requestsOf, routesOf } from '../network.ts';
 import { covers } from '../periods.ts';
 import { recordsOf, SECOND_US } from '../pod-facts.ts';
@@ -50,9 +50,9 @@ export function stoppingPoint(situation: Situation): Draft | undefined {
       badge: 'kubelet',
       sentence: [
         { strong: 'preStop delays SIGTERM' },
-        `${endUs === undefined ? '' : ` by ${durationText(endUs - hook.fromUs)}`}${isFirst ? ', so the traffic stops first' : ''}.`,
+        `${endUs === undefined ? '' : ` by ${periodText(endUs - hook.fromUs)}`}${isFirst ? ', so the traffic stops first' : ''}.`,
       ],
-      note: `${traffic}The hook counts towards the grace period.`,
+      note: `${traffic}The grace period keeps running.`,
       pokes: [wasRouted && retryPoke(situation, deletion, false), skipPoke(stopping?.step === 'preStop' ? stopping.dueUs : undefined)],
     };
   }
@@ -72,14 +72,15 @@ function racePoint(situation: Situation, deletion: PodDeletion, closedUs: number
   const { box, focus } = situation;
   const { rulesUs = box.history.nowUs } = deletion;
   const { failed, text } = trafficBetween(situation, closedUs, rulesUs);
-  const gap = `The gap ${deletion.rulesUs === undefined ? 'so far is' : 'was'} ${durationText(rulesUs - closedUs)}; real gaps vary.`;
-  const verb = focus.isAssumed ? 'is assumed to close its port before the traffic stops' : 'closed its port before the traffic stopped';
+  const gap = periodText(rulesUs - closedUs);
+  const traffic = deletion.rulesUs === undefined ? `Routing goes on ${gap} later.` : `Routing ended ${gap} later.`;
+  const verb = `${focus.isAssumed ? 'is assumed to close' : 'closed'} its port too early`;
   return {
     topic: 'race',
     tone: focus.isAssumed ? 'assumed' : failed > 0 ? 'bad' : 'waiting',
     badge: 'proxy',
     sentence: [`${focus.name} `, { strong: verb }, failed > 0 ? `. ${text}` : '.'],
-    note: failed > 0 ? `The kubelet does not wait for kube-proxy. ${gap}` : `${text} ${gap}`,
+    note: `${failed > 0 ? '' : `${text} `}${traffic} Real gaps vary.`,
     pokes: [failed === 0 && loadPoke(situation, deletion), !hasHook && retryPoke(situation, deletion, true)],
   };
 }
@@ -87,7 +88,7 @@ function racePoint(situation: Situation, deletion: PodDeletion, closedUs: number
 function trafficBetween({ facts }: Situation, fromUs: number, untilUs: number): { readonly failed: number; readonly text: string } {
   const requests = requestsOf(facts, fromUs, untilUs);
   const failed = requests.reduce((sum, { result, count }) => sum + (result === 'answered' ? 0 : count), 0);
-  if (requests.length === 0) return { failed, text: 'Not tested: no request came in that time.' };
+  if (requests.length === 0) return { failed, text: 'Not tested: no request came.' };
   return { failed, text: failed === 0 ? 'No request failed.' : `${counted(failed, 'request')} failed.` };
 }
 
