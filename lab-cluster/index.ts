@@ -55,6 +55,7 @@ export type {
   RehearsalRequest,
   RehearsalResult,
   RehearsalSource,
+  RehearsedEffect,
   Report as RehearsalReport,
 } from './features/rehearsal/rehearsal-types.ts';
 export type { FailingInstant, Finding, Progress as RehearsalProgress, ProvenRepair, Remark } from './features/rehearsal/rehearsal-types.ts';

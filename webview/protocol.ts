@@ -214,8 +214,8 @@ export type ToView =
   | { readonly type: 'lesson'; readonly strip: LessonStrip | undefined }
   /** Shows a step of a lesson's explanation in its trace. */
   | { readonly type: 'showStep'; readonly span: SpanId }
-  /** Shows the cluster as it was at an instant. */
-  | { readonly type: 'showPast'; readonly timeUs: number }
+  /** Shows the cluster as it was at an instant, and selects the object there. */
+  | { readonly type: 'showPast'; readonly timeUs: number; readonly object?: string }
   /** Opens a box at the moment on screen. A text names an object or a component. */
   | { readonly type: 'showBox'; readonly box: BoxAddress | string }
   /** Shows the present in the tab Application. */

@@ -1,11 +1,11 @@
-// Asks for an older version of an application, and rehearses the upgrade from it besides the other scenarios.
+// Shows what a change does to a running application. The older version is the last commit, the main branch, a folder or files.
 import { defineCommand, when } from './command.ts';
 import { whenSource } from './source-commands.ts';
 
 export const rehearseUpgrade = defineCommand({
   id: 'kubelab.rehearseUpgrade',
   title: 'Rehearse an Upgrade…',
-  picker: { name: 'files', hint: 'test the rollout from an older version' },
+  picker: { name: 'files', hint: 'see what your change will do' },
   menus: [
     {
       menu: 'explorer/context',

@@ -1,7 +1,7 @@
 // A report, and how the user's files have changed since. It knows the files by their texts, so Undo makes a result current again. Pure.
 import { findEdits } from '../../lab-cluster/base/text/line-edits.ts';
 import { folderOf } from '../../lab-cluster/clients/manifests/warnings/folders.ts';
-import type { Finding, RehearsalReport, RehearsedFiles, Remark } from '../../lab-cluster/index.ts';
+import type { Finding, RehearsalReport, RehearsedEffect, RehearsedFiles, Remark } from '../../lab-cluster/index.ts';
 import type { ReportPage } from '../../webview/rehearsal/protocol.ts';
 import { repairedTexts, type Texts } from './repaired-texts.ts';
 
@@ -15,6 +15,14 @@ export interface TextReplacement {
   readonly path: string;
   readonly before: string;
   readonly after: string;
+}
+
+/** All numbers count from 0. */
+interface Spot {
+  readonly path: string;
+  readonly line: number;
+  readonly start: number;
+  readonly end: number;
 }
 
 export class FollowedReport {
@@ -37,6 +45,10 @@ export class FollowedReport {
 
   get state(): ReportPage['state'] {
     return this.#changed.size === 0 ? 'current' : this.#version === undefined ? 'stale' : 'repaired';
+  }
+
+  get effects(): readonly RehearsedEffect[] {
+    return this.report.change?.effects ?? [];
   }
 
   get changedFiles(): readonly string[] {
@@ -75,8 +87,14 @@ export class FollowedReport {
     return [...(next?.texts ?? [])].map(([path, after]) => ({ path, after, before: this.#textOf(path) }));
   }
 
-  /** Where the remark is in the present text. All numbers count from 0. */
-  spotOf({ place }: Remark): { readonly path: string; readonly line: number; readonly start: number; readonly end: number } | undefined {
+  /** Undefined also for a line that only Git has. */
+  spotOfEffect({ place }: RehearsedEffect): Spot | undefined {
+    if (place === undefined || (place.side === 'previous' && this.files.revisionTexts.has(place.file))) return undefined;
+    return this.spotOf({ place: { path: place.file, line: place.line } });
+  }
+
+  /** Where a remark is in the present text. */
+  spotOf({ place }: { readonly place?: { readonly path: string; readonly line: number } | undefined }): Spot | undefined {
     if (place === undefined) return undefined;
     const { path } = place;
     const lines = this.#textOf(path).split('\n');

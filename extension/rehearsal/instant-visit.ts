@@ -1,10 +1,15 @@
-// Shows the cluster of a finding in place of the user's, which stays saved in its own folder, and leads back to that one.
+// Shows the cluster of a finding or an effect in place of the user's, which stays saved in its own folder, and leads back to that one.
 import { vscode } from '../vscode.ts';
-import type { Finding } from '../../lab-cluster/index.ts';
+import type { FailingInstant, Finding, PacketWalk, RehearsedEffect } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
 import { showInformation } from '../notifications.ts';
 
 const LEAVE = 'kubelab.leaveRehearsalCluster';
+
+interface Origin {
+  /** The rehearsal has read files of a link. */
+  readonly isSealed: boolean;
+}
 
 export class InstantVisit implements vscode.Disposable {
   readonly #app: App;
@@ -28,8 +33,27 @@ export class InstantVisit implements vscode.Disposable {
     );
   }
 
-  /** `isSealed`: whether the rehearsal has read files of a link. */
-  async show({ instant: { scenario, ...timeline }, what, because }: Finding, { isSealed }: { readonly isSealed: boolean }): Promise<void> {
+  show({ instant, what, because }: Finding, origin: Origin): Promise<void> {
+    const { clusterView } = this.#app;
+    const sentence = `Paused in ${instant.scenario}: ${what}, because ${because}.`;
+    return this.#open(instant, origin, sentence, (lost) =>
+      lost === undefined ? void showInformation(sentence) : clusterView.showPacket(lost),
+    );
+  }
+
+  /** Runs the whole upgrade and looks back, so that the timeline also has what follows the effect. */
+  async replay({ instant, text }: RehearsedEffect, origin: Origin): Promise<void> {
+    if (instant === undefined) return;
+    const { timeUs, endUs, object } = instant;
+    return this.#open({ ...instant, timeUs: endUs }, origin, text, () => this.#app.clusterView.showPast(timeUs, object));
+  }
+
+  async #open(
+    { scenario, options, inputs, timeUs }: FailingInstant,
+    { isSealed }: Origin,
+    sentence: string,
+    show: (lost: PacketWalk | undefined) => void,
+  ): Promise<void> {
     if (this.#isBusy) return;
     const { lab, keeper, clusterView } = this.#app;
     const isIsolated = isSealed || keeper.linkFolder !== undefined;
@@ -38,12 +62,10 @@ export class InstantVisit implements vscode.Disposable {
       const isReady = this.#isVisiting && lab.isRunning && (lab.state?.isIsolated ?? false) === isIsolated;
       if (!isReady && !(await this.#enter({ isIsolated }))) return;
       const progress = { location: vscode.ProgressLocation.Window, title: `Running ${scenario} again` };
-      const { lost } = await vscode.window.withProgress(progress, () => lab.call('openInstant', timeline));
-      const sentence = `Paused in ${scenario}: ${what}, because ${because}.`;
+      const { lost } = await vscode.window.withProgress(progress, () => lab.call('openInstant', { options, inputs, timeUs }));
       this.#item.tooltip = `${sentence}\nThis cluster is not kept. Click to return to your own.`;
       clusterView.showApplication();
-      if (lost === undefined) void showInformation(sentence);
-      else clusterView.showPacket(lost);
+      show(lost);
     } finally {
       this.#isBusy = false;
     }

@@ -1,8 +1,10 @@
 // Tests rehearsals as the user meets them in the editor. The real engine runs, but only the scenarios that a test needs.
+import { rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type * as api from 'vscode';
 import { linkWith } from '../../lab-cluster/testing/sessions/bad-links.node.ts';
 import type { FromRehearsalPage, RehearsalPage, ReportPage } from '../../webview/rehearsal/protocol.ts';
+import { commitAll } from '../test/commit-all.ts';
 import { configMapText, deploymentText, serviceText, together } from '../test/manifests.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { Thread } from '../test/stand-in/threads.ts';
@@ -135,13 +137,40 @@ test('rehearses the upgrade from a folder, and accepts the causes of the setting
   return withUser(
     { files: { ...files, ...old }, hasCluster: false, settings: { 'kubelab.ignoredFindings': ['rejected'] } },
     async (user) => {
-      limitTo(user, 'upgrade');
       await user.answers('A folder', user.uri('old').fsPath).runs('rehearseUpgrade', user.uri('app'));
       expect(pageOf(user)).toMatchObject({ title: 'app, upgraded from old', previousFiles: ['old/all.yaml'] });
-      expect(pageOf(user).ignored).toMatchObject([{ because: expect.stringContaining('immutable'), place: 'app/web.yaml:7' }]);
+      expect(pageOf(user).change?.effects[0]).toMatchObject({ kind: 'rejected', isAccepted: true, place: 'app/web.yaml:9' });
     },
   );
 });
+
+test('compares unsaved edits and a deleted file with the last commit, and replays an effect', () =>
+  withUser(
+    { files: { 'app/paint.yaml': configMapText('paint'), 'app/brush.yaml': configMapText('brush') }, hasCluster: false },
+    async (user) => {
+      commitAll(user.uri('app').fsPath);
+      rmSync(user.uri('app/brush.yaml').fsPath);
+      await user.opens('app/paint.yaml');
+      await user.replaces('\ndata:', '\ndata:\n  shade: dark');
+      user.window.isTrusted = false;
+      await user.runs('rehearseUpgrade');
+      expect(user.threads.map(({ name }) => name)).not.toContain('The Git reader');
+      user.window.isTrusted = true;
+      await user.answers('The last commit').runs('rehearseUpgrade');
+      expect(user.transcript).toContain('The main branch');
+      const effects = [
+        { kind: 'left-behind', place: 'app/brush.yaml:2 (before)' },
+        { kind: 'changed', place: 'app/paint.yaml:6' },
+      ];
+      expect(pageOf(user)).toMatchObject({ title: 'app, upgraded from the last commit', state: 'current', change: { effects } });
+      await clicks(user, { type: 'openEffect', id: 0 });
+      expect([user.editor.document.getText(), user.editor.selection.start.line]).toEqual([configMapText('brush'), 1]);
+      await clicks(user, { type: 'replayEffect', id: 1 });
+      await user.waits(5);
+      expect(user.transcript).toMatch(/showPast .*configmaps\/default\/paint/);
+      expect(await user.get(PAINT)).toMatchObject({ data: { shade: 'dark' } });
+    },
+  ));
 
 test('judges nothing after a syntax error, a cancellation or a crash', () =>
   withUser({ files: { ...files, 'bad/bad.yaml': `${service}: [` }, hasCluster: false }, async (user) => {

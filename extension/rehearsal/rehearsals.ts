@@ -2,7 +2,7 @@
 import { vscode } from '../vscode.ts';
 import { shippedPath } from '../host/places.ts';
 import type { LabMessage, LabMethods } from '../../lab-cluster/host/protocol.ts';
-import type { RehearsedFiles } from '../../lab-cluster/index.ts';
+import type { RehearsedEffect, RehearsedFiles } from '../../lab-cluster/index.ts';
 import type { FromRehearsalPage, RehearsalPage } from '../../webview/rehearsal/protocol.ts';
 import type { App } from '../app.ts';
 import { sittingKindOf } from '../exams/running-exam.ts';
@@ -15,12 +15,13 @@ import { showError, showInformation } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
 import { rehearsalPageType } from '../views/registry.ts';
 import { showLine } from '../views/show-line.ts';
-import { keyOfUri, uriOfKey } from './file-keys.ts';
+import { keyOfUri, shownName, uriOfKey } from './file-keys.ts';
 import { FollowedReport } from './followed-report.ts';
 import { InstantVisit } from './instant-visit.ts';
 import { ReportMarks } from './report-marks.ts';
 import { reportPage } from './report-page.ts';
-import { askForPrevious, type Choice, chosenUris, type Subject, subjectOf } from './subject.ts';
+import { askForPrevious } from './previous-version.ts';
+import { type Choice, chosenUris, type Subject, subjectOf } from './subject.ts';
 
 type Worker = WorkerChannel<Extract<LabMessage, { readonly event: string }>>;
 
@@ -63,8 +64,8 @@ export class Rehearsals implements vscode.Disposable {
 
   async rehearseUpgrade(clicked: unknown, selected: unknown): Promise<void> {
     const uris = chosenUris(this.#app, clicked, selected);
-    const previous = uris.length === 0 ? undefined : await askForPrevious();
-    if (previous !== undefined) await this.#start({ uris, previous });
+    const previous = uris[0] && (await askForPrevious(this.#app, uris[0]));
+    if (previous !== undefined) await this.#start({ uris, ...previous, only: ['upgrade'] });
   }
 
   dispose(): void {
@@ -86,7 +87,7 @@ export class Rehearsals implements vscode.Disposable {
     this.#worker = worker;
     this.#panel.reveal(this.#panel.viewColumn ?? this.#app.columns.forRehearsal());
     const progress = { location: vscode.ProgressLocation.Window, title: 'Rehearsing' };
-    const files = await vscode.window.withProgress(progress, () => this.#run(worker, subject).catch(textOf));
+    const files = await vscode.window.withProgress(progress, () => this.#run(worker, subject, choice.revision?.name).catch(textOf));
     // The user has cancelled it, or has begun another one.
     if (this.#worker !== worker) return;
     this.#forget();
@@ -100,7 +101,7 @@ export class Rehearsals implements vscode.Disposable {
     await this.#marks.compare();
   }
 
-  async #run(worker: Worker, { title, order }: Subject): Promise<RehearsedFiles> {
+  async #run(worker: Worker, { title, order }: Subject, revision: string | undefined): Promise<RehearsedFiles> {
     this.#show({ kind: 'running', title, done: 0, total: 0, text: 'Reading the files', scenarios: [], findings: [] });
     worker.onEvent((message) => message.event === 'rehearsal' && this.#show({ kind: 'running', title, ...message.progress }));
     const { images, problems } = await readUserImages();
@@ -110,13 +111,19 @@ export class Rehearsals implements vscode.Disposable {
     const named = [...order.paths, ...order.from];
     const open = vscode.workspace.textDocuments.filter(({ uri, isDirty }) => isDirty || named.includes(keyOfUri(uri)));
     const unsaved = Object.fromEntries(open.map((document) => [keyOfUri(document.uri), document.getText()]));
-    const params: LabMethods['rehearse']['params'] = { order: { ...order, images, ignored, usual: this.#app.kubernetes.usual }, unsaved };
+    const params: LabMethods['rehearse']['params'] = {
+      order: { ...order, images, ignored, usual: this.#app.kubernetes.usual },
+      unsaved,
+      ...(revision !== undefined && { revision }),
+    };
     return (await worker.call('rehearse', params)) as RehearsedFiles;
   }
 
   async #receive(message: FromRehearsalPage): Promise<void> {
     const marks = this.#marks;
     const finding = 'id' in message ? marks?.followed.report.findings[message.id] : undefined;
+    const effect = 'id' in message ? marks?.followed.effects[message.id] : undefined;
+    const isSealed = [...this.#choice.uris, ...this.#choice.previous].some((uri) => linkFolderOf(keyOfUri(uri)) !== undefined);
     switch (message.type) {
       case 'ready':
         return this.#show(this.#page);
@@ -125,21 +132,33 @@ export class Rehearsals implements vscode.Disposable {
         return this.#show({ kind: 'ended', title: this.#page.title, errors: [] });
       case 'again':
         return this.#start(this.#choice);
+      case 'allScenarios':
+        return this.#start({ ...this.#choice, only: undefined });
       case 'upgrade':
         return this.rehearseUpgrade(undefined, this.#choice.uris);
       case 'repairAll':
         return this.#open(await marks?.repair(marks.followed.repairable));
       case 'repair':
         return this.#open(finding && (await marks?.repair([finding])));
-      case 'showInstant': {
-        const isSealed = [...this.#choice.uris, ...this.#choice.previous].some((uri) => linkFolderOf(keyOfUri(uri)) !== undefined);
+      case 'showInstant':
         return finding && this.#visit.show(finding, { isSealed });
-      }
+      case 'replayEffect':
+        return effect && this.#visit.replay(effect, { isSealed });
+      case 'openEffect':
+        return marks && effect && this.#openEffect(marks.followed, effect);
       case 'openPlace': {
         const remark = marks?.followed.remarks[message.id];
         return this.#open(remark && marks?.followed.spotOf(remark));
       }
     }
+  }
+
+  async #openEffect(followed: FollowedReport, effect: RehearsedEffect): Promise<void> {
+    const { place } = effect;
+    const text = place?.side === 'previous' ? followed.files.revisionTexts.get(place.file) : undefined;
+    if (place === undefined || text === undefined) return this.#open(followed.spotOfEffect(effect));
+    const name = shownName(place.file).replace(/(?:\.\w+)?$/, ' (before)$&');
+    await showLine(this.#app.diffs.documentWith(name, text), place.line, await this.#app.columns.forFiles());
   }
 
   async #open(spot: { readonly path: string; readonly line: number } | undefined): Promise<void> {

@@ -133,6 +133,7 @@ export class ReportMarks implements vscode.CodeActionProvider, vscode.Disposable
 
   #messageOf(remark: Remark): string {
     const { what, scenarios, because } = remark;
+    if (remark.isOfChange) return `${because}.`;
     return `${this.followed.report.notJudged.includes(remark) ? 'Not judged: ' : ''}${what} (${scenarios.join(', ')}), because ${because}.`;
   }
 }

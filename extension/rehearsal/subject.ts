@@ -13,6 +13,10 @@ import { keyOfUri, shownName } from './file-keys.ts';
 export interface Choice {
   readonly uris: readonly vscode.Uri[];
   readonly previous: readonly vscode.Uri[];
+  /** In place of `previous`. `name` is for Git, and `title` for the user. */
+  readonly revision?: { readonly name: string; readonly title: string };
+  /** Default: all scenarios. */
+  readonly only?: readonly string[] | undefined;
 }
 
 export interface Subject {
@@ -33,42 +37,28 @@ export function chosenUris(app: App, clicked: unknown, selected: unknown): reado
   return open === undefined ? [] : [open.uri];
 }
 
-/** On Windows and Linux, one dialog cannot offer both files and folders. */
-export async function askForPrevious(): Promise<readonly vscode.Uri[] | undefined> {
-  const items = [
-    { label: 'Files…', description: 'manifests, or a packed chart', canSelectFolders: false },
-    { label: 'A folder…', description: 'with manifests, a chart or an overlay', canSelectFolders: true },
-  ];
-  const picked = await vscode.window.showQuickPick(items, { title: 'Where is the older version?' });
-  if (picked === undefined) return undefined;
-  const { canSelectFolders } = picked;
-  return vscode.window.showOpenDialog({
-    title: 'The older version',
-    canSelectFolders,
-    canSelectFiles: !canSelectFolders,
-    canSelectMany: !canSelectFolders,
-  });
-}
-
 /** Undefined if the user cancels a question about values or overlays. */
-export async function subjectOf(app: App, { uris, previous }: Choice): Promise<Subject | undefined> {
+export async function subjectOf(app: App, { uris, previous, revision, only }: Choice): Promise<Subject | undefined> {
   const [first] = uris;
   if (first === undefined) return undefined;
   const from = await pathsOf(app, previous, uris);
-  const upgrade = previous.length === 0 ? '' : `, upgraded from ${namesOf(from)}`;
+  const upgrade = previous.length === 0 && revision === undefined ? '' : `, upgraded from ${revision?.title ?? namesOf(from)}`;
   const sources = uris.length === 1 ? await app.sources.editorFor(first) : undefined;
   if (sources === undefined) {
-    const paths = await pathsOf(app, uris, previous);
     const isOneFolder = uris.length === 1 && hasPath(first) && (await isFolder(first));
+    // The change may have deleted a file beside this one.
+    if (revision !== undefined && uris.length === 1 && !isOneFolder)
+      return subjectOf(app, { uris: [vscode.Uri.joinPath(first, '..')], previous, revision, only });
+    const paths = await pathsOf(app, uris, previous);
     const request = isOneFolder ? await app.sources.load().versionOf(first) : requestFor(keyOfUri(first), app.namespace);
-    return request && { title: namesOf(paths) + upgrade, order: { ...request, paths, from } };
+    return request && { title: namesOf(paths) + upgrade, order: { ...request, paths, from, only } };
   }
   const target = await sources.targetOf(first);
   if (target === undefined) return undefined;
   const { source, namespace, project, isSealed, release, set = [] } = target;
   const chart = source.type === 'chart' ? { valueFiles: source.valueFiles, release, set } : undefined;
   const title = `${titleOf(target)}${chart ? ` with ${valuesText(source)}` : ''}${upgrade}`;
-  return { title, order: { paths: [source.path], from, chart, namespace, project, isSealed } };
+  return { title, order: { paths: [source.path], from, only, chart, namespace, project, isSealed } };
 }
 
 function namesOf(paths: readonly string[]): string {

@@ -280,8 +280,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#post({ type: 'repaired', repair });
   }
 
-  showPast(timeUs: number): void {
-    this.#deliver({ type: 'showPast', timeUs });
+  showPast(timeUs: number, object?: string): void {
+    this.#deliver({ type: 'showPast', timeUs, ...(object !== undefined && { object }) });
   }
 
   showStep({ span }: Pick<TraceStep, 'span'>): void {

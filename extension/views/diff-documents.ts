@@ -49,6 +49,11 @@ export class DiffDocuments implements vscode.TextDocumentContentProvider, vscode
     await vscode.commands.executeCommand('vscode.diff', left, right, title, { preview: true, viewColumn: await this.#columns.forFiles() });
   }
 
+  /** A read-only document, for one version alone. */
+  documentWith(name: string, text: string): vscode.Uri {
+    return this.#store(`/${name}`, text);
+  }
+
   dispose(): void {
     vscode.Disposable.from(this.#registration, this.#changed).dispose();
   }

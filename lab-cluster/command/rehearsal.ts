@@ -45,7 +45,9 @@ async function rehearseFiles(
   const { foundLines, junitOfReport, reportJson, reportLines } = loadRehearsal();
   const { application, data, shown } = readRehearsed(args);
   const parts = [...application.sources, ...(application.from ?? [])];
-  const broken = parts.flatMap((part) => ('rendered' in part && part.rendered.rendering.failures.length > 0 ? [{ ...part, shown }] : []));
+  const broken = application.sources.flatMap((part) =>
+    'rendered' in part && part.rendered.rendering.failures.length > 0 ? [{ ...part, shown }] : [],
+  );
   errors.push(...application.errors, ...problemsOf(broken, { purpose: 'command' }).map(problemLine));
   if (errors.length > 0) return undefined;
   const screen = args.format === 'text' && output.terminal ? new RunScreen(output.terminal) : undefined;

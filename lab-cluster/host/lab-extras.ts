@@ -1,5 +1,6 @@
 // What a lab gets from the program that hosts it. A browser, the editor and the command each have some of it.
 import type { SourceFiles } from '../clients/rendering/rendering.ts';
+import type { GitReader } from '../clients/sources/git/revision-types.ts';
 import type { Cluster, ClusterOptions, SavedState } from '../index.ts';
 import type { ListenLocally, Serve } from './gateway.ts';
 import type { CallLoopback } from './loopback-types.ts';
@@ -45,6 +46,8 @@ export interface LabExtras {
   readonly userFiles?: () => Promise<UserFiles>;
   /** The files that the editor rehearses. `unsaved` gives the text of one that is open. */
   readonly diskFiles?: (unsaved: (path: string) => string | undefined) => SourceFiles;
+  /** Runs the user's `git`, so only for the files of a trusted workspace. */
+  readonly git?: () => Promise<GitReader>;
   /** In a browser, `diskFiles` has only the files that a trial has read. */
   readonly fetchFiles?: (trial: () => unknown) => Promise<void>;
   /** Called with each new cluster, also after a rewind, before it continues to run. */

@@ -193,7 +193,7 @@ export const lazyBundles = [
     entry: 'lab-cluster/features/rehearsal/rehearsal.ts',
     file: 'rehearsal/rehearsal.cjs',
     loaders: [{ source: 'lab-cluster/features/rehearsal/load-rehearsal.ts', load: 'loadRehearsal', exported: 'rehearsal' }],
-    ownModules: /^lab-cluster\/(features\/(rehearsal|try)|clients\/project\/needs)\//,
+    ownModules: /^lab-cluster\/(features\/(rehearsal|try|change)|clients\/project\/needs)\/(?!load-)/,
   }),
   lazyBundle({
     what: 'The code of kubelab try',
@@ -205,10 +205,9 @@ export const lazyBundles = [
   lazyBundle({
     what: 'The code of kubelab try --from',
     entry: 'lab-cluster/features/change/change.ts',
-    file: 'serve/change.cjs',
+    file: 'rehearsal/change.cjs',
     loaders: [{ source: 'lab-cluster/features/change/load-change.ts', load: 'loadChange', exported: 'change' }],
     ownModules: /^lab-cluster\/(features\/(change|try|forecast)|clients\/project)\/(?!.*\bload-)/,
-    isOnlyForCommand: true,
   }),
   lazyBundle({
     what: 'The forecasts of Apply',

@@ -178,7 +178,10 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/host': { ours: lab(...belowHost), except: lab('host/node'), packages: [] },
   // It knows no cluster, and gets its network from its caller.
   'lab-cluster/host/downloads': { ours: lab('base/text'), types: lab('unix/download-types.ts'), packages: [] },
-  'lab-cluster/host/node': { ours: lab('base', 'index.ts', 'host', 'clients/sources/disk-files.node.ts'), packages: ['node:*', 'yaml'] },
+  'lab-cluster/host/node': {
+    ours: lab('base', 'index.ts', 'host', 'clients/sources/disk-files.node.ts', 'clients/sources/git'),
+    packages: ['node:*', 'yaml'],
+  },
   'lab-cluster/host/node/grpc': { ours: lab('base', 'index.ts', 'host', 'components/etcd-api'), packages: ['node:*', '@grpc/grpc-js'] },
 
   // The command uses the host directly, without a worker.
@@ -271,6 +274,8 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'base/text/file-text.ts',
       'base/text/manual-reference.ts',
       'base/text/remedy.ts',
+      'features/change/change-types.ts',
+      'features/rehearsal/change/shared-text.ts',
       'features/exam/curricula.ts',
       'features/exam/score.ts',
       'features/exam/sitting.ts',

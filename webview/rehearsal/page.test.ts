@@ -73,3 +73,22 @@ test('names the cause in the titles of findings with the same effect', async () 
   expect(texts('article h2')).toEqual(['web fails (no-prestop)', 'web fails (no-probe)']);
   expect(texts('article h2 + p')).toContain('because it has no probe, so it gets requests early.');
 });
+
+test('groups the effects of an upgrade, each as text with its line and its replay', async () => {
+  const common = { advice: '', isAccepted: false, environment: undefined, hasReplay: true };
+  const effects = [
+    { ...common, id: 0, kind: 'data-deleted', text: '<b>a</b> is deleted.', fails: true, place: 'a.yaml:2 (before)' },
+    { ...common, id: 1, kind: 'created', text: 'b is created.', fails: false, place: 'b.yaml:2', hasReplay: false },
+  ] as const;
+  const sent = await show({ outcome: 'failed', change: { tools: ['Flux'], effects, sharedMistakes: 0, sharedLosses: [] } });
+  expect([texts('h1'), texts('.effects h2'), texts('#effect-0')]).toEqual([
+    ['1 harmful effect'],
+    ['Data deleted', 'Created'],
+    ['<b>a</b> is deleted.'],
+  ]);
+  for (const name of ['b.yaml:2', 'Replay']) await click(button(name));
+  expect(sent).toEqual([
+    { type: 'openEffect', id: 1 },
+    { type: 'replayEffect', id: 0 },
+  ]);
+});

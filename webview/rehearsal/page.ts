@@ -2,8 +2,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { counted } from '../lesson/protocol.ts';
 import { icon, type IconName } from '../theme/icons.ts';
-import { findingCard, remarkRow, type Send } from './remarks.ts';
-import type { RehearsalPage, ReportPage, RunningPage } from './protocol.ts';
+import { changePart } from './effects.ts';
+import { findingCard, remarkRow, type Send, sentenceOf } from './remarks.ts';
+import type { RehearsalPage, ReportPage, RunningPage, ShownChange } from './protocol.ts';
 
 type Tone = RunningPage['scenarios'][number]['outcome'];
 
@@ -60,6 +61,7 @@ function verdictOf(page: RehearsalPage): Verdict {
       text: 'Rehearse again to check the changed files.',
     };
   }
+  if (page.change !== undefined) return { tone: outcome, mark: MARKS[outcome], ...changeWords(page, page.change) };
   const words = {
     passed: {
       title: 'Passed',
@@ -69,6 +71,20 @@ function verdictOf(page: RehearsalPage): Verdict {
     'not-judged': { title: 'Not judged', text: 'The rehearsal cannot judge all of this application, so it has not passed.' },
   };
   return { tone: outcome, mark: MARKS[outcome], ...words[outcome] };
+}
+
+function changeWords({ outcome, findings }: ReportPage, { effects, tools }: ShownChange): Pick<Verdict, 'title' | 'text'> {
+  const failing = effects.filter(({ fails }) => fails).length;
+  const harms = [
+    ...(failing > 0 ? [counted(failing, 'harmful effect')] : []),
+    ...(findings.length > 0 ? [counted(findings.length, 'finding')] : []),
+  ];
+  const applied = `${tools.length === 0 ? 'The' : `Applied with ${tools.join(' and ')}, the`} change has ${effects.length === 0 ? 'no effect' : counted(effects.length, 'effect')}`;
+  return {
+    passed: { title: 'Passed', text: `${applied} under the assumptions below.` },
+    failed: { title: harms.join(' and '), text: `${applied}.` },
+    'not-judged': { title: 'Not judged', text: `${applied} on the parts that the rehearsal can judge.` },
+  }[outcome];
 }
 
 function bodyOf(page: RehearsalPage, send: Send): TemplateResult {
@@ -93,11 +109,7 @@ function runningBody(page: RunningPage, send: Send): TemplateResult {
     <p class="split muted present-run"><span>${running === undefined ? text : `Now ${running.summary}.`}</span>
       <span>${total === 0 ? '' : `run ${done + 1}${hasBar ? ` of ${total}` : ''}`}</span></p>
     <div class="actions"><button class="second" @click=${() => send({ type: 'cancel' })}>Cancel</button></div>
-    ${section(
-      'warning',
-      'Found so far',
-      findings.map(({ what, because }) => html`<b>${what}</b>, because ${because}.`),
-    )}`;
+    ${section('warning', 'Found so far', findings.map(sentenceOf))}`;
 }
 
 function scenarioTiles(scenarios: RunningPage['scenarios'], state: ReportPage['state']): TemplateResult {
@@ -110,14 +122,17 @@ function scenarioTiles(scenarios: RunningPage['scenarios'], state: ReportPage['s
 }
 
 function reportBody(page: ReportPage, send: Send): TemplateResult {
-  const { state, openRepairs, scenarios, previousFiles } = page;
+  const { state, openRepairs, scenarios, previousFiles, change } = page;
+  const isOnlyUpgrade = change !== undefined && scenarios.length === 1;
   const offersAll = openRepairs > 1;
-  return html`${scenarioTiles(scenarios, state)}
+  return html`${isOnlyUpgrade ? nothing : scenarioTiles(scenarios, state)}
     <div class="actions">
       ${offersAll ? html`<button class="main" @click=${() => send({ type: 'repairAll' })}>Apply all repairs (${openRepairs})</button>` : nothing}
       <button class=${state === 'current' || offersAll ? 'second' : 'main'} @click=${() => send({ type: 'again' })}>Rehearse again</button>
       <button class="link" @click=${() => send({ type: 'upgrade' })}>Upgrade from…</button>
+      ${isOnlyUpgrade ? html`<button class="link" @click=${() => send({ type: 'allScenarios' })}>Run all scenarios</button>` : nothing}
     </div>
+    ${change === undefined ? nothing : changePart(change, state, send)}
     ${page.findings.map((finding) => findingCard(finding, page, send))}
     ${section(
       'warning',

@@ -1,5 +1,5 @@
 // The messages between the extension and the page of a rehearsal. No timeline reaches the page, because it contains the user's Secrets.
-import type { RehearsalProgress, RehearsalReport, Remark } from '../../lab-cluster/index.ts';
+import type { RehearsalProgress, RehearsalReport, RehearsedEffect, Remark } from '../../lab-cluster/index.ts';
 
 export type RehearsalPage = { readonly title: string } & (
   | RunningPage
@@ -19,6 +19,8 @@ export interface ReportPage extends Pick<RehearsalReport, 'outcome' | 'scenarios
   readonly changedFiles: readonly string[];
   readonly files: readonly string[];
   readonly previousFiles: readonly string[];
+  readonly change?: ShownChange | undefined;
+  /** Without those that repeat an effect. */
   readonly findings: readonly ShownRemark[];
   readonly notJudged: readonly ShownRemark[];
   readonly ignored: readonly ShownRemark[];
@@ -27,7 +29,19 @@ export interface ReportPage extends Pick<RehearsalReport, 'outcome' | 'scenarios
   readonly openRepairs: number;
 }
 
-export interface ShownRemark extends Pick<Remark, 'cause' | 'scenarios' | 'what' | 'because' | 'advice'> {
+export interface ShownChange extends Omit<NonNullable<RehearsalReport['change']>, 'effects'> {
+  /** Worst first. */
+  readonly effects: readonly ShownEffect[];
+}
+
+export interface ShownEffect
+  extends Pick<RehearsedEffect, 'kind' | 'text' | 'advice' | 'fails' | 'isAccepted' | 'acceptWith' | 'environment'> {
+  readonly hasReplay: boolean;
+  readonly id: number;
+  readonly place: string | undefined;
+}
+
+export interface ShownRemark extends Pick<Remark, 'cause' | 'scenarios' | 'what' | 'because' | 'advice' | 'isOfChange'> {
   readonly id: number;
   /** `web.yaml:12` */
   readonly place: string | undefined;
@@ -45,5 +59,5 @@ export interface ShownRepair {
 }
 
 export type FromRehearsalPage =
-  | { readonly type: 'ready' | 'cancel' | 'again' | 'upgrade' | 'repairAll' }
-  | { readonly type: 'openPlace' | 'repair' | 'showInstant'; readonly id: number };
+  | { readonly type: 'ready' | 'cancel' | 'again' | 'allScenarios' | 'upgrade' | 'repairAll' }
+  | { readonly type: 'openPlace' | 'repair' | 'showInstant' | 'openEffect' | 'replayEffect'; readonly id: number };

@@ -31,9 +31,13 @@ function titleOf({ id, what, cause }: ShownRemark, all: readonly ShownRemark[]):
   return others.has(what) ? `${what} (${cause})` : what;
 }
 
+export function sentenceOf({ what, because, isOfChange }: Pick<ShownRemark, 'what' | 'because' | 'isOfChange'>): TemplateResult {
+  return isOfChange ? html`${because}.` : html`<b>${what}</b>, because ${because}.`;
+}
+
 export function remarkRow(remark: ShownRemark, send: Send): TemplateResult {
-  const { what, because, advice } = remark;
-  return html`<b>${what}</b>, because ${because}. ${advice ? `${withPageLabels(advice)}.` : nothing}${facts(remark, send)}`;
+  const { advice } = remark;
+  return html`${sentenceOf(remark)} ${advice ? `${withPageLabels(advice)}.` : nothing}${facts(remark, send)}`;
 }
 
 function facts({ id, place, scenarios, cause }: ShownRemark, send: Send): TemplateResult {

@@ -6,7 +6,7 @@ addStyles(`
 .rehearsal{max-width:820px;padding:12px 18px 24px}
 .passed{--tone:var(--ok)}
 .failed{--tone:var(--bad)}
-.not-judged{--tone:var(--warn)}
+.not-judged,.risky{--tone:var(--warn)}
 .busy,.running{--tone:var(--acc)}
 .skipped,.waiting,.scenarios:not(.current) li{--tone:color-mix(in srgb,var(--fg) 60%,var(--bg))}
 .verdict{display:flex;align-items:center;gap:12px;margin:8px 0 12px}
@@ -42,6 +42,23 @@ article .actions{margin-top:8px}
 .change code{display:block;padding:1px 8px 1px calc(8px + 4ch);text-indent:-4ch;border-radius:0;white-space:pre-wrap;font-variant-ligatures:none}
 .change .added{background:color-mix(in srgb,var(--ok) 13%,var(--bg))}
 .change .removed{background:color-mix(in srgb,var(--bad) 13%,var(--bg))}
+.effects{margin-bottom:12px;border:1px solid var(--line);border-radius:8px;overflow:hidden}
+.effect-group{display:grid;grid-template-columns:26px minmax(0,1fr);gap:0 10px;padding:8px 12px}
+.effect-group+.effect-group{border-top:1px solid var(--line)}
+.effect-group.failed{background:color-mix(in srgb,var(--tone) 6%,var(--bg));box-shadow:inset 3px 0 var(--tone)}
+.effect-group .seal{grid-row:1/3;width:26px;height:26px;box-shadow:inset 0 0 0 1px var(--edge)}
+.effect-group .seal .icon{width:16px;height:16px}
+.effect-group h2{margin:2px 0 0;font-size:1.08em}
+.effect-group li{display:flex;align-items:flex-start;justify-content:space-between;gap:12px}
+.effect-group li+li{margin-top:8px}
+.effect-group p,.effect-group .facts code{margin:0}
+.effect-group .facts{gap:2px 10px}
+.tag{padding:0 7px;border:1px solid var(--edge);border-radius:10px;font-size:.93em;font-weight:400;color:var(--fg);
+  background:color-mix(in srgb,var(--tone) 16%,var(--bg))}
+.replay{display:inline-flex;flex:none;align-items:center;gap:2px;min-height:24px;padding:0 10px 0 5px;border:1px solid var(--line);border-radius:12px;
+  font:inherit;color:var(--vscode-textLink-foreground);background:var(--bg);cursor:pointer}
+.replay:hover{border-color:var(--acc);background:var(--acc0)}
+.verdict+.actions{margin-top:0}
 section h2{display:flex;align-items:center;gap:8px;margin:14px 0 4px;padding-bottom:4px;font-size:1.08em;border-bottom:1px solid var(--line)}
 .is-warning{color:var(--warn)}
 section li{padding:3px 0 3px 24px}

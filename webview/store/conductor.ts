@@ -134,7 +134,8 @@ export class Conductor implements UserActions {
         return this.showTrace(message.span);
       case 'showPast':
         this.replays.stop();
-        return this.#store.dispatch({ do: 'scene', scene: { kind: 'cluster-past', timeUs: message.timeUs } });
+        this.#store.dispatch({ do: 'scene', scene: { kind: 'cluster-past', timeUs: message.timeUs } });
+        return message.object === undefined ? undefined : this.selectObject(message.object);
       case 'showApplication':
         this.returnToLive();
         return this.chooseTab('application');

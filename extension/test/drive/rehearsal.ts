@@ -1,9 +1,10 @@
-// A step with a rehearsal: its findings, a failing instant in the picture, and the repairs with which the application passes.
+// Steps with rehearsals: findings, a failing instant in the picture, repairs, and the effects of an upgrade.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { commitAll } from '../commit-all.ts';
 import { deploymentText } from '../manifests.ts';
 import { type Step, takeScreenshots } from './step.ts';
-import { clickLens, clickText, editorTab, openFile, quickFix, statusItem, webview } from './workbench-actions.ts';
+import { clickLens, clickText, editorTab, openFile, quickFix, runCommand, statusItem, webview } from './workbench-actions.ts';
 
 const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: till\nspec:\n  selector:\n    app: till\n  ports: [{ port: 80 }]\n';
 const timeout = 240_000;
@@ -53,6 +54,24 @@ export const rehearsal: readonly Step[] = [
       await page.keyboard.type(' #');
       await heading(/Out of date/);
       await shoot('rehearsal-stale-dark');
+    },
+  },
+  {
+    name: 'an upgrade from the last commit lists its effects, and replays one with its object selected',
+    async act({ page, folder, shoot }) {
+      const file = path.join(folder, 'kiosk', 'kiosk.yaml');
+      mkdirSync(path.dirname(file));
+      writeFileSync(file, deploymentText('kiosk', 2, 'nginx:1.27'));
+      commitAll(path.dirname(file));
+      writeFileSync(file, deploymentText('kiosk', 2, 'nginx:1.28'));
+      await openFile(page, 'kiosk/kiosk.yaml');
+      await runCommand(page, 'Kubelab: Rehearse an Upgrade…', 'The last commit');
+      const report = await webview(page, '.rehearsal');
+      await report.locator('.effect-group', { hasText: 'Pods replaced' }).getByRole('button', { name: 'Replay' }).click({ timeout });
+      const picture = await webview(page, '.kl-picture [data-object="deployments/default/kiosk"]');
+      await picture.locator('.card', { hasText: 'kiosk' }).waitFor();
+      await shoot('rehearsal-effect-dark');
+      await statusItem(page, 'Leave the rehearsal').click();
     },
   },
 ];

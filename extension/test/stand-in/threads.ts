@@ -3,6 +3,7 @@ import { EventEmitter } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
 import workerThreads from 'node:worker_threads';
 import { diskFiles } from '../../../lab-cluster/clients/sources/disk-files.node.ts';
+import { gitReader } from '../../../lab-cluster/clients/sources/git/git-reader.node.ts';
 import { LabHost } from '../../../lab-cluster/host/lab-host.ts';
 import { openSavedFolder } from '../../../lab-cluster/host/node/disk/saved-folder.ts';
 import * as userFiles from '../../../lab-cluster/host/node/disk/session-file.ts';
@@ -91,6 +92,7 @@ export class Thread extends EventEmitter {
       openSaved: (request, report) => Promise.resolve(openSavedFolder(request, report)),
       callLoopback: () => Promise.reject(new Error('Tests call no server.')),
       diskFiles,
+      git: () => Promise.resolve(gitReader),
       userFiles: () => Promise.resolve(userFiles),
       listen: async (options) => {
         // Any free port, because other programs may need the usual ones. After a reload, the one that the system chose before.

@@ -1,5 +1,4 @@
 // Installs the user's objects for `run`, `test` and `try`. Our kubectl and helm make every request, so all three meet the same refusals.
-import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import { loadHelm } from '../helm/load-helm.ts';
 import type { ChartRequest, ReleaseApi, ReleaseResult } from '../helm/release/release-requests.ts';
 import { applyManifests, type ApplyOptions, createManifest, type Outcome, resolveTarget } from '../kubectl/apply.ts';
@@ -52,10 +51,9 @@ export class Installer {
     return createManifest(this.#api, this.#mapper, manifest, options);
   }
 
-  /** `helm upgrade --install`. `intercept` sees each request, and returns the one to send. */
-  installChart({ files, rendered }: ChartPart, intercept = (request: ApiRequest) => request): Promise<ReleaseResult> {
-    const api = { ...this.#helmApi, request: (request: ApiRequest) => this.#api.request(intercept(request)) };
-    return loadHelm().installOrUpgrade(api, files, rendered.request);
+  /** `helm upgrade --install`. */
+  installChart({ files, rendered }: ChartPart): Promise<ReleaseResult> {
+    return loadHelm().installOrUpgrade(this.#helmApi, files, rendered.request);
   }
 
   /** Why helm cannot store the release. This and the next two are the steps of `installChart`, for a caller with its own order. */

@@ -1,7 +1,7 @@
 // Turns `--from` into the two versions that `kubelab try` and `kubelab test` compare.
 import { existsSync } from 'node:fs';
 import { listed } from '../../base/text/phrases.ts';
-import { folderOf } from '../../clients/manifests/warnings/folders.ts';
+import { requestOfCopy } from '../../clients/project/copy-request.ts';
 import { rootOf } from '../../clients/project/project-root.ts';
 import type { ProjectRequest } from '../../clients/project/project-types.ts';
 import { isBelow } from '../../clients/rendering/is-below.ts';
@@ -76,12 +76,8 @@ function besideRevision({ request, files, shown }: NamedRequest, name: string): 
 function besideFolder({ request, files, shown }: NamedRequest, { command, from }: VersionArguments): Versions {
   const named = from.map(keyOf);
   const paths = (command === 'try' ? insideCopy(request, named, files) : undefined) ?? named;
-  const ownValues = (file: string): readonly string[] => {
-    const candidates = request.paths.flatMap((path) => paths.flatMap((old) => counterpartOf(file, path, old) ?? []));
-    return [candidates.find((each) => files.text(each) !== undefined) ?? file];
-  };
   return {
-    previous: { request: withValues({ ...request, paths }, ownValues), files: without(files, request.paths, paths) },
+    previous: { request: requestOfCopy(request, paths, files), files: without(files, request.paths, paths) },
     next: { request, files: without(files, named, request.paths) },
     from: { type: 'folder', name: listed(paths.map(shown)) },
     shown,
@@ -95,13 +91,6 @@ function insideCopy(request: ProjectRequest, [copy, another]: readonly string[],
     .filter((top) => top !== copy && request.paths.every((path) => path !== top && isBelow(path, top)))
     .map((top) => request.paths.map((path) => `${copy}${path.slice(top.length)}`))
     .find((paths) => paths.some((path) => existsSync(path)));
-}
-
-/** With `new/chart` and `old/chart`, the file `new/prod.yaml` has the counterpart `old/prod.yaml`. */
-function counterpartOf(file: string, next: string, old: string): string | undefined {
-  if (isBelow(file, next)) return old + file.slice(next.length);
-  const haveSameName = next.includes('/') && old.endsWith(next.slice(folderOf(next).length));
-  return haveSameName ? counterpartOf(file, folderOf(next), folderOf(old)) : undefined;
 }
 
 /** One version may lie inside the folder of the other, as a second checkout in CI does. */

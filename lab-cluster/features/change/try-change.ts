@@ -26,6 +26,7 @@ export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
   for (const environment of touched.environments) {
     const report = await tryEnvironment(environment, request);
     if (typeof report === 'string') return { type: 'refused', errors: [report] };
+    request.onReport?.(report);
     environments.push(report);
   }
   const notJudged = touched.unjudged.map(({ text, place }): NotJudged => {

@@ -109,13 +109,13 @@ spec:
 });
 
 test.each([
-  ['no shell', 'acme/api:1-distroless', 'new', 1],
-  ['no shell', 'acme/api:1-distroless', 'old', 0],
-  ['a known data folder elsewhere', 'redis:7\n          args: [--port, "8080"]', 'new', 1],
-])('an upgrade of a container with %s is judged by its mounts: %j, claim %s', async (_, image, claim, count) => {
+  ['no shell', 'acme/api:1-distroless', 'new', ['data-deleted']],
+  ['no shell', 'acme/api:1-distroless', 'old', []],
+  ['a known data folder elsewhere', 'redis:7\n          args: [--port, "8080"]', 'new', ['changed-mount']],
+])('an upgrade of a container with %s is judged by its mounts: %j, claim %s', async (_, image, claim, causes) => {
   const version = (name: string): string => withClaim(name).replace(/image: .*/, `image: ${image}`);
-  const { notJudged } = await reportOf(version(claim), { only: ['upgrade'], from: [{ path: 'old.yaml', text: version('old') }] });
-  expect(notJudged.filter(({ because }) => because.includes('had the claim old in /srv'))).toHaveLength(count);
+  const { findings, notJudged } = await reportOf(version(claim), { only: ['upgrade'], from: [{ path: 'old.yaml', text: version('old') }] });
+  expect([...findings, ...notJudged].map(({ cause }) => cause)).toEqual(causes);
 });
 
 const distroless = 'name: side, image: "acme/side:1-distroless", ports: [{ containerPort: 9 }]';
@@ -123,13 +123,13 @@ const distroless = 'name: side, image: "acme/side:1-distroless", ports: [{ conta
 test.each([
   ['a second container at the same path', `        - { ${distroless}, volumeMounts: [{ name: more, mountPath: /srv }] }`],
   ['a sidecar', `      initContainers: [{ ${distroless}, restartPolicy: Always, volumeMounts: [{ name: more, mountPath: /opt }] }]`],
-])('an upgrade that changes the claim of %s is not passed', async (_, side) => {
+])('an upgrade that changes the claim of %s fails', async (_, side) => {
   const version = (name: string): string => {
     const text = withClaim('old').replace('      volumes: [', `${side}\n$&{ name: more, persistentVolumeClaim: { claimName: ${name} } }, `);
     return `${text}\n---${withClaim(name).split('---').at(-1)}`;
   };
-  const { notJudged } = await reportOf(version('two'), { only: ['upgrade'], from: [{ path: 'old.yaml', text: version('one') }] });
-  expect(notJudged).toMatchObject([{ because: expect.stringContaining('had the claim one') }]);
+  const { findings } = await reportOf(version('two'), { only: ['upgrade'], from: [{ path: 'old.yaml', text: version('one') }] });
+  expect(findings).toMatchObject([{ cause: 'data-deleted', object: { name: 'one' } }]);
 });
 
 function onHostPath(name: string): string {

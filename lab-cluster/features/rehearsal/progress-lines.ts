@@ -1,6 +1,6 @@
 // Words the progress of a rehearsal as lines that stay on the screen or in a log.
-import type { Progress } from './rehearsal-types.ts';
-import { type ReportLine, TONES } from './report-lines.ts';
+import type { Progress, ReportLine } from './rehearsal-types.ts';
+import { TONES } from './report-lines.ts';
 
 /** The function returns the lines that are new since its last call. It also takes the report, which has the last scenario. */
 export function createProgressLines(): (

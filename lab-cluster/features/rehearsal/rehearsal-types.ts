@@ -8,6 +8,7 @@ import type { ClusterOptions } from '../../cluster/cluster-types.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
 import type { ProjectConfig } from '../../clients/project/config/config-types.ts';
 import type { ReleaseChoice } from '../../api/shared/releases/choice.ts';
+import type { ChangeEffect, ChangeSide, Side } from '../change/change-types.ts';
 
 export type { FilePlace };
 export type RehearsalSource = Part;
@@ -16,6 +17,8 @@ export interface RehearsalRequest {
   readonly sources: readonly RehearsalSource[];
   /** The previous version, for the scenario `upgrade`. */
   readonly from?: readonly RehearsalSource[] | undefined;
+  /** `upgrade` also needs the files of both versions, and the images that neither of them builds. */
+  readonly sides?: (Readonly<Record<Side, ChangeSide>> & { readonly images: readonly ImageDefinition[] }) | undefined;
   /** Names of scenarios. Default: all. */
   readonly only?: readonly string[] | undefined;
   /** Causes that the user accepts: `single-replica`, or `single-replica:cache` for one object. */
@@ -44,7 +47,7 @@ export interface Progress {
   readonly proving?: string | undefined;
   /** What the runs without repairs have shown so far. */
   readonly scenarios: readonly ScenarioProgress[];
-  readonly findings: readonly Pick<Remark, 'what' | 'because'>[];
+  readonly findings: readonly Pick<Remark, 'what' | 'because' | 'isOfChange'>[];
   /** All findings of the report, with their places. Only the first run with repairs announces them. */
   readonly found?: readonly Remark[] | undefined;
 }
@@ -77,6 +80,27 @@ export interface Report {
   /** Sentences. */
   readonly assumptions: readonly string[];
   readonly variations: readonly Variation[];
+  /** Only after the scenario `upgrade`. */
+  readonly change?: RehearsedChange | undefined;
+}
+
+/** What the upgrade does, as `kubelab try --from` reports it. Each effect that fails also has a finding. */
+export interface RehearsedChange {
+  /** Such as `Helm 4`. */
+  readonly tools: readonly string[];
+  /** Worst first. Their files are absolute paths. */
+  readonly effects: readonly RehearsedEffect[];
+  /** How many mistakes both versions have. They do not fail the upgrade. */
+  readonly sharedMistakes: number;
+  /** Those of them that have lost requests in the upgrade, such as `no-prestop:web`. */
+  readonly sharedLosses: readonly string[];
+}
+
+export interface RehearsedEffect extends Omit<ChangeEffect, 'moment'> {
+  /** Only if the change touches several. */
+  readonly environment: string | undefined;
+  /** Undefined if nothing could run. `object` is the key of the object to look at. The upgrade and the restarts are over at `endUs`. */
+  readonly instant: (FailingInstant & { readonly object: string | undefined; readonly endUs: Micros }) | undefined;
 }
 
 export interface ScenarioResult {
@@ -113,6 +137,8 @@ export interface Remark {
   readonly field: Path;
   /** Undefined if no file has the object. */
   readonly place?: FilePlace | undefined;
+  /** It comes from the report of the change, so `because` has whole sentences. A finding then repeats an effect. */
+  readonly isOfChange?: true | undefined;
 }
 
 export interface Finding extends Remark {
@@ -152,4 +178,10 @@ export interface FailingInstant {
   /** As in a session file: `inputs.map(inputIn)` gives the log for `replay`. */
   readonly inputs: readonly unknown[];
   readonly timeUs: Micros;
+}
+
+export interface ReportLine {
+  /** It can contain text of the user's files, so a terminal needs `printable`. */
+  readonly text: string;
+  readonly tone: 'plain' | 'good' | 'bad' | 'risky' | 'strong' | 'faint';
 }

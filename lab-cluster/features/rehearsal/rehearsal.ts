@@ -1,6 +1,8 @@
 // The entry of this folder's bundle, which loads with the first rehearsal.
 import { readApplication } from './callers/read-application.ts';
-import { rehearseFiles } from './callers/rehearse-files.ts';
+import { readOrder, rehearseFiles } from './callers/rehearse-files.ts';
+import { levelOf } from '../change/report/summary.ts';
+import { effectText } from './change/change-lines.ts';
 import { playerFor, rehearse } from './rehearse.ts';
 import { junitOfErrors, junitOfReport } from './report-junit.ts';
 import { foundLines, nextStep, reportJson, reportLines } from './report-lines.ts';
@@ -12,6 +14,9 @@ export const rehearsal = {
   createProgressLines,
   foundLines,
   nextStep,
+  effectText,
+  levelOf,
+  readOrder,
   rehearseFiles,
   readApplication,
   junitOfErrors,

@@ -1,11 +1,14 @@
 // Rehearses an application: runs each scenario with each variation, proves the repairs, and writes the report.
+import { invariant } from '../../base/sim/invariant.ts';
 import { listed } from '../../base/text/phrases.ts';
 import { assumptionsOf } from './assumptions.ts';
+import { type TriedChange, triedChange } from './change/tried-change.ts';
+import { withChange } from './change/with-change.ts';
 import { proveRepairs } from './proof.ts';
 import type * as Types from './rehearsal-types.ts';
 import { Release } from '../../clients/project/release.ts';
 import { sizeFor } from './release/sizing.ts';
-import { type Merged, type Round, Rounds, type StartHelpers } from './rounds.ts';
+import { type Reported, type Round, Rounds, type StartHelpers } from './rounds.ts';
 import { createPlayer, type Player } from './run/play.ts';
 import type { Setup } from './run/run.ts';
 import { scenarios } from './scenarios/registry.ts';
@@ -14,6 +17,10 @@ import { variationsFrom } from './variations.ts';
 import { nearestName } from '../../api/shared/names/nearest-name.ts';
 import { ignorableNames, meaningOf, nameInEntry } from '../../clients/application/mistake-names.ts';
 import { chosenRelease, releaseTitle } from '../../api/shared/releases/choice.ts';
+
+interface Judged extends Pick<Round, 'played'>, Pick<Types.Report, 'change'> {
+  readonly seen: readonly Reported[];
+}
 
 export async function rehearse(
   request: Types.RehearsalRequest,
@@ -28,25 +35,47 @@ export async function rehearse(
   const chosen = scenarios.filter(({ name, startsWithPrevious }) =>
     only.length > 0 ? only.includes(name) : !startsWithPrevious || previous,
   );
-  let round: Round | undefined = undefined;
+  const tried = previous && (await changeOf(request, chosen, chosen.length * variations.length, beforeRun));
+  if (tried !== undefined && 'type' in tried) return tried;
+  let judged: Judged | undefined = undefined;
   let hasAnnounced = false;
-  const announce = (first: Round | undefined): Pick<Types.Progress, 'found'> => {
-    if (first === undefined || hasAnnounced) return {};
+  const announce = (): Pick<Types.Progress, 'found'> => {
+    if (judged === undefined || hasAnnounced) return {};
     hasAnnounced = true;
-    return { found: resultsOf(first, release, new Map()).findings.map(({ instant: _, ...remark }) => remark) };
+    return { found: resultsOf(judged, release, new Map()).findings.map(({ instant: _, ...remark }) => remark) };
   };
+  const judge = (round: Round): Judged => ({ ...round, ...(tried && withChange(round, tried, setup.ignored)) });
   const rounds = new Rounds(
     setup,
     variations,
-    (run, soFar) => beforeRun({ ...run, ...standingOf(round ?? soFar, chosen), ...announce(round) }),
+    (run, soFar) => beforeRun({ ...run, ...standingOf(judged ?? judge(soFar), chosen), ...announce() }),
     startHelpers,
   );
-  round = await rounds.play(chosen);
-  const repairs = round && (await proveRepairs(rounds, round));
-  if (round === undefined || repairs === undefined) return { type: 'cancelled' };
+  const round = await rounds.play(chosen);
+  if (round === undefined) return { type: 'cancelled' };
+  judged = judge(round);
+  // What the report leaves out needs no repair, and refutes none.
+  const reported = new Set(judged.seen.map(({ key }) => key));
+  const seen = round.seen.map((each) => (reported.has(each.key) ? each : { ...each, isIgnored: true }));
+  const repairs = await proveRepairs(rounds, { ...round, seen });
+  if (repairs === undefined) return { type: 'cancelled' };
   const kubernetes = chosenRelease(request.choice ?? {});
-  const assumptions = [...notes, `The cluster runs ${releaseTitle(kubernetes)}.`, ...assumptionsOf(size, variations), ...round.assumptions];
-  return { type: 'report', report: { ...resultsOf(round, release, repairs), assumptions, variations, kubernetes: kubernetes.version } };
+  const ofRuns = new Set([...round.assumptions, ...(tried?.assumptions ?? [])]);
+  const assumptions = [...notes, `The cluster runs ${releaseTitle(kubernetes)}.`, ...assumptionsOf(size, variations), ...ofRuns];
+  return { type: 'report', report: { ...resultsOf(judged, release, repairs), assumptions, variations, kubernetes: kubernetes.version } };
+}
+
+async function changeOf(
+  { sides, seed = 1, ignored = [] }: Types.RehearsalRequest,
+  chosen: readonly Scenario[],
+  total: number,
+  beforeRun: Types.BeforeRun,
+): Promise<TriedChange | Types.RehearsalResult> {
+  invariant(sides !== undefined, () => 'an upgrade needs the files of both versions');
+  const standing = { done: 0, total, text: 'the effects of the change', ...standingOf({ played: [], seen: [] }, chosen) };
+  if ((await beforeRun(standing)) === 'cancel') return { type: 'cancelled' };
+  const tried = await triedChange({ ...sides, cluster: { seed, images: sides.images }, accepted: ignored, progress: () => undefined });
+  return 'errors' in tried ? { type: 'refused', errors: tried.errors } : tried;
 }
 
 /** Plays a part of the rehearsal of the same request, in another thread. Undefined if the request has errors. */
@@ -59,7 +88,7 @@ function setupOf(request: Types.RehearsalRequest): Setup | { readonly errors: re
   const { ignored = [], namespace = 'default', images = [], leftOut = [], needs, choice } = request;
   const release = new Release(request.sources, namespace);
   const previous = request.from && new Release(request.from, namespace);
-  const errors = [...nameErrors(request), ...release.errors, ...(previous?.errors ?? [])];
+  const errors = [...nameErrors(request), ...release.errors];
   if (errors.length > 0)
     return { errors: [...errors, ...(release.objects.length === 0 ? leftOut.map(({ text }) => `note: ${text}`) : [])] };
   const size = sizeFor([release.objects, previous?.objects ?? []]);
@@ -90,15 +119,16 @@ function nameErrors({ only = [], ignored = [], from }: Types.RehearsalRequest): 
 }
 
 function resultsOf(
-  round: Round,
+  round: Judged,
   release: Release,
   repairs: ReadonlyMap<string, Types.ProvenRepair>,
 ): Omit<Types.Report, 'assumptions' | 'variations' | 'kubernetes'> {
-  const remarkOf = ({ cause, scenarios: names, what, because, advice, object, field, place }: Merged): Types.Remark => {
-    return { cause, scenarios: names, what, because, advice, object, field, place: object ? release.placeOf(object, field) : place };
+  const remarkOf = ({ cause, scenarios: names, what, because, advice, object, field, place, isOfChange }: Reported): Types.Remark => {
+    const remark = { cause, scenarios: names, what, because, advice, object, field };
+    return isOfChange ? { ...remark, place, isOfChange } : { ...remark, place: object ? release.placeOf(object, field) : place };
   };
-  const findingOf = (seen: Merged): Types.Finding => ({ ...remarkOf(seen), repair: repairs.get(seen.key), instant: seen.instant });
-  const having = (wanted: Merged['verdict']): readonly Merged[] => round.seen.filter(({ verdict }) => verdict === wanted);
+  const findingOf = (seen: Reported): Types.Finding => ({ ...remarkOf(seen), repair: repairs.get(seen.key), instant: seen.instant });
+  const having = (wanted: Reported['verdict']): readonly Reported[] => round.seen.filter(({ verdict }) => verdict === wanted);
   const findings = having('finding')
     .filter((seen) => !seen.isIgnored)
     .map(findingOf)
@@ -115,12 +145,13 @@ function resultsOf(
     ignored: round.seen.filter((seen) => seen.isIgnored).map(findingOf),
     unavoidable: having('unavoidable').map((seen) => ({ ...remarkOf(seen), seconds: seen.seconds, isOpenEnded: seen.isOpenEnded })),
     notJudged,
+    ...(round.change && { change: round.change }),
   };
 }
 
-function scenarioResults({ played, seen }: Round): readonly Types.ScenarioResult[] {
+function scenarioResults({ played, seen }: Judged): readonly Types.ScenarioResult[] {
   return played.map(({ scenario: { name, summary }, runs, seconds, isSkipped }) => {
-    const has = (verdict: Merged['verdict']): boolean =>
+    const has = (verdict: Reported['verdict']): boolean =>
       seen.some((each) => each.verdict === verdict && each.scenarios.includes(name) && !each.isIgnored);
     return {
       name,
@@ -132,14 +163,14 @@ function scenarioResults({ played, seen }: Round): readonly Types.ScenarioResult
   });
 }
 
-function standingOf(round: Round, chosen: readonly Scenario[]): Pick<Types.Progress, 'scenarios' | 'findings'> {
+function standingOf(round: Judged, chosen: readonly Scenario[]): Pick<Types.Progress, 'scenarios' | 'findings'> {
   const ended = scenarioResults(round);
   const findings = round.seen.filter((seen) => seen.verdict === 'finding' && !seen.isIgnored);
   return {
     scenarios: chosen.map(
       ({ name, summary }, index) => ended[index] ?? { name, summary, outcome: index === ended.length ? 'running' : 'waiting' },
     ),
-    findings: findings.map(({ what, because }) => ({ what, because })),
+    findings: findings.map(({ what, because, isOfChange }) => ({ what, because, ...(isOfChange && { isOfChange }) })),
   };
 }
 

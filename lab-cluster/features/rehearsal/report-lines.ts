@@ -1,13 +1,8 @@
 // Words the report of a rehearsal. It names no number of lost requests, because that would be no forecast for a real cluster.
 import { counted, listed } from '../../base/text/phrases.ts';
 import { grouped } from '../../clients/application/surroundings.ts';
-import type { Finding, Remark, Report, UnavoidableLoss } from './rehearsal-types.ts';
-
-export interface ReportLine {
-  /** It can contain text of the user's files, so a terminal needs `printable`. */
-  readonly text: string;
-  readonly tone: 'plain' | 'good' | 'bad' | 'risky' | 'strong' | 'faint';
-}
+import { changeLines } from './change/change-lines.ts';
+import type { Finding, Remark, Report, ReportLine, UnavoidableLoss } from './rehearsal-types.ts';
 
 type ShowPath = (path: string) => string;
 
@@ -16,7 +11,12 @@ const GAP: ReportLine = { text: '', tone: 'plain' };
 
 /** What a terminal shows while the repairs still await their proofs. */
 export function foundLines(found: readonly Remark[], showPath: ShowPath): readonly ReportLine[] {
-  return [GAP, ...found.flatMap((remark) => findingLines(remarkLines({ ...remark, advice: undefined }, showPath)))];
+  return [GAP, ...found.filter(isOwn).flatMap((remark) => findingLines(remarkLines({ ...remark, advice: undefined }, showPath)))];
+}
+
+/** The lines of the change have the others. */
+function isOwn({ isOfChange }: Remark): boolean {
+  return !isOfChange;
 }
 
 function findingLines(texts: readonly string[]): readonly ReportLine[] {
@@ -33,9 +33,10 @@ export function reportLines(report: Report, showPath: ShowPath = String, follows
   const repairLines = (finding: Finding): readonly string[] =>
     nextStep(finding) ? [headline(finding, showPath), `  → ${nextStep(finding)}`] : [];
   return [
+    ...(report.change === undefined ? [] : [...changeLines(report.change, showPath), GAP]),
     ...(followsFindings
-      ? section('Repairs:', report.findings.flatMap(repairLines))
-      : report.findings.flatMap((finding) => findingLines(remarkLines(finding, showPath)))),
+      ? section('Repairs:', report.findings.filter(isOwn).flatMap(repairLines))
+      : report.findings.filter(isOwn).flatMap((finding) => findingLines(remarkLines(finding, showPath)))),
     ...section(
       'Not judged:',
       report.notJudged.flatMap((remark) => remarkLines(remark, showPath)),
@@ -57,12 +58,14 @@ export function reportLines(report: Report, showPath: ShowPath = String, follows
 
 export function remarkLines(remark: Remark & Pick<Finding, 'repair'>, showPath: ShowPath = String): readonly string[] {
   const next = nextStep(remark);
-  return [headline(remark, showPath), `  because ${remark.because}.`, ...(next ? [`  → ${next}`] : [])];
+  return [headline(remark, showPath), `  ${remark.isOfChange ? '' : 'because '}${remark.because}.`, ...(next ? [`  → ${next}`] : [])];
 }
 
 export function nextStep(remark: Remark & Pick<Finding, 'repair'>): string | undefined {
   const { repair, advice } = remark;
-  return repair === undefined ? advice && `${advice}.${'instant' in remark ? ' Not proven.' : ''}` : `${repair.text}. ${repair.proof}`;
+  return repair === undefined
+    ? advice && `${advice}.${'instant' in remark && !remark.isOfChange ? ' Not proven.' : ''}`
+    : `${repair.text}. ${repair.proof}`;
 }
 
 /** Without the timelines, whose inputs contain the user's Secrets. */
@@ -76,12 +79,19 @@ export function reportJson(report: Report, showPath: ShowPath = String): string 
     repair: repair && { ...repair, changes: repair.changes.map(placed) },
     instant: { scenario, seed: options.seed, timeUs },
   });
-  const { findings, ignored, unavoidable, notJudged } = report;
+  const { findings, ignored, unavoidable, notJudged, change } = report;
   const lists = {
     findings: findings.map(finding),
     ignored: ignored.map(finding),
     unavoidable: unavoidable.map(placed),
     notJudged: notJudged.map(placed),
+    change: change && {
+      ...change,
+      effects: change.effects.map(({ instant: _instant, place, ...rest }) => ({
+        ...rest,
+        place: place && { ...place, file: showPath(place.file) },
+      })),
+    },
   };
   return JSON.stringify({ ...report, ...lists }, undefined, 2);
 }

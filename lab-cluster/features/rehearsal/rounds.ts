@@ -1,6 +1,6 @@
 // A round runs scenarios with all variations on one version of the application, and merges what the runs have in common.
 import { grouped } from '../../clients/application/surroundings.ts';
-import type { BeforeRun, FailingInstant, ObjectChange, Progress, Variation } from './rehearsal-types.ts';
+import type { BeforeRun, FailingInstant, ObjectChange, Progress, Remark, Variation } from './rehearsal-types.ts';
 import type { Observation } from './run/observations.ts';
 import { RunQueue } from './run-queue.ts';
 import { createPlayer, type Played, type Player, type RunOrder } from './run/play.ts';
@@ -11,6 +11,9 @@ export interface Merged extends Observation {
   readonly scenarios: readonly string[];
   readonly instant: FailingInstant;
 }
+
+/** What the report needs of an observation. */
+export type Reported = Pick<Merged, keyof Remark | 'key' | 'verdict' | 'instant' | 'seconds' | 'isOpenEnded' | 'isIgnored'>;
 
 export interface Round {
   readonly played: readonly {
@@ -143,6 +146,7 @@ function merge(first: Merged, next: Merged): Merged {
     ...(first.isRace && !next.isRace ? next : first),
     scenarios: [...new Set([...first.scenarios, ...next.scenarios])],
     seconds: Math.max(first.seconds, next.seconds),
+    isShared: first.isShared || next.isShared,
     isIgnored: first.isIgnored && next.isIgnored,
   };
 }

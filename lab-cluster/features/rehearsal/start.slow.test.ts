@@ -54,7 +54,7 @@ test('names the template of each kind that the cluster of a chart lacks', async 
 test('names the template of a kind that Kubernetes has removed', async () => {
   const budget = 'apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: { name: web }';
   const { findings } = await reportOfFolder({ ...chart, '/app/templates/a.yaml': budget });
-  expect(findings).toMatchObject([{ cause: 'rejected', place: { path: '/app/templates/a.yaml', line: 2 } }]);
+  expect(findings).toMatchObject([{ cause: 'rejected', place: { path: '/app/templates/a.yaml', line: 1 } }]);
 });
 
 test('does not judge an image that only real nodes may have, and fails for one that no node can use', async () => {

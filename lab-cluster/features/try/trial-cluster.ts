@@ -1,7 +1,7 @@
 // Starts a cluster that is large enough for an application, and gives it the stand-ins.
 import type { Room } from '../../clients/project/needs/room.ts';
 import { bootToIdle } from '../../cluster/boot-to-idle.ts';
-import type { Cluster } from '../../cluster/cluster-types.ts';
+import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { ClusterApi } from '../../cluster/inputs/cluster-api.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
@@ -18,7 +18,7 @@ const PODS_PER_NODE = 70;
 export async function clusterFor(
   request: TryRequest,
   { images, needs, room }: Pick<Trial, 'needs'> & { readonly images: readonly ImageDefinition[]; readonly room: Room },
-): Promise<Cluster | string> {
+): Promise<{ readonly cluster: Cluster; readonly options: ClusterOptions } | string> {
   const { project, progress } = request;
   if (room.pods > MAX_PODS) return `error: the files ask for ${room.pods} pods, and a try takes at most ${MAX_PODS}. Name a smaller folder`;
   await progress('starting the cluster');
@@ -28,12 +28,13 @@ export async function clusterFor(
     nodeCpus: Math.min(1024, 4 + Math.ceil(room.cpus)),
     nodeMemoryGi: Math.min(8192, 16 + Math.ceil(room.memoryMi / 1024)),
   };
-  const cluster = createCluster({ ...(request.cluster.workers === undefined && size), ...request.cluster, ...project.choice, images });
+  const options = { ...(request.cluster.workers === undefined && size), ...request.cluster, ...project.choice, images };
+  const cluster = createCluster(options);
   if (!bootToIdle(cluster) || cluster.parts.machines.isBare) return 'error: this preset has no running cluster to try the files in';
   const { preset } = cluster.parts.machines;
   if (preset.names !== undefined && needs.some(({ kind, name }) => kind === 'node' || name.includes('/hostname=node-')))
     return `error: a try with the preset ${preset.name} does not support files that name a node. Use --preset kubeadm`;
-  return cluster;
+  return { cluster, options };
 }
 
 export async function prepareCluster({ cluster, needs }: Pick<Trial, 'cluster' | 'needs'>): Promise<void> {

@@ -32,8 +32,9 @@ export async function tryProject(request: TryRequest): Promise<TryResult> {
   const { manifests, model, needs: unmet } = needsToTry(project, release, images);
   const needs = [...unmet, ...metNeeds(model.around, project.images().matches)];
   const room = roomFor(model.around.objects, needs);
-  const cluster = await clusterFor(request, { images, needs, room });
-  if (typeof cluster === 'string') return refused(cluster);
+  const started = await clusterFor(request, { images, needs, room });
+  if (typeof started === 'string') return refused(started);
+  const { cluster } = started;
   const trial: Trial = { request, release, model, needs, cluster, applied: new Map(), rejected: [], skipped: [] };
   trial.skipped.push(...(await chartRefusals(trial, new Installer(new ClusterApi(cluster), cluster))));
   await progress('supplying the stand-ins');

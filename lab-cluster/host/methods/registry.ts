@@ -122,6 +122,7 @@ import { saveSessionFile } from './save-session-file.ts';
 import { openSessionFile } from './open-session-file.ts';
 import { openInstant } from './open-instant.ts';
 import { rehearse } from './rehearse.ts';
+import { usualRevisions } from './usual-revisions.ts';
 import { importObjects } from './import-objects.ts';
 import { isolate } from './isolate.ts';
 import { makeLink } from './make-link.ts';
@@ -183,6 +184,7 @@ export const methods = [
   openLink,
   isolate,
   rehearse,
+  usualRevisions,
   openInstant,
   importObjects,
   serve,

@@ -26,6 +26,7 @@ const host = new LabHost((message) => port.postMessage(message), nodePlatform, {
   },
   callLoopback: async (request, signal) => (await import('./ports/loopback-call.ts')).callLoopback(request, signal),
   diskFiles,
+  git: async () => (await import('../../clients/sources/git/git-reader.node.ts')).gitReader,
   userFiles: () => import('./disk/session-file.ts'),
   listen: async (options) => {
     const { listenLocally } = await import('./ports/local-port.ts');

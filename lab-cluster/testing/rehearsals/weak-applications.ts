@@ -2,6 +2,8 @@
 // In a file, the first character of a line says where it belongs: a space to both, `-` to the weak one, `+` to the twin, and `<` to
 // the previous version. The comment `# CAUSE in SCENARIO` marks the line that the finding must name.
 import { readdirSync, readFileSync } from 'node:fs';
+import { filesInMemory } from '../../clients/rendering/files-in-memory.ts';
+import type { ChangeSide } from '../../features/change/change-types.ts';
 import type { RehearsalRequest, Report } from '../../features/rehearsal/rehearsal-types.ts';
 import { rehearse } from '../../features/rehearsal/rehearse.ts';
 
@@ -33,7 +35,10 @@ export function weakApplication(name: string): WeakApplication {
 }
 
 export async function reportOf(text: string, request: Partial<RehearsalRequest> = {}): Promise<Report> {
-  const result = await rehearse({ sources: [{ path: 'app.yaml', text }], ...request });
+  const sideOf = (own: string): ChangeSide => ({ request: { paths: ['/app.yaml'] }, files: filesInMemory({ '/app.yaml': own }) });
+  const [old] = request.from ?? [];
+  const sides = old && 'text' in old ? { previous: sideOf(old.text), next: sideOf(text), images: [] } : undefined;
+  const result = await rehearse({ sources: [{ path: 'app.yaml', text }], sides, ...request });
   if (result.type !== 'report') throw new Error(JSON.stringify(result));
   return result.report;
 }

@@ -27,3 +27,11 @@ export interface RevisionFiles extends SourceFiles {
   borrowed(): readonly string[];
   statusOf(path: string): 'tracked' | 'untracked' | 'ignored' | 'outside';
 }
+
+/** `near` is a file or folder of the repository. */
+export interface GitReader {
+  usualRevisions(near: string): { readonly lastCommit?: Revision | undefined; readonly mainBranch?: Revision | undefined };
+  /** A string is an error. */
+  findRevision(near: string, name: string): Revision | string;
+  revisionFiles(revision: Revision): RevisionFiles;
+}

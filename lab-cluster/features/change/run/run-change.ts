@@ -47,8 +47,9 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
     cpus: first.cpus + second.cpus,
     memoryMi: first.memoryMi + second.memoryMi,
   };
-  const cluster = await clusterFor(next.request, { images, needs, room });
-  if (typeof cluster === 'string') return cluster;
+  const started = await clusterFor(next.request, { images, needs, room });
+  if (typeof started === 'string') return started;
+  const { cluster } = started;
   const [adapter, api] = [new Adapter(plan, plan.oldVersions, cluster), new ClusterApi(cluster)];
   const installer = new Installer(api, cluster);
   const applyRollouts = async (side: Side): Promise<void> => {
@@ -86,6 +87,7 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   await applyRollouts('next');
   await supplyNeeds(api, late);
   const watched = await watcher.finish(steps.map((step) => ({ ...step, manifest: plan.oldVersions.convert(step.manifest, 'next') })));
+  request.onRun?.(cluster, started.options);
   return { ...watched, notJudged: [...watched.notJudged, ...adapter.unjudged()], assumptions: [...watched.assumptions, ...skipped] };
 }
 

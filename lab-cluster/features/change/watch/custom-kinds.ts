@@ -6,7 +6,7 @@ import { kindKeyOf } from '../../../clients/application/surroundings.ts';
 const OBSERVING = /^(?:ServiceMonitor|PodMonitor|PodMonitoring|Probe|PrometheusRule|ScrapeConfig|GrafanaDashboard|VM(?:Rule|\w+Scrape))$/;
 
 /** The installer follows these, and the reader of the files names what they fetch from elsewhere. */
-function delivers({ apiVersion, kind }: KubeObject): boolean {
+export function delivers({ apiVersion, kind }: KubeObject): boolean {
   const group = groupOf(apiVersion);
   return group.endsWith('.toolkit.fluxcd.io') || (group === 'argoproj.io' && kind.startsWith('Application'));
 }

@@ -47,7 +47,7 @@ export function notJudgedOf(finding: Finding, observed: Observed, reader: Reader
   return { text, objects: [...(object ? [objectNameOf(object)] : []), ...others], place: placeOf(finding, observed, reader) };
 }
 
-export function worstFirst(effects: readonly ChangeEffect[]): readonly ChangeEffect[] {
+export function worstFirst<T extends ChangeEffect>(effects: readonly T[]): readonly T[] {
   const kinds = Object.keys(effectTitles);
   return effects.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind) || Number(b.fails) - Number(a.fails));
 }

@@ -1,4 +1,5 @@
 // Reads an application and its previous version, from the files of the editor or of the simulated computer.
+import { requestOfCopy } from '../../../clients/project/copy-request.ts';
 import { loadProject } from '../../../clients/project/load-project.ts';
 import type { Project, ProjectRequest } from '../../../clients/project/project-types.ts';
 import { partsOf } from '../../../clients/project/release.ts';
@@ -6,6 +7,7 @@ import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { previousChart } from '../../../clients/sources/application-files.ts';
 import type { ChangeSide } from '../../change/change-types.ts';
 import type { RehearsalRequest, RehearsalSource } from '../rehearsal-types.ts';
+import { withToolsOfNewVersion } from '../../../clients/project/gitops/outside-owners.ts';
 import { lineAt } from '../../../clients/manifests/picture/excerpt.ts';
 import { matchText } from '../../../clients/project/images/match-text.ts';
 import { fileText } from '../../../clients/sources/places.ts';
@@ -15,7 +17,7 @@ export interface NamedApplication extends ProjectRequest, Pick<RehearsalRequest,
   readonly from: readonly string[];
 }
 
-export interface ReadApplication extends Pick<RehearsalRequest, 'namespace' | 'leftOut' | 'needs' | 'notes' | 'choice'> {
+export interface ReadApplication extends Pick<RehearsalRequest, 'namespace' | 'leftOut' | 'needs' | 'notes' | 'choice' | 'sides'> {
   readonly images: RehearsalRequest['images'];
   readonly sources: readonly RehearsalSource[];
   readonly from: readonly RehearsalSource[] | undefined;
@@ -30,18 +32,25 @@ export interface ReadApplication extends Pick<RehearsalRequest, 'namespace' | 'l
 /** `previous` takes the place of `named.from`. A Git revision has the same paths, and other files. */
 export function readApplication(named: NamedApplication, files: SourceFiles, previous?: ChangeSide): ReadApplication {
   const { readProject, projectNotes } = loadProject();
-  const project = readProject(named, files);
+  const side = previous ?? (named.from.length === 0 ? undefined : { request: requestOfCopy(named, named.from, files), files });
+  const findsTool = side !== undefined;
+  const project = readProject({ ...named, findsTool }, files);
   const sources = partsOf(project.applications);
   const built = sources.flatMap((each) => ('rendered' in each ? [each.rendered.source] : []));
   const { namespace, config, choice } = project;
   // Both versions run in one cluster, whatever the old config says.
   const same = { kubernetes: project.definitions.release.version, featureGates: choice.featureGates ?? {} };
-  const side = previous ?? (named.from.length === 0 ? undefined : { request: { ...named, paths: named.from }, files });
-  const old = side && readProject({ ...side.request, ...same, namespace, chart: previousChart(side.request.chart, built) }, side.files);
+  const chart = previousChart(side?.request.chart, built);
+  const old = side && withToolsOfNewVersion(readProject({ ...side.request, ...same, namespace, chart, findsTool }, side.files), project);
   const versions = old === undefined ? [project] : [old, project];
+  // A broken previous version is still judged, and a revision may lack new files. But a mistyped path is an error.
+  const isMissing = named.from.some(
+    (path) => !named.paths.includes(path) && (files.names(path) ?? files.text(path) ?? files.bytes(path)) === undefined,
+  );
   return {
     sources,
     from: old && partsOf(old.applications),
+    sides: side && { previous: side, next: { request: named, files }, images: named.images ?? [] },
     namespace,
     choice,
     images: [...(named.images ?? []), ...versions.flatMap((each) => each.images().definitions())],
@@ -50,7 +59,7 @@ export function readApplication(named: NamedApplication, files: SourceFiles, pre
     notes: [...projectNotes(project), ...project.images().matches.map((match) => `The image ${matchText(match, project.root)}.`)],
     ignoredByConfig: String(config.flags?.['test']?.['ignore'] ?? '').match(/[^\s,]+/g) ?? [],
     folders: versions.flatMap(({ folders }) => folders),
-    errors: [...new Set(versions.flatMap(({ errors }) => errors))].map((error) => `error: ${error}`),
+    errors: [...new Set([...project.errors, ...(isMissing ? (old?.errors ?? []) : [])])].map((error) => `error: ${error}`),
   };
 }
 

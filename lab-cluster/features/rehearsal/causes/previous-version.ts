@@ -1,7 +1,7 @@
 // The pods that end in an upgrade have the hooks of the previous version.
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
-import { serverOf } from '../run/workloads.ts';
+import { endSettings } from '../run/shared-weakness.ts';
 import { defineCause, defineWording, isLoss } from './cause.ts';
 
 const words = defineWording({
@@ -14,10 +14,7 @@ export const previousVersion = defineCause({
   explain(symptom, run) {
     if (!isLoss(symptom, 'ending') || run.disturbance !== 'update') return undefined;
     const first = run.store.versionsOf(run.keyOf(symptom.object))[0]?.value;
-    const [before, now] = [first && workloadOf(first), symptom.workload].map((each) => [
-      each?.spec.terminationGracePeriodSeconds,
-      each && serverOf(each, symptom.port).container.lifecycle,
-    ]);
+    const [before, now] = [first && workloadOf(first), symptom.workload].map((each) => each && endSettings(each, symptom.port));
     return deepEqual(before, now) ? undefined : words.oldHooks();
   },
 });

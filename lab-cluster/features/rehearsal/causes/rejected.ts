@@ -13,7 +13,7 @@ import { type Derived, wordsOf } from '../../../clients/application/wording.ts';
 
 const words = defineWording({
   hookFails: ({ cause }: { cause: Derived<string> | undefined }) => ({
-    because: `helm fails, since this hook does not succeed: ${cause === undefined ? 'it does not end in time' : wordsOf(cause)}`,
+    because: `the installation fails, since this hook does not succeed: ${cause === undefined ? 'it does not end in time' : wordsOf(cause)}`,
   }),
   rejected: ({ message }: { message: string }) => ({ because: `it is rejected: ${message}` }),
   definedKind: ({ name, isServed }: { name: string; isServed: boolean }) => {

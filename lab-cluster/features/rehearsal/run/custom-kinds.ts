@@ -3,11 +3,11 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { groupOf } from '../../../api/custom/catalog-for.ts';
 import { standInTexts } from '../../../api/shared/object/stand-in.ts';
+import { delivers } from '../../change/watch/custom-kinds.ts';
 import type { Run } from './run.ts';
 
-/** These observe an application, deliver its files, or make Secrets that have stand-ins. It runs the same without their operators. */
-const ACCESSORY_GROUPS =
-  /^(?:monitoring\.(?:coreos|googleapis)\.com|cert-manager\.io|external-secrets\.io|bitnami\.com|(?:kustomize|source)\.toolkit\.fluxcd\.io)$/;
+/** These observe an application, or make Secrets that have stand-ins. It runs the same without their operators. */
+const ACCESSORY_GROUPS = /^(?:monitoring\.(?:coreos|googleapis)\.com|cert-manager\.io|external-secrets\.io|bitnami\.com)$/;
 
 export interface MissingKind {
   readonly group: string;
@@ -29,7 +29,7 @@ export function hasStandInDefinition({ store }: Run, { apiVersion, kind }: KubeO
 
 /** Scenarios leave such an object out. */
 export function isAccessory(run: Run, object: KubeObject): boolean {
-  return ACCESSORY_GROUPS.test(groupOf(object.apiVersion)) && hasStandInDefinition(run, object);
+  return delivers(object) || (ACCESSORY_GROUPS.test(groupOf(object.apiVersion)) && hasStandInDefinition(run, object));
 }
 
 /** The definitions in a chart's crds/ are among the applied objects. */

@@ -1,85 +1,85 @@
-// Installs a release with the repairs to prove: manifests and overlays as kubectl does, and a chart as helm does.
+// Installs a version with its own tools, and with the repairs to prove.
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import type { Outcome } from '../../../clients/kubectl/apply.ts';
 import { applyEdit } from '../../../clients/application/apply-edit.ts';
-import { type ChartPart, Installer, isChart, refusalOf } from '../../../clients/project/installer.ts';
-import type { FilePlace } from '../rehearsal-types.ts';
+import { deliveryOf } from '../../../clients/project/delivery/detect.ts';
+import type { DeliverOptions, Step } from '../../../clients/project/delivery/step-types.ts';
+import { refusalOf } from '../../../clients/project/installer.ts';
+import { withStandIns } from '../../../clients/project/needs/stand-ins.ts';
 import { isNamed, isNamespace, type Release } from '../../../clients/project/release.ts';
 import { isAccessory } from './custom-kinds.ts';
-import { watchHooks } from './helm-hooks.ts';
 import type { Run } from './run.ts';
 import { needsOfRun } from './stand-ins.ts';
-import { withStandIns } from '../../../clients/project/needs/stand-ins.ts';
 
-export async function install(run: Run, release: Release): Promise<void> {
+export async function install(run: Run): Promise<void> {
+  const { release } = run.setup;
+  const options = optionsFor(run, release);
+  // A late Namespace has its own finding. Its labels, such as those of Pod Security, must still count for all its pods.
+  for (const { source, path, manifests } of release.parts)
+    if (deliveryOf(source).tool === 'kubectl')
+      for (const manifest of manifests.filter(isNamed).filter(isNamespace))
+        await run.installer.apply([options.adapt(manifest)], { source: path, namespace: release.namespace });
+  const onStep = (step: Step): void => {
+    options.onStep(step);
+    reportFailure(run, step);
+  };
+  // The run itself finds out why an object is not ready. A hook must be judged before its tool deletes it.
+  await run.installer.deliver(release, { ...options, onStep, excuses: (live) => run.applied.has(run.keyOf(live)) });
+  await addRepairs(run);
+}
+
+export async function installPrevious(run: Run, previous: Release): Promise<void> {
+  for (const { type, object } of await run.installer.establish(previous, optionsFor(run, previous)))
+    if (type === 'rejected' && object !== undefined)
+      run.assumptions.add(
+        `The previous version of ${object.kind} ${object.name} was rejected, so the runs under traffic began without it.`,
+      );
+}
+
+/** The report of the change has the rejections and the failed hooks. */
+export async function installUpgrade(run: Run): Promise<void> {
+  const { release } = run.setup;
+  await run.installer.deliver(release, { ...optionsFor(run, release), excuses: () => true });
+  await addRepairs(run);
+}
+
+function optionsFor(run: Run, release: Release): Required<Pick<DeliverOptions, 'adapt' | 'onStep' | 'seed'>> {
   const changes = release === run.setup.release ? run.setup.changes : [];
   const adapted = withStandIns(needsOfRun(run), release.namespace);
-  const repaired = (manifest: unknown): unknown => {
-    const copy: unknown = cloneValue(manifest);
-    for (const { object, edits } of changes)
-      for (const edit of release.isManifestOf(manifest, object) ? edits : [])
-        if (edit.op !== 'remove' || valueAt(copy, edit.path) !== undefined) applyEdit(copy, edit);
-    return adapted(copy);
+  return {
+    seed: run.variation.seed,
+    adapt(manifest) {
+      const copy: unknown = cloneValue(manifest);
+      for (const { object, edits } of changes)
+        for (const edit of release.isManifestOf(manifest, object) ? edits : [])
+          if (edit.op !== 'remove' || valueAt(copy, edit.path) !== undefined) applyEdit(copy, edit);
+      return adapted(copy);
+    },
+    onStep(step) {
+      if (step.type === 'deleted' || step.type === 'recreated') run.deleted.add(run.keyOf(step.before));
+      if ('after' in step && step.after && step.type !== 'hook' && !isAccessory(run, step.after)) run.applied.add(run.keyOf(step.after));
+    },
   };
-  const apply = async (path: string, manifests: readonly unknown[]): Promise<void> => {
-    for (const manifest of manifests) await applyOne(run, release, repaired(manifest), path);
-  };
-  // A late Namespace has its own finding. Its labels, such as those of Pod Security, must still count for all its pods.
-  for (const { source, path, manifests } of release.parts) if (!isChart(source)) await apply(path, manifests.filter(isNamespace));
-  for (const { source, path, manifests } of release.parts) {
-    const others = manifests.filter((manifest) => !isNamespace(manifest));
-    await (isChart(source) ? installChart(run, release, source, repaired) : apply(path, others));
+}
+
+function reportFailure(run: Run, step: Step): void {
+  const { manifest, path } = step;
+  if (step.type === 'rejected') {
+    const object = isNamed(manifest) ? manifest : undefined;
+    const place = object !== undefined || manifest === undefined ? undefined : run.setup.release.placeOfUnnamed(path, manifest);
+    run.report({ type: 'rejected', object, field: step.field, message: step.message, place });
+  } else if (step.type === 'hook' && (step.result === 'failed' || step.result === 'timed out')) {
+    run.report({ type: 'stuck', object: step.after, isHook: true });
+    run.failed.add(run.keyOf(step.after));
   }
-  for (const { added, object } of changes) if (added !== undefined) await applyOne(run, release, added, 'the repair', object.namespace);
 }
 
-async function applyOne(run: Run, release: Release, manifest: unknown, source: string, namespace = release.namespace): Promise<void> {
-  for (const outcome of await new Installer(run.api, run.cluster).apply([manifest], { source, namespace }))
-    record(run, outcome, manifest, isNamed(manifest) || outcome.ok ? undefined : release.placeOfUnnamed(source, manifest));
-}
-
-async function installChart(run: Run, release: Release, source: ChartPart, repaired: (manifest: unknown) => unknown): Promise<void> {
-  const reportHooks = watchHooks(run);
-  const { ok, lines, outcomes } = await new Installer(run.api, run.cluster).installChart(source, (request) => {
-    // The policy hook-failed deletes the evidence.
-    if (request.method === 'DELETE') reportHooks(request.path);
-    // Repairs and stand-ins change rendered objects, so they take effect on the way to the API server.
-    return typeof request.body === 'string' ? { ...request, body: JSON.stringify(repaired(JSON.parse(request.body))) } : request;
-  });
-  for (const outcome of outcomes) {
-    const isIt = ({ apiVersion, kind }: Release['objects'][number]): boolean =>
-      run.store.catalog.kindOf(apiVersion, kind)?.collection === outcome.ref?.plural;
-    record(
-      run,
-      outcome,
-      release.objects.find((object) => object.metadata.name === outcome.ref?.name && isIt(object)),
-    );
+async function addRepairs(run: Run): Promise<void> {
+  const { changes, release } = run.setup;
+  for (const { added, object } of changes) {
+    if (!isNamed(added)) continue;
+    for (const outcome of await run.installer.apply([added], { source: 'the repair', namespace: object.namespace ?? release.namespace }))
+      if (!outcome.ok) run.report({ type: 'rejected', object: added, ...refusalOf(outcome) });
+      else if (outcome.after !== undefined) run.applied.add(run.keyOf(outcome.after));
   }
-  if (ok || outcomes.some((outcome) => !outcome.ok) || reportHooks()) return;
-  // Warnings come before the error.
-  const error = lines.slice(lines.findIndex((line) => line.startsWith('Error: '))).join(' ');
-  recordHelmError(run, release, error);
-}
-
-/** helm lists all objects of missing kinds in one error, before it sends any object. */
-function recordHelmError(run: Run, { objects }: Release, error: string): void {
-  let rest = error;
-  for (const object of objects) {
-    const { apiVersion, kind, metadata } = object;
-    const message = `no matches for kind "${kind}" in version "${apiVersion}"`;
-    const whole = `resource mapping not found for name: "${metadata.name}" namespace: "${metadata.namespace ?? ''}" from "": ${message}`;
-    if (!rest.includes(whole)) continue;
-    rest = rest.replace(`${whole} ensure CRDs are installed first`, '');
-    run.report({ type: 'rejected', object, field: [], message });
-  }
-  if (rest === error || /error validating|unable to decode|no matches for kind/.test(rest))
-    run.report({ type: 'rejected', object: undefined, field: [], message: rest.replaceAll(/(?<=\[|, ), |(?:, )+(?=\])/g, '') });
-}
-
-function record(run: Run, outcome: Outcome, manifest: unknown, place?: FilePlace): void {
-  const { ok, after, before } = outcome;
-  const stored = after ?? before;
-  if (ok && stored !== undefined && !isAccessory(run, stored)) run.applied.add(run.keyOf(stored));
-  if (!ok) run.report({ type: 'rejected', object: isNamed(manifest) ? manifest : undefined, ...refusalOf(outcome), place });
 }

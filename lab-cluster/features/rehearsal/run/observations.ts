@@ -9,6 +9,8 @@ import type { Remark } from '../rehearsal-types.ts';
 import { repairs } from '../repairs/registry.ts';
 import type { Repair, RepairPlan } from '../repairs/repair.ts';
 import type { Run } from './run.ts';
+import { isSharedWeakness } from './shared-weakness.ts';
+import type { ObjectName } from '../../../clients/application/model-types.ts';
 import type { Disturbance, Symptom } from './symptom.ts';
 import { identityOf } from './workloads.ts';
 import { coversName, mistakeNames } from '../../../clients/application/mistake-names.ts';
@@ -24,6 +26,11 @@ export interface Observation extends Omit<Remark, 'scenarios' | 'place'> {
   readonly verdict: Cause['verdict'];
   /** The key of the object that has the symptom. */
   readonly subject: string | undefined;
+  readonly symptom: Symptom['type'];
+  /** The objects with the symptom and with the cause. */
+  readonly involved: readonly ObjectName[];
+  /** In an upgrade: both versions have this weakness. */
+  readonly isShared: boolean;
   readonly scenario: string;
   readonly plan: RepairPlan | undefined;
   readonly timeUs: Micros;
@@ -119,6 +126,11 @@ export class Observations {
       isOpenEnded,
       isRace,
       isIgnored: canBeIgnored && [own, ...warningsAbout(cause, symptom, explanation, run)].some((each) => isAccepted(each, run.setup)),
+      symptom: symptom.type,
+      involved: [symptom.object, object, symptom.type === 'loss' ? symptom.service : undefined].flatMap((each) =>
+        each ? identityOf(each) : [],
+      ),
+      isShared: isSharedWeakness(cause, symptom, run),
       scenario: this.#scenario,
       subject: symptom.object && run.keyOf(symptom.object),
       object: own.object,

@@ -1,6 +1,5 @@
 // What can keep a rehearsal from trying something, and the words for it.
 import type { Assumption } from '../../../clients/application/model-types.ts';
-import type { Remark } from '../rehearsal-types.ts';
 
 const PLAIN = {
   'no-node': 'no simulated node fits its pods',
@@ -13,7 +12,6 @@ const PLAIN = {
 export type Obstacle =
   | { readonly name: keyof typeof PLAIN }
   | { readonly name: 'assumed'; readonly assumption: Assumption }
-  | { readonly name: 'previous-fails'; readonly problem: Pick<Remark, 'what' | 'because'> & { readonly key: string } }
   | { readonly name: 'unwritable'; readonly container: string; readonly folder: string }
   /** `error` is that of the proxy, the API server or the sender of requests. */
   | { readonly name: 'proxy-fails' | 'request-rejected' | 'no-traffic'; readonly error: string };
@@ -22,8 +20,6 @@ export function obstacleText(obstacle: Obstacle): string {
   switch (obstacle.name) {
     case 'assumed':
       return obstacle.assumption.text;
-    case 'previous-fails':
-      return `in the previous version, ${obstacle.problem.what}: ${obstacle.problem.because}`;
     case 'unwritable':
       return `a shell in container ${obstacle.container} cannot write a file to ${obstacle.folder}`;
     case 'proxy-fails':
@@ -40,6 +36,5 @@ export function obstacleText(obstacle: Obstacle): string {
 /** Tells the obstacles of one object apart. */
 export function obstacleFacts(obstacle: Obstacle): readonly unknown[] {
   if (obstacle.name === 'assumed') return [obstacle.assumption.name, ...obstacle.assumption.path];
-  if (obstacle.name === 'previous-fails') return [obstacle.problem.key];
   return obstacle.name === 'unwritable' ? [obstacle.container, obstacle.folder] : [obstacle.name];
 }

@@ -7,12 +7,13 @@ import { scenarios } from '../scenarios/registry.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import { reportGaps } from './gaps.ts';
 import { inspect, leaveOutFollowers } from './inspect.ts';
-import { install } from './install.ts';
+import { install, installPrevious } from './install.ts';
 import { reportLateNamespaces } from './late-namespaces.ts';
 import { type Observation, Observations } from './observations.ts';
 import { Run, type Setup } from './run.ts';
 import { installStandIns } from './stand-ins.ts';
 import { underTraffic } from './traffic.ts';
+import { isLeftToChange, newInUpgrade } from './upgrade-symptoms.ts';
 import type { Obstacle } from './obstacles.ts';
 
 /** Orders and their results are plain data, so another thread can play them. */
@@ -64,8 +65,8 @@ export function createPlayer(setup: Setup): Player {
     const anySeries = `${variation.seed} ${scenario.startsWithPrevious}`;
     const started = clusters.get(series) ?? clusters.get(anySeries) ?? (await start({ ...setup, changes }, scenario, variation));
     const { run } = started;
-    // Without a running workload, no scenario changes the cluster.
-    if (run.workloads.length === 0) clusters.set(anySeries, started);
+    // Without a running workload, only an upgrade changes the cluster.
+    if (run.workloads.length === 0 && !scenario.startsWithPrevious) clusters.set(anySeries, started);
     const failed = run.failed.size;
     const played = await play(started, scenario);
     // What one scenario has broken must neither hide nor cause a finding in the next.
@@ -82,14 +83,14 @@ export function createPlayer(setup: Setup): Player {
 async function start(setup: Setup, scenario: Scenario, variation: Variation): Promise<Started> {
   const observations = new Observations();
   const run: Run = new Run(setup, variation, (symptom) => {
-    observations.add(symptom, run);
+    if (!scenario.startsWithPrevious || !isLeftToChange(symptom, run)) observations.add(symptom, run);
     // Requests that fail at rest say nothing about a scenario.
     if (symptom.type === 'loss' && run.disturbance === 'none') run.failed.add(run.keyOf(symptom.service));
   });
   invariant(bootToIdle(run.cluster), () => 'the cluster of a rehearsal did not start');
   await installStandIns(run);
   run.wait(WARM_UP_SECONDS);
-  await install(run, (scenario.startsWithPrevious && setup.previous) || setup.release);
+  await (scenario.startsWithPrevious && setup.previous ? installPrevious(run, setup.previous) : install(run));
   run.settle();
   // Without a readiness probe, a pod is ready before its program has started.
   run.waitForPrograms();
@@ -97,27 +98,21 @@ async function start(setup: Setup, scenario: Scenario, variation: Variation): Pr
   if (observations.all.every(({ cause, isIgnored }) => cause !== 'rejected' || isIgnored)) inspect(run);
   else leaveOutFollowers(run);
   await underTraffic(run, 'none', () => undefined);
+  if (scenario.startsWithPrevious) reportGaps(run);
   return { run, observations, problems: observations.all, events: run.cluster.eventCount };
 }
 
 async function play({ run, observations, problems, events }: Started, scenario: Scenario): Promise<Played> {
   const { cluster } = run;
   const { eventCount, nowUs } = cluster;
-  const [problem] = problems;
   observations.begin(scenario.name);
   run.disturbance = 'none';
-  const untried = (obstacle: Obstacle): void => run.report({ type: 'untried', object: undefined, obstacle });
-  if (problem === undefined && run.workloads.length === 0) untried({ name: 'no-workload' });
-  else if (problem !== undefined && scenario.startsWithPrevious) untried({ name: 'previous-fails', problem });
-  else if (problem !== undefined && scenario.name !== 'start') untried({ name: 'failed-parts' });
-  for (const part of run.setup.leftOut ?? [])
-    if (part.type !== 'value' && part.type !== 'placeholder') run.report({ type: 'left-out', object: undefined, part, place: part.place });
+  if (!scenario.startsWithPrevious) reportUntried(run, scenario, problems);
   if (scenario.name === 'start') reportLateNamespaces(run);
-  const isSkipped = run.workloads.length === 0 || (await scenario.play(run)) === 'skipped';
+  const isSkipped = (run.workloads.length === 0 && !scenario.startsWithPrevious) || (await scenario.play(run)) === 'skipped';
   if (!isSkipped) reportGaps(run);
   return {
-    // The files of the previous version get no findings.
-    observations: [...(scenario.startsWithPrevious ? [] : problems), ...observations.all],
+    observations: scenario.startsWithPrevious ? newInUpgrade(run, problems, observations.all) : [...problems, ...observations.all],
     assumptions: [...run.assumptions],
     isSkipped,
     events: events + cluster.eventCount - eventCount,
@@ -125,4 +120,12 @@ async function play({ run, observations, problems, events }: Started, scenario: 
     pods: run.workloads.flatMap((workload) => run.podsOf(workload)).length,
     timeline: { options: run.options, inputs: cluster.inputs.map(inputEntry) },
   };
+}
+
+function reportUntried(run: Run, { name }: Scenario, [problem]: readonly Observation[]): void {
+  const untried = (obstacle: Obstacle): void => run.report({ type: 'untried', object: undefined, obstacle });
+  if (problem === undefined && run.workloads.length === 0) untried({ name: 'no-workload' });
+  else if (problem !== undefined && name !== 'start') untried({ name: 'failed-parts' });
+  for (const part of run.setup.leftOut ?? [])
+    if (part.type !== 'value' && part.type !== 'placeholder') run.report({ type: 'left-out', object: undefined, part, place: part.place });
 }

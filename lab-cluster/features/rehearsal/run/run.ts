@@ -14,10 +14,11 @@ import type { StoreObserver } from '../../../cluster/observe/observe-store.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import { type ContainerRecord, containerTable, doingAt } from '../../../components/node/runtime/container-table.ts';
 import type { ObjectChange, RehearsalRequest, Variation } from '../rehearsal-types.ts';
+import { Installer } from '../../../clients/project/installer.ts';
 import type { Release } from '../../../clients/project/release.ts';
 import type { Size } from '../release/sizing.ts';
 import type { Disturbance, Symptom } from './symptom.ts';
-import { isComplete, patienceSeconds } from './workloads.ts';
+import { isComplete, isUnschedulable, patienceSeconds } from './workloads.ts';
 
 export interface Setup extends Pick<RehearsalRequest, 'leftOut' | 'needs' | 'choice'> {
   readonly release: Release;
@@ -39,6 +40,12 @@ export class Run {
   readonly cluster: Cluster;
   readonly store: StoreObserver;
   readonly api: ClusterApi;
+  /** It remembers what each tool has applied. */
+  readonly installer: Installer;
+  /** In an upgrade: the workloads as they ran before. */
+  previous: readonly Workload[] = [];
+  /** The keys of the objects that an upgrade has deleted, also if it has created them again. */
+  readonly deleted = new Set<string>();
   readonly assumptions = new Set<string>();
   /** The keys of the application's objects, and of those that scenarios leave out because they have failed. */
   readonly applied = new Set<string>();
@@ -50,6 +57,7 @@ export class Run {
   readonly report: (symptom: Symptom) => void;
   /** Called after each virtual second. */
   onSecond: (() => void) | undefined;
+  #cordoned: KubeObject[] = [];
   #pods: { readonly revision: number; readonly byOwner: ReadonlyMap<string, readonly Pod[]> } | undefined;
   readonly #owners = new Map<string | undefined, string>();
 
@@ -61,6 +69,21 @@ export class Run {
     this.cluster = createCluster(this.options);
     this.store = this.cluster.parts.store;
     this.api = new ClusterApi(this.cluster);
+    const { cluster } = this;
+    this.installer = new Installer(this.api, {
+      get dateMs() {
+        return cluster.dateMs;
+      },
+      get nowUs() {
+        return cluster.nowUs;
+      },
+      runUntil: async (us) => {
+        cluster.runUntil(us);
+        this.onSecond?.();
+        // The tool would wait in vain for a pod that only the scenario keeps from its node.
+        if (this.#cordoned.length > 0 && this.store.listAt<Pod>('pods').some(isUnschedulable)) await this.#uncordon();
+      },
+    });
   }
 
   get application(): Application {
@@ -123,10 +146,10 @@ export class Run {
 
   /** Cordons the nodes while `act` runs. */
   async withoutNodes(names: readonly (string | undefined)[], act: () => Promise<void>): Promise<void> {
-    const nodes = this.store.listAt('nodes').filter(({ metadata }) => names.includes(metadata.name));
-    for (const node of nodes) await this.patch(node, { spec: { unschedulable: true } });
+    this.#cordoned = this.store.listAt('nodes').filter(({ metadata }) => names.includes(metadata.name));
+    for (const node of this.#cordoned) await this.patch(node, { spec: { unschedulable: true } });
     await act();
-    for (const node of nodes) await this.patch(node, { spec: { unschedulable: null } });
+    await this.#uncordon();
   }
 
   wait(seconds: number): void {
@@ -175,6 +198,10 @@ export class Run {
   fail(object: KubeObject): void {
     this.report({ type: 'stuck', object });
     this.failed.add(this.keyOf(object));
+  }
+
+  async #uncordon(): Promise<void> {
+    for (const node of this.#cordoned.splice(0)) await this.patch(node, { spec: { unschedulable: null } });
   }
 
   #giveUp(): void {

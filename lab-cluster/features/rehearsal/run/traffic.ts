@@ -98,7 +98,7 @@ function isService(object: KubeObject): object is Service {
   return kindKeyOf(object) === 'Service';
 }
 
-function selects({ metadata, spec }: Service, { object, labels }: Workload): boolean {
+export function selects({ metadata, spec }: Service, { object, labels }: Workload): boolean {
   return (
     metadata.namespace === object.metadata.namespace && Object.keys(spec.selector ?? {}).length > 0 && matchesLabels(spec.selector, labels)
   );

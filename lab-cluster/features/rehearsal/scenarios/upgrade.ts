@@ -1,5 +1,5 @@
-// Applies the application over its previous version. Each container must find the data of its writable claims where it was.
-// Only equal mounts give a pass. A marker can only show a loss.
+// Applies the application over its previous version, under traffic. `../change/` adds the effects of the change.
+// Each container must find the data of its writable claims where it was. Only equal mounts give a pass. A marker can only show a loss.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { mountAt } from '../../../clients/application/hazards/reading/mounts.ts';
 import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
@@ -7,7 +7,7 @@ import type { Release } from '../../../clients/project/release.ts';
 import { commonClaim, isOnWritableClaim, keepsData, type RunningMount, runningMounts } from '../run/claim-mounts.ts';
 import { dataFoldersOf, isOnClaim } from '../run/data-folders.ts';
 import { inspect } from '../run/inspect.ts';
-import { install } from '../run/install.ts';
+import { installUpgrade } from '../run/install.ts';
 import { hasMarker, hasShell, writeMarker } from '../run/marker-file.ts';
 import { nodesWithDisks, onOtherNodes } from '../run/placement.ts';
 import type { Run } from '../run/run.ts';
@@ -26,10 +26,11 @@ export const upgrade = defineScenario({
   alsoProvenBy: 'rollout',
   async play(run) {
     const previous = run.workloads;
+    run.previous = previous;
     const before = previous.flatMap((workload) => lastingOf(workload).flatMap((placed) => markData(run, workload, placed) ?? []));
-    await underTraffic(run, 'update', () => onOtherNodes(run, nodesWithDisks(run), () => install(run, run.setup.release)));
+    await underTraffic(run, 'update', () => onOtherNodes(run, nodesWithDisks(run), () => installUpgrade(run)));
     inspect(run);
-    // Apply deletes nothing, so a renamed workload still has its old pod. Its data is of no use there.
+    // Without pruning, a renamed workload still has its old pod. Its data is of no use there.
     const current = run.workloads.filter((each) => isIn(run.setup.release, each) || !isIn(run.setup.previous, each));
     const working = previous.filter(({ object }) => !run.failed.has(run.keyOf(object)));
     const successors = workloadSuccessors(working, current);

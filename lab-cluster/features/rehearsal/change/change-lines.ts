@@ -1,0 +1,28 @@
+// Words the effects of an upgrade for the report of a rehearsal.
+import { listed } from '../../../base/text/phrases.ts';
+import { effectTitles } from '../../change/change-types.ts';
+import { acceptingFlag, levelOf, placeText } from '../../change/report/summary.ts';
+import type { RehearsedChange, RehearsedEffect, ReportLine } from '../rehearsal-types.ts';
+import { sharedText } from './shared-text.ts';
+
+const TONES = { fails: 'bad', risky: 'risky', accepted: 'plain', harmless: 'plain' } as const;
+
+export function changeLines(change: RehearsedChange, showPath: (path: string) => string): readonly ReportLine[] {
+  const { tools, effects, sharedMistakes } = change;
+  const title = `The upgrade${tools.length === 0 ? '' : `, applied with ${listed(tools)}`}`;
+  const lines: ReportLine[] = [{ text: effects.length === 0 ? `${title}: no effect was found.` : `${title}:`, tone: 'strong' }];
+  for (const [index, effect] of effects.entries()) {
+    const { kind, place, advice, fails } = effect;
+    if (kind !== effects[index - 1]?.kind) lines.push({ text: `  ${effectTitles[kind]}`, tone: 'strong' });
+    const where = place === undefined ? '' : `${placeText({ ...place, file: showPath(place.file) })}: `;
+    lines.push({ text: `    ${where}${effectText(effect)}${fails ? ` [${kind}]` : ''}`, tone: TONES[levelOf(effect)] });
+    const flag = acceptingFlag(effect);
+    for (const step of [advice && `${advice}.`, flag && `If you intend this: ${flag}`])
+      if (step) lines.push({ text: `      → ${step}`, tone: 'plain' });
+  }
+  return sharedMistakes === 0 ? lines : [...lines, { text: `  ${sharedText(change)}`, tone: 'faint' }];
+}
+
+export function effectText({ text, environment, isAccepted }: RehearsedEffect): string {
+  return `${text}${isAccepted ? ' This is accepted.' : ''}${environment === undefined ? '' : ` (in ${environment})`}`;
+}

@@ -1,0 +1,59 @@
+// Gets the effects of an upgrade from the engine of `kubelab try --from`, each with the timeline that replays it.
+import type { Cluster } from '../../../cluster/cluster-types.ts';
+import { inputEntry } from '../../../cluster/time/session-format.ts';
+import type { ChangeEffect, ChangeRequest, NotJudged, Side } from '../../change/change-types.ts';
+import { loadChange } from '../../change/load-change.ts';
+import type { RehearsedChange, RehearsedEffect } from '../rehearsal-types.ts';
+
+export interface TriedChange extends Omit<RehearsedChange, 'sharedLosses'> {
+  readonly notJudged: readonly NotJudged[];
+  readonly assumptions: readonly string[];
+}
+
+export async function triedChange(
+  request: Pick<ChangeRequest, Side | 'cluster' | 'accepted' | 'progress'>,
+): Promise<TriedChange | { readonly errors: readonly string[] }> {
+  const instants = new Map<ChangeEffect, RehearsedEffect['instant']>();
+  const { tryChange, worstFirst } = loadChange();
+  let instantOf: ((effect: ChangeEffect) => RehearsedEffect['instant']) | undefined;
+  const result = await tryChange({
+    ...request,
+    showPath: (path) => path,
+    onRun(cluster, options) {
+      const timeline = { scenario: 'upgrade', options, inputs: cluster.inputs.map(inputEntry), endUs: cluster.nowUs };
+      instantOf = (effect) => ({ ...timeline, ...viewOf(effect, cluster) });
+    },
+    onReport({ effects }) {
+      for (const effect of effects) instants.set(effect, instantOf?.(effect));
+      instantOf = undefined;
+    },
+  });
+  if (result.type === 'refused') return result;
+  const { environments, notJudged } = result.report;
+  const effects = environments.flatMap(({ name, effects: own }) =>
+    own.map((effect) => {
+      const { moment: _moment, ...facts } = effect;
+      return { ...facts, environment: environments.length > 1 ? name : undefined, instant: instants.get(effect) };
+    }),
+  );
+  return {
+    tools: [...new Set(environments.flatMap(({ applications }) => applications.map(({ tool }) => tool)))],
+    effects: worstFirst(effects),
+    // Environments of one base have the same mistakes.
+    sharedMistakes: Math.max(0, ...environments.map(({ sharedMistakes }) => sharedMistakes)),
+    notJudged: [...environments.flatMap((each) => each.notJudged), ...notJudged],
+    assumptions: environments.flatMap(({ assumptions }) => assumptions),
+  };
+}
+
+/** An object that is gone at its moment shows in the last instant before its deletion. An effect without a moment shows at the end. */
+function viewOf(
+  { moment, object: named, others }: ChangeEffect,
+  cluster: Cluster,
+): { readonly timeUs: number; readonly object: string | undefined } {
+  const [found] = [named ?? [], others].flat().flatMap((name) => cluster.parts.application.at().around.named(name));
+  const { timeUs = cluster.nowUs, object = found && loadChange().storeKeyOf(cluster, found) } = moment ?? {};
+  const last = object === undefined ? undefined : cluster.parts.store.versionsOf(object).findLast((each) => each.timeUs <= timeUs);
+  if (last === undefined) return { timeUs, object: undefined };
+  return { timeUs: last.value === undefined ? last.timeUs - 1 : timeUs, object };
+}

@@ -1,0 +1,67 @@
+// Draws what an upgrade does, worst first. The texts quote the user's files, so they are never read as Markdown.
+import { html, nothing, type TemplateResult } from 'lit';
+import { withPageLabels } from '../../lab-cluster/base/text/manual-reference.ts';
+import { type EffectKind, effectTitles } from '../../lab-cluster/features/change/change-types.ts';
+import { sharedText } from '../../lab-cluster/features/rehearsal/change/shared-text.ts';
+import { icon, type IconName } from '../theme/icons.ts';
+import type { ReportPage, ShownChange, ShownEffect } from './protocol.ts';
+import type { Send } from './remarks.ts';
+
+/** The tone is for effects that do not fail. */
+const LOOKS: Readonly<Record<EffectKind, readonly [IconName, 'risky' | 'busy' | 'passed']>> = {
+  'data-deleted': ['store', 'risky'],
+  rejected: ['close', 'risky'],
+  'fails-now': ['bolt', 'risky'],
+  'fails-at-restart': ['clock', 'risky'],
+  unavailable: ['power', 'risky'],
+  'old-configuration': ['gear', 'risky'],
+  'may-fail': ['warning', 'risky'],
+  'new-need': ['cloud', 'risky'],
+  'random-value': ['assumed', 'risky'],
+  'left-behind': ['flag', 'risky'],
+  deleted: ['minus', 'busy'],
+  'pods-replaced': ['pod', 'busy'],
+  changed: ['edit', 'busy'],
+  created: ['plus', 'passed'],
+  repaired: ['check', 'passed'],
+};
+
+export function changePart(change: ShownChange, state: ReportPage['state'], send: Send): TemplateResult {
+  const groups = [...new Set(change.effects.map(({ kind }) => kind))].map((kind) => {
+    const own = change.effects.filter((effect) => effect.kind === kind);
+    const [mark, tone] = LOOKS[kind];
+    return html`<div class="effect-group ${state !== 'current' ? 'skipped' : own.some(({ fails }) => fails) ? 'failed' : tone}">
+      <span class="seal">${icon(mark)}</span>
+      <h2>${effectTitles[kind]}${own.length > 1 ? html` <span class="tag">${own.length}</span>` : nothing}</h2>
+      <ul>${own.map((effect) => effectRow(effect, send))}</ul>
+    </div>`;
+  });
+  return html`${groups.length === 0 ? nothing : html`<div class="effects" role="group" aria-label="What the upgrade does">${groups}</div>`}
+    ${change.sharedMistakes === 0 ? nothing : html`<p class="muted shared">${sharedText(change)}</p>`}`;
+}
+
+function effectRow(
+  { id, text, advice, place, fails, isAccepted, acceptWith, environment, hasReplay }: ShownEffect,
+  send: Send,
+): TemplateResult {
+  // All rows have the same button, so a screen reader needs the sentence with each.
+  const sentence = `effect-${id}`;
+  return html`<li>
+    <div>
+      <p id=${sentence}>${text}</p>
+      ${advice === '' ? nothing : html`<p class="muted">→ ${withPageLabels(advice)}.</p>`}
+      <p class="facts small">
+        ${place === undefined ? nothing : html`<button class="link" @click=${() => send({ type: 'openEffect', id })}>${icon('file')}${place}</button>`}
+        ${environment === undefined ? nothing : html`<span>in ${environment}</span>`}
+        ${fails || isAccepted ? html`<span class="tag">${fails ? 'fails the upgrade' : 'accepted'}</span>` : nothing}
+        ${fails && acceptWith ? html`<code title="If this is intended, add this name to the setting kubelab.ignoredFindings">${acceptWith}</code>` : nothing}
+      </p>
+    </div>
+    ${
+      hasReplay
+        ? html`<button class="replay" aria-describedby=${sentence} title="Show this moment in the cluster view"
+      @click=${() => send({ type: 'replayEffect', id })}>${icon('play')}Replay</button>`
+        : nothing
+    }
+  </li>`;
+}
