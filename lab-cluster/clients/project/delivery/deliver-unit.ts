@@ -97,7 +97,8 @@ async function writeCrds(run: UnitRun, items: readonly Item[], old: Installed | 
 
 async function staysInSync(run: UnitRun, { action, objects, hooks, stale }: Work, oldItems: readonly Item[]): Promise<boolean> {
   const isOld = (hook: Item): boolean => oldItems.some(({ written }) => isEqual(written, hook.written));
-  if (!run.rules.needsDifference || action !== 'upgrade' || stale.length > 0) return false;
+  if (action !== 'upgrade' || stale.length > 0) return false;
+  if (!run.rules.needsDifference) return objects.length + hooks.length === 0;
   if (objects.some((item) => run.differs(item)) || !hooks.every(isOld)) return false;
   const found = [];
   for (const item of objects) {
@@ -127,7 +128,7 @@ async function checkFirst(run: UnitRun, { objects }: Work, { content, error }: R
     const isTaken = !rules.adopts && owner !== undefined && !(earlier && isOrdinary(earlier));
     const live = isTaken ? await writer.read(target) : undefined;
     const shared = live && owner?.kind === 'Application' && run.other(owner) ? `it is part of the Application ${owner.name}` : undefined;
-    // Simplified: an object that the old version had rejected keeps the server's reason.
+    // The server rejects such an object again, so that it counts as a mistake of both versions.
     const isOldMistake = earlier !== undefined && owner === undefined;
     const refusal = release === undefined ? shared : loadHelm().objectProblem(target, live, release);
     if (refusal !== undefined && !isOldMistake) run.reject(item, refusal, live);
@@ -164,7 +165,13 @@ async function recover(failed: UnitRun, work: Work, old: Installed | undefined):
     uninstall: { ...work, action: 'delete', objects: [], stale: work.objects },
   };
   run.inventory = inventoryOf(work.objects);
-  await runWaves(run, plans[policy], { why: 'rolled back' });
+  const { objects } = plans[policy];
+  const unpruned = new Set(work.stale.filter((item) => failed.results.get(item)?.type !== 'deleted').map(({ id }) => id));
+  const leftover = objects.find(({ id }) => run.rules.rollbackFailsAtLeftover && unpruned.has(id) && run.round.owners.has(id));
+  if (leftover === undefined) return runWaves(run, plans[policy], { why: 'rolled back' });
+  await writeAll(run, objects.slice(0, objects.indexOf(leftover)));
+  const { kind, name } = leftover.object;
+  run.reject(leftover, `an error occurred while rolling back the release: no ${kind} with the name "${name}" found`);
 }
 
 /** Simplified: a rollback stores no revision of its own, and Flux's `storageNamespace` does not move the Secret. */

@@ -32,7 +32,7 @@ export interface Delivery {
 }
 
 /** `server`: server-side apply. `patch`: Helm 3's patch. `replace`: a PUT. `recreate`: a deletion and a creation. */
-export type WriteMethod = 'client' | 'server' | 'patch' | 'replace' | 'recreate';
+type WriteMethod = 'client' | 'server' | 'patch' | 'replace' | 'recreate';
 
 /** Each one that is set replaces the tool's default in `tool-rules.ts`. */
 export interface DeliveryOptions {

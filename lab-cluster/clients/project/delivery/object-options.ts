@@ -3,7 +3,7 @@ import { stringAt, valueAt } from '../../kubectl/values.ts';
 import type { DeliveryOptions } from './delivery-types.ts';
 import type { ToolRules } from './tool-rules.ts';
 
-export type HookPolicy = 'before' | 'succeeded' | 'failed';
+type HookPolicy = 'before' | 'succeeded' | 'failed';
 
 export interface ObjectOptions extends Pick<DeliveryOptions, 'write' | 'forces'> {
   readonly isPrunedLast?: boolean;

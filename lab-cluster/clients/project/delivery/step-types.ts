@@ -83,7 +83,5 @@ export type Step = StepResult & {
   /** The file, chart or overlay, as in `ReleasePart`. */
   readonly path: string;
   readonly delivery: Delivery;
-  /** The unit that had the object in the old version, if that is another one. */
-  readonly movedFrom?: Unit;
   readonly atUs: number;
 };

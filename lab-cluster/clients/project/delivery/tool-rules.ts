@@ -17,6 +17,8 @@ export interface ToolRules extends Required<DeliveryOptions> {
   /** It also prunes an object that another unit has taken over. */
   readonly prunesTakenObjects: boolean;
   readonly prunesDefinitions: boolean;
+  /** A rollback fails at an object that the failed upgrade should have deleted, and has not. */
+  readonly rollbackFailsAtLeftover: boolean;
   /** It tries again, so an object that is being deleted comes back. */
   readonly retries: boolean;
   /** It does nothing, and runs no hook, while the rendered manifests stay the same. */
@@ -38,6 +40,7 @@ const kubectl: ToolRules = {
   checksKinds: 'never',
   rejectionStops: 'nothing',
   onFailure: 'stay',
+  rollbackFailsAtLeftover: false,
   retries: false,
   prunes: false,
   propagation: 'Background',
@@ -71,6 +74,7 @@ const helm3: ToolRules = {
   adopts: false,
   checksKinds: 'always',
   rejectionStops: 'the rest, if a creation',
+  rollbackFailsAtLeftover: true,
   prunes: true,
   prunesTakenObjects: true,
   hasReleases: true,
@@ -80,7 +84,7 @@ const helm3: ToolRules = {
   waitsForJobs: false,
 };
 
-const helm4: ToolRules = { ...helm3, write: 'server' };
+const helm4: ToolRules = { ...helm3, write: 'server', rollbackFailsAtLeftover: false };
 
 const TOOL_RULES: Readonly<Record<Tool, ToolRules>> = {
   kubectl,

@@ -54,16 +54,14 @@ export class UnitRun {
 
   /** Without an item, the step is about the whole unit. */
   record(item: Item | undefined, result: StepResult): void {
-    const { earlier, steps, options } = this.round;
+    const { steps, options } = this.round;
     const { delivery, parts } = this.batch;
-    const movedFrom = item && this.other(earlier.get(item.id)?.unit);
     const step: Step = {
       ...result,
       object: item && ('after' in result ? { ...item.object, name: result.after.metadata.name } : item.object),
       manifest: item?.manifest,
       path: item?.path ?? parts[0]?.path ?? '',
       delivery,
-      ...(movedFrom && { movedFrom }),
       atUs: this.writer.clock.nowUs,
     };
     if (item !== undefined) this.results.set(item, result);

@@ -7,7 +7,7 @@ import type { ToolRules } from './tool-rules.ts';
 export type Action = 'install' | 'upgrade' | 'rollback' | 'delete' | 'fail';
 
 /** Its fields are carried out in this order. A wave that fails stops the later ones. */
-export interface Wave {
+interface Wave {
   readonly prunes?: readonly Item[];
   readonly writes?: readonly Item[];
   /** Of the hooks among the writes. */

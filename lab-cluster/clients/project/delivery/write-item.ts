@@ -2,7 +2,7 @@
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { readinessOf } from '../../helm/release/readiness.ts';
-import { type ApplyTarget, lastApplied } from '../../kubectl/apply-object.ts';
+import { type ApplyTarget, lastApplied, parsedLastApplied } from '../../kubectl/apply-object.ts';
 import { isEqual } from '../../kubectl/values.ts';
 import type { Item } from './items.ts';
 import { optionsOf } from './object-options.ts';
@@ -60,6 +60,7 @@ export async function send(run: UnitRun, pending: Pending, { isDryRun = false } 
   if ('status' in written && before && !pending.isDeleted && writing.forces && isForcible(written.status)) {
     if (!(await makeRoom(run, pending))) return undefined;
     written = await writer.write(target, undefined, writing);
+    if ('status' in written && writing.write === 'client') await restore(run, pending, before);
   }
   if ('status' in written) {
     recordLoss(run, pending);
@@ -78,6 +79,15 @@ export async function send(run: UnitRun, pending: Pending, { isDryRun = false } 
     writer.mapper.forgetCustom();
   }
   return after;
+}
+
+/** `kubectl apply --force` creates the old object again if the new one is invalid. */
+async function restore(run: UnitRun, pending: Pending, before: KubeObject): Promise<void> {
+  const manifest = parsedLastApplied(before.metadata.annotations?.[lastApplied]);
+  const written = await run.writer.write({ ...pending.target, manifest }, undefined, pending.writing);
+  if ('status' in written) return;
+  pending.isDeleted = false;
+  run.record(pending.item, { type: 'recreated', before, after: written.after });
 }
 
 /** For a write that will not happen. */

@@ -21,7 +21,7 @@ export interface Writing extends Pick<ToolRules, 'write' | 'manager' | 'validate
   readonly isDryRun?: boolean;
 }
 
-export type Written = { readonly after: KubeObject } | { readonly status: Status };
+type Written = { readonly after: KubeObject } | { readonly status: Status };
 
 const MIN_POLL_MS = 125;
 const MAX_POLL_MS = 1000;
@@ -71,6 +71,7 @@ export class Writer {
     if (write === 'patch') {
       const { earlier } = writing;
       const { type, patch } = loadHelm().patchOf(target, (earlier ?? manifest) as JsonMap, live, {
+        pairsFromEnd: true,
         mergesCustomKinds: earlier === undefined,
       });
       return Object.keys(patch).length === 0 ? { after: live } : send('PATCH', type, patch);
@@ -128,7 +129,7 @@ export class Writer {
   }
 
   async #applyOnClient(target: ApplyTarget, live: KubeObject | undefined, query: Readonly<Record<string, string>>): Promise<Written> {
-    const steps = applyObject(target, query);
+    const steps = applyObject({ ...target, pairsFromEnd: true }, query);
     // Its first request reads the object, which the caller has done.
     steps.next();
     let step = steps.next({ code: live === undefined ? 404 : 200, body: live } as ApiResponse);
