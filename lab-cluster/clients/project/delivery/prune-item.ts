@@ -30,14 +30,14 @@ export async function prune(run: UnitRun, item: Item, { why, keepsAll }: Pruning
   const [protection, question] = isCascade ? [own.stopsCascade, own.asksBeforeCascade] : [own.stopsPruning, own.asksBeforePruning];
   const option = run.unmodelled(item);
   // An option with targets is about their fields.
-  if (option !== undefined && option.targets === undefined) return void run.record(item, { type: 'not judged', option });
+  if (option !== undefined && option.targets === undefined) return run.record(item, { type: 'not judged', option });
   if (keepsAll !== undefined) return leave(keepsAll);
   if (item.options.hook !== undefined) return leave('hook');
   if (item.isOfCrds || (before.kind === 'CustomResourceDefinition' && !rules.prunesDefinitions)) return leave('crds');
   if (protection !== undefined) return leave('protected', protection);
-  if (question !== undefined) return void run.record(item, { type: 'not judged', option: { name: question } });
+  if (question !== undefined) return run.record(item, { type: 'not judged', option: { name: question } });
   const refusal = await writer.delete(target, rules.propagation);
-  if (refusal !== undefined) return void run.reject(item, refusal, before);
+  if (refusal !== undefined) return run.reject(item, refusal, before);
   const movesTo = run.other(holder?.delivery.unit);
   run.record(item, { type: 'deleted', before, why, ...(movesTo && { movesTo }) });
   return target;

@@ -53,7 +53,7 @@ export class UnitRun {
   }
 
   /** Without an item, the step is about the whole unit. */
-  record(item: Item | undefined, result: StepResult): void {
+  record(item: Item | undefined, result: StepResult): undefined {
     const { steps, options } = this.round;
     const { delivery, parts } = this.batch;
     const step: Step = {
@@ -70,7 +70,7 @@ export class UnitRun {
   }
 
   /** A text is the tool's own refusal. */
-  reject(item: Item | undefined, reason: Status | string, before?: KubeObject): void {
+  reject(item: Item | undefined, reason: Status | string, before?: KubeObject): undefined {
     const { oldRejections, isLenient } = this.round;
     const isOwn = typeof reason === 'string';
     const { message, field } = refusalOf(isOwn ? { lines: [reason] } : { status: reason, lines: [] });
@@ -82,7 +82,7 @@ export class UnitRun {
   }
 
   /** Records nothing for a manifest that stays the same. */
-  skip(item: Item, why: Extract<StepResult, { type: 'not applied' }>['why']): void {
+  skip(item: Item, why: Extract<StepResult, { type: 'not applied' }>['why']): undefined {
     if (!this.results.has(item) && !isEqual(item.written, this.round.earlier.get(item.id)?.item.written))
       this.record(item, { type: 'not applied', why });
   }

@@ -24,7 +24,7 @@ export async function prepare(run: UnitRun, item: Item): Promise<Pending | undef
   const { writer, rules, round } = run;
   const target = await writer.target(item);
   const option = run.unmodelled(item);
-  if (typeof target === 'string') return void (option ? run.record(item, { type: 'not judged', option }) : run.reject(item, target));
+  if (typeof target === 'string') return option ? run.record(item, { type: 'not judged', option }) : run.reject(item, target);
   let before = await writer.read(target);
   if (rules.retries && before?.metadata.deletionTimestamp && (await writer.untilGone(target, run.timeoutMs))) before = undefined;
   const own = optionsOf(item.sent, rules, before);
@@ -32,15 +32,15 @@ export async function prepare(run: UnitRun, item: Item): Promise<Pending | undef
   const writing = { ...rules, ...own, earlier: run.inventory.get(item.id)?.sent };
   // The fields of a stand-in say nothing about the real object.
   writing.forcesConflicts ||= round.isLenient || !round.owners.has(item.id);
-  if (!round.isLenient && (own.skips === 'always' || (own.skips && before))) return void run.skip(item, 'ignored');
+  if (!round.isLenient && (own.skips === 'always' || (own.skips && before))) return run.skip(item, 'ignored');
   if (option !== undefined) {
     if (before === undefined && !isHook) await writer.write(target, before, writing);
-    if (run.differs(item) || before === undefined) return void run.record(item, { type: 'not judged', option });
+    if (run.differs(item) || before === undefined) return run.record(item, { type: 'not judged', option });
   }
   if (before !== undefined && (option || (rules.skipsUnchanged && !isHook && !run.differs(item))))
-    return void run.record(item, { type: 'unchanged', before, after: before });
+    return run.record(item, { type: 'unchanged', before, after: before });
   if (target.name === '' && !isHook && (writing.write === 'client' || writing.write === 'server'))
-    return void run.reject(
+    return run.reject(
       item,
       item.object.name ? `from ${item.object.name}: cannot use generate name with apply` : 'resource name may not be empty',
     );
@@ -64,7 +64,7 @@ export async function send(run: UnitRun, pending: Pending, { isDryRun = false } 
   }
   if ('status' in written) {
     recordLoss(run, pending);
-    return void run.reject(item, written.status, before);
+    return run.reject(item, written.status, before);
   }
   const { after } = written;
   if (isDryRun) return after;
