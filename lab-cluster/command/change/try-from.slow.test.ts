@@ -33,7 +33,7 @@ test('each version has its own values, and an intended deletion can be accepted'
   const failed = await kubelab(command);
   expect(failed).toMatch(/^1 Data deleted\n.*archive\.yaml:\d+ \(old\)[^]*Applied with Helm 4[^]*Compared with main at \w{8}/);
   expect(await kubelab(`${command} ${/--ignore \S+/.exec(failed)?.[0]} --tool helm3`)).toMatch(/^0 [^]*\[accepted\][^]*Helm 3/);
-  expect(await kubelab('test shop --from main --values prod.yaml --only upgrade')).toMatch(/previous version is main at/);
+  expect(await kubelab('test shop --from main --values prod.yaml --only upgrade')).toMatch(/^1 [^]*archive[^]*previous version is main at/);
 });
 
 test('a folder may be a copy of the whole repository, and lie inside it', async () => {
@@ -48,7 +48,12 @@ test('a folder may be a copy of the whole repository, and lie inside it', async 
 test('later commits of main, comments and local values are not changes', async () => {
   const repository = enter(CHART).commit({ 'shop/templates/api.yaml': flowWorkload('api') });
   repository.git('checkout', '-b', 'work', 'main~');
-  repository.write({ 'shop/values.yaml': '# off\narchive: false\n', 'local.yaml': 'archive: true\n' });
+  repository.write({
+    'shop/values.yaml': '# off\narchive: false\n',
+    'local.yaml': 'archive: true\n',
+    '.gitignore': '*.json',
+    'shop/report.json': '{}',
+  });
   const text = await kubelab('try shop --from main --values local.yaml --format json');
   expect(JSON.parse(text.replace(/^0 /, ''))).toEqual({
     outcome: 'passed',

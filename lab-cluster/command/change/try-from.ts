@@ -35,7 +35,9 @@ export async function tryFrom(args: TryArguments, output: Output): Promise<numbe
 
 async function compare(args: TryArguments, output: Output): Promise<Comparison | { readonly errors: readonly string[] }> {
   const { sideWithDependencies, tryChange } = loadChange();
-  const progress = (text: string): undefined => void output.terminal?.showProgress(text);
+  const progress = (text: string): undefined => {
+    output.terminal?.showProgress(text);
+  };
   const cluster = tryOptionsOf(args, prepareRun(args).images);
   progress('reading both versions');
   const versions = versionsOf(args);

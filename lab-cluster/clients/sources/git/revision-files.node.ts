@@ -1,6 +1,7 @@
 // The files of a Git revision, at the paths that they have in the working tree.
 import { lstatSync } from 'node:fs';
 import { decodeText, MAX_FILE_BYTES } from '../../../base/text/file-text.ts';
+import { looksLikeManifest } from '../../manifests/is-manifest.ts';
 import { folderOf } from '../../manifests/warnings/folders.ts';
 import { isBelow } from '../../rendering/is-below.ts';
 import { diskFiles } from '../disk-files.node.ts';
@@ -23,6 +24,11 @@ export function revisionFiles(revision: Revision): RevisionFiles {
   return new RevisionReader(revision).files;
 }
 
+/** The search for applications also reads the output of builds. */
+function mayReachCluster(path: string): boolean {
+  return /\.(?:ya?ml|tgz|properties)$|\.env\b[^/]*$/i.test(path) || looksLikeManifest(disk.text(path) ?? '');
+}
+
 class RevisionReader {
   /** Callers copy its functions with `...`. */
   readonly files: RevisionFiles = {
@@ -34,7 +40,7 @@ class RevisionReader {
     names: (path) => this.#names(path),
     realPath: (path) => this.#find(path)?.path,
     unread: (named = []) => this.#unread(named),
-    borrowed: () => [...this.#borrowed].filter((path) => !this.#gaps.has(path)),
+    borrowed: () => [...this.#borrowed].filter((path) => !this.#gaps.has(path) && mayReachCluster(path)),
     statusOf: (path) => this.#statusOf(path),
   };
   readonly #borrowed = new Set<string>();

@@ -23,7 +23,7 @@ export interface UnreadFile {
 export interface RevisionFiles extends SourceFiles {
   /** Among the files that were read so far, and the submodules that were listed below the `named` folders. */
   unread(named?: readonly string[]): readonly UnreadFile[];
-  /** The ignored files that were read so far. Both versions have today's content. */
+  /** The ignored manifests, values, archives and env files that were read so far. Both versions have today's content. */
   borrowed(): readonly string[];
   statusOf(path: string): 'tracked' | 'untracked' | 'ignored' | 'outside';
 }
