@@ -21,7 +21,15 @@ export async function triedChange(old: Files, edits: Files, more: Partial<Change
   };
   const [previous, next] = [sideOf(old), sideOf({ ...old, ...edits })];
   const showPath = (path: string): string => path.replace('/shop/', '');
-  const result = await tryChange({ previous, next, cluster: {}, accepted: [], showPath, progress: () => undefined, ...more });
+  const result = await tryChange({
+    previous,
+    next,
+    cluster: { addons: false },
+    accepted: [],
+    showPath,
+    progress: () => undefined,
+    ...more,
+  });
   if (result.type === 'refused') throw new Error(result.errors.join('\n'));
   const effects = result.report.environments.flatMap((each) => each.effects);
   const lines = effects.map(({ fails, kind, reason, object }) => `${fails ? '!' : ''}${kind} ${reason} ${object?.name ?? ''}`.trim());

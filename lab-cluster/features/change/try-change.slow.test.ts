@@ -1,5 +1,6 @@
 // Tests the effects of whole changes, with each tool.
 import { expect, test } from 'vitest';
+import { sliceOf } from '../../testing/slice.ts';
 import { argo, CHART, claim, database, type Files, flux, jobSpec, manifest, triedChange, web } from './testing.ts';
 
 const settings = (mode: string): string => manifest('v1 ConfigMap', 'settings', `data: {mode: ${mode}}`);
@@ -305,7 +306,7 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
   ],
 ];
 
-test.each(CASES)('%s', async (_, old, edits, expected) => {
+test.each(sliceOf('changes', CASES, 2))('%s', async (_, old, edits, expected) => {
   const { lines, outcome, effects } = await triedChange(old, edits);
   expect(lines).toEqual(expected);
   expect(outcome).toBe(expected.some((line) => line.startsWith('!')) ? 'failed' : 'passed');

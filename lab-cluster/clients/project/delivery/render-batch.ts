@@ -21,6 +21,10 @@ export function releaseRequestOf({ parts: [part] }: Batch): ChartRequest | undef
   return part && 'rendered' in part.source ? part.source.rendered.request : undefined;
 }
 
+export function randomStreamOf({ namespace, name }: ChartRequest, round: number, seed?: number): string {
+  return `${seed} ${round} ${namespace} ${name}`;
+}
+
 export function helmApiOf({ writer }: UnitRun): ReleaseApi {
   return {
     request: (request) => writer.api.request(request),
@@ -47,7 +51,7 @@ export async function renderBatch(run: UnitRun, history: readonly Revision[]): P
     const { crds, text, content, error } = await loadHelm().renderRevision(helmApiOf(run), source.files, request, {
       history: rules.hasReleases ? history : undefined,
       oldValues: rules.oldValues === 'reuse if none' ? undefined : rules.oldValues,
-      stream: `${options.seed} ${round.number} ${request.namespace} ${request.name}`,
+      stream: randomStreamOf(request, round.number, options.seed),
     });
     const read = [readObjects(crds), readObjects(text)];
     const [definitions = [], others = []] = read.map(({ objects }, index) =>

@@ -83,7 +83,14 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
           text: `${title} was not valid before, and is now created.`,
         },
       ];
-    return [{ kind: 'created', reason: 'new', object, text: `${title} is created.` }];
+    return [
+      {
+        kind: 'created',
+        reason: 'new',
+        object,
+        text: `${title} is created${previous !== undefined && name.kind === 'Job' ? ' again, and runs' : ''}.`,
+      },
+    ];
   }
   if (before.metadata.uid !== object.metadata.uid) {
     const text = `${title} ${isPrunedInRace(before, observed.steps) ? 'moves to another owner, and can be' : 'is'} deleted and created again${fields.length === 0 ? '' : `, with a change in ${fieldsText(object, fields)}`}.`;
@@ -149,9 +156,7 @@ function ofEffect(effect: Effect, object: KubeObject, all: readonly Path[], obse
 function remarkOn({ type }: Effect, before: KubeObject, after: KubeObject): string {
   if (type === 'changesNextJobs') return ' That applies from its next run on.';
   const [from, to] = [Number(valueAt(before, ['spec', 'replicas'])), Number(valueAt(after, ['spec', 'replicas']))];
-  return (type === 'addsPods' || type === 'removesPods') && (from < to || from > to)
-    ? ` It goes from ${from} to ${counted(to, 'pod')}.`
-    : '';
+  return (type === 'addsPods' || type === 'removesPods') && from !== to ? ` It goes from ${from} to ${counted(to, 'pod')}.` : '';
 }
 
 /** Those before the change. */

@@ -6,6 +6,7 @@ import type { ReleaseApi } from '../../../clients/helm/release/release-requests.
 import { flattenLists } from '../../../clients/kubectl/apply.ts';
 import { readObjects } from '../../../clients/kubectl/read-objects.ts';
 import { deliveryOf } from '../../../clients/project/delivery/detect.ts';
+import { randomStreamOf } from '../../../clients/project/delivery/render-batch.ts';
 import { rulesOf } from '../../../clients/project/delivery/tool-rules.ts';
 import { type ChartPart, isChart } from '../../../clients/project/installer.ts';
 import { isNamed } from '../../../clients/project/release.ts';
@@ -61,7 +62,8 @@ async function renderedAgain(cluster: Cluster, { files, rendered }: ChartPart, h
   const { text } = await loadHelm().renderRevision(api, files, rendered.request, {
     history: hasLookup ? [] : undefined,
     oldValues: undefined,
-    stream: 'again',
+    // That of the previous version, whose RSA keys helm remembers. New ones take seconds.
+    stream: randomStreamOf(rendered.request, 1),
   });
   return flattenLists(readObjects(text).objects).filter(isNamed);
 }

@@ -54,7 +54,7 @@ function gapOf({ before: old, after: object, next, fields }: ObjectChange, timeU
   const [first] = behind;
   const now = after.rulings.get(idOf(object));
   if (first === undefined || behind.every(isDown) || valueAt(object, ['spec', 'selector']) === undefined) return [];
-  const finding = { kind: 'unavailable', object, others: behind.map(objectNameOf), timeUs } as const;
+  const finding = { kind: 'unavailable', object, others: [...new Set(behind)].map(objectNameOf), timeUs } as const;
   if (now?.ruling.state === 'off')
     return [{ ...finding, reason: 'scaled-to-zero', text: `${titleOf(object)} has no pods any more, because they are scaled to zero.` }];
   // A gap without an end is a failure, which the judge explains.

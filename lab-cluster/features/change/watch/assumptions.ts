@@ -15,7 +15,7 @@ export function assumptionsOf({ changes, after: { model } }: Observed): readonly
   const down = [...changes.values()].flatMap(({ before, after }) => (before && after && isDown(before) && isDown(after) ? after : []));
   const hasWebhooks = [...changes.values()].some(({ name }) => name.kind.endsWith('WebhookConfiguration'));
   return [
-    'Your cluster runs the previous version as its files describe it.',
+    'Your cluster runs the previous version as its files describe it, and has what these need from elsewhere.',
     ...(unknown.length > 0 ? [`kubelab does not know all images of ${titlesOf(unknown)}, and assumes that they work.`] : []),
     ...(down.length > 0
       ? [`Neither version of ${titlesOf(down)} came up, so downtime and later failures could not show. kubelab try says why.`]

@@ -85,7 +85,9 @@ export function isFailing({ ruling }: Ruled): boolean {
 export function sharedMistakesIn(observed: Observed): number {
   const { after, next } = observed;
   const all = [...after.rulings.values()];
-  const failing = rootCauses(all.filter(isFailing), after.model).flatMap(({ root }) => (hadTrouble(root, observed) ? [root] : []));
+  const failing = rootCauses(all.filter(isFailing), after.model).flatMap(({ root }) =>
+    !isWell(observed.before.rulings.get(idOf(root.object))) && hadTrouble(root, observed) ? [root] : [],
+  );
   const written = next.model.around.objects.flatMap((object) => next.model.mistakesOf(object)).filter((each) => hadMistake(each, observed));
   const isWritten = ({ ruling: { mistake } }: Ruled): boolean => mistake !== undefined && written.some((each) => isAlike(each, mistake));
   const rejected = observed.steps.filter((step) => step.type === 'rejected' && step.isShared);
