@@ -1,4 +1,4 @@
-// Installs the user's objects for `run`, `test` and `try`. Our kubectl and helm make every request, so all three meet the same refusals.
+// Installs the user's objects for `run`, `test` and `try`, so all three meet the same refusals. `delivery/` has the rules of the tools.
 import { loadHelm } from '../helm/load-helm.ts';
 import type { ChartRequest, ReleaseApi, ReleaseResult } from '../helm/release/release-requests.ts';
 import { applyManifests, type ApplyOptions, createManifest, type Outcome, resolveTarget } from '../kubectl/apply.ts';
@@ -9,8 +9,6 @@ import type { Clock, DeliverOptions, Step } from './delivery/step-types.ts';
 import { Writer } from './delivery/writer.ts';
 import type { Part, RenderedPart } from './project-types.ts';
 import type { Release } from './release.ts';
-
-export { refusalOf } from './delivery/refusal.ts';
 
 export type ChartPart = RenderedPart & { readonly rendered: { readonly request: ChartRequest } };
 

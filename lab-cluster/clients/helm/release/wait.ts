@@ -5,7 +5,7 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { fail } from '../../kubectl/cli/errors.ts';
 import { valueAt } from '../../kubectl/values.ts';
 import { liveObject, type ReleaseObject } from './objects.ts';
-import { type Readiness, readinessOf, SCHEDULING_MS, type WaitGoal } from './readiness.ts';
+import { type Readiness, readinessOf, SCHEDULING_MS, type WaitGoal } from '../../kubectl/kstatus.ts';
 import type { ReleaseClient } from './release-client.ts';
 import type { ActionOptions } from './release-types.ts';
 

@@ -4,7 +4,7 @@ import { TextCache } from '../../go-template/text-cache.ts';
 import { startOfLine } from '../../kubectl/yaml-text.ts';
 import type { Origin, RenderingFailure } from '../../rendering/rendering.ts';
 import { type Decoded, decodeStruct, type Shape, STRING_MAP } from '../chart/decode-struct.ts';
-import { INSTALL_ORDER } from './install-order.ts';
+import { INSTALL_ORDER } from '../../rendering/install-order.ts';
 import { rangeOfPath } from './origins/yaml-paths.ts';
 import type { ChartDocument, HookDocument, TemplateOutput } from './render-types.ts';
 

@@ -1,6 +1,6 @@
 // Carries out the waves of a unit, until one fails.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { readinessOf, type WaitGoal } from '../../helm/release/readiness.ts';
+import { readinessOf, type WaitGoal } from '../../kubectl/kstatus.ts';
 import type { ApplyTarget } from '../../kubectl/apply-object.ts';
 import { valueAt } from '../../kubectl/values.ts';
 import { isTarget, type Item } from './items.ts';

@@ -1,5 +1,5 @@
 // Puts the writes, hooks and deletions of one unit into its tool's order. Pure.
-import { INSTALL_ORDER } from '../../helm/render/install-order.ts';
+import { INSTALL_ORDER } from '../../rendering/install-order.ts';
 import { definedBy, definitionsUsedBy } from './batches.ts';
 import type { Item } from './items.ts';
 import type { ToolRules } from './tool-rules.ts';

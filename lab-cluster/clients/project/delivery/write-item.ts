@@ -1,7 +1,7 @@
 // Writes one object or hook as its tool does: with its method, its force, and the annotations that make it skip the object.
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { readinessOf } from '../../helm/release/readiness.ts';
+import { readinessOf } from '../../kubectl/kstatus.ts';
 import { type ApplyTarget, lastApplied, parsedLastApplied } from '../../kubectl/apply-object.ts';
 import { isEqual } from '../../kubectl/values.ts';
 import type { Item } from './items.ts';

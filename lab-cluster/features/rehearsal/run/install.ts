@@ -4,7 +4,7 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { applyEdit } from '../../../clients/application/apply-edit.ts';
 import { deliveryOf } from '../../../clients/project/delivery/detect.ts';
 import type { DeliverOptions, Step } from '../../../clients/project/delivery/step-types.ts';
-import { refusalOf } from '../../../clients/project/installer.ts';
+import { refusalOf } from '../../../clients/project/delivery/refusal.ts';
 import { withStandIns } from '../../../clients/project/needs/stand-ins.ts';
 import { isNamed, isNamespace, type Release } from '../../../clients/project/release.ts';
 import { isAccessory } from './custom-kinds.ts';

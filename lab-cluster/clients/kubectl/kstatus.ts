@@ -1,8 +1,8 @@
 // Decides whether an object is ready, in the words that helm's errors quote. Pure.
 // Models the kstatus of fluxcd/cli-utils, and Helm's readers for Jobs and Pods.
-import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { parseDateMs } from '../../../base/sim/parse-date.ts';
-import { Fields } from '../../kubectl/describe/fields.ts';
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import { parseDateMs } from '../../base/sim/parse-date.ts';
+import { Fields } from './describe/fields.ts';
 
 export interface Readiness {
   readonly status: 'Current' | 'InProgress' | 'Failed' | 'Terminating' | 'NotFound';
