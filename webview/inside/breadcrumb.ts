@@ -37,4 +37,5 @@ addStyles(`
 .crumb-here{display:flex;min-width:0}
 .crumb-here b{display:flex;min-width:0;white-space:nowrap;font-weight:600;color:var(--kl-strong)}
 @media (max-width:439px){.crumb,.crumb+.icon{display:none}}
+@media (max-width:379px){.top-bar:has(.breadcrumb) .tabs{display:none}.breadcrumb{border:0}}
 `);

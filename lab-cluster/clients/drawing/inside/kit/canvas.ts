@@ -51,12 +51,12 @@ export class Canvas {
   readonly #parts: BoxPart[] = [];
   readonly #bodies = new Map<number, Box>();
 
-  /** A room larger than `natural` in both directions magnifies the picture. */
-  constructor(room: Room, natural: { readonly width: number; readonly height: number } = room) {
+  /** A room larger than `natural` in both directions magnifies the picture. Below `leastWidth` it scrolls. */
+  constructor(room: Room, natural: { readonly width: number; readonly height: number } = room, leastWidth = 500) {
     this.room = room;
     this.pen = new Pen(room.measure);
     this.#scale = Math.max(1, Math.floor(20 * Math.min(1.5, room.width / natural.width, room.height / natural.height)) / 20 || 1);
-    this.width = Math.max(500, room.width) / this.#scale;
+    this.width = Math.max(leastWidth, room.width) / this.#scale;
     this.height = room.height / this.#scale;
   }
 

@@ -24,6 +24,8 @@ export interface PaintedLanes extends Painted {
   readonly scale: TimeScale;
 }
 
+/** The handle and the buttons stay in sight in a zoomed window. */
+const MIN_WIDTH = 280;
 const MIN_ROW = 17;
 const MAX_ROW = 26;
 const FOLDED_ROW = 21;
@@ -32,7 +34,7 @@ const SWITCH = 14;
 const AXIS = 40;
 
 export function paintLanes(lanes: Lanes, room: LanesRoom): PaintedLanes {
-  const canvas = new Canvas(room);
+  const canvas = new Canvas(room, room, MIN_WIDTH);
   const { pen, width } = canvas;
   const isWide = width >= 800;
   const scale = { fromUs: lanes.fromUs, toUs: lanes.toUs, left: isWide ? 132 : 98, right: width - (isWide ? 104 : 80) };
