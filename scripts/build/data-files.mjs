@@ -22,7 +22,14 @@ export const dataFiles = [
 /** Renews what depends on a bundle that esbuild has just written. */
 export function finishBundle(file, metafile) {
   if (file === 'serve/kubelab.cjs') chmodSync(path.join(dist, file), 0o755);
+  if (file === 'webview/main.js') escapeToAscii(path.join(dist, file));
   if (file === 'host/worker.cjs') writeWorkerParts(metafile.outputs[`dist/${file}`].imports);
+}
+
+/** With one character outside Latin-1, a browser reads the whole page with two bytes for each. esbuild leaves those in Lit's templates. */
+function escapeToAscii(file) {
+  const escape = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  writeGenerated(file, readFileSync(file, 'utf8').replaceAll(/[\u0080-\uffff]/g, escape));
 }
 
 /** A browser cannot list a folder, so this file names what the worker may load. */
