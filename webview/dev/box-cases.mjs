@@ -63,5 +63,16 @@ export const inBoxes = [
       await page.locator(`[data-object="${object}"]:focus`).waitFor();
     },
   },
-  { name: 'inside-docker', do: [shell('docker run -d --name web -p 8080:80 nginx:1.27')], box: { kind: 'container', name: '' } },
+  {
+    name: 'inside-docker: a new container appears in the open box',
+    box: { kind: 'container', name: '' },
+    async use(page) {
+      // The computer and its containers end with the last terminal.
+      const terminal = { terminal: 1000, columns: 80, rows: 9, history: [], folder: { key: 'page', name: 'page', isLesson: true } };
+      await page.evaluate((params) => globalThis.live.call('openTerminal', params), terminal);
+      await page.evaluate((words) => globalThis.perform(words), ['resume', shell('docker run -d -p 8080:80 nginx:1.27'), 'pause']);
+      await page.locator('kl-box text', { hasText: '172.17.0.2' }).first().waitFor();
+    },
+  },
+  { name: 'inside-docker', box: { kind: 'container', name: '' } },
 ];

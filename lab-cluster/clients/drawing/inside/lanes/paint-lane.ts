@@ -124,8 +124,9 @@ function numberedMarks({ scale, row }: Track, marks: readonly LaneMark[]): reado
   const placed: PlacedMark[] = [];
   // The kubelet also probes out of turn, so a number may step aside by its own width. The decisive one points at its effect, and stays.
   for (const { mark, x: exact } of counted.reverse()) {
-    const x = Math.min(exact, (placed.at(-1)?.x ?? Infinity) - 2 * radius);
-    if (exact - x > (mark.isDecisive ? 1 : 2 * radius) || x < scale.left - 3 || digits > 2) return [];
+    const leftmost = scale.left - 3 + 2 * radius * (counted.length - placed.length - 1);
+    const x = Math.min(Math.max(exact, leftmost), (placed.at(-1)?.x ?? Infinity) - 2 * radius);
+    if (Math.abs(exact - x) > (mark.isDecisive ? 3 : 2 * radius) || x > scale.right || digits > 2) return [];
     placed.push({ mark, x, radius });
   }
   return placed;
