@@ -69,6 +69,8 @@ const FORMATTERS = [
   'lab-cluster/cluster/view/why/words.ts asClause',
   'lab-cluster/cluster/view/why/words.ts lowerFirst',
   'lab-cluster/features/try/hidden-secrets.ts hidingSecrets',
+  'lab-cluster/features/change/watch/secret-values.ts hidingValuesOf',
+  'lab-cluster/features/change/watch/words.ts shortened',
   'webview/store/format.ts begun',
   'webview/store/verdicts.ts withoutMarks',
   'lab-cluster/cluster/view/named-object.ts namedObject',

@@ -373,6 +373,17 @@ test.each([
   expect(JSON.stringify(report)).not.toMatch(/sesame|c2VzYW1l|424242|old-value|b2xkLX/);
 });
 
+test('a template that needs a missing dependency does not count as deleted', async () => {
+  const { outcome, lines } = await triedChange(
+    { ...helm(claim('a')), 'templates/more.yaml': settings('a') },
+    {
+      'Chart.yaml': `${CHART['Chart.yaml']}dependencies: [{name: disks, version: 1.0.0, repository: "https://charts.example.com"}]\n`,
+      'templates/all.yaml': claim('a', '{{ include "disks.class" . }}'),
+    },
+  );
+  expect([outcome, lines]).toEqual(['not-judged', []]);
+});
+
 test('starts no cluster for a change that alters no object', async () => {
   const steps: string[] = [];
   const report = await triedChange(plain(web()), plain(`# A comment.\n${web()}`), { progress: (text) => void steps.push(text) });

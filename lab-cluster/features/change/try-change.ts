@@ -6,7 +6,7 @@ import { type Release, releaseOf } from '../../clients/project/release.ts';
 import { needsToTry } from '../try/try-project.ts';
 import { objectNameOf, type Written } from '../try/trial.ts';
 import type { ChangeReport, ChangeRequest, ChangeResult, EnvironmentReport, NotJudged, Side } from './change-types.ts';
-import { fileEffects, isReadable, restsOnMadeUpValue } from './run/file-effects.ts';
+import { fileEffects, isReadable, restsOnMadeUpValue, skipsOtherTemplates } from './run/file-effects.ts';
 import { withHelm3 } from './run/helm-version.ts';
 import { OldVersions } from './run/old-versions.ts';
 import { newNeeds, type Sides } from './run/needs.ts';
@@ -55,7 +55,7 @@ async function tryEnvironment(environment: TouchedEnvironment, request: ChangeRe
   };
   const sides: Sides = { previous: write(before, 'previous', oldRelease), next: write(after, 'next', newRelease) };
   // Without all its new objects, an application would seem to delete the others. So it stays as it is.
-  const unread = pairs.filter((pair) => pair.isChanged && !isReadable(pair.after, sides.next.release));
+  const unread = pairs.filter((pair) => pair.isChanged && (!isReadable(pair.after, sides.next.release) || skipsOtherTemplates(pair)));
   const applied = pairs.filter((pair) => pair.isChanged && !unread.includes(pair));
   const applications = pairs.flatMap((pair) => (unread.includes(pair) ? pair.before : pair.after) ?? []);
   const next = unread.length === 0 ? sides.next : write({ ...after, applications }, 'next');
@@ -81,7 +81,7 @@ async function tryEnvironment(environment: TouchedEnvironment, request: ChangeRe
       place,
     })),
     ...(isExplained ? [] : unread).map((pair) => ({
-      text: `${pair.after?.name} was not tried, because its files have an error. kubelab check explains it.`,
+      text: `${pair.after?.name} was not tried, because a part of it cannot be read or rendered. kubelab check says why.`,
       objects: [],
     })),
   ];

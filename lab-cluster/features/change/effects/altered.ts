@@ -61,7 +61,7 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
     const text = `The hook ${title} ${next ? (previous ? 'changes' : 'is new') : 'is removed'}, and does not run in this upgrade.`;
     return [{ kind: 'changed', reason: 'hook', object: next ?? previous, fields: editedFields(change), text }];
   }
-  if (change.after === undefined && (step === undefined || (step.type === 'rejected' && step.isShared))) {
+  if (step === undefined ? previous !== undefined && fields.length === 0 : step.type === 'rejected' && step.isShared) {
     const edited = editedFields(change);
     return edited.length === 0
       ? []

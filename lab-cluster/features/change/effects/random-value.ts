@@ -69,5 +69,7 @@ async function renderedAgain(cluster: Cluster, { files, rendered }: ChartPart, h
 }
 
 function differingValues(left: unknown, right: unknown): readonly Path[] {
-  return changedFields(left, right).filter((field) => valueAt(left, field) !== undefined && valueAt(right, field) !== undefined);
+  return changedFields(left, right).filter(
+    (field) => valueAt(left, field) !== undefined && ['string', 'number'].includes(typeof valueAt(right, field)),
+  );
 }

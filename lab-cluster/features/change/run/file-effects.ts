@@ -1,5 +1,6 @@
 // Compares what is wrong in the files of the two versions before anything runs, such as a chart that does not render.
 import { isIgnored } from '../../../clients/application/mistake-names.ts';
+import { type ChartPart, isChart } from '../../../clients/project/installer.ts';
 import type { ProjectApplication } from '../../../clients/project/project-types.ts';
 import type { Release } from '../../../clients/project/release.ts';
 import { errorsIn, filledLinesOf, withoutFilledLines } from '../../try/file-causes.ts';
@@ -7,6 +8,7 @@ import { type Found, reportedCause } from '../../try/finding.ts';
 import { orderCauses } from '../../try/order.ts';
 import { nameKey, type Written } from '../../try/trial.ts';
 import type { ChangeEffect, EnvironmentReport, Side } from '../change-types.ts';
+import type { ApplicationPair } from '../touched/touched-types.ts';
 import { verdictOn } from '../watch/reported.ts';
 import { hidingValuesOf } from '../watch/secret-values.ts';
 import { shortened } from '../watch/words.ts';
@@ -24,6 +26,19 @@ interface FileCause extends Found {
 /** Whether all its parts can be parsed and rendered. */
 export function isReadable(application: ProjectApplication | undefined, { parts }: Release): boolean {
   return parts.every(({ source, isUnreadable }) => !isUnreadable || application?.parts.includes(source) !== true);
+}
+
+/** A template that needs a missing dependency is skipped. If only one version skips it, its objects would seem to come or go. */
+export function skipsOtherTemplates({ before, after }: ApplicationPair): boolean {
+  const [old, next] = [before, after].map((application) => application?.parts.find(isChart));
+  const skippedIn = ({ rendered: { request } }: ChartPart): readonly string[] =>
+    (request.preparation?.skipped ?? []).map((path) => path.slice(request.chart.length));
+  const skipsMore = (one: ChartPart, other: ChartPart): boolean =>
+    skippedIn(one).some(
+      (path) =>
+        /\.ya?ml$/.test(path) && !skippedIn(other).includes(path) && other.files.text(other.rendered.request.chart + path) !== undefined,
+    );
+  return old !== undefined && next !== undefined && (skipsMore(old, next) || skipsMore(next, old));
 }
 
 export function restsOnMadeUpValue({ fails, place, reason }: ChangeEffect, next: Written): boolean {

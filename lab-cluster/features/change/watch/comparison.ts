@@ -21,10 +21,16 @@ const RISKS: Partial<Record<ObservedName, readonly Mistake['name'][]>> = {
   'pods-refused': ['no-room-for-update'],
 };
 
-/** The object as it was, also under another name. A hook may have only a manifest. */
+/** The object as it was, also under another name or in another namespace. A hook may have only a manifest. */
 function predecessorOf(object: KubeObject, { before, previous, successors }: Past): KubeObject | undefined {
-  const renamed = [...(successors ?? [])].find(([, next]) => idOf(next.object) === idOf(object));
-  return namesakeIn(before, object) ?? renamed?.[0].object ?? namesakeIn(previous, object);
+  const isOwn = (each: KubeObject): boolean => before.rulings.has(idOf(each));
+  const renamed = [...(successors ?? [])].find(([, successor]) => idOf(successor.object) === idOf(object));
+  return (
+    namesakeIn(before, object) ??
+    renamed?.[0].object ??
+    namesakeIn(previous, object) ??
+    before.model.around.named({ kind: object.kind, name: object.metadata.name }).find(isOwn)
+  );
 }
 
 /** Those that the cluster shows, and those that only the files show. */
