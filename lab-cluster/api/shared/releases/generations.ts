@@ -9,7 +9,7 @@ interface Correction {
   readonly minor?: string;
 }
 
-/** Generation 1 is kubelab 0.1 to 0.9, 2 is 0.10 and 0.11, 3 is 0.12 to 0.16, 4 is 0.17, and 5 follows. Never add to a released generation: begin the next one. */
+/** Generation 1 is kubelab 0.1 to 0.9, 2 is 0.10 and 0.11, 3 is 0.12 to 0.14, 4 is 0.16, and 5 begins with 0.17. Never add to a released generation: begin the next one. */
 export const CORRECTIONS = {
   /** Before, the APIService of resource.k8s.io came with the group's first object. */
   AllApiServicesAtStart: { since: 2, minor: '1.34' },
