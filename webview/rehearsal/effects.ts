@@ -46,22 +46,17 @@ function effectRow(
 ): TemplateResult {
   // All rows have the same button, so a screen reader needs the sentence with each.
   const sentence = `effect-${id}`;
+  const replay = html`<button class="replay" aria-describedby=${sentence} title="Show this moment in the cluster view"
+    @click=${() => send({ type: 'replayEffect', id })}>${icon('play')}Replay</button>`;
+  const intended = html`If you intend this, ignore <code title="Add this name to the setting kubelab.ignoredFindings">${acceptWith}</code>.`;
   return html`<li>
-    <div>
-      <p id=${sentence}>${text}</p>
-      ${advice === '' ? nothing : html`<p class="muted">→ ${withPageLabels(advice)}.</p>`}
-      <p class="facts small">
-        ${place === undefined ? nothing : html`<button class="link" @click=${() => send({ type: 'openEffect', id })}>${icon('file')}${place}</button>`}
-        ${environment === undefined ? nothing : html`<span>in ${environment}</span>`}
-        ${fails || isAccepted ? html`<span class="tag">${fails ? 'fails the upgrade' : 'accepted'}</span>` : nothing}
-        ${fails && acceptWith ? html`<code title="If this is intended, add this name to the setting kubelab.ignoredFindings">${acceptWith}</code>` : nothing}
-      </p>
-    </div>
-    ${
-      hasReplay
-        ? html`<button class="replay" aria-describedby=${sentence} title="Show this moment in the cluster view"
-      @click=${() => send({ type: 'replayEffect', id })}>${icon('play')}Replay</button>`
-        : nothing
-    }
+    <p><span id=${sentence}>${text}</span>
+      ${fails || isAccepted ? html`<span class="tag">${fails ? 'harmful' : 'accepted'}</span>` : nothing}</p>
+    ${advice === '' && acceptWith === undefined ? nothing : html`<p class="small">→ ${advice && `${withPageLabels(advice)}.`} ${acceptWith && intended}</p>`}
+    <p class="facts small">
+      ${hasReplay ? replay : nothing}
+      ${place === undefined ? nothing : html`<button class="link" @click=${() => send({ type: 'openEffect', id })}>${icon('file')}${place}</button>`}
+      ${environment === undefined ? nothing : html`<span>in ${environment}</span>`}
+    </p>
   </li>`;
 }

@@ -49,10 +49,11 @@ article .actions{margin-top:8px}
 .effect-group .seal{grid-row:1/3;width:26px;height:26px;box-shadow:inset 0 0 0 1px var(--edge)}
 .effect-group .seal .icon{width:16px;height:16px}
 .effect-group h2{margin:2px 0 0;font-size:1.08em}
-.effect-group li{display:flex;align-items:flex-start;justify-content:space-between;gap:12px}
+.effect-group li{line-height:1.45}
 .effect-group li+li{margin-top:8px}
-.effect-group p,.effect-group .facts code{margin:0}
-.effect-group .facts{gap:2px 10px}
+.effect-group p{margin:0 0 3px}
+.effect-group code{display:inline-block;padding:0 2px}
+.effect-group .facts{gap:2px 10px;margin:4px 0 0}
 .tag{padding:0 7px;border:1px solid var(--edge);border-radius:10px;font-size:.93em;font-weight:400;color:var(--fg);
   background:color-mix(in srgb,var(--tone) 16%,var(--bg))}
 .replay{display:inline-flex;flex:none;align-items:center;gap:2px;min-height:24px;padding:0 10px 0 5px;border:1px solid var(--line);border-radius:12px;

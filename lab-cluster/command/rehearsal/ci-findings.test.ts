@@ -34,3 +34,25 @@ test.each([
 ] as const)('only a pass has no entry (%#)', (outcome, notJudged, expected) => {
   expect(ciFindings({ outcome, findings: [], notJudged }, '/a.yaml')).toMatchObject(expected);
 });
+
+test('lists each effect of an upgrade, and marks no line that only the old version has', () => {
+  const common = {
+    reason: '',
+    fields: [],
+    others: [],
+    text: 'It changes.',
+    advice: '',
+    isAccepted: false,
+    environment: undefined,
+    instant: undefined,
+  };
+  const effects = [
+    { ...common, kind: 'data-deleted', fails: true, place: { file: 'a.yaml', line: 7, side: 'previous' } },
+    { ...common, kind: 'created', fails: false, place: { file: 'a.yaml', line: 3, side: 'next' } },
+  ] as const;
+  const change = { tools: ['Flux'], effects, sharedMistakes: 0, sharedLosses: [] };
+  expect(ciFindings({ outcome: 'failed', findings: [], notJudged: [], change }, undefined)).toMatchObject([
+    { severity: 'error', rule: 'data-deleted', line: undefined },
+    { severity: 'information', rule: 'created', line: 3 },
+  ]);
+});

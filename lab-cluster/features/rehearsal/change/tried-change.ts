@@ -42,7 +42,10 @@ export async function triedChange(
     // Environments of one base have the same mistakes.
     sharedMistakes: Math.max(0, ...environments.map(({ sharedMistakes }) => sharedMistakes)),
     notJudged: [...environments.flatMap((each) => each.notJudged), ...notJudged],
-    assumptions: environments.flatMap(({ assumptions }) => assumptions),
+    assumptions: [
+      'The effects of the upgrade come from a further run without traffic, as in kubelab try --from.',
+      ...environments.flatMap(({ assumptions }) => assumptions),
+    ],
   };
 }
 
