@@ -2,6 +2,7 @@
 import { baselineText } from '../../features/change/report/baseline.ts';
 import type { RehearsalArguments } from '../../features/cluster-commands/rehearsal-arguments.ts';
 import type { ReadApplication } from '../../features/rehearsal/callers/read-application.ts';
+import { loadChange } from '../../features/change/load-change.ts';
 import { loadRehearsal } from '../../index.ts';
 import { readImageFolder } from '../image-folder.ts';
 import { type NamedRequest, requestOf } from '../project-request.ts';
@@ -25,6 +26,8 @@ export function readRehearsed(args: RehearsalArguments): Rehearsed {
   };
   const named = { ...request, from: previous?.request.paths ?? [], images: args.images === undefined ? [] : readImageFolder(args.images) };
   const application = loadRehearsal().readApplication(named, recordedFiles(reads, files), previous);
+  // The remarks must also cover the files that only other environments read.
+  if (versions?.from.type === 'revision') loadChange().touchedBy(versions.previous, versions.next);
   const { unknown = [], notes = [] } = versions?.remarks() ?? {};
   const compared = versions?.from.type === 'revision' ? [`The previous version is ${baselineText(versions.from)}.`] : [];
   return {

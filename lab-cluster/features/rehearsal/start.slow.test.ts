@@ -197,3 +197,12 @@ test('hides the value of a Secret that a failing container has printed', async (
   const { findings } = await reportOf(`${secret}\n---\n${flowWorkload('worker', { image: 'busybox:1.36', container })}`, { only });
   expect(findings).toMatchObject([{ because: expect.stringContaining('“wrong ***”') }]);
 });
+
+test('rejects a second manifest that changes an immutable field, and does not judge a lone HelmRelease', async () => {
+  const secret = (type: string): string => `{ apiVersion: v1, kind: Secret, metadata: { name: login }, type: ${type} }`;
+  const release = '{ apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: { name: cache }, spec: {} }';
+  expect(await reportOf([secret('a'), secret('b'), release].join('\n---\n'), { only, ignored: ['rejected'] })).toMatchObject({
+    ignored: [{ because: expect.stringContaining('immutable') }],
+    notJudged: [{ cause: 'unknown-kind' }],
+  });
+});

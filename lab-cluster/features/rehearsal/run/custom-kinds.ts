@@ -6,8 +6,9 @@ import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import { delivers } from '../../change/watch/custom-kinds.ts';
 import type { Run } from './run.ts';
 
-/** These observe an application, or make Secrets that have stand-ins. It runs the same without their operators. */
-const ACCESSORY_GROUPS = /^(?:monitoring\.(?:coreos|googleapis)\.com|cert-manager\.io|external-secrets\.io|bitnami\.com)$/;
+/** These observe an application, deliver its files, or make Secrets that have stand-ins. It runs the same without their operators. */
+const ACCESSORY_GROUPS =
+  /^(?:monitoring\.(?:coreos|googleapis)\.com|cert-manager\.io|external-secrets\.io|bitnami\.com|(?:kustomize|source)\.toolkit\.fluxcd\.io)$/;
 
 export interface MissingKind {
   readonly group: string;
@@ -29,7 +30,11 @@ export function hasStandInDefinition({ store }: Run, { apiVersion, kind }: KubeO
 
 /** Scenarios leave such an object out. */
 export function isAccessory(run: Run, object: KubeObject): boolean {
-  return delivers(object) || (ACCESSORY_GROUPS.test(groupOf(object.apiVersion)) && hasStandInDefinition(run, object));
+  const group = groupOf(object.apiVersion);
+  const isOfTool = delivers(object) || (group === 'argoproj.io' && object.kind === 'AppProject');
+  // The reader has then followed these objects, and has named what they fetch from elsewhere.
+  if (isOfTool && run.setup.release.parts.some(({ source }) => source.delivery?.place !== undefined)) return true;
+  return ACCESSORY_GROUPS.test(group) && hasStandInDefinition(run, object);
 }
 
 /** The definitions in a chart's crds/ are among the applied objects. */

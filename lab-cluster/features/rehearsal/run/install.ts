@@ -1,5 +1,6 @@
 // Installs a version with its own tools, and with the repairs to prove.
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { applyEdit } from '../../../clients/application/apply-edit.ts';
 import { deliveryOf } from '../../../clients/project/delivery/detect.ts';
@@ -14,11 +15,14 @@ import { needsOfRun } from './stand-ins.ts';
 export async function install(run: Run): Promise<void> {
   const { release } = run.setup;
   const options = optionsFor(run, release);
+  const plain = release.parts.flatMap(({ source, manifests }) => (deliveryOf(source).tool === 'kubectl' ? manifests.filter(isNamed) : []));
+  const idOf = ({ apiVersion, kind, metadata }: KubeObject): string =>
+    [apiVersion, kind, metadata.namespace || release.namespace, metadata.name].join();
+  const last = new Map(plain.map((manifest) => [idOf(manifest), manifest]));
   // A late Namespace has its own finding. Its labels, such as those of Pod Security, must still count for all its pods.
-  for (const { source, path, manifests } of release.parts)
-    if (deliveryOf(source).tool === 'kubectl')
-      for (const manifest of manifests.filter(isNamed).filter(isNamespace))
-        await run.installer.apply([options.adapt(manifest)], { source: path, namespace: release.namespace });
+  // The installer sends only the last manifest of an object, but kubectl sends each, and an immutable field may differ.
+  for (const manifest of [...plain.filter(isNamespace), ...plain.filter((each) => last.get(idOf(each)) !== each)])
+    await applyOne(run, options.adapt(manifest), release.namespace);
   const onStep = (step: Step): void => {
     options.onStep(step);
     reportFailure(run, step);
@@ -76,10 +80,12 @@ function reportFailure(run: Run, step: Step): void {
 
 async function addRepairs(run: Run): Promise<void> {
   const { changes, release } = run.setup;
-  for (const { added, object } of changes) {
-    if (!isNamed(added)) continue;
-    for (const outcome of await run.installer.apply([added], { source: 'the repair', namespace: object.namespace ?? release.namespace }))
-      if (!outcome.ok) run.report({ type: 'rejected', object: added, ...refusalOf(outcome) });
-      else if (outcome.after !== undefined) run.applied.add(run.keyOf(outcome.after));
-  }
+  for (const { added, object } of changes) await applyOne(run, added, object.namespace ?? release.namespace);
+}
+
+async function applyOne(run: Run, object: unknown, namespace: string): Promise<void> {
+  if (!isNamed(object)) return;
+  for (const outcome of await run.installer.apply([object], { source: '', namespace }))
+    if (!outcome.ok) run.report({ type: 'rejected', object, ...refusalOf(outcome) });
+    else if (outcome.after !== undefined && !isAccessory(run, outcome.after)) run.applied.add(run.keyOf(outcome.after));
 }
