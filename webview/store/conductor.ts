@@ -133,9 +133,7 @@ export class Conductor implements UserActions {
       case 'showStep':
         return this.showTrace(message.span);
       case 'showPast':
-        this.replays.stop();
-        this.#store.dispatch({ do: 'scene', scene: { kind: 'cluster-past', timeUs: message.timeUs } });
-        return message.object === undefined ? undefined : this.selectObject(message.object);
+        return this.#showPast(message.timeUs, message.object);
       case 'showApplication':
         this.returnToLive();
         return this.chooseTab('application');
@@ -155,6 +153,12 @@ export class Conductor implements UserActions {
       default:
         return;
     }
+  }
+
+  #showPast(timeUs: Micros, object: string | undefined): void {
+    this.replays.stop();
+    this.#store.dispatch({ do: 'scene', scene: { kind: 'cluster-past', timeUs } });
+    if (object !== undefined) this.selectObject(object);
   }
 
   setVisible(visible: boolean): void {
