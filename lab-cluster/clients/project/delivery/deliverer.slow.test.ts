@@ -302,6 +302,12 @@ describe('kubectl and Helm', () => {
     ],
   ]);
 
+  test('an unknown flag hides nothing from a first installation', async () => {
+    const cluster = bootedCluster({ workers: 1 });
+    const release = releaseOf(projectWith({ 'a.yaml': a + invalid, ...config('tool: kubectl --prune') }));
+    expect((await new Installer(new ClusterApi(cluster), cluster).deliver(release)).map(lineOf)).toEqual(['a created', 'bad rejected']);
+  });
+
   test("the flag wins over an application's tool, and that over the project's", () => {
     const files = { ...chart(a), 'plain/b.yaml': b, ...config('tool: argocd\napplications: [{path: app, tool: helm3}, {path: plain}]') };
     const tools = (request = {}): unknown =>

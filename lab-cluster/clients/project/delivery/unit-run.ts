@@ -98,8 +98,9 @@ export class UnitRun {
     return unit && unitKey(unit) !== unitKey(this.batch.delivery.unit) ? unit : undefined;
   }
 
+  /** A first installation writes every object, so that its caller can judge them all. */
   unmodelled(item: Item): UnmodelledOption | undefined {
-    if (this.round.isLenient) return undefined;
+    if (this.round.number === 1) return undefined;
     const name = item.options.unmodelled;
     return name === undefined ? this.batch.delivery.unmodelled.find(({ targets }) => isTarget(item, targets)) : { name };
   }
