@@ -10,7 +10,9 @@ export interface Line {
   readonly line: number;
 }
 
-const DEPENDS_ON_CLUSTER = /\blookup\s|\.Release\.(?:IsUpgrade|IsInstall|Revision)\b/;
+export const DEPENDS_ON_CLUSTER = /\blookup\s|\.Release\.(?:IsUpgrade|IsInstall|Revision)\b/;
+const RANDOM =
+  /\b(?:rand(?:Alpha|AlphaNum|Numeric|Ascii|Bytes|Int)|uuidv4|gen(?:CA|PrivateKey|SelfSignedCert)|htpasswd|bcrypt)\b|(?:\{\{-?|\() *now\b/;
 
 /** The lines that its counterpart lacks, without comments. */
 export function ownLines(versions: Both<Version>, { side, project, counterpartOf }: Version, path: string): readonly Line[] {
@@ -36,16 +38,13 @@ export function isTemplateFile(path: string): boolean {
   return path.includes('/templates/') && !/\/NOTES\.txt$|\/templates\/tests?\//.test(path);
 }
 
-/** A template that asks the cluster can give the same first installation, and another upgrade. */
+/** An edited chart that asks the cluster or draws random values can give the same preview, and still change objects in its upgrade. */
 export function upgradesDifferently(versions: Both<Version>, { version, application }: Member): boolean {
-  return application.parts
-    .filter(isChart)
-    .flatMap(inputsOf)
-    .some(
-      (path) =>
-        isTemplateFile(path) &&
-        version.hasChanged(path) &&
-        DEPENDS_ON_CLUSTER.test(version.project.files.text(path) ?? '') &&
-        ownLines(versions, version, path).length > 0,
-    );
+  const isEdited = (path: string): boolean => version.hasChanged(path) && ownLines(versions, version, path).length > 0;
+  const varies = (path: string): boolean => [DEPENDS_ON_CLUSTER, RANDOM].some((sign) => sign.test(version.project.files.text(path) ?? ''));
+  return application.parts.filter(isChart).some((part) => {
+    const templates = inputsOf(part).filter(isTemplateFile);
+    const settings = inputsOf(part).filter((path) => /\/(?:Chart|values)\.yaml$/.test(path));
+    return [...templates, ...settings, ...part.rendered.request.valueFiles].some(isEdited) && templates.some(varies);
+  });
 }

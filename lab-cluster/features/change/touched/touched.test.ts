@@ -146,6 +146,18 @@ test.each<[string, Edits, Edits, readonly string[]]>([
     ['chart: helm4(chart-a) → helm4(chart-a b)', 'chart with values-prod.yaml: helm4(chart-p) → helm4(chart-p b)'],
   ],
   [
+    'only the version of a chart with a random value',
+    chartFiles('c', map('a', '{a: {{ randAlpha 9 }} }')),
+    { 'c/Chart.yaml': 'apiVersion: v2\nname: c\nversion: 9.0.0\n' },
+    ['c: helm4(a) → helm4(a)'],
+  ],
+  [
+    'a value that only an upgrade reads',
+    chartFiles('c', map('a', '{a: "{{ and .Release.IsUpgrade .Values.wipes }}" }')),
+    { 'c/values.yaml': 'wipes: true' },
+    ['c: helm4(a) → helm4(a)'],
+  ],
+  [
     'a lookup',
     chartFiles('c', map('a', '{a: {{ (lookup "v1" "Secret" "a" "a").x | default "b" }} }')),
     { 'c/templates/a.yaml': map('a', '{a: b }') },

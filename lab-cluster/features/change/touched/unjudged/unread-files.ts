@@ -1,4 +1,5 @@
 // Names the changed files that could reach a cluster, and whose change no rendered object shows.
+import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
 import { isSopsText } from '../../../../clients/application/sops.ts';
 import { grouped } from '../../../../clients/application/surroundings.ts';
 import { KUSTOMIZATIONS } from '../../../../clients/manifests/file-role.ts';
@@ -14,7 +15,7 @@ import { projectFiles } from '../../../../clients/sources/project-files.ts';
 import { basesOf, kustomizationIn, namedPaths, nameOf } from '../../../../clients/sources/source-of.ts';
 import { failuresOf } from '../members.ts';
 import type { Pair } from '../pairs.ts';
-import { isTemplateFile, ownLines } from '../templates.ts';
+import { DEPENDS_ON_CLUSTER, isTemplateFile, ownLines } from '../templates.ts';
 import type { Unjudged } from '../touched-types.ts';
 import { both, otherSide, SIDES, type Version } from '../versions.ts';
 import { changedLine, type Comparison } from './comparison.ts';
@@ -148,10 +149,12 @@ function unrenderedLine({ versions, changed }: Comparison, version: Version, pat
   const isHelper = nameOf(path).startsWith('_');
   const documents = charts.flatMap(documentsOf).filter(({ source }) => isHelper || source === path);
   const sources = new Set(documents.map(({ source }) => version.nameOf(source))).add(version.nameOf(path));
-  if (!changed.some(({ member, source }) => sources.has(member.version.nameOf(source))))
-    return documents.length === 0 || /\{\{-? *(?:if|with|range|define)\b/.test(version.project.files.text(path) ?? '')
-      ? lines[0]?.line
-      : undefined;
+  const template = version.project.files.text(path) ?? '';
+  const output = changed.filter(({ member, source }) => sources.has(member.version.nameOf(source)));
+  const { before, after } = both((side) => output.flatMap(({ member, value }) => (member.version.side === side ? [value] : [])));
+  // Only the run shows what a template makes of the cluster's answers.
+  if (output.length === 0 || (deepEqual(before, after) && !DEPENDS_ON_CLUSTER.test(template)))
+    return documents.length === 0 || /\{\{-? *(?:if|with|range|define)\b/.test(template) ? lines[0]?.line : undefined;
   return lines.find(({ text }) => {
     const key = /^[ -]*([\w./-]+:)(?: |$)/.exec(text)?.[1];
     return key !== undefined && !documents.some((document) => document.text.includes(key));
