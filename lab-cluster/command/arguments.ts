@@ -379,6 +379,7 @@ function tryArguments(sources: SourceArguments, { values, given }: CommandLine, 
   const all = (wanted: string): readonly string[] => given.flatMap(([flag, value]) => (flag === wanted ? [value] : []));
   const from = all('--from').flatMap(expandPattern);
   if (from.length === 0 && format === 'markdown') return '--format markdown describes a change: add --from, such as --from main';
+  if (from.length === 0 && values.has('--tool')) return '--tool says how a change is applied: add --from, such as --from main';
   const misfit = FOR_ONE_VERSION.find((flag) => from.length > 0 && values.has(flag));
   if (misfit !== undefined) return `${misfit} is for a try of one version: leave out ${misfit} or --from`;
   if (from.includes('-') && run.files.includes('-')) return 'only one version can come from standard input';

@@ -1,4 +1,5 @@
 // The texts of `kubelab --help`.
+import { TOOL_CHOICES } from '../clients/project/delivery/delivery-types.ts';
 import { manualReference } from '../base/text/manual-reference.ts';
 import { TEST_USAGE } from '../features/cluster-commands/rehearsal-arguments.ts';
 import { MAX_DRAWN_OBJECTS } from '../clients/manifests/picture/drawn-objects.ts';
@@ -94,6 +95,7 @@ const CHANGE_USAGE = `With --from, it shows what a change does: it runs the old 
 the pods. It lists what is deleted, rejected, unavailable or replaced, worst first. A harmless change exits with 0.
 
   --from OLD            a Git revision such as main or HEAD, or a folder. For a branch, the merge base counts
+  --tool NAME           what deploys the files, if kubelab detects the wrong one: ${TOOL_CHOICES.join(', ')}
   --format markdown     a comment for a pull request. kubelab does not post it
   --ignore EFFECT:NAME  accept an effect that you intend, such as data-deleted:cache`;
 

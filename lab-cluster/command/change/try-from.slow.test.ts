@@ -82,6 +82,7 @@ test('wrong arguments get one sentence, and a comment that says so', async () =>
     'try out --from main': 'Git ignores "out"',
     'try - --from main': 'no old version of standard input',
     'try --from main --fail node-1': 'leave out --fail or --from',
+    'try --tool flux': '--tool says how a change is applied',
     'try --from main --tool helm': '--tool takes one of kubectl, helm3',
     'try --format markdown': 'add --from',
     'try --from master --format markdown': '\n<!-- kubelab-change -->\n.*could not be tried',

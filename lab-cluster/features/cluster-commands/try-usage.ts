@@ -1,8 +1,7 @@
 // The help of `kubelab try`, for the real command and for the simulated shell.
-import { TOOL_USAGE } from './chart-arguments.ts';
 import { AS_IN_CONFIG, RELEASE_SYNOPSIS, releaseUsage } from './release-arguments.ts';
 
-export const TRY_USAGE = `kubelab try [FOLDER…] [--all] [--format FORMAT] [--ignore NAMES] [--seed N] [--images DIR] [--tool NAME]
+export const TRY_USAGE = `kubelab try [FOLDER…] [--all] [--format FORMAT] [--ignore NAMES] [--seed N] [--images DIR]
   [--values FILE] [--set KEY=VALUE] [--release NAME] [--namespace NAME]
   ${RELEASE_SYNOPSIS}
 
@@ -16,7 +15,6 @@ entry, and prints one screen: what runs, what is wrong, what is assumed, and wha
   --ignore NAMES    accept these mistakes and warnings, with commas between them: NAME, or NAME:OBJECT for one object
   --seed N          another seed gives another history (default: 1)
   --images DIR      a folder of image files that describe your own images
-${TOOL_USAGE}
   --namespace NAME  the namespace of objects that name none; short: -n NAME (default: default)
   --values FILE     values on top of the chart's own; short: -f FILE. Repeat it for several files
   --set KEY=VALUE   a value on top of those, as in helm. Repeat it for several values

@@ -64,7 +64,7 @@ describe('kubelab', () => {
     ['control-plane add', ''],
     ['control-plane remove', 'control-plane'],
     ['fault', 'list forecast apply repair report backup'],
-    ['try --tool', 'kubectl helm3 helm4 argocd flux'],
+    ['test --tool', 'kubectl helm3 helm4 argocd flux'],
     ['fault backup', ''],
     ['fault repair', '2 all'],
     ['fault report', '1 2 all'],

@@ -14,7 +14,7 @@ import { loadTry } from '../../try/load-try.ts';
 import type { ComputerLink } from '../computer-link.ts';
 import { imagesIn, pathsOf, runningChoice, stepByStep, styled } from './own-cluster.ts';
 
-const FLAGS = new Set(['--format', '--ignore', '--seed', '--images', '--tool', ...SOURCE_FLAGS]);
+const FLAGS = new Set(['--format', '--ignore', '--seed', '--images', ...SOURCE_FLAGS]);
 const COLUMNS = 100;
 
 /** Returns the exit code. Throws an error with a sentence for the user. */
