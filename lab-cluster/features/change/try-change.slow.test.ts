@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { sliceOf } from '../../testing/slice.ts';
 import { argo, CHART, claim, database, type Files, flux, jobSpec, manifest, triedChange, web } from './testing.ts';
+import { sideWith } from './touched/testing.ts';
 
 const settings = (mode: string): string => manifest('v1 ConfigMap', 'settings', `data: {mode: ${mode}}`);
 const USES_SETTINGS = 'env: [{name: MODE, valueFrom: {configMapKeyRef: {name: settings, key: mode}}}]';
@@ -351,6 +352,19 @@ test('counts the mistakes of both versions, which stop nothing', async () => {
   expect([outcome, lines, environments[0]?.sharedMistakes]).toEqual(['passed', ['changed updated settings'], 2]);
 });
 
+test('does not pass a new unknown field, which only Helm 3 accepts', async () => {
+  const { outcome, environments } = await triedChange(helm(settings('a')), helm(`${settings('b')}imutable: true`));
+  expect([outcome, environments[0]?.notJudged[0]?.text]).toEqual(['not-judged', expect.stringContaining('--tool helm4')]);
+});
+
+test('only counts a file that cannot be parsed in either of two folders', async () => {
+  const broken = manifest('v1 ConfigMap', 'other', 'data: a: b');
+  const files = { '.git/HEAD': '', 'old/a.yaml': settings('a'), 'old/b.yaml': broken, 'new/a.yaml': settings('b'), 'new/b.yaml': broken };
+  const side = (folder: string) => sideWith(files, { paths: [`C:/shop/${folder}`] }, 'C:/shop');
+  const { outcome, lines, environments } = await triedChange({}, {}, { previous: side('old'), next: side('new') });
+  expect([outcome, lines, environments[0]?.sharedMistakes]).toEqual(['passed', ['changed updated settings'], 1]);
+});
+
 test('a Secret that an operator now makes gets a stand-in, and the operator is not judged', async () => {
   const { outcome, environments } = await triedChange(withFlux(client + login('c2VzYW1lLTQy')), plain(client + EXTERNAL));
   expect([outcome, environments[0]?.notJudged.map(({ objects }) => objects[0]?.kind)]).toEqual(['not-judged', ['ExternalSecret']]);
@@ -360,6 +374,7 @@ test.each([
   ['a rejected Secret', plain(manifest('v1 Secret', 'db-login', 'stringData: {password: 4242424242}'))],
   ['a Secret that cannot be parsed', plain(login('sesame-42: x: y'))],
   ['a Secret of a chart that cannot be parsed', helm(login('sesame-42: x: y'))],
+  ['a password that YAML takes for an alias', { ...helm(login('{{ .Values.word | b64enc }}')), 'values.yaml': 'word: *sesame' }],
   ['a message about another object', plain(login('c2VzYW1lLTQy') + manifest('v1 ConfigMap', 'a', '', 'labels: {a: "sesame-42!"}'))],
   [
     'the log of a container',

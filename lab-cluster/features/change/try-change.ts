@@ -1,20 +1,20 @@
 // Says what a change does to the running application, in each environment that it touches.
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { grouped } from '../../clients/application/surroundings.ts';
 import { deliveryOf, TOOL_NAMES } from '../../clients/project/delivery/detect.ts';
 import type { Project, ProjectApplication } from '../../clients/project/project-types.ts';
-import { type Release, releaseOf } from '../../clients/project/release.ts';
+import { isNamed, type Release, releaseOf } from '../../clients/project/release.ts';
 import { needsToTry } from '../try/try-project.ts';
 import { objectNameOf, type Written } from '../try/trial.ts';
 import type { ChangeReport, ChangeRequest, ChangeResult, EnvironmentReport, NotJudged, Side } from './change-types.ts';
 import { fileEffects, isReadable, restsOnMadeUpValue, skipsOtherTemplates } from './run/file-effects.ts';
-import { withHelm3 } from './run/helm-version.ts';
+import { withHelm3, withHelm4Rejection } from './run/helm-version.ts';
 import { OldVersions } from './run/old-versions.ts';
 import { newNeeds, type Sides } from './run/needs.ts';
 import { type Plan, runChange } from './run/run-change.ts';
 import { touchedBy } from './touched/touched.ts';
 import type { ApplicationPair, TouchedEnvironment } from './touched/touched-types.ts';
 import { worstFirst } from './watch/reported.ts';
-import { titlesOf } from './watch/words.ts';
 import type { Watched } from './watcher.ts';
 
 const NOTHING: Watched = { effects: [], notJudged: [], sharedMistakes: 0, assumptions: [] };
@@ -55,7 +55,7 @@ async function tryEnvironment(environment: TouchedEnvironment, request: ChangeRe
   };
   const sides: Sides = { previous: write(before, 'previous', oldRelease), next: write(after, 'next', newRelease) };
   // Without all its new objects, an application would seem to delete the others. So it stays as it is.
-  const unread = pairs.filter((pair) => pair.isChanged && (!isReadable(pair.after, sides.next.release) || skipsOtherTemplates(pair)));
+  const unread = pairs.filter((pair) => pair.isChanged && (!isReadable(pair, sides.next.release) || skipsOtherTemplates(pair)));
   const applied = pairs.filter((pair) => pair.isChanged && !unread.includes(pair));
   const applications = pairs.flatMap((pair) => (unread.includes(pair) ? pair.before : pair.after) ?? []);
   const next = unread.length === 0 ? sides.next : write({ ...after, applications }, 'next');
@@ -64,8 +64,7 @@ async function tryEnvironment(environment: TouchedEnvironment, request: ChangeRe
   if (typeof watched === 'string') return watched;
   if ('delivery' in watched) {
     const report = await tryEnvironment(withHelm3(environment), request);
-    const note = `You use Helm 3, because Helm 4 rejects an unknown or repeated field of ${titlesOf([watched.object ?? []].flat())}.`;
-    return typeof report === 'string' ? report : { ...report, assumptions: [note, ...report.assumptions] };
+    return typeof report === 'string' ? report : withHelm4Rejection(report, watched, next);
   }
   const ofVersions = oldVersions.remarks(newRelease.objects, sides.next);
   const madeUp = watched.effects.filter((effect) => restsOnMadeUpValue(effect, next));
@@ -103,8 +102,10 @@ function withTool({ name, parts }: ProjectApplication): EnvironmentReport['appli
 
 function bystandersIn(release: Release, applied: readonly ApplicationPair[]): (manifest: KubeObject) => boolean {
   const changed = new Set(applied.flatMap(({ after }) => after?.parts ?? []));
+  const written = release.parts.flatMap(({ source, manifests }) => manifests.filter(isNamed).map((object) => ({ source, object })));
+  const byName = grouped(written, ({ object }) => [object.metadata.name]);
   return (manifest) => {
-    const holders = release.parts.filter(({ manifests }) => manifests.some((each) => release.isManifestOf(each, objectNameOf(manifest))));
+    const holders = (byName.get(manifest.metadata.name) ?? []).filter(({ object }) => release.isManifestOf(object, objectNameOf(manifest)));
     return holders.length > 0 && !holders.some(({ source }) => changed.has(source));
   };
 }

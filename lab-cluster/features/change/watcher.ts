@@ -5,6 +5,7 @@ import { type Workload, workloadOf } from '../../clients/application/workload.ts
 import type { Step } from '../../clients/project/delivery/step-types.ts';
 import type { Release } from '../../clients/project/release.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
+import { hidingValuesOf } from '../try/hidden-secrets.ts';
 import type { ChangeRequest, EnvironmentReport, Side } from './change-types.ts';
 import { alteredObjects } from './effects/altered.ts';
 import { deletedData } from './effects/data-deleted.ts';
@@ -27,7 +28,6 @@ import { manifestOf, objectChanges } from './watch/object-changes.ts';
 import type { Observed } from './watch/observed.ts';
 import { effectOf, notJudgedOf, worstFirst } from './watch/reported.ts';
 import { restartPods } from './watch/restart.ts';
-import { hidingValuesOf } from './watch/secret-values.ts';
 import { settle } from './watch/settling.ts';
 import { idOf, judged, namesakeIn, type Snapshot, snapshotOf, Version } from './watch/snapshot.ts';
 

@@ -1,6 +1,7 @@
 // Rehearses an application: runs each scenario with each variation, proves the repairs, and writes the report.
 import { invariant } from '../../base/sim/invariant.ts';
 import { listed } from '../../base/text/phrases.ts';
+import { hidingValuesOf } from '../try/hidden-secrets.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { type TriedChange, triedChange } from './change/tried-change.ts';
 import { withChange } from './change/with-change.ts';
@@ -88,7 +89,7 @@ function setupOf(request: Types.RehearsalRequest): Setup | { readonly errors: re
   const { ignored = [], namespace = 'default', images = [], leftOut = [], needs, choice } = request;
   const release = new Release(request.sources, namespace);
   const previous = request.from && new Release(request.from, namespace);
-  const errors = [...nameErrors(request), ...release.errors];
+  const errors = [...nameErrors(request), ...release.errors.map(hidingValuesOf([]))];
   if (errors.length > 0)
     return { errors: [...errors, ...(release.objects.length === 0 ? leftOut.map(({ text }) => `note: ${text}`) : [])] };
   const size = sizeFor([release.objects, previous?.objects ?? []]);

@@ -1,16 +1,17 @@
 // Compares what is wrong in the files of the two versions before anything runs, such as a chart that does not render.
 import { isIgnored } from '../../../clients/application/mistake-names.ts';
 import { type ChartPart, isChart } from '../../../clients/project/installer.ts';
-import type { ProjectApplication } from '../../../clients/project/project-types.ts';
+import type { Part } from '../../../clients/project/project-types.ts';
 import type { Release } from '../../../clients/project/release.ts';
+import { relativePath } from '../../../clients/sources/places.ts';
 import { errorsIn, filledLinesOf, withoutFilledLines } from '../../try/file-causes.ts';
 import { type Found, reportedCause } from '../../try/finding.ts';
+import { hidingValuesOf } from '../../try/hidden-secrets.ts';
 import { orderCauses } from '../../try/order.ts';
 import { nameKey, type Written } from '../../try/trial.ts';
 import type { ChangeEffect, EnvironmentReport, Side } from '../change-types.ts';
 import type { ApplicationPair } from '../touched/touched-types.ts';
 import { verdictOn } from '../watch/reported.ts';
-import { hidingValuesOf } from '../watch/secret-values.ts';
 import { shortened } from '../watch/words.ts';
 import type { Sides } from './needs.ts';
 
@@ -23,9 +24,10 @@ interface FileCause extends Found {
   readonly mayQuoteSecret: boolean;
 }
 
-/** Whether all its parts can be parsed and rendered. */
-export function isReadable(application: ProjectApplication | undefined, { parts }: Release): boolean {
-  return parts.every(({ source, isUnreadable }) => !isUnreadable || application?.parts.includes(source) !== true);
+/** Whether all its new parts can be parsed and rendered. A broken file that stays the same hides no change. */
+export function isReadable({ before, after }: ApplicationPair, { parts }: Release): boolean {
+  const isOld = (part: Part): boolean => 'text' in part && before?.parts.some((old) => 'text' in old && old.text === part.text) === true;
+  return parts.every(({ source, isUnreadable }) => !isUnreadable || after?.parts.includes(source) !== true || isOld(source));
 }
 
 /** A template that needs a missing dependency is skipped. If only one version skips it, its objects would seem to come or go. */
@@ -84,16 +86,17 @@ export function fileEffects(sides: Sides, observed: readonly ChangeEffect[]): Pi
   return { effects: [...added, ...gone], sharedMistakes: [...next].filter(([key, each]) => old.has(key) && isOwn(each)).length };
 }
 
-/** By a key that stays the same when lines move. */
+/** By a key that stays the same when lines move, and in another folder. */
 function causesIn(written: Written): ReadonlyMap<string, FileCause> {
+  const { applications, root } = written.request.project;
   const ofParts = written.release.parts.flatMap((part) => {
     const { source, isUnreadable = false } = part;
     const mayQuoteSecret = 'text' in source && /kind["']?:\s*["']?Secret\b/.test(source.text);
     return withoutFilledLines(written, errorsIn(written, part)).map((found) => {
       const isFatal = isUnreadable && found.type === 'mistake';
       const facts = isFatal
-        ? [part.path.slice(written.request.project.root.length)]
-        : [found.identity].flat().filter((fact) => typeof fact === 'string' && !fact.startsWith('/'));
+        ? [relativePath(applications.find(({ parts }) => parts.includes(source))?.named ?? root, part.path)]
+        : [found.identity].flat().filter((fact) => typeof fact === 'string' && !/^(?:[a-z]:)?\//i.test(fact));
       return [JSON.stringify([found.name, facts]), { ...found, isFatal, mayQuoteSecret }] as const;
     });
   });

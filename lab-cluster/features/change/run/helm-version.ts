@@ -2,13 +2,31 @@
 import { deliveryOf } from '../../../clients/project/delivery/detect.ts';
 import type { Step } from '../../../clients/project/delivery/step-types.ts';
 import type { Part, Project, ProjectApplication } from '../../../clients/project/project-types.ts';
+import { linesOfName, type Written } from '../../try/trial.ts';
+import type { EnvironmentReport } from '../change-types.ts';
 import type { TouchedEnvironment } from '../touched/touched-types.ts';
+import { titlesOf } from '../watch/words.ts';
 
 export function needsHelm3(step: Step): boolean {
   const { tool, isChosen } = step.delivery;
   return (
     step.type === 'rejected' && tool === 'helm4' && !isChosen && /field not declared in schema|duplicate entries for key/.test(step.message)
   );
+}
+
+/** `report` is that of Helm 3. Only a previous version that Helm 4 rejects shows that the user has Helm 3. */
+export function withHelm4Rejection(report: EnvironmentReport, step: Step, next: Written): EnvironmentReport {
+  const objects = [step.object ?? []].flat();
+  const fact = `Helm 4 rejects an unknown or repeated field of ${titlesOf(objects)}`;
+  if (step.type === 'rejected' && step.isShared)
+    return { ...report, assumptions: [`You use Helm 3, because ${fact}.`, ...report.assumptions] };
+  const [line] = objects.flatMap((object) => linesOfName(next, object, []));
+  const text = `${fact}, and Helm 3 accepts it. Name your version with --tool helm3 or --tool helm4.`;
+  return {
+    ...report,
+    outcome: report.outcome === 'failed' ? 'failed' : 'not-judged',
+    notJudged: [{ text, objects, place: line && { ...line, side: 'next' } }, ...report.notJudged],
+  };
 }
 
 export function withHelm3(environment: TouchedEnvironment): TouchedEnvironment {

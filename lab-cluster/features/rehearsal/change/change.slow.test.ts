@@ -22,12 +22,12 @@ const textOf = (report: Report): string =>
     .join('\n');
 const newer = web({ image: 'nginx:1.28' });
 
-async function rehearsed(old: Files, edits: Files, ignored: readonly string[] = []): Promise<Report> {
+async function rehearsed(old: Files, edits: Files, ignored: readonly string[] = [], only = ['upgrade']): Promise<Report> {
   const filesOf = (texts: Files) =>
     filesInMemory(Object.fromEntries(Object.entries({ '.git/HEAD': '', ...texts }).map(([path, text]) => [`/shop/${path}`, text])));
   const request = { paths: ['/shop'], from: [] };
   const application = readApplication(request, filesOf({ ...old, ...edits }), { request, files: filesOf(old) });
-  const result = await rehearse({ ...application, ignored, only: ['upgrade'] });
+  const result = await rehearse({ ...application, ignored, only });
   if (result.type !== 'report') throw new Error(JSON.stringify(result));
   return result.report;
 }
@@ -64,6 +64,13 @@ test('fails for a strategy that only the new version has', async () => {
     plain(newer.replace('replicas: 2', '$&\n  strategy: {rollingUpdate: {maxUnavailable: 2}}')),
   );
   expect(findings).toMatchObject([{ cause: 'all-pods-replaced' }]);
+});
+
+test('shows no value of a Secret that the first installation rejects too', async () => {
+  const secret = (value: string): Files => helm(manifest('v1 Secret', 'login', `stringData: {pin: ${value}}`));
+  const report = await rehearsed(secret('none'), secret('42424242'), [], ['start', 'upgrade']);
+  expect(report.findings.map(({ cause }) => cause)).toEqual(['rejected', 'rejected']);
+  expect(reportJson(report)).not.toContain('42424242');
 });
 
 test('accepts one deletion by name, reports the other in each format, and replays it', async () => {

@@ -8,6 +8,7 @@ import type { DeliverOptions, Step } from '../../../clients/project/delivery/ste
 import { refusalOf } from '../../../clients/project/delivery/refusal.ts';
 import { withStandIns } from '../../../clients/project/needs/stand-ins.ts';
 import { isNamed, isNamespace, type Release } from '../../../clients/project/release.ts';
+import { hidingValuesOf } from '../../try/hidden-secrets.ts';
 import { isAccessory } from './custom-kinds.ts';
 import type { Run } from './run.ts';
 import { needsOfRun } from './stand-ins.ts';
@@ -71,7 +72,8 @@ function reportFailure(run: Run, step: Step): void {
   if (step.type === 'rejected') {
     const object = isNamed(manifest) ? manifest : undefined;
     const place = object !== undefined || manifest === undefined ? undefined : run.setup.release.placeOfUnnamed(path, manifest);
-    run.report({ type: 'rejected', object, field: step.field, message: step.message, place });
+    const message = object?.kind === 'Secret' ? hidingValuesOf([object])(step.message) : step.message;
+    run.report({ type: 'rejected', object, field: step.field, message, place });
   } else if (step.type === 'hook' && (step.result === 'failed' || step.result === 'timed out')) {
     run.report({ type: 'stuck', object: step.after, isHook: true });
     run.failed.add(run.keyOf(step.after));

@@ -110,8 +110,7 @@ export class Observations {
     const name = symptom.object === undefined ? 'The application' : titleOf(symptom.object, run);
     // After the name of the symptom's object, "it" would mean that object.
     const isOther = object !== undefined && symptom.object !== undefined && run.keyOf(object) !== run.keyOf(symptom.object);
-    // The record of a Helm release is large, and no container reads it.
-    const hide = hidingSecrets(run.store.listAt('secrets').filter(({ metadata }) => metadata.labels?.['owner'] !== 'helm'));
+    const hide = hidingSecrets(run.store.listAt('secrets'));
     const { text: reason } = hide({ text: isOther && explanation.mistake ? `in ${titleOf(object, run)}, ${because}` : because });
     const timeUs = symptom.type === 'loss' ? symptom.endUs : run.cluster.nowUs;
     const isRace = symptom.type === 'loss' && symptom.isRace === true;
