@@ -271,6 +271,12 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
     plain(settings('a') + configured),
     ['pods-replaced template-changed web', 'repaired missing-key web'],
   ],
+  [
+    'an object is only for the first installation',
+    helm(`{{ if .Release.IsInstall }}\n${settings('a')}{{ end }}`),
+    { 'templates/more.yaml': claim('a') },
+    ['deleted removed settings', 'created new a'],
+  ],
   ['a chart no longer renders', helm(web()), helm(`${web()}{{ end }}`), ['!fails-now invalid']],
   ['a chart renders again', helm(`${settings('a')}{{ end }}`), helm(settings('a')), ['created new settings', 'repaired invalid']],
   [
@@ -363,6 +369,15 @@ test('only counts a file that cannot be parsed in either of two folders', async 
   const side = (folder: string) => sideWith(files, { paths: [`C:/shop/${folder}`] }, 'C:/shop');
   const { outcome, lines, environments } = await triedChange({}, {}, { previous: side('old'), next: side('new') });
   expect([outcome, lines, environments[0]?.sharedMistakes]).toEqual(['passed', ['changed updated settings'], 1]);
+});
+
+test('runs each version with its own build of an image', async () => {
+  const built = (port: number, replicas: number): Files => ({
+    Dockerfile: `FROM python:3.12\nEXPOSE ${port}\nCMD ["python", "-m", "http.server", "${port}"]`,
+    ...plain(web({ image: 'example.com/shop:latest', spec: `replicas: ${replicas}` })),
+  });
+  const { lines, environments } = await triedChange(built(80, 1), built(9000, 2));
+  expect([lines[0], environments[0]?.sharedMistakes]).toEqual([expect.stringContaining('probe-misses-container web'), 0]);
 });
 
 test('a Secret that an operator now makes gets a stand-in, and the operator is not judged', async () => {

@@ -1,4 +1,5 @@
 // Says what a change does to the running application, in each environment that it touches.
+import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { grouped } from '../../clients/application/surroundings.ts';
 import { deliveryOf, TOOL_NAMES } from '../../clients/project/delivery/detect.ts';
@@ -44,14 +45,17 @@ function outcomeOf(parts: readonly Pick<EnvironmentReport, 'effects' | 'notJudge
 async function tryEnvironment(environment: TouchedEnvironment, request: ChangeRequest): Promise<EnvironmentReport | string> {
   const { name, before, after, pairs } = environment;
   await request.progress('building the images');
-  const images = [...(request.cluster.images ?? []), ...before.images().definitions(), ...after.images().definitions()];
+  const [own, oldBuilds, newBuilds] = [request.cluster.images ?? [], before.images().definitions(), after.images().definitions()];
+  // Of two builds with one name and tag, the later one counts.
+  const images = { previous: [...own, ...newBuilds, ...oldBuilds], next: [...own, ...oldBuilds, ...newBuilds] };
+  const rebuilt = newBuilds.filter((image) => oldBuilds.some((old) => old.project?.name === image.project?.name && !deepEqual(old, image)));
   const [oldRelease, newRelease] = [releaseOf(before), releaseOf(after)];
   const oldVersions = new OldVersions(oldRelease);
   const write = (project: Project, side: Side, asWritten = releaseOf(project)): Written => {
     const { cluster, accepted: ignored, progress } = request;
     const release = oldVersions.releaseOf(asWritten, side);
     const showPath = (path: string): string => request.showPath(path, side);
-    return { request: { project, cluster, ignored, progress, showPath }, release, ...needsToTry(project, release, images) };
+    return { request: { project, cluster, ignored, progress, showPath }, release, ...needsToTry(project, release, images[side]) };
   };
   const sides: Sides = { previous: write(before, 'previous', oldRelease), next: write(after, 'next', newRelease) };
   // Without all its new objects, an application would seem to delete the others. So it stays as it is.
@@ -59,7 +63,14 @@ async function tryEnvironment(environment: TouchedEnvironment, request: ChangeRe
   const applied = pairs.filter((pair) => pair.isChanged && !unread.includes(pair));
   const applications = pairs.flatMap((pair) => (unread.includes(pair) ? pair.before : pair.after) ?? []);
   const next = unread.length === 0 ? sides.next : write({ ...after, applications }, 'next');
-  const plan: Plan = { previous: sides.previous, next, images, oldVersions, isBystander: bystandersIn(next.release, applied) };
+  const plan: Plan = {
+    previous: sides.previous,
+    next,
+    images: images.previous,
+    rebuilt,
+    oldVersions,
+    isBystander: bystandersIn(next.release, applied),
+  };
   const watched = applied.length === 0 ? NOTHING : await runChange(plan, request);
   if (typeof watched === 'string') return watched;
   if ('delivery' in watched) {

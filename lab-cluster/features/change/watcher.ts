@@ -5,6 +5,7 @@ import { type Workload, workloadOf } from '../../clients/application/workload.ts
 import type { Step } from '../../clients/project/delivery/step-types.ts';
 import type { Release } from '../../clients/project/release.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
+import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
 import { hidingValuesOf } from '../try/hidden-secrets.ts';
 import type { ChangeRequest, EnvironmentReport, Side } from './change-types.ts';
 import { alteredObjects } from './effects/altered.ts';
@@ -56,6 +57,13 @@ export class ChangeWatcher {
     const ruled = judged(this.#start.cluster, this.#start.next, live);
     return ruled === undefined || !['broken', 'incomplete'].includes(ruled.ruling.state) || hadTrouble(ruled, this.#start);
   };
+
+  /** A model reads the images when it is first asked, so those of the previous version are asked before. */
+  replaceImages(images: readonly ImageDefinition[]): void {
+    const { cluster, previous, before } = this.#start;
+    for (const { model } of [previous, before]) for (const object of model.around.objects) model.mistakesOf(object);
+    cluster.apply({ type: 'registry', change: 'project', images });
+  }
 
   /** Lets the cluster settle, and then restarts pods. So call it last. */
   async finish(steps: readonly Step[]): Promise<Watched> {

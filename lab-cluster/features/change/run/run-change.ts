@@ -28,6 +28,8 @@ import { earlyNeeds, lateNeeds, retireStandIns, type Sides } from './needs.ts';
 
 export interface Plan extends Sides {
   readonly images: readonly ImageDefinition[];
+  /** The change builds these anew under the same name and tag. */
+  readonly rebuilt: readonly ImageDefinition[];
   readonly oldVersions: OldVersions;
   /** The object belongs to an application that only runs beside the changed ones. */
   readonly isBystander: (manifest: KubeObject) => boolean;
@@ -77,6 +79,7 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   const skipped = await settlePrevious(trial, api, adapter, plan);
   const watcher = new ChangeWatcher({ ...request, cluster, previous: previous.release, next: next.release });
   await request.progress('applying the change');
+  if (plan.rebuilt.length > 0) watcher.replaceImages(plan.rebuilt);
   await retireStandIns(api, plan);
   const adapt = (manifest: KubeObject): unknown => (plan.isBystander(manifest) ? undefined : adapter.adapt('next', manifest));
   const late = lateNeeds(plan);

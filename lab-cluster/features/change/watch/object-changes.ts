@@ -56,7 +56,9 @@ export function objectChanges(known: Known): ReadonlyMap<string, ObjectChange> {
   return new Map(
     [...entries].map(([key, { name, version, manifest, previous, next, step }]) => {
       const [before, last] = [known.before, known.after].map(({ model }) => version.storedIn(model, manifest));
-      const change = { name, previous, next, step, before, after: isPresent(last) ? last : undefined };
+      // A template can leave an object out of an upgrade, although the preview has it.
+      const isDropped = step?.type === 'deleted' && step.why === 'removed' && step.movesTo === undefined && !isPresent(last);
+      const change = { name, previous, next: isDropped ? undefined : next, step, before, after: isPresent(last) ? last : undefined };
       return [key, { ...change, fields: alteredFields(change).filter((field) => !OWN_MARKS.includes(field.at(-1))) }];
     }),
   );
