@@ -274,7 +274,7 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
   [
     'an object is only for the first installation',
     helm(`{{ if .Release.IsInstall }}\n${settings('a')}{{ end }}`),
-    { 'templates/more.yaml': claim('a') },
+    { 'templates/more.yaml': manifest('v1 ServiceAccount', 'a') },
     ['deleted removed settings', 'created new a'],
   ],
   ['a chart no longer renders', helm(web()), helm(`${web()}{{ end }}`), ['!fails-now invalid']],
@@ -378,6 +378,17 @@ test('runs each version with its own build of an image', async () => {
   });
   const { lines, environments } = await triedChange(built(80, 1), built(9000, 2));
   expect([lines[0], environments[0]?.sharedMistakes]).toEqual([expect.stringContaining('probe-misses-container web'), 0]);
+});
+
+test('lists a Job with a random name only as the tool has named it', async () => {
+  const chart = (word: string): Files => helm(job(word).replace('migrate', '"m-{{ randAlpha 5 | lower }}"'));
+  const { outcome, effects } = await triedChange(chart('date'), chart('id'));
+  expect([outcome, effects.map(({ kind }) => kind)]).toEqual(['passed', ['deleted', 'created']]);
+});
+
+test('does not take a placeholder for the tag that replaces it', async () => {
+  const { notJudged } = await triedChange(plain(web({ image: 'acme/web:$BUILD_NUMBER' })), plain(web({ image: 'acme/web:latest' })));
+  expect(notJudged).toMatchObject([{ text: expect.stringContaining('placeholder'), place: { line: 14 } }]);
 });
 
 test('a Secret that an operator now makes gets a stand-in, and the operator is not judged', async () => {

@@ -1,7 +1,7 @@
 // Tests which parts of a quoted log line are hidden.
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../api/shared/object/object.ts';
-import { hidingSecrets } from './hidden-secrets.ts';
+import { hidingSecrets, hidingValuesOf } from './hidden-secrets.ts';
 
 test.each([
   [['shop', 'shop123', 'bad'], 'shop said “bad shop123 for shop”', 'shop said “bad *** for ***”'],
@@ -11,4 +11,9 @@ test.each([
 ])('with the values %j, %s becomes %s', (values, text, expected) => {
   const secrets = values.map((value) => ({ kind: 'Secret', data: { key: btoa(value) } }) as unknown as KubeObject);
   expect(hidingSecrets(secrets)({ text })).toEqual({ text: expected });
+});
+
+test('a whole message loses long values everywhere, and short ones as words of a quotation', () => {
+  const secret = { kind: 'Secret', metadata: { name: 'login' }, stringData: { word: 'sesame', pin: 1 } } as unknown as KubeObject;
+  expect(hidingValuesOf([secret])('sesame ends with 1: “pin=1 at 12 ses…me”')).toBe('*** ends with 1: “pin=*** at 12 …”');
 });

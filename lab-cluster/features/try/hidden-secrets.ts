@@ -14,7 +14,7 @@ const UNREAD_VALUE =
 
 /** For the output of a container, which a sentence has in quotation marks. */
 export function hidingSecrets(secrets: readonly KubeObject[]): <T extends { readonly text: string }>(item: T) => T {
-  const values = valuesIn(secrets);
+  const values = valuesIn(secrets).filter(isLong);
   return (item) => ({ ...item, text: hiddenInQuotation(item.text, values) });
 }
 
@@ -23,7 +23,11 @@ export function hidingValuesOf(objects: readonly KubeObject[]): (text: string) =
   // A user named like its database is in the report anyway, and a gap in that name would give the value away.
   const names = new Set(objects.flatMap(({ metadata: { name } }) => [name, ...name.split('-')]));
   const values = valuesIn(objects).filter((value) => !names.has(value));
-  return (text) => hidden(hiddenInQuotation(text.replace(UNREAD_VALUE, HIDDEN), values), values);
+  return (text) => hidden(hiddenInQuotation(text.replace(UNREAD_VALUE, HIDDEN), values), values.filter(isLong));
+}
+
+function isLong(value: string): boolean {
+  return value.length >= MIN_CHARACTERS;
 }
 
 /** Each line, also in base64 and as a server quotes it. The longest comes first. */
@@ -34,11 +38,13 @@ function valuesIn(objects: readonly KubeObject[]): readonly string[] {
   const values = [...valuesAt('stringData'), ...valuesAt('data').flatMap((value) => [value, utf8Text(latinOfBase64(value))])]
     .flatMap((value) => value.split('\n').map((line) => line.trim()))
     .flatMap((line) => [line, JSON.stringify(line).slice(1, -1), line.replaceAll(/\s+/g, ' ')]);
-  return [...new Set(values)].filter(({ length }) => length >= MIN_CHARACTERS).sort((a, b) => b.length - a.length);
+  return [...new Set(values)].filter(Boolean).sort((a, b) => b.length - a.length);
 }
 
+/** A short value counts only as a whole word. */
 function hidden(text: string, values: readonly string[]): string {
-  return values.reduce((rest, value) => rest.replaceAll(value, HIDDEN), text);
+  const rest = values.filter(isLong).reduce((shown, value) => shown.replaceAll(value, HIDDEN), text);
+  return rest.replace(/\w+/g, (word) => (values.includes(word) ? HIDDEN : word));
 }
 
 /** A long quotation may be cut in the middle of a value. */

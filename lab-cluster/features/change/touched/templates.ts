@@ -40,11 +40,20 @@ export function isTemplateFile(path: string): boolean {
 
 /** An edited chart that asks the cluster or draws random values can give the same preview, and still change objects in its upgrade. */
 export function upgradesDifferently(versions: Both<Version>, { version, application }: Member): boolean {
-  const isEdited = (path: string): boolean => version.hasChanged(path) && ownLines(versions, version, path).length > 0;
-  const varies = (path: string): boolean => [DEPENDS_ON_CLUSTER, RANDOM].some((sign) => sign.test(version.project.files.text(path) ?? ''));
+  const has = (path: string, sign: RegExp): boolean => sign.test(version.project.files.text(path) ?? '');
+  const editsIn = (path: string): readonly Line[] => (version.hasChanged(path) ? ownLines(versions, version, path) : []);
+  // All lines of a moved file are its own.
+  const stays = (path: string): boolean => versions[otherSide(version.side)].project.files.text(version.counterpartOf(path)) !== undefined;
   return application.parts.filter(isChart).some((part) => {
+    const { chart, valueFiles } = part.rendered.request;
     const templates = inputsOf(part).filter(isTemplateFile);
-    const settings = inputsOf(part).filter((path) => /\/(?:Chart|values)\.yaml$/.test(path));
-    return [...templates, ...settings, ...part.rendered.request.valueFiles].some(isEdited) && templates.some(varies);
+    const isNewChart =
+      templates.some((path) => editsIn(path).length > 0 && (stays(path) || has(path, DEPENDS_ON_CLUSTER))) ||
+      [`${chart}/Chart.yaml`]
+        .filter(stays)
+        .flatMap(editsIn)
+        .some(({ text }) => text.startsWith('version:'));
+    if (!isNewChart && [`${chart}/values.yaml`, ...valueFiles].filter(stays).flatMap(editsIn).length === 0) return false;
+    return templates.some((path) => has(path, DEPENDS_ON_CLUSTER) || (isNewChart && has(path, RANDOM)));
   });
 }

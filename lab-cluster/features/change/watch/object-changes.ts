@@ -44,6 +44,7 @@ export function objectChanges(known: Known): ReadonlyMap<string, ObjectChange> {
   };
   for (const side of ['next', 'previous'] as const)
     for (const manifest of known[side].manifests) entryOf(manifest, known[side])[side] = manifest;
+  const previewed = new Map(entries);
   for (const step of known.steps) {
     const manifest = manifestOf(step);
     if (manifest === undefined) continue;
@@ -53,6 +54,11 @@ export function objectChanges(known: Known): ReadonlyMap<string, ObjectChange> {
     if (step.type === 'deleted' || step.type === 'left behind') entry.previous ??= manifest;
     else if (entry.previous === undefined) entry.next ??= manifest;
   }
+  // A random name in the preview is not the one that the tool has used.
+  const renamed = new Set([...entries].flatMap(([key, { name, next }]) => (next === undefined || previewed.has(key) ? [] : [name.kind])));
+  for (const [key, { name, version, manifest, step }] of previewed)
+    if (step === undefined && renamed.has(name.kind) && ![known.before, known.after].some(({ model }) => version.storedIn(model, manifest)))
+      entries.delete(key);
   return new Map(
     [...entries].map(([key, { name, version, manifest, previous, next, step }]) => {
       const [before, last] = [known.before, known.after].map(({ model }) => version.storedIn(model, manifest));

@@ -1,5 +1,6 @@
 // Names the changed files that could reach a cluster, and whose change no rendered object shows.
 import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
+import { hasPlaceholder } from '../../../../clients/application/placeholders.ts';
 import { isSopsText } from '../../../../clients/application/sops.ts';
 import { grouped } from '../../../../clients/application/surroundings.ts';
 import { KUSTOMIZATIONS } from '../../../../clients/manifests/file-role.ts';
@@ -132,6 +133,7 @@ function whyUnseen(comparison: Comparison, version: Version, path: string, uses:
     return isTouched || path.endsWith('.md')
       ? undefined
       : { type: 'not rendered', why: 'belongs to an application that renders neither before nor after the change' };
+  if (hidesEdit(comparison, version, path, working)) return { type: 'not rendered', why: 'changes a placeholder whose value is unknown' };
   const charts = working.filter(({ part, pair }) => isChart(part) && (version.side === 'after' || pair.after !== undefined));
   if (charts.length === 0 || !isTemplateFile(path) || /helm\.sh\/hook"?: "?test/.test(text)) return undefined;
   const line = unrenderedLine(
@@ -141,6 +143,15 @@ function whyUnseen(comparison: Comparison, version: Version, path: string, uses:
     charts.map(({ part }) => part),
   );
   return line === undefined ? undefined : { type: 'not rendered', why: 'has a change that these values do not render', line };
+}
+
+/** The made-up value of a placeholder can equal what the other version has there. */
+function hidesEdit({ versions, changed }: Comparison, version: Version, path: string, uses: readonly Use[]): boolean {
+  return (
+    uses.some(({ part }) => part.leftOut?.some(({ type, place }) => type === 'placeholder' && place?.path === path)) &&
+    !changed.some(({ member, part }) => inputsOf(part).includes(member.version === version ? path : version.counterpartOf(path))) &&
+    ownLines(versions, version, path).some(({ text }) => hasPlaceholder(text))
+  );
 }
 
 /** The first changed line whose key is in no output, or any changed line of a template with conditions whose output stays the same. */
