@@ -87,6 +87,10 @@ export interface Content {
   readonly leftOut: readonly LeftOut[];
   /** An Application's folder that gives no manifest. `source` is the path of its entry in the object. */
   readonly empty?: { readonly source: FieldPath; readonly why: 'subfolders' | 'patterns' | 'no manifests' } | undefined;
+  /** Settings with which the tool may render other objects than `parts` has. */
+  readonly unmodelled?: Delivery['unmodelled'];
+  /** Flux's variables that have neither a value nor a default. */
+  readonly unsetVariables?: ReadonlySet<string>;
   /** The files of this repository that a remote chart gets. */
   readonly valueFiles?: readonly string[];
 }
@@ -135,6 +139,8 @@ export interface Variables {
   readonly filler: 'pipeline' | 'flux' | 'flux with unknown sources';
   /** Without them, a placeholder without a value stays as it is. */
   readonly hasStandIns: boolean;
+  /** Collects the names for which Flux has neither a value nor a default. */
+  readonly unset?: Set<string>;
 }
 
 interface PartFacts {

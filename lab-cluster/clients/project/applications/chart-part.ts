@@ -24,6 +24,7 @@ export interface Installation {
   readonly set?: readonly string[] | undefined;
   readonly inline?: readonly InlineValues[];
   readonly variables?: Variables;
+  readonly skipsSchema?: boolean;
   /** All values of the installer are known, so a missing one is a mistake. */
   readonly hasAllValues: boolean;
 }
@@ -64,7 +65,12 @@ function render(
   const { source, release, set, namespace = request.namespace ?? config.namespace, inline = [] } = installation;
   // A chart that is named outside any repository still has its libraries beside it.
   const isAlone = root === source.path && request.project === undefined && files.names(root)?.includes('.git') !== true;
-  const preparation = { ...changes, root: isAlone ? folderOf(root) : root, values: [...inline, ...(changes.values ?? [])] };
+  const preparation = {
+    ...changes,
+    ...(installation.skipsSchema && { skipsSchema: true }),
+    root: isAlone ? folderOf(root) : root,
+    values: [...inline, ...(changes.values ?? [])],
+  };
   return reader().render(source, files, { release, set, namespace, preparation });
 }
 

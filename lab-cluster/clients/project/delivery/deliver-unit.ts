@@ -3,13 +3,14 @@ import { loadHelm } from '../../helm/load-helm.ts';
 import type { Release as Revision } from '../../helm/release/release-types.ts';
 import { isEqual } from '../../kubectl/values.ts';
 import { type Batch, definedBy, definitionsUsedBy } from './batches.ts';
+import type { Action } from './delivery-types.ts';
 import type { Item } from './items.ts';
 import { optionsOf } from './object-options.ts';
 import type { Pruning } from './prune-item.ts';
 import { helmApiOf, releaseRequestOf, renderBatch, type Rendered } from './render-batch.ts';
 import { runWaves, writeAll } from './run-waves.ts';
 import { UnitRun } from './unit-run.ts';
-import type { Action, Work } from './waves.ts';
+import type { Work } from './waves.ts';
 
 export interface Installed {
   readonly batch: Batch;
@@ -24,8 +25,11 @@ export async function deliverUnit(run: UnitRun, old: Installed | undefined): Pro
   const { items: oldItems = [], history = [] } = old ?? {};
   run.inventory = inventoryOf(oldItems);
   let rendered = await renderBatch(run, history);
+  if (old !== undefined && hasSameInputs(run, old, rendered) && (await recordUnchanged(run, oldItems.filter(isSent).filter(isOrdinary))))
+    return { ...old, batch };
   // Templates can ask for the new kinds.
   if (await writeCrds(run, rendered.items, old)) rendered = await renderBatch(run, history);
+  run.isEmptied = !rules.allowsEmpty && oldItems.some(isOrdinary) && !rendered.items.some(isOrdinary);
   const work = workOf(run, old === undefined ? 'install' : 'upgrade', oldItems, rendered.items);
   if (rendered.error === undefined && (await staysInSync(run, work, oldItems))) return { batch, items: rendered.items, history };
   await checkFirst(run, work, rendered);
@@ -34,8 +38,8 @@ export async function deliverUnit(run: UnitRun, old: Installed | undefined): Pro
     return { batch, items: oldItems, history };
   }
   await createNamespaces(run, work);
-  const isEmptied = rendered.items.length === 0 && !rules.allowsEmpty;
-  await runWaves(run, work, { why: 'removed', keepsAll: !rules.prunes ? 'no pruning' : isEmptied ? 'emptied' : undefined });
+  const keepsAll = !rules.prunes ? 'no pruning' : run.isEmptied ? 'emptied' : undefined;
+  await runWaves(run, run.isEmptied ? { ...work, hooks: [] } : work, { why: 'removed', keepsAll });
   if (run.hasFailed) {
     skipRest(run, work, 'earlier failure');
     await recover(run, work, old);
@@ -54,7 +58,7 @@ export async function holdUnit(run: UnitRun, old: Installed | undefined, why: 's
 export async function removeUnit(run: UnitRun, { items, history }: Installed, pruning: Pruning): Promise<void> {
   const stale = items.filter(isSent);
   const isKept = pruning.keepsAll !== undefined;
-  await runWaves(run, { action: 'delete', objects: [], hooks: isKept ? [] : stale.filter(({ options }) => options.hook), stale }, pruning);
+  await runWaves(run, { action: 'delete', objects: [], hooks: stale.filter(({ options }) => options.hook), stale }, pruning);
   if (!isKept && history.length > 0) await loadHelm().deleteRevisions(helmApiOf(run), history);
 }
 
@@ -86,8 +90,10 @@ function workOf({ rules }: UnitRun, action: Action, from: readonly Item[], to: r
 /** Returns whether it has created one. */
 async function writeCrds(run: UnitRun, items: readonly Item[], old: Installed | undefined): Promise<boolean> {
   const { rules, writer, round } = run;
-  const atFirst = rules.installsCrds || round.isLenient ? (rules.write === 'server' ? 'update' : 'create') : 'skip';
-  const policy = old === undefined ? atFirst : rules.crds;
+  const atFirst = rules.installsCrds || round.isLenient ? 'create' : 'skip';
+  const wanted = old === undefined && rules.crds !== 'update' ? atFirst : rules.crds;
+  // Helm creates with a server-side apply, which also updates.
+  const policy = wanted === 'create' && rules.write === 'server' ? 'update' : wanted;
   const writes: Item[] = [];
   for (const item of items.filter((each) => each.isOfCrds && isSent(each)))
     if (policy === 'update' || (policy === 'create' && (await writer.read(await writer.target(item))) === undefined)) writes.push(item);
@@ -99,7 +105,20 @@ async function staysInSync(run: UnitRun, { action, objects, hooks, stale }: Work
   const isOld = (hook: Item): boolean => oldItems.some(({ written }) => isEqual(written, hook.written));
   if (action !== 'upgrade' || stale.length > 0) return false;
   if (!run.rules.needsDifference) return objects.length + hooks.length === 0;
-  if (objects.some((item) => run.differs(item)) || !hooks.every(isOld)) return false;
+  return !objects.some((item) => run.differs(item)) && hooks.every(isOld) && recordUnchanged(run, objects);
+}
+
+function hasSameInputs(run: UnitRun, { batch, items, history }: Installed, { content, items: next }: Rendered): boolean {
+  const last = history.at(-1);
+  if (!run.rules.needsNewInputs || content === undefined || last?.info.status !== 'deployed') return false;
+  const text = ({ chart, config }: typeof content, all: readonly Item[], { delivery }: Batch): string =>
+    JSON.stringify([chart, config, all.map(({ written }) => written), delivery.options.commonMetadata]);
+  const isTakenOver = items.some(({ id }) => run.other(run.round.earlier.get(id)?.unit));
+  return !isTakenOver && text(last, items, batch) === text(content, next, run.batch);
+}
+
+/** False, and without a step, if the cluster lacks one of them. */
+async function recordUnchanged(run: UnitRun, objects: readonly Item[]): Promise<boolean> {
   const found = [];
   for (const item of objects) {
     const live = await run.writer.read(await run.writer.target(item));
@@ -111,14 +130,15 @@ async function staysInSync(run: UnitRun, { action, objects, hooks, stale }: Work
 }
 
 /** What the tool refuses before its first write. */
-async function checkFirst(run: UnitRun, { objects }: Work, { content, error }: Rendered): Promise<void> {
+async function checkFirst(run: UnitRun, { objects, hooks }: Work, { content, error }: Rendered): Promise<void> {
   const { rules, writer, round } = run;
   const release = rules.hasReleases ? releaseRequestOf(run.batch) : undefined;
   const problem = error ?? (release && content && (await loadHelm().checkRelease(helmApiOf(run), release, content)).error);
   if (problem !== undefined) return run.reject(undefined, problem);
   if (round.isLenient || rules.checksKinds === 'never') return;
-  const defined = new Set(rules.checksKinds === 'always' ? [] : objects.map(({ sent }) => definedBy(sent)));
-  for (const item of objects.filter((each) => run.unmodelled(each) === undefined && each.options.skips === undefined)) {
+  const defined = new Set(rules.checksKinds === 'always' ? [] : [...objects, ...hooks].map(({ sent }) => definedBy(sent)));
+  const syncHooks = hooks.filter(({ options }) => options.hook?.events.some((event) => event.includes('Sync')));
+  for (const item of [...objects, ...syncHooks].filter((each) => run.unmodelled(each) === undefined && each.options.skips === undefined)) {
     const target = await writer.target(item);
     if (typeof target === 'string') {
       if (!item.options.mayLackKind && !defined.has(definitionsUsedBy(item.id)[0])) run.reject(item, target);
@@ -154,8 +174,9 @@ function skipRest(run: UnitRun, { objects, stale }: Work, why: 'earlier failure'
 
 /** Simplified: a failed first installation stays, so that its pods can show the cause. */
 async function recover(failed: UnitRun, work: Work, old: Installed | undefined): Promise<void> {
-  const run = new UnitRun(failed.round, failed.batch, failed.rules);
-  const policy = old === undefined ? 'stay' : run.rules.onFailure;
+  const policy = old === undefined ? 'stay' : failed.rules.onFailure;
+  const action = policy === 'uninstall' ? 'delete' : policy === 'roll back' ? 'rollback' : 'fail';
+  const run = new UnitRun(failed.round, failed.batch, { ...failed.rules, ...failed.rules.byAction[action] });
   const oldItems = old?.items.filter(({ isOfCrds }) => !isOfCrds) ?? [];
   const created = work.objects.filter(({ id }) => !failed.inventory.has(id));
   const plans: Readonly<Record<typeof policy, Work>> = {

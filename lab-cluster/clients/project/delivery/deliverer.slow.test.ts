@@ -158,6 +158,64 @@ describe('Argo CD', () => {
     ],
   ]);
 
+  const binding = (name: string): string =>
+    manifest('rbac.authorization.k8s.io/v1', 'RoleBinding', 'read', {
+      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name },
+    });
+  const hooked = (text: string, event: string): string =>
+    text.replace('metadata:', `metadata:\n  annotations: {argocd.argoproj.io/hook: ${event}}`);
+  const child = (options = 'Validate=true'): string =>
+    argoText('child', { path: 'inner' }).replace(
+      'metadata:',
+      `metadata:\n  finalizers: [resources-finalizer.argocd.argoproj.io]\n  annotations: {argocd.argoproj.io/sync-options: ${options}}`,
+    );
+  const set = (ids: readonly string[], syncPolicy = {}, finalizers: readonly string[] = []): string =>
+    manifest('argoproj.io/v1alpha1', 'ApplicationSet', 'all', {
+      spec: {
+        syncPolicy,
+        generators: [{ list: { elements: ids.map((id) => ({ id })) } }],
+        template: { metadata: { name: '{{id}}', finalizers }, spec: { source: { repoURL: 'shop', path: '{{id}}' } } },
+      },
+    });
+  const inner = (files: Texts): Texts => ({ ...files, 'inner/all.yaml': b });
+  const keeping = { applicationsSync: 'create-update' };
+  const [kept, deleted] = ['b left behind (unit removed)', 'b deleted (unit removed)'];
+  check([
+    ['recreates a binding with a new role', app(binding('a')), app(binding('b')), 'read recreated'],
+    ['cannot do so on the server', app(binding('a')), app(binding('b'), ['ServerSideApply=true']), 'read rejected'],
+    ['counts no hook as a remaining object', app(a + installHook), app(installHook), 'a left behind (emptied)'],
+    ['does not prune its last child', inner(app(chart(child()))), app(chart('')), kept],
+    ['cascades to a child with Prune=false', inner(finalized(app(child('Prune=false')))), {}, deleted],
+    ['does not cascade to one with Delete=false', inner(finalized(app(child('Delete=false')))), {}, kept],
+    ['ignores PruneLast in a cascade', finalized(app(option('b', 'PruneLast=true') + c)), {}, `${deleted}, c deleted (unit removed)`],
+    ['adds no finalizer beside another', inner(app(set(['inner'], {}, ['x.io/y']))), app(set([])), kept],
+    ["respects an ApplicationSet's policy", inner(app(set(['inner'], keeping))), app(set([], keeping)), kept],
+    ['but not when the set is deleted', inner(app(a + set(['inner'], keeping))), app(a), deleted],
+    ['keeps a set that nothing prunes', inner(app(a + set(['inner']))), app(a, [], { syncPolicy: {} }), kept],
+    ['runs deletion hooks without the finalizer', app(b + hooked(c, 'PostDelete')), {}, `${kept}, c hook (PostDelete succeeded)`],
+    ['checks the kinds of hooks', app(a), app(newA + hooked(boat, 'PostSync')), 'ferry rejected, a not applied (earlier failure)'],
+    [
+      'accepts a CRD from a hook',
+      app(a),
+      app(a + boat + hooked(boatDefinition('example.com'), 'PreSync')),
+      'boats.example.com hook (PreSync succeeded), ferry created',
+    ],
+    [
+      'awaits a last wave with a hook',
+      app(wave('a', -1)),
+      app(wave('a', -1) + broken + hooked(c, 'Sync')),
+      'web created, c hook (Sync succeeded), web not ready',
+    ],
+  ]);
+
+  test('deletes hooks by the result of the whole sync', async () => {
+    const hooks = ['Succeeded', 'Failed'].map((end) =>
+      settings(end.toLowerCase(), 'a', { ...note('hook', 'PreSync,SyncFail'), ...note('hook-delete-policy', `Hook${end}`) }),
+    );
+    const steps = await stepsOf({}, app(invalid + hooks.join('')));
+    expect(steps.flatMap((step) => (step.type === 'hook' && step.before ? [step.object?.name] : []))).toEqual(['succeeded']);
+  });
+
   test('lets 2 seconds pass between waves', async () => {
     const [first, second] = await stepsOf({}, app(a + wave('b', 1)));
     expect(Math.floor(((second?.atUs ?? 0) - (first?.atUs ?? 0)) / 1e6)).toBe(2);
@@ -221,6 +279,13 @@ describe('a Flux Kustomization', () => {
     ],
     ['does nothing while suspended', unit(a + b), unit(newA, { suspend: true }), 'a not applied (suspended), b not applied (suspended)'],
     ['waits for its dependency', two(b, a), two(b + invalid, newA, {}, afterApp), 'bad rejected, a not applied (dependency)'],
+    ['waits for a suspended dependency', two(b, a), two(b, newA, { suspend: true }, afterApp), 'a not applied (dependency)'],
+    [
+      'protects through commonMetadata',
+      unit(a + b, { commonMetadata: { annotations: note('prune', 'disabled') } }),
+      unit(a),
+      'a updated, b left behind (protected)',
+    ],
     ['may delete an object that moves', two(a, b + c), two(a + b, c), 'b deleted, b created'],
     ['keeps it if the new owner comes first', two(a, b + c), two(a + b, c, {}, afterApp), ''],
     ['deletes its objects when it is renamed', nested('one'), nested('two'), 'b deleted (unit removed), b created'],
@@ -258,8 +323,43 @@ describe('a Flux HelmRelease', () => {
       release(a, {}, { 'app/Chart.yaml': 'apiVersion: v2\nname: other\nversion: 1.0.0' }),
       'a deleted (unit removed), a created',
     ],
+    ['installs with the options of install', {}, release(broken, { install: { disableWait: true } }), 'web created'],
+    ['and not with those of upgrade', {}, release(broken, { upgrade: { disableWait: true } }), 'web created, web not ready'],
+    [
+      'uninstalls with the options of uninstall',
+      release(a + settings('b', 'a', { 'helm.sh/hook': 'pre-delete' }), { uninstall: { disableHooks: true } }),
+      {},
+      'a deleted (unit removed)',
+    ],
+    [
+      'uninstalls between two attempts',
+      release(fixed('1')),
+      release(fixed('2'), { upgrade: { remediation: { retries: 1, strategy: 'uninstall', remediateLastFailure: false } } }),
+      'fixed rejected, fixed deleted (rolled back)',
+    ],
+    [
+      'uninstalls what its parent has taken over',
+      { ...release(a), 'top.yaml': fluxText('top', 'cluster') },
+      { 'cluster/a.yaml': a, 'top.yaml': fluxText('top', 'cluster') },
+      'a deleted (unit removed)',
+    ],
+    ['does not upgrade for a new timeout', release(password({ keeps: false })), release(password({ keeps: false }), { timeout: '9m' }), ''],
+    [
+      'upgrades for any new value',
+      release(password({ keeps: false })),
+      release(password({ keeps: false }), { values: { unused: 1 } }),
+      'login updated',
+    ],
+    ['adds commonMetadata', release(a), release(a, { commonMetadata: { labels: { a: 'b' } } }), 'a updated'],
+    ['updates crds/ by default', release(a, {}, crds('p')), release(a, {}, crds('q')), 'boats.example.com updated'],
+    ['ignores skipCRDs', {}, release(a, { install: { skipCRDs: true } }, crds('p')), 'boats.example.com created, a created'],
     ['ignores force', release(fixed('1')), release(fixed('2'), { upgrade: { force: true } }), 'fixed rejected'],
-    ['skips crds/', release(a, {}, crds('p')), release(a, {}, crds('q')), 'boats.example.com not applied (crds)'],
+    [
+      'skips crds/ on request',
+      release(a, {}, crds('p')),
+      release(a, { upgrade: { crds: 'Skip' } }, crds('q')),
+      'boats.example.com not applied (crds)',
+    ],
     [
       'upgrades crds/ on request',
       release(a, {}, crds('p')),

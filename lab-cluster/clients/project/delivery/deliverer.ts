@@ -66,8 +66,11 @@ export class Deliverer {
   async #update(round: Round, batch: Batch, installed: Installed | undefined): Promise<Fate> {
     const { delivery, key } = batch;
     const rules = rulesOf(delivery);
+    // A Kustomization also waits until its dependency has applied the same commit.
     const isBlocked =
-      rules.dependsOn.some((unit) => this.#is(unit, 'failed', 'stopped')) ||
+      rules.dependsOn.some(
+        (unit) => this.#is(unit, 'failed', 'stopped') || (unit.kind === 'Kustomization' && this.#is(unit, 'suspended')),
+      ) ||
       (installed === undefined && this.#is(delivery.parent?.unit, 'stopped', 'suspended'));
     // In a new cluster, a suspended unit counts as one that was applied before.
     if (isBlocked || (rules.isSuspended && round.number > 1)) {
@@ -76,13 +79,14 @@ export class Deliverer {
     }
     const isOther =
       installed !== undefined && rules.hasReleases && releaseTargetOf(installed.batch, rules) !== releaseTargetOf(batch, rules);
-    if (isOther) await removeUnit(new UnitRun(round, batch, rules), installed, { why: 'unit removed' });
+    if (isOther) await removeUnit(new UnitRun(round, batch, rulesOf(delivery, 'delete')), installed, { why: 'unit removed' });
     const old = isOther ? undefined : installed;
     // An upgrade keeps the method of its release.
     const patches = delivery.options.write === undefined && old?.history.at(-1)?.apply_method === 'csa';
-    const run = new UnitRun(round, batch, patches ? { ...rules, write: 'patch' } : rules);
+    const own = old === undefined ? rulesOf(delivery, 'install') : rules;
+    const run = new UnitRun(round, batch, patches ? { ...own, write: 'patch' } : own);
     this.#installed.set(key, await deliverUnit(run, old));
-    if (!run.hasFailed) return 'delivered';
+    if (!run.hasFailed) return run.isEmptied ? 'stopped' : 'delivered';
     return rules.rejectionStops === 'its wave' && [...run.results.values()].some(({ type }) => type === 'rejected') ? 'stopped' : 'failed';
   }
 
@@ -90,18 +94,28 @@ export class Deliverer {
     // A removed file falls under the flags with which kubectl applies the others.
     const sibling = [...round.version.batches.values()].find(({ delivery }) => unitKey(delivery.unit) === unitKey(old.batch.delivery.unit));
     const batch = { ...old.batch, delivery: (sibling ?? old.batch).delivery };
-    const rules = rulesOf(batch.delivery);
-    const deletes = rules.cascades && !rules.isSuspended && this.#isDeleted(batch.delivery, round.version);
+    const rules = rulesOf(batch.delivery, 'delete');
+    const isDeleted = !rules.isSuspended && this.#isDeleted(batch.delivery, round);
+    const deletes = rules.cascades && isDeleted;
+    // Argo CD's deletion hooks have finalizers of their own.
+    const runsHooks = rules.runsHooks && (deletes || (isDeleted && rules.family === 'argocd'));
     const reason = batch.delivery.unit.kind === 'files' ? 'no pruning' : 'unit removed';
-    await removeUnit(new UnitRun(round, batch, rules), old, { why: 'unit removed', keepsAll: deletes ? undefined : reason });
+    await removeUnit(new UnitRun(round, batch, { ...rules, runsHooks }), old, {
+      why: 'unit removed',
+      keepsAll: deletes ? undefined : reason,
+    });
     this.#installed.delete(batch.key);
     return deletes ? 'deleted' : 'abandoned';
   }
 
   /** For an Argo CD or Flux object that has left the files. If they do not say what applies it, assume that it is deleted. */
-  #isDeleted({ isPruned, parent }: Delivery, { batches }: Version): boolean {
-    if (isPruned !== undefined || parent === undefined) return isPruned ?? true;
-    if (this.#is(parent.unit, 'deleted')) return true;
+  #isDeleted({ resists, generator, parent }: Delivery, { version: { batches, holders }, earlier }: Round): boolean {
+    const isRemovedSet = (id: string): boolean =>
+      id.startsWith('argoproj.io/ApplicationSet/') && id.endsWith(`/${generator?.name}`) && !holders.has(id);
+    // Kubernetes collects the Applications of a deleted ApplicationSet, whatever its policy.
+    if (generator !== undefined && ![...earlier.values()].some(({ item }) => isRemovedSet(item.writtenId))) return generator.prunes;
+    if (this.#is(parent?.unit, 'deleted')) return !resists?.cascade;
+    if (resists?.pruning || parent === undefined) return !resists?.pruning;
     const { prunes, isSuspended } = rulesOf(batches.get(unitKey(parent.unit))?.delivery ?? parent);
     return prunes && !isSuspended && !this.#is(parent.unit, 'abandoned', 'stopped');
   }

@@ -25,11 +25,15 @@ export interface Delivery {
   readonly isChosen?: true | undefined;
   /** Of the Argo CD or Flux object. */
   readonly place?: Place | undefined;
-  /** Whether that object is deleted when it leaves the files. Undefined if its parent's options decide. */
-  readonly isPruned?: boolean | undefined;
+  /** What the annotations of that object, or of its ApplicationSet, keep its parent from. */
+  readonly resists?: { readonly pruning: boolean; readonly cascade: boolean } | undefined;
+  /** The ApplicationSet, and whether it deletes an Application that it no longer generates. */
+  readonly generator?: { readonly name: string; readonly prunes: boolean } | undefined;
   /** The unit that applies that object. */
   readonly parent?: Delivery | undefined;
 }
+
+export type Action = 'install' | 'upgrade' | 'rollback' | 'delete' | 'fail';
 
 /** `server`: server-side apply. `patch`: Helm 3's patch. `replace`: a PUT. `recreate`: a deletion and a creation. */
 type WriteMethod = 'client' | 'server' | 'patch' | 'replace' | 'recreate';
@@ -76,6 +80,12 @@ export interface DeliveryOptions {
   readonly onFailure?: 'stay' | 'clean up' | 'roll back' | 'uninstall';
   /** The unit is not applied if one of these fails. */
   readonly dependsOn?: readonly Unit[];
+  /** Each object gets these. */
+  readonly commonMetadata?: { readonly labels?: unknown; readonly annotations?: unknown };
+  /** A release whose chart and values stay the same is not upgraded. */
+  readonly needsNewInputs?: boolean;
+  /** What differs from an upgrade. */
+  readonly byAction?: Readonly<Partial<Record<Action, DeliveryOptions>>>;
 }
 
 export interface UnmodelledOption {

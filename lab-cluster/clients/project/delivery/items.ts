@@ -7,7 +7,7 @@ import type { ReleasePart } from '../release.ts';
 import type { Batch, Identity, Version } from './batches.ts';
 import type { Target } from './delivery-types.ts';
 import { normalized } from './normalized.ts';
-import { type ObjectOptions, optionsOf } from './object-options.ts';
+import { type ObjectOptions, optionsOf, withCommonMetadata } from './object-options.ts';
 import type { DeliverOptions } from './step-types.ts';
 import type { ToolRules } from './tool-rules.ts';
 
@@ -43,7 +43,8 @@ export function itemOf(manifest: unknown, { version, batch, part, rules, release
   const { resourceVersion: _version, uid: _uid, namespace: _namespace, ...metadata } = manifest.metadata;
   const { namespace } = own.object;
   const placed = { ...manifest, metadata: { ...metadata, ...(namespace !== undefined && { namespace }) } } as KubeObject;
-  const adapted = adapt === undefined ? placed : adapt(placed);
+  const marked = isOfCrds ? placed : withCommonMetadata(placed, rules);
+  const adapted = adapt === undefined ? marked : adapt(marked);
   if (!isObject(adapted)) return { ...own, ...facts, sent: adapted };
   const isOwned = release !== undefined && !isOfCrds && options.hook === undefined;
   const sent = isOwned ? loadHelm().withOwner({ manifest: adapted }, release).manifest : rules.normalizes ? normalized(adapted) : adapted;

@@ -1,5 +1,5 @@
 // What the annotations of one object tell its tool.
-import { stringAt, valueAt } from '../../kubectl/values.ts';
+import { isMap, stringAt, valueAt } from '../../kubectl/values.ts';
 import type { DeliveryOptions } from './delivery-types.ts';
 import type { ToolRules } from './tool-rules.ts';
 
@@ -47,6 +47,15 @@ export const KNOWN_SYNC_OPTION =
 /** Tools read some options from the live object, too. */
 export function optionsOf(object: unknown, rules: ToolRules, live?: unknown): ObjectOptions {
   return { kubectl: () => ({ inherits: ['kubectl'] }), helm, argocd, flux }[rules.family](object, rules, live);
+}
+
+export function withCommonMetadata<T>(object: T, { commonMetadata }: ToolRules): T {
+  const own = valueAt(object, ['metadata']);
+  if (!isMap(own)) return object;
+  const maps = Object.entries(commonMetadata).flatMap(([field, added]) =>
+    isMap(added) ? [[field, { ...(own[field] as object | undefined), ...added }] as const] : [],
+  );
+  return maps.length === 0 ? object : { ...object, metadata: { ...own, ...Object.fromEntries(maps) } };
 }
 
 function listAt(object: unknown, key: string): readonly string[] {

@@ -19,7 +19,7 @@ export async function prune(run: UnitRun, item: Item, { why, keepsAll }: Pruning
   const holder = round.version.holders.get(item.id) ?? round.version.holders.get(item.writtenId);
   const isCascade = why === 'unit removed';
   if (holder !== undefined && keepsAll !== undefined) return undefined;
-  if (run.other(round.owners.get(item.id)) && (isCascade || !rules.prunesTakenObjects)) return undefined;
+  if (run.other(round.owners.get(item.id)) && !rules.prunesTakenObjects) return undefined;
   const target = await writer.target(item);
   const before = await writer.read(target);
   if (typeof target === 'string' || before === undefined) return undefined;

@@ -3,10 +3,10 @@ import { parseDurationMs } from '../../../base/text/duration.ts';
 import { stringAt, valueAt } from '../../kubectl/values.ts';
 import type { Declared } from '../gitops/declared.ts';
 import type { Delivery, DeliveryOptions, Target, Unit, UnmodelledOption } from './delivery-types.ts';
-import { KNOWN_SYNC_OPTION, optionsOf } from './object-options.ts';
+import { KNOWN_SYNC_OPTION, optionsOf, withCommonMetadata } from './object-options.ts';
 import { rulesOf } from './tool-rules.ts';
 
-type Read = Pick<Delivery, 'tool' | 'options' | 'unmodelled' | 'isPruned'>;
+type Read = Pick<Delivery, 'tool' | 'options' | 'unmodelled' | 'generator'>;
 
 /** The fields that are modelled here or by the reader of the files, or that change no object. Any other one is not modelled. */
 const KNOWN_FIELDS = {
@@ -25,23 +25,25 @@ const KNOWN_FIELDS = {
   },
 } as const;
 
+const FINALIZER = 'resources-finalizer.argocd.argoproj.io';
 const PROPAGATIONS = ['Background', 'Foreground', 'Orphan'] as const;
 
-/** `parent` is the delivery of the part that has the object. */
-export function readDelivery(object: Declared, parent: Delivery | undefined): Delivery {
+/** `parent` is the delivery of the part that has the object. `ofContent` are the options that the reader of its files does not model. */
+export function readDelivery(object: Declared, parent: Delivery | undefined, ofContent: Delivery['unmodelled'] = []): Delivery {
   const kind = object.kind === 'Application' || object.kind === 'HelmRelease' ? object.kind : 'Kustomization';
   const unit = { kind, name: object.name, namespace: object.text('metadata', 'namespace') } as const;
   const read = { Application: application, Kustomization: kustomization, HelmRelease: helmRelease }[kind](object, unit);
-  const unknown = Object.entries(KNOWN_FIELDS[kind]).flatMap(([path, known]) =>
-    Object.entries(object.at(...path.split('.')) ?? {})
-      .filter(([field, value]) => !known.split(/\s+/).includes(field) && !/^(?:null|false|\[\]|\{\})$/.test(JSON.stringify(value)))
-      .map(([field]) => ({ name: `${path}.${field}`, place: object.placeOf(...path.split('.'), field) })),
-  );
-  const delivery = { ...read, unit, parent, unmodelled: [...read.unmodelled, ...unknown] };
+  const unknown = Object.entries(KNOWN_FIELDS[kind]).flatMap(([path, known]) => object.unknownOptions(path.split('.'), known));
+  const conditions = object
+    .list('spec', 'dependsOn')
+    .flatMap((_, index) => object.unknownOptions(['spec', 'dependsOn', index], 'name namespace'));
+  const delivery = { ...read, unit, parent, unmodelled: [...read.unmodelled, ...unknown, ...conditions, ...ofContent] };
   const owner = parent ?? { ...delivery, tool: kind === 'Application' ? 'argocd' : 'flux', options: {} };
+  const rules = rulesOf(owner);
+  const { stopsPruning, stopsCascade } = optionsOf(withCommonMetadata((object.generator ?? object).value, rules), rules);
   return {
-    ...(optionsOf(object.value, rulesOf(owner)).stopsPruning !== undefined && { isPruned: false }),
     ...delivery,
+    resists: { pruning: stopsPruning !== undefined, cascade: stopsCascade !== undefined },
     // Few callers need it, and it parses the file.
     get place() {
       return object.placeOf('metadata', 'name');
@@ -62,15 +64,19 @@ function application(object: Declared): Read {
       ? [{ ...option(), targets: ignored }]
       : [];
   });
-  const hasFinalizer = object
-    .list('metadata', 'finalizers')
-    .some((name) => String(name).startsWith('resources-finalizer.argocd.argoproj.io'));
+  const labels = [...policy, 'managedNamespaceMetadata', 'labels'];
+  if (has('CreateNamespace=true') && (object.text(...labels, 'pod-security.kubernetes.io/enforce') ?? 'privileged') !== 'privileged')
+    unmodelled.push(object.option(...labels));
+  const finalizers = object.list('metadata', 'finalizers').map(String);
+  if (generator !== undefined && finalizers.length === 0 && generator.at(...policy, 'preserveResourcesOnDeletion') !== true)
+    finalizers.push(FINALIZER);
   const options: DeliveryOptions = {
     syncOptions,
     prunes: object.at(...policy, 'automated', 'prune') === true && object.at(...policy, 'automated', 'enabled') !== false,
     allowsEmpty: object.at(...policy, 'automated', 'allowEmpty') === true,
     propagation: PROPAGATIONS.find((name) => has(`PrunePropagationPolicy=${name.toLowerCase()}`)) ?? 'Foreground',
-    cascades: hasFinalizer || (generator !== undefined && generator.at(...policy, 'preserveResourcesOnDeletion') !== true),
+    cascades: finalizers.some((name) => name.startsWith(FINALIZER)),
+    byAction: { delete: { propagation: finalizers.includes(`${FINALIZER}/background`) ? 'Background' : 'Foreground' } },
     isSuspended: object.text('metadata', 'annotations', 'argocd.argoproj.io/skip-reconcile') === 'true',
     skipsUnchanged: has('ApplyOutOfSyncOnly=true'),
     adopts: !has('FailOnSharedResource=true'),
@@ -79,8 +85,8 @@ function application(object: Declared): Read {
       installsCrds: false,
     }),
   };
-  const isPruned = !/^create-(?:only|update)$/.test(generator?.text(...policy, 'applicationsSync') ?? '');
-  return { tool: 'argocd', options, unmodelled, ...(generator && { isPruned }) };
+  const prunes = !/^create-(?:only|update)$/.test(generator?.text(...policy, 'applicationsSync') ?? '');
+  return { tool: 'argocd', options, unmodelled, generator: generator && { name: generator.name, prunes } };
 }
 
 function kustomization(object: Declared, unit: Unit): Read {
@@ -97,45 +103,65 @@ function kustomization(object: Declared, unit: Unit): Read {
     healthChecks,
     timeoutMs: Math.max(30_000, durationAt(object, 'timeout') ?? (durationAt(object, 'interval') ?? 0) - 30_000),
   };
-  const unmodelled = targets.length === 0 ? [] : [{ name: 'spec.ignore', place: object.placeOf('spec', 'ignore'), targets }];
+  const unmodelled = targets.length === 0 ? [] : [{ ...object.option('spec', 'ignore'), targets }];
   return { tool: 'flux', options, unmodelled };
 }
 
 function helmRelease(object: Declared, unit: Unit): Read {
   const upgrade = (...path: readonly string[]): unknown => object.at('spec', 'upgrade', ...path);
+  const install = (field: string): unknown => object.at('spec', 'install', field);
   const method = upgrade('serverSideApply');
-  const patches = method === 'disabled' || (method !== 'enabled' && object.at('spec', 'install', 'serverSideApply') === false);
+  const patches = method === 'disabled' || (method !== 'enabled' && install('serverSideApply') === false);
+  const retries = Number(upgrade('remediation', 'retries') ?? 0);
+  const remedy = upgrade('remediation', 'strategy') === 'uninstall' ? 'uninstall' : 'roll back';
+  // The last attempt undoes an earlier rollback, but not an uninstallation.
   const remediates =
     upgrade('strategy', 'name') !== 'RetryOnFailure' &&
-    (upgrade('remediation', 'remediateLastFailure') ?? Number(upgrade('remediation', 'retries') ?? 0) !== 0);
-  const remedy = upgrade('remediation', 'strategy') === 'uninstall' ? 'uninstall' : 'roll back';
-  const timeoutMs = durationAt(object, 'upgrade', 'timeout') ?? durationAt(object, 'timeout');
+    ((remedy === 'uninstall' && retries !== 0) || (upgrade('remediation', 'remediateLastFailure') ?? retries !== 0));
   const options: DeliveryOptions = {
     ...ofFlux(object, unit),
     ...(method === 'enabled' && { write: 'server' }),
     ...(patches && { write: upgrade('force') === true ? 'replace' : 'patch' }),
-    ...(timeoutMs !== undefined && { timeoutMs }),
-    adopts: upgrade('disableTakeOwnership') !== true,
-    waits: upgrade('disableWait') !== true,
-    waitsForJobs: upgrade('disableWaitForJobs') !== true,
-    runsHooks: upgrade('disableHooks') !== true,
+    ...helmAction(object, 'upgrade'),
+    byAction: {
+      install: {
+        ...helmAction(object, 'install'),
+        write: install('serverSideApply') === false ? 'patch' : 'server',
+        crds: install('crds') === 'CreateReplace' ? 'update' : 'skip',
+      },
+      rollback: helmAction(object, 'rollback'),
+      delete: helmAction(object, 'uninstall'),
+    },
+    needsNewInputs: object.at('spec', 'chart', 'spec', 'reconcileStrategy') !== 'Revision',
     oldValues: upgrade('preserveValues') === true ? 'reuse' : 'reset',
-    crds: upgrade('crds') === 'CreateReplace' ? 'update' : upgrade('crds') === 'Create' ? 'create' : 'skip',
-    installsCrds: object.at('spec', 'install', 'crds') !== 'Skip' && object.at('spec', 'install', 'skipCRDs') !== true,
+    crds: upgrade('crds') === 'CreateReplace' ? 'update' : upgrade('crds') === 'Skip' ? 'skip' : 'create',
+    installsCrds: install('crds') !== 'Skip',
     onFailure: remediates ? remedy : upgrade('cleanupOnFail') === true ? 'clean up' : 'stay',
     reinstallsOtherChart: upgrade('chartNameChangeStrategy') !== 'InPlaceUpdate',
     storageNamespace: object.text('spec', 'storageNamespace') ?? unit.namespace ?? '',
   };
   const propagation = ['spec', 'uninstall', 'deletionPropagation'];
-  const unmodelled = object.at(...propagation) === 'orphan' ? [{ name: propagation.join('.'), place: object.placeOf(...propagation) }] : [];
+  const unmodelled = object.at(...propagation) === 'orphan' ? [object.option(...propagation)] : [];
   return { tool: 'flux-helm', options, unmodelled };
+}
+
+function helmAction(object: Declared, action: string): DeliveryOptions {
+  const isOn = (name: string): boolean => object.at('spec', action, `disable${name}`) !== true;
+  return {
+    timeoutMs: durationAt(object, action, 'timeout') ?? durationAt(object, 'timeout') ?? 300_000,
+    adopts: isOn('TakeOwnership'),
+    waits: isOn('Wait'),
+    waitsForJobs: isOn('WaitForJobs'),
+    runsHooks: isOn('Hooks'),
+  };
 }
 
 function ofFlux(object: Declared, { kind, namespace }: Unit): DeliveryOptions {
   const dependsOn = object
     .list('spec', 'dependsOn')
     .map((entry) => ({ kind, name: stringAt(entry, 'name') ?? '', namespace: stringAt(entry, 'namespace') ?? namespace }));
-  return { isSuspended: object.at('spec', 'suspend') === true, dependsOn };
+  const [labels, annotations] = ['labels', 'annotations'].map((field) => object.at('spec', 'commonMetadata', field));
+  return { isSuspended: object.at('spec', 'suspend') === true, dependsOn, commonMetadata: { labels, annotations } };
 }
 
 /** Simplified: a pattern matches everything. */

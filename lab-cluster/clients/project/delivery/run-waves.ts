@@ -15,9 +15,12 @@ type Ending = 'succeeded' | 'failed' | 'timed out' | 'excused';
 export async function runWaves(run: UnitRun, work: Work, pruning: Pruning): Promise<void> {
   const { writer, rules, round } = run;
   const stored = new Map<Item, Stored>();
-  const endedHooks: ApplyTarget[] = [];
+  const endedHooks: (Stored & { readonly result: Ending })[] = [];
   const cleanUp = async (): Promise<void> => {
-    for (const target of endedHooks.splice(0).toReversed()) await writer.delete(target, 'Background');
+    for (const { item, target, result } of endedHooks.splice(0).toReversed()) {
+      const hasFailed = rules.deletesHooksBy === 'run' ? run.hasFailed || work.action === 'fail' : isFailed(result);
+      if (item.options.hook?.deletes.includes(hasFailed ? 'failed' : 'succeeded')) await writer.delete(target, 'Background');
+    }
   };
   const waves = wavesOf(rules.runsHooks ? work : { ...work, hooks: [] }, rules);
   for (const [index, { prunes = [], writes = [], awaits = [], event = '', awaitsDeletions, cleansUp }] of waves.entries()) {
@@ -26,12 +29,12 @@ export async function runWaves(run: UnitRun, work: Work, pruning: Pruning): Prom
     const deleted = new Map<Item, ApplyTarget | undefined>();
     for (const item of prunes) deleted.set(item, await prune(run, item, pruning));
     for (const each of run.hasFailed ? [] : await writeAll(run, writes)) {
-      const { item, target, before } = each;
+      const { item, before } = each;
       if (item.options.hook === undefined) stored.set(item, each);
       else {
         const { result, after } = await awaitOne(run, each, 'hook', run.timeoutMs);
         run.record(item, { type: 'hook', event, result, before, after });
-        if (item.options.hook.deletes.includes(isFailed(result) ? 'failed' : 'succeeded')) endedHooks.push(target);
+        endedHooks.push({ ...each, result });
         run.hasFailed ||= isFailed(result);
       }
     }

@@ -1,5 +1,5 @@
 // How each tool leads from one version to the next. docs/reference/deployment-tools.md has this table in words, with its sources.
-import type { Delivery, DeliveryOptions, Tool } from './delivery-types.ts';
+import type { Action, Delivery, DeliveryOptions, Tool } from './delivery-types.ts';
 
 export interface ToolRules extends Required<DeliveryOptions> {
   /** The field manager. */
@@ -23,6 +23,10 @@ export interface ToolRules extends Required<DeliveryOptions> {
   readonly retries: boolean;
   /** It does nothing, and runs no hook, while the rendered manifests stay the same. */
   readonly needsDifference: boolean;
+  /** `kubectl auth reconcile` precedes a client-side apply, and recreates a binding whose `roleRef` changes. */
+  readonly recreatesBindings: boolean;
+  /** Whose success or failure the deletion policy of a hook means. */
+  readonly deletesHooksBy: 'hook' | 'run';
   readonly waveDelayMs: number;
 }
 
@@ -63,6 +67,11 @@ const kubectl: ToolRules = {
   isSuspended: false,
   dependsOn: [],
   syncOptions: [],
+  commonMetadata: {},
+  needsNewInputs: false,
+  recreatesBindings: false,
+  deletesHooksBy: 'hook',
+  byAction: {},
 };
 
 const helm3: ToolRules = {
@@ -102,6 +111,8 @@ const TOOL_RULES: Readonly<Record<Tool, ToolRules>> = {
     propagation: 'Foreground',
     prunesDefinitions: false,
     allowsEmpty: false,
+    recreatesBindings: true,
+    deletesHooksBy: 'run',
     runsHooks: true,
     // Simplified: a sync has no timeout. This is a Deployment's usual progress deadline.
     timeoutMs: 600_000,
@@ -124,12 +135,14 @@ const TOOL_RULES: Readonly<Record<Tool, ToolRules>> = {
     adopts: true,
     cascades: true,
     oldValues: 'reset',
+    // The manual of Flux names Skip as the default, but its code uses Create.
+    crds: 'create',
     reinstallsOtherChart: true,
     waits: true,
     waitsForJobs: true,
   },
 };
 
-export function rulesOf({ tool, options }: Delivery): ToolRules {
-  return { ...TOOL_RULES[tool], ...options };
+export function rulesOf({ tool, options }: Delivery, action: Action = 'upgrade'): ToolRules {
+  return { ...TOOL_RULES[tool], ...options, ...options.byAction?.[action] };
 }

@@ -39,6 +39,8 @@ export class UnitRun {
   /** By ID: what the unit has sent before. */
   inventory: ReadonlyMap<string, Item> = new Map();
   hasFailed = false;
+  /** The tool refuses to prune all objects. */
+  isEmptied = false;
 
   constructor(round: Round, batch: Batch, rules: ToolRules) {
     this.round = round;

@@ -1,10 +1,9 @@
 // Puts the writes, hooks and deletions of one unit into its tool's order. Pure.
 import { INSTALL_ORDER } from '../../rendering/install-order.ts';
 import { definedBy, definitionsUsedBy } from './batches.ts';
+import type { Action } from './delivery-types.ts';
 import type { Item } from './items.ts';
 import type { ToolRules } from './tool-rules.ts';
-
-export type Action = 'install' | 'upgrade' | 'rollback' | 'delete' | 'fail';
 
 /** Its fields are carried out in this order. A wave that fails stops the later ones. */
 interface Wave {
@@ -65,11 +64,13 @@ function flux({ objects, stale }: Work, { waits }: ToolRules): readonly Wave[] {
   ];
 }
 
+/** Simplified: Argo CD has a PriorityClass among the other kinds, so a Pod that needs it succeeds only in a retry. */
 function argocd({ action, objects, hooks, stale }: Work): readonly Wave[] {
   const phases = OTHER_PHASES[action] ?? SYNC_PHASES;
   const pruned = distinct(stale.map(waveOf));
   const last = Math.max(0, ...distinct([...objects, ...hooksOf(hooks, 'Sync'), ...stale].map(waveOf))) + 1;
-  const pruneWaveOf = (item: Item): number | undefined => (item.options.isPrunedLast ? last : pruned.at(-1 - pruned.indexOf(waveOf(item))));
+  const pruneWaveOf = (item: Item): number | undefined =>
+    item.options.isPrunedLast && action !== 'delete' ? last : pruned.at(-1 - pruned.indexOf(waveOf(item)));
   const waves = phases.flatMap((event, index) => {
     const [own, gone] = index === 1 ? [objects, stale] : [[], []];
     const writes = sorted([...own, ...hooksOf(hooks, event)], [...INSTALL_ORDER, '*']);
@@ -87,9 +88,13 @@ function argocd({ action, objects, hooks, stale }: Work): readonly Wave[] {
     for (const wave of waves) wave.writes = wave.writes.filter((item) => item !== definition);
     first?.writes.unshift(definition);
   }
-  return waves
-    .filter(({ prunes, writes }) => prunes.length + writes.length > 0)
-    .map((wave, index, all) => (index === all.length - 1 ? wave : { ...wave, awaitsDeletions: true, awaits: wave.writes }));
+  const used = waves.filter(({ prunes, writes }) => prunes.length + writes.length > 0);
+  // The last of several waves is awaited only if it has a hook.
+  return used.map((wave) =>
+    wave !== used.at(-1) || (used.length > 1 && wave.writes.some(({ options }) => options.hook))
+      ? { ...wave, awaitsDeletions: true, awaits: wave.writes }
+      : wave,
+  );
 }
 
 function hooksOf(hooks: readonly Item[], event: string): readonly Item[] {

@@ -3,7 +3,7 @@ import type { Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { readinessOf } from '../../kubectl/kstatus.ts';
 import { type ApplyTarget, lastApplied, parsedLastApplied } from '../../kubectl/apply-object.ts';
-import { isEqual } from '../../kubectl/values.ts';
+import { isEqual, valueAt } from '../../kubectl/values.ts';
 import type { Item } from './items.ts';
 import { optionsOf } from './object-options.ts';
 import type { UnitRun } from './unit-run.ts';
@@ -53,7 +53,9 @@ export async function send(run: UnitRun, pending: Pending, { isDryRun = false } 
   const { item, target, before } = pending;
   const { hook } = item.options;
   const writing = { ...pending.writing, isDryRun };
-  if (before && (writing.write === 'recreate' || hook?.deletes.includes('before')) && !(await makeRoom(run, pending))) return undefined;
+  const isRebound = rules.recreatesBindings && writing.write === 'client' && hasNewRole(pending);
+  if (before && (writing.write === 'recreate' || isRebound || hook?.deletes.includes('before')) && !(await makeRoom(run, pending)))
+    return undefined;
   // Without server-side apply, Helm only creates hooks.
   const creates = pending.isDeleted || (hook !== undefined && rules.hasReleases);
   let written = await writer.write(target, creates ? undefined : before, writing);
@@ -79,6 +81,11 @@ export async function send(run: UnitRun, pending: Pending, { isDryRun = false } 
     writer.mapper.forgetCustom();
   }
   return after;
+}
+
+function hasNewRole({ item, before }: Pending): boolean {
+  const differs = (field: string): boolean => valueAt(before, ['roleRef', field]) !== valueAt(item.sent, ['roleRef', field]);
+  return before?.apiVersion === 'rbac.authorization.k8s.io/v1' && ['kind', 'name'].some(differs);
 }
 
 /** `kubectl apply --force` creates the old object again if the new one is invalid. */

@@ -54,7 +54,7 @@ function renderNames(text: string, parameters: JsonMap): string {
   });
 }
 
-function merged(base: unknown, patch: unknown): unknown {
+export function merged(base: unknown, patch: unknown): unknown {
   if (!isMap(base) || !isMap(patch)) return patch ?? base;
   return { ...base, ...Object.fromEntries(Object.entries(patch).map(([key, value]) => [key, merged(base[key], value)])) };
 }

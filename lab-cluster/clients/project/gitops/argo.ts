@@ -1,26 +1,18 @@
 // What an Application of Argo CD applies.
 import { type JsonMap, stringAt, valueAt } from '../../kubectl/values.ts';
-import type { FieldPath } from '../../manifests/field-ranges.ts';
 import { folderOf } from '../../manifests/warnings/folders.ts';
-import { kustomizationIn } from '../../sources/source-of.ts';
 import { chartPart } from '../applications/chart-part.ts';
 import { manifestPart, overlayPart, pipelineVariables } from '../applications/parts.ts';
 import type { Reading } from '../applications/reading.ts';
+import type { UnmodelledOption } from '../delivery/delivery-types.ts';
 import { listFiles, MANIFEST_NAME } from '../files/listing.ts';
 import { isMeantForCluster } from '../files/other-tools.ts';
 import { globTest, pathInside } from '../files/patterns.ts';
 import { leftOut } from '../left-out.ts';
 import type { Content, LeftOut, Part } from '../project-types.ts';
+import { forcedName, type Target, typeOf, unmodelledSettings, withOverrides } from './argo-source.ts';
 import type { Declared } from './declared.ts';
-import type { Repository } from './repository.ts';
-
-interface Target {
-  readonly object: Declared;
-  /** The path of the source in the object. */
-  readonly source: FieldPath;
-  readonly folder: string;
-  readonly namespace: string | undefined;
-}
+import { componentsOf, type Repository } from './repository.ts';
 
 export function argoApplication(repository: Repository, object: Declared): Content {
   const several = object.list('spec', 'sources').map((_, index) => ['spec', 'sources', index]);
@@ -28,6 +20,9 @@ export function argoApplication(repository: Repository, object: Declared): Conte
   const namespace = object.text('spec', 'destination', 'namespace');
   const gaps: LeftOut[] = [];
   const valueFiles: string[] = [];
+  const unmodelled: UnmodelledOption[] = [];
+  if (object.at('spec', 'sourceHydrator') !== undefined)
+    gaps.push(leftOut('plugin', `the source hydrator of ${object.name}`, object.placeOf('spec', 'sourceHydrator')));
   let empty: Content['empty'];
   const parts = (several.length > 0 ? several : [['spec', 'source']]).flatMap((source) => {
     const [chart, path, url, revision] = ['chart', 'path', 'repoURL', 'targetRevision'].map((field) => object.text(...source, field));
@@ -46,7 +41,8 @@ export function argoApplication(repository: Repository, object: Declared): Conte
         ),
       );
     if (typeof folder !== 'string') return [];
-    const target = { object, source, folder, namespace };
+    const target = withOverrides(repository.reading, { object, source, folder, namespace });
+    unmodelled.push(...unmodelledSettings(repository.reading, target));
     const found = partsIn(repository.reading, target, gaps);
     if (found.length === 0) empty ??= whyEmpty(repository.reading, target);
     return found;
@@ -55,6 +51,7 @@ export function argoApplication(repository: Repository, object: Declared): Conte
     parts: parts.map((part) => ({ ...part, createsNamespace })),
     leftOut: gaps,
     valueFiles,
+    unmodelled,
     empty: parts.length + gaps.length === 0 ? empty : undefined,
   };
 }
@@ -66,7 +63,7 @@ function whyEmpty({ files, yamlBelow }: Reading, { object, source, folder }: Tar
     /\.(?:jsonnet|cue|gotmpl)$|\/helmfile\.[^/]*$/.test(path) || (MANIFEST_NAME.test(path) && !listed.includes(path));
   const isRead = (path: string): boolean => object.at(...source, 'directory', 'recurse') === true || folderOf(path) === folder;
   if (listFiles(files, folder).paths.filter(isRead).some(isUnread)) return undefined;
-  const manifests = listed.filter((path) => isMeantForCluster(files.text(path) ?? ''));
+  const manifests = listed.filter((path) => isManifest(files.text(path)));
   return { source, why: manifests.length === 0 ? 'no manifests' : manifests.some(isRead) ? 'patterns' : 'subfolders' };
 }
 
@@ -74,16 +71,20 @@ function partsIn(reading: Reading, target: Target, gaps: LeftOut[]): readonly Pa
   const { object, source, folder, namespace } = target;
   const { files } = reading;
   const options = { namespace, variables: pipelineVariables(reading) };
-  if (files.text(`${folder}/Chart.yaml`) !== undefined) return [chartOf(reading, target, gaps)];
-  if (kustomizationIn(folder, files) !== undefined) {
+  const type = typeOf(reading, target);
+  if (type === 'helm') return [chartOf(reading, target, gaps)];
+  if (type === 'kustomize') {
     const parent = [...source, 'kustomize'];
-    const same = ['namePrefix', 'nameSuffix', 'namespace', 'patches', 'components'].map(
+    const same = ['namePrefix', 'nameSuffix', 'namespace', 'patches', 'commonAnnotations'].map(
       (field) => [field, object.at(...parent, field)] as const,
     );
     const pairs = object.at(...parent, 'commonLabels');
+    const includeSelectors = object.at(...parent, 'labelWithoutSelector') !== true;
+    const includeTemplates = object.at(...parent, 'labelIncludeTemplates');
     const additions = object.additions(parent, {
       ...Object.fromEntries(same),
-      labels: pairs === undefined ? undefined : [{ pairs, includeSelectors: object.at(...parent, 'labelWithoutSelector') !== true }],
+      labels: pairs === undefined ? undefined : [{ pairs, includeSelectors, includeTemplates }],
+      components: componentsOf(reading, object, parent, folder),
       images: object.list(...parent, 'images').map((text) => imageChange(String(text))),
       replicas: object
         .list(...parent, 'replicas')
@@ -99,9 +100,13 @@ function partsIn(reading: Reading, target: Target, gaps: LeftOut[]): readonly Pa
   const isRecursive = object.at(...source, 'directory', 'recurse') === true;
   const paths = reading.yamlBelow(folder).filter((path) => {
     const inside = path.slice(folder.length + 1);
-    return (isRecursive || !inside.includes('/')) && isIncluded(inside) && !isExcluded(inside) && isMeantForCluster(files.text(path) ?? '');
+    return (isRecursive || !inside.includes('/')) && isIncluded(inside) && !isExcluded(inside) && isManifest(files.text(path));
   });
   return paths.map((path) => manifestPart(reading, path, options));
+}
+
+function isManifest(text = ''): boolean {
+  return isMeantForCluster(text) && !text.includes('+argocd:skip-file-rendering');
 }
 
 function chartOf(reading: Reading, { object, source, folder, namespace }: Target, gaps: LeftOut[]): Part {
@@ -114,20 +119,32 @@ function chartOf(reading: Reading, { object, source, folder, namespace }: Target
     if (path !== undefined && files.text(path) !== undefined) return [path];
     const place = object.placeOf(...helm, 'valueFiles', index);
     if (/^\$|:\/\//.test(written)) gaps.push(leftOut('remote base', written, place));
+    else if (/[*?$]/.test(written)) gaps.push(leftOut('plugin', `the search for ${written}`, place));
     else if (object.at(...helm, 'ignoreMissingValueFiles') !== true) gaps.push(leftOut('missing path', written, place, 'warning'));
     return [];
   });
   const setText = (entry: unknown): string =>
     `${stringAt(entry, 'name')}=${stringAt(entry, 'value')?.replace(/(?<!\\|^\{.*),/g, '\\,') ?? ''}`;
+  const parameters = object.list(...helm, 'parameters');
+  const strings = parameters.filter((entry) => forcedName(entry)?.includes('[') === false);
   return chartPart(reading, {
     source: { type: 'chart', path: folder, valueFiles },
     release: object.text(...helm, 'releaseName') ?? object.name,
     namespace,
-    set: object.list(...helm, 'parameters').map(setText),
-    inline: object.valuesAt(...helm, object.at(...helm, 'valuesObject') === undefined ? 'values' : 'valuesObject'),
+    set: parameters.filter((entry) => !strings.includes(entry)).map(setText),
+    inline: [
+      ...object.valuesAt(...helm, object.at(...helm, 'valuesObject') === undefined ? 'values' : 'valuesObject'),
+      ...strings.map((entry) => ({ values: valuesOf(entry) })),
+    ],
+    skipsSchema: object.at(...helm, 'skipSchemaValidation') === true,
     variables: pipelineVariables(reading),
     hasAllValues: gaps.length === length && object.at(...source, 'plugin') === undefined,
   });
+}
+
+function valuesOf(parameter: unknown): JsonMap {
+  const keys = (stringAt(parameter, 'name') ?? '').split(/(?<!\\)\./);
+  return keys.reduceRight<unknown>((inner, key) => ({ [key.replaceAll('\\', '')]: inner }), stringAt(parameter, 'value')) as JsonMap;
 }
 
 /** `old=new:tag` or `name:tag`, as for `kustomize edit set image`. */

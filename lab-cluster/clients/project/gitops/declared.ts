@@ -6,6 +6,7 @@ import { parseYaml, readDocument, type YamlDocument } from '../../kubectl/yaml-d
 import { splitDocuments } from '../../kubectl/yaml-text.ts';
 import { type FieldPath, placeOf } from '../../manifests/field-ranges.ts';
 import type { Place } from '../../rendering/rendering.ts';
+import type { UnmodelledOption } from '../delivery/delivery-types.ts';
 
 export const DECLARING = /apiVersion"?: ["']?(?:(?:kustomize|helm)\.toolkit\.fluxcd\.io|argoproj\.io)\//;
 
@@ -48,6 +49,22 @@ export class Declared {
   list(...path: FieldPath): readonly unknown[] {
     const found = this.at(...path);
     return Array.isArray(found) ? found : [];
+  }
+
+  /** The fields of this map that are neither false nor empty. */
+  fieldsAt(...path: FieldPath): readonly string[] {
+    const found = this.at(...path);
+    return isMap(found) ? Object.keys(found).filter((field) => !/^(?:null|false|""|\[\]|\{\})$/.test(JSON.stringify(found[field]))) : [];
+  }
+
+  option(...path: FieldPath): UnmodelledOption {
+    return { name: path.join('.'), place: this.placeOf(...path) };
+  }
+
+  /** `known` has names with spaces between them. */
+  unknownOptions(path: FieldPath, known: string): readonly UnmodelledOption[] {
+    const names = known.split(/\s+/);
+    return this.fieldsAt(...path).flatMap((field) => (names.includes(field) ? [] : [this.option(...path, field)]));
   }
 
   /** Of the field's value, or of its nearest parent in the file. */

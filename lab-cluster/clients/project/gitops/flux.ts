@@ -1,4 +1,6 @@
 // What a Kustomization or a HelmRelease of Flux applies.
+import { hexOf } from '../../../base/text/byte-text.ts';
+import { sha256 } from '../../../base/text/digest.ts';
 import { isMap, stringAt, valueAt } from '../../kubectl/values.ts';
 import type { FieldPath } from '../../manifests/field-ranges.ts';
 import { foldersAbove } from '../../manifests/warnings/folders.ts';
@@ -13,7 +15,9 @@ import { leftOut } from '../left-out.ts';
 import type { Content, LeftOut } from '../project-types.ts';
 import type { Variables } from '../values/placeholders.ts';
 import type { Declared } from './declared.ts';
-import type { Repository } from './repository.ts';
+import { componentsOf, type Repository } from './repository.ts';
+
+const MAX_RELEASE_NAME = 53;
 
 export function fluxKustomization(repository: Repository, object: Declared): Content {
   const { reading } = repository;
@@ -21,16 +25,16 @@ export function fluxKustomization(repository: Repository, object: Declared): Con
   if (typeof folder !== 'string') return { parts: [], leftOut: [folder] };
   const pairs = object.at('spec', 'commonMetadata', 'labels');
   const additions = object.additions(['spec'], {
-    ...Object.fromEntries(
-      ['patches', 'images', 'components', 'namePrefix', 'nameSuffix'].map((field) => [field, object.at('spec', field)]),
-    ),
+    ...Object.fromEntries(['patches', 'images', 'namePrefix', 'nameSuffix'].map((field) => [field, object.at('spec', field)])),
+    components: componentsOf(reading, object, ['spec'], folder),
     namespace: object.text('spec', 'targetNamespace'),
     labels: pairs === undefined ? undefined : [{ pairs }],
     resources: kustomizationIn(folder, reading.files) === undefined ? generatedResources(reading, folder) : [],
   });
-  const variables = variablesOf(repository, object);
+  const unsetVariables = new Set<string>();
+  const variables = variablesOf(repository, object, unsetVariables);
   const part = overlayPart(reading, folder, { variables, build: { additions, readsAnyFile: true } });
-  return { parts: [{ ...part, dropsUnknownFields: true }], leftOut: [] };
+  return { parts: [{ ...part, dropsUnknownFields: true }], leftOut: [], unsetVariables };
 }
 
 export function helmRelease(repository: Repository, object: Declared): Content {
@@ -42,7 +46,10 @@ export function helmRelease(repository: Repository, object: Declared): Content {
   }
   const path = locate(repository, object, spec, 'chart');
   if (typeof path !== 'string') return { parts: [], leftOut: [path] };
-  const valueFiles = object.list(...spec, 'valuesFiles').flatMap((file) => pathInside(reading.root, String(file)) ?? []);
+  const valueFiles = object
+    .list(...spec, 'valuesFiles')
+    .flatMap((file) => pathInside(reading.root, String(file)) ?? [])
+    .filter((file) => object.at(...spec, 'ignoreMissingValuesFiles') !== true || reading.files.text(file) !== undefined);
   // The values in a Secret stay unknown, so that no message can show them.
   const referenced = object.list('spec', 'valuesFrom').map((entry) => {
     const isWhole = stringAt(entry, 'kind') === 'ConfigMap' && stringAt(entry, 'targetPath') === undefined;
@@ -53,16 +60,27 @@ export function helmRelease(repository: Repository, object: Declared): Content {
   const target = object.text('spec', 'targetNamespace');
   const part = chartPart(reading, {
     source: { type: 'chart', path, valueFiles },
-    release: object.text('spec', 'releaseName') ?? (target === undefined ? object.name : `${target}-${object.name}`),
+    release: shortened(object.text('spec', 'releaseName') ?? (target === undefined ? object.name : `${target}-${object.name}`)),
     namespace: target ?? object.text('metadata', 'namespace'),
     inline: [...referenced.flatMap((values) => values ?? []), ...object.valuesAt('spec', 'values')],
+    skipsSchema: ['install', 'upgrade'].some((action) => object.at('spec', action, 'disableSchemaValidation') === true),
     hasAllValues: !referenced.includes(undefined),
   });
   const hasPostRenderers = object.list('spec', 'postRenderers').length > 0;
+  // Flux puts these files in place of the chart's values.yaml.
+  const defaults = `${path}/values.yaml`;
+  const dropsDefaults = valueFiles.length > 0 && !valueFiles.includes(defaults) && reading.files.text(defaults) !== undefined;
   return {
+    unmodelled: dropsDefaults ? [object.option(...spec, 'valuesFiles')] : [],
     parts: [{ ...part, createsNamespace: object.at('spec', 'install', 'createNamespace') === true }],
     leftOut: hasPostRenderers ? [leftOut('plugin', `the post-renderer of ${object.name}`, object.placeOf('spec', 'postRenderers'))] : [],
   };
+}
+
+function shortened(release: string): string {
+  if (release.length <= MAX_RELEASE_NAME) return release;
+  const suffix = `-${hexOf(sha256(release)).slice(0, 12)}`;
+  return release.slice(0, MAX_RELEASE_NAME - suffix.length) + suffix;
 }
 
 function locate(repository: Repository, object: Declared, parent: FieldPath, field: string): string | LeftOut {
@@ -90,7 +108,7 @@ function generatedResources({ files, root, yamlBelow }: Reading, top: string): r
 }
 
 /** Undefined if Flux substitutes nothing. The values of a Secret stay unknown, so that no message can show them. */
-function variablesOf(repository: Repository, object: Declared): Variables | undefined {
+function variablesOf(repository: Repository, object: Declared, unset: Set<string>): Variables | undefined {
   const values = new Map<string, string | undefined>();
   const add = (map: unknown, visibility: 'known' | 'secret'): void => {
     for (const [name, value] of Object.entries(isMap(map) ? map : {})) {
@@ -104,7 +122,7 @@ function variablesOf(repository: Repository, object: Declared): Variables | unde
   for (const source of sources)
     for (const field of ['data', 'stringData']) add(valueAt(source?.value, [field]), source?.kind === 'Secret' ? 'secret' : 'known');
   add(object.at('spec', 'postBuild', 'substitute'), 'known');
-  if (values.size + sources.length === 0) return undefined;
+  if (values.size + sources.length === 0 && object.at('spec', 'postBuild', 'substituteStrategy') !== 'Always') return undefined;
   add(repository.reading.config.variables, 'known');
-  return { values, filler: sources.includes(undefined) ? 'flux with unknown sources' : 'flux', hasStandIns: true };
+  return { values, unset, filler: sources.includes(undefined) ? 'flux with unknown sources' : 'flux', hasStandIns: true };
 }

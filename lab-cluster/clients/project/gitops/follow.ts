@@ -85,7 +85,7 @@ function objectsIn(repository: Repository, part: Part, gaps: LeftOut[]): readonl
 }
 
 function ownerOf(object: Declared, content: Content, writtenIn: Part, { owner: parent, path }: Candidate): Owner {
-  const delivery = readDelivery(object, parent?.delivery);
+  const delivery = readDelivery(object, parent?.delivery, content.unmodelled);
   const named =
     object.text('spec', 'destination', 'server') ??
     object.text('spec', 'destination', 'name') ??

@@ -3,6 +3,7 @@ import { grouped } from '../../application/surroundings.ts';
 import { valueAt } from '../../kubectl/values.ts';
 import { readDocument } from '../../kubectl/yaml-documents.ts';
 import { splitDocuments } from '../../kubectl/yaml-text.ts';
+import type { FieldPath } from '../../manifests/field-ranges.ts';
 import { commonFolderOf } from '../../manifests/warnings/folders.ts';
 import type { Place } from '../../rendering/rendering.ts';
 import { documentsOf } from '../applications/heads.ts';
@@ -98,6 +99,15 @@ export class Repository {
     if (isKnown && /^(?:HEAD|main|master)$/.test(revision)) return leftOut('missing path', path, place(), 'warning');
     return leftOut('remote base', depth === 0 ? (url ?? path) : `${path} of ${url ?? 'another repository'}`, place());
   }
+}
+
+/** The `components` below `parent`, for the kustomization in `folder`. */
+export function componentsOf({ root, files }: Reading, object: Declared, parent: FieldPath, folder: string): unknown {
+  if (object.at(...parent, 'ignoreMissingComponents') !== true) return object.at(...parent, 'components');
+  return object.list(...parent, 'components').filter((entry) => {
+    const path = pathInside(root, String(entry), folder);
+    return path !== undefined && files.names(path) !== undefined;
+  });
 }
 
 function lastName(url: string): string {

@@ -81,15 +81,16 @@ export function hasTemplateLogic(text: string): boolean {
   return /^ {0,4}name: .*\{\{-? *(?:\.|include )/m.test(text) || !readDocument(text).ok;
 }
 
-function valueOf(placeholder: string, { values, filler }: Variables): string | undefined {
+function valueOf(placeholder: string, variables: Variables): string | undefined {
+  const { values, filler } = variables;
   if (placeholder === '$$') return '$';
   if (filler === 'pipeline')
     return values.get(/^\$\{(\w+):?[-=?]/.exec(placeholder)?.[1] ?? placeholder.replace(/^(?:\W|__)+|(?:\W|__)+$/g, ''));
   const [, name = '', operator, argument = ''] = /^\$\{(\w+)(:?[-=])?(.*)\}$/.exec(placeholder) ?? [];
   const value = values.get(name);
   if (value === undefined && values.has(name)) return undefined;
-  if (operator !== undefined)
-    return value || (argument.startsWith('${') ? valueOf(argument, { values, filler, hasStandIns: false }) : argument);
+  if (operator !== undefined) return value || (argument.startsWith('${') ? valueOf(argument, variables) : argument);
+  if (value === undefined && filler === 'flux') variables.unset?.add(name);
   if (value === undefined) return filler === 'flux' ? '' : undefined;
   const [, every, old, replacement = ''] = /^\/(\/?)([^/]+)\/(.*)$/.exec(argument) ?? [];
   if (old !== undefined) return every ? value.replaceAll(old, replacement) : value.replace(old, replacement);

@@ -57,7 +57,8 @@ function ownObjects(objects: readonly Entry[], changed: ReadonlySet<Entry>): rea
   const kept = groups.filter((group) => group.some((entry) => changed.has(entry))).flat();
   // Argo CD runs all hooks in each sync, and does not prune an Application that looks empty.
   const hooks = objects.filter(({ text }) => /(?:argoproj\.io|helm\.sh)\/hook\b/.test(text));
-  const remains = ({ member }: Entry): boolean => member.version.side === 'after' && member.form === 'delivered';
+  const remains = (entry: Entry): boolean =>
+    entry.member.version.side === 'after' && entry.member.form === 'delivered' && !hooks.includes(entry);
   return [...kept, ...hooks, ...(kept.some(remains) ? [] : objects.filter(remains).slice(0, 1))];
 }
 

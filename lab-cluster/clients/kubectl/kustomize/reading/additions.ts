@@ -1,12 +1,12 @@
 // Adds fields to the kustomization at the top of a build, as Flux and Argo CD do before they run kustomize.
 import type { Place } from '../../../rendering/rendering.ts';
 import { isMap, type JsonMap } from '../../values.ts';
-import { type Mapping, mapping, type Node, nodeOf, type Spot } from '../tree/nodes.ts';
+import { type Mapping, mapping, type Node, nodeOf, type Spot, textAt } from '../tree/nodes.ts';
 
 type Path = readonly (string | number)[];
 
 export interface Additions {
-  /** Lists are appended. Other fields replace those of the file. */
+  /** Lists are appended. Maps, and images of one name, are merged. Other fields replace those of the file. */
   readonly fields: JsonMap;
   /** The text of the file that has them. */
   readonly text: string;
@@ -29,8 +29,24 @@ export function withAdditions(written: Node | undefined, { fields, text, placeOf
   if (written?.form !== 'map') return written ?? added;
   for (const [key, node] of added.fields) {
     const before = written.fields.get(key);
-    if (before?.form === 'list' && node.form === 'list') before.items.push(...node.items);
+    if (before?.form === 'list' && node.form === 'list')
+      for (const item of node.items) {
+        const same = key === 'images' ? before.items.find((each) => textAt(each, 'name') === textAt(item, 'name')) : undefined;
+        if (same?.form === 'map' && item.form === 'map') mergeImage(same, item);
+        else before.items.push(item);
+      }
+    else if (before?.form === 'map' && node.form === 'map') merge(before, node);
     else written.fields.set(key, node);
   }
   return written;
+}
+
+function mergeImage(image: Mapping, added: Mapping): void {
+  const versions = ['newTag', 'digest'];
+  if (versions.some((field) => added.fields.has(field))) for (const field of versions) image.fields.delete(field);
+  merge(image, added);
+}
+
+function merge(map: Mapping, added: Mapping): void {
+  for (const [key, node] of added.fields) map.fields.set(key, node);
 }

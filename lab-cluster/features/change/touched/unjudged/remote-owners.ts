@@ -11,6 +11,7 @@ import { failuresOf, ownerKey } from '../members.ts';
 import type { Unjudged } from '../touched-types.ts';
 import { both, type Both, otherSide, type SideName, type Version } from '../versions.ts';
 import { changedLine, type Comparison, differences, lineOf, versionStep } from './comparison.ts';
+import { ownerOptions } from './owner-options.ts';
 
 interface Change {
   /** To follow the owner's name. */
@@ -86,7 +87,8 @@ function ofOwner(comparison: Comparison, owners: Both<Owner | undefined>): reado
       : type === 'plugin'
         ? `kubelab cannot run ${gap.name}.`
         : `${type === 'remote chart' ? 'Its chart' : 'Its source'} ${gap.name} is not in this repository.`;
-  return changes.map(({ what, place }) => ({ type, name: gap?.name ?? title, text: `${title} ${what}. ${why}`, place }));
+  const items = changes.map(({ what, place }): Unjudged => ({ type, name: gap?.name ?? title, text: `${title} ${what}. ${why}`, place }));
+  return gap === undefined && after !== undefined ? [...items, ...ownerOptions(version, before, after)] : items;
 }
 
 /** The other side may have it too, in a part that does not render. */
