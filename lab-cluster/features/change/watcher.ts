@@ -16,6 +16,7 @@ import { newFailures } from './effects/fails-now.ts';
 import { keptFromFirstStart } from './effects/first-start.ts';
 import { lostCalls } from './effects/lost-calls.ts';
 import { newWarnings } from './effects/may-fail.ts';
+import { movedPorts } from './effects/moved-port.ts';
 import { unjudgedChanges } from './effects/not-judged.ts';
 import { oldConfiguration } from './effects/old-configuration.ts';
 import { randomValues } from './effects/random-value.ts';
@@ -38,7 +39,7 @@ interface WatchRequest extends Pick<ChangeRequest, 'accepted' | 'showPath' | 'pr
 
 export type Watched = Pick<EnvironmentReport, 'effects' | 'notJudged' | 'sharedMistakes' | 'assumptions'>;
 
-const RULES = [deletedData, unmountedData, rejections, keptFromFirstStart, downtime, oldConfiguration, lostCalls, repairs];
+const RULES = [deletedData, unmountedData, rejections, keptFromFirstStart, downtime, movedPorts, oldConfiguration, lostCalls, repairs];
 
 /** Create it once the previous version has settled. It reads the stored history, so the caller may run the cluster freely. */
 export class ChangeWatcher {
