@@ -1,11 +1,19 @@
 // Says what the result of a change rests on.
 import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
+import type { Tool } from '../../../clients/project/delivery/delivery-types.ts';
 import { isDown } from '../../../cluster/view/why/settled/workload-state.ts';
 import type { Observed } from './observed.ts';
 import { titlesOf } from './words.ts';
 
-export function assumptionsOf({ changes, after: { model } }: Observed): readonly string[] {
+const READY_OWNERS = 'All else that Flux waits for is ready: dependencies outside these files, and the owners below a Kustomization.';
+const OF_TOOLS: Readonly<Partial<Record<Tool, readonly string[]>>> = {
+  argocd: ['Argo CD syncs this change, even where it would not start by itself.'],
+  flux: [READY_OWNERS, 'Where Flux reads a folder without a kustomization, all its YAML files are manifests.'],
+  'flux-helm': [READY_OWNERS, "Each HelmRelease's namespace exists, and you raise the chart's version if Flux needs that."],
+};
+
+export function assumptionsOf({ changes, steps, after: { model } }: Observed): readonly string[] {
   const altered = [...changes.values()].filter(
     ({ before, after, fields }) => after !== undefined && (before === undefined || fields.length > 0),
   );
@@ -21,5 +29,6 @@ export function assumptionsOf({ changes, after: { model } }: Observed): readonly
       ? [`Neither version of ${titlesOf(down)} came up, so downtime and later failures could not show. kubelab try says why.`]
       : []),
     ...(hasWebhooks ? ['Webhooks accept the change.'] : []),
+    ...new Set(steps.flatMap(({ delivery }) => OF_TOOLS[delivery.tool] ?? [])),
   ];
 }
