@@ -31,6 +31,8 @@ export interface ProjectRequest extends ReleaseChoice {
   readonly prefer?: readonly string[] | undefined;
   /** In place of the config's: the tool that applies the files. */
   readonly tool?: ToolChoice | undefined;
+  /** For an old version: the config of the new one. A tool that only it names corrects the detection, and is no change. */
+  readonly newer?: Pick<Project, 'root' | 'config'> | undefined;
   /** The files, overlays and charts of the versions that the user has not chosen. */
   readonly without?: readonly string[] | undefined;
   /** The whole repository is searched for the Flux or Argo CD objects that apply the named files. */

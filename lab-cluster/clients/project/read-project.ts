@@ -58,7 +58,9 @@ export function readProject(request: ProjectRequest, given: SourceFiles, definit
   const read = (refused.length > 0 ? [] : searches).map(({ reading, found }) =>
     readNamed(reading, { ...found, seeds: found.seeds.filter(({ source, setting }) => source === undefined || isNew([source, setting])) }),
   );
-  const applications = withUniqueNames(read.flatMap((each) => each.applications)).map((each) => withChosenTools(each, request, config));
+  const applications = withUniqueNames(read.flatMap((each) => each.applications)).map((each) =>
+    withChosenTools(each, request, { root, config }),
+  );
   const manifests = read.flatMap((each) => each.manifests);
   const parts = applications.flatMap((each) => each.parts);
   const charts = new Set(

@@ -2,7 +2,7 @@
 import { parseDurationMs } from '../../../base/text/duration.ts';
 import { isBelow } from '../../rendering/is-below.ts';
 import type { ProjectConfig } from '../config/config-types.ts';
-import type { Part, ProjectApplication, ProjectRequest } from '../project-types.ts';
+import type { Part, Project, ProjectApplication, ProjectRequest } from '../project-types.ts';
 import type { Delivery, DeliveryOptions, Tool, Unit } from './delivery-types.ts';
 
 type Flags = Readonly<Record<string, DeliveryOptions>>;
@@ -57,13 +57,24 @@ const UNIT_KINDS: Readonly<Record<Tool, Unit['kind']>> = {
   'flux-helm': 'HelmRelease',
 };
 
-export function withChosenTools(application: ProjectApplication, request: ProjectRequest, config: ProjectConfig): ProjectApplication {
+export function withChosenTools(
+  application: ProjectApplication,
+  request: ProjectRequest,
+  { root, config }: Pick<Project, 'root' | 'config'>,
+): ProjectApplication {
+  const { newer } = request;
   const parts = application.parts.map((part) => {
     const own = 'text' in part ? part.path : part.rendered.source.path;
-    const setting = config.applications.findLast(({ path, tool }) => tool !== undefined && isBelow(own, path));
-    return withChosenTool(part, request.tool ?? setting?.tool ?? config.tool);
+    return withChosenTool(
+      part,
+      request.tool ?? toolIn(config, own) ?? (newer && toolIn(newer.config, newer.root + own.slice(root.length))),
+    );
   });
   return { ...application, parts };
+}
+
+function toolIn(config: ProjectConfig, own: string): string | undefined {
+  return config.applications.findLast(({ path, tool }) => tool !== undefined && isBelow(own, path))?.tool ?? config.tool;
 }
 
 /** `choice` is one of `TOOL_CHOICES`, which flags may follow. Helm is a choice only for charts. */

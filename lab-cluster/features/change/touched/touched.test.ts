@@ -157,6 +157,13 @@ test.each<[string, Edits, Edits, readonly string[]]>([
     { 'c/values.yaml': 'wipes: true' },
     ['c: helm4(a) → helm4(a)'],
   ],
+  ['only the name of the tool', two, { '.kubelab/config.yaml': 'tool: flux' }, []],
+  [
+    'a file, while the config begins to name the tool',
+    { 'k/a.yaml': map('a'), 'k/b.yaml': map('b') },
+    { 'k/b.yaml': undefined, '.kubelab/config.yaml': 'tool: flux' },
+    ['k: flux(a) flux(b) → flux(a)'],
+  ],
   [
     'a lookup',
     chartFiles('c', map('a', '{a: {{ (lookup "v1" "Secret" "a" "a").x | default "b" }} }')),

@@ -40,9 +40,11 @@ export function otherSide(side: SideName): SideName {
   return side === 'before' ? 'after' : 'before';
 }
 
-export function readVersions(given: Both<Side>): Both<Version> {
+export function readVersions(asked: Both<Side>): Both<Version> {
+  const newer = readSide(readable(asked, 'after'), 'after');
+  const given = { ...asked, before: { ...asked.before, request: { ...asked.before.request, newer } } };
   const sides = both((side) => readable(given, side));
-  const own = both((side) => readSide(sides[side], side));
+  const own = { before: readSide(sides.before, 'before'), after: newer };
   const projects = withRepositories(given, sides, own);
   const counterparts = both((side) => pathMapper(given[side], given[otherSide(side)]));
   return both((side) => {

@@ -41,7 +41,9 @@ export function readApplication(named: NamedApplication, files: SourceFiles, pre
   // Both versions run in one cluster, whatever the old config says.
   const same = { kubernetes: project.definitions.release.version, featureGates: choice.featureGates ?? {} };
   const chart = previousChart(side?.request.chart, built);
-  const old = side && withToolsOfNewVersion(readProject({ ...side.request, ...same, namespace, chart, findsTool }, side.files), project);
+  const old =
+    side &&
+    withToolsOfNewVersion(readProject({ ...side.request, ...same, namespace, chart, findsTool, newer: project }, side.files), project);
   const versions = old === undefined ? [project] : [old, project];
   // A broken previous version is still judged, and a revision may lack new files. But a mistyped path is an error.
   const isMissing = named.from.some(
