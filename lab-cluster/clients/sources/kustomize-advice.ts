@@ -12,6 +12,8 @@ export function kustomizeAdvice(
   files: SourceFiles,
 ): Partial<Pick<Problem, 'explanation' | 'fixes'>> {
   if (message.includes('unable to parse SM or JSON patch')) return { explanation: UNREADABLE_PATCH };
+  const [, missing] = /operation does not apply: doc is missing (?:path|key): "?(\/[^\s"`]*)"?: missing value/.exec(message) ?? [];
+  if (missing !== undefined) return { explanation: `The patched object has no \`${missing}\`.` };
   if (origin === undefined) return {};
   const { start } = origin.place;
   const written = textAt(files, origin.place);

@@ -1,9 +1,13 @@
 // Why does an Ingress not answer, although its links are whole? A Service behind it fails, or no controller has taken it.
 import type { Ingress } from '../../../api/networking/ingress/types.ts';
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { servicesBehind } from '../../../clients/application/assumptions/assumed-backends.ts';
 import { lostBehindProxy } from './packet-lost.ts';
 import { defineQuestion } from './question.ts';
 import { ingressCauses } from './wording/ingress-without-backend.ts';
+
+/** A controller is installed together with its class, and needs this long to start. */
+const START_MS = 60_000;
 
 export const ingressWithoutBackend = defineQuestion<Ingress>({
   kinds: ['Ingress'],
@@ -17,6 +21,10 @@ export const ingressWithoutBackend = defineQuestion<Ingress>({
       return { ...found, ...ingressCauses.serviceFails({ hasOthers, found, serviceName: service.metadata.name }) };
     }
     if ((ingress.status.loadBalancer.ingress ?? []).length > 0) return undefined;
-    return { ...ingressCauses.noController({ ingressClassName: ingress.spec.ingressClassName }), awaitsController: true };
+    const { ingressClassName } = ingress.spec;
+    const isJustInstalled = source
+      .list('ingressclasses')
+      .some(({ metadata }) => metadata.name === ingressClassName && source.dateMs - parseDateMs(metadata.creationTimestamp) < START_MS);
+    return { ...ingressCauses.noController({ ingressClassName }), awaitsController: true, ...(isJustInstalled && { isTransient: true }) };
   },
 });

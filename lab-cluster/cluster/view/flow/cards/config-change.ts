@@ -90,7 +90,7 @@ function fileUpdate(tree: SpanTree, { commit, verb }: Write, { kind, name }: Con
 function effectText({ files, frozen, variables }: ConfigUses, update: ReturnType<typeof fileUpdate>, delay: string): string {
   const [subject, has] = files.length === 1 ? ['The file', 'has'] : ['The files', 'have'];
   return [
-    update !== undefined && (update === 'pending' ? `${subject} ${has} not changed yet.` : `${subject} changed after ${delay}.`),
+    update !== undefined && (update === 'pending' ? `${subject} in the pod ${has} not changed yet.` : `${subject} changed after ${delay}.`),
     frozen.length > 0 && 'A file that is mounted with subPath gets no updates.',
     variables.length > 0 &&
       `The ${variables.length === 1 ? 'variable keeps its value' : 'variables keep their values'} until the pod restarts.`,

@@ -1,5 +1,6 @@
 // Reads the message of a failed probe, and compares the probe with what the container does.
 import type { Container, Probe } from '../../../../api/core/pod/spec/container.ts';
+import { isAboutContainer, newestEvent } from '../object-events.ts';
 import { probeCauses } from '../wording/probe-errors.ts';
 import type { Failure, Reading } from './failure.ts';
 
@@ -23,6 +24,10 @@ export function failedProbe(line: string, { pod, container, source }: Failure): 
   if (open.length > 0 && !open.includes(port)) return probeCauses.wrongPort({ open, port, field });
   if (word === 'readiness' || !(isStarting || open.includes(port))) return undefined;
   const seconds = (probe.initialDelaySeconds ?? 0) + (probe.periodSeconds ?? 10) * (probe.failureThreshold ?? 3);
+  // The first probes of a healthy program may fail too.
+  const { restartCount } = pod.status.containerStatuses?.find(({ name }) => name === container.name) ?? {};
+  const isKilled = newestEvent(source, pod, ['Killing'], isAboutContainer(container.name)) !== undefined;
+  if (restartCount === 0 && !isKilled) return undefined;
   return probeCauses.slowStart({ seconds, field, word });
 }
 

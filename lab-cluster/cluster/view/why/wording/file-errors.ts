@@ -82,7 +82,8 @@ export const fileCauses = defineCauses({
   },
   faultyLine({ lineNumber, key, kind, contentName }: { lineNumber: number; key: string; kind: string; contentName: string }) {
     const place = `line ${lineNumber} of the key ${key} in ${kind} ${contentName}`;
-    return { because: `the program fails at ${place}`, next: safe(`Correct ${place}, then restart the pod`) };
+    const because = `the program fails at ${place}`;
+    return { because, headline: because, next: safe(`Correct ${place}, then restart the pod`) };
   },
   notAllowedInConfD({ lineNumber, key, kind, contentName }: { lineNumber: number; key: string; kind: string; contentName: string }) {
     const place = `line ${lineNumber} of the key ${key} in ${kind} ${contentName}`;
