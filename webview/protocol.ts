@@ -229,7 +229,7 @@ export type ToView =
   | { readonly type: 'error'; readonly id: number; readonly error: string }
   /** The extension asks the view to show a request, an object or a packet, after a command or a click in the editor. */
   | { readonly type: 'showEpisode'; readonly episode: Episode; readonly isFirst?: true; readonly isAsked?: true }
-  | { readonly type: 'select'; readonly object: string; readonly explanation: Explanation }
+  | { readonly type: 'select'; readonly object: string; readonly isExplained?: true; readonly explanation: Explanation }
   | { readonly type: 'showRequests'; readonly search: string }
   | { readonly type: 'showPacket'; readonly walk: PacketWalk }
   /** The user has sent a request from a shell or from this computer. The view shows its path unless it shows something else. */

@@ -93,6 +93,7 @@ scenario(
     await user.clicks('Copy Command');
     await user.begins('why', 'object:node-1:pods/default/typo');
     await user.clicks('Explain in the Cluster View');
+    await user.runs('why', web);
     await user.runs('explain', 'namespace:default');
     for (const row of ['object::pods/default/typo', 'node:node-1', 'namespace:default', 'section:nodes', 7])
       await user.runs('showRequests', row);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Status } from '../../lab-cluster/index.ts';
 import type { Outcome } from '../../lab-cluster/clients/kubectl/apply.ts';
 import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
-import { acceptedText, outcomeText } from './outcome-text.ts';
+import { acceptedText, outcomeText, shortError } from './outcome-text.ts';
 
 const done = (name: string): Outcome => ({ ok: true, lines: [`configmap/${name} created`], change: 'created' });
 
@@ -60,4 +60,14 @@ test('only applied objects without a problem or an assumption get the tick, and 
     '≈ Service web is only assumed to work · service/web created',
     '$(warning) Service web has no endpoints · service/web created',
   ]);
+});
+
+test('the short error of a template begins with its action', () => {
+  const message = 'Error: a/templates/b.yaml:10:22\n  executing "a/templates/b.yaml" at <.Values.c.port>:\n    nil pointer';
+  expect(shortError(message)).toBe('`.Values.c.port`: nil pointer');
+});
+
+test('names a changed object among many unchanged ones', () => {
+  const changes = ['unchanged', 'unchanged', 'unchanged', 'configured'] as const;
+  expect(outcomeText(changes.map((change) => ({ ok: true, change, lines: [change] })))).toMatch(/^configured/);
 });

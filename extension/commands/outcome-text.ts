@@ -9,7 +9,12 @@ const maxQuoted = 3;
 const maxReason = 160;
 
 export function outcomeText(outcomes: readonly Outcome[]): string {
-  const lines = outcomes.flatMap(shortLines).filter((line) => !line.startsWith('Warning: '));
+  // What has not changed is left out first.
+  const rank = ({ change }: Outcome): number => Number(outcomes.length > maxQuoted && change === 'unchanged');
+  const lines = outcomes
+    .toSorted((a, b) => rank(a) - rank(b))
+    .flatMap(shortLines)
+    .filter((line) => !line.startsWith('Warning: '));
   const more = lines.length > maxQuoted ? ` … and ${lines.length - maxQuoted} more` : '';
   return `${lines.slice(0, maxQuoted).join(' · ')}${more}`;
 }
@@ -48,5 +53,9 @@ export function shortError(message: string): string {
   const [, kind, name] = /(\w+) "([^"]+)" in namespace "[^"]*" exists and cannot be imported/.exec(message) ?? [];
   if (name !== undefined)
     return `${kind} ${name} already exists, and is not part of this release. Delete it, or choose another release name or namespace.`;
-  return withoutMiddle(message.replace(/^error: /i, ''), 2 * maxReason);
+  // The card has the place of a template's error already, and little room.
+  const reason = message
+    .replace(/^error: /i, '')
+    .replace(/^(?:\S+:\d+:\d+\s+executing "[^"]*" at <(.*)>:\s+(?:error calling \w+:\s+)?)+/, '`$1`: ');
+  return withoutMiddle(reason, 2 * maxReason);
 }

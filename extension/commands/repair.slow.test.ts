@@ -47,6 +47,7 @@ test('quick fixes roll a bad release back, install the ingress controller and re
     await user.call('api', { method: 'DELETE', path: '/api/v1/namespaces/default/services/lost' });
     await fixes(user, 'Roll back to revision 1');
     await fixes(user, 'Install ingress-nginx');
+    expect((await user.call('why', { object: 'ingresses/default/web' }))?.verdict, 'while the controller starts').toBe('waiting');
     expect(await problems(user)).toEqual([]);
     expect((await user.call('verdicts', null)).entrance).toBe('ingresses/default/web');
     await user.has(configMapText('paint', 'blue'));
@@ -194,4 +195,19 @@ test('a workload with a new selector is created again, if the text is valid and 
     await fixes(user.answers('Delete and Create'), 'Delete web and create it again');
     expect(await problems(user)).toEqual([]);
     expect(await stored()).toMatchObject({ spec: { selector: { matchLabels: { app: 'shop' } } }, status: { readyReplicas: 1 } });
+  }));
+
+test('the metrics API only waits while its server starts, and is broken without a server', () =>
+  withUser({ settings }, async (user) => {
+    await problems(user);
+    await user.call('api', {
+      method: 'DELETE',
+      path: '/api/v1/namespaces/kube-system/pods',
+      query: { labelSelector: 'k8s-app=metrics-server' },
+    });
+    await user.call('skip', { ms: 10_000 });
+    expect((await user.call('verdicts', null)).problems).toEqual([]);
+    await user.call('api', { method: 'DELETE', path: '/apis/apps/v1/namespaces/kube-system/deployments/metrics-server' });
+    expect(await problems(user)).toEqual(['Service metrics-server']);
+    expect((await user.call('why', { object: 'apiservices/v1beta1.metrics.k8s.io' }))?.verdict).toBe('broken');
   }));

@@ -36,6 +36,11 @@ async function show(app: App, ref: ObjectRef, { isProblem, text, steps, next, fa
   const command = answer.remedy?.steps.map(stepCommand).join('\n') ?? answer.repair?.command;
   const [reference] = referencesIn(next);
   const cause = isProblem && !app.clusterView.hidesCauses ? await app.sources.loaded?.causeOf(ref) : undefined;
+  if (app.clusterView.isVisible && !app.clusterView.hidesCauses) {
+    if (cause !== undefined) await showLine(cause.uri, cause.range.start.line + 1, await app.columns.forFiles());
+    app.clusterView.showLive();
+    return app.clusterView.select(refText(ref), { isExplained: true });
+  }
   const openButton = cause && `Open ${cause.name}, line ${cause.range.start.line + 1}`;
   const hasInside = (ref.plural === 'pods' || ref.plural === 'nodes') && !app.clusterView.hidesCauses;
   const buttons = [

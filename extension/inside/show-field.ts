@@ -28,7 +28,8 @@ export async function showField(app: App, { place, purpose }: Extract<FromView, 
   const editor = await vscode.window.showTextDocument(document, { viewColumn, preserveFocus: purpose === 'look' });
   const { range } = document.lineAt(start.line);
   if (purpose === 'edit') editor.selection = new vscode.Selection(range.end, range.end);
-  // A line under the sticky headers would count as visible.
-  editor.revealRange(range, vscode.TextEditorRevealType.InCenter);
+  // A line under the sticky headers would count as visible. At the top of the file there are none, and Apply should stay in sight.
+  const isAtTop = editor.visibleRanges[0]?.start.line === 0;
+  editor.revealRange(range, vscode.TextEditorRevealType[isAtTop ? 'InCenterIfOutsideViewport' : 'InCenter']);
   return { editor, range };
 }

@@ -261,12 +261,12 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
         : [`revision ${installed.revision} ${installed.status}${hasOtherValues(plan) ? ' with other values' : ''}`]),
       ...(isWhole && isChart ? [] : [`${isWhole ? '' : `${present.length} of `}${counted(refs.length, 'object')} in the cluster`]),
       ...(mark === 'assumed' ? ['assumed'] : []),
+      ...(healths.includes('bad') ? ['failing'] : []),
     ];
     const tooltip = mark === 'assumed' ? assumed.join('\n') : 'Open the cluster view';
     const count = `${present.length}/${counted(refs.length, 'object')}`;
-    const short =
-      installed === undefined || !isWhole ? count : hasOtherValues(plan) && !isBad ? 'other values' : `revision ${installed.revision}`;
-    return { mark, text: parts.join(', '), short, command: 'kubelab.openClusterView', tooltip };
+    const short = installed === undefined || !isWhole ? count : hasOtherValues(plan) ? 'other values' : `revision ${installed.revision}`;
+    return { mark, text: parts.join(', '), short: isBad ? 'failing' : short, command: 'kubelab.openClusterView', tooltip };
   }
 }
 

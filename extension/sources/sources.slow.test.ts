@@ -167,7 +167,6 @@ scenario(
     user.sees('faulty lines', (await lastMessage(user, 'faultyLines'))?.lines);
     await sends(user, { type: 'openSource', object: 'deployments/default/web', file: 'stages/test.yaml', line: 3 });
     await user.begins('why', { plural: 'deployments', namespace: 'default', name: 'web' });
-    await user.clicks('Open stages/test.yaml, line 3');
     await seesLenses(user);
     await user.replaces('none', '"1.27"');
     await user.answers('Upgrade').runs('applyFile');

@@ -331,8 +331,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#post({ type: 'faultyLines', lines });
   }
 
-  async select(object: string): Promise<void> {
-    this.#deliver({ type: 'select', object, explanation: await this.#lab.call('explain', { object }) });
+  async select(object: string, options?: { readonly isExplained: true }): Promise<void> {
+    this.#deliver({ type: 'select', object, explanation: await this.#lab.call('explain', { object }), ...options });
   }
 
   /** Opens the list of past requests with the focus in its search field. */

@@ -224,11 +224,14 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
   async getChildren(id?: string): Promise<string[]> {
     if (id === undefined && this.#lab.isRunning) await this.#untilListed();
     if (!this.#lab.isRunning) return [];
+    this.#queue.listed(id ?? rootId);
     const children = [...this.#model.children(id)];
     this.#shown.add(rootId);
     for (const child of children) {
       this.#shown.add(child);
-      if (this.#mustUnfold(child)) this.#unfolded.add(child);
+      if (!this.#mustUnfold(child)) continue;
+      this.#unfolded.add(child);
+      this.#queue.unfolds(child);
     }
     return children;
   }

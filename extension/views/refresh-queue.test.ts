@@ -83,3 +83,11 @@ test('refreshes the pending rows before a row is revealed, and the next ones onl
   await vi.advanceTimersByTimeAsync(300);
   expect(refreshed).toEqual([['a'], ['b']]);
 });
+
+test('refreshes an unfolded row a few times if VS Code does not request its children', () => {
+  const { refreshed, queue } = setup();
+  for (const id of ['lost', 'shown']) queue.unfolds(id);
+  queue.listed('shown');
+  vi.advanceTimersByTime(120_000);
+  expect(refreshed).toEqual([['lost'], ['lost'], ['lost']]);
+});

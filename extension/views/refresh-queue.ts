@@ -4,6 +4,8 @@ import { throttle } from '../lab/throttle.ts';
 
 /** VS Code requests none of the refreshed rows if it does not know them. So the wait for a request ends after this time. */
 const maxWaitMs = 3000;
+/** VS Code never requests the children of a row that the user has closed meanwhile. */
+const maxRepeats = 3;
 
 export class RefreshQueue {
   readonly #refresh: (ids: readonly string[]) => readonly string[];
@@ -11,6 +13,8 @@ export class RefreshQueue {
   /** The rows of the last refresh, until VS Code has requested one of them. */
   #awaited = new Set<string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The rows that have unfolded, until VS Code requests their children. */
+  readonly #unlisted = new Map<string, ReturnType<typeof setTimeout>>();
   #holds = 0;
   readonly #flush;
 
@@ -28,6 +32,23 @@ export class RefreshQueue {
   /** Call this when VS Code requests a row. */
   requested(id: string): void {
     if (this.#awaited.has(id)) this.#continue();
+  }
+
+  /** If its parent is refreshed while a row first unfolds, VS Code leaves the row empty. So it is refreshed until it was `listed`. */
+  unfolds(id: string, repeats = 0): void {
+    this.listed(id);
+    if (repeats === maxRepeats) return;
+    const repeat = (): void => {
+      this.add(id);
+      this.unfolds(id, repeats + 1);
+    };
+    this.#unlisted.set(id, setTimeout(repeat, maxWaitMs * 2 ** repeats));
+  }
+
+  /** Call this when VS Code requests the children of a row. */
+  listed(id: string): void {
+    clearTimeout(this.#unlisted.get(id));
+    this.#unlisted.delete(id);
   }
 
   /** Call this when the whole tree is refreshed. Drops the pending rows. */
@@ -53,6 +74,7 @@ export class RefreshQueue {
 
   dispose(): void {
     clearTimeout(this.#timer);
+    for (const timer of this.#unlisted.values()) clearTimeout(timer);
     this.#flush.dispose();
   }
 

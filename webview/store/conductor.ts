@@ -115,6 +115,7 @@ export class Conductor implements UserActions {
         this.boxes.close();
         this.closePreview();
         this.#store.dispatch({ do: 'select', selection: { kind: 'object', object: message.object } });
+        if (message.isExplained) this.#store.dispatch({ do: 'explain', on: true });
         return this.#explainer.give(message.explanation);
       case 'sources':
         return this.#store.dispatch({ do: 'sources', sources: message.sources });
@@ -206,9 +207,10 @@ export class Conductor implements UserActions {
   #highlight(object: string, isCursor: boolean): void {
     const { subject, requests } = this.#store.state;
     const { kind } = sceneOf(subject);
+    if (isCursor) this.#store.dispatch({ do: 'underCursor', object });
     // A click into a file must not replace the answer, which may tell of a problem or of a client that waits.
-    if (isCursor && subject.kind === 'cluster-now') this.#store.dispatch({ do: 'underCursor', object });
-    else if ((kind === 'cluster-now' || kind === 'preview') && !requests.isOpen && isInPicture(this.#store.state, object))
+    if (isCursor && subject.kind === 'cluster-now') return;
+    if ((kind === 'cluster-now' || kind === 'preview') && !requests.isOpen && isInPicture(this.#store.state, object))
       this.selectObject(object);
   }
 

@@ -55,7 +55,8 @@ export function outcomeAnswer(view: ViewData): Answer {
   return outcome.tone === 'ok' && outcome.caveat !== undefined ? { ...outcome, icon: 'half', tone: '' } : outcome;
 }
 
-export function hasNews({ episode, lab }: ViewData): boolean {
+export function hasNews({ episode, lab, withdrawn }: ViewData): boolean {
+  if (episode?.root === withdrawn) return false;
   return episode !== undefined && episode.root === lab?.newest && (isOpen(episode) || lab.timeUs - endOf(episode) < newsUs);
 }
 
@@ -125,6 +126,7 @@ function outcomeOf({ picture, flow }: ViewData, episode: Episode): Answer | unde
   const outcome =
     workloadOutcome(picture, episode, withoutScale(object)) ??
     serviceOutcome(picture, object) ??
+    entranceOutcome(picture, object) ??
     replacementOutcome(picture, episode, object) ??
     recoveredOutcome(flow, episode);
   if (outcome !== undefined) {
@@ -200,6 +202,11 @@ function replacementOutcome({ pods }: Picture, episode: Episode, object: string)
   }
   const text = `You deleted **${nameOf(object)}**. A controller created **${pod.name}** in its place.`;
   return { ...plainAnswer, icon: 'pod', tone: pod.ready && pod.isAssumed !== true ? 'ok' : '', text };
+}
+
+function entranceOutcome({ entrance }: Picture, object: string): Answer | undefined {
+  if (object === '' || object !== entrance) return undefined;
+  return { ...plainAnswer, icon: 'balancer', tone: 'ok', text: `**Ingress ${nameOf(object)}** has an address from its controller.` };
 }
 
 function serviceOutcome({ services }: Picture, object: string): Answer | undefined {

@@ -193,7 +193,8 @@ function withNews(state: ViewState, { delta, traffic, cursor }: Extract<ToView, 
 
 /** A new one takes the card from a selection or a replay, because no notification may tell of it. */
 function withRejection(state: ViewState, rejection: ViewState['rejection']): ViewState {
-  const isNews = rejection?.isEdited === false && rejection.after >= (state.lab?.newest ?? 0) && state.preview === undefined;
+  if (rejection === undefined) return { ...state, rejection, withdrawn: state.rejection?.after };
+  const isNews = rejection.isEdited === false && rejection.after >= (state.lab?.newest ?? 0) && state.preview === undefined;
   return isNews ? withSubject({ ...state, rejection }, clusterNow) : { ...state, rejection };
 }
 

@@ -92,6 +92,8 @@ export interface ViewData {
   /** Files that objects were applied from. */
   readonly sources: readonly Source[];
   readonly repaired?: RepairedFault;
+  /** The rejected action that a later Apply has made obsolete. That Apply is not an action if it had nothing to change. */
+  readonly withdrawn?: RejectedApply['after'] | undefined;
   readonly rejection?: RejectedApply | undefined;
   readonly faultyLines: FaultyLines;
   /** The object whose manifest has the editor's cursor. Its card is outlined while nothing is selected. */

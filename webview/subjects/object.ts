@@ -51,6 +51,6 @@ export const object = defineSelection<ObjectSubject>({
     const { actions, isWaiting } = context;
     const links = linksPart(shownApplication(view), subject.object, actions.selectObject);
     const [first, second] = explainedColumns(view, context, [waitingPart(isWaiting), ...aboutObject(view, subject.object, actions)]);
-    return [[links, ...first], second];
+    return [context.explanation?.why === undefined ? [links, ...first] : [...first, links], second];
   },
 });

@@ -52,7 +52,7 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
   const refused = await app.lab.call('supplyProject', { needs, images: isBare ? [] : plan.images });
   const failures = refused.map((message) => `A stand-in was rejected: ${message}`);
   app.log(...failures);
-  if (alone !== undefined && failures.length === 0) return alone().finally(() => showGuesses(app, guesses));
+  if (alone !== undefined && failures.length === 0) return withGuesses(app, guesses, await alone());
   await options.before?.();
   const progress = { location: vscode.ProgressLocation.Window, title: `Applying ${title}` };
   const sent = await vscode.window.withProgress(progress, () => sendPlan({ ...services, plan, title, hasStandIns }));
@@ -62,8 +62,7 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
   const unsent = [...plan.failures, ...failures].map(
     (line, index): PlacedOutcome => ({ ok: false, lines: [line], change: 'failed', ...(index === 0 && place && { place }) }),
   );
-  showGuesses(app, guesses);
-  return showResult(app, request, [...unsent, ...sent], guesses.notes);
+  return withGuesses(app, guesses, await showResult(app, request, [...unsent, ...sent], guesses.notes));
 }
 
 export async function planFor({ projects }: App, request: ProjectRequest): Promise<FolderPlan> {
@@ -118,10 +117,17 @@ async function showRejection(app: App, request: ProjectRequest, { result, senten
   });
 }
 
-function showGuesses(app: App, { matches, notes }: Pick<FolderPlan, 'matches' | 'notes'>): void {
+const shownGuesses = new WeakMap<App, Set<string>>();
+
+/** Their message covers the card, so it appears once, and waits for an Apply without errors. The output always has them. */
+function withGuesses(app: App, { matches, notes }: Pick<FolderPlan, 'matches' | 'notes'>, isAccepted: boolean): boolean {
   const images = matches.length > 1 ? [`${matches.length} images were matched with Dockerfiles.`] : matches.map((match) => `${match}.`);
   const text = [...images, ...notes].join(' ');
-  if (text !== '') void showInformation(text, SHOW_OUTPUT).then((choice) => choice !== undefined && app.showLog());
+  const shown = shownGuesses.get(app) ?? new Set();
+  if (!isAccepted || text === '' || shown.has(text)) return isAccepted;
+  shownGuesses.set(app, shown.add(text));
+  void showInformation(text, SHOW_OUTPUT).then((choice) => choice !== undefined && app.showLog());
+  return true;
 }
 
 async function showResult(

@@ -156,3 +156,21 @@ scenario(
     await user.answers('Apply Here').runs('applySource', user.uri('k8s'));
   },
 );
+
+scenario(
+  'overlay-rejected',
+  'a rejection leads to its line in an overlay, and the notes about the folder appear once it is accepted',
+  {
+    files: {
+      'app/kustomization.yaml': 'resources:\n- paint.yaml\n# - off.yaml\n',
+      'app/paint.yaml': configMapText('Paint'),
+      'app/off.yaml': configMapText('spare'),
+    },
+  },
+  async (user) => {
+    await user.runs('applySource', user.uri(''));
+    await user.writes('app/paint.yaml', configMapText('paint'));
+    await user.runs('applySource', user.uri(''));
+    await user.runs('applySource', user.uri(''));
+  },
+);

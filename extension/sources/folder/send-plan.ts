@@ -8,8 +8,10 @@ import type { LabMethods } from '../../../lab-cluster/host/protocol.ts';
 import type { App } from '../../app.ts';
 import { pluralOfKind } from '../../kube/resources.ts';
 import type { Choices } from '../choices.ts';
-import { lastParts } from '../file-names.ts';
+import { lastParts, nameIn } from '../file-names.ts';
 import type { Releases } from '../releases.ts';
+import type { Target } from '../source-protocol.ts';
+import { unsavedTexts, withProject } from '../uris.ts';
 
 export type FolderPlan = LabMethods['projectPlan']['result'];
 type Step = FolderPlan['steps'][number];
@@ -29,7 +31,7 @@ interface Sending extends FolderServices {
 }
 
 export interface PlacedOutcome extends Outcome {
-  /** For a rejected object of a plain file, or a source that cannot be rendered. The line counts from 1. */
+  /** For a rejected object, or a source that cannot be rendered. The line counts from 1. */
   readonly place?: { readonly uri: vscode.Uri; readonly name: string; readonly line: number; readonly sentence?: string | undefined };
 }
 
@@ -70,7 +72,7 @@ async function apply(
   return outcomes;
 }
 
-async function noted({ app, choices }: Sending, step: ManifestStep, outcomes: readonly Outcome[]): Promise<readonly PlacedOutcome[]> {
+async function noted({ app, choices, plan }: Sending, step: ManifestStep, outcomes: readonly Outcome[]): Promise<readonly PlacedOutcome[]> {
   const { path, name, text, outlines } = step;
   const [uri, refs] = [host.uriOf(path), outcomes.flatMap(({ ref }) => ref ?? [])];
   announce(
@@ -82,7 +84,7 @@ async function noted({ app, choices }: Sending, step: ManifestStep, outcomes: re
   if (step.type === 'overlay') {
     app.clusterView.forgetSources(refs);
     choices.noteOverlay(path, 'apply');
-    return outcomes;
+    return placedInSource(app, { source: { type: 'overlay', path }, namespace: plan.namespace }, outcomes);
   }
   app.clusterView.noteSources({ uri, text }, outlines, refs);
   await app.refusals.show(
@@ -102,7 +104,10 @@ async function noted({ app, choices }: Sending, step: ManifestStep, outcomes: re
   return Promise.all(placed);
 }
 
-async function install({ app, releases, plan, hasStandIns }: Sending, step: Extract<Step, { type: 'chart' }>): Promise<readonly Outcome[]> {
+async function install(
+  { app, releases, plan, hasStandIns }: Sending,
+  step: Extract<Step, { type: 'chart' }>,
+): Promise<readonly PlacedOutcome[]> {
   const { name, namespace, chart, valueFiles, set = [], preparation } = step.request;
   app.log(`$ ${commandOf(step)}`);
   const params = {
@@ -120,8 +125,30 @@ async function install({ app, releases, plan, hasStandIns }: Sending, step: Extr
   app.log(...lines);
   app.clusterView.forgetSources(outcomes.flatMap(({ ref }) => ref ?? []));
   announce(app, step, manifest, ok);
-  if (ok || outcomes.some((outcome) => !outcome.ok)) return outcomes;
+  const target: Target = {
+    source: { type: 'chart', path: chart, valueFiles },
+    release: name,
+    namespace,
+    set,
+    ...(preparation && { preparation }),
+  };
+  if (ok || outcomes.some((outcome) => !outcome.ok)) return placedInSource(app, target, outcomes);
   return [...outcomes, { ok, change: 'failed', lines: lines.slice(lines.findLastIndex((line) => line.startsWith('Error: '))) }];
+}
+
+/** Finds the line of a patch, a template or a values file that has caused the first rejection. */
+async function placedInSource({ reader }: App, target: Target, outcomes: readonly Outcome[]): Promise<readonly PlacedOutcome[]> {
+  const failed = outcomes.find(({ ok }) => !ok);
+  if (failed?.ref === undefined || failed.status === undefined) return outcomes;
+  const { ref, status } = failed;
+  const question = { target: withProject(target), unsaved: unsavedTexts() };
+  const { objects } = await reader.call('checkSource', question);
+  const object = objects.find((each) => each.name === ref.name && pluralOfKind(each.apiVersion, each.kind) === ref.plural);
+  const [problem] = object ? (await reader.call('refusedInSource', { ...question, refusals: [{ object, status }] })).flat() : [];
+  if (problem === undefined) return outcomes;
+  const { path, start, explanation: sentence } = problem;
+  const place = { uri: host.uriOf(path), name: nameIn(target.source, path), line: start[0] + 1, sentence };
+  return outcomes.map((outcome) => (outcome === failed ? { ...outcome, place } : outcome));
 }
 
 function announce({ sentManifests }: App, step: Step, text: string, isAccepted: boolean): void {

@@ -43,7 +43,6 @@ export const charts: readonly Step[] = [
         .waitFor();
       await clusterView(page);
       await clickLens(page, 'Why?');
-      await page.getByRole('button', { name: 'Open values.yaml, line 7' }).click();
       await statusItem(page, 'Ln 7,').waitFor();
       await takeScreenshots(context, '31-chart-why');
       await chooseInLensMenu(page, 'Delete');

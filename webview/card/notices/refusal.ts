@@ -22,7 +22,7 @@ export function refusals(state: ViewData): readonly Notice[] {
       : `Apply failed for ${name}${line === undefined ? '' : `, line ${line}`}: ${withoutMarks(applied.sentence)}`;
     return [{ ...blankNotice, text, remedy, isRefusal: true }];
   }
-  const refusal = isPast(state) ? undefined : lastRefusal(state);
+  const refusal = isPast(state) || state.withdrawn === state.lab?.newest ? undefined : lastRefusal(state);
   if (refusal === undefined) {
     return [];
   }
