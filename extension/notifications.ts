@@ -34,5 +34,5 @@ export function choose({ message, detail }: Omit<Question, 'action'>, ...buttons
 
 /** A notification has no style for code. Quotes would look like a part of the YAML. */
 export function notificationText(text: string): string {
-  return text.replaceAll('](', '] (').replace(/`([^`\n]+)`/g, '$1');
+  return text.replace(/`([^`\n]+)`/g, '$1').replaceAll('](', '] (');
 }

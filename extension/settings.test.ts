@@ -27,7 +27,7 @@ test.each<[SettingName, unknown, unknown]>([
 test('a link in the text of a notification stays text', () => {
   const window = new Workbench({ user: new Map(), workspace: new Map() });
   useWorkbench(window);
-  for (const show of [showInformation, showWarning, showError]) void show('[a](command:b) and [c](command:d)', 'OK');
+  for (const show of [showInformation, showWarning, showError]) void show('[a](command:b) and `[c]`(command:d)', 'OK');
   expect(window.screen.lines).toEqual(
     ['information', 'warning', 'error'].map((kind) => `  ${kind}: [a] (command:b) and [c] (command:d) [OK]`),
   );

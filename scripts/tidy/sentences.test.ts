@@ -59,7 +59,7 @@ const FORMATTERS = [
   'webview/store/steps.ts plainText',
   'webview/store/steps.ts markedText',
 
-  'extension/notifications.ts withoutLinks',
+  'extension/notifications.ts notificationText',
   'lab-cluster/base/text/manual-reference.ts referencesIn',
   'lab-cluster/base/text/manual-reference.ts splitAtReferences',
   'lab-cluster/clients/application/diagram/future.ts inFuture',
