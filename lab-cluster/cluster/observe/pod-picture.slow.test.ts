@@ -156,6 +156,13 @@ ${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/ex
     expect(point).toMatchObject({ tone: 'bad', sentence: expect.arrayContaining([{ strong: 'port 8080, which is closed' }]) });
   });
 
+  test('does not blame the targetPort for a server on localhost', () => {
+    const { point } = new PodBoxLab().play({
+      setup: 'kubectl run web --image=busybox:1.36 -- httpd -f -p 127.0.0.1:8080; kubectl expose pod web --port 8080',
+    });
+    expect(point).toMatchObject({ tone: 'bad', sentence: expect.arrayContaining([{ strong: 'open only on localhost' }]) });
+  });
+
   test('has a green band for a preStop hook only if requests prove it', () => {
     const pod = boxIn('prestop');
     expect(lanesOf(pod).band).toEqual({ fromUs: pod.history.deletion?.atUs, toUs: pod.history.deletion?.rulesUs, tone: 'good' });

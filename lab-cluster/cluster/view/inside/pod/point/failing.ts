@@ -110,10 +110,17 @@ export function wrongPortPoint({ facts, box }: Situation): Draft | undefined {
     const port = sendsHere ? refusedPort(box.containers, targetPorts) : undefined;
     const why = port === undefined ? undefined : facts.whyOf(key);
     if (why?.verdict !== 'broken') continue;
+    const look = { topic: 'problem', tone: 'bad', badge: 'proxy' } as const;
+    if (box.containers.some(({ ports }) => ports.some((each) => each.port === port && each.state === 'loopback'))) {
+      return {
+        ...look,
+        sentence: [`Port ${port} is `, { strong: 'open only on localhost' }, `, so Service ${name} cannot reach it.`],
+        note: 'The program must listen on 0.0.0.0.',
+        pokes: [],
+      };
+    }
     return {
-      topic: 'problem',
-      tone: 'bad',
-      badge: 'proxy',
+      ...look,
       sentence: [`Service ${name} sends to `, { strong: `port ${port}, which is closed` }, '.'],
       note: 'Its targetPort must be a port on which the pod listens.',
       pokes: [{ label: 'Show the field', edit: { object: key, path: ['spec', 'ports'] } }],
