@@ -176,3 +176,16 @@ test('after a preview, Apply again sends the corrected file, and the card takes 
     await user.runs('sendTraffic', 'object::services/default/web');
     expect(user.transcript.slice(seen)).not.toMatch(/^ {2}(?:warning|information):/m);
   }));
+
+test('a drill has no card, so a notification tells of a rejected Apply', () =>
+  withUser({ files }, async (user) => {
+    await user.opens('app/web.yaml');
+    await user.runs('applyFile');
+    await user.runs('openClusterView');
+    user.app.clusterView.showLesson({ place: 'Drill 1', title: 'Repair', hidesCauses: true });
+    await user.opens('app/web.yaml');
+    await user.replaces('kind: Deployment', 'kind: [Deployment');
+    await user.runs('applyFile');
+    expect(user.app.clusterView.isVisible).toBe(true);
+    expect(user.transcript).toContain('warning: Nothing was sent.');
+  }));

@@ -142,9 +142,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     return this.#panel?.visible === true;
   }
 
-  /** The card lies where VS Code shows notifications, so it takes their place. An open box has a card of its own. */
+  /** The card lies where VS Code shows notifications, so it takes their place. An open box has its own card, and a drill has none. */
   get showsLiveCard(): boolean {
-    return this.isVisible && this.#lab.isRunning && !this.showsPast && !this.hasPreview && this.shownBox === undefined;
+    return this.isVisible && this.#lab.isRunning && !this.showsPast && !this.hasPreview && !this.hidesCauses && this.shownBox === undefined;
   }
 
   get hidesCauses(): boolean {

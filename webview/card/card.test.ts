@@ -221,6 +221,15 @@ test('a rejected Apply has its plain sentence until the file is edited, and goes
   expect(card()[0]).not.toContain('web.yaml');
 });
 
+test('neither the list of requests nor a waiting client hides a rejected Apply', async () => {
+  const view = await open();
+  await view.lab({ paused: true, waiting: ['GET /api from helm'] });
+  const rejection = { source: 'web.yaml', line: 7, sentence: 'Indent it.', after: view.state.lab?.newest ?? 0, isEdited: false };
+  await view.receive({ type: 'showRequests', search: '' });
+  await view.receive({ type: 'rejection', rejection });
+  expect(card()[0]).toBe('Apply failed for web.yaml, line 7: Indent it.');
+});
+
 test('after a repair it describes the application and offers the report, and running traffic can be stopped', async () => {
   const view = await open({ trafficTo: ['services/default/web'] });
   const root = view.state.lab?.newest ?? 0;

@@ -102,7 +102,7 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
       return { ...state, timeline: action.timeline };
     case 'rewound':
       return withSubject(
-        { ...state, actions: [], allActions: [], episode: undefined, flow: undefined },
+        { ...state, actions: [], allActions: [], episode: undefined, flow: undefined, repaired: undefined },
         state.preview === undefined ? clusterNow : state.subject,
       );
     case 'keys':
@@ -195,7 +195,7 @@ function withNews(state: ViewState, { delta, traffic, cursor }: Extract<ToView, 
 function withRejection(state: ViewState, rejection: ViewState['rejection']): ViewState {
   if (rejection === undefined) return { ...state, rejection, withdrawn: state.rejection?.after };
   const isNews = rejection.isEdited === false && rejection.after >= (state.lab?.newest ?? 0) && state.preview === undefined;
-  return isNews ? withSubject({ ...state, rejection }, clusterNow) : { ...state, rejection };
+  return isNews ? withSubject({ ...withoutRequests(state), rejection }, clusterNow) : { ...state, rejection };
 }
 
 function visiting(state: ViewState): ViewState {

@@ -91,7 +91,7 @@ export interface ViewData {
   readonly lesson: LessonStrip | undefined;
   /** Files that objects were applied from. */
   readonly sources: readonly Source[];
-  readonly repaired?: RepairedFault;
+  readonly repaired?: RepairedFault | undefined;
   /** The rejected action that a later Apply has made obsolete. That Apply is not an action if it had nothing to change. */
   readonly withdrawn?: RejectedApply['after'] | undefined;
   readonly rejection?: RejectedApply | undefined;

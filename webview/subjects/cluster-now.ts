@@ -85,7 +85,9 @@ function problemObject(subject: ProblemNumber, view: ViewData): string {
 function answerOf(subject: ProblemNumber, view: ViewData, explanation?: Explanation): Answer {
   const { problems, index } = shownProblem(subject, view);
   const problem = problems[index];
-  return waitingClients(view).length > 0 || problem === undefined
+  // Only the card tells of a rejected Apply.
+  const isWaiting = waitingClients(view).length > 0 && rejectedApply(view)?.isEdited !== false;
+  return isWaiting || problem === undefined
     ? outcomeOrWaiting(view)
     : withForecast(
         view,
