@@ -37,6 +37,8 @@ const EXTERNAL = manifest(
   'db-login',
   'spec: {data: [{secretKey: password, remoteRef: {key: db}}]}',
 );
+const QUEUE = manifest('example.com/v1 Queue', 'orders', 'spec: {admin: {secretName: db-login}}');
+const leader = (name: string): string => manifest('v1 Service', name, 'spec: {selector: {tier: front, role: leader}, ports: [{port: 80}]}');
 const shrinking = (replicas: number): string =>
   database({ spec: `replicas: ${replicas}\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}` });
 const fetching = (tag: number): string =>
@@ -148,6 +150,46 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
     helm(caller + manifest('v1 Service', 'api', 'spec: {type: ExternalName, externalName: example.com}')),
     helm(caller),
     ['may-fail missing-service web', 'deleted removed api'],
+  ],
+  [
+    'a Service loses its load balancer',
+    plain(web().replace('ports: [', 'type: LoadBalancer, $&')),
+    plain(web()),
+    ['may-fail address-lost web', 'changed updated web'],
+  ],
+  [
+    'a mounted file of settings changes',
+    {
+      ...plain(settings('a').replace('mode', 'app.toml')),
+      'app/web.yaml': web({ container: MOUNT, pod: 'volumes: [{name: data, configMap: {name: settings}}]' }),
+    },
+    plain(settings('b').replace('mode', 'app.toml')),
+    ['old-configuration files-updated settings'],
+  ],
+  [
+    'a Secret is pruned that a custom resource names',
+    withArgo(QUEUE + login('c2VzYW1lLTQy')),
+    plain(QUEUE),
+    ['may-fail reference-lost orders', 'deleted removed db-login'],
+  ],
+  [
+    'an ExternalSecret is pruned with its Secret',
+    withFlux(client + EXTERNAL),
+    plain(client),
+    ['!fails-at-restart missing-secret web', 'new-need outside-object db-login', 'deleted removed db-login'],
+  ],
+  ['a Service without endpoints is renamed', helm(web() + leader('a')), helm(web() + leader('b')), ['deleted removed a', 'created new b']],
+  [
+    'a chart without an Application has a claim as a hook of Argo CD',
+    helm(claim('cache').replace('cache, ', `$&annotations: {${PRE_SYNC}}`)),
+    { 'templates/more.yaml': settings('a') },
+    ['!data-deleted claim-recreated cache', 'created new settings'],
+  ],
+  [
+    'the template with the pods of a Service renders again',
+    { ...helm(leader('a').replace(', role: leader', '')), 'templates/web.yaml': `${web()}{{ len 1 }}` },
+    { 'templates/web.yaml': web() },
+    ['created new web', 'created new web', 'repaired invalid'],
   ],
   ['a selector changes', plain(web()), plain(web().replaceAll('app: web', 'app: shop')), ['!rejected immutable-field web']],
   [
@@ -343,6 +385,31 @@ test('a rejection names the field that changed, and what the tool then skips', a
   const fields = ['spec.volumeClaimTemplates[data].spec.resources.requests.storage'];
   expect(effects).toMatchObject([{ kind: 'rejected', fields, place: { line: 20, side: 'next' }, others: [{ name: 'settings' }] }]);
   expect(effects[0]?.advice).toContain('--cascade=orphan');
+});
+
+test('blames the immutable field when another one is invalid too', async () => {
+  const binding = (role: string, more: string): string =>
+    manifest(
+      'rbac.authorization.k8s.io/v1 ClusterRoleBinding',
+      'ops',
+      `roleRef: {kind: ClusterRole, name: ${role}}\nsubjects: [{kind: ServiceAccount, name: default, ${more}}]`,
+    );
+  const { effects } = await triedChange(plain(binding('view', 'namespace: default')), plain(binding('edit', '')));
+  expect(effects).toMatchObject([{ reason: 'immutable-field', fields: ['roleRef.name'] }]);
+});
+
+test('asks for the version of Helm if a port has an empty protocol', async () => {
+  const service = manifest('v1 Service', 'web', 'spec: {ports: [{port: 80, protocol: null}]}');
+  expect(await triedChange(helm(service), helm(service + settings('a')))).toMatchObject({
+    outcome: 'not-judged',
+    lines: ['created new settings'],
+  });
+});
+
+test('names a Rollout, and not the Deployment that stands in for it', async () => {
+  const rollout = web().replace('apps/v1', 'argoproj.io/v1alpha1').replace('Deployment', 'Rollout');
+  const { effects } = await triedChange(plain(rollout), plain(rollout.replace('1.27', '1.28')));
+  expect(effects[0]?.text).toMatch(/^Rollout web replaces 2 pods/);
 });
 
 test('a changed Job is rejected in one short sentence', async () => {

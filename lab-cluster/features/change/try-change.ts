@@ -9,7 +9,7 @@ import { needsToTry } from '../try/try-project.ts';
 import { objectNameOf, type Written } from '../try/trial.ts';
 import type { ChangeReport, ChangeRequest, ChangeResult, EnvironmentReport, NotJudged, Side } from './change-types.ts';
 import { fileEffects, isReadable, restsOnMadeUpValue, skipsOtherTemplates } from './run/file-effects.ts';
-import { withHelm3, withHelm4Rejection } from './run/helm-version.ts';
+import { withArgoForHooks, withHelm3, withHelm4Rejection } from './run/guessed-tool.ts';
 import { OldVersions } from './run/old-versions.ts';
 import { newNeeds, type Sides } from './run/needs.ts';
 import { type Plan, runChange } from './run/run-change.ts';
@@ -19,13 +19,14 @@ import { worstFirst } from './watch/reported.ts';
 import type { Watched } from './watcher.ts';
 
 const NOTHING: Watched = { effects: [], notJudged: [], sharedMistakes: 0, assumptions: [] };
+const PARTIAL = 'What the previous version fails to render counts as new. Your cluster may have it from an earlier version.';
 
 export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
   const touched = touchedBy(request.previous, request.next);
   if (touched.errors.length > 0) return { type: 'refused', errors: touched.errors.map((error) => `error: ${error}`) };
   const environments: EnvironmentReport[] = [];
   for (const environment of touched.environments) {
-    const report = await tryEnvironment(environment, request);
+    const report = await tryEnvironment(withArgoForHooks(environment) ?? environment, request);
     if (typeof report === 'string') return { type: 'refused', errors: [report] };
     request.onReport?.(report);
     environments.push(report);
@@ -79,7 +80,13 @@ async function tryEnvironment(environment: TouchedEnvironment, request: ChangeRe
   }
   const ofVersions = oldVersions.remarks(newRelease.objects, sides.next);
   const madeUp = watched.effects.filter((effect) => restsOnMadeUpValue(effect, next));
-  const sure = watched.effects.filter((effect) => !madeUp.includes(effect));
+  // Only a part of a version that does not render has run, so its failures say nothing.
+  const isPartial = oldRelease.parts.some(
+    ({ source, isUnreadable }) => isUnreadable && 'rendered' in source && applied.some((pair) => pair.before?.parts.includes(source)),
+  );
+  const sure = watched.effects.filter(
+    (effect) => !madeUp.includes(effect) && !(isPartial && effect.kind === 'repaired' && effect.fields.length === 0),
+  );
   const ofFiles = fileEffects(sides, watched.effects);
   const effects = worstFirst([...sure, ...ofFiles.effects, ...ofVersions.effects, ...newNeeds(plan)]);
   const isExplained = ofFiles.effects.some(({ fails }) => fails);
@@ -103,7 +110,7 @@ async function tryEnvironment(environment: TouchedEnvironment, request: ChangeRe
     effects,
     notJudged,
     sharedMistakes: watched.sharedMistakes + ofFiles.sharedMistakes + ofVersions.sharedMistakes,
-    assumptions: [...watched.assumptions, ...ofVersions.assumptions],
+    assumptions: [...watched.assumptions, ...ofVersions.assumptions, ...(isPartial ? [PARTIAL] : [])],
   };
 }
 

@@ -14,7 +14,9 @@ import { unmountedData } from './effects/data-unmounted.ts';
 import { delayedFailures } from './effects/fails-at-restart.ts';
 import { newFailures } from './effects/fails-now.ts';
 import { keptFromFirstStart } from './effects/first-start.ts';
+import { lostAddresses } from './effects/lost-addresses.ts';
 import { lostCalls } from './effects/lost-calls.ts';
+import { lostReferences } from './effects/lost-references.ts';
 import { newWarnings } from './effects/may-fail.ts';
 import { movedPorts } from './effects/moved-port.ts';
 import { unjudgedChanges } from './effects/not-judged.ts';
@@ -39,7 +41,18 @@ interface WatchRequest extends Pick<ChangeRequest, 'accepted' | 'showPath' | 'pr
 
 export type Watched = Pick<EnvironmentReport, 'effects' | 'notJudged' | 'sharedMistakes' | 'assumptions'>;
 
-const RULES = [deletedData, unmountedData, rejections, keptFromFirstStart, downtime, movedPorts, oldConfiguration, lostCalls, repairs];
+const RULES = [
+  deletedData,
+  unmountedData,
+  rejections,
+  keptFromFirstStart,
+  downtime,
+  movedPorts,
+  oldConfiguration,
+  lostCalls,
+  lostAddresses,
+  repairs,
+];
 
 /** Create it once the previous version has settled. It reads the stored history, so the caller may run the cluster freely. */
 export class ChangeWatcher {
@@ -74,7 +87,8 @@ export class ChangeWatcher {
     const restarted = await restartPods(observed, progress);
     findings.push(...newFailures(observed, restarted));
     findings.push(...delayedFailures(observed, restarted, findings));
-    for (const rule of [newWarnings, removedObjects, alteredObjects, unjudgedChanges]) findings.push(...rule(observed, findings));
+    for (const rule of [newWarnings, lostReferences, removedObjects, alteredObjects, unjudgedChanges])
+      findings.push(...rule(observed, findings));
     findings.push(...(await randomValues(observed)));
     return {
       effects: worstFirst(

@@ -6,7 +6,7 @@ import { DECLARING } from '../gitops/declared.ts';
 import { type Head, headsOf } from './heads.ts';
 import { type Candidate, familyOf, nameIn, type Reading } from './reading.ts';
 import { type Contender, Taken, withImagesInName } from './rivals.ts';
-import { environmentRank, folderVariants, isExample, nameVariants, type Variant } from './variants.ts';
+import { environmentRank, folderVariants, isExampleAmong, nameVariants, type Variant } from './variants.ts';
 
 const FORMS: readonly Contender['form'][] = ['overlay', 'plain', 'chart'];
 
@@ -72,9 +72,9 @@ class Choice {
   /** A repository with nothing but examples is about them. */
   skipExamples(): void {
     const tops = this.#open.filter(({ parent }) => parent === undefined);
-    const examples = new Set(
-      tops.filter((top) => !this.#isWanted(top) && isExample(this.#reading.request.isLiteral ? this.#folderOf(top) : this.#pathOf(top))),
-    );
+    const pathOf = (top: Candidate): string => (this.#reading.request.isLiteral ? this.#folderOf(top) : this.#pathOf(top));
+    const paths = this.#all.map(pathOf);
+    const examples = new Set(tops.filter((top) => !this.#isWanted(top) && isExampleAmong(pathOf(top), paths)));
     if (tops.some((top) => !examples.has(top) && (this.#size(top) > 0 || !isPlainFile(top))))
       for (const top of examples) skip(top, { reason: 'example' });
   }

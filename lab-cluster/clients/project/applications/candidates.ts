@@ -8,7 +8,7 @@ import { chartPart } from './chart-part.ts';
 import { inputsOf } from './heads.ts';
 import { manifestPart, overlayPart, pipelineVariables } from './parts.ts';
 import { type Candidate, familyOf, nameIn, type Reading, type Seed } from './reading.ts';
-import { isExample } from './variants.ts';
+import { isExampleAmong } from './variants.ts';
 
 /** In the order of the seeds. */
 export function candidatesOf(reading: Reading, seeds: readonly Seed[]): readonly Candidate[] {
@@ -16,7 +16,8 @@ export function candidatesOf(reading: Reading, seeds: readonly Seed[]): readonly
   const isFolder = files.names(named) !== undefined;
   const follow = createFollower(reading);
   const entryOf = ({ source, path }: Seed): string => (source === undefined ? path : entryFileOf(source, files));
-  const isSample = ({ path }: Seed): boolean => isExample(path.slice(named.length));
+  const paths = seeds.map(({ path }) => path.slice(named.length));
+  const isSample = ({ path }: Seed): boolean => isExampleAmong(path.slice(named.length), paths);
   const hasOwn = !seeds.every(isSample);
   const found = new Map<Seed, Candidate>();
   /** File → the last seed that has led to it. */

@@ -41,3 +41,9 @@ export function environmentRank(path: string): number {
 export function isExample(path: string): boolean {
   return EXAMPLE_FOLDER.test(`${path}/`) || EXAMPLE_FILE.test(path);
 }
+
+/** `argocd/test/web.yaml` beside `argocd/prod/web.yaml` is an environment. */
+export function isExampleAmong(path: string, all: readonly string[]): boolean {
+  const twinIn = (stage: string): string => path.replace(/\/test(?=\/|$)/, `/${stage}`);
+  return isExample(path) && !['prod', 'production', 'staging'].map(twinIn).some((twin) => !isExample(twin) && all.includes(twin));
+}

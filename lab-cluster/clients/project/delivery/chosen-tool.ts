@@ -78,7 +78,7 @@ function toolIn(config: ProjectConfig, own: string): string | undefined {
 }
 
 /** `choice` is one of `TOOL_CHOICES`, which flags may follow. Helm is a choice only for charts. */
-function withChosenTool(part: Part, choice: string | undefined): Part {
+export function withChosenTool(part: Part, choice: string | undefined): Part {
   if (choice === undefined) return part;
   const [name, ...flags] = choice.trim().split(/\s+/);
   const request = 'rendered' in part ? part.rendered.request : undefined;

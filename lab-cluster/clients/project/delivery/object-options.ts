@@ -42,7 +42,7 @@ const ARGO_EVENTS = new Map([
 
 /** The sync options that are modelled, or that change nothing here. */
 export const KNOWN_SYNC_OPTION =
-  /^(?:(?:Prune|Delete|PruneLast|Replace|Force|ServerSideApply|Validate|SkipDryRunOnMissingResource|CreateNamespace|ApplyOutOfSyncOnly|RespectIgnoreDifferences|FailOnSharedResource|ClientSideApplyMigration)=(?:true|false)|(?:Prune|Delete)=confirm|PrunePropagationPolicy=(?:foreground|background|orphan))$/;
+  /^(?:(?:Prune|Delete|PruneLast|Replace|Force|ServerSideApply|ServerSideDiff|Validate|SkipDryRunOnMissingResource|CreateNamespace|ApplyOutOfSyncOnly|RespectIgnoreDifferences|FailOnSharedResource|ClientSideApplyMigration)=(?:true|false)|(?:Prune|Delete)=confirm|PrunePropagationPolicy=(?:foreground|background|orphan))$/;
 
 /** Tools read some options from the live object, too. */
 export function optionsOf(object: unknown, rules: ToolRules, live?: unknown): ObjectOptions {

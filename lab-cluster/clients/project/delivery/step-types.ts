@@ -57,6 +57,8 @@ export type StepResult =
       readonly isShared: boolean;
       readonly message: string;
       readonly field: Path;
+      /** Each of the server's errors. */
+      readonly causes?: readonly { readonly message: string; readonly field: Path }[] | undefined;
       readonly before?: KubeObject | undefined;
     }
   /** Only for an object whose manifest is new, changed or removed. `ignored`: an annotation tells the tool to skip it. */

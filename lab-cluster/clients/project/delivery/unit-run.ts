@@ -5,7 +5,7 @@ import { isEqual } from '../../kubectl/values.ts';
 import { type Batch, unitKey, type Version } from './batches.ts';
 import type { Unit, UnmodelledOption } from './delivery-types.ts';
 import { isTarget, type Item } from './items.ts';
-import { refusalOf } from './refusal.ts';
+import { causesOf, refusalOf } from './refusal.ts';
 import type { DeliverOptions, Step, StepResult } from './step-types.ts';
 import type { ToolRules } from './tool-rules.ts';
 import type { Writer } from './writer.ts';
@@ -80,7 +80,16 @@ export class UnitRun {
     if (isLenient) oldRejections.add(key);
     this.hasFailed ||= !oldRejections.has(key);
     const named = message.startsWith('no matches for kind') ? ['apiVersion'] : field;
-    this.record(item, { type: 'rejected', by: isOwn ? 'tool' : 'server', isShared: oldRejections.has(key), message, field: named, before });
+    const causes = isOwn ? undefined : causesOf(reason);
+    this.record(item, {
+      type: 'rejected',
+      by: isOwn ? 'tool' : 'server',
+      isShared: oldRejections.has(key),
+      message,
+      field: named,
+      causes,
+      before,
+    });
   }
 
   /** Records nothing for a manifest that stays the same. */

@@ -13,7 +13,7 @@ import { replacedField, type Survey, textsAt } from './survey.ts';
 const DISKS = 'disk.csi.cloud.lab';
 const FOLDERS = 'k8s.io/minikube-hostpath';
 const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
-const SHARED = /nfs|efs|file|cephfs|smb|gluster|rwx|shared|nas\b/i;
+const SHARED = /nfs|efs|file|cephfs|smb|gluster|rwx|shared|nas\b(?!.*(?:iscsi|nvme))/i;
 const LOCAL = /local|host-?path|manual|zfs|^standard$/i;
 const SIMULATED =
   /^(?:disk\.csi\.cloud\.lab|ebs\.csi\.aws\.com|pd\.csi\.storage\.gke\.io|disk\.csi\.azure\.com|k8s\.io\/minikube-hostpath)$/;

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { SUBSTITUTE } from '../../../api/shared/object/stand-in.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
 import { counted } from '../../../base/text/phrases.ts';
+import type { Step } from '../../../clients/project/delivery/step-types.ts';
 import { fieldsBelow } from '../../forecast/changed-fields.ts';
 import { effectsOf } from '../../forecast/effects.ts';
 import type { Effect, KeepReason } from '../../forecast/forecast-types.ts';
@@ -55,9 +56,19 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
   if (step?.type === 'not applied' && step.why in SKIPPED) {
     const text = `${toolOf(step)} does not apply the change to ${title}, because ${SKIPPED[step.why]}.`;
     const advice = step.why === 'crds' ? 'Apply the definition with kubectl before the upgrade' : '';
-    return [{ kind: 'old-configuration', reason: 'not-applied', object: before ?? next, fields: editedFields(change), text, advice }];
+    // A Job that has ended keeps no configuration.
+    const kind = step.why === 'install hook' && name.kind === 'Job' ? 'changed' : 'old-configuration';
+    return [{ kind, reason: 'not-applied', object: before ?? next, fields: editedFields(change), text, advice }];
   }
   if (step === undefined && hooksOf(next ?? previous) !== undefined && isEdited(change)) {
+    // A hook with a random name has run under another one.
+    const stemOf = (text: string): string => text.replace(/[^-]*$/, '');
+    const isRenamed = ({ type, object }: Step): boolean =>
+      type === 'hook' &&
+      object?.kind === name.kind &&
+      stemOf(object.name) === stemOf(name.name) &&
+      observed.next.release.placeOf(object, []) === undefined;
+    if (observed.steps.some(isRenamed)) return [];
     const text = `The hook ${title} ${next ? (previous ? 'changes' : 'is new') : 'is removed'}, and does not run in this upgrade.`;
     return [{ kind: 'changed', reason: 'hook', object: next ?? previous, fields: editedFields(change), text }];
   }
@@ -111,7 +122,12 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
 
 function ofEffect(effect: Effect, object: KubeObject, all: readonly Path[], observed: Observed): readonly Finding[] {
   const fields = object.kind === 'Pod' ? all : fieldsBelow(all, 'spec', 'template');
-  const [title, cause] = [titleOf(object), fields.length === 0 ? '' : ` for a change in ${fieldsText(object, fields)}`];
+  // An Argo Rollout runs as a Deployment.
+  const rollout = observed.changes.get(idOf({ ...object, kind: 'Rollout' }))?.next;
+  const [title, cause] = [
+    titleOf(rollout && valueAt(rollout, ['spec', 'template']) ? rollout : object),
+    fields.length === 0 ? '' : ` for a change in ${fieldsText(object, fields)}`,
+  ];
   const earlier = observed.before.rulings.get(idOf(object));
   switch (effect.type) {
     case 'replacesPods': {

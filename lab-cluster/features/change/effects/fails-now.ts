@@ -28,8 +28,10 @@ export function newFailures(observed: Observed, restarted: Snapshot): readonly F
   };
   const roots = newRoots(after, observed).filter(({ root }) => !stopped.has(idOf(root.object)) && !failsLater(root));
   const failures = roots.map(({ root, others }): Finding => {
-    const fails = isHarm(root, observed);
-    return { ...failureOf(root, observed), kind: fails ? 'fails-now' : 'may-fail', fails, others, timeUs: after.timeUs };
+    const [failure, fails] = [failureOf(root, observed), isHarm(root, observed)];
+    const alike = others.filter(({ kind }) => kind === root.object.kind);
+    const text = alike.length === 0 ? failure.text : `${failure.text} This also affects ${titlesOf(alike)}.`;
+    return { ...failure, text, kind: fails ? 'fails-now' : 'may-fail', fails, others, timeUs: after.timeUs };
   });
   return [...lostObjects(observed), ...stops, ...failures, ...risksComeTrue(observed)];
 }

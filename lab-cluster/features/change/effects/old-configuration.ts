@@ -9,6 +9,10 @@ import type { Finding, Observed } from '../watch/observed.ts';
 import { survivesIn } from '../watch/snapshot.ts';
 import { fieldsText, titleOf, titlesOf } from '../watch/words.ts';
 
+/** Most programs read such a file only when they start, unlike the pages that they serve. */
+const SETTINGS_FILE = /\.(?:ya?ml|toml|ini|cfg|cnf|properties|env|hcl|xml)$|conf|settings|file$/i;
+const RESTART = 'Run kubectl rollout restart afterwards, or put a checksum of the values into the pod template';
+
 export function oldConfiguration({ cluster, before, after, changes }: Observed): readonly Finding[] {
   const lasting = new Neighbours((plural) => cluster.parts.store.listAt(plural, before.timeUs).filter((each) => survivesIn(after, each)));
   return [...changes.values()].flatMap(({ before: old, after: object, previous, fields }): readonly Finding[] => {
@@ -30,7 +34,7 @@ export function oldConfiguration({ cluster, before, after, changes }: Observed):
         kind: 'old-configuration',
         reason: 'read-at-start',
         text: `${start}, but the pods of ${titlesOf(stale)} keep the old values until they restart.`,
-        advice: 'Run kubectl rollout restart afterwards, or put a checksum of the values into the pod template',
+        advice: RESTART,
       }),
       ...about(reloaded, {
         kind: 'pods-replaced',
@@ -38,9 +42,14 @@ export function oldConfiguration({ cluster, before, after, changes }: Observed):
         text: `${start}. An annotation asks a controller such as Reloader to replace the pods of ${titlesOf(reloaded)}.`,
       }),
       ...about(updated, {
-        kind: 'changed',
         reason: 'files-updated',
-        text: `${start}. The pods of ${titlesOf(updated)} get the new files without a restart, so their program must read them again.`,
+        ...(fields.some((field) => SETTINGS_FILE.test(String(field[1])))
+          ? {
+              kind: 'old-configuration',
+              text: `${start}, but the pods of ${titlesOf(updated)} do not restart. They keep the old settings, unless their program reloads its files.`,
+              advice: RESTART,
+            }
+          : { kind: 'changed', text: `${start}. The pods of ${titlesOf(updated)} get the new files without a restart.` }),
       }),
     ];
   });

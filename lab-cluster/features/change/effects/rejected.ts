@@ -61,8 +61,11 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
   const title = titleOf(object);
   if (message.includes('conversion webhook') || isSops(object) || hasPlaceholder(String(object.metadata.namespace)))
     return { kind: 'not-judged', reason: 'outside-simulation', object, text: `${title} could not be applied in the simulation.` };
-  if (IMMUTABLE_WORDS.test(message) || CANNOT_CHANGE.test(message)) {
-    const fields = fixedFields(object, step, observed);
+  const isFixed = (text: string): boolean => IMMUTABLE_WORDS.test(text) || CANNOT_CHANGE.test(text);
+  if (isFixed(message)) {
+    // The first of several errors can be about another field.
+    const cause = step.causes?.find((each) => isFixed(each.message));
+    const fields = fixedFields(object, { ...step, field: cause?.field ?? field }, observed);
     // Only a bound claim can grow, and the user's one may be bound.
     if (valueAt(step.before, ['status', 'phase']) === 'Pending' && object.kind === 'PersistentVolumeClaim' && fields[0]?.length === 1)
       return {
@@ -92,8 +95,15 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
     reason: by === 'tool' && field.length === 0 ? 'refused-by-tool' : 'invalid',
     fields,
     text: `${title} is rejected: ${because}`,
-    advice: 'Correct the manifest',
+    advice: isLeftOver(step)
+      ? `The existing object still has ${fieldsText(object, fields)}. Make this change once with kubectl patch, and remove that field`
+      : 'Correct the manifest',
   };
+}
+
+/** Server-side apply keeps a default that no longer fits, such as rollingUpdate beside the strategy Recreate. */
+function isLeftOver({ manifest, before, field, message }: Rejected): boolean {
+  return message.includes('Forbidden: ') && valueAt(manifest, field) === undefined && valueAt(before, field) !== undefined;
 }
 
 /** The server often names only `spec`, or a whole template. */

@@ -7,6 +7,7 @@ import { listed } from '../../../base/text/phrases.ts';
 import type { KubeApi } from '../../../clients/kubectl/kube-api.ts';
 import { objectPath, resourceByKind } from '../../../clients/kubectl/resources.ts';
 import { isMap } from '../../../clients/kubectl/values.ts';
+import type { Step } from '../../../clients/project/delivery/step-types.ts';
 import { needText, needTitle } from '../../../clients/project/needs/need-text.ts';
 import type { Need, StandInManifest } from '../../../clients/project/needs/need-types.ts';
 import { linesOfField, nameKey, objectNameOf, type Written } from '../../try/trial.ts';
@@ -62,8 +63,31 @@ function united(first: unknown, second: unknown): unknown {
 }
 
 export async function retireStandIns(api: KubeApi, { previous, next }: Sides): Promise<void> {
-  const replaced = previous.needs.filter((need) => !CONTAINERS.includes(need.kind) && creates(next, need));
-  for (const { apiVersion, kind, metadata } of replaced.flatMap(({ standIn }) => standIn.manifests ?? [])) {
+  await deleteStandIns(
+    api,
+    previous.needs.filter((need) => !CONTAINERS.includes(need.kind) && creates(next, need)),
+  );
+}
+
+/** The garbage collector deletes a Secret together with the resource that owns it. */
+export async function deleteOwnedStandIns(api: KubeApi, { previous, next }: Sides, steps: readonly Step[]): Promise<void> {
+  const owners = steps.flatMap((step) => (step.type === 'deleted' && ownsItsSecret(step.before) ? step.before : []));
+  const isOwned = ({ madeFrom, namespace }: Need): boolean =>
+    owners.some(({ kind, metadata }) => kind === madeFrom?.kind && metadata.name === madeFrom.name && metadata.namespace === namespace);
+  const isStillMade = (need: Need): boolean => next.needs.some((each) => nameKey(each) === nameKey(need) && each.madeFrom !== undefined);
+  await deleteStandIns(
+    api,
+    previous.needs.filter((need) => isOwned(need) && !isStillMade(need)),
+  );
+}
+
+function ownsItsSecret(maker: KubeObject): boolean {
+  if (maker.kind === 'ExternalSecret') return (valueAt(maker, ['spec', 'target', 'creationPolicy']) ?? 'Owner') === 'Owner';
+  return maker.kind === 'SealedSecret' && !JSON.stringify(maker).includes('sealedsecrets.bitnami.com/skip-set-owner-references');
+}
+
+async function deleteStandIns(api: KubeApi, needs: readonly Need[]): Promise<void> {
+  for (const { apiVersion, kind, metadata } of needs.flatMap(({ standIn }) => standIn.manifests ?? [])) {
     const resource = resourceByKind(apiVersion, kind);
     if (resource === undefined) continue;
     const path = objectPath(resource, metadata.namespace, metadata.name);

@@ -22,9 +22,9 @@ import { namesakeIn, storeKeyOf, Version } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 import { ChangeWatcher, type Watched } from '../watcher.ts';
 import { Adapter, without } from './adapter.ts';
-import { needsHelm3 } from './helm-version.ts';
+import { needsHelm3 } from './guessed-tool.ts';
 import type { OldVersions } from './old-versions.ts';
-import { earlyNeeds, lateNeeds, retireStandIns, type Sides } from './needs.ts';
+import { deleteOwnedStandIns, earlyNeeds, lateNeeds, retireStandIns, type Sides } from './needs.ts';
 
 export interface Plan extends Sides {
   readonly images: readonly ImageDefinition[];
@@ -88,6 +88,7 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   const newlyStrict = steps.find(needsHelm3);
   if (newlyStrict !== undefined) return newlyStrict;
   await applyRollouts('next');
+  await deleteOwnedStandIns(api, plan, steps);
   await supplyNeeds(api, late);
   const watched = await watcher.finish(steps.map((step) => ({ ...step, manifest: plan.oldVersions.convert(step.manifest, 'next') })));
   request.onRun?.(cluster, started.options);

@@ -154,7 +154,11 @@ function otherValueFiles({ project: { files }, isNamed }: Version, chart: string
     .map((name) => `${folderOf(chart)}/${name}`)
     .filter((path) => /values.*\.ya?ml$/i.test(nameOf(path)) && isNamed(path) && sourceOf(path, files)?.path === chart);
   return [...valueFilesOf(chart, files), ...beside].filter(
-    (path) => !path.startsWith(`${chart}/ci/`) && !isExample(`/${nameOf(path)}`) && !isSopsText(files.text(path) ?? ''),
+    (path) =>
+      !path.startsWith(`${chart}/ci/`) &&
+      !/schema\.ya?ml$/.test(path) &&
+      !isExample(`/${nameOf(path)}`) &&
+      !isSopsText(files.text(path) ?? ''),
   );
 }
 

@@ -56,7 +56,7 @@ function ownObjects(objects: readonly Entry[], changed: ReadonlySet<Entry>): rea
   const groups = [objects].flatMap(split((each) => applicationFolderOf(fileOf(each)))).flatMap(split(fileOf));
   const kept = groups.filter((group) => group.some((entry) => changed.has(entry))).flat();
   // Argo CD runs all hooks in each sync, and does not prune an Application that looks empty.
-  const hooks = objects.filter(({ text }) => /(?:argoproj\.io|helm\.sh)\/hook\b/.test(text));
+  const hooks = objects.filter(({ text, part }) => part.delivery?.tool === 'argocd' && /(?:argoproj\.io|helm\.sh)\/hook\b/.test(text));
   const remains = (entry: Entry): boolean =>
     entry.member.version.side === 'after' && entry.member.form === 'delivered' && !hooks.includes(entry);
   return [...kept, ...hooks, ...(kept.some(remains) ? [] : objects.filter(remains).slice(0, 1))];

@@ -35,10 +35,16 @@ export function pairUp(versions: Both<Version>): Pairing {
     const [first, second] = membersIn(pair) as [Member, Member?];
     if (!membersIn(pair).some(({ application }) => isApplied(application))) continue;
     if (second !== undefined) pairs.push({ before: withReleaseOf(second, first), after: first });
-    else if (isUnreadable[otherSide(first.version.side)](first)) unknown.push(first);
+    else if (isUnreadable[otherSide(first.version.side)](first) && !isNewRelease(first, versions)) unknown.push(first);
     else if (first.form === 'delivered' || first.form === 'values' || hasChangedFiles(first)) pairs.push(pair);
   }
   return { pairs, unknown };
+}
+
+/** A HelmRelease counts as created once the folder around it builds, and so do the objects of its chart. */
+function isNewRelease(member: Member, { before }: Both<Version>): boolean {
+  const isKnown = before.project.owners.some((owner) => ownerKey(before, owner) === member.key);
+  return member.application.owner?.object.kind === 'HelmRelease' && !isKnown && !hasChangedFiles(member);
 }
 
 /** The surest signs come first. */

@@ -311,3 +311,30 @@ test('accepts a path that only one side has', () => {
   expect(environmentLines(touchedWith({ ...two, ...api }, gone(api), request))).toEqual(['api: api → -']);
   expect(touchedWith(two, {}, request).errors).toEqual([expect.stringContaining('does not exist')]);
 });
+
+test('compares a named chart with the folder that it was moved from', () => {
+  const old = chartFiles('old', template, 'site: a');
+  const edits = { ...gone(old), ...chartFiles('c', template, 'site: b') };
+  expect(environmentLines(touchedWith(old, edits, { paths: ['/shop/c'] }))).toEqual(['c: helm4(c-a) → helm4(c-b)']);
+});
+
+test('takes a folder test beside prod for an environment', () => {
+  const old = { 'k8s/prod/a.yaml': app('web'), 'k8s/test/a.yaml': app('web') };
+  expect(environmentLines(touchedWith(old, { 'k8s/test/a.yaml': app('web', 2) }))).toEqual(['k8s/test: web → web']);
+});
+
+test('installs the local chart of a HelmRelease whose folder builds again', () => {
+  const spec = 'spec: {chart: {spec: {chart: ./c, sourceRef: {kind: GitRepository, name: flux-system}}}}';
+  const old = {
+    ...chartFiles('c', map('inner')),
+    'sync.yaml': flux('apps', 'apps'),
+    'apps/kustomization.yaml': 'resources: [none.yaml]',
+    'apps/a.yaml': object('HelmRelease', 'db', spec, 'helm.toolkit.fluxcd.io/v2'),
+  };
+  expect(environmentLines(touchedWith(old, { 'apps/kustomization.yaml': 'resources: [a.yaml]' })).join()).toMatch(/→ .*flux-helm\(inner\)/);
+});
+
+test('does not take the schema of the values for an environment', () => {
+  const old = { ...chartFiles('c', template, 'site: a'), 'c/values.schema.yaml': 'type: object' };
+  expect(environmentLines(touchedWith(old, { 'c/values.yaml': 'site: b' }))).toEqual(['c: helm4(c-a) → helm4(c-b)']);
+});

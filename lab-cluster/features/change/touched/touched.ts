@@ -1,7 +1,7 @@
 // Finds the applications that a change touches, in each environment. Pure.
 import { listed } from '../../../base/text/phrases.ts';
 import { commonFolderOf } from '../../../clients/manifests/warnings/folders.ts';
-import { folderVariants } from '../../../clients/project/applications/variants.ts';
+import { environmentRank, folderVariants } from '../../../clients/project/applications/variants.ts';
 import { changedEntries, createEntryReader, type EntriesOf, type Entry, isWanted, mayDiffer, ownerText } from './entries.ts';
 import { environmentsOf } from './environments.ts';
 import { failuresOf, hasChangedFiles, type Member } from './members.ts';
@@ -122,9 +122,12 @@ function namesOf({ pairs, changedPairs }: Run): readonly string[] {
     list.map(mainOf).filter(({ stage, application }) => stage >= 0 || application.reason !== undefined),
   );
   const members = telling.find(({ length }) => length > 0) ?? changedPairs.map(mainOf);
-  const names = members.map(({ name, variants }) => {
+  const names = members.map(({ name, variants, stage }) => {
     const cluster = variants.find(({ choice }) => choice.endsWith('/clusters/*'));
-    return cluster === undefined ? name : `${cluster.choice.slice(1, -1)}${cluster.option}`;
+    if (cluster === undefined) return name;
+    // One cluster can have several stages.
+    const own = stage >= 0 && environmentRank(cluster.option) < 0 && environmentRank(name) >= 0 ? ` (${name})` : '';
+    return `${cluster.choice.slice(1, -1)}${cluster.option}${own}`;
   });
   const folder = members.every(({ form }) => form === 'plain') ? commonFolderOf(names.map((name) => `${name}/`)) : '';
   return folder === '' ? names : [folder];

@@ -10,6 +10,7 @@ import type { Project, ProjectApplication, ProjectRequest } from '../../../clien
 import { isBelow } from '../../../clients/rendering/is-below.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { isPacked, relativePath } from '../../../clients/sources/places.ts';
+import { withOldNames } from './moved-folders.ts';
 import type { Side } from './touched-types.ts';
 
 export const SIDES = ['before', 'after'] as const;
@@ -46,6 +47,9 @@ export function readVersions(asked: Both<Side>): Both<Version> {
   const sides = both((side) => readable(given, side));
   const own = { before: readSide(sides.before, 'before'), after: newer };
   const projects = withRepositories(given, sides, own);
+  // Flux and Argo CD objects say themselves where a folder has gone.
+  const moved = projects === own ? withOldNames(given.before, given.after, own.after.root) : undefined;
+  if (moved !== undefined) return readVersions({ ...given, before: moved });
   const counterparts = both((side) => pathMapper(given[side], given[otherSide(side)]));
   return both((side) => {
     const isNamed = (path: string): boolean => given[side].request.paths.some((named) => isBelow(path, named));

@@ -7,6 +7,7 @@ import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import type { ObservedName } from '../../../cluster/view/why/cause-names.ts';
 import { causeKeyOf, type Ruled } from '../../../cluster/view/why/settled/ruling.ts';
 import { hooksOf } from '../../try/order.ts';
+import { objectNameOf } from '../../try/trial.ts';
 import { editedFields } from './object-changes.ts';
 import type { Observed } from './observed.ts';
 import { idOf, isWell, namesakeIn, type Snapshot, type Version } from './snapshot.ts';
@@ -22,15 +23,27 @@ const RISKS: Partial<Record<ObservedName, readonly Mistake['name'][]>> = {
 };
 
 /** The object as it was, also under another name or in another namespace. A hook may have only a manifest. */
-function predecessorOf(object: KubeObject, { before, previous, successors }: Past): KubeObject | undefined {
+function predecessorOf(object: KubeObject, { before, previous, next, successors }: Past): KubeObject | undefined {
   const isOwn = (each: KubeObject): boolean => before.rulings.has(idOf(each));
   const renamed = [...(successors ?? [])].find(([, successor]) => idOf(successor.object) === idOf(object));
   return (
     namesakeIn(before, object) ??
     renamed?.[0].object ??
     namesakeIn(previous, object) ??
-    before.model.around.named({ kind: object.kind, name: object.metadata.name }).find(isOwn)
+    before.model.around.named({ kind: object.kind, name: object.metadata.name }).find(isOwn) ??
+    renamedFrom(object, previous, next)
   );
+}
+
+/** A file that loses one object of a kind and gains one has renamed it. */
+function renamedFrom(object: KubeObject, previous: Version, next: Version): KubeObject | undefined {
+  const fileOf = ({ release }: Version, each: KubeObject): string | undefined =>
+    release.placeOf(objectNameOf(each), [])?.path.split('/').at(-1);
+  const file = fileOf(next, object);
+  const onlyIn = (own: Version, other: Version): readonly KubeObject[] =>
+    own.model.around.ofKind(object.kind).filter((each) => namesakeIn(other, each) === undefined && fileOf(own, each) === file);
+  const gone = onlyIn(previous, next);
+  return gone.length === 1 && onlyIn(next, previous).length === 1 ? gone[0] : undefined;
 }
 
 /** Those that the cluster shows, and those that only the files show. */

@@ -72,6 +72,22 @@ test.each<[string, Readonly<Record<string, string>>, string?, string?]>([
   ],
   ['a dependency', depending('@.0.0'), 'dependency c/Chart.yaml:5', 'pg changes from 1.0.0 to 2.0.0'],
   ["a dependency's values", depending('1.0.0', 'pg:\n  a: @'), 'dependency c/values.yaml:2'],
+  [
+    'the version of a chart whose templates need an absent library',
+    {
+      ...depending('1.0.0'),
+      'c/Chart.yaml': `appVersion: v@\n${depending('1.0.0')['c/Chart.yaml']}`,
+      'c/templates/b.yaml': '{{ include "pg.all" . }}',
+    },
+    'not rendered c/Chart.yaml:1',
+    'can affect b.yaml, which cannot be rendered',
+  ],
+  [
+    'such a template',
+    { ...depending('1.0.0'), 'c/templates/b.yaml': '{{ include "pg.all" @ }}' },
+    'not rendered c/templates/b.yaml:1',
+    'helm dependency build',
+  ],
   ['values beside a dependency', depending('1.0.0', 'own: @')],
   ['an encrypted file', { 'a.yaml': `${map('a', '{a: "ENC[AES256_GCM,data:@]"}')}sops: {version: 3}` }, 'encrypted a.yaml:5'],
   ['Jsonnet', { 'a.jsonnet': '{\na: @}' }, 'other tool a.jsonnet:2'],

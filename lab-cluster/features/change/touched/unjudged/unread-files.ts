@@ -1,6 +1,7 @@
 // Names the changed files that could reach a cluster, and whose change no rendered object shows.
 import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
 import { hasPlaceholder } from '../../../../clients/application/placeholders.ts';
+import { listed } from '../../../../base/text/phrases.ts';
 import { isSopsText } from '../../../../clients/application/sops.ts';
 import { grouped } from '../../../../clients/application/surroundings.ts';
 import { KUSTOMIZATIONS } from '../../../../clients/manifests/file-role.ts';
@@ -134,8 +135,20 @@ function whyUnseen(comparison: Comparison, version: Version, path: string, uses:
       ? undefined
       : { type: 'not rendered', why: 'belongs to an application that renders neither before nor after the change' };
   if (hidesEdit(comparison, version, path, working)) return { type: 'not rendered', why: 'changes a placeholder whose value is unknown' };
-  const charts = working.filter(({ part, pair }) => isChart(part) && (version.side === 'after' || pair.after !== undefined));
-  if (charts.length === 0 || !isTemplateFile(path) || /helm\.sh\/hook"?: "?test/.test(text)) return undefined;
+  const charts = working.filter(
+    ({ part, pair }) =>
+      isChart(part) && (version.side === 'after' || (pair.after !== undefined && failuresOf(pair.after.application).length === 0)),
+  );
+  const skipped = charts.flatMap(({ part }) => skippedTemplatesUsing(part, version, path));
+  if (skipped.length > 0) {
+    const subject = skipped.includes(version.nameOf(path)) ? '' : `can affect ${listed([...new Set(skipped.map(nameOf))], 3)}, which `;
+    const lacksChart = charts.some(({ part }) => part.leftOut?.some(({ type }) => type === 'dependency'));
+    const lack = lacksChart ? "the chart's dependencies: run helm dependency build" : 'more values: give them with --values or --set';
+    return { type: 'not rendered', why: `${subject}cannot be rendered without ${lack}` };
+  }
+  // A new chart has no earlier installation with other values.
+  if (charts.every(({ pair }) => pair.before === undefined) || !isTemplateFile(path) || /helm\.sh\/hook"?: "?test/.test(text))
+    return undefined;
   const line = unrenderedLine(
     comparison,
     version,
@@ -152,6 +165,13 @@ function hidesEdit({ versions, changed }: Comparison, version: Version, path: st
     !changed.some(({ member, part }) => inputsOf(part).includes(member.version === version ? path : version.counterpartOf(path))) &&
     ownLines(versions, version, path).some(({ text }) => hasPlaceholder(text))
   );
+}
+
+/** The templates that the reader has left out, and whose output can depend on the file. */
+function skippedTemplatesUsing(part: Part, version: Version, path: string): readonly string[] {
+  const skipped = (part.leftOut ?? []).flatMap(({ type, name }) => (type === 'template' && isTemplateFile(`/${name}`) ? name : []));
+  const isShared = path.includes('/templates/') ? nameOf(path).startsWith('_') : !/\.md(?:\.gotmpl)?$/.test(path);
+  return skipped.filter((name) => isShared || name === version.nameOf(path));
 }
 
 /** The first changed line whose key is in no output, or any changed line of a template with conditions whose output stays the same. */
