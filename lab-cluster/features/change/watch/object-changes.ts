@@ -9,8 +9,7 @@ import { isClusterWide } from '../../../clients/project/needs/definition-needs.t
 import { isNamed, itemsAt } from '../../../clients/project/release.ts';
 import { changedFields, fieldsBelow, fieldsInManifest } from '../../forecast/changed-fields.ts';
 import { nameKey } from '../../try/trial.ts';
-import type { Observed } from './observed.ts';
-import { isPresent, type Version } from './snapshot.ts';
+import { isPresent, type Snapshot, type Version } from './snapshot.ts';
 
 export interface ObjectChange {
   readonly name: ObjectName;
@@ -26,7 +25,13 @@ export interface ObjectChange {
   readonly fields: readonly Path[];
 }
 
-type Known = Pick<Observed, 'previous' | 'next' | 'before' | 'after' | 'steps'>;
+interface Known {
+  readonly previous: Version;
+  readonly next: Version;
+  readonly before: Snapshot;
+  readonly after: Snapshot;
+  readonly steps: readonly Step[];
+}
 type Entry = { name: ObjectName; version: Version; manifest: KubeObject; previous?: KubeObject; next?: KubeObject; step?: Step };
 
 const OWN_MARKS: readonly unknown[] = [STAND_IN, SUBSTITUTE, INVENTED];

@@ -29,7 +29,7 @@ export function changedLine(versions: Both<Version>, version: Version, path: str
   const files = [
     { version, path },
     { version: versions[otherSide(version.side)], path: version.counterpartOf(path) },
-  ].toSorted((a, b) => a.version.side.localeCompare(b.version.side));
+  ].toSorted((a, b) => Number(a.version.side === 'before') - Number(b.version.side === 'before'));
   const [next, old] = files.map((file) =>
     /\.(?:ya?ml|json)$/.test(path) ? readObjects(fileText(file.version.project.files, file)) : undefined,
   );
