@@ -4,6 +4,7 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { Step } from '../../../clients/project/delivery/step-types.ts';
+import { hooksOf } from '../../try/order.ts';
 import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { isPrunedInRace } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
@@ -86,7 +87,10 @@ function wayOf(
       reason: 'claim-recreated',
       text,
       fields: own.fields,
-      advice: 'Keep the claim as it is, or copy the data to a new claim first',
+      advice:
+        hooksOf(own.next) === undefined
+          ? 'Keep the claim as it is, or copy the data to a new claim first'
+          : 'Remove the hook annotation from the claim, because the tool replaces its hooks each time',
     };
   }
   if (own?.step !== undefined)
