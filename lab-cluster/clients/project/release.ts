@@ -43,6 +43,8 @@ export class Release {
   /** As written: only their kind, API version and name are known to be texts. */
   readonly objects: readonly KubeObject[];
   readonly errors: readonly string[];
+  /** Its only error is that it has no manifest. */
+  readonly isEmpty: boolean;
 
   constructor(sources: readonly Part[], namespace: string, convert = (manifest: unknown) => manifest) {
     const errors: string[] = [];
@@ -66,7 +68,8 @@ export class Release {
     });
     const manifests = this.parts.flatMap((part) => part.manifests);
     this.objects = manifests.filter(isNamed);
-    this.errors = errors.length + manifests.length === 0 ? ['error: the files have no objects to rehearse'] : errors;
+    this.isEmpty = errors.length + manifests.length === 0;
+    this.errors = this.isEmpty ? ['error: the files have no objects to rehearse'] : errors;
   }
 
   isManifestOf(manifest: unknown, { kind, name, namespace }: ObjectName): boolean {

@@ -281,9 +281,12 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
     ['old-configuration read-at-start settings'],
   ],
   [
-    'a mounted ConfigMap changes',
-    { ...plain(settings('a')), 'app/web.yaml': web({ container: MOUNT, pod: 'volumes: [{name: data, configMap: {name: settings}}]' }) },
-    plain(settings('b')),
+    'a mounted page changes',
+    {
+      ...plain(settings('a').replace('mode', 'index.html')),
+      'app/web.yaml': web({ container: MOUNT, pod: 'volumes: [{name: data, configMap: {name: settings}}]' }),
+    },
+    plain(settings('b').replace('mode', 'index.html')),
     ['changed files-updated settings'],
   ],
   [

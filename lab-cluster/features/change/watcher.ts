@@ -9,23 +9,30 @@ import type { ImageDefinition } from '../../components/node/images/image-definit
 import { hidingValuesOf } from '../try/hidden-secrets.ts';
 import type { ChangeRequest, EnvironmentReport, Side } from './change-types.ts';
 import { alteredObjects } from './effects/altered.ts';
+import { blockedRollouts } from './effects/blocked-rollout.ts';
 import { deletedData } from './effects/data-deleted.ts';
 import { unmountedData } from './effects/data-unmounted.ts';
+import { dormantNeeds } from './effects/dormant.ts';
 import { delayedFailures } from './effects/fails-at-restart.ts';
 import { newFailures } from './effects/fails-now.ts';
 import { keptFromFirstStart } from './effects/first-start.ts';
 import { lostAddresses } from './effects/lost-addresses.ts';
 import { lostCalls } from './effects/lost-calls.ts';
 import { lostReferences } from './effects/lost-references.ts';
+import { lostRights } from './effects/lost-rights.ts';
 import { newWarnings } from './effects/may-fail.ts';
 import { movedPorts } from './effects/moved-port.ts';
 import { unjudgedChanges } from './effects/not-judged.ts';
 import { oldConfiguration } from './effects/old-configuration.ts';
+import { unusableData } from './effects/old-data.ts';
+import { operatorData } from './effects/operator-data.ts';
 import { randomValues } from './effects/random-value.ts';
 import { rejections } from './effects/rejected.ts';
+import { remoteValues } from './effects/remote-values.ts';
 import { removedObjects } from './effects/removed.ts';
 import { repairs } from './effects/repaired.ts';
 import { downtime } from './effects/unavailable.ts';
+import { uninstalledReleases } from './effects/uninstalled.ts';
 import { assumptionsOf } from './watch/assumptions.ts';
 import { hadTrouble, sharedMistakesIn } from './watch/comparison.ts';
 import { manifestOf, objectChanges } from './watch/object-changes.ts';
@@ -37,6 +44,7 @@ import { idOf, judged, namesakeIn, type Snapshot, snapshotOf, Version } from './
 
 interface WatchRequest extends Pick<ChangeRequest, 'accepted' | 'showPath' | 'progress'>, Readonly<Record<Side, Release>> {
   readonly cluster: Cluster;
+  readonly projects: Observed['projects'];
 }
 
 export type Watched = Pick<EnvironmentReport, 'effects' | 'notJudged' | 'sharedMistakes' | 'assumptions'>;
@@ -44,6 +52,9 @@ export type Watched = Pick<EnvironmentReport, 'effects' | 'notJudged' | 'sharedM
 const RULES = [
   deletedData,
   unmountedData,
+  operatorData,
+  uninstalledReleases,
+  remoteValues,
   rejections,
   keptFromFirstStart,
   downtime,
@@ -51,7 +62,20 @@ const RULES = [
   oldConfiguration,
   lostCalls,
   lostAddresses,
+  lostRights,
   repairs,
+];
+
+/** These leave out what an earlier finding says. */
+const LATER_RULES = [
+  newWarnings,
+  blockedRollouts,
+  unusableData,
+  dormantNeeds,
+  lostReferences,
+  removedObjects,
+  alteredObjects,
+  unjudgedChanges,
 ];
 
 /** Create it once the previous version has settled. It reads the stored history, so the caller may run the cluster freely. */
@@ -87,8 +111,7 @@ export class ChangeWatcher {
     const restarted = await restartPods(observed, progress);
     findings.push(...newFailures(observed, restarted));
     findings.push(...delayedFailures(observed, restarted, findings));
-    for (const rule of [newWarnings, lostReferences, removedObjects, alteredObjects, unjudgedChanges])
-      findings.push(...rule(observed, findings));
+    for (const rule of LATER_RULES) findings.push(...rule(observed, findings));
     findings.push(...(await randomValues(observed)));
     return {
       effects: worstFirst(
@@ -112,7 +135,7 @@ export class ChangeWatcher {
     const stored = [before, known.after].flatMap(({ model }) => model.around.ofKind('Secret'));
     const hide = hidingValuesOf([...previous.manifests, ...next.manifests, ...steps.flatMap((step) => manifestOf(step) ?? []), ...stored]);
     const successors = workloadSuccessors(workloadsIn(before), workloadsIn(known.after));
-    return { ...known, changes: objectChanges(known), successors, hide };
+    return { ...known, changes: objectChanges(known), successors, hide, projects: this.#request.projects };
   }
 }
 

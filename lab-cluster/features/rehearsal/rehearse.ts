@@ -89,7 +89,8 @@ function setupOf(request: Types.RehearsalRequest): Setup | { readonly errors: re
   const { ignored = [], namespace = 'default', images = [], leftOut = [], needs, choice } = request;
   const release = new Release(request.sources, namespace);
   const previous = request.from && new Release(request.from, namespace);
-  const errors = [...nameErrors(request), ...release.errors.map(hidingValuesOf([]))];
+  const removesAll = release.isEmpty && previous !== undefined && previous.objects.length > 0;
+  const errors = [...nameErrors(request), ...(removesAll ? [] : release.errors).map(hidingValuesOf([]))];
   if (errors.length > 0)
     return { errors: [...errors, ...(release.objects.length === 0 ? leftOut.map(({ text }) => `note: ${text}`) : [])] };
   const size = sizeFor([release.objects, previous?.objects ?? []]);

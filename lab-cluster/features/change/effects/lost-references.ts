@@ -1,9 +1,9 @@
 // Finds the custom resources that still name a Secret or a ConfigMap that the change deletes. Only their operator reads it.
-import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { secretMakerOf } from '../../../clients/project/needs/makers.ts';
 import { nameKey } from '../../try/trial.ts';
 import { hasActingOperator } from '../watch/custom-kinds.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
+import { leavesOf } from '../watch/remote-releases.ts';
 import { idOf } from '../watch/snapshot.ts';
 import { fieldsText, titleOf } from '../watch/words.ts';
 
@@ -19,16 +19,13 @@ export function lostReferences({ changes, after }: Observed, earlier: readonly F
   return lost.flatMap((target) =>
     users.flatMap((object): readonly Finding[] => {
       if (object.metadata.namespace !== target.namespace) return [];
-      const fields = pathsOf(target.name, object).filter((path) => path.slice(-2).join().toLowerCase().includes(target.kind.toLowerCase()));
+      const fields = leavesOf(object)
+        .flatMap(([path, value]) => (value === target.name ? [path] : []))
+        .filter((path) => path.slice(-2).join().toLowerCase().includes(target.kind.toLowerCase()));
       if (fields.length === 0) return [];
       const text = `${titleOf(object)} still names ${titleOf(target)} in ${fieldsText(object, fields)}, and this change deletes it.`;
       const advice = `Keep ${titleOf(target)}, or stop using it`;
       return [{ kind: 'may-fail', reason: 'reference-lost', object, fields, others: [target], text, advice, timeUs: after.timeUs }];
     }),
   );
-}
-
-function pathsOf(wanted: string, value: unknown, path: Path = []): readonly Path[] {
-  if (typeof value !== 'object' || value === null) return value === wanted ? [path] : [];
-  return Object.entries(value).flatMap(([key, inner]) => pathsOf(wanted, inner, [...path, Array.isArray(value) ? Number(key) : key]));
 }

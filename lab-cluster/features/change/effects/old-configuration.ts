@@ -9,8 +9,8 @@ import type { Finding, Observed } from '../watch/observed.ts';
 import { survivesIn } from '../watch/snapshot.ts';
 import { fieldsText, titleOf, titlesOf } from '../watch/words.ts';
 
-/** Most programs read such a file only when they start, unlike the pages that they serve. */
-const SETTINGS_FILE = /\.(?:ya?ml|toml|ini|cfg|cnf|properties|env|hcl|xml)$|conf|settings|file$/i;
+/** A server reads these for each request. Most programs read other files only when they start. */
+const SERVED_FILE = /\.(?:html?|css|svg|png|jpe?g|ico|php)$/i;
 const RESTART = 'Run kubectl rollout restart afterwards, or put a checksum of the values into the pod template';
 
 export function oldConfiguration({ cluster, before, after, changes }: Observed): readonly Finding[] {
@@ -43,7 +43,7 @@ export function oldConfiguration({ cluster, before, after, changes }: Observed):
       }),
       ...about(updated, {
         reason: 'files-updated',
-        ...(fields.some((field) => SETTINGS_FILE.test(String(field[1])))
+        ...(fields.some((field) => field[0] !== 'metadata' && !SERVED_FILE.test(String(field[1])))
           ? {
               kind: 'old-configuration',
               text: `${start}, but the pods of ${titlesOf(updated)} do not restart. They keep the old settings, unless their program reloads its files.`,

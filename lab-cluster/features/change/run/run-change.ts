@@ -77,7 +77,8 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
     skipped: [],
   };
   const skipped = await settlePrevious(trial, api, adapter, plan);
-  const watcher = new ChangeWatcher({ ...request, cluster, previous: previous.release, next: next.release });
+  const projects = { previous: previous.request.project, next: next.request.project };
+  const watcher = new ChangeWatcher({ ...request, cluster, projects, previous: previous.release, next: next.release });
   await request.progress('applying the change');
   if (plan.rebuilt.length > 0) watcher.replaceImages(plan.rebuilt);
   await retireStandIns(api, plan);

@@ -77,13 +77,18 @@ export function ownerText(part: Part): string {
   return JSON.stringify([tool, unit, options, unmodelled.map(({ name }) => name), release, part.createsNamespace === true]);
 }
 
+/** An object that moves there leaves its release. */
+function isInCrds(part: Part, source: string): boolean {
+  return isChart(part) && /^(?:\/charts\/[^/]+)*\/crds\//.test(source.slice(part.rendered.source.path.length));
+}
+
 /** A quick test that parses nothing. */
 export function mayDiffer(pair: Pair): boolean {
   const { before, after } = both((side) =>
     pair[side]?.application.parts.map((part) => [
       ownerText(part),
       part.namespace ?? pair[side]?.version.project.namespace,
-      appliedDocuments(part).map(({ text }) => text),
+      appliedDocuments(part).map(({ text, source }) => [text, isInCrds(part, source)]),
     ]),
   );
   return !deepEqual(before, after);
@@ -94,7 +99,9 @@ export function changedEntries(pairs: readonly Pair[], entriesOf: EntriesOf): re
   const ownerOf = cached(ownerText);
   return [...grouped(pairs.flatMap(membersIn).flatMap(entriesOf), ({ id }) => [id]).values()].flatMap((same) => {
     const { before, after } = both((side) =>
-      same.filter(({ member }) => member.version.side === side).map(({ part, value }) => [ownerOf(part), value]),
+      same
+        .filter(({ member }) => member.version.side === side)
+        .map(({ part, value, source }) => [ownerOf(part), value, isInCrds(part, source)]),
     );
     return deepEqual(before, after) ? [] : same;
   });

@@ -47,6 +47,7 @@ export function createNeeds(entries: readonly Entry[]): (entry: Entry) => readon
       found.push(...at(`runs ${namespace}`).filter((other) => selects(entry, other)), ...at(`backs ${namespace}/${name}`));
     if (kind === 'ServiceAccount') found.push(...at(`binds ${namespace}/${name}`));
     if (kind === 'ResourceQuota') found.push(...at(`runs ${namespace}`, `claims ${namespace}`));
+    if (kind === 'HelmRelease' || kind === 'Application') found.push(...at(`Namespace/undefined/${targetOf(entry)}`));
     if (kind === 'Ingress') found.push(...at('IngressClass'));
     if (kind === 'PersistentVolumeClaim' || valueAt(value, ['spec', 'volumeClaimTemplates'])) found.push(...at('storage'));
     if (kind === 'StatefulSet') found.push(...at(`claims ${namespace}`).filter((claim) => claim.name.includes(`-${name}-`)));
@@ -83,6 +84,10 @@ function claimsOf({ value }: Entry): readonly string[] {
     itemsAt(rule, ['http', 'paths']).map((path) => `route ${stringAt(rule, 'host')}${stringAt(path, 'path')}`),
   );
   return [...ports.map((port) => `port ${JSON.stringify(port)}`), ...routes];
+}
+
+function targetOf({ value }: Entry): string | undefined {
+  return stringAt(valueAt(value, ['spec']), 'targetNamespace') ?? stringAt(valueAt(value, ['spec', 'destination']), 'namespace');
 }
 
 function scaledBy({ value, namespace }: Entry): string | undefined {

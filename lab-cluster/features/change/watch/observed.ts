@@ -4,6 +4,7 @@ import type { Path } from '../../../api/shared/schema/field-path.ts';
 import type { ObjectName } from '../../../clients/application/model-types.ts';
 import type { Workload } from '../../../clients/application/workload.ts';
 import type { Step } from '../../../clients/project/delivery/step-types.ts';
+import type { Project } from '../../../clients/project/project-types.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import type { EffectKind, Side } from '../change-types.ts';
 import type { ObjectChange } from './object-changes.ts';
@@ -11,6 +12,7 @@ import type { Snapshot, Version } from './snapshot.ts';
 
 export interface Observed extends Readonly<Record<Side, Version>> {
   readonly cluster: Cluster;
+  readonly projects: Readonly<Record<Side, Project>>;
   readonly steps: readonly Step[];
   readonly before: Snapshot;
   /** Once the change has settled, and before any pod is restarted. */

@@ -88,3 +88,8 @@ test('accepts one deletion by name, reports the other in each format, and replay
   const then = cluster.parts.store.versionsOf(object).findLast((each) => each.timeUs <= timeUs);
   expect([then?.value?.metadata.name, cluster.objectAt(object)]).toEqual(['b', undefined]);
 });
+
+test('reports a new version without objects', async () => {
+  const { findings } = await rehearsed(helm(claim('archive')), helm(''), [], []);
+  expect(findings).toMatchObject([{ cause: 'data-deleted', object: { name: 'archive' } }]);
+});

@@ -1,0 +1,114 @@
+// Tests the harms that follow from the files where the run cannot show them, and the similar changes that do no harm.
+import { expect, test } from 'vitest';
+import { sliceOf } from '../../../testing/slice.ts';
+import { argo, CHART, claim, type Files, flux, manifest, triedChange, web } from '../testing.ts';
+
+const withFlux = (text: string): Files => ({ ...flux(''), 'app/all.yaml': manifest('v1 Namespace', 'other') + text });
+const withArgo = (text: string): Files => ({ ...argo(), 'app/all.yaml': manifest('v1 Namespace', 'other') + text });
+const helm = (text: string): Files => ({ ...CHART, 'templates/all.yaml': text });
+const edit = (wrap: typeof helm, text: string, from: string, to = ''): [Files, Files] => [wrap(text), wrap(text.replace(from, to))];
+const removal = (wrap: typeof helm, gone: string, rest = ''): [Files, Files] => edit(wrap, gone + rest, gone);
+
+const HERE = 'namespace: default';
+const release = (spec = '', values = 'persistence: {enabled: true, size: 1Gi, storageClass: fast}'): string =>
+  manifest(
+    'helm.toolkit.fluxcd.io/v2 HelmRelease',
+    'wiki',
+    `spec: {interval: 5m, chart: {spec: {chart: wiki, sourceRef: {kind: HelmRepository, name: charts}}}, values: {${values}}, ${spec}}`,
+    HERE,
+  );
+const onClaim = release('', 'persistence: {existingClaim: pages}');
+const REMOTE = `spec: {project: default, source: {repoURL: "https://charts.example.com", chart: wiki, targetRevision: 1.0.0},
+  destination: {server: "https://kubernetes.default.svc", namespace: pages}, syncPolicy: {automated: {prune: true}}}`;
+const APPLICATION = manifest('argoproj.io/v1alpha1 Application', 'wiki', REMOTE, 'namespace: argocd');
+const SET = manifest(
+  'argoproj.io/v1alpha1 ApplicationSet',
+  'all',
+  `spec: {generators: [{list: {elements: [{app: wiki}]}}], template: {metadata: {name: "{{app}}"}, ${REMOTE}}}`,
+  'namespace: argocd',
+);
+const store = (type: string): string => manifest(type, 'db', 'spec: {instances: 1, storage: {size: 1Gi}}', HERE);
+const storing = (image: string, spec = 'strategy: {type: Recreate}'): string =>
+  claim('a') +
+  web({
+    image: `example.com/${image}`,
+    spec,
+    container: 'volumeMounts: [{name: a, mountPath: /data}]\n          securityContext: {runAsUser: 1000}',
+    pod: 'volumes: [{name: a, persistentVolumeClaim: {claimName: a}}]',
+  });
+const READER =
+  web() +
+  manifest('rbac.authorization.k8s.io/v1 Role', 'a', 'rules: [{apiGroups: [""], resources: [pods], verbs: [get, list]}]') +
+  manifest(
+    'rbac.authorization.k8s.io/v1 RoleBinding',
+    'a',
+    'roleRef: {kind: Role, name: a}\nsubjects: [{kind: ServiceAccount, name: default}]',
+  );
+const SETTINGS = manifest('v1 ConfigMap', 'settings');
+const dormant = (more: string): string => web({ spec: 'replicas: 0', container: `envFrom: [{configMapRef: {name: settings, ${more}}}]` });
+const DEFINITION = manifest(
+  'apiextensions.k8s.io/v1 CustomResourceDefinition',
+  'carts.example.com',
+  'spec: {group: example.com, scope: Namespaced, names: {kind: Cart, plural: carts}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}',
+);
+const UNINSTALLED = 'may-fail release-uninstalled wiki';
+
+const CASES: readonly (readonly [string, readonly [Files, Files], ...string[]])[] = [
+  ['a HelmRelease is removed', removal(withFlux, release()), UNINSTALLED],
+  ['a suspended HelmRelease is removed', removal(withFlux, release('suspend: true'))],
+  ['a release gets another name', [withFlux(release()), withFlux(release('releaseName: docs'))], UNINSTALLED],
+  ['a release spells out its name', [withFlux(release()), withFlux(release('releaseName: wiki'))]],
+  ['an Application without a finalizer is removed', removal(withArgo, APPLICATION)],
+  ['an Application gets another namespace', edit(withArgo, APPLICATION, 'pages', 'other'), UNINSTALLED],
+  ['an ApplicationSet is renamed', edit(withArgo, SET, 'name: all', 'name: apps'), 'may-fail release-uninstalled all'],
+  [
+    'the Namespace of a release is pruned',
+    removal(withFlux, manifest('v1 Namespace', 'a'), release('targetNamespace: a')),
+    '!data-deleted namespace-deleted wiki',
+  ],
+  ['values switch persistence off', edit(withFlux, release(), 'true', 'false'), 'may-fail claim-deleted wiki'],
+  ['values name another class', edit(withFlux, release(), 'fast', 'slow'), 'may-fail immutable-field wiki'],
+  ['values name another claim', edit(withFlux, onClaim, 'pages', 'data'), 'may-fail starts-empty wiki'],
+  [
+    'values name another PostgreSQL',
+    edit(withFlux, release('', 'postgresql: {image: {tag: 16.1.0}}'), '16', '17'),
+    'may-fail data-version wiki',
+  ],
+  [
+    'values name a pruned Secret',
+    removal(withFlux, manifest('v1 Secret', 'a', '', HERE), release('', 'existingSecret: a')),
+    'may-fail reference-lost wiki',
+  ],
+  ['a CloudNativePG Cluster is pruned', removal(withFlux, store('postgresql.cnpg.io/v1 Cluster')), '!data-deleted owner-deleted db'],
+  ['an unknown kind with storage is pruned', removal(withFlux, store('example.com/v1 Ledger')), 'may-fail owner-deleted db'],
+  ['a Role loses a verb', edit(helm, READER, ', list'), 'may-fail permission-lost web'],
+  ['a Role gets all verbs', edit(helm, READER, 'get, list', '"*"')],
+  ['another user gets old files', edit(helm, storing('web:1'), '1000', '2000'), 'may-fail user-changed web'],
+  ['a newer PostGIS gets old files', edit(helm, storing('postgis:16-3.4'), ':16', ':17'), 'may-fail data-version web'],
+  ['a rolling update needs a disk twice', edit(helm, storing('web:1', ''), 'web:1', 'web:2'), 'may-fail disk-blocks-update web'],
+  ['a workload without pods loses its ConfigMap', removal(helm, SETTINGS, dormant('')), 'may-fail reference-lost web'],
+  ['a workload without pods loses an optional ConfigMap', removal(helm, SETTINGS, dormant('optional: true'))],
+  [
+    'a definition moves to crds/',
+    [helm(DEFINITION), { ...helm(''), 'crds/a.yaml': DEFINITION }],
+    '!data-deleted definition-deleted carts.example.com',
+  ],
+];
+
+test.each(
+  sliceOf(
+    'risks',
+    CASES.map(([name, sides, ...harms]) => ({ name, sides, harms })),
+    2,
+  ),
+)('$name', async ({ sides, harms }) => {
+  const { lines, effects } = await triedChange(...sides);
+  expect(lines.filter((line) => /^(?:!|may-fail)/.test(line))).toEqual(harms);
+  expect(new Set(effects.map(({ place }) => place !== undefined))).toEqual(new Set([true]));
+});
+
+test('does not pass a remote release whose owner is renamed', async () => {
+  const sync = flux('')['cluster/sync.yaml']?.replace('name: shop', 'name: store');
+  const { lines, outcome } = await triedChange(withFlux(release()), { 'cluster/sync.yaml': sync });
+  expect([outcome, lines[0]]).toEqual(['not-judged', UNINSTALLED]);
+});
