@@ -1,6 +1,6 @@
 // Finds the programs that keep their claim, and may not be able to use its files: as another user, or as another PostgreSQL.
-import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { isPersistent, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
+import { parseImageReference } from '../../../components/node/images/image-reference.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
@@ -41,9 +41,9 @@ function otherUser(old: PlacedProgram, next: PlacedProgram, claim: string): Risk
 }
 
 function otherPostgres(old: PlacedProgram, next: PlacedProgram, claim: string): Risk | undefined {
-  const [from, to] = [old, next].map(({ placed, snapshot }) => {
-    const { name, tag } = imageOf(placed.container, snapshot.model.around);
-    return postgresMajorOf(name, tag);
+  const [from, to] = [old, next].map(({ placed }) => {
+    const { repository = '', tag = '' } = parseImageReference(placed.container.image ?? '') ?? {};
+    return postgresMajorOf(repository, tag);
   });
   if (from === undefined || to === undefined || from === to) return undefined;
   return {

@@ -31,7 +31,7 @@ const store = (type: string): string => manifest(type, 'db', 'spec: {instances: 
 const storing = (image: string, spec = 'strategy: {type: Recreate}'): string =>
   claim('a') +
   web({
-    image: `example.com/${image}`,
+    image: `ghcr.io/shop/${image}`,
     spec,
     container: 'volumeMounts: [{name: a, mountPath: /data}]\n          securityContext: {runAsUser: 1000}',
     pod: 'volumes: [{name: a, persistentVolumeClaim: {claimName: a}}]',
