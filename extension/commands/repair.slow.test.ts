@@ -211,3 +211,31 @@ test('the metrics API only waits while its server starts, and is broken without 
     expect(await problems(user)).toEqual(['Service metrics-server']);
     expect((await user.call('why', { object: 'apiservices/v1beta1.metrics.k8s.io' }))?.verdict).toBe('broken');
   }));
+
+test('repairs give a release the strategy Recreate and take a field back from kubectl, and a rejected value is underlined once', () => {
+  const files = {
+    'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+    'chart/values.yaml': 'type: RollingUpdate\n',
+    'chart/templates/web.yaml': `${deploymentText('web', 1)}  strategy:\n    type: {{ .Values.type }}\n`,
+  };
+  return withUser({ files, settings }, async (user) => {
+    const noted = vi.spyOn(user.app.clusterView, 'noteRejection');
+    await user.opens('chart/values.yaml');
+    await user.runs('applyFile');
+    await user.replaces('RollingUpdate', 'Recreate');
+    await user.runs('applyFile');
+    await user.runs('repair', noted.mock.lastCall?.[0]?.remedy);
+    expect(noted.mock.lastCall).toEqual([undefined]);
+    expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({ spec: { strategy: { type: 'Recreate' } } });
+    await user.opens('chart/values.yaml');
+    await user.replaces('Recreate', 'RollingUpdate');
+    await user.runs('applyFile');
+    expect.soft(noted.mock.lastCall?.[0]?.sentence).toContain('kubectl has changed `type` in the cluster');
+    await fixes(user, 'Upgrade with --force-conflicts');
+    expect([noted.mock.lastCall, user.app.rejections.forcesConflicts]).toEqual([[undefined], false]);
+    await user.replaces('RollingUpdate', 'recreate');
+    await user.waits(1);
+    await user.runs('applyFile');
+    expect(user.window.languages.api.getDiagnostics(user.editor.document.uri)).toHaveLength(1);
+  });
+});

@@ -102,8 +102,13 @@ export class Refusals implements vscode.Disposable {
   }
 }
 
+/** It has no step of its own: the Upgrade that follows it gets the flag. */
+export const FORCE_CONFLICTS: Remedy = { label: 'Upgrade with --force-conflicts', steps: [] };
+
 export function refusalRemedy({ status, ref }: Outcome): Remedy | undefined {
   const { kind, name = '', causes = [] } = status?.details ?? {};
+  // In the editor, only helm uses server-side apply.
+  if (causes.some(({ reason }) => reason === 'FieldManagerConflict')) return FORCE_CONFLICTS;
   // With any other error, the new object would be rejected too.
   if (ref !== undefined && WORKLOADS.has(ref.plural) && causes.length > 0 && causes.every(isImmutable)) {
     const claims = ref.plural === 'statefulsets' ? ' Its claims stay as they are, unless its retention policy deletes them.' : '';
@@ -112,6 +117,12 @@ export function refusalRemedy({ status, ref }: Outcome): Remedy | undefined {
       steps: [{ do: 'delete', target: ref }],
       warning: `All its pods stop, so it is down until the new ones are ready. Its earlier revisions and the files in its pods are lost.${claims}`,
     };
+  }
+  // Server-side apply, which Helm 4 uses, keeps the defaults of RollingUpdate. No edit of the file removes them.
+  const hasDefaults = causes.some(({ field, reason }) => field === 'spec.strategy.rollingUpdate' && reason === 'FieldValueForbidden');
+  if (ref?.plural === 'deployments' && hasDefaults) {
+    const patch = { spec: { strategy: { type: 'Recreate', rollingUpdate: null } } };
+    return { label: 'Switch to Recreate and apply', steps: [{ do: 'patch', target: ref, patch }] };
   }
   const remedy = status?.reason === 'NotFound' && kind === 'namespaces' ? namespaceRemedy(name) : undefined;
   return remedy && { ...remedy, label: `${remedy.label} and apply` };

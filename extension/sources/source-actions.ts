@@ -64,7 +64,7 @@ export class SourceActions {
     }
     if (!(await app.ensureCluster()) || !(await this.#confirm(verb, plan, prepared))) return false;
     await before?.();
-    const command = commandOf(verb, prepared);
+    const command = commandOf(verb, prepared) + (isChart && app.rejections.forcesConflicts ? ' --force-conflicts' : '');
     app.log('', `$ ${command}`);
     const progress = { location: vscode.ProgressLocation.Window, title: `${isChart ? 'helm' : 'kubectl'}: ${titleOf(target)}` };
     const sent = await vscode.window.withProgress(progress, () =>
@@ -116,6 +116,7 @@ export class SourceActions {
         chart: path,
         valueFiles,
         files,
+        forcesConflicts: this.#app.rejections.forcesConflicts,
         ...(preparation && { preparation }),
         ...(verb === 'diff' && { dryRun: true }),
       });

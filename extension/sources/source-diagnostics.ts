@@ -84,7 +84,7 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
     const rejected = [...this.#rejections.values()].flatMap(({ problems, by }) => problems.map((problem) => ({ ...problem, by })));
     const all = new Map<string, Shown>();
     for (const problem of [...typed.map((each) => ({ ...each, by: 'kubelab' })), ...rejected]) {
-      const key = JSON.stringify([problem.path, problem.start[0], problem.message]);
+      const key = JSON.stringify([problem.path, problem.start[0], problem.explanation ?? problem.message]);
       if (all.size < maxShown && !all.has(key) && !this.#isKnown(problem)) all.set(key, problem);
     }
     const shown = new Map<string, Shown[]>();

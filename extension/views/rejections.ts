@@ -2,6 +2,7 @@
 import { vscode } from '../vscode.ts';
 import type { Remedy } from '../../lab-cluster/base/text/remedy.ts';
 import type { RejectedApply } from '../../webview/protocol.ts';
+import { FORCE_CONFLICTS } from '../editor/refusals.ts';
 import { remedyAction, remedyDocuments } from '../editor/remedy-action.ts';
 import { Emitter } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
@@ -25,6 +26,8 @@ interface Editor {
 }
 
 export class Rejections implements vscode.Disposable {
+  /** True during an Upgrade that the user has allowed to take over the fields of other clients. */
+  forcesConflicts = false;
   readonly #lab: LabClient;
   readonly #view: ClusterView;
   readonly #editor: Editor;
@@ -49,7 +52,7 @@ export class Rejections implements vscode.Disposable {
   async show(rejection: Rejection): Promise<boolean> {
     const [action] = this.#lab.isRunning ? await this.#lab.call('episodes', { limit: 1 }).catch(() => []) : [];
     // In a drill or an exam, the repair is the learner's task.
-    const remedy = this.#view.hidesCauses || this.#lab.hasExam ? undefined : rejection.remedy;
+    const remedy = this.#view.hidesCauses || this.#lab.hasExam || needsEdit(rejection) ? undefined : rejection.remedy;
     this.clear();
     this.#newest = { ...rejection, remedy, after: action?.root ?? 0, isEdited: false };
     this.#post();
@@ -65,7 +68,13 @@ export class Rejections implements vscode.Disposable {
 
   /** Repeats the Apply if it has waited for this remedy. */
   async continueAfter({ label }: Remedy): Promise<void> {
-    if (this.#newest?.remedy?.label === label) await this.#newest.again();
+    if (this.#newest?.remedy?.label !== label) return;
+    this.forcesConflicts = this.#newest.remedy === FORCE_CONFLICTS;
+    try {
+      await this.#newest.again();
+    } finally {
+      this.forcesConflicts = false;
+    }
   }
 
   provideCodeActions({ uri }: vscode.TextDocument, range: vscode.Range, { diagnostics }: vscode.CodeActionContext): vscode.CodeAction[] {
@@ -96,4 +105,12 @@ export class Rejections implements vscode.Disposable {
     const { sentence, source, place, remedy, after, isEdited } = this.#newest;
     this.#view.noteRejection({ sentence, source, line: place?.line, remedy, after, isEdited });
   }
+}
+
+/** No patch in the cluster helps if the editor has found an error in the file without asking the server. */
+function needsEdit({ remedy, place }: Rejection): boolean {
+  if (place === undefined || remedy?.steps.some((step) => step.do === 'patch') !== true) return false;
+  return vscode.languages
+    .getDiagnostics(place.uri)
+    .some(({ source, severity }) => source === 'kubelab' && severity === vscode.DiagnosticSeverity.Error);
 }

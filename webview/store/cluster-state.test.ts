@@ -6,6 +6,9 @@ import { ordinary } from '../dev/written.ts';
 import { overviewText } from './attention.ts';
 import { applyDelta, emptyPicture } from './picture.ts';
 import { lastRefusal, stateText, waitingClients } from './cluster-state.ts';
+import { refusals } from '../card/notices/refusal.ts';
+import { reduce } from './reduce.ts';
+import { initialState } from './view-state.ts';
 import { initialData, type ViewData } from './view-data.ts';
 
 const why = 'Deployment.apps "web" is invalid: spec.selector: Invalid value';
@@ -43,6 +46,12 @@ describe('the state of the cluster in words', () => {
     const state = stateWith({ episode: episodeOf(422) });
     expect(stateText(state)).toBe('Desired state reached.');
     expect(lastRefusal(state)).toMatchObject({ title: 'apply Deployment web', by: 'API server', why, code: 422, span: 3 });
+  });
+
+  it('drops a refusal once a later Apply was accepted without a write', () => {
+    const rejection = { source: 'web.yaml', line: 7, sentence: why, after: 1, isEdited: true };
+    const rejected = { ...initialState, ...stateWith({ episode: episodeOf(422), rejection }) };
+    expect([rejected, reduce(rejected, { do: 'rejection', rejection: undefined })].map((state) => refusals(state).length)).toEqual([1, 0]);
   });
 
   it('names no component for a request without an answer', () => {

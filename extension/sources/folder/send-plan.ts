@@ -109,13 +109,15 @@ async function install(
   step: Extract<Step, { type: 'chart' }>,
 ): Promise<readonly PlacedOutcome[]> {
   const { name, namespace, chart, valueFiles, set = [], preparation } = step.request;
-  app.log(`$ ${commandOf(step)}`);
+  const { forcesConflicts } = app.rejections;
+  app.log(`$ ${commandOf(step)}${forcesConflicts ? ' --force-conflicts' : ''}`);
   const params = {
     name,
     namespace,
     chart,
     valueFiles,
     set,
+    forcesConflicts,
     files: step.files,
     ...(preparation && { preparation }),
     ...(hasStandIns && { needs: plan.needs }),

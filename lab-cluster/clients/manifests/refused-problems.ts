@@ -23,7 +23,15 @@ export function refusedProblems(text: string, status: Status): readonly Problem[
   );
   const findings = causes.map((cause) => problemOfCause(cause, object));
   const mistakes = mistakesOf(object, findings.length > 0 ? findings : [wholeRefusal(status)], onlyBuiltIn);
-  return withoutFixesIfEncrypted(text, findingProblems(text, document, object, mistakes));
+  return withoutFixesIfEncrypted(text, findingProblems(text, document, object, mistakes)).map(withOwner);
+}
+
+/** Explains a conflict of server-side apply. */
+function withOwner(problem: Problem): Problem {
+  const [, field, manager] = /(\w+): conflict with "([\w.-]+)"/.exec(problem.message) ?? [];
+  return manager === undefined
+    ? problem
+    : { ...problem, explanation: `${manager} has changed \`${field}\` in the cluster, and owns it now.` };
 }
 
 function wholeRefusal({ message = 'refused', reason = 'Refused', details }: Status): ManifestProblem {

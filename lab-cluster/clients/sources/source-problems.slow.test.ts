@@ -176,3 +176,20 @@ test('the quick fix gives a bare file name in patches its key', () => {
   const [change] = shop.problems(file).flatMap(({ fixes }) => fixes[0]?.changes ?? []);
   expect(change && changed(text, change)).toBe('patches:\n  - path: a.yaml\n');
 });
+
+test('the quick fix quotes a number that a template needs as a string', () => {
+  const shop = new ShopFiles();
+  const [file, text] = ['/pin/values.yaml', 'pin: 1234\n'];
+  shop.texts.set('/pin/Chart.yaml', 'apiVersion: v2\nname: pin\nversion: 1.0.0\n');
+  shop.texts.set(file, text).set('/pin/templates/a.yaml', 'pin: {{ .Values.pin | b64enc }}\n');
+  const [change] = shop.problems(file).flatMap(({ fixes }) => fixes[0]?.changes ?? []);
+  expect(change && changed(text, change)).toBe('pin: "1234"\n');
+});
+
+test('a JSON patch with a wrong path gets a plain sentence', () => {
+  const shop = new ShopFiles();
+  shop.texts.set('/p/kustomization.yaml', 'resources: [a.yaml]\npatches: [{ path: b.yaml, target: { kind: ConfigMap } }]\n');
+  shop.texts.set('/p/a.yaml', 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\n');
+  shop.texts.set('/p/b.yaml', '- op: replace\n  path: /date/a\n  value: b\n');
+  expect(shop.problems('/p/kustomization.yaml')).toMatchObject([{ explanation: 'The patched object has no `/date/a`.' }]);
+});

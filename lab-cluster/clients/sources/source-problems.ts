@@ -81,6 +81,7 @@ export class ProblemPlacer {
       code: source.type === 'chart' ? 'helm' : 'kustomize',
       fixes: [],
       ...kustomizeAdvice({ message, origin }, this.#rendered.files),
+      ...quotingAdvice(message, blame.place, this.#rendered.files),
     });
   }
 
@@ -220,3 +221,14 @@ export function withoutRepeats(problems: readonly SourceProblem[]): readonly Sou
 }
 
 const MAX_RELATED = 10;
+
+/** A function of a template has got a number or a boolean from a values file, and needs a string. */
+function quotingAdvice(message: string, place: Place, files: SourceFiles): Partial<Pick<Problem, 'explanation' | 'fixes'>> {
+  if (!/wrong type for value; expected string; got (?:float64|int64|bool)$/.test(message)) return {};
+  const written = textAt(files, place);
+  if (!/^[\w.+-]+$/.test(written) || written.startsWith('.')) return {};
+  return {
+    explanation: `The chart needs a string here. Put the value in quotes: \`"${written}"\`.`,
+    fixes: [{ title: `Put \`${written}\` in quotes`, changes: [{ start: place.start, end: place.end, text: `"${written}"` }] }],
+  };
+}

@@ -34,6 +34,7 @@ export const installRelease = defineMethod({
   params: {
     ...chartParams,
     dryRun: optional(flag),
+    forcesConflicts: optional(flag),
     /** The objects are changed so that they use the stand-ins for these. */
     needs: optional(needList),
   },

@@ -43,7 +43,7 @@ function practice(context: HomeContext): TemplateResult {
       ${stepTile(step.kind, 'open')}<div class="grow"><b>${step.title}</b><p>${reason}</p></div>
       <small><span class="no-phone">${KIND_TITLES[step.kind]} · </span>${step.minutes} min</small>${icon('right')}
     </a>`;
-  const none = html`<p class="empty-note">Nothing is due today. Drills and missed exam tasks appear here after you finish their lessons.</p>`;
+  const none = html`<p class="empty-note">Nothing is due today. Missed exam tasks appear here, and drills after you finish their lessons.</p>`;
   return html`<section>
     <div class="row section-head"><h2>Practise today</h2>${minutes === 0 ? nothing : html`<span class="muted smaller">${minutes} min</span>`}</div>
     <div class="box">${proposals.length === 0 ? none : proposals.map(entry)}</div>

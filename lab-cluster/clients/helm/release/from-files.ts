@@ -31,17 +31,20 @@ const options: InstallOptions & UpgradeOptions = {
 
 /** `helm upgrade --install --reset-values --create-namespace`. */
 export function installOrUpgrade(api: ReleaseApi, files: SourceFiles, request: ChartRequest): Promise<ReleaseResult> {
-  const { name, namespace } = request;
+  const { name, namespace, forcesConflicts } = request;
   return perform(api, request, function* (client, print) {
     const input = inputOf(api, files, request);
     if (yield* isInstalled(client, name)) {
-      const release = yield* prefixed('UPGRADE FAILED', upgrade(client, name, input, { ...options, maxHistory: DEFAULT_MAX_HISTORY }));
+      const release = yield* prefixed(
+        'UPGRADE FAILED',
+        upgrade(client, name, input, { ...options, forcesConflicts, maxHistory: DEFAULT_MAX_HISTORY }),
+      );
       print(`Release "${name}" has been upgraded. Happy Helming!\n${releaseText(release)}`);
       return release;
     }
     print(`Release "${name}" does not exist. Installing it now.`);
     const createsNamespace = (yield* client.find(`/api/v1/namespaces/${namespace}`)) === undefined;
-    const release = yield* install(client, name, input, { ...options, createsNamespace, reusesName: true });
+    const release = yield* install(client, name, input, { ...options, forcesConflicts, createsNamespace, reusesName: true });
     print(releaseText(release));
     return release;
   });

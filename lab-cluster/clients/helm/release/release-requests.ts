@@ -25,6 +25,7 @@ export interface ChartRequest extends ReleaseName {
   readonly valueFiles: readonly string[];
   /** The texts of `--set`. */
   readonly set?: readonly string[] | undefined;
+  readonly forcesConflicts?: boolean | undefined;
   /** Absent: the chart must be complete, as helm demands. */
   readonly preparation?: ChartPreparation | undefined;
 }

@@ -42,7 +42,8 @@ export const podNotStarted = defineQuestion<Pod>({
 
 function unmounted(pod: Pod, source: WhySource): Finding | undefined {
   const event = newestEvent(source, pod, ['FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox']);
-  if (event?.message === undefined) return undefined;
+  const held = heldDisk(pod, source, event !== undefined);
+  if (event?.message === undefined) return held && inState('unstarted', held);
   if (event.reason === 'FailedCreatePodSandBox') {
     const { runtimeClassName, nodeName } = pod.spec;
     if (reports(event.message, 'sandbox-out-of-memory')) {
@@ -51,7 +52,6 @@ function unmounted(pod: Pod, source: WhySource): Finding | undefined {
     }
     return { ...startCauses.sandboxFails({ runtimeClassName, nodeName, message: event.message }), cause: runtimeCause(event.message) };
   }
-  const held = heldDisk(pod, source);
   if (held !== undefined) return { ...held, ...startCauses.diskHeld({ message: event.message, held }) };
   const symptom = { kind: 'mount', lines: [event.message] } as const;
   return { ...startCauses.mountFails({ message: event.message, pod }), symptom };

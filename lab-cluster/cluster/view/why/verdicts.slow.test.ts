@@ -359,3 +359,12 @@ test('a workload only waits once its missing ConfigMap or key is there', () => {
   expect(verdictAfter(apply(object('ConfigMap', 'paint', 'data: {a: x}')))).toBe('waiting');
   expect(verdictAfter('sleep 20')).toBe('works');
 });
+
+test('a pod whose disk is attached to another node is broken also without an event', () => {
+  const claim = object('PersistentVolumeClaim', 'data', 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}');
+  const spec = `containers: [{name: c, image: nginx, ${mounted('/data')}}], volumes: [{name: files, persistentVolumeClaim: {claimName: data}}]`;
+  const pods = ['node-1', 'node-2'].map((node) => object('Pod', node, `spec: {nodeSelector: {kubernetes.io/hostname: ${node}}, ${spec}}`));
+  const applies = [claim, ...pods].map((text) => `printf '%s\\n' --- '${text}' | kubectl apply -n held -f -; sleep 20`);
+  new ScriptRunner(cluster, { files: {} }).run(`kubectl create ns held; ${applies.join('; ')}; kubectl delete events -n held --all`);
+  expect(why('pods/held/node-2')).toMatchObject({ verdict: 'broken', cause: { name: 'volume-not-mounted' } });
+});
