@@ -112,11 +112,7 @@ export class Conductor implements UserActions {
       case 'showBox':
         return this.#showBox(message.box);
       case 'select':
-        this.boxes.close();
-        this.closePreview();
-        this.#store.dispatch({ do: 'select', selection: { kind: 'object', object: message.object } });
-        if (message.isExplained) this.#store.dispatch({ do: 'explain', on: true });
-        return this.#explainer.give(message.explanation);
+        return this.#showObject(message);
       case 'sources':
         return this.#store.dispatch({ do: 'sources', sources: message.sources });
       case 'services':
@@ -212,6 +208,14 @@ export class Conductor implements UserActions {
     if (isCursor && subject.kind === 'cluster-now') return;
     if ((kind === 'cluster-now' || kind === 'preview') && !requests.isOpen && isInPicture(this.#store.state, object))
       this.selectObject(object);
+  }
+
+  #showObject({ object, isExplained, explanation }: Extract<ToView, { readonly type: 'select' }>): void {
+    this.boxes.close();
+    this.closePreview();
+    this.#store.dispatch({ do: 'select', selection: { kind: 'object', object } });
+    if (isExplained) this.#store.dispatch({ do: 'explain', on: true });
+    this.#explainer.give(explanation);
   }
 
   /** A component without an inside shows its explanation. */
