@@ -83,11 +83,10 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const cluster = { lab, keeper, starter, api, mapper, store, terminals, addresses, verdicts: new ClusterVerdicts(lab, clusterView) };
   const editor = { kubernetes, reader, manifests, refusals, sources, documents, liveFiles, diffs, columns, clusterView };
   const rejections = new Rejections(lab, clusterView, { columns, showLog: () => log.show() });
-  const applying = { rejections, declinedNeeds: new Set<string>(), leftovers: new Leftovers(() => app) };
+  const applying = { rejections, declinedNeeds: new Set<string>(), leftovers: new Leftovers(() => app), lensProviders: [] };
   const app: App = {
     extension,
     commands: [],
-    lensProviders: [],
     lensAnswers: new Set(),
     ...cluster,
     ...editor,
