@@ -9,7 +9,9 @@ import { NEWEST_RELEASE, BASE_RELEASE } from '../../api/shared/releases/release.
 const SEEDS = 4;
 /** This pod is read between a failed start and the status that reports it. */
 const UNREPORTED_START_ERROR = 88_591;
-const cases = [...sampleSeeds('pod boxes', SEEDS), UNREPORTED_START_ERROR].map((seed) => ({
+/** A probe of this pod fails in more ways than its record holds. */
+const DROPPED_OUTPUTS = 82_132;
+const cases = [...new Set([...sampleSeeds('pod boxes', SEEDS), UNREPORTED_START_ERROR, DROPPED_OUTPUTS])].map((seed) => ({
   seed,
   kubernetes: (seed % 2 ? NEWEST_RELEASE : BASE_RELEASE).minor,
 }));

@@ -175,8 +175,13 @@ export function forgottenUntil(place: Place, uid: string): Micros | undefined {
   return bookOf(place).forgottenUs.get(uid);
 }
 
+export function noteForgotten(place: Place, uid: string, untilUs: Micros): void {
+  const { pods, forgottenUs } = bookOf(place);
+  if (pods.has(uid)) forgottenUs.set(uid, Math.max(untilUs, forgottenUs.get(uid) ?? 0));
+}
+
 export function recordInPod<Added extends PodRecord>(place: Place, uid: string, record: Added): Added {
-  const { pods, deleted, forgottenUs } = bookOf(place);
+  const { pods, deleted } = bookOf(place);
   // A static pod comes back with the same UID.
   if (record.kind === 'start') deleted.delete(uid);
   const known = pods.get(uid);
@@ -191,7 +196,7 @@ export function recordInPod<Added extends PodRecord>(place: Place, uid: string, 
   const dropped = lane.length >= MAX_IN_LANE ? lane[0] : known.length >= MAX_IN_POD ? known[0] : undefined;
   if (dropped !== undefined && dropped.kind !== 'mount') {
     const { atUs } = known.find((other) => other !== dropped && isSameLane(dropped, other)) ?? dropped;
-    forgottenUs.set(uid, Math.max(atUs, forgottenUs.get(uid) ?? 0));
+    noteForgotten(place, uid, atUs);
   }
   pods.set(uid, (dropped ? known.filter((other) => other !== dropped) : known).concat(record));
   return record;

@@ -5,7 +5,7 @@ import { alongWith } from '../../../base/sim/further-causes.ts';
 import type { Container, Probe } from '../../../api/core/pod/spec/container.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Context, Sim, SpanId, Task, Timer } from '../../../base/sim/sim.ts';
-import { findInPod, type ProbeKind, type ProbeRecord, recordInPod } from '../pod-records.ts';
+import { noteForgotten, findInPod, type ProbeKind, type ProbeRecord, recordInPod } from '../pod-records.ts';
 import type { CriContainer, ProbeAction, ProbeResult } from '../runtime/cri.ts';
 import type { ProbePlan } from '../runtime/run-types.ts';
 import type { ProbeVerdict } from './pass-facts.ts';
@@ -240,6 +240,8 @@ export class ContainerProbes {
     state.record.lastUs = atUs;
     if (state.record.recentUs.push(atUs) > MAX_RECENT_RESULTS) state.record.recentUs.shift();
     if (result !== 'passed') addSample(state.record.outputs, atUs, output, MAX_OUTPUTS);
+    const oldestUs = state.record.outputs[0]?.atUs ?? 0;
+    if (oldestUs > state.record.atUs) noteForgotten(this.#sim, this.#container.podUid, oldestUs);
     return state.record;
   }
 
