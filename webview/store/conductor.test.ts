@@ -348,7 +348,8 @@ describe('messages of the extension', () => {
     const view = await open({ explain: () => new Promise(() => undefined) });
     view.conductor.goToStep(2);
     const explanation = { ...nothing, title: 'Deployment web' };
-    await view.receive({ type: 'select', object: WEB, explanation });
+    await view.receive({ type: 'select', object: WEB, explanation, isExplained: true });
+    expect(view.state.isExplained).toBe(true);
     expect([selectedName(view.state), view.state.explanation]).toEqual([WEB, explanation]);
     view.conductor.openYaml(WEB);
     expect(view.sent()).toEqual([{ type: 'openYaml', object: WEB, timeUs: origin + 26_000 }]);
