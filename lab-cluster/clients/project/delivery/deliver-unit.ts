@@ -1,4 +1,6 @@
 // Leads one unit from what it has applied before to its new version.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import { loadHelm } from '../../helm/load-helm.ts';
 import type { Release as Revision } from '../../helm/release/release-types.ts';
 import { isEqual } from '../../kubectl/values.ts';
@@ -145,14 +147,23 @@ async function checkFirst(run: UnitRun, { objects, hooks }: Work, { content, err
       continue;
     }
     const [earlier, owner] = [run.inventory.get(item.id), round.owners.get(item.id)];
-    const isTaken = !rules.adopts && owner !== undefined && !(earlier && isOrdinary(earlier));
-    const live = isTaken ? await writer.read(target) : undefined;
+    const isTaken = !rules.adopts && !(earlier && isOrdinary(earlier));
+    const found = isTaken ? await writer.read(target) : undefined;
+    const live = owner !== undefined || (found && isInRealClusters(found)) ? found : undefined;
     const shared = live && owner?.kind === 'Application' && run.other(owner) ? `it is part of the Application ${owner.name}` : undefined;
     // The server rejects such an object again, so that it counts as a mistake of both versions.
     const isOldMistake = earlier !== undefined && owner === undefined;
     const refusal = release === undefined ? shared : loadHelm().objectProblem(target, live, release);
     if (refusal !== undefined && !isOldMistake) run.reject(item, refusal, live);
   }
+}
+
+/** For an object that no unit wrote. A real cluster may lack stand-ins and add-ons, but has what its controllers make. */
+function isInRealClusters(object: KubeObject): boolean {
+  const { name, namespace, labels } = object.metadata;
+  if (standInTexts(object).length > 0) return false;
+  if (object.kind === 'Namespace') return ['default', 'kube-system', 'kube-public', 'kube-node-lease'].includes(name);
+  return labels?.['kubernetes.io/bootstrapping'] !== undefined || (namespace !== undefined && namespace !== 'kube-system');
 }
 
 async function createNamespaces({ batch, rules, round, writer }: UnitRun, { objects, hooks }: Work): Promise<void> {
