@@ -70,7 +70,11 @@ function driverNeeds(object: KubeObject): readonly Need[] {
   const [name = ''] = textsAt(object, 'provisioner');
   if (name === NO_PROVISIONER || SIMULATED.test(name)) return [];
   const { behaviour, ...fields } = storageLike(name);
-  const edits = Object.entries({ ...fields, allowedTopologies: [] }).map(([key, value]): FieldEdit => ({ op: 'set', path: [key], value }));
+  // The server stores no empty map, so it would reject a second apply with empty parameters as a change.
+  const edits = Object.entries({ ...fields, allowedTopologies: [] }).map(
+    ([key, value]): FieldEdit =>
+      key === 'parameters' && Object.keys(value).length === 0 ? { op: 'remove', path: [key] } : { op: 'set', path: [key], value },
+  );
   return [{ kind: 'storage driver', name, neededBy: [{ object, path: ['provisioner'], edits }], standIn: { behaviour } }];
 }
 
