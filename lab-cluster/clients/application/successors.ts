@@ -34,6 +34,6 @@ function pair<T>(old: readonly T[], next: readonly T[], keys: readonly ((item: T
   return pairs;
 }
 
-function repositoryOf({ container: { image = '' } }: PlacedContainer): string {
+export function repositoryOf({ container: { image = '' } }: PlacedContainer): string {
   return parseImageReference(image)?.repository ?? image;
 }

@@ -18,9 +18,11 @@ import { newFailures } from './effects/fails-now.ts';
 import { keptFromFirstStart } from './effects/first-start.ts';
 import { lostAddresses } from './effects/lost-addresses.ts';
 import { lostCalls } from './effects/lost-calls.ts';
+import { lostNetwork } from './effects/lost-network.ts';
 import { lostReferences } from './effects/lost-references.ts';
 import { lostRights } from './effects/lost-rights.ts';
 import { newWarnings } from './effects/may-fail.ts';
+import { mixedBackends } from './effects/mixed-backends.ts';
 import { movedPorts } from './effects/moved-port.ts';
 import { unjudgedChanges } from './effects/not-judged.ts';
 import { oldConfiguration } from './effects/old-configuration.ts';
@@ -73,6 +75,8 @@ const LATER_RULES = [
   unusableData,
   dormantNeeds,
   lostReferences,
+  lostNetwork,
+  mixedBackends,
   removedObjects,
   alteredObjects,
   unjudgedChanges,

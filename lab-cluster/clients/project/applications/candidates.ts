@@ -61,7 +61,11 @@ function partOf(reading: Reading, seed: Seed): Part {
   const { chart, namespace: given, isLiteral } = reading.request;
   const options = { namespace: given === undefined ? setting?.namespace : undefined, variables: pipelineVariables(reading, seed) };
   if (source === undefined) return manifestPart(reading, path, options);
-  if (source.type === 'overlay') return overlayPart(reading, path, options);
+  if (source.type === 'overlay') {
+    // Flux builds the folder that it was bootstrapped in, and lets it use files from the whole repository.
+    const isOfFlux = !isLiteral && reading.files.text(`${path}/flux-system/gotk-sync.yaml`) !== undefined;
+    return overlayPart(reading, path, isOfFlux ? { ...options, build: { readsAnyFile: true } } : options);
+  }
   const whole = { ...source, valueFiles: [...source.valueFiles, ...(setting?.values ?? []), ...(chart?.valueFiles ?? [])] };
   const set = [...(setting?.set ?? []), ...(chart?.set ?? [])];
   const hasAllValues = isLiteral === true || whole.valueFiles.length + set.length > 0;

@@ -89,7 +89,8 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
     return { ...finding, reason: 'other-owner', text, advice: 'Upgrade once with --take-ownership, or give it another name' };
   }
   // A message about a Secret can quote a value of any length, or a part of one.
-  const because = object.kind === 'Secret' ? `${fieldsText(object, fields) || 'its content'} is not valid.` : quoted;
+  const fault = step.causes?.[0]?.message.startsWith('Required value') ? 'is required' : 'is not valid';
+  const because = object.kind === 'Secret' ? `${fieldsText(object, fields) || 'its content'} ${fault}.` : quoted;
   return {
     ...finding,
     reason: by === 'tool' && field.length === 0 ? 'refused-by-tool' : 'invalid',

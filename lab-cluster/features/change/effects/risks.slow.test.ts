@@ -51,6 +51,12 @@ const DEFINITION = manifest(
   'carts.example.com',
   'spec: {group: example.com, scope: Namespaced, names: {kind: Cart, plural: carts}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}',
 );
+const policy = (spec: string, name = 'deny'): string =>
+  manifest('networking.k8s.io/v1 NetworkPolicy', name, `spec: {podSelector: {}, ${spec}}`);
+const NO_EGRESS = policy('policyTypes: [Egress]');
+const besideWeb = (added: string): [Files, Files] => [helm(web()), helm(web() + added)];
+const second = (image: string): string => web({ name: 'second', image }).replace(/---\napiVersion: v1.*/s, '');
+const DISKS = manifest('storage.k8s.io/v1 StorageClass', 'disks', 'provisioner: csi.example.com\nparameters: {tier: fast}');
 const UNINSTALLED = 'may-fail release-uninstalled wiki';
 
 const CASES: readonly (readonly [string, readonly [Files, Files], ...string[]])[] = [
@@ -81,6 +87,13 @@ const CASES: readonly (readonly [string, readonly [Files, Files], ...string[]])[
   ],
   ['a CloudNativePG Cluster is pruned', removal(withFlux, store('postgresql.cnpg.io/v1 Cluster')), '!data-deleted owner-deleted db'],
   ['an unknown kind with storage is pruned', removal(withFlux, store('example.com/v1 Ledger')), 'may-fail owner-deleted db'],
+  ['a policy denies all egress', besideWeb(NO_EGRESS), 'may-fail traffic-denied deny'],
+  ['a policy denies all ingress', besideWeb(policy('')), 'may-fail traffic-denied deny'],
+  ['a policy denies what another one allows', besideWeb(NO_EGRESS + policy('policyTypes: [Egress], egress: [{}]', 'allow'))],
+  ['a Service gains another program', besideWeb(second('ghcr.io/shop/search:1')), 'may-fail backends-mixed web'],
+  ['a Service gains a canary', besideWeb(second('nginx:1.28'))],
+  ['the class of an unknown driver stays the same', removal(helm, SETTINGS, DISKS)],
+  ['the class of an unknown driver gets other parameters', edit(helm, DISKS, 'fast', 'slow'), '!rejected immutable-field disks'],
   ['a Role loses a verb', edit(helm, READER, ', list'), 'may-fail permission-lost web'],
   ['a Role gets all verbs', edit(helm, READER, 'get, list', '"*"')],
   ['another user gets old files', edit(helm, storing('web:1'), '1000', '2000'), 'may-fail user-changed web'],
@@ -111,4 +124,15 @@ test('does not pass a remote release whose owner is renamed', async () => {
   const sync = flux('')['cluster/sync.yaml']?.replace('name: shop', 'name: store');
   const { lines, outcome } = await triedChange(withFlux(release()), { 'cluster/sync.yaml': sync });
   expect([outcome, lines[0]]).toEqual(['not-judged', UNINSTALLED]);
+});
+
+test("follows Flux's own folder to a file outside it", async () => {
+  const sync = flux('')['cluster/sync.yaml']?.replace('name: shop', 'name: flux-system').replace('./app', './cluster/main');
+  const files = {
+    ...withFlux(store('postgresql.cnpg.io/v1 Cluster')),
+    'cluster/main/kustomization.yaml': 'resources: [flux-system/gotk-sync.yaml, ../sync.yaml]',
+    'cluster/main/flux-system/gotk-sync.yaml': sync,
+  };
+  const edits = { 'cluster/main/kustomization.yaml': 'resources: [flux-system/gotk-sync.yaml]', 'cluster/sync.yaml': undefined };
+  expect((await triedChange(files, edits)).lines).toContain('!data-deleted owner-deleted db');
 });

@@ -31,6 +31,15 @@ test.each([60, 80, 140])('fits one screen of %d columns, and keeps the worst eff
   expect(screenOf(long, columns).split('\n').length).toBeLessThan(20);
 });
 
+test.each([
+  [[], 'This change could not be judged'],
+  [['created'], 'No harm found, but'],
+  [['random-value'], 'There are effects to review, and'],
+] as const)('the verdict on a partly judged change follows its effects: %j', (kinds, verdict) => {
+  const report = comparisonOf({ effects: kinds.map((kind) => effectOf(kind, 'web')) });
+  expect(screenOf({ ...report, outcome: 'not-judged' }, 140)).toContain(verdict);
+});
+
 test('--all shows every effect', () => {
   expect(screenOf(crowded(20), 80, true).match(/has the effect/g)).toHaveLength(20 * KINDS.length);
 });

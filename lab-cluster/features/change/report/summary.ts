@@ -72,10 +72,12 @@ export function summaryOf(report: Comparison, most = 4): Summary {
     notJudged.map((item) => ({ item, key: item.text, environment: name })),
   );
   const notJudged = fold(open, environments.length, most);
-  const level = outcome !== 'passed' ? outcome : effects.some(({ item }) => levelOf(item) !== 'harmless') ? 'risky' : 'harmless';
+  const isRisky = effects.some(({ item }) => levelOf(item) !== 'harmless');
+  const level = outcome !== 'passed' ? outcome : isRisky ? 'risky' : 'harmless';
+  const partly = `${isRisky ? 'There are effects to review, and' : 'No harm found, but'} not everything could be judged`;
   const verdicts = {
     failed: 'This change does harm',
-    'not-judged': environments.length === 0 ? 'This change could not be judged' : 'No harm found, but not everything could be judged',
+    'not-judged': effects.length === 0 ? 'This change could not be judged' : partly,
     risky: 'Passed, with effects to review',
     harmless: effects.length === 0 ? 'No object changes' : 'No harm found',
   };
