@@ -6,12 +6,13 @@ import { Conductor } from './store/conductor.ts';
 import { createHostLink, type EditorApi } from './store/host-link.ts';
 import { createViewStore } from './store/view-store.ts';
 import { ClusterView } from './views/cluster-view.ts';
+import { loadBoxCode } from './inside/load-box-code.ts';
 
 declare function acquireVsCodeApi(): EditorApi;
 
 const store = createViewStore();
 const editor = acquireVsCodeApi();
-const conductor = new Conductor(store, createHostLink(editor));
+const conductor = new Conductor(store, createHostLink(editor), loadBoxCode);
 const reportWindow = (): void => editor.postMessage({ type: 'window', widthPx: outerWidth });
 reportWindow();
 addEventListener('resize', reportWindow);

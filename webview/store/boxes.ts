@@ -1,13 +1,15 @@
 // Opens and closes a box, keeps its data at the moment on screen, and carries out its pokes.
 import type { BoxAddress, ManifestPlace, Poke } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
 import type { Box } from '../../lab-cluster/clients/drawing/inside/box.ts';
-import { type BoxCode, loadBoxCode } from '../inside/load-box-code.ts';
 import type { HostLink } from './host-link.ts';
 import type { ViewStore } from './view-store.ts';
 import type { OpenedBox } from './opened-box.ts';
 
 /** While only the clock moves, the view asks this often at most. */
 const pauseMs = 200;
+
+/** The code of boxes uses the store, so callers pass its loader in. There is only one. */
+export type CodeLoader<Code> = (readScript: () => Promise<string>) => Promise<Code>;
 
 interface Effects {
   readonly fail: (error: unknown) => void;
@@ -27,7 +29,7 @@ export class Boxes {
   #isPoking = false;
   #pause: ReturnType<typeof setTimeout> | undefined;
   #reported: string | undefined;
-  #code: Promise<BoxCode> | undefined;
+  #code: Promise<unknown> | undefined;
 
   constructor(store: ViewStore, host: HostLink, effects: Effects) {
     this.#store = store;
@@ -46,9 +48,9 @@ export class Boxes {
   readonly close = (): void => this.#store.dispatch({ do: 'openBox', address: undefined });
 
   /** A failure closes the box. The next box tries again. */
-  async loadCode(): Promise<BoxCode> {
+  async loadCode<Code>(load: CodeLoader<Code>): Promise<Code> {
     try {
-      return await (this.#code ??= loadBoxCode(() => this.#host.readBoxScript()));
+      return (await (this.#code ??= load(() => this.#host.readBoxScript()))) as Code;
     } catch (error) {
       this.#code = undefined;
       this.close();
@@ -56,8 +58,8 @@ export class Boxes {
     }
   }
 
-  withCode(use: (code: BoxCode) => void): void {
-    this.loadCode().then(use, this.#effects.fail);
+  withCode<Code>(load: CodeLoader<Code>, use: (code: Code) => void): void {
+    this.loadCode(load).then(use, this.#effects.fail);
   }
 
   select(selected: string | undefined, place?: ManifestPlace): void {

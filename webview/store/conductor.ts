@@ -15,14 +15,14 @@ import type { Deed, Repair } from './answer.ts';
 import { overviewText, verdictCounts } from './attention.ts';
 import { clusterNow } from './reduce.ts';
 import { loadSaved, saveChanges } from './saved-view.ts';
-import { savedPicture } from './saved-picture.ts';
+import { type BoxPainter, savedPicture } from './saved-picture.ts';
 import { explainsSelection, sceneOf, selectionOf } from './subject.ts';
 import { mayReplayVisit } from './tabs.ts';
 import type { UserActions } from './user-actions.ts';
 import { bookmarksOf, dueOf, type Scroll, type Switches, type ViewData } from './view-data.ts';
 import type { ViewStore } from './view-store.ts';
 import { Replays } from './replays.ts';
-import { Boxes } from './boxes.ts';
+import { Boxes, type CodeLoader } from './boxes.ts';
 import { boxFor } from './opened-box.ts';
 import type { BoxAddress } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
 
@@ -33,6 +33,7 @@ const maxSkipMs = 86_400_000;
 export class Conductor implements UserActions {
   readonly #store: ViewStore;
   readonly #host: HostLink;
+  readonly #loadPainter: CodeLoader<BoxPainter>;
   readonly #explainer: ReturnType<typeof createExplainer>;
   readonly #poller: Poller;
   readonly replays: Replays;
@@ -47,7 +48,8 @@ export class Conductor implements UserActions {
   /** Updates what the view knows about the writes of components. */
   readonly loadFlows: () => void;
 
-  constructor(store: ViewStore, host: HostLink) {
+  constructor(store: ViewStore, host: HostLink, loadPainter: CodeLoader<BoxPainter>) {
+    this.#loadPainter = loadPainter;
     this.#store = store;
     this.#host = host;
     this.#explainer = createExplainer(store, host);
@@ -171,7 +173,7 @@ export class Conductor implements UserActions {
   readonly closePreview = (): void => this.#store.dispatch({ do: 'preview', preview: undefined });
   readonly openFile = (file: string, line: number): void => this.#host.send({ type: 'openFile', file, line });
   readonly savePicture = (): void => {
-    savedPicture(this.#store.state, this.#host, this.boxes)
+    savedPicture(this.#store.state, this.#host, () => this.boxes.loadCode(this.#loadPainter))
       .then((pictures) => this.#host.send({ type: 'savePicture', pictures }))
       .catch(this.#fail);
   };

@@ -1,13 +1,21 @@
 // Draws what the view shows as SVG files: one for each picture on screen.
+import type { boxFile } from '../../lab-cluster/clients/drawing/inside/box-file.ts';
 import type { SavedPicture } from '../protocol.ts';
 import { shownApplication } from './application.ts';
-import type { Boxes } from './boxes.ts';
 import { foldedNamespaces } from './drawing-choices.ts';
 import type { HostLink } from './host-link.ts';
 import { shownTab } from './tabs.ts';
 import type { ViewData } from './view-data.ts';
 
-export async function savedPicture(view: ViewData, host: HostLink, boxes: Boxes): Promise<readonly SavedPicture[]> {
+export interface BoxPainter {
+  readonly boxFile: typeof boxFile;
+}
+
+export async function savedPicture(
+  view: ViewData,
+  host: HostLink,
+  loadPainter: () => Promise<BoxPainter>,
+): Promise<readonly SavedPicture[]> {
   const { preview, goal, drawing, lesson } = view;
   if (preview === undefined && view.lab?.phase !== 'running')
     throw new Error('There is no picture to save. Start a cluster, or preview a file.');
@@ -16,7 +24,7 @@ export async function savedPicture(view: ViewData, host: HostLink, boxes: Boxes)
   if (opened?.box !== undefined && opened.isMissing) throw new Error(`The cluster has no record of ${opened.box.title} at this moment.`);
   const box =
     opened && (opened.box ?? (await host.call('box', { address: opened.address, ...(goal.at === 'past' && { timeUs: goal.timeUs }) })));
-  if (box) return [{ kind: 'inside', svg: (await boxes.loadCode()).boxFile(box, opened?.selected) }];
+  if (box) return [{ kind: 'inside', svg: (await loadPainter()).boxFile(box, opened?.selected) }];
   if (shownTab(view) === 'cluster' && view.hasPicture) return (await import('../sequence/shown-diagrams.ts')).shownDiagrams(view.picture);
   const { diagram, traffic } =
     preview === undefined

@@ -10,6 +10,7 @@ import { createHostLink, type EditorApi } from '../store/host-link.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { createViewStore } from '../store/view-store.ts';
 import { type Browser, openBrowser, pass } from './browser.ts';
+import { loadBoxCode } from '../inside/load-box-code.ts';
 
 /** Replaces answers of the scene. An error that a function throws goes to the view as the extension would send it. */
 export type Answers = { [Method in ViewMethod]?: (params: LabMethods[Method]['params']) => unknown };
@@ -108,7 +109,7 @@ function link(createEditor: () => EditorApi, { width, height, answers = {}, save
   };
   const store = createViewStore();
   if (tab !== 'none') store.dispatch({ do: 'tab', tab });
-  const conductor = new Conductor(store, createHostLink(editor));
+  const conductor = new Conductor(store, createHostLink(editor), loadBoxCode);
   addEventListener('message', (event: MessageEvent<ToView>) => conductor.take(event.data));
   const receive = async (message: ToView) => {
     conductor.take(message);

@@ -25,6 +25,7 @@ import { messageText } from '../store/steps.ts';
 import type { BoxPanel } from '../inside/box-panel.ts';
 import { boxFor, boxOfStep } from '../store/opened-box.ts';
 import type { BoxAddress } from '../../lab-cluster/clients/drawing/inside/box-types.ts';
+import { loadBoxCode } from '../inside/load-box-code.ts';
 
 @customElement('kl-cluster-view')
 export class ClusterView extends ViewElement {
@@ -130,7 +131,8 @@ export class ClusterView extends ViewElement {
   /** The code of open boxes loads with the first one. */
   #box(view: ViewState) {
     if (view.opened === undefined || view.requests.isOpen) return undefined;
-    if (this.boxPanel === undefined) this.conductor.boxes.withCode(({ BoxPanel }) => (this.boxPanel ??= new BoxPanel(this.conductor)));
+    if (this.boxPanel === undefined)
+      this.conductor.boxes.withCode(loadBoxCode, ({ BoxPanel }) => (this.boxPanel ??= new BoxPanel(this.conductor)));
     return this.boxPanel?.render(view, { width: this.width, height: this.height });
   }
 
