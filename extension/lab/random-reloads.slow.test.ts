@@ -117,7 +117,8 @@ test.each(sampleSeeds('reloads', SEEDS))('a reload after the random actions of s
       await user.call('skip', { ms: 15_000 });
     }
     for (let count = 0; count < ACTIONS_PER_SEED; count++) await act(user, rng);
-    await user.call('skip', { ms: 70_000 });
+    // A verdict changes when a restarted container has run longer than before. That must not happen during the reload.
+    await user.call('skip', { ms: 200_000 });
     const answers = await ask(user);
     expect(answers.join('\n')).toMatch(/deployment.apps\/web.*localhost/s);
     if (rng.below(2) === 0) await user.runs('pause');

@@ -37,9 +37,10 @@ test('after a lesson, an edit shows its effect, and each mistake has a way on', 
   await tab.apply();
   await tab.cluster.locator('.card').getByText('Apply failed for').waitFor();
   await shoot(tab, 'rejected');
-  expect(await message(tab, 'replcas').count()).toBe(0);
   await button(tab, 'Fix all auto-fixable problems').click();
   await tab.cluster.locator('.card').getByText('You have edited').waitFor();
+  // There was a message too, if the replay of the first Apply had not ended.
+  expect(await message(tab, 'replcas').count()).toBe(0);
   expect(await tab.copyText()).toBe(edited);
 
   await tab.editor.press('ControlOrMeta+Home');
