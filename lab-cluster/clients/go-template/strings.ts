@@ -18,9 +18,14 @@ const ESCAPES: Readonly<Record<string, string>> = {
 /** The bytes of a string, as a text with one character for each byte. */
 export function bytesOfString(text: string): string {
   if (!NOT_ASCII.test(text)) return text;
-  return text.replace(/[^\0-\x7f]/gu, (sign) =>
-    isLoneByte(sign) ? String.fromCharCode(sign.charCodeAt(0) & 0xff) : fromByteArray(utf8Bytes(sign)),
-  );
+  const bytes: number[] = [];
+  for (let at = 0; at < text.length; at++) {
+    const code = text.codePointAt(at) as number;
+    if (code < 0x80 || isLoneByte(code)) bytes.push(code & 0xff);
+    else bytes.push(...utf8Bytes(String.fromCodePoint(code)));
+    if (code > 0xffff) at++;
+  }
+  return fromByteArray(bytes);
 }
 
 /** Models `strconv.Quote`, which is `%q`. */
@@ -33,10 +38,10 @@ export function escaped(sign: string): string {
   const letter = ESCAPES[sign];
   if (letter !== undefined) return `\\${letter}`;
   const code = sign.codePointAt(0) ?? 0;
-  if (code < 0x80 || isLoneByte(sign)) return `\\x${(code & 0xff).toString(16).padStart(2, '0')}`;
+  if (code < 0x80 || isLoneByte(code)) return `\\x${(code & 0xff).toString(16).padStart(2, '0')}`;
   return code < 0x10000 ? `\\u${code.toString(16).padStart(4, '0')}` : `\\U${code.toString(16).padStart(8, '0')}`;
 }
 
-function isLoneByte(sign: string): boolean {
-  return sign >= '\udc80' && sign <= '\udcff';
+function isLoneByte(code: number): boolean {
+  return code >= 0xdc80 && code <= 0xdcff;
 }

@@ -7,6 +7,7 @@ import type { TextChange } from '../manifests/manifest-types.ts';
 import type { FieldPath, Range } from '../manifests/field-ranges.ts';
 import type { ChartArguments } from '../sources/application-files.ts';
 import type { Place, SourceFiles } from '../rendering/rendering.ts';
+import type { SharedRenderings } from '../sources/shared-renderings.ts';
 import type { RenderedSource } from '../sources/source-types.ts';
 import type { ProjectConfig } from './config/config-types.ts';
 import type { Delivery, ToolChoice } from './delivery/delivery-types.ts';
@@ -33,6 +34,8 @@ export interface ProjectRequest extends ReleaseChoice {
   readonly tool?: ToolChoice | undefined;
   /** For an old version: the config of the new one. A tool that only it names corrects the detection, and is no change. */
   readonly newer?: Pick<Project, 'root' | 'config'> | undefined;
+  /** For a change: what the other version has rendered already. */
+  readonly renderings?: SharedRenderings | undefined;
   /** The files, overlays and charts of the versions that the user has not chosen. */
   readonly without?: readonly string[] | undefined;
   /** The whole repository is searched for the Flux or Argo CD objects that apply the named files. */

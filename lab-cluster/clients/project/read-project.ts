@@ -137,7 +137,7 @@ function sharedOf(request: ProjectRequest, files: SourceFiles, definitions: Defi
     folders: [],
     covered: new Set(),
     knownUsers: new Map(),
-    reader: cached(() => new (loadSources().SourceReader)(checkManifest, definitions)),
+    reader: cached(() => new (loadSources().SourceReader)(checkManifest, definitions, request.renderings)),
     allPaths: cached(() => {
       // A single file in a folder such as Downloads has nothing to do with the folders beside it.
       const isLoose = request.project === undefined && !request.paths.includes(root) && !isRepository(root, files);

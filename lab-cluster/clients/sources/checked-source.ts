@@ -84,6 +84,12 @@ export class CheckedSource implements Types.RenderedSource {
     return (this.#missing ??= chart === undefined ? [] : missingValues(chart, this.rendering, (object) => check(object, catalogFor)));
   }
 
+  narrowedTo(texts: readonly string[]): CheckedSource {
+    const wanted = new Set(texts);
+    const documents = this.rendering.documents.filter(({ text }) => wanted.has(text));
+    return new CheckedSource({ ...this.#parts, rendering: { ...this.rendering, documents } });
+  }
+
   text(): string {
     return this.#text.text;
   }

@@ -8,6 +8,7 @@ import type { CheckObject } from '../manifests/manifest-types.ts';
 import type { SourceFiles } from '../rendering/rendering.ts';
 import { ChartModel } from './chart/chart-model.ts';
 import { CheckedSource } from './checked-source.ts';
+import type { SharedRenderings } from './shared-renderings.ts';
 import { releaseNameOf } from './source-of.ts';
 import type { RenderedSource, RenderOptions, Source } from './source-types.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
@@ -17,13 +18,17 @@ function apiVersionsOf(release: Release): readonly string[] {
   return [...new Set(builtInCatalogOf(release).kinds.flatMap(({ apiVersion, kind }) => [apiVersion, `${apiVersion}/${kind}`]))];
 }
 
+const UNSHARED: Pick<SharedRenderings, 'get'> = { get: (_, inputs, render) => render(inputs) };
+
 export class SourceReader {
   readonly #check: CheckObject;
   readonly #definitions: Definitions;
   readonly #reader: ManifestReader;
+  readonly #renderings: typeof UNSHARED;
 
   /** `definitions` are those outside the source. */
-  constructor(check: CheckObject, definitions = new Definitions()) {
+  constructor(check: CheckObject, definitions = new Definitions(), renderings = UNSHARED) {
+    this.#renderings = renderings;
     this.#check = check;
     this.#definitions = definitions;
     this.#reader = new ManifestReader(check, definitions, 'command');
@@ -40,18 +45,19 @@ export class SourceReader {
     const files = remembering(given, paths);
     const common = { kubernetes: this.release, source, files, paths, namespace, check: this.#check, reader: this.#reader };
     if (source.type === 'overlay') {
-      const built = loadKustomize().renderOverlay(files, source.path, {
-        ...build,
-        renderChart: (own, entry) => loadHelm().renderChartEntry(own, entry, this.release),
-      });
+      const built = this.#renderings.get([source.path, this.release.minor], { files, build }, (inputs) =>
+        loadKustomize().renderOverlay(inputs.files, source.path, {
+          ...inputs.build,
+          renderChart: (own, entry) => loadHelm().renderChartEntry(own, entry, this.release),
+        }),
+      );
       return new CheckedSource({ ...common, rendering: rewrite?.(built) ?? built });
     }
     const kubeVersion = `v${this.release.minor}.0`;
     const request = { chart: source.path, valueFiles: source.valueFiles, name: release, namespace, set, preparation };
-    const { rendering, loaded } = loadHelm().previewChart(
-      files,
-      { ...request, kubeVersion, apiVersions: apiVersionsOf(this.release) },
-      values,
+    const asked = { ...request, kubeVersion, apiVersions: apiVersionsOf(this.release) };
+    const { rendering, loaded } = this.#renderings.get([asked, values], { files }, (inputs) =>
+      loadHelm().previewChart(inputs.files, asked, values),
     );
     return new CheckedSource({ ...common, request, rendering, chart: loaded && new ChartModel(loaded, source, files) });
   }

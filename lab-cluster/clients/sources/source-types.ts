@@ -109,6 +109,8 @@ export interface RenderedSource {
   /** Only for a chart that is loaded. */
   readonly chart: Pick<PreviewedChart, 'missing' | 'parts' | 'values' | 'content' | 'placeOfValue'> | undefined;
   missingValues(): readonly MissingValue[];
+  /** With only the documents that have these texts. */
+  narrowedTo(texts: readonly string[]): RenderedSource;
   /** The output as one file, to draw it together with others. */
   file(): ManifestFile;
   /** The problems of all its files. Yields after each document. */

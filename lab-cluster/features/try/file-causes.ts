@@ -70,7 +70,8 @@ export function errorsIn({ request, model }: Written, { source }: ReleasePart): 
     const { problems } = finished(reader.read(path, filledText(text, fills), 'manifest'));
     return problems.flatMap((problem) => cause({ ...problem, ...writtenRange(problem, fills) }, path, text));
   }
-  const problems = finished(source.rendered.problems({ purpose: 'command', ignored: request.ignored, images: model.around.images }));
+  const rendered = source.only === undefined ? source.rendered : source.rendered.narrowedTo(source.only);
+  const problems = finished(rendered.problems({ purpose: 'command', ignored: request.ignored, images: model.around.images }));
   return problems.flatMap((problem) => cause(problem, problem.path, fileText(source.files, problem)));
 }
 

@@ -44,7 +44,7 @@ function allDocumentsOf(part: Part): Documents {
 export function headsOf(part: Part): readonly Head[] {
   return documentsOf(part).flatMap(({ text, source }) => {
     if (/helm\.sh\/hook"?: "?test/.test(text)) return [];
-    const images = text.match(/(?<=\bimage"?: ?["']?)\w[^\s"',}]*/g) ?? [];
+    const images = Array.from(text.matchAll(/\bimage"?: ?["']?(\w[^\s"',}]*)/g), ([, image = '']) => image);
     return outlinesOf(text).map((outline) => {
       const [kind = '', metadata] = [stringAt(outline, 'kind'), valueAt(outline, ['metadata'])];
       const isWorkload = POD_PATHS.has(kind) || kind === 'Rollout' || kind === 'HelmRelease';

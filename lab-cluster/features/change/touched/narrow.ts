@@ -13,6 +13,10 @@ import { both } from './versions.ts';
 const MAX_WORKLOADS = 8;
 /** A change reaches workloads through these. */
 const PASSES_ON = /^(?:ConfigMap|Secret|ServiceAccount|PersistentVolumeClaim|\w*RoleBinding)$/;
+/** Like workloads, these send requests to a Service. */
+const CALLS = /^(?:Rollout|Service|Ingress|\w+Route|APIService|\w+WebhookConfiguration)$/;
+/** These bring further workloads with them. */
+const BRINGS_WORKLOADS = /^(?:Service|ResourceQuota)$/;
 
 /** Returns their ids. */
 export function objectsToRun(pairs: readonly Pair[], changed: readonly Entry[], entriesOf: EntriesOf): ReadonlySet<string> {
@@ -36,12 +40,19 @@ export function objectsToRun(pairs: readonly Pair[], changed: readonly Entry[], 
   });
   const kept = new Set([...own, ...[...passing].flatMap(usersOf)].map(({ id }) => id));
   const byId = grouped(all, ({ id }) => [id]);
+  // An unchanged alert or dashboard can name each Service of the cluster, and calls none.
+  const isActive = (entry: Entry): boolean =>
+    isChanged.has(entry) ||
+    isWorkload(entry) ||
+    CALLS.test(entry.kind) ||
+    (/^(?:ConfigMap|Secret)$/.test(entry.kind) && usersOf(entry).some(isWorkload));
   const charts = new Set<Part>();
   for (const id of kept)
     for (const entry of byId.get(id) ?? []) {
       // helm installs all of a chart.
       const isNewChart = isChart(entry.part) && charts.size < charts.add(entry.part).size;
-      for (const other of [...needsOf(entry), ...(isNewChart ? entriesOf(entry.member) : [])]) kept.add(other.id);
+      const needed = isActive(entry) ? needsOf(entry) : needsOf(entry).filter(({ kind }) => !BRINGS_WORKLOADS.test(kind));
+      for (const other of [...needed, ...(isNewChart ? entriesOf(entry.member) : [])]) kept.add(other.id);
     }
   return kept;
 }

@@ -9,7 +9,7 @@ import type { Entry } from './entries.ts';
 
 /** Other objects do not name these. */
 const NEVER_NAMED =
-  /^(?:Ingress|\w+Route|\w*RoleBinding|NetworkPolicy|PodDisruptionBudget|HorizontalPodAutoscaler|Namespace|Application(?:Set)?|Kustomization|HelmRelease)$/;
+  /^(?:Grafana\w+|PrometheusRule|\w+Monitor|Ingress|\w+Route|\w*RoleBinding|NetworkPolicy|PodDisruptionBudget|HorizontalPodAutoscaler|Namespace|Application(?:Set)?|Kustomization|HelmRelease)$/;
 const NO_REFERENCE =
   /\.(?:apiVersion|kind|image|selector|matchLabels|labels|affinity)$|^(?:metadata|containers|initContainers|ports|volumes|volumeMounts|env)\.name$/;
 const ADMISSION = /AdmissionPolicy(?:Binding)?$/;

@@ -61,6 +61,15 @@ test.each<[string, Edits, Edits, readonly string[]]>([
     },
     [],
   ],
+  [
+    'an application whose alert and dashboard name another one',
+    {
+      ...two,
+      'web/b.yaml': map('board', '{query: db-svc}') + object('PrometheusRule', 'alert', 'spec: {job: db-svc}', 'monitoring.coreos.com/v1'),
+    },
+    { 'web/a.yaml': app('web', 2) },
+    ['web: web board alert → web board alert'],
+  ],
   ['the order of keys', { 'a.yaml': map('a', '{a: b, c: d}') }, { 'a.yaml': map('a', '{c: d, a: b}') }, []],
   ['a moved file', two, { 'web/a.yaml': undefined, 'db/b.yaml': app('web') }, []],
   [

@@ -10,6 +10,7 @@ import type { Project, ProjectApplication, ProjectRequest } from '../../../clien
 import { isBelow } from '../../../clients/rendering/is-below.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { isPacked, relativePath } from '../../../clients/sources/places.ts';
+import { SharedRenderings } from '../../../clients/sources/shared-renderings.ts';
 import { withOldNames } from './moved-folders.ts';
 import type { Side } from './touched-types.ts';
 
@@ -41,7 +42,9 @@ export function otherSide(side: SideName): SideName {
   return side === 'before' ? 'after' : 'before';
 }
 
-export function readVersions(asked: Both<Side>): Both<Version> {
+export function readVersions(named: Both<Side>): Both<Version> {
+  const { renderings = new SharedRenderings() } = named.after.request;
+  const asked = both((side) => ({ ...named[side], request: { ...named[side].request, renderings } }));
   const newer = readSide(readable(asked, 'after'), 'after');
   const given = { ...asked, before: { ...asked.before, request: { ...asked.before.request, newer } } };
   const sides = both((side) => readable(given, side));
