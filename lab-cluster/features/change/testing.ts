@@ -12,13 +12,14 @@ interface Tried extends ChangeReport {
   readonly lines: readonly string[];
 }
 
+export function sideOf(files: Files): ChangeSide {
+  const texts = Object.entries({ '.git/HEAD': '', ...files }).flatMap(([path, text]) =>
+    text === undefined ? [] : [[`/shop/${path}`, text] as const],
+  );
+  return { request: { paths: ['/shop'] }, files: filesInMemory(Object.fromEntries(texts)) };
+}
+
 export async function triedChange(old: Files, edits: Files, more: Partial<ChangeRequest> = {}): Promise<Tried> {
-  const sideOf = (files: Files): ChangeSide => {
-    const texts = Object.entries({ '.git/HEAD': '', ...files }).flatMap(([path, text]) =>
-      text === undefined ? [] : [[`/shop/${path}`, text] as const],
-    );
-    return { request: { paths: ['/shop'] }, files: filesInMemory(Object.fromEntries(texts)) };
-  };
   const [previous, next] = [sideOf(old), sideOf({ ...old, ...edits })];
   const showPath = (path: string): string => path.replace('/shop/', '');
   const result = await tryChange({

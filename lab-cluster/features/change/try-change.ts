@@ -8,6 +8,7 @@ import { isNamed, type Release, releaseOf } from '../../clients/project/release.
 import { needsToTry } from '../try/try-project.ts';
 import { objectNameOf, type Written } from '../try/trial.ts';
 import type { ChangeReport, ChangeRequest, ChangeResult, EnvironmentReport, NotJudged, Side } from './change-types.ts';
+import { reportsOfValues, withRemoteEffects } from './remote/remote-effects.ts';
 import { fileEffects, isReadable, restsOnMadeUpValue, skipsOtherTemplates } from './run/file-effects.ts';
 import { withArgoForHooks, withHelm3, withHelm4Rejection } from './run/guessed-tool.ts';
 import { OldVersions } from './run/old-versions.ts';
@@ -26,11 +27,13 @@ export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
   if (touched.errors.length > 0) return { type: 'refused', errors: touched.errors.map((error) => `error: ${error}`) };
   const environments: EnvironmentReport[] = [];
   for (const environment of touched.environments) {
-    const report = await tryEnvironment(withArgoForHooks(environment) ?? environment, request);
-    if (typeof report === 'string') return { type: 'refused', errors: [report] };
+    const tried = await tryEnvironment(withArgoForHooks(environment) ?? environment, request);
+    if (typeof tried === 'string') return { type: 'refused', errors: [tried] };
+    const report = withRemoteEffects(tried, environment.wholes, request);
     request.onReport?.(report);
     environments.push(report);
   }
+  for (const whole of touched.unrun) environments.push(...reportsOfValues(whole, environments, request));
   const notJudged = touched.unjudged.map(({ text, place }): NotJudged => {
     const side = place?.side === 'before' ? 'previous' : 'next';
     return { text, objects: [], place: place && { file: request.showPath(place.path, side), line: place.line, side } };

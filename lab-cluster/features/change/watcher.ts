@@ -30,7 +30,6 @@ import { unusableData } from './effects/old-data.ts';
 import { operatorData } from './effects/operator-data.ts';
 import { randomValues } from './effects/random-value.ts';
 import { rejections } from './effects/rejected.ts';
-import { remoteValues } from './effects/remote-values.ts';
 import { removedObjects } from './effects/removed.ts';
 import { repairs } from './effects/repaired.ts';
 import { downtime } from './effects/unavailable.ts';
@@ -56,7 +55,6 @@ const RULES = [
   unmountedData,
   operatorData,
   uninstalledReleases,
-  remoteValues,
   rejections,
   keptFromFirstStart,
   downtime,

@@ -10,7 +10,7 @@ import { survivesIn } from '../watch/snapshot.ts';
 import { fieldsText, titleOf, titlesOf } from '../watch/words.ts';
 
 /** A server reads these for each request. Most programs read other files only when they start. */
-const SERVED_FILE = /\.(?:html?|css|svg|png|jpe?g|ico|php)$/i;
+export const SERVED_FILE = /\.(?:html?|css|svg|png|jpe?g|ico|php)$/i;
 const RESTART = 'Run kubectl rollout restart afterwards, or put a checksum of the values into the pod template';
 
 export function oldConfiguration({ cluster, before, after, changes }: Observed): readonly Finding[] {
@@ -56,7 +56,7 @@ export function oldConfiguration({ cluster, before, after, changes }: Observed):
 }
 
 /** By the annotations of Stakater's Reloader and of Wave. */
-function isReloaded(workload: KubeObject, { kind, metadata }: KubeObject): boolean {
+export function isReloaded(workload: KubeObject, { kind, metadata }: KubeObject): boolean {
   const ofPods = valueAt(workload, ['spec', 'template', 'metadata', 'annotations']);
   const annotations: Record<string, unknown> = { ...(isMap(ofPods) && ofPods), ...workload.metadata.annotations };
   const [group, type] = ['reloader.stakater.com', kind.toLowerCase()];

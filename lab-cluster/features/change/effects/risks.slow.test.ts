@@ -17,7 +17,6 @@ const release = (spec = '', values = 'persistence: {enabled: true, size: 1Gi, st
     `spec: {interval: 5m, chart: {spec: {chart: wiki, sourceRef: {kind: HelmRepository, name: charts}}}, values: {${values}}, ${spec}}`,
     HERE,
   );
-const onClaim = release('', 'persistence: {existingClaim: pages}');
 const REMOTE = `spec: {project: default, source: {repoURL: "https://charts.example.com", chart: wiki, targetRevision: 1.0.0},
   destination: {server: "https://kubernetes.default.svc", namespace: pages}, syncPolicy: {automated: {prune: true}}}`;
 const APPLICATION = manifest('argoproj.io/v1alpha1 Application', 'wiki', REMOTE, 'namespace: argocd');
@@ -73,13 +72,6 @@ const CASES: readonly (readonly [string, readonly [Files, Files], ...string[]])[
     '!data-deleted namespace-deleted wiki',
   ],
   ['values switch persistence off', edit(withFlux, release(), 'true', 'false'), 'may-fail claim-deleted wiki'],
-  ['values name another class', edit(withFlux, release(), 'fast', 'slow'), 'may-fail immutable-field wiki'],
-  ['values name another claim', edit(withFlux, onClaim, 'pages', 'data'), 'may-fail starts-empty wiki'],
-  [
-    'values name another PostgreSQL',
-    edit(withFlux, release('', 'postgresql: {image: {tag: 16.1.0}}'), '16', '17'),
-    'may-fail data-version wiki',
-  ],
   [
     'values name a pruned Secret',
     removal(withFlux, manifest('v1 Secret', 'a', '', HERE), release('', 'existingSecret: a')),

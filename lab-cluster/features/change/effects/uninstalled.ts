@@ -2,9 +2,10 @@
 import { rulesOf } from '../../../clients/project/delivery/tool-rules.ts';
 import { ownerName } from '../../../clients/project/gitops/owner-facts.ts';
 import { nameKey } from '../../try/trial.ts';
+import { claimBlocksOf } from '../remote/values/conventions.ts';
 import { isPrunedInRace } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
-import { claimBlocksOf, type RemoteRelease, remoteReleases } from '../watch/remote-releases.ts';
+import { type RemoteRelease, remoteReleases } from '../watch/remote-releases.ts';
 import { survivesIn } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 
@@ -12,8 +13,8 @@ export function uninstalledReleases(observed: Observed): readonly Finding[] {
   return remoteReleases(observed).flatMap(([old, next]): readonly Finding[] => {
     const { before: object, fields } = old.change;
     if (object === undefined) return [];
-    const [title, [block]] = [titleOf(ownerName(old.owner)), claimBlocksOf(old)];
-    const claims = block === undefined ? 'any claim of its chart' : `the claim that its values ask for in ${block}`;
+    const [title, [block]] = [titleOf(ownerName(old.owner)), claimBlocksOf(old.values)];
+    const claims = block === undefined ? 'any claim of its chart' : `the claim that its values ask for in ${block.key}`;
     const unknown = `What ${title} loses is unknown: its chart is not in this repository.`;
     const unjudged: Finding = { kind: 'not-judged', reason: 'outside-simulation', object, text: unknown };
     const space = observed.changes.get(nameKey({ kind: 'Namespace', name: old.namespace ?? '' }));
@@ -54,7 +55,7 @@ function retargetingOf(old: RemoteRelease, next: RemoteRelease): string | undefi
   if (next.change.step?.type !== 'updated' || rules.isSuspended || !rules.prunes) return undefined;
   if (old.namespace !== next.namespace) return 'gets another target namespace';
   // Argo CD has no releases, so only the names of the objects count.
-  if (old.name !== next.name && (rules.hasReleases || !next.values.get('fullnameOverride'))) return 'gets another release name';
+  if (old.name !== next.name && (rules.hasReleases || !next.values.text('fullnameOverride'))) return 'gets another release name';
   if (rulesOf(old.owner.delivery).storageNamespace !== rules.storageNamespace) return 'gets another storageNamespace';
   const [from, to] = [old, next].map(({ owner }) => owner.object.text('spec', 'chart', 'spec', 'chart')?.match(/^[\w-]+$/)?.[0]);
   return rules.reinstallsOtherChart && from && to && from !== to ? 'gets a chart of another name' : undefined;

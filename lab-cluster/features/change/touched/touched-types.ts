@@ -1,6 +1,9 @@
 // What a change touches, as far as the files of its two sides tell.
 import type { Project, ProjectApplication, ProjectRequest } from '../../../clients/project/project-types.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
+import type { EntriesOf, Entry } from './entries.ts';
+import type { Pair } from './pairs.ts';
+import type { Both, Version } from './versions.ts';
 
 /** One version of the files. A Git revision has the same paths as the working copy, and a folder has its own. */
 export interface Side {
@@ -11,6 +14,8 @@ export interface Side {
 export interface Touched {
   /** Empty if the change alters no object. */
   readonly environments: readonly TouchedEnvironment[];
+  /** No object of their files changes, but the values of a remote chart may. */
+  readonly unrun: readonly WholeEnvironment[];
   readonly unjudged: readonly Unjudged[];
   /** The number of applications that stay as they are. */
   readonly untouched: number;
@@ -27,6 +32,16 @@ export interface TouchedEnvironment {
   readonly after: Project;
   /** In the order in which they are applied. The removed ones come last. */
   readonly pairs: readonly ApplicationPair[];
+  /** Those that this run stands for. */
+  readonly wholes: readonly WholeEnvironment[];
+}
+
+/** An environment with the applications that need not run, too. */
+export interface WholeEnvironment {
+  readonly versions: Both<Version>;
+  readonly pairs: readonly Pair[];
+  readonly changed: readonly Entry[];
+  readonly entriesOf: EntriesOf;
 }
 
 /** Two versions of what one owner applies: a release, a Flux or Argo CD object, an overlay, or plain files. */

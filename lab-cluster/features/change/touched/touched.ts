@@ -2,6 +2,7 @@
 import { listed } from '../../../base/text/phrases.ts';
 import { commonFolderOf } from '../../../clients/manifests/warnings/folders.ts';
 import { environmentRank, folderVariants } from '../../../clients/project/applications/variants.ts';
+import { cached } from '../../../clients/project/files/listing.ts';
 import { changedEntries, createEntryReader, type EntriesOf, type Entry, isWanted, mayDiffer, ownerText } from './entries.ts';
 import { environmentsOf } from './environments.ts';
 import { failuresOf, hasChangedFiles, type Member } from './members.ts';
@@ -13,6 +14,8 @@ import { unjudgedIn } from './unjudged/unjudged.ts';
 import { both, type Both, readVersions, type Version } from './versions.ts';
 
 interface Run {
+  /** Of its whole environment. */
+  readonly all: readonly Pair[];
   readonly pairs: readonly Pair[];
   readonly changedPairs: readonly Pair[];
   readonly changed: readonly Entry[];
@@ -24,7 +27,7 @@ interface Run {
 export function touchedBy(before: Side, after: Side): Touched {
   const versions = readVersions({ before, after });
   const { errors } = versions.after.project;
-  if (errors.length > 0) return { environments: [], unjudged: [], untouched: 0, errors };
+  if (errors.length > 0) return { environments: [], unrun: [], unjudged: [], untouched: 0, errors };
   const { pairs, unknown } = pairUp(versions);
   const entriesOf = createEntryReader();
   const wanted = pairs.filter((pair) => membersIn(pair).some((member) => isWanted(member)));
@@ -32,11 +35,16 @@ export function touchedBy(before: Side, after: Side): Touched {
     wanted.filter((pair) => failsDifferently(pair) || membersIn(pair).some((each) => upgradesDifferently(versions, each))),
   );
   const suspects = new Set(pairs.filter((pair) => whole.has(pair) || mayDiffer(pair)));
-  const runs = (suspects.size === 0 ? [] : environmentsOf(pairs)).flatMap((all) => runOf(all, { suspects, whole }, entriesOf) ?? []);
+  const environments = cached(() => environmentsOf(pairs));
+  const runs = (suspects.size === 0 ? [] : environments()).flatMap((all) => runOf(all, { suspects, whole }, entriesOf) ?? []);
   const touched = new Set(runs.flatMap(({ changedPairs }) => changedPairs));
+  const unjudged = unjudgedIn({ versions, pairs: wanted, unknown, touched, changed: runs.flatMap(({ changed }) => changed) });
+  const hasRemote = unjudged.some(({ type }) => type === 'dependency' || type.startsWith('remote'));
+  const unrun = (hasRemote ? environments() : []).filter((all) => !runs.some((run) => run.all === all));
   return {
     environments: distinct(runs).map((same) => environmentOf(same, versions, entriesOf)),
-    unjudged: unjudgedIn({ versions, pairs: wanted, unknown, touched, changed: runs.flatMap(({ changed }) => changed) }),
+    unrun: unrun.map((all) => ({ versions, pairs: all, changed: [], entriesOf })),
+    unjudged,
     untouched: wanted.filter((pair) => !touched.has(pair) && pair.after?.form !== 'values').length,
     errors,
   };
@@ -74,7 +82,7 @@ function runOf(
     ...pairs.flatMap(keptOf).map(({ member, part, id, text }) => [member.version.side, ownerText(part), id, text].join()),
     ...pairs.flatMap(membersIn).flatMap(({ version, application }) => failuresOf(application).map((text) => version.side + text)),
   ]);
-  return { pairs, changedPairs, changed, kept, content };
+  return { all, pairs, changedPairs, changed, kept, content };
 }
 
 /** Equal runs are joined. One that only repeats a part of another is dropped. */
@@ -112,7 +120,8 @@ function environmentOf(same: readonly Run[], versions: Both<Version>, entriesOf:
     isChanged: changedPairs.includes(pair),
   }));
   const projects = both((side) => versions[side].project.narrowedTo(pairs.flatMap((pair) => pair[side] ?? [])));
-  return { name: listed([...new Set(same.flatMap(namesOf))]), ...projects, pairs };
+  const wholes = same.map((run) => ({ versions, pairs: run.all, changed: run.changed, entriesOf }));
+  return { name: listed([...new Set(same.flatMap(namesOf))]), ...projects, pairs, wholes };
 }
 
 /** The cluster's folder, or else the applications that tell it from other environments. */

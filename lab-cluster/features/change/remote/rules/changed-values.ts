@@ -1,0 +1,348 @@
+// Reads changed values by the conventions that most charts follow. Each result says what it assumes about the chart.
+import { compareQuantities, isQuantity } from '../../../../api/shared/quantities/quantity.ts';
+import { listed } from '../../../../base/text/phrases.ts';
+import { grouped } from '../../../../clients/application/surroundings.ts';
+import { rulesOf, type ToolRules } from '../../../../clients/project/delivery/tool-rules.ts';
+import { postgresMajorOf } from '../../effects/old-data.ts';
+import { both, type Both } from '../../touched/versions.ts';
+import { type Facts, inValues, type Risk, type Upgrade } from '../risk.ts';
+import { altersPods, CLAIM_KEY, type ClaimBlock, claimBlocksOf, fullNameOf, kindNamed, workloadFactsOf } from '../values/conventions.ts';
+import type { ReleaseSettings } from '../values/releases.ts';
+import { blocksAround, isInside, keyOf, parentOf, type Values } from '../values/values.ts';
+
+interface Edit extends Both<ReleaseSettings> {
+  readonly upgrade: Upgrade;
+  readonly key: string;
+  readonly from: string | undefined;
+  readonly to: string | undefined;
+  /** The claim of both versions that has the key. */
+  readonly claim: ClaimBlock | undefined;
+  /** The old version has a claim. */
+  readonly hasData: boolean;
+  readonly tool: ToolRules;
+}
+
+interface Convention {
+  readonly reason: string;
+  readonly key: RegExp;
+  readonly applies: (edit: Edit) => boolean;
+  readonly result: string;
+  readonly advice: string;
+  /** For a release whose values describe its objects, the validation of those objects decides. */
+  readonly isGuess?: true;
+}
+
+const SIZE = /\.(?:size|storage)$/;
+const CRD_SWITCH = /(?:^|\.)(?:(?:install|include|create)CRDs?|crds?\.(?:enabled|create|install))$/i;
+const CLASS_FIELD =
+  /(?<=(?:^|\.)storageClass(?:es\.[^.]+)?)\.(?:reclaimPolicy|volumeBindingMode|provisioner(?:Name)?|parameters\..+|fsType|archiveOnDelete|pathPattern|onDelete)$/;
+/** The Prometheus operator recreates its StatefulSets. */
+const OF_OPERATOR = /(?:prometheus|alertmanager|thanosRuler)Spec\./;
+const DATABASE = /postgres|mysql|mariadb|mongo/;
+const MIGRATE = 'Keep the old value, or move the data to a new claim';
+const BACK_UP = 'Back up the data first';
+export const ORPHAN = 'Delete the StatefulSet with --cascade=orphan first, and change existing claims yourself';
+
+/** For each key, the first one that applies counts. */
+const CONVENTIONS: readonly Convention[] = [
+  {
+    reason: 'claim-unchanged',
+    key: /\.(?:storage|storageClassName)$/,
+    applies: ({ claim, key }) => claim !== undefined && OF_OPERATOR.test(key),
+    result: 'The Prometheus operator uses that only for new claims, so the existing ones stay as they are',
+    advice: 'Resize or replace the claims yourself',
+  },
+  {
+    reason: 'immutable-field',
+    key: /\.(?:storageClass(?:Name)?|accessModes?(?:\.\d+)?|volumeName|volumeMode|dataSource(?:Ref)?\.name)$/,
+    applies: ({ claim, from = 'ReadWriteOnce', to = 'ReadWriteOnce' }) => claim !== undefined && from !== to,
+    result: 'That is immutable in a claim or claim template, so the upgrade is rejected if the existing one has another value',
+    advice: MIGRATE,
+    isGuess: true,
+  },
+  {
+    reason: 'immutable-field',
+    key: /^global\.(?:default)?storageClass$/i,
+    applies: ({ hasData, from, to }) => hasData || Boolean(from && to),
+    result: 'The class of a claim or claim template is immutable, so the upgrade is rejected if an existing one gets another class',
+    advice: MIGRATE,
+  },
+  {
+    reason: 'claim-resized',
+    key: SIZE,
+    applies: ({ claim, from, to }) => claim !== undefined && growthOf(from, to) < 0,
+    result: 'A claim cannot shrink, so the upgrade is rejected if the chart has created it with the old size',
+    advice: MIGRATE,
+    isGuess: true,
+  },
+  {
+    reason: 'claim-resized',
+    key: SIZE,
+    applies: ({ claim, from, to, after }) => claim !== undefined && growthOf(from, to) !== 0 && mayBeTemplate(claim, after),
+    result: 'If that is the claim template of a StatefulSet, the upgrade is rejected, because the template is immutable',
+    advice: ORPHAN,
+    isGuess: true,
+  },
+  {
+    reason: 'immutable-field',
+    key: /\.(?:labels|annotations)\.|podManagementPolicy$/,
+    applies: ({ claim, key, after }) =>
+      claim === undefined
+        ? key.endsWith('podManagementPolicy') && !OF_OPERATOR.test(key)
+        : workloadFactsOf(after, claim.component).kind === 'StatefulSet',
+    result: 'That is immutable in a StatefulSet, so the upgrade is rejected if the existing one has another value',
+    advice: ORPHAN,
+    isGuess: true,
+  },
+  {
+    reason: 'starts-empty',
+    key: CLAIM_KEY,
+    applies: ({ from, after }) => from !== undefined && !after.values.matching(CLAIM_KEY).some(({ value }) => value === from),
+    result: 'Its pods may start without the data of the old claim',
+    advice: 'Copy the data first, if the pods still need it',
+    isGuess: true,
+  },
+  {
+    reason: 'immutable-field',
+    key: CLASS_FIELD,
+    applies({ key, before, after, from, to }) {
+      const block = key.replace(CLASS_FIELD, '');
+      const exists = [before, after].every(({ values }) => values.at(block) !== undefined && values.text(block, 'create') !== 'false');
+      return exists && before.values.text(block, 'name') === after.values.text(block, 'name') && (from ?? 'Delete') !== (to ?? 'Delete');
+    },
+    result: 'That is immutable in a StorageClass, so the upgrade is rejected if the chart has created the class with another value',
+    advice: 'Delete the StorageClass first. Its volumes stay',
+  },
+  {
+    reason: 'objects-renamed',
+    key: /^(?:[\w-]+\.)?(?:full)?nameOverride$/,
+    applies: ({ key, upgrade, from, to, after: { chart } }) =>
+      key === 'fullnameOverride' ? fullNameOf(upgrade.before) !== fullNameOf(upgrade.after) : (from ?? chart) !== (to ?? chart),
+    result: 'If that renames its objects, Services get other addresses, claims start empty, and a changed selector is rejected',
+    advice: 'Keep the old name, or back up the data and update its clients',
+    isGuess: true,
+  },
+  {
+    reason: 'immutable-field',
+    key: /^(?:[\w-]+\.)?(?:(?:extra|additional)?selectorLabels|selector\.matchLabels|matchLabels)\.|^instanceLabelOverride$/i,
+    applies: ({ key }) => !/^\w*(?:monitor|service|policy|budget|pdb|persistence|selector(?=\.(?!matchLabels))|\wselector)\./i.test(key),
+    result: 'The selector of a workload is immutable, so the upgrade is rejected if the chart puts that label there',
+    advice: 'Keep the old labels, or delete the workload first',
+  },
+  {
+    reason: 'workload-replaced',
+    key: /(?:^|\.)(?:kind|type|mode|\w+Type|useStatefulSet|stateful[sS]et\.enabled)$/,
+    applies: ({ key, from, to, before, after, hasData }) =>
+      hasData &&
+      !/Ref\./.test(key) &&
+      (/stateful/i.test(key) || kindNamed(from) !== kindNamed(to)) &&
+      blocksAround(key).some(
+        (block) => (workloadFactsOf(before, block).kind === 'StatefulSet') !== (workloadFactsOf(after, block).kind === 'StatefulSet'),
+      ),
+    result: 'If that changes the kind of its workload, the old pods are deleted, and the new ones can get new, empty claims',
+    advice: BACK_UP,
+    isGuess: true,
+  },
+  {
+    reason: 'starts-empty',
+    key: /^(?:[\w-]+\.){0,2}(?:architecture|deploymentMode|(?:standalone|raft|sentinel)\.enabled)$/,
+    applies: ({ hasData, key, from, to }) =>
+      hasData && to !== undefined && (from !== undefined || (to === 'true' && !key.includes('standalone'))),
+    result: 'In another mode, a chart usually has other workloads or another storage backend, so it may start without its old data',
+    advice: 'Back up the data, and restore it afterwards',
+  },
+  {
+    reason: 'definition-deleted',
+    key: CRD_SWITCH,
+    applies: ({ key, from, to, before, after, tool }) =>
+      tool.prunes &&
+      tool.prunesDefinitions &&
+      (to === 'false' || (from === 'true' && to === undefined)) &&
+      (from === 'true' || before.values.matching(CRD_SWITCH).length === 0) &&
+      !after.values.matching(CRD_SWITCH, key.replace(CRD_SWITCH, '')).some(({ value }) => String(value) === 'true') &&
+      !(tool.hasReleases && before.values.text(key.replace(CRD_SWITCH, ''), 'crds.keep') === 'true'),
+    result: 'If the chart has had its CRDs as templates and does not keep them, they are deleted with all their objects',
+    advice: 'First annotate the CRDs with helm.sh/resource-policy: keep, or protect them from pruning',
+  },
+  {
+    reason: 'address-lost',
+    key: /service(?:\.[\w-]+)?\.?(?:type|loadBalancerIP)$/i,
+    applies: ({ key, from, to }) =>
+      key.endsWith('IP')
+        ? Boolean(from && to)
+        : (from === 'LoadBalancer' && to !== undefined) || (from === 'NodePort' && to === 'ClusterIP'),
+    result: 'If the chart passes that to its Service, clients outside the cluster lose the old address',
+    advice: 'Move those clients first',
+  },
+  {
+    reason: 'immutable-field',
+    key: /service(?:\.[\w-]+)?\.(?:clusterIP|loadBalancerClass)$/i,
+    applies: ({ key, to, before }) =>
+      key.endsWith('IP')
+        ? to !== undefined && (/service\.clusterIP$/i.test(key) || before.values.at(parentOf(key)) !== undefined)
+        : before.values.text(parentOf(key), 'type') === 'LoadBalancer',
+    result: 'That is immutable in a Service, so the upgrade is rejected if the existing one has another value',
+    advice: 'Delete the Service first',
+  },
+  {
+    reason: 'strategy-conflict',
+    key: /strategy(?:\.?type)?$/i,
+    applies: ({ key, from, to, before, tool }) =>
+      to === 'Recreate' &&
+      tool.write === 'server' &&
+      before.values.at(parentOf(key), 'rollingUpdate') === undefined &&
+      (from !== undefined || (before.chart !== 'app-template' && workloadFactsOf(before, parentOf(parentOf(key))).maxSurge === undefined)),
+    result: 'If the Deployment has the default rollingUpdate, a server-side apply keeps that beside the type Recreate, and is rejected',
+    advice: 'Change the strategy with kubectl patch first',
+  },
+  {
+    reason: 'data-version',
+    key: /(?:image(?:\.tag|Tag|Name)?)$/,
+    applies: (edit) => !/init|backup|job|client|dump/i.test(edit.key) && (edit.hasData || !edit.upgrade.isDescribed) && isOtherFormat(edit),
+    result: 'That version of the database cannot read the data of the old one, unless something converts it',
+    advice: "Dump and restore the data, or follow the database's upgrade path",
+  },
+  {
+    reason: 'password-kept',
+    key: /(?:^|\.)auth\.(?:(?:root|postgres)Password|password|username|database)$/,
+    applies: ({ key, from, to, after }) =>
+      Boolean(from && to) &&
+      DATABASE.test(keyOf(after.chart, key)) &&
+      !after.values.matching(/persistence\.enabled$/, parentOf(parentOf(key))).some(({ value }) => value === false),
+    result: 'A database reads that only at its first start, so if it keeps its volume, logins with the new value fail',
+    advice: 'Change it in the database too',
+  },
+  {
+    reason: 'user-changed',
+    key: /securityContext\.runAsUser$/i,
+    applies: ({ hasData, key, from, to, after }) =>
+      hasData && Boolean(from && to) && to !== '0' && !/init/i.test(key) && after.values.matching(/\.fsGroup$/).length === 0,
+    result: 'The old user owns the files in its claim, so the new one may be denied access, unless the chart sets fsGroup',
+    advice: 'Change the owner of the files first, or set fsGroup',
+  },
+  {
+    reason: 'read-at-start',
+    key: /\./,
+    applies: ({ key, before, after, upgrade }) =>
+      blocksAround(key).some(
+        (block) => block !== '' && ['createConfigMap', 'createConfigmap'].some((name) => before.values.text(block, name) === 'true'),
+      ) &&
+      before.version === after.version &&
+      !upgrade.changed.some((each) => altersPods(each)) &&
+      after.values.matching(/reloader/i).length === 0,
+    result: 'That goes into a ConfigMap, so the pods keep the old settings, unless the chart restarts them or their program reloads it',
+    advice: 'Run kubectl rollout restart afterwards',
+  },
+];
+
+export function changedValues({ upgrades }: Facts): readonly Risk[] {
+  return upgrades
+    .filter(({ changed }) => changed.length > 0)
+    .flatMap((upgrade) => {
+      const settings = both((side) => upgrade[side].read());
+      const { before, after } = both((side) => settings[side].values);
+      const claims = both((side) => claimBlocksOf(settings[side].values));
+      const kept = claims.after.filter(({ key }) => claims.before.some((old) => old.key === key));
+      const hasData = claims.before.length > 0 || before.matching(CLAIM_KEY).some(({ value }) => value);
+      const tool = rulesOf(upgrade.after.delivery);
+      const usable = CONVENTIONS.filter(
+        ({ isGuess, reason }) => !(isGuess && upgrade.isDescribed) && !(tool.forces && reason === 'immutable-field'),
+      );
+      const found = upgrade.changed
+        .filter((key) => !isNewComponent(key, before, after) && !after.isOff(key))
+        .flatMap((key) => {
+          const claim = kept.findLast((each) => isInside(key, each.key));
+          const edit = { ...settings, upgrade, key, from: before.text(key), to: after.text(key), claim, hasData, tool };
+          const convention = usable.find((each) => each.key.test(key) && each.applies(edit));
+          return convention === undefined ? [] : [{ key, convention }];
+        });
+      const ofKeys = [...grouped(found, ({ convention }) => [convention.result]).values()].map((same) => {
+        const [{ reason, result, advice }, keys] = [same[0]?.convention as Convention, same.map(({ key }) => key)];
+        const kind = reason === 'read-at-start' ? 'old-configuration' : 'may-fail';
+        return inValues(upgrade, keys, { kind, reason, advice, text: `changes ${listed(keys, 2)} in its values. ${result}.` });
+      });
+      return [...(upgrade.isDescribed ? [] : switchedClaims(upgrade, claims)), ...ofKeys];
+    });
+}
+
+/** It was off, or the change brings its whole block together with the switch. */
+function isNewComponent(key: string, before: Values, after: Values): boolean {
+  const [top = ''] = key.split('.');
+  return (
+    before.isOff(key) ||
+    (before.at(top) === undefined && after.text(top, 'enabled') === 'true' && !/^(?:persist|service$|sentinel$)/.test(top))
+  );
+}
+
+function switchedClaims(upgrade: Upgrade, claims: Both<readonly ClaimBlock[]>): readonly Risk[] {
+  const { before, after } = both((side) => upgrade[side].read());
+  const isEdited = ({ key }: ClaimBlock): boolean =>
+    upgrade.changed.some((each) => isInside(each, key) || (each.endsWith('enabled') && isInside(key, parentOf(each))));
+  const without = (own: readonly ClaimBlock[], others: readonly ClaimBlock[]): readonly ClaimBlock[] =>
+    own.filter((each) => isEdited(each) && !others.some(({ key }) => key === each.key));
+  const [lost, gained] = [without(claims.before, claims.after), without(claims.after, claims.before)];
+  // A new version of a chart may only have moved the block.
+  if (lost.length > 0 && gained.length > 0 && before.version !== after.version) return [];
+  const about = (blocks: readonly ClaimBlock[], reason: string, text: (names: string) => string, advice: string): readonly Risk[] => {
+    const keys = blocks.map(({ key }) => key);
+    return keys.length === 0 ? [] : [inValues(upgrade, keys, { reason, advice, text: text(listed(keys, 2)) })];
+  };
+  const added = gained.filter(
+    (each) => mayBeTemplate(each, after) && !isNewComponent(keyOf(each.component, 'kind'), before.values, after.values),
+  );
+  const fate = rulesOf(upgrade.after.delivery).prunes ? 'it can be deleted with its data' : 'the pods start without its data';
+  const ofSet = lost.some((each) => mayBeTemplate(each, after) && !after.values.isOff(each.key))
+    ? ', and a StatefulSet rejects the upgrade'
+    : '';
+  return [
+    ...about(
+      lost,
+      'claim-deleted',
+      (names) => `no longer asks for a claim in ${names}. If the chart stops making that claim, ${fate}${ofSet}.`,
+      BACK_UP,
+    ),
+    ...about(
+      lost.length > 0 ? [] : added,
+      'immutable-field',
+      (names) => `now asks for a claim in ${names}. If that changes the claim templates of a StatefulSet, the upgrade is rejected.`,
+      ORPHAN,
+    ),
+  ];
+}
+
+function mayBeTemplate({ key, component }: ClaimBlock, settings: ReleaseSettings): boolean {
+  if (OF_OPERATOR.test(key)) return false;
+  return (
+    /ClaimTemplate/i.test(key) ||
+    (settings.chart !== 'app-template' && (workloadFactsOf(settings, component).kind ?? 'StatefulSet') === 'StatefulSet')
+  );
+}
+
+/** NaN unless both are quantities. */
+export function growthOf(from = '', to = ''): number {
+  return isQuantity(from) && isQuantity(to) ? compareQuantities(to, from) : NaN;
+}
+
+/** These read the data of the previous major version, but not that of an older or a newer one. */
+const STEPWISE = /(?:^|\/)(?:mongo(?:db)?|elasticsearch|opensearch)$/;
+
+function isOtherFormat(edit: Edit): boolean {
+  const { key } = edit;
+  const { before, after } = both((side) => {
+    const { values, chart } = edit[side];
+    const text = values.text(key) ?? '';
+    // Without a repository, the subchart or the chart names the image.
+    const named =
+      values.text(parentOf(key), 'repository') ??
+      key
+        .replace(/image.*/, '')
+        .split('.')
+        .at(-2) ??
+      chart;
+    const [image = '', tag = ''] = /tag$/i.test(key) ? [named, text] : text.replace(/@.*/, '').split(/:(?=[^:]*$)/);
+    return { image, major: Number.parseInt(tag, 10), postgres: postgresMajorOf(image, tag) };
+  });
+  if (before.postgres && after.postgres) return before.postgres !== after.postgres;
+  const step = before.image === after.image ? after.major - before.major : 0;
+  return STEPWISE.test(after.image) ? step < 0 || step > 1 : /(?:^|\/)(?:mysql|mariadb)$/.test(after.image) && step < 0;
+}

@@ -1,0 +1,85 @@
+// Finds the routes and custom resources whose link was whole, and whose target the change takes away: a Service, a port, an issuer or a store.
+import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
+import { createApplication } from '../../../../clients/application/application.ts';
+import type { Link } from '../../../../clients/application/model-types.ts';
+import { grouped, kindKeyOf } from '../../../../clients/application/surroundings.ts';
+import { valueAt } from '../../../../clients/kubectl/values.ts';
+import { rulesOf } from '../../../../clients/project/delivery/tool-rules.ts';
+import { objectNameOf } from '../../../try/trial.ts';
+import type { Entry } from '../../touched/entries.ts';
+import { idOf } from '../../watch/snapshot.ts';
+import { fieldName, titleOf, titlesOf } from '../../watch/words.ts';
+import { type Facts, inObject, nameOfEntry, type Risk } from '../risk.ts';
+import { fullNameOf } from '../values/conventions.ts';
+import { describedIn } from './described-objects.ts';
+
+interface Loss {
+  readonly before: KubeObject;
+  /** For a Service that only gets other ports. */
+  readonly after?: KubeObject | undefined;
+}
+
+const NAMED = /^(?:Service|Gateway|Middleware|AppProject|\w*(?:Issuer|SecretStore|Repository|TriggerAuthentication))$/;
+
+export function danglingLinks(facts: Facts): readonly Risk[] {
+  return lossesIn(facts).flatMap(({ before, after }) => {
+    const users = facts.after.mentioning(before.metadata.name).flatMap((entry) => {
+      const object = facts.after.stored(entry.value);
+      if (object === undefined || (kindKeyOf(object) === object.kind && !/^Ingress$|Route$/.test(object.kind))) return [];
+      const wholeWith = (target: KubeObject | undefined): readonly Link[] =>
+        target === undefined
+          ? []
+          : createApplication({ objects: [object, target], scope: 'files' })
+              .linksOf(object)
+              .filter(({ state, targets }) => state === 'whole' && targets.includes(target));
+      const kept = wholeWith(after);
+      return wholeWith(before).flatMap((link) => (kept.some(({ path }) => deepEqual(path, link.path)) ? [] : { entry, link }));
+    });
+    return [...grouped(users, ({ link }) => [after === undefined ? '' : `port ${link.part} of `])].map(([part, same]) => {
+      const { entry, link } = same[0] as { entry: Entry; link: Link };
+      const entries = [...new Set(same.map((each) => each.entry))];
+      const where = entries.length === 1 ? `names it in ${fieldName(entry.value, link.path)}` : 'name it';
+      return inObject(entry, link.path, {
+        reason: 'reference-lost',
+        others: [objectNameOf(before), ...entries.slice(1).map(nameOfEntry)],
+        text: `This change removes ${part}${titleOf(before)}, and ${titlesOf(entries)} still ${where}.`,
+        advice: 'Keep it, or update what names it',
+      });
+    });
+  });
+}
+
+function lossesIn(facts: Facts): readonly Loss[] {
+  const lossOf = (old: unknown, next?: unknown): readonly Loss[] => {
+    const [before, after] = [facts.before.stored(old), facts.after.stored(next)];
+    if (before === undefined || !NAMED.test(before.kind)) return [];
+    if (next !== undefined)
+      return after && !deepEqual(valueAt(before, ['spec', 'ports']), valueAt(after, ['spec', 'ports'])) ? [{ before, after }] : [];
+    return isStillMade(before, facts) ? [] : [{ before }];
+  };
+  return [
+    ...facts.deleted.flatMap(({ value }) => lossOf(value)),
+    ...facts.edits.flatMap(({ before, after }) => (before && after?.kind === 'Service' ? lossOf(before.value, after.value) : [])),
+    ...facts.upgrades.flatMap((upgrade) => {
+      const { before, after } = describedIn(upgrade, facts);
+      return before.flatMap(({ manifest }) => {
+        const next = after.find((each) => idOf(each.manifest) === idOf(manifest))?.manifest;
+        return deepEqual(manifest, next) || (next === undefined && !rulesOf(upgrade.after.delivery).prunes) ? [] : lossOf(manifest, next);
+      });
+    }),
+  ];
+}
+
+function isStillMade(object: KubeObject, { after }: Facts): boolean {
+  const { name, namespace } = object.metadata;
+  return (
+    after.named(objectNameOf(object)) !== undefined ||
+    after.releases.some(
+      (release) =>
+        release.namespace === (namespace ?? release.namespace) &&
+        (after.describedBy(release).some(({ manifest }) => idOf(manifest) === idOf(object)) ||
+          (object.kind === 'Service' && after.wholly(release) === undefined && name === fullNameOf(release))),
+    )
+  );
+}

@@ -1,0 +1,182 @@
+// Finds the values with which the new pods of a remote chart may not start: for a disk, a host port, their nodes or their user.
+import { rolloutBounds } from '../../../../api/apps/deployment/rollout-bounds.ts';
+import type { PersistentVolumeClaim } from '../../../../api/core/persistent-volume-claim/types.ts';
+import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
+import type { LabelSelector } from '../../../../api/shared/selectors/label-selector.ts';
+import { type Labels, matchesSelector } from '../../../../api/shared/selectors/selector.ts';
+import { listed } from '../../../../base/text/phrases.ts';
+import { mayBeAttached } from '../../../../clients/application/hazards/storage/claim-facts.ts';
+import { isMap, stringAt, valueAt } from '../../../../clients/kubectl/values.ts';
+import { readDocument } from '../../../../clients/kubectl/yaml-documents.ts';
+import { textsAt } from '../../../../clients/project/needs/survey.ts';
+import { itemsAt } from '../../../../clients/project/release.ts';
+import { both } from '../../touched/versions.ts';
+import type { Inventory } from '../inventory.ts';
+import { type Facts, inValues, type Risk, type Upgrade } from '../risk.ts';
+import { altersPods, CLAIM_KEY, claimBlocksOf, componentOf, workloadFactsOf } from '../values/conventions.ts';
+import type { ChartRelease, ReleaseSettings } from '../values/releases.ts';
+import { blocksAround, isInside, parentOf, Values } from '../values/values.ts';
+import { creationErrors, errorClause } from './validation.ts';
+
+const HOST_PORT = /(?:^|\.)(?:(?:ports\.[^.]+\.)?hostPort(?:\.enabled)?|hostNetwork)$/;
+const TERMS = 'nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms';
+/** Almost every node has the same value. */
+const USUAL_LABEL = /kubernetes\.io\/(?:os|arch)$/;
+
+export function podValues({ upgrades, after }: Facts): readonly Risk[] {
+  return upgrades.flatMap((upgrade) => [
+    ...(upgrade.isDescribed || upgrade.changed.length === 0
+      ? []
+      : [...heldDisks(upgrade, after), ...heldPorts(upgrade), ...invalidShapes(upgrade, after)]),
+    ...narrowedNodes(upgrade),
+    ...unknownUsers(upgrade),
+  ]);
+}
+
+/** The values or known defaults show that an old pod stops only when its successor is ready. */
+function surges(settings: ReleaseSettings, component: string): boolean {
+  const { kind, strategy, maxSurge, maxUnavailable = '25%' } = workloadFactsOf(settings, component);
+  if (kind === 'DaemonSet') return strategy !== 'OnDelete' && Number.parseInt(maxSurge ?? '0', 10) > 0;
+  const replicas = Number(settings.values.matching(/^(?:deployment\.)?replica(?:s|Count)$/, component)[0]?.value ?? 1);
+  const bound = (text: string): string | number => (text.endsWith('%') ? text : Number(text));
+  const rollingUpdate = { maxSurge: bound(maxSurge ?? '25%'), maxUnavailable: bound(maxUnavailable) };
+  return (
+    kind === 'Deployment' &&
+    strategy === 'RollingUpdate' &&
+    replicas > 0 &&
+    rolloutBounds({ type: strategy, rollingUpdate }, replicas).unavailable === 0
+  );
+}
+
+function heldDisks(upgrade: Upgrade, inventory: Inventory): readonly Risk[] {
+  const settings = upgrade.after.read();
+  const { values } = settings;
+  const { namespace } = upgrade.after;
+  const blocksIn = (all: Values): readonly string[] => [
+    ...claimBlocksOf(all).map(({ key }) => key),
+    ...all.matching(CLAIM_KEY).flatMap(({ key, value }) => (value ? parentOf(key) : [])),
+  ];
+  const old = blocksIn(upgrade.before.read().values);
+  return blocksIn(values).flatMap((block) => {
+    const component = componentOf(block);
+    const keys = upgrade.changed.filter((key) => altersPods(key, component));
+    if (keys.length === 0 || !old.includes(block) || !surges(settings, component)) return [];
+    if (values.at(component, 'nodeSelector.kubernetes.io/hostname') !== undefined) return [];
+    const { around } = inventory.modelOf(namespace);
+    const name = values.text(block, 'existingClaim');
+    const accessModes = [values.text(block, 'accessMode') ?? values.text(block, 'accessModes.0') ?? 'ReadWriteOnce'];
+    const storageClassName = values.text(block, 'storageClass') ?? values.text(block, 'storageClassName');
+    const [claim] =
+      name === undefined
+        ? [{ metadata: {}, spec: { accessModes, storageClassName } } as unknown as PersistentVolumeClaim]
+        : around.named<PersistentVolumeClaim>({ kind: 'PersistentVolumeClaim', namespace, name });
+    if (!claim?.spec.accessModes?.every((mode) => mode.startsWith('ReadWriteOnce')) || !mayBeAttached(claim, around)) return [];
+    const text = `replaces pods for ${listed(keys, 2)}, and the claim in ${block} is ReadWriteOnce. In the chart's usual rolling update, the old pod holds that disk, so a new pod on another node hangs.`;
+    return inValues(upgrade, keys, { reason: 'disk-blocks-update', text, advice: 'Set the strategy Recreate in the values' });
+  });
+}
+
+function heldPorts(upgrade: Upgrade): readonly Risk[] {
+  const { before, after } = both((side) => upgrade[side].read());
+  const held = after.values.matching(HOST_PORT).filter(({ key, value }) => Number(value) > 0 && before.values.at(key) === value);
+  return [...new Set(held.map(({ key }) => key.replace(HOST_PORT, '')))].flatMap((component) => {
+    const keys = upgrade.changed.filter((key) => altersPods(key, component));
+    if (keys.length === 0 || !surges(after, component)) return [];
+    const way = workloadFactsOf(after, component).kind === 'DaemonSet' ? '' : ', unless another node is free';
+    const text = `replaces pods for ${listed(keys, 2)}, and they use host ports. If the chart starts the new pod first, as its update strategy says, that pod stays Pending${way}.`;
+    return inValues(upgrade, keys, {
+      reason: 'no-room-for-update',
+      text,
+      advice: "Set maxSurge: 0 and maxUnavailable: 1 in the chart's update strategy",
+    });
+  });
+}
+
+/** Charts copy these blocks into a pod as they are. */
+function invalidShapes(upgrade: Upgrade, { version }: Inventory): readonly Risk[] {
+  const errorsOf = (key: string, value: unknown) => {
+    const container = { name: 'main', image: 'main' };
+    const spec = key.endsWith('resources')
+      ? { containers: [{ ...container, resources: value }] }
+      : { containers: [container], tolerations: value };
+    return creationErrors({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'pod', namespace: 'default' }, spec }, version);
+  };
+  return upgrade.after
+    .read()
+    .values.matching(/(?:^|\.)(?:resources|tolerations)$/)
+    .flatMap(({ key, value }) => {
+      const keys = upgrade.changed.filter((each) => isInside(each, key));
+      // In values, null removes a default.
+      if (keys.length === 0 || /null|\{\{|"storage"/.test(JSON.stringify(value))) return [];
+      const [error] = errorsOf(key, value);
+      if (error === undefined || errorsOf(key, upgrade.before.read().values.at(key)).length > 0) return [];
+      const text = `has invalid ${key}: ${errorClause(error)}. If the chart copies that into a pod, the upgrade is rejected.`;
+      return inValues(upgrade, keys, { reason: 'invalid', text, advice: '' });
+    });
+}
+
+/** From the values, or from the patches of a post-renderer. */
+function nodeTermsOf(release: ChartRelease, component: string): readonly unknown[] {
+  const patches = textsAt(release.owner?.object.value, 'spec.postRenderers.*.kustomize.patches.*.patch');
+  const patched = patches.flatMap((text) => new Values(valueAt(readDocument(text), ['value'])).matching(/\.nodeSelectorTerms$/));
+  return itemsAt(patched[0]?.value ?? release.read().values.at(component, 'affinity', TERMS), []);
+}
+
+function narrowedNodes(upgrade: Upgrade): readonly Risk[] {
+  return upgrade.after
+    .read()
+    .values.matching(/(?:^|\.)nodeSelector$/)
+    .flatMap(({ key, value: labels }) => {
+      const terms = both((side) => nodeTermsOf(upgrade[side], parentOf(key)));
+      const isKept = deepEqual(upgrade.before.read().values.at(key), labels);
+      if (!isMap(labels) || terms.after.length === 0 || (isKept && deepEqual(terms.before, terms.after))) return [];
+      const lists = terms.after.map((term) =>
+        itemsAt(term, ['matchExpressions']).filter((each) => Array.isArray(valueAt(each, ['values']) ?? [])),
+      );
+      const isSet = (expression: unknown): boolean => (stringAt(expression, 'key') ?? '') in labels;
+      const fits = (list: readonly unknown[]): boolean =>
+        matchesSelector({ matchExpressions: list.filter(isSet) } as LabelSelector, labels as Labels);
+      const warn = (text: string): Risk =>
+        inValues(upgrade, [key], { reason: 'no-node-fits', text, advice: 'Remove the nodeSelector or the affinity' });
+      if (!lists.some(fits))
+        return warn(`has a node affinity that contradicts its ${key}. If the chart sets both, the new pods stay Pending.`);
+      const own = Object.keys(labels).filter((label) => !USUAL_LABEL.test(label));
+      const added = lists
+        .flat()
+        .flatMap((each) => (!isSet(each) && stringAt(each, 'operator') === 'In' ? (stringAt(each, 'key') ?? []) : []))
+        .filter((label) => !USUAL_LABEL.test(label));
+      if (!isKept || terms.before.length > 0 || own.length === 0 || added.length === 0) return [];
+      return warn(
+        `gains a node affinity for ${listed([...new Set(added)])}, and keeps ${listed(own)} in ${key}. The new pods stay Pending unless a node matches both.`,
+      );
+    });
+}
+
+function unknownUsers(upgrade: Upgrade): readonly Risk[] {
+  const { before, after } = both((side) => upgrade[side].read().values);
+  const lacksUser = (values: Values, key: string): boolean => {
+    const holder = parentOf(parentOf(key)).replace(/(?:^|\.)(?:defaultPodOptions|pod)$/, '');
+    const users = [
+      ...values.matching(/\.runAsUser$/, holder),
+      ...blocksAround(holder).flatMap((block) =>
+        values.matching(/^(?:(?:defaultPodOptions|pod|global)\.)?\w*securityContext\.runAsUser$/i, block),
+      ),
+    ];
+    return values.text(key) === 'true' && !users.some(({ value }) => Number(value) > 0);
+  };
+  if (!upgrade.changed.some((key) => /\.runAs(?:NonRoot|User)$/.test(key))) return [];
+  const keysIn = (values: Values): readonly string[] =>
+    values
+      .matching(/securityContext\.runAsNonRoot$/i)
+      .map(({ key }) => key)
+      .filter((key) => lacksUser(values, key));
+  const old = keysIn(before);
+  const all = keysIn(after);
+  // With as many as before, the setting has only moved.
+  if (all.length <= old.length) return [];
+  const keys = all.filter((key) => !old.includes(key));
+  const text = `now has ${listed(keys, 2)} without a non-root runAsUser. Its containers cannot start, unless the image${upgrade.isDescribed ? '' : ' or the chart'} sets a numeric user.`;
+  return [
+    inValues(upgrade, keys, { reason: 'root-with-run-as-non-root', text, advice: 'Set runAsUser to a user that the image supports' }),
+  ];
+}
