@@ -12,6 +12,7 @@ import type { RenderedSource } from '../sources/source-types.ts';
 import type { ProjectConfig } from './config/config-types.ts';
 import type { Delivery, ToolChoice } from './delivery/delivery-types.ts';
 import type { Declared } from './gitops/declared.ts';
+import type { ResourceSet } from './gitops/resource-sets.ts';
 import type { Need } from './needs/need-types.ts';
 import type { ReleaseChoice } from '../../api/shared/releases/choice.ts';
 
@@ -38,6 +39,8 @@ export interface ProjectRequest extends ReleaseChoice {
   readonly renderings?: SharedRenderings | undefined;
   /** The files, overlays and charts of the versions that the user has not chosen. */
   readonly without?: readonly string[] | undefined;
+  /** The folders of the overlays that are built without their failing steps. */
+  readonly lenientBuilds?: readonly string[] | undefined;
   /** The whole repository is searched for the Flux or Argo CD objects that apply the named files. */
   readonly findsTool?: boolean | undefined;
   /** For `kubelab run`: nothing gets a stand-in, and a folder's files are applied as kubectl applies them. */
@@ -131,6 +134,8 @@ export interface ProjectApplication {
   /** If it is delivered: the file or folder with the first of the objects that lead to it. */
   readonly entryPoint?: string;
   readonly owner?: Owner | undefined;
+  /** A whole sentence, if the files do not show that it is deployed in this way. */
+  readonly assumption?: string;
   /** With that of its parts. */
   readonly leftOut: readonly LeftOut[];
 }
@@ -198,6 +203,10 @@ export interface RenderedPart extends PartFacts {
   readonly set?: readonly string[] | undefined;
   /** The file that was added because it has the values that the chart requires. */
   readonly guessedValues?: string | undefined;
+  /** Their objects are among its documents. */
+  readonly resourceSets?: readonly ResourceSet[];
+  /** The variables that Flux replaces with nothing, each with the text of its document. */
+  readonly emptied?: readonly { readonly name: string; readonly document: string; readonly place: Place }[];
 }
 
 export interface FilePlace extends Place {
@@ -225,6 +234,8 @@ export interface LeftOut {
   readonly text: string;
   /** In the words of helm or kustomize. */
   readonly message?: string;
+  /** It is a generator of Applications. */
+  readonly hidesOwners?: true;
   /** What `check` makes of it. Absent if the files are right as they are. */
   readonly report?: 'unchecked' | 'warning';
 }

@@ -13,6 +13,7 @@ import { fileEffects, isReadable, restsOnMadeUpValue, skipsOtherTemplates } from
 import { withArgoForHooks, withHelm3, withHelm4Rejection } from './run/guessed-tool.ts';
 import { OldVersions } from './run/old-versions.ts';
 import { newNeeds, type Sides } from './run/needs.ts';
+import { withOwnerEffects } from './run/owner-effects.ts';
 import { type Plan, runChange } from './run/run-change.ts';
 import { touchedBy } from './touched/touched.ts';
 import type { ApplicationPair, TouchedEnvironment } from './touched/touched-types.ts';
@@ -29,7 +30,8 @@ export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
   for (const environment of touched.environments) {
     const tried = await tryEnvironment(withArgoForHooks(environment) ?? environment, request);
     if (typeof tried === 'string') return { type: 'refused', errors: [tried] };
-    const report = withRemoteEffects(tried, environment.wholes, request);
+    const whole = withOwnerEffects(withRemoteEffects(tried, environment.wholes, request), environment, request);
+    const report = { ...whole, outcome: outcomeOf([whole]) };
     request.onReport?.(report);
     environments.push(report);
   }
@@ -117,8 +119,8 @@ async function tryEnvironment(environment: TouchedEnvironment, request: ChangeRe
   };
 }
 
-function withTool({ name, parts }: ProjectApplication): EnvironmentReport['applications'][number] {
-  return { name, tool: [...new Set(parts.map((part) => TOOL_NAMES[deliveryOf(part).tool]))].join(' and ') };
+function withTool({ name, owner, parts }: ProjectApplication): EnvironmentReport['applications'][number] {
+  return { name: owner?.object.name ?? name, tool: [...new Set(parts.map((part) => TOOL_NAMES[deliveryOf(part).tool]))].join(' and ') };
 }
 
 function bystandersIn(release: Release, applied: readonly ApplicationPair[]): (manifest: KubeObject) => boolean {

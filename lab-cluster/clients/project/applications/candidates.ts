@@ -1,5 +1,5 @@
 // Renders what the search has found, follows its Flux and Argo CD objects, and drops what another application contains.
-import { entryFileOf } from '../../sources/source-of.ts';
+import { entryFileOf, kustomizationIn } from '../../sources/source-of.ts';
 import { foldersAbove } from '../../manifests/warnings/folders.ts';
 import { DECLARING } from '../gitops/declared.ts';
 import { createFollower } from '../gitops/follow.ts';
@@ -31,13 +31,39 @@ export function candidatesOf(reading: Reading, seeds: readonly Seed[]): readonly
     const top: Candidate = { name, path, seed, parts: [partOf(reading, seed)], declared: [], children: [], leftOut: [] };
     if (isFolder) follow(top);
     const delivered = top.children.flatMap(familyOf).flatMap(pathsOf);
+    const others = (): readonly Candidate[] =>
+      [...found].flatMap(([each, other]) => (each.isUnused || isContained(each) || isSample(each) ? [] : other));
+    const isRoot = seed.isUnused === true && delivered.length > 0 && isAppliedByHand(reading, seed, new Set(delivered), others());
     // An example that uses a chart does not take its place.
-    const isUser = !seed.isUnused && (setting !== undefined || !hasOwn || !isSample(seed));
+    const isUser = (isRoot || !seed.isUnused) && (setting !== undefined || !hasOwn || !isSample(seed));
     for (const file of [...pathsOf(top), ...delivered]) if (isUser) users.set(file, seed);
     // Flux's own Kustomization applies the folder that contains it.
-    found.set(seed, delivered.includes(entryOf(seed)) ? { ...top, parts: [] } : top);
+    const own = isRoot ? { ...top, seed: { ...seed, isUnused: false } } : top;
+    found.set(seed, delivered.includes(entryOf(seed)) ? { ...own, parts: [] } : own);
   }
   return seeds.flatMap((seed) => (isContained(seed) ? [] : (found.get(seed) ?? [])));
+}
+
+/** No kustomization lists the first Application. It applies what would stand alone without it, and no other root is left beside it. */
+function isAppliedByHand(
+  { files, config }: Reading,
+  { path, source }: Seed,
+  delivered: ReadonlySet<string>,
+  others: readonly Candidate[],
+): boolean {
+  if (source !== undefined || config.applications.length > 0) return false;
+  const isCommentedOut = (folder: string): boolean => {
+    const file = kustomizationIn(folder, files);
+    const entries = file === undefined ? undefined : files.text(file)?.match(/(?<=^ *# *- +(?:\.\/)?)\S+/gm);
+    return entries?.some((entry) => `${folder}/${entry}` === path) === true;
+  };
+  const isCovered = ({ seed }: Candidate): boolean =>
+    delivered.has(seed.source === undefined ? seed.path : entryFileOf(seed.source, files));
+  return (
+    others.some(isCovered) &&
+    others.every((each) => each.children.length === 0 || isCovered(each)) &&
+    !foldersAbove(path).some(isCommentedOut)
+  );
 }
 
 function pathsOf({ parts }: Candidate): readonly string[] {

@@ -5,6 +5,7 @@ import { stringAt, valueAt } from '../../kubectl/values.ts';
 import { readDocument } from '../../kubectl/yaml-documents.ts';
 import { splitDocuments } from '../../kubectl/yaml-text.ts';
 import { entryFileOf } from '../../sources/source-of.ts';
+import type { ResourceSet } from '../gitops/resource-sets.ts';
 import type { Part } from '../project-types.ts';
 import { filledText } from '../values/fills.ts';
 
@@ -33,6 +34,10 @@ export function inputsOf(part: Part): readonly string[] {
 /** Its only file, its Chart.yaml or its kustomization. */
 export function entryOf(part: Part): string {
   return 'rendered' in part ? entryFileOf(part.rendered.source, part.files) : part.path;
+}
+
+export function resourceSetsOf(part: Part): readonly ResourceSet[] {
+  return 'rendered' in part ? (part.resourceSets ?? []) : [];
 }
 
 function allDocumentsOf(part: Part): Documents {

@@ -7,10 +7,11 @@ import { sealedFiles } from '../../sources/project-files.ts';
 import type { RenderOptions } from '../../sources/source-types.ts';
 import { cached } from '../files/listing.ts';
 import { isKeptOut } from '../files/patterns.ts';
+import { type ResourceSet, resourceSetIn } from '../gitops/resource-sets.ts';
 import { leftOut, leftOutOfBuild } from '../left-out.ts';
 import type { Fill, LeftOut, ManifestPart, RenderedPart } from '../project-types.ts';
 import { filledDocument } from '../values/fills.ts';
-import { fillsIn, hasTemplateLogic, type Variables } from '../values/placeholders.ts';
+import { emptiedIn, fillsIn, hasTemplateLogic, type Variables } from '../values/placeholders.ts';
 import { nameIn, type Reading, type Seed } from './reading.ts';
 import { isKeptOfVendored, isVendored } from './vendored.ts';
 import { onlyBuiltInOf } from '../../../api/custom/catalog-for.ts';
@@ -54,6 +55,8 @@ export function overlayPart(reading: Reading, path: string, { namespace, variabl
   const files = build === undefined ? reading.files : sealedFiles(reading.files, root);
   const gaps: LeftOut[] = [];
   const vendored = new Set<string>();
+  const resourceSets: ResourceSet[] = [];
+  const emptied: NonNullable<RenderedPart['emptied']>[number][] = [];
   const isCopy = cached((file: string) => request.isLiteral !== true && isVendored(files.text(file) ?? ''));
   const rewrite = ({ documents: built, failures, unknown }: Rendering): Rendering => {
     gaps.push(...unknown.map(leftOutOfBuild));
@@ -65,7 +68,11 @@ export function overlayPart(reading: Reading, path: string, { namespace, variabl
         return isKeptOfVendored(/^kind: (\w+)/m.exec(document.text)?.[1]) || isInvalid(filled.text, reading) ? [filled] : [];
       }
       gaps.push(...standInsOf(fills, ({ start, end }) => document.originOf(start, end).place));
-      return [filled];
+      for (const { name, start, end } of variables === undefined ? [] : emptiedIn(document.text, variables))
+        emptied.push({ name, document: filled.text, place: document.originOf(start, end).place });
+      const set = build && resourceSetIn(filled);
+      if (set !== undefined) resourceSets.push(set);
+      return [filled, ...(set?.documents ?? [])];
     });
     // kustomize cannot parse `{{ name }}`, so a pipeline must fill it before the build.
     const place = failures.find(({ message }) => message.includes('invalid map key'))?.origin?.place;
@@ -75,10 +82,10 @@ export function overlayPart(reading: Reading, path: string, { namespace, variabl
   };
   const rendered = reading.reader().render({ type: 'overlay', path }, files, {
     namespace: namespace ?? request.namespace ?? reading.config.namespace,
-    build: { ...build, isKeptOut: (file) => isKeptOut(files, root, file) },
+    build: { ...build, isLenient: request.lenientBuilds?.includes(path) === true, isKeptOut: (file) => isKeptOut(files, root, file) },
     rewrite,
   });
-  return { rendered, files, namespace, variables, leftOut: gaps, vendored: [...vendored] };
+  return { rendered, files, namespace, variables, leftOut: gaps, vendored: [...vendored], resourceSets, emptied };
 }
 
 /** The user's patch can break an object of another project, and that error must show. */

@@ -41,7 +41,8 @@ function applicationsOf(reading: Reading, all: readonly Candidate[]): readonly P
     const first = members[0] as Candidate;
     if (members.length > 1) return first.seed.setting?.name ?? nameIn(reading, commonFolderOf(members.map(({ path }) => path)));
     // Each cluster has its own `apps`.
-    return first.parent !== undefined && uses.get(first.name)?.length !== 1 ? nameIn(reading, first.path) : first.name;
+    const isShared = uses.get(first.name)?.some((other) => other !== first && other.skipped?.reason !== 'unused');
+    return first.parent !== undefined && isShared ? nameIn(reading, first.path) : first.name;
   };
   const names = new Map(groups.flatMap((members) => [nameOf(members)].flatMap((name) => members.map((each) => [each, name] as const))));
   const main = filled.find(({ skipped }) => skipped === undefined);

@@ -1,5 +1,5 @@
 // Tests the rules of Argo CD and Flux, and those between units. testing/tool-comparison/ covers kubectl and Helm.
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { ClusterApi } from '../../../cluster/inputs/cluster-api.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import {
@@ -17,6 +17,7 @@ import { Installer } from '../installer.ts';
 import { releaseOf } from '../release.ts';
 import { deliveryOf } from './detect.ts';
 import type { DeliverOptions, Step } from './step-types.ts';
+import { Writer } from './writer.ts';
 
 type Row = readonly [behaviour: string, before: Texts, after: Texts, steps: string, options?: DeliverOptions];
 
@@ -69,6 +70,8 @@ describe('Argo CD', () => {
     'root/app.yaml':
       files['root/app.yaml']?.replace('metadata:', 'metadata:\n  finalizers: [resources-finalizer.argocd.argoproj.io]') ?? '',
   });
+  const ignoring = (text: string, rule: object): Texts =>
+    app(text, ['RespectIgnoreDifferences=true'], { ignoreDifferences: [{ kind: 'ConfigMap', ...rule }] });
   const replaced = option('b', 'Force=true,Replace=true');
   const installHook = settings('b', 'a', { 'helm.sh/hook': 'post-install' });
   const boat = manifest('example.com/v1', 'Boat', 'ferry');
@@ -137,17 +140,20 @@ describe('Argo CD', () => {
       app(`${newA}typo: 1\n${option('b', 'ServerSideApply=true')}typo: 1\n`),
       'a updated, b rejected',
     ],
+    ['ignores an unknown sync option', app(a + b), app(newA + option('b', 'Future=true'), ['Past=true']), 'a updated, b updated'],
+    ['skips an ignored change', app(a), ignoring(newA + b, { jsonPointers: ['/data'] }), 'a not applied (ignored fields), b created'],
     [
-      'judges no object with an unknown option',
-      app(a + b),
-      app(newA + option('b', 'Future=true')),
-      'a updated, b not judged (Future=true)',
+      'keeps an ignored field in a write',
+      app(fixed('1')),
+      ignoring(fixed('2', KEEP), { jqPathExpressions: ['.["data"]'] }),
+      'fixed updated',
     ],
+    ['ignores nothing in another group', app(a), ignoring(newA, { group: 'apps', jsonPointers: ['/data'] }), 'a updated'],
     [
-      'judges no object with ignored differences',
-      app(a),
-      app(newA + b, ['RespectIgnoreDifferences=true'], { ignoreDifferences: [{ kind: 'ConfigMap', name: 'a' }] }),
-      'a not judged (RespectIgnoreDifferences=true), b created',
+      'judges only what a filter of jq cannot reach',
+      app(a + b),
+      ignoring(newA + settings('b', 'a', KEEP), { jqPathExpressions: ['.data | select(.x)'] }),
+      'a not judged (ignoreDifferences), b updated',
     ],
     ['leaves the objects of a removed Application', app(a), {}, 'a left behind (unit removed)'],
     [
@@ -214,6 +220,18 @@ describe('Argo CD', () => {
     );
     const steps = await stepsOf({}, app(invalid + hooks.join('')));
     expect(steps.flatMap((step) => (step.type === 'hook' && step.before ? [step.object?.name] : []))).toEqual(['succeeded']);
+  });
+
+  test.each([
+    ['', 'Foreground'],
+    ['/background', 'Background'],
+  ])('cascades as the finalizer with "%s" says, and not as it prunes', async (suffix, propagation) => {
+    const files = finalized(app(a, ['PrunePropagationPolicy=orphan']));
+    const deletion = vi.spyOn(Writer.prototype, 'delete');
+    await stepsOf({ ...files, 'root/app.yaml': files['root/app.yaml']?.replace('.io]', `.io${suffix}]`) ?? '' }, {});
+    const policies = deletion.mock.calls.map(([, policy]) => policy);
+    deletion.mockRestore();
+    expect(policies).toEqual([propagation]);
   });
 
   test('lets 2 seconds pass between waves', async () => {
@@ -316,6 +334,15 @@ describe('a Flux HelmRelease', () => {
       release(broken, { upgrade: { remediation: { retries: 1 } } }),
       'web created, b deleted, web not ready, b created, web deleted (rolled back)',
     ],
+    ...[false, true].map((disableHooks): Row => {
+      const hook = settings('b', 'a', { 'helm.sh/hook': 'pre-rollback' });
+      return [
+        `rolls back with rollback.disableHooks: ${disableHooks}`,
+        release(fixed('1') + hook),
+        release(fixed('2') + hook, { upgrade: { remediation: { retries: 1 }, disableHooks: !disableHooks }, rollback: { disableHooks } }),
+        disableHooks ? 'fixed rejected' : 'fixed rejected, b hook (pre-rollback succeeded)',
+      ];
+    }),
     ['uninstalls first for a new release name', release(a), release(a, { releaseName: 'other' }), 'a deleted (unit removed), a created'],
     [
       'uninstalls first for a new chart name',

@@ -77,6 +77,10 @@ export interface DeliveryOptions {
   readonly storageNamespace?: string;
   /** Those of an Application, which are the defaults of its objects. */
   readonly syncOptions?: readonly string[];
+  /** A change in these fields makes no difference for `skipsUnchanged`. */
+  readonly ignoredFields?: readonly IgnoredField[];
+  /** A write leaves their live values as they are. */
+  readonly keepsIgnoredFields?: boolean;
   readonly onFailure?: 'stay' | 'clean up' | 'roll back' | 'uninstall';
   /** The unit is not applied if one of these fails. */
   readonly dependsOn?: readonly Unit[];
@@ -89,11 +93,20 @@ export interface DeliveryOptions {
 }
 
 export interface UnmodelledOption {
-  /** As the user wrote it, such as `RespectIgnoreDifferences=true` or `spec.postRenderers`. */
+  /** As the user wrote it, such as `Force=true` or `spec.postRenderers`. */
   readonly name: string;
   readonly place?: Place | undefined;
   /** Only objects that match one of these are affected. Default: all. */
   readonly targets?: readonly Target[] | undefined;
+}
+
+export interface IgnoredField extends Target {
+  readonly group: string;
+  readonly namespace: string | undefined;
+  /** The step `[]` means each item of a list. */
+  readonly path: readonly string[];
+  /** False if only some unknown fields below the path are ignored. */
+  readonly isExact: boolean;
 }
 
 export interface Target {

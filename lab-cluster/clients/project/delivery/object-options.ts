@@ -40,10 +40,6 @@ const ARGO_EVENTS = new Map([
   ['post-delete', 'PostDelete'],
 ]);
 
-/** The sync options that are modelled, or that change nothing here. */
-export const KNOWN_SYNC_OPTION =
-  /^(?:(?:Prune|Delete|PruneLast|Replace|Force|ServerSideApply|ServerSideDiff|Validate|SkipDryRunOnMissingResource|CreateNamespace|ApplyOutOfSyncOnly|RespectIgnoreDifferences|FailOnSharedResource|ClientSideApplyMigration)=(?:true|false)|(?:Prune|Delete)=confirm|PrunePropagationPolicy=(?:foreground|background|orphan))$/;
-
 /** Tools read some options from the live object, too. */
 export function optionsOf(object: unknown, rules: ToolRules, live?: unknown): ObjectOptions {
   return { kubectl: () => ({ inherits: ['kubectl'] }), helm, argocd, flux }[rules.family](object, rules, live);
@@ -115,7 +111,7 @@ function argocd(object: unknown, rules: ToolRules, live: unknown): ObjectOptions
     stopsCascade: chosen('Delete', 'false') ?? ofHelm.stopsCascade,
     asksBeforePruning: chosen('Prune', 'confirm'),
     asksBeforeCascade: chosen('Delete', 'confirm'),
-    unmodelled: forces && write === 'server' ? 'Force=true with ServerSideApply=true' : own.find((each) => !KNOWN_SYNC_OPTION.test(each)),
+    unmodelled: forces && write === 'server' ? 'Force=true with ServerSideApply=true' : undefined,
   };
 }
 

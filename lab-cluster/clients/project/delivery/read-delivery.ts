@@ -1,9 +1,11 @@
 // Reads the options of an Application, a Kustomization or a HelmRelease.
 import { parseDurationMs } from '../../../base/text/duration.ts';
+import { kindsWithPods } from '../../application/workload.ts';
 import { stringAt, valueAt } from '../../kubectl/values.ts';
 import type { Declared } from '../gitops/declared.ts';
 import type { Delivery, DeliveryOptions, Target, Unit, UnmodelledOption } from './delivery-types.ts';
-import { KNOWN_SYNC_OPTION, optionsOf, withCommonMetadata } from './object-options.ts';
+import { ignoredFieldsOf } from './ignored-fields.ts';
+import { optionsOf, withCommonMetadata } from './object-options.ts';
 import { rulesOf } from './tool-rules.ts';
 
 type Read = Pick<Delivery, 'tool' | 'options' | 'unmodelled' | 'generator'>;
@@ -56,22 +58,20 @@ function application(object: Declared): Read {
   const syncOptions = object.list(...policy, 'syncOptions').map(String);
   const has = (option: string): boolean => syncOptions.includes(option);
   const { generator } = object;
-  const ignored = object.list('spec', 'ignoreDifferences').map(targetOf);
-  const unmodelled = syncOptions.flatMap((name, index): readonly UnmodelledOption[] => {
-    const option = (): UnmodelledOption => ({ name, place: object.placeOf(...policy, 'syncOptions', index) });
-    if (!KNOWN_SYNC_OPTION.test(name) || name === 'Force=true') return [option()];
-    return ignored.length > 0 && /^(?:RespectIgnoreDifferences|ApplyOutOfSyncOnly)=true$/.test(name)
-      ? [{ ...option(), targets: ignored }]
-      : [];
-  });
+  // Argo CD looks for the options that it knows, so any other one does nothing.
+  const unmodelled: UnmodelledOption[] = has('Force=true')
+    ? [{ name: 'Force=true', place: object.placeOf(...policy, 'syncOptions', syncOptions.indexOf('Force=true')) }]
+    : [];
   const labels = [...policy, 'managedNamespaceMetadata', 'labels'];
   if (has('CreateNamespace=true') && (object.text(...labels, 'pod-security.kubernetes.io/enforce') ?? 'privileged') !== 'privileged')
-    unmodelled.push(object.option(...labels));
+    unmodelled.push({ ...object.option(...labels), targets: kindsWithPods.map((kind) => ({ kind })) });
   const finalizers = object.list('metadata', 'finalizers').map(String);
   if (generator !== undefined && finalizers.length === 0 && generator.at(...policy, 'preserveResourcesOnDeletion') !== true)
     finalizers.push(FINALIZER);
   const options: DeliveryOptions = {
     syncOptions,
+    ignoredFields: object.list('spec', 'ignoreDifferences').flatMap(ignoredFieldsOf),
+    keepsIgnoredFields: has('RespectIgnoreDifferences=true'),
     prunes: object.at(...policy, 'automated', 'prune') === true && object.at(...policy, 'automated', 'enabled') !== false,
     allowsEmpty: object.at(...policy, 'automated', 'allowEmpty') === true,
     propagation: PROPAGATIONS.find((name) => has(`PrunePropagationPolicy=${name.toLowerCase()}`)) ?? 'Foreground',

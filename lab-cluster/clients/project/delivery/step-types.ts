@@ -62,7 +62,10 @@ export type StepResult =
       readonly before?: KubeObject | undefined;
     }
   /** Only for an object whose manifest is new, changed or removed. `ignored`: an annotation tells the tool to skip it. */
-  | { readonly type: 'not applied'; readonly why: 'earlier failure' | 'dependency' | 'suspended' | 'crds' | 'ignored' | 'install hook' }
+  | {
+      readonly type: 'not applied';
+      readonly why: 'earlier failure' | 'dependency' | 'suspended' | 'crds' | 'ignored' | 'ignored fields' | 'install hook';
+    }
   | {
       readonly type: 'hook';
       /** In the tool's words, such as `pre-upgrade` or `PreSync`. */

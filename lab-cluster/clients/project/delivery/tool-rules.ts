@@ -67,6 +67,8 @@ const kubectl: ToolRules = {
   isSuspended: false,
   dependsOn: [],
   syncOptions: [],
+  ignoredFields: [],
+  keepsIgnoredFields: false,
   commonMetadata: {},
   needsNewInputs: false,
   recreatesBindings: false,

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isEqual } from '../../kubectl/values.ts';
 import { type Batch, unitKey, type Version } from './batches.ts';
 import type { Unit, UnmodelledOption } from './delivery-types.ts';
+import { withValuesOf } from './ignored-fields.ts';
 import { isTarget, type Item } from './items.ts';
 import { causesOf, refusalOf } from './refusal.ts';
 import type { DeliverOptions, Step, StepResult } from './step-types.ts';
@@ -104,6 +105,30 @@ export class UnitRun {
     return !isEqual(sent, (this.inventory.get(id) ?? (this.other(unit) ? undefined : item))?.sent);
   }
 
+  /** The object changes, and the tool overlooks all of that. */
+  ignoresChange(item: Item): boolean {
+    const { keepsIgnoredFields, skipsUnchanged, ignoredFields } = this.rules;
+    if (ignoredFields.length === 0 || !(keepsIgnoredFields || skipsUnchanged) || item.options.hook !== undefined) return false;
+    const old = this.inventory.get(item.id)?.sent;
+    return old !== undefined && this.differs(item) && isEqual(old, this.withIgnoredFieldsOf(old, item.sent));
+  }
+
+  withIgnoredFieldsOf<T>(live: unknown, manifest: T): T {
+    return withValuesOf(
+      live,
+      manifest,
+      this.rules.ignoredFields.filter(({ isExact }) => isExact),
+    );
+  }
+
+  #mayIgnoreChange({ id, sent }: Item): boolean {
+    const { keepsIgnoredFields, skipsUnchanged, ignoredFields } = this.rules;
+    const old = this.inventory.get(id)?.sent;
+    if (old === undefined || ignoredFields.every(({ isExact }) => isExact)) return false;
+    const atMost = withValuesOf(old, sent, ignoredFields);
+    return !isEqual(atMost, this.withIgnoredFieldsOf(old, sent)) && (keepsIgnoredFields || (skipsUnchanged && isEqual(atMost, old)));
+  }
+
   /** Undefined for this run's own unit. */
   other(unit: Unit | undefined): Unit | undefined {
     return unit && unitKey(unit) !== unitKey(this.batch.delivery.unit) ? unit : undefined;
@@ -112,7 +137,7 @@ export class UnitRun {
   /** A first installation writes every object, so that its caller can judge them all. */
   unmodelled(item: Item): UnmodelledOption | undefined {
     if (this.round.number === 1) return undefined;
-    const name = item.options.unmodelled;
+    const name = item.options.unmodelled ?? (this.#mayIgnoreChange(item) ? 'ignoreDifferences' : undefined);
     return name === undefined ? this.batch.delivery.unmodelled.find(({ targets }) => isTarget(item, targets)) : { name };
   }
 }

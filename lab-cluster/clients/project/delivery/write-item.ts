@@ -33,6 +33,7 @@ export async function prepare(run: UnitRun, item: Item): Promise<Pending | undef
   // The fields of a stand-in say nothing about the real object.
   writing.forcesConflicts ||= round.isLenient || !round.owners.has(item.id);
   if (!round.isLenient && (own.skips === 'always' || (own.skips && before))) return run.skip(item, 'ignored');
+  if (before !== undefined && run.ignoresChange(item)) return run.skip(item, 'ignored fields');
   if (option !== undefined) {
     if (before === undefined && !isHook) await writer.write(target, before, writing);
     if (run.differs(item) || before === undefined) return run.record(item, { type: 'not judged', option });
@@ -44,7 +45,8 @@ export async function prepare(run: UnitRun, item: Item): Promise<Pending | undef
       item,
       item.object.name ? `from ${item.object.name}: cannot use generate name with apply` : 'resource name may not be empty',
     );
-  return { item, target, writing, before, isDeleted: false };
+  const manifest = before && rules.keepsIgnoredFields && !isHook ? run.withIgnoredFieldsOf(before, target.manifest) : target.manifest;
+  return { item, target: { ...target, manifest }, writing, before, isDeleted: false };
 }
 
 /** Returns the object that the server gives back. Undefined after a rejection, which it records. */

@@ -14,6 +14,7 @@ type Fill = (value: unknown, parameters: JsonMap) => unknown;
 
 /** A matrix multiplies its generators. */
 const MAX_GENERATED = 500;
+const MAX_NESTING = 2;
 /** Simplified: Argo CD knows only the cluster in which it runs, and each selector matches it. */
 const OWN_CLUSTER = { name: 'in-cluster', nameNormalized: 'in-cluster', server: 'https://kubernetes.default.svc' };
 const UNRESOLVED = /\{\{|<no value>/;
@@ -27,9 +28,11 @@ export function generatedApplications(reading: Reading, set: Declared, gaps: Lef
   };
   return set.list('spec', 'generators').flatMap((generator, index) => {
     const all = parametersOf(reading, generator, fill, 0);
+    const own = Object.values(isMap(generator) ? generator : {}).map((each) => valueAt(each, ['template']));
+    const template = own.reduce(merged, set.at('spec', 'template'));
     const applications = all.slice(0, MAX_GENERATED).flatMap((parameters) => {
       const patch = valueAt(readDocument(String(fill(set.text('spec', 'templatePatch') ?? '', parameters))), ['value']);
-      const value = merged(merged({ kind: 'Application' }, fill(set.at('spec', 'template'), parameters)), patch);
+      const value = merged(merged({ kind: 'Application' }, fill(template, parameters)), patch);
       const application = new Declared(value, set.file, set);
       const sources = [application.at('spec', 'source'), ...application.list('spec', 'sources')];
       const decisive = [
@@ -40,7 +43,10 @@ export function generatedApplications(reading: Reading, set: Declared, gaps: Lef
       return UNRESOLVED.test(JSON.stringify(decisive)) ? [] : [application];
     });
     if (applications.length < Math.max(1, all.length))
-      gaps.push(leftOut('plugin', `a generator of the ApplicationSet ${set.name}`, set.placeOf('spec', 'generators', index)));
+      gaps.push({
+        ...leftOut('plugin', `a generator of the ApplicationSet ${set.name}`, set.placeOf('spec', 'generators', index)),
+        hidesOwners: true,
+      });
     return applications;
   });
 }
@@ -59,23 +65,48 @@ export function merged(base: unknown, patch: unknown): unknown {
   return { ...base, ...Object.fromEntries(Object.entries(patch).map(([key, value]) => [key, merged(base[key], value)])) };
 }
 
+/** Simplified: the `matchExpressions` of a selector match everything. */
 function parametersOf(reading: Reading, generator: unknown, fill: Fill, depth: number): readonly JsonMap[] {
+  const wanted = valueAt(generator, ['selector', 'matchLabels']);
+  return unselectedParameters(reading, generator, fill, depth).filter((parameters) =>
+    Object.entries(isMap(wanted) ? wanted : {}).every(([key, value]) => renderNames(`{{${key}}}`, parameters) === String(value)),
+  );
+}
+
+function unselectedParameters(reading: Reading, generator: unknown, fill: Fill, depth: number): readonly JsonMap[] {
   const mapsAt = (...path: readonly string[]): readonly JsonMap[] => [valueAt(generator, path)].flat().filter(isMap);
-  const [first, second] = depth === 0 ? mapsAt('matrix', 'generators') : [];
+  const inner = (each: unknown): readonly JsonMap[] =>
+    depth < MAX_NESTING ? parametersOf(reading, each, fill, depth + 1).slice(0, MAX_GENERATED + 1) : [];
+  const [first, second] = mapsAt('matrix', 'generators');
   if (first !== undefined) {
-    const inner = (each: unknown): readonly JsonMap[] => parametersOf(reading, each, fill, 1).slice(0, MAX_GENERATED + 1);
-    return inner(first).flatMap((outer) => inner(fill(second, outer)).map((own) => ({ ...own, ...outer })));
+    const all: JsonMap[] = [];
+    for (const outer of inner(first))
+      if (all.length <= MAX_GENERATED) all.push(...inner(fill(second, outer)).map((own) => ({ ...own, ...outer })));
+    return all;
   }
+  const [base, ...overrides] = mapsAt('merge', 'generators').map(inner);
+  if (base !== undefined) {
+    const keys = [valueAt(generator, ['merge', 'mergeKeys'])]
+      .flat()
+      .map((key) => `{{${String(key)}}}`)
+      .join();
+    const isFor = (own: JsonMap) => (other: JsonMap) => renderNames(keys, own) === renderNames(keys, other);
+    return base.map((own) => overrides.flat().filter(isFor(own)).reduce<unknown>(merged, own) as JsonMap);
+  }
+  const prefix = stringAt(valueAt(generator, ['git']), 'pathParamPrefix');
+  const placed = (path: JsonMap): JsonMap => (prefix ? { [prefix]: { path } } : { path });
+  const elements = valueAt(readDocument(stringAt(valueAt(generator, ['list']), 'elementsYaml') ?? ''), ['value']);
   const found = [
     ...mapsAt('list', 'elements'),
+    ...(Array.isArray(elements) ? elements.filter(isMap) : []),
     ...mapsAt('clusters').map(() => OWN_CLUSTER),
-    ...matching(reading, mapsAt('git', 'directories'), foldersAbove).map((folder) => ({ path: pathParameters(folder) })),
+    ...matching(reading, mapsAt('git', 'directories'), foldersAbove).map((folder) => placed(pathParameters(folder))),
     ...matching(reading, mapsAt('git', 'files'), (file) => [file]).flatMap((file) => {
       const content = valueAt(readDocument(reading.files.text(`${reading.root}/${file}`) ?? ''), ['value']) ?? {};
       return [content]
         .flat()
         .filter(isMap)
-        .map((own) => ({ ...own, path: { ...pathParameters(folderOf(file)), filename: nameOf(file) } }));
+        .map((own) => ({ ...own, ...placed({ ...pathParameters(folderOf(file)), filename: nameOf(file) }) }));
     }),
   ];
   const [values] = [...mapsAt('git', 'values'), ...mapsAt('clusters', 'values')];

@@ -8,7 +8,7 @@ import { type FieldPath, placeOf } from '../../manifests/field-ranges.ts';
 import type { Place } from '../../rendering/rendering.ts';
 import type { UnmodelledOption } from '../delivery/delivery-types.ts';
 
-export const DECLARING = /apiVersion"?: ["']?(?:(?:kustomize|helm)\.toolkit\.fluxcd\.io|argoproj\.io)\//;
+export const DECLARING = /apiVersion"?: ["']?(?:(?:kustomize|helm)\.toolkit\.fluxcd\.io|fluxcd\.controlplane\.io|argoproj\.io)\//;
 
 interface File {
   readonly path: string;

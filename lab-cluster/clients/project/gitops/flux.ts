@@ -14,7 +14,7 @@ import { ignoreTest, pathInside } from '../files/patterns.ts';
 import { leftOut } from '../left-out.ts';
 import type { Content, LeftOut } from '../project-types.ts';
 import type { Variables } from '../values/placeholders.ts';
-import type { Declared } from './declared.ts';
+import { Declared } from './declared.ts';
 import { componentsOf, type Repository } from './repository.ts';
 
 const MAX_RELEASE_NAME = 53;
@@ -35,6 +35,14 @@ export function fluxKustomization(repository: Repository, object: Declared): Con
   const variables = variablesOf(repository, object, unsetVariables);
   const part = overlayPart(reading, folder, { variables, build: { additions, readsAnyFile: true } });
   return { parts: [{ ...part, dropsUnknownFields: true }], leftOut: [], unsetVariables };
+}
+
+/** The Kustomization that the Flux Operator creates for a FluxInstance. */
+export function rootOfInstance(instance: Declared): readonly Declared[] {
+  const [path, kind, name = 'flux-system'] = ['path', 'kind', 'name'].map((field) => instance.text('spec', 'sync', field));
+  const metadata = { name, namespace: instance.text('metadata', 'namespace') };
+  const spec = { path, prune: true, deletionPolicy: 'Orphan', interval: '10m', sourceRef: { kind, name } };
+  return path === undefined || /[${]/.test(path) ? [] : [new Declared({ kind: 'Kustomization', metadata, spec }, instance.file)];
 }
 
 export function helmRelease(repository: Repository, object: Declared): Content {
@@ -85,12 +93,22 @@ function shortened(release: string): string {
 
 function locate(repository: Repository, object: Declared, parent: FieldPath, field: string): string | LeftOut {
   const name = object.text(...parent, 'sourceRef', 'name');
-  const source = repository.find(object.text(...parent, 'sourceRef', 'kind'), name);
+  const kind = object.text(...parent, 'sourceRef', 'kind');
+  const source = repository.find(kind, name);
+  const path = object.text(...parent, field) ?? '.';
+  // An artifact is often made of one folder. For that of another project, a path of one step is too little evidence.
+  const above = foldersAbove(object.file.path)
+    .filter((folder) => isBelow(folder, repository.reading.root))
+    .toReversed();
   const address = {
     url: source?.text('spec', 'url'),
     revision: source?.text('spec', 'ref', 'tag') ?? source?.text('spec', 'ref', 'branch'),
-    path: object.text(...parent, field) ?? '.',
+    path,
     isOwn: name === 'flux-system',
+    tops:
+      kind === 'GitRepository' || (source !== undefined && name !== 'flux-system' && !path.replace(/^\.?\//, '').includes('/'))
+        ? []
+        : above,
   };
   return repository.locate(address, () => object.placeOf(...parent, field));
 }

@@ -5,11 +5,11 @@ import { commonFolderOf } from '../../manifests/warnings/folders.ts';
 import { documentsOf } from '../applications/heads.ts';
 import type { Candidate, Reading } from '../applications/reading.ts';
 import { readDelivery } from '../delivery/read-delivery.ts';
-import type { Content, LeftOut, Owner, Part } from '../project-types.ts';
+import type { Content, Owner, Part } from '../project-types.ts';
 import { generatedApplications } from './application-sets.ts';
 import { argoApplication } from './argo.ts';
 import { DECLARING, type Declared } from './declared.ts';
-import { fluxKustomization, helmRelease } from './flux.ts';
+import { fluxKustomization, helmRelease, rootOfInstance } from './flux.ts';
 import { Repository } from './repository.ts';
 
 const READERS = new Map<string | undefined, (repository: Repository, object: Declared) => Content>([
@@ -29,9 +29,7 @@ export function createFollower(reading: Reading): (top: Candidate) => void {
   let count = 0;
   const follow = (parent: Candidate, seen: Set<string>, depth: number): void => {
     repository.noteApplied(parent.parts);
-    const objects = new Map(
-      parent.parts.flatMap((part) => objectsIn(repository, part, parent.leftOut).map((each) => [each, part] as const)),
-    );
+    const objects = new Map(parent.parts.flatMap((part) => objectsIn(repository, part, parent).map((each) => [each, part] as const)));
     for (const object of inOrder([...objects.keys()])) {
       const read = READERS.get(object.kind);
       const key = `${object.kind}/${object.text('metadata', 'namespace')}/${object.name}`;
@@ -78,9 +76,10 @@ export function createFollower(reading: Reading): (top: Candidate) => void {
   };
 }
 
-function objectsIn(repository: Repository, part: Part, gaps: LeftOut[]): readonly Declared[] {
+function objectsIn(repository: Repository, part: Part, { leftOut: gaps, parent }: Candidate): readonly Declared[] {
   return repository
     .declaredIn('text' in part && !DECLARING.test(part.text) ? [] : documentsOf(part), DECLARING)
+    .flatMap((object) => (object.kind === 'FluxInstance' && parent === undefined ? rootOfInstance(object) : [object]))
     .flatMap((object) => (object.kind === 'ApplicationSet' ? generatedApplications(repository.reading, object, gaps) : [object]));
 }
 

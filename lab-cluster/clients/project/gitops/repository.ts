@@ -21,6 +21,8 @@ export interface Address {
   readonly path: string;
   /** Flux was bootstrapped from it. */
   readonly isOwn?: boolean;
+  /** For an artifact: the folders of which it may be made, besides the whole repository. */
+  readonly tops?: readonly string[];
 }
 
 const SETTINGS = /^kind: ["']?(?:ConfigMap|Secret|(?:Git|OCI)Repository)\b/m;
@@ -79,7 +81,7 @@ export class Repository {
   }
 
   /** The folder in this repository, or what is left out. A copy may not know its address, so a path that exists is evidence, too. */
-  locate({ url, revision = 'HEAD', path, isOwn }: Address, place: () => Place): string | LeftOut {
+  locate({ url, revision = 'HEAD', path, isOwn, tops = [] }: Address, place: () => Place): string | LeftOut {
     const { root, named, files } = this.reading;
     const names = this.#names();
     const name = lastName(url ?? '');
@@ -90,7 +92,9 @@ export class Repository {
         lastName(root)
           .replace(/-(?:main|master)$/, '')
           .endsWith(name));
-    const folder = [root, named].map((top) => pathInside(top, path)).find((each) => each !== undefined && files.names(each) !== undefined);
+    const folder = [root, named, ...tops]
+      .map((top) => pathInside(top, path))
+      .find((each) => each !== undefined && files.names(each) !== undefined);
     const depth = path.split('/').filter((step) => step !== '' && step !== '.').length;
     if (folder !== undefined && (isKnown || depth > (names.size === 0 || url === undefined ? 0 : 1))) {
       if (url !== undefined) names.add(name);

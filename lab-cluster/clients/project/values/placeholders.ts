@@ -41,7 +41,7 @@ export function mayHavePlaceholder(text: string): boolean {
 /** `text` is one document. */
 export function fillsIn(text: string, variables: Variables): readonly Fill[] {
   const isFlux = variables.filler !== 'pipeline';
-  if (/^kind: CustomResourceDefinition/m.test(text) || /fluxcd\.io\/substitute: ["']?disabled/.test(text)) return [];
+  if (isNeverFilled(text)) return [];
   const matches = [...text.matchAll(isFlux ? OF_FLUX : OF_PIPELINES)].slice(0, MAX_PLACEHOLDERS);
   const found = matches.map(({ index: start, 0: name }) => ({ start, end: start + name.length, name, value: valueOf(name, variables) }));
   const known = found.flatMap(({ start, end, value }) => (value === undefined ? [] : [{ start, end, text: value }]));
@@ -73,6 +73,22 @@ export function fillsIn(text: string, variables: Variables): readonly Fill[] {
       return { ...fill, text: isUnfit ? '' : fill.text, isRejected: isRejected || (!isFlux && !isBuiltIn(tree)) };
     }),
   );
+}
+
+function isNeverFilled(text: string): boolean {
+  return /^kind: CustomResourceDefinition/m.test(text) || /fluxcd\.io\/substitute: ["']?disabled/.test(text);
+}
+
+/** The first use of each variable that Flux replaces with nothing. With unknown sources, only of those that the document sets itself. */
+export function emptiedIn(text: string, { filler, values }: Variables): readonly { name: string; start: number; end: number }[] {
+  if (filler === 'pipeline' || !text.includes('${') || isNeverFilled(text)) return [];
+  const seen = new Set<string>();
+  return [...text.matchAll(OF_FLUX)].slice(0, MAX_PLACEHOLDERS).flatMap(({ index: start, 0: whole }) => {
+    const name = /^\$\{(\w+)\b(?!:?[-=])/.exec(whole)?.[1];
+    if (name === undefined || values.has(name) || seen.size === seen.add(name).size) return [];
+    const setting = new RegExp(`\\s${name}=(?!.*\\{${name})|\\bfor ${name} in |name: ${name}\\s+valueFrom:`);
+    return filler === 'flux' || setting.test(text) ? [{ name, start, end: start + whole.length }] : [];
+  });
 }
 
 /** Only the template's own tool can run its conditions, loops and Go's fields. */

@@ -26,6 +26,7 @@ const SKIPPED: Readonly<Record<string, string>> = {
   suspended: 'its application is suspended',
   crds: 'an upgrade skips the folder crds/',
   'install hook': 'this hook runs only at the first installation',
+  'ignored fields': 'the ignoreDifferences of its Application covers all changed fields',
   ignored: 'an annotation tells it to skip the object',
 };
 

@@ -1,4 +1,5 @@
 // Sorts the pairs into the sets that share a cluster. What dev and prod both use is in both.
+import { ancestorsOf } from '../../../clients/project/gitops/owner-facts.ts';
 import type { Member } from './members.ts';
 import { membersIn, type Pair } from './pairs.ts';
 import { both } from './versions.ts';
@@ -15,7 +16,10 @@ export function environmentsOf(pairs: readonly Pair[]): readonly (readonly Pair[
     const first = mainOf(seed);
     const environment = new Environment(first);
     const order = isChosen(first)
-      ? [...chosen, ...others.filter((pair) => haveOneRoot(first, mainOf(pair)))]
+      ? [
+          ...chosen,
+          ...others.filter((pair) => haveOneRoot(first, mainOf(pair)) || chosen.some((each) => shareRootOwner(mainOf(each), mainOf(pair)))),
+        ]
       : [...others.filter((pair) => areRelated(first, mainOf(pair))), ...chosen];
     const taken = new Set([...new Set([seed, ...order])].filter((pair) => environment.admit(pair)));
     for (const pair of taken) covered.add(pair);
@@ -31,7 +35,14 @@ function haveOneRoot(left: Member, right: Member): boolean {
   return right.form === 'delivered' && right.stage === left.stage && right.application.entryPoint === left.application.entryPoint;
 }
 
+/** One owner can apply staging and production to the same cluster. */
+function shareRootOwner(left: Member, right: Member): boolean {
+  const [mine, theirs] = [left, right].map(({ application }) => ancestorsOf(application.owner).at(-1));
+  return mine !== undefined && mine === theirs;
+}
+
 function areRelated(left: Member, right: Member): boolean {
+  if (shareRootOwner(left, right)) return true;
   if (left.stage >= 0 && right.stage >= 0) return left.stage === right.stage;
   const isShared = ({ choice, option }: Member['variants'][number]): boolean =>
     option !== '' && right.variants.some((other) => other.choice === choice && other.option === option);
@@ -68,6 +79,7 @@ class Environment {
     );
     // The reader has decided that these run together, but it does not tell clusters apart.
     if (isChosen(first) && isChosen(member) && member.version === first.version) return member.form !== 'delivered' || lost.length === 0;
+    if (lost.length === 0 && [first, ...members].some((other) => shareRootOwner(other, member))) return true;
     if (lost.length > 0 || (first.stage >= 0 && member.stage >= 0 && first.stage !== member.stage)) return false;
     if (member.hasWorkloads && members.some((other) => replaces(member, other) || replaces(other, member))) return false;
     // Two owners in one cluster can define the same object.

@@ -59,7 +59,7 @@ export function ownerKey(version: Version, owner: Owner): string {
   return [unitKey(owner), ...entryVariants(version, owner).map(({ option }) => option)].join(' ');
 }
 
-function entryVariants({ nameOf: shown }: Version, { entryPoint }: Owner): readonly Variant[] {
+export function entryVariants({ nameOf: shown }: Version, { entryPoint }: Owner): readonly Variant[] {
   const path = `/${shown(entryPoint)}`;
   return /\.(?:ya?ml|json)$/.test(path) ? [...folderVariants(folderOf(path)), ...nameVariants(path)] : folderVariants(path);
 }
@@ -90,7 +90,7 @@ function deliveredMember(version: Version, application: ProjectApplication, owne
   const names = ancestorsOf(owner).map(({ object }) => object.name);
   const ofEntry = entryVariants(version, owner);
   return memberOf(version, application, {
-    name: application.name,
+    name: application.name.replace(/ \(\d+\)$/, ''),
     form: 'delivered',
     key: ownerKey(version, owner),
     // Two entry points with the same root, such as Flux's own, are two clusters whatever their folders are called.

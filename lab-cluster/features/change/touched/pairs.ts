@@ -1,7 +1,7 @@
 // Finds the old version of each member, also after it was renamed or moved.
 import { grouped } from '../../../clients/application/surroundings.ts';
 import { readObjects } from '../../../clients/kubectl/read-objects.ts';
-import { documentsOf, entryOf, inputsOf } from '../../../clients/project/applications/heads.ts';
+import { documentsOf, entryOf, inputsOf, resourceSetsOf } from '../../../clients/project/applications/heads.ts';
 import { cached } from '../../../clients/project/files/listing.ts';
 import { ancestorsOf, unitKey } from '../../../clients/project/gitops/owner-facts.ts';
 import type { Owner, Part } from '../../../clients/project/project-types.ts';
@@ -34,11 +34,18 @@ export function pairUp(versions: Both<Version>): Pairing {
   for (const pair of matched(members)) {
     const [first, second] = membersIn(pair) as [Member, Member?];
     if (!membersIn(pair).some(({ application }) => isApplied(application))) continue;
-    if (second !== undefined) pairs.push({ before: withReleaseOf(second, first), after: first });
+    if (second !== undefined && losesSightOfSet(pair)) unknown.push(first);
+    else if (second !== undefined) pairs.push({ before: withReleaseOf(second, first), after: first });
     else if (isUnreadable[otherSide(first.version.side)](first) && !isNewRelease(first, versions)) unknown.push(first);
     else if (first.form === 'delivered' || first.form === 'values' || hasChangedFiles(first)) pairs.push(pair);
   }
   return { pairs, unknown };
+}
+
+/** The objects of a ResourceSet that only one version can render would seem to come or go. */
+function losesSightOfSet(pair: Pair): boolean {
+  const { before, after } = both((side) => pair[side]?.application.parts.flatMap(resourceSetsOf) ?? []);
+  return after.some((next) => before.some((old) => old.name === next.name && !old.documents !== !next.documents));
 }
 
 /** A HelmRelease counts as created once the folder around it builds, and so do the objects of its chart. */
@@ -99,6 +106,9 @@ function unreadableTest(version: Version): (member: Member) => boolean {
   const unrun = new Set(
     applications.flatMap(({ leftOut }) => leftOut.flatMap(({ type, place }) => (type === 'plugin' && place ? [place.path] : []))),
   );
+  const unrendered = new Set(
+    owners.flatMap(({ parts }) => parts.flatMap(resourceSetsOf)).flatMap(({ documents, source }) => (documents ? [] : source)),
+  );
   return ({ application, version: own }) =>
     ancestorsOf(application.owner).some((owner) => {
       const same = known.get(ownerKey(own, owner));
@@ -106,6 +116,7 @@ function unreadableTest(version: Version): (member: Member) => boolean {
       const part = tops.get(own.counterpartOf(entryOf(owner.writtenIn)));
       return (
         (part !== undefined && isBroken(part)) ||
+        unrendered.has(own.counterpartOf(owner.object.file.path)) ||
         (owner.object.generator !== undefined && unrun.has(own.counterpartOf(owner.object.file.path)))
       );
     });

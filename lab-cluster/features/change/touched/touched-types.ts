@@ -1,5 +1,6 @@
 // What a change touches, as far as the files of its two sides tell.
-import type { Project, ProjectApplication, ProjectRequest } from '../../../clients/project/project-types.ts';
+import type { ObjectName } from '../../../clients/application/model-types.ts';
+import type { Owner, Project, ProjectApplication, ProjectRequest } from '../../../clients/project/project-types.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import type { EntriesOf, Entry } from './entries.ts';
 import type { Pair } from './pairs.ts';
@@ -32,6 +33,7 @@ export interface TouchedEnvironment {
   readonly after: Project;
   /** In the order in which they are applied. The removed ones come last. */
   readonly pairs: readonly ApplicationPair[];
+  readonly blocked: readonly BlockedOwner[];
   /** Those that this run stands for. */
   readonly wholes: readonly WholeEnvironment[];
 }
@@ -42,6 +44,19 @@ export interface WholeEnvironment {
   readonly pairs: readonly Pair[];
   readonly changed: readonly Entry[];
   readonly entriesOf: EntriesOf;
+}
+
+/** A Flux or Argo CD object that the change keeps from applying its files as they are meant. */
+export interface BlockedOwner {
+  readonly owner: Owner;
+  /** The other owners with the same obstacle. */
+  readonly others: readonly ObjectName[];
+  readonly reason: string;
+  readonly text: string;
+  readonly advice: string;
+  /** The files show it, whatever else the cluster has. */
+  readonly isProven: boolean;
+  readonly place: Unjudged['place'];
 }
 
 /** Two versions of what one owner applies: a release, a Flux or Argo CD object, an overlay, or plain files. */

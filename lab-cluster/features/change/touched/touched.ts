@@ -3,15 +3,17 @@ import { listed } from '../../../base/text/phrases.ts';
 import { commonFolderOf } from '../../../clients/manifests/warnings/folders.ts';
 import { environmentRank, folderVariants } from '../../../clients/project/applications/variants.ts';
 import { cached } from '../../../clients/project/files/listing.ts';
+import { essenceOf, readWithAssumptions } from './assumed.ts';
 import { changedEntries, createEntryReader, type EntriesOf, type Entry, isWanted, mayDiffer, ownerText } from './entries.ts';
 import { environmentsOf } from './environments.ts';
 import { failuresOf, hasChangedFiles, type Member } from './members.ts';
 import { narrowed, objectsToRun } from './narrow.ts';
+import { blockedOwners, withBlocked } from './owners/blocked-owners.ts';
 import { membersIn, type Pair, pairUp } from './pairs.ts';
 import { upgradesDifferently } from './templates.ts';
 import type { Side, Touched, TouchedEnvironment } from './touched-types.ts';
 import { unjudgedIn } from './unjudged/unjudged.ts';
-import { both, type Both, readVersions, type Version } from './versions.ts';
+import { both, type Both, type Version } from './versions.ts';
 
 interface Run {
   /** Of its whole environment. */
@@ -25,7 +27,7 @@ interface Run {
 }
 
 export function touchedBy(before: Side, after: Side): Touched {
-  const versions = readVersions({ before, after });
+  const versions = readWithAssumptions({ before, after });
   const { errors } = versions.after.project;
   if (errors.length > 0) return { environments: [], unrun: [], unjudged: [], untouched: 0, errors };
   const { pairs, unknown } = pairUp(versions);
@@ -38,11 +40,13 @@ export function touchedBy(before: Side, after: Side): Touched {
   const environments = cached(() => environmentsOf(pairs));
   const runs = (suspects.size === 0 ? [] : environments()).flatMap((all) => runOf(all, { suspects, whole }, entriesOf) ?? []);
   const touched = new Set(runs.flatMap(({ changedPairs }) => changedPairs));
-  const unjudged = unjudgedIn({ versions, pairs: wanted, unknown, touched, changed: runs.flatMap(({ changed }) => changed) });
+  const changed = runs.flatMap((run) => run.changed);
+  const unjudged = unjudgedIn({ versions, pairs: wanted, unknown, touched, changed });
   const hasRemote = unjudged.some(({ type }) => type === 'dependency' || type.startsWith('remote'));
   const unrun = (hasRemote ? environments() : []).filter((all) => !runs.some((run) => run.all === all));
+  const tried = distinct(runs).map((same) => environmentOf(same, versions, entriesOf));
   return {
-    environments: distinct(runs).map((same) => environmentOf(same, versions, entriesOf)),
+    environments: withBlocked(tried, blockedOwners(versions, { pairs, unknown }, changed), versions),
     unrun: unrun.map((all) => ({ versions, pairs: all, changed: [], entriesOf })),
     unjudged,
     untouched: wanted.filter((pair) => !touched.has(pair) && pair.after?.form !== 'values').length,
@@ -50,12 +54,10 @@ export function touchedBy(before: Side, after: Side): Touched {
   };
 }
 
-/** Paths and line numbers in a message can differ for the same mistake. */
 function failsDifferently(pair: Pair): boolean {
   const { before, after } = both((side) => (pair[side] === undefined ? '' : failuresOf(pair[side].application).join()));
   if (before === '' || after === '') return before !== after;
-  const essence = (text: string): string => text.replace(/[^\s'"]*\/|\d+/g, '');
-  return essence(before) !== essence(after) && membersIn(pair).some(hasChangedFiles);
+  return essenceOf(before) !== essenceOf(after) && membersIn(pair).some(hasChangedFiles);
 }
 
 /** `suspects` may have changed objects. All objects of `whole` count as changed. */
@@ -121,7 +123,7 @@ function environmentOf(same: readonly Run[], versions: Both<Version>, entriesOf:
   }));
   const projects = both((side) => versions[side].project.narrowedTo(pairs.flatMap((pair) => pair[side] ?? [])));
   const wholes = same.map((run) => ({ versions, pairs: run.all, changed: run.changed, entriesOf }));
-  return { name: listed([...new Set(same.flatMap(namesOf))]), ...projects, pairs, wholes };
+  return { name: listed([...new Set(same.flatMap(namesOf))]), ...projects, pairs, wholes, blocked: [] };
 }
 
 /** The cluster's folder, or else the applications that tell it from other environments. */

@@ -11,6 +11,7 @@ import { isBelow } from '../../../clients/rendering/is-below.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { isPacked, relativePath } from '../../../clients/sources/places.ts';
 import { SharedRenderings } from '../../../clients/sources/shared-renderings.ts';
+import { nameOf } from '../../../clients/sources/source-of.ts';
 import { withOldNames } from './moved-folders.ts';
 import type { Side } from './touched-types.ts';
 
@@ -96,7 +97,15 @@ function readable(given: Both<Side>, side: SideName): Side {
   const nested = other.request.paths.filter((path) => !request.paths.includes(path) && paths.some((named) => isBelow(path, named)));
   // Without a path, the search for the top of the repository begins in the working folder.
   const workingFolder = paths.length > 0 ? request.workingFolder : request.paths[0];
-  return { request: { ...request, paths, chart, workingFolder, findsTool: false }, files: without(files, nested) };
+  // A link that leads nowhere in both versions is no part of the change.
+  const isDeadLink = (path: string): boolean =>
+    !paths.includes(path) &&
+    [files, other.files].every((each) => each.realPath?.(path) === undefined && each.names(folderOf(path))?.includes(nameOf(path)));
+  const commandLine = request.commandLine && {
+    ...request.commandLine,
+    whyUnreadable: (path: string) => (isDeadLink(path) ? undefined : request.commandLine?.whyUnreadable(path)),
+  };
+  return { request: { ...request, paths, chart, workingFolder, commandLine, findsTool: false }, files: without(files, nested) };
 }
 
 function without(files: SourceFiles, hidden: readonly string[]): SourceFiles {

@@ -14,7 +14,8 @@ import { ignoreTest } from '../../../../clients/project/files/patterns.ts';
 import { isChart } from '../../../../clients/project/installer.ts';
 import type { Part } from '../../../../clients/project/project-types.ts';
 import { projectFiles } from '../../../../clients/sources/project-files.ts';
-import { basesOf, kustomizationIn, namedPaths, nameOf } from '../../../../clients/sources/source-of.ts';
+import { nameOf } from '../../../../clients/sources/source-of.ts';
+import { isLenient, unreachedFiles } from '../assumed.ts';
 import { failuresOf } from '../members.ts';
 import type { Pair } from '../pairs.ts';
 import { DEPENDS_ON_CLUSTER, isTemplateFile, ownLines } from '../templates.ts';
@@ -81,14 +82,6 @@ function readBy(part: Part): readonly string[] {
   return inputsOf(part).filter((path) => request.valueFiles.includes(path) || !isLoose(path));
 }
 
-/** A build stops at its first error. */
-function unreachedFiles(part: Part): readonly string[] {
-  if (!('rendered' in part) || part.rendered.rendering.failures.length === 0) return [];
-  const { files, rendered } = part;
-  const folders = [rendered.source.path, ...basesOf({ type: 'overlay', path: rendered.source.path }, files)];
-  return folders.flatMap((folder) => [kustomizationIn(folder, files) ?? folder, ...namedPaths(folder, files)]);
-}
-
 function candidatesIn({ request, project: { files, root, config } }: Version): readonly string[] {
   const isExcluded = ignoreTest(root, config.exclude);
   return request.paths.flatMap((named) => {
@@ -128,6 +121,8 @@ function whyUnseen(comparison: Comparison, version: Version, path: string, uses:
     return { type: 'other tool', why: 'installs another project, which is not run' };
   if (uses.every(({ part }) => !isChart(part) && part.leftOut?.some(({ type }) => type === 'template')))
     return { type: 'other tool', why: 'must be rendered by a tool that kubelab does not run' };
+  if (uses.every(({ part }) => isLenient(version, part)))
+    return { type: 'not rendered', why: 'belongs to an application that renders only in part, before and after the change' };
   const isTouched = uses.some(({ pair }) => comparison.touched.has(pair));
   const working = uses.filter(({ part }) => failuresOf({ parts: [part] }).length === 0);
   if (working.length === 0)

@@ -1,0 +1,133 @@
+// Finds the objects that their own Flux or Argo CD object cannot apply as they are written.
+import { groupOf } from '../../../../api/custom/catalog-for.ts';
+import { isServedGroup } from '../../../../api/registry.ts';
+import { listed } from '../../../../base/text/phrases.ts';
+import type { ObjectName } from '../../../../clients/application/model-types.ts';
+import { isSopsText } from '../../../../clients/application/sops.ts';
+import { resourceByKind } from '../../../../clients/kubectl/resources.ts';
+import { stringAt, valueAt } from '../../../../clients/kubectl/values.ts';
+import { ancestorsOf, fieldOf, ownerName } from '../../../../clients/project/gitops/owner-facts.ts';
+import type { Owner, RenderedPart } from '../../../../clients/project/project-types.ts';
+import { Release } from '../../../../clients/project/release.ts';
+import type { Place } from '../../../../clients/rendering/rendering.ts';
+import { titleOf } from '../../watch/words.ts';
+import { dependenciesOf } from './references.ts';
+import type { Search, Setting } from './setting.ts';
+
+interface Written extends ObjectName {
+  readonly apiVersion: string;
+  readonly text: string;
+  place(): Place;
+}
+
+/** The words of API groups that name no project, and the projects whose charts have other names. */
+const COMMON_WORD = /^(?:k8s|x-k8s|kubernetes|github|networking|monitoring|storage|operator|apps|toolkit|fluxcd|argoproj)$/;
+const CHART_WORDS = new Map([
+  ['cnpg', 'cloudnative-pg'],
+  ['coreos', 'prometheus'],
+  ['bitnami', 'sealed-secrets'],
+  ['integreatly', 'grafana'],
+]);
+
+function nameIn(value: unknown): ObjectName {
+  const metadata = valueAt(value, ['metadata']);
+  return { kind: stringAt(value, 'kind') ?? '', name: stringAt(metadata, 'name') ?? '', namespace: stringAt(metadata, 'namespace') };
+}
+
+/** Only the documents that pass `isWanted` are parsed. */
+export function writtenBy(owner: Owner, here: Setting, isWanted: (text: string) => boolean): readonly Written[] {
+  return owner.parts.flatMap((part) =>
+    here.documentsOf(part).flatMap(({ text }) => {
+      const apiVersion = isWanted(text) ? stringAt(here.parsed(text), 'apiVersion') : undefined;
+      if (apiVersion === undefined) return [];
+      const name = nameIn(here.parsed(text));
+      const place = (): Place => new Release([part], here.version.project.namespace).placeOf(name, []) ?? fieldOf(owner, ['kind']);
+      return [{ ...name, apiVersion, text, place }];
+    }),
+  );
+}
+
+/** A new kind whose chart the same owner installs, or one that waits for it. */
+export const earlyCustomResources: Search = (owner, here, old) => {
+  const { tool, options } = owner.delivery;
+  const skips = 'SkipDryRunOnMissingResource=true';
+  if (here === old || tool === 'flux-helm' || options.syncOptions?.includes(skips)) return [];
+  const isOfNewGroup = (text: string): boolean => {
+    const group = /^apiVersion: ["']?([\w.-]+)\//m.exec(text)?.[1];
+    if (group === undefined || isServedGroup(group) || text.includes(skips)) return false;
+    return old.mentions(`apiVersion: ${group}/`).length === 0 && here.mentions(`\n  group: ${group}\n`).length === 0;
+  };
+  const found = writtenBy(owner, here, isOfNewGroup).flatMap((object) => {
+    const group = groupOf(object.apiVersion);
+    const words = group
+      .split('.')
+      .slice(0, -1)
+      .filter((word) => word.length > 3 && !COMMON_WORD.test(word));
+    const installs = ({ leftOut }: Owner): boolean =>
+      leftOut.some(({ type, name }) => type === 'remote chart' && words.some((word) => name.includes(CHART_WORDS.get(word) ?? word)));
+    const isBlocked = (release: Owner): boolean =>
+      ancestorsOf(release.parent).some((each) => each === owner || dependenciesOf(each, here).has(owner));
+    const releases = here.version.project.owners.filter((each) => each.entryPoint === owner.entryPoint && installs(each));
+    const [release] = releases;
+    if (release === undefined || !releases.every(isBlocked) || old.version.project.owners.some(installs)) return [];
+    return {
+      reason: 'definition-comes-later',
+      key: group,
+      text: `applies ${titleOf(object)} before the new ${titleOf(ownerName(release))} can install its CRD. Unless your cluster has that CRD, the dry run fails, and blocks the release and all other changes.`,
+      advice:
+        tool === 'flux'
+          ? `Move the ${object.kind} to a Kustomization that depends on the release`
+          : `Give it a later wave, and the sync option ${skips}`,
+      place: object.place,
+    };
+  });
+  return found.slice(0, 1);
+};
+
+export const undecryptedSecrets: Search = (owner, here) => {
+  if (owner.delivery.tool !== 'flux' || owner.object.at('spec', 'decryption') !== undefined) return [];
+  return writtenBy(owner, here, (text) => /^kind: Secret$/m.test(text) && isSopsText(text))
+    .slice(0, 1)
+    .map((secret) => ({
+      reason: 'no-decryption',
+      // If the old version runs so, a patch from outside the files sets the field.
+      key: '',
+      text: `has no spec.decryption, but ${titleOf(secret)} is encrypted with SOPS. Flux then refuses to apply it.`,
+      advice: 'Set decryption.provider to sops, with the Secret of the key',
+      place: secret.place,
+    }));
+};
+
+export const missingNamespaces: Search = (owner, here) =>
+  writtenBy(owner, here, (text) => owner.delivery.tool === 'flux' && !/^(?: {2}namespace: \S|kind: (?:Cluster|CustomRes))/m.test(text))
+    .filter(({ apiVersion, kind, namespace }) => !namespace && (resourceByKind(apiVersion, kind)?.namespaced ?? kind === 'HelmRelease'))
+    .slice(0, 1)
+    .map((object) => ({
+      reason: 'no-namespace',
+      key: '',
+      text: `has no targetNamespace, and ${titleOf(object)} names no namespace. Flux has no default for it, so its dry run fails.`,
+      advice: 'Set the namespace in the object or in its kustomization',
+      place: object.place,
+    }));
+
+export const emptiedVariables: Search = (owner, here, old) => {
+  const usesIn = (each: Owner | undefined): NonNullable<RenderedPart['emptied']> =>
+    each?.parts.flatMap((part) => ('rendered' in part ? (part.emptied ?? []) : [])) ?? [];
+  if (here === old || usesIn(owner).length === 0) return [];
+  const twin = old.twinOf(owner, here);
+  const known = new Set((twin === undefined ? old.version.project.owners : [twin]).flatMap(usesIn).map(({ name }) => name));
+  const added = usesIn(owner).filter(({ name }) => !known.has(name));
+  return added.slice(0, 1).map(({ document, place }) => {
+    const object = nameIn(here.parsed(document));
+    const names = added.filter((each) => each.document === document).map(({ name }) => `\${${name}}`);
+    // In a Secret, the name may be a part of a password.
+    const what = object.kind === 'Secret' ? 'a variable' : listed(names, 3);
+    return {
+      reason: 'emptied-variable',
+      key: '',
+      text: `replaces ${what} in ${object.kind ? titleOf(object) : 'a manifest'} with an empty text, because the files give Flux no value.`,
+      advice: 'Define the variable for postBuild, or write $$ in place of $ if it is not meant for Flux',
+      place: () => place,
+    };
+  });
+};

@@ -1,0 +1,74 @@
+// What the searches for blocked Flux and Argo CD objects share: one version's owners, and the objects in the cluster of each.
+import type { ObjectName } from '../../../../clients/application/model-types.ts';
+import { grouped } from '../../../../clients/application/surroundings.ts';
+import { valueAt } from '../../../../clients/kubectl/values.ts';
+import { readDocument } from '../../../../clients/kubectl/yaml-documents.ts';
+import { documentsOf, type Head, headsOf } from '../../../../clients/project/applications/heads.ts';
+import { cached } from '../../../../clients/project/files/listing.ts';
+import { ownerName } from '../../../../clients/project/gitops/owner-facts.ts';
+import type { Owner, Part } from '../../../../clients/project/project-types.ts';
+import type { Place } from '../../../../clients/rendering/rendering.ts';
+import { entryVariants, isApplied, ownerKey } from '../members.ts';
+import type { Version } from '../versions.ts';
+
+export interface Obstacle {
+  readonly reason: string;
+  /** With the reason, it is equal for the same obstacle in both versions. */
+  readonly key: string;
+  /** To follow the owner's name. */
+  readonly text: string;
+  readonly advice: string;
+  /** The files show it, whatever else the cluster has. */
+  readonly isProven?: boolean;
+  place(): Place;
+}
+
+/** `old` is the previous version, also while that one is searched. */
+export type Search = (owner: Owner, here: Setting, old: Setting) => readonly Obstacle[];
+
+export class Setting {
+  readonly version: Version;
+  readonly headsOf = cached(headsOf);
+  readonly documentsOf = cached(documentsOf);
+  readonly #parts = cached(() => this.version.project.applications.filter(isApplied).flatMap(({ parts }) => parts));
+  readonly #heads = cached(() => grouped(this.#parts().flatMap(this.headsOf), ({ kind, name }) => [`${kind}/${name}`]));
+  readonly #owners = cached(() => grouped(this.version.project.owners, ({ object }) => [`${object.kind}/${object.name}`]));
+  readonly #variants = cached((owner: Owner) => entryVariants(this.version, owner));
+  /** The documents with this word, and the namespace for those that name none. */
+  readonly mentions = cached((word: string) =>
+    this.#parts().flatMap((part: Part) =>
+      this.documentsOf(part).flatMap(({ text }) => (text.includes(word) ? [{ text, namespace: part.namespace }] : [])),
+    ),
+  );
+  readonly parsed = cached((text: string) => valueAt(readDocument(text), ['value']));
+
+  constructor(version: Version) {
+    this.version = version;
+  }
+
+  /** In any cluster. */
+  objects(wanted: ObjectName): readonly Head[] {
+    return (this.#heads().get(`${wanted.kind}/${wanted.name}`) ?? []).filter((each) => mayShareNamespace(each, wanted));
+  }
+
+  /** Those that may be in the cluster of `near`, which is an owner of `home`. */
+  owners(wanted: ObjectName, near: Owner, home: Setting = this): readonly Owner[] {
+    const isNear = (other: Owner): boolean =>
+      this.#variants(other).every((mine) =>
+        home.#variants(near).every(({ choice, option }) => choice !== mine.choice || option === mine.option),
+      );
+    const all = (this.#owners().get(`${wanted.kind}/${wanted.name}`) ?? []).filter(
+      (each) => mayShareNamespace(ownerName(each), wanted) && isNear(each),
+    );
+    const own = all.filter(({ entryPoint }) => entryPoint === near.entryPoint);
+    return own.length > 0 ? own : all;
+  }
+
+  twinOf(owner: Owner, home: Setting): Owner | undefined {
+    return this.owners(ownerName(owner), owner, home).find((each) => ownerKey(this.version, each) === ownerKey(home.version, owner));
+  }
+}
+
+export function mayShareNamespace(left: Pick<ObjectName, 'namespace'>, right: Pick<ObjectName, 'namespace'>): boolean {
+  return left.namespace === undefined || right.namespace === undefined || left.namespace === right.namespace;
+}

@@ -1,0 +1,115 @@
+// Tests that a changed manifest reaches the simulation with its tool, however the repository leads to it.
+import { expect, test } from 'vitest';
+import { argoText, fluxText } from '../../../testing/fixtures/project-files.ts';
+import { manifest, triedChange, web } from '../testing.ts';
+import { type Edits, environmentLines, touchedWith } from './testing.ts';
+
+const map = (name: string, body = ''): string => manifest('v1 ConfigMap', name, body, 'namespace: default');
+const OWNED = {
+  'root.yaml': fluxText('root', 'apps'),
+  'apps/kustomization.yaml': 'resources: [a.yaml]',
+  'apps/a.yaml': web({ name: 'p' }) + manifest('v1 Pod', 'q'),
+};
+const LOOSE = { 'apps/x/kustomization.yaml': 'resources: [a.yaml]', 'apps/x/a.yaml': map('a@') };
+const set = (spec: string): Edits => ({
+  'root.yaml': fluxText('root', 'sets'),
+  'sets/a.yaml': manifest('fluxcd.controlplane.io/v1 ResourceSet', 'all', `spec: {${spec}}`),
+});
+const TEMPLATE = `resourcesTemplate: ${JSON.stringify(fluxText('NAME', 'NAME').replaceAll('NAME', '<< inputs.name >>'))}`;
+const generating = (generator: string, path: string): Edits => ({
+  'set.yaml': manifest(
+    'argoproj.io/v1alpha1 ApplicationSet',
+    'all',
+    `spec: {generators: [${generator}], template: {metadata: {name: a}, spec: {source: {repoURL: shop, path: "{{${path}}}"}}}}`,
+  ),
+  'web/a.yaml': map('a@'),
+});
+const versionsOf = (texts: Edits): [Edits, Edits] =>
+  ['1', '2'].map((digit) => Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, text?.replaceAll('@', digit)]))) as [
+    Edits,
+    Edits,
+  ];
+
+// `@` is 1 before the change, and 2 after it. `?` marks an assumption.
+test.each<[string, Edits, string]>([
+  [
+    'an artifact of a subfolder',
+    { 'k8s/root/a.yaml': fluxText('a', 'web', { sourceRef: { kind: 'OCIRepository', name: 'flux-system' } }), 'k8s/web/a.yaml': map('a@') },
+    'flux(a2)',
+  ],
+  [
+    'a FluxInstance',
+    { 'a.yaml': manifest('fluxcd.controlplane.io/v1 FluxInstance', 'flux', 'spec: {sync: {path: web}}'), 'web/a.yaml': map('a@') },
+    'flux(a2)',
+  ],
+  ["a ResourceSet's Kustomization", { ...set(`inputs: [{name: web}], ${TEMPLATE}`), 'web/a.yaml': map('a@') }, 'flux(a2)'],
+  [
+    "a ResourceSet's input",
+    set('inputs: [{id: a@}], resources: [{apiVersion: v1, kind: Secret, metadata: {name: << inputs.id >>}, type: "{{a}}"}]'),
+    'flux(a2)',
+  ],
+  [
+    'a merge generator',
+    generating(
+      '{merge: {mergeKeys: [id], generators: [{list: {elements: [{id: a}]}}, {list: {elements: [{id: a, to: web}, {id: b, to: x}]}}]}}',
+      'to',
+    ),
+    'argocd(a2)',
+  ],
+  ['a prefix of path parameters', generating('{git: {pathParamPrefix: app, directories: [{path: "w*"}]}}', 'app.path'), 'argocd(a2)'],
+  ['a selector', generating('{list: {elements: [{to: x}, {to: web}]}, selector: {matchLabels: {to: web}}}', 'to'), 'argocd(a2)'],
+  [
+    'an Application that its own kustomization does not list',
+    { ...LOOSE, 'apps/x/root.yaml': argoText('a', { path: 'apps/x' }) },
+    'argocd(a2)',
+  ],
+  ['a folder without an owner', { ...OWNED, 'manual/a.yaml': manifest('v1 Pod', 'a@') }, '?a2'],
+  ['a folder that a kustomization leaves out', { ...OWNED, ...LOOSE }, ''],
+  [
+    'such a folder beside an unknown generator',
+    { ...OWNED, ...LOOSE, ...generating('{plugin: {}}', 'to'), 'web/a.yaml': undefined },
+    '?argocd(a2)',
+  ],
+  ['a folder that is commented out', { ...LOOSE, 'apps/kustomization.yaml': 'resources:\n- b.yaml\n# - ./x', 'apps/b.yaml': map('b') }, ''],
+  [
+    'a build that fails in both versions',
+    { ...OWNED, 'apps/kustomization.yaml': 'resources: [module, a.yaml]', 'apps/a.yaml': map('a@') },
+    '?flux(a2)',
+  ],
+  [
+    'two stages below one root',
+    {
+      'root.yaml': argoText('root', { path: 'all' }),
+      ...Object.fromEntries(
+        ['dev', 'prod'].flatMap((stage) => [
+          [`all/${stage}.yaml`, argoText(stage, { path: stage })],
+          [`${stage}/a.yaml`, manifest('v1 Pod', `${stage}@`)],
+        ]),
+      ),
+    },
+    'argocd(dev2) argocd(prod2)',
+  ],
+])('follows %s', (_, texts, expected) => {
+  const touched = touchedWith(...versionsOf(texts));
+  const isAssumed = touched.environments.some(({ pairs }) => pairs.some(({ after }) => after?.assumption));
+  expect(
+    (isAssumed ? '?' : '') +
+      environmentLines(touched)
+        .map((line) => line.replace(/.* → /, ''))
+        .join(),
+  ).toBe(expected);
+});
+
+test('deletes nothing if the new ResourceSet cannot be rendered', () => {
+  const touched = touchedWith(
+    { ...set(`inputs: [{name: web}], ${TEMPLATE}`), 'web/a.yaml': map('a') },
+    set(`inputsFrom: [{name: far}], ${TEMPLATE}`),
+  );
+  expect(touched.environments).toEqual([]);
+  expect(touched.unjudged).not.toEqual([]);
+});
+
+test('names a harm that rests on an assumption, and does not fail', async () => {
+  const files = { 'kustomization.yaml': 'resources: [module, a.yaml]', 'a.yaml': map('a', 'immutable: true\ndata: {a: b@}') };
+  expect(await triedChange(...versionsOf(files))).toMatchObject({ outcome: 'not-judged', lines: ['rejected immutable-field a'] });
+});
