@@ -109,3 +109,9 @@ export function claim(name: string, spec = ''): string {
 export function jobSpec(container: string, pod = ''): string {
   return `spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: "busybox:1.36", ${container}}], ${pod}}}}`;
 }
+
+/** The two versions of a text in which each `«old|new»` is an edit. */
+export function sidesOf(text: string): readonly [string, string] {
+  const edits = /«(.*?)\|(.*?)»/gs;
+  return [text.replace(edits, '$1'), text.replace(edits, '$2')];
+}

@@ -133,12 +133,7 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
   ['a Job changes under force', withFlux(job('date'), FORCE), plain(job('id')), ['pods-replaced recreated migrate']],
   ['a Job changes under Force and Replace', withArgo(job('date', REPLACE)), plain(job('id', REPLACE)), ['pods-replaced recreated migrate']],
   ['a claim grows that no pod of the files mounts', plain(claim('a')), plain(claim('a').replace('1Gi', '2Gi')), ['changed updated a']],
-  [
-    'a volume gets another NFS server',
-    plain(share('a')),
-    plain(share('b')),
-    ['!rejected immutable-field share', 'new-need outside-object b.example:/a'],
-  ],
+  ['a volume gets another NFS server', plain(share('a')), plain(share('b')), ['!rejected immutable-field share']],
   [
     'a disk blocks the updates of both versions',
     plain(onDisk),

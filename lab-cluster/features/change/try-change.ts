@@ -93,7 +93,7 @@ async function tryEnvironment(environment: TouchedEnvironment, request: ChangeRe
     (effect) => !madeUp.includes(effect) && !(isPartial && effect.kind === 'repaired' && effect.fields.length === 0),
   );
   const ofFiles = fileEffects(sides, watched.effects);
-  const effects = worstFirst([...sure, ...ofFiles.effects, ...ofVersions.effects, ...newNeeds(plan)]);
+  const effects = worstFirst([...sure, ...ofFiles.effects, ...ofVersions.effects, ...newNeeds(plan, watched.effects)]);
   const isExplained = ofFiles.effects.some(({ fails }) => fails);
   const notJudged = [
     ...watched.notJudged,

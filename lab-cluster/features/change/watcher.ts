@@ -10,28 +10,34 @@ import { hidingValuesOf } from '../try/hidden-secrets.ts';
 import type { ChangeRequest, EnvironmentReport, Side } from './change-types.ts';
 import { alteredObjects } from './effects/altered.ts';
 import { blockedRollouts } from './effects/blocked-rollout.ts';
+import { brokenFiles } from './effects/broken-files.ts';
 import { deletedData } from './effects/data-deleted.ts';
+import { movedData } from './effects/data-moved.ts';
 import { unmountedData } from './effects/data-unmounted.ts';
 import { dormantNeeds } from './effects/dormant.ts';
 import { delayedFailures } from './effects/fails-at-restart.ts';
 import { newFailures } from './effects/fails-now.ts';
 import { keptFromFirstStart } from './effects/first-start.ts';
+import { takenHostPorts } from './effects/host-ports.ts';
 import { lostAddresses } from './effects/lost-addresses.ts';
 import { lostCalls } from './effects/lost-calls.ts';
+import { lostInMerge } from './effects/lost-in-merge.ts';
 import { lostNetwork } from './effects/lost-network.ts';
 import { lostReferences } from './effects/lost-references.ts';
-import { lostRights } from './effects/lost-rights.ts';
+import { lostRights, revokedTokens } from './effects/lost-rights.ts';
+import { possibleRejections } from './effects/may-be-rejected.ts';
 import { newWarnings } from './effects/may-fail.ts';
 import { mixedBackends } from './effects/mixed-backends.ts';
-import { movedPorts } from './effects/moved-port.ts';
+import { abandonedPorts, movedPorts } from './effects/moved-port.ts';
 import { unjudgedChanges } from './effects/not-judged.ts';
-import { oldConfiguration } from './effects/old-configuration.ts';
+import { oldConfiguration, oldSecrets } from './effects/old-configuration.ts';
 import { unusableData } from './effects/old-data.ts';
 import { operatorData } from './effects/operator-data.ts';
 import { randomValues } from './effects/random-value.ts';
 import { rejections } from './effects/rejected.ts';
 import { removedObjects } from './effects/removed.ts';
 import { repairs } from './effects/repaired.ts';
+import { restrictedPrograms } from './effects/restricted.ts';
 import { downtime } from './effects/unavailable.ts';
 import { uninstalledReleases } from './effects/uninstalled.ts';
 import { assumptionsOf } from './watch/assumptions.ts';
@@ -56,10 +62,15 @@ const RULES = [
   operatorData,
   uninstalledReleases,
   rejections,
+  possibleRejections,
+  takenHostPorts,
+  brokenFiles,
   keptFromFirstStart,
   downtime,
   movedPorts,
   oldConfiguration,
+  lostInMerge,
+  revokedTokens,
   lostCalls,
   lostAddresses,
   lostRights,
@@ -71,6 +82,10 @@ const LATER_RULES = [
   newWarnings,
   blockedRollouts,
   unusableData,
+  movedData,
+  oldSecrets,
+  restrictedPrograms,
+  abandonedPorts,
   dormantNeeds,
   lostReferences,
   lostNetwork,

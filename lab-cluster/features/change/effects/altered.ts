@@ -34,8 +34,12 @@ export function alteredObjects(observed: Observed, earlier: readonly Finding[]):
   const { cluster, before, changes, steps } = observed;
   const around = new Neighbours((plural) => cluster.parts.store.listAt(plural, before.timeUs));
   const told = new Set(
-    earlier.flatMap(({ kind, object }) =>
-      object && ['data-deleted', 'old-configuration', 'pods-replaced', 'changed'].includes(kind) ? idOf(object) : [],
+    earlier.flatMap(({ kind, object, reason }) =>
+      object &&
+      (['data-deleted', 'old-configuration', 'pods-replaced', 'changed'].includes(kind) ||
+        (reason === 'immutable-field' && changes.get(idOf(object))?.before === undefined))
+        ? idOf(object)
+        : [],
     ),
   );
   const hooks = steps.flatMap((step): readonly Finding[] => {
@@ -55,7 +59,7 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
   const { previous, next, before, step, fields, name } = change;
   const title = titleOf(name);
   if (step?.type === 'not applied' && step.why in SKIPPED) {
-    const text = `${toolOf(step)} does not apply the change to ${title}, because ${SKIPPED[step.why]}.`;
+    const text = `${toolOf(step)} does not ${previous ? 'apply the change to' : 'create'} ${title}, because ${SKIPPED[step.why]}.`;
     const advice = step.why === 'crds' ? 'Apply the definition with kubectl before the upgrade' : '';
     // A Job that has ended keeps no configuration.
     const kind = step.why === 'install hook' && name.kind === 'Job' ? 'changed' : 'old-configuration';
@@ -117,7 +121,7 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
       : { ...object, spec: valueAt(namesakeIn(observed.next, object), ['spec']) };
   const ofPods = effects.flatMap((effect) => ofEffect(effect, shown, fields, observed));
   const rest = fields.filter((field) => !ofPods.some((each) => each.fields?.includes(field)));
-  const text = `${title} changes ${fieldsText(object, rest)}.${effects.map((effect) => remarkOn(effect, before, object)).find(Boolean) ?? ''}`;
+  const text = `${title} changes ${fieldsText(object, rest)}.${effects.map((effect) => remarkOn(effect, before, object)).find(Boolean) ?? olderRule(object, rest)}`;
   return [...ofPods, ...(rest.length === 0 ? [] : [{ kind: 'changed', reason: 'updated', object, fields: rest, text } as const])];
 }
 
@@ -174,6 +178,11 @@ function remarkOn({ type }: Effect, before: KubeObject, after: KubeObject): stri
   if (type === 'changesNextJobs') return ' That applies from its next run on.';
   const [from, to] = [Number(valueAt(before, ['spec', 'replicas'])), Number(valueAt(after, ['spec', 'replicas']))];
   return (type === 'addsPods' || type === 'removesPods') && from !== to ? ` It goes from ${from} to ${counted(to, 'pod')}.` : '';
+}
+
+function olderRule({ kind }: KubeObject, fields: readonly Path[]): string {
+  const wasFixed = kind === 'CSIDriver' && fields.some((field) => field[1] === 'fsGroupPolicy' || field[1] === 'podInfoOnMount');
+  return wasFixed ? ' Kubernetes before 1.29 rejects that as immutable.' : '';
 }
 
 /** Those before the change. */

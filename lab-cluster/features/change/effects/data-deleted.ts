@@ -23,6 +23,7 @@ export function deletedData(observed: Observed): readonly Finding[] {
     before.model.around.ofKind<T>(kind).filter((each) => isPresent(each) && !survivesIn(after, each));
   return [
     ...gone<PersistentVolumeClaim>('PersistentVolumeClaim').flatMap((claim) => ofClaim(claim, observed)),
+    ...gone('PersistentVolume').flatMap((volume) => ofVolume(volume, observed)),
     ...gone('CustomResourceDefinition').flatMap((definition) => ofDefinition(definition, observed)),
   ];
 }
@@ -119,6 +120,24 @@ export function reclaimPolicyOf(claim: PersistentVolumeClaim, { changes }: Obser
   if (isStatic) return 'Retain';
   const own = changes.get(nameKey({ kind: 'StorageClass', name: storageClassName }));
   return own?.previous && valueAt(own.before, ['reclaimPolicy']);
+}
+
+function ofVolume(object: KubeObject, { changes, after }: Observed): readonly Finding[] {
+  const claim = after.model.around
+    .ofKind<PersistentVolumeClaim>('PersistentVolumeClaim')
+    .find((each) => isPresent(each) && each.spec.volumeName === object.metadata.name);
+  if (claim === undefined || changes.get(idOf(object))?.step?.type !== 'deleted') return [];
+  const text = `${titleOf(object)} is deleted while ${titleOf(claim)} is bound to it. It stays Terminating, and the claim gets no other volume.`;
+  return [
+    {
+      kind: 'may-fail',
+      reason: 'reference-lost',
+      object,
+      others: [objectNameOf(claim)],
+      text,
+      advice: 'Keep the volume, or use a new claim',
+    },
+  ];
 }
 
 function ofDefinition(object: KubeObject, { changes }: Observed): readonly Finding[] {

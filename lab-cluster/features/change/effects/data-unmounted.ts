@@ -2,6 +2,7 @@
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { type ContainerSettings, settingsOf } from '../../../clients/application/container-settings.ts';
 import { absolutePath, isPersistent, type Mount, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
 import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { knownDataFolders } from '../../../clients/application/known-data-folders.ts';
@@ -28,6 +29,18 @@ interface DataPlace {
   /** Within the volume. */
   readonly folder: string;
 }
+
+/** Programs without an image file that keep their users' data in a folder. */
+const STORES: readonly (readonly [RegExp, string])[] = [
+  [/(?:vaultwarden\/server|gitea\/gitea|\/forgejo|actual-server|portainer-[ce]e|^neo4j)$/, '/data'],
+  [/\/(?:home-assistant|jellyfin|sonarr|radarr|prowlarr)$/, '/config'],
+  [/\/(?:uptime-kuma|mealie)$/, '/app/data'],
+  [/\/nexus3$/, '/nexus-data'],
+  [/\/qdrant$/, '/qdrant/storage'],
+  [/^jenkins\/jenkins$/, '/var/jenkins_home'],
+  [/\/clickhouse-server$/, '/var/lib/clickhouse'],
+  [/\/(?:postgis|pgvector|timescaledb)$/, '/var/lib/postgresql/data'],
+];
 
 export function unmountedData(observed: Observed): readonly Finding[] {
   const lost = programsIn(observed).flatMap(([old, next]) => ofProgram(old, next, observed));
@@ -75,6 +88,10 @@ function asPublished(placed: PlacedContainer): PlacedContainer {
 
 export function dataFoldersOf({ workload, placed, snapshot }: PlacedProgram): readonly string[] | undefined {
   return knownDataFolders(workload, placed, snapshot.model.around);
+}
+
+export function settingsIn({ workload, placed, snapshot }: PlacedProgram): ContainerSettings {
+  return settingsOf(workload, placed, snapshot.model.around);
 }
 
 export function dataPlaceOf({ workload, placed, snapshot }: PlacedProgram, path: string): DataPlace {
@@ -152,7 +169,7 @@ function mayCopy(old: PlacedProgram, next: PlacedProgram, claim: PersistentVolum
   return usersOfClaim(claim, after).some(isMover);
 }
 
-function startsEmpty({ claim, mount }: DataPlace, { before, changes }: Observed): boolean {
+export function startsEmpty({ claim, mount }: DataPlace, { before, changes }: Observed): boolean {
   if (claim === undefined) return mount === undefined || (mount.volume?.emptyDir ?? mount.volume?.ephemeral) !== undefined;
   const { dataSource, dataSourceRef, storageClassName, volumeName = '' } = claim.spec;
   const isPrepared =
@@ -165,7 +182,13 @@ function startsEmpty({ claim, mount }: DataPlace, { before, changes }: Observed)
 /** Each update of such a database does this, so it fails no change. */
 function temporaryData(old: PlacedProgram, { before, after }: Observed): readonly Finding[] {
   const [{ object }, { around }] = [old.workload, before.model];
-  const [folder] = imageOf(old.placed.container, around).definition?.data?.setOnce.length ? (dataFoldersOf(old) ?? []) : [];
+  const { name, definition } = imageOf(old.placed.container, around);
+  // A setting may move the folder to any lasting volume, and a command may run only a client.
+  const isUsual =
+    old.placed.container.command === undefined &&
+    mountsOf(old.placed, old.workload).every((each) => each.isProjected || each.volume?.emptyDir);
+  const usual = isUsual ? STORES.find(([pattern]) => pattern.test(name))?.[1] : undefined;
+  const folder = definition?.data?.setOnce.length ? dataFoldersOf(old)?.[0] : usual;
   if (folder === undefined || !isWell(before.rulings.get(idOf(object)))) return [];
   const { mount } = dataPlaceOf(old, folder);
   const isReplaced = around.ofKind('Pod').some((pod) => around.topOwner(pod) === object && !survivesIn(after, pod));

@@ -9,6 +9,7 @@ import { hooksOf } from '../../try/order.ts';
 import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { hadTrouble, isFailing } from '../watch/comparison.ts';
 import { mayMakeObjects } from '../watch/custom-kinds.ts';
+import { isAltered } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { hasRolledOut } from '../watch/settling.ts';
 import { idOf, isWell, judged, namesakeIn, type Snapshot } from '../watch/snapshot.ts';
@@ -22,8 +23,10 @@ export function newFailures(observed: Observed, restarted: Snapshot): readonly F
   const { after } = observed;
   const stops = stoppedUnits(observed);
   const stopped = new Set(stops.flatMap(({ object }) => (object ? idOf(object) : [])));
-  const failsLater = ({ object }: Ruled): boolean => {
+  const failsLater = ({ object, ruling }: Ruled): boolean => {
     const later = restarted.rulings.get(idOf(object));
+    // A running container keeps the file of its subPath.
+    if (later && ruling.mistake?.name === 'sub-path-not-a-key' && !isAltered(observed.changes.get(idOf(object)))) return true;
     return object.kind === 'CronJob' || (later !== undefined && isFailing(later) && !hasRolledOut(later.object));
   };
   const roots = newRoots(after, observed).filter(({ root }) => !stopped.has(idOf(root.object)) && !failsLater(root));

@@ -1,14 +1,14 @@
 // Finds the changed settings that a database reads only when it sets up its data, such as its password.
 import { INVENTED } from '../../../api/shared/object/stand-in.ts';
 import { listed } from '../../../base/text/phrases.ts';
-import { type Setting, settingsOf } from '../../../clients/application/container-settings.ts';
+import type { Setting } from '../../../clients/application/container-settings.ts';
 import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { hasPlaceholder } from '../../../clients/application/placeholders.ts';
 import { shownName } from '../../../clients/project/values/stand-in-values.ts';
 import { objectNameOf } from '../../try/trial.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { titleOf } from '../watch/words.ts';
-import { dataFoldersOf, dataPlaceOf, isSamePlace, type PlacedProgram, programsIn } from './data-unmounted.ts';
+import { dataFoldersOf, dataPlaceOf, isSamePlace, type PlacedProgram, programsIn, settingsIn } from './data-unmounted.ts';
 
 export function keptFromFirstStart(observed: Observed): readonly Finding[] {
   return programsIn(observed).flatMap(([old, next]): readonly Finding[] => {
@@ -42,8 +42,8 @@ export function keptFromFirstStart(observed: Observed): readonly Finding[] {
 }
 
 /** Undefined also if the value is made up. */
-function settingOf({ workload, placed, snapshot }: PlacedProgram, name: string): Setting | undefined {
-  const { variables, files } = settingsOf(workload, placed, snapshot.model.around);
+export function settingOf(program: PlacedProgram, name: string): Setting | undefined {
+  const { variables, files } = settingsIn(program);
   const setting = variables.get(name) ?? files.get(variables.get(`${name}_FILE`)?.text ?? '');
   if (setting === undefined || setting.source?.object.metadata.annotations?.[INVENTED] !== undefined) return undefined;
   return shownName(setting.text) === setting.text && !hasPlaceholder(setting.text) ? setting : undefined;

@@ -1,6 +1,7 @@
 // Finds the workloads whose service account loses permissions. Their program may not need them.
 import type { PolicyRule } from '../../../api/rbac/rules-and-subjects.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { accountsOf, bindingsIn } from '../../../clients/application/links/binding-subjects.ts';
 import { grouped } from '../../../clients/application/surroundings.ts';
@@ -10,8 +11,8 @@ import { compacted, uncovered } from '../../../components/apiserver/authz/covers
 import { objectNameOf } from '../../try/trial.ts';
 import { isAltered } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
-import { idOf, type Snapshot } from '../watch/snapshot.ts';
-import { titlesOf } from '../watch/words.ts';
+import { idOf, lastingOwners, namesakeIn, type Snapshot, survivesIn } from '../watch/snapshot.ts';
+import { titleOf, titlesOf } from '../watch/words.ts';
 
 interface Grant {
   /** The binding and its role. */
@@ -47,15 +48,32 @@ export function lostRights({ before, after, successors, changes }: Observed): re
   });
 }
 
+/** A token names the UID of its account. A hook gets a new one in each upgrade. */
+export function revokedTokens({ before, after, successors }: Observed): readonly Finding[] {
+  return before.model.around.ofKind('ServiceAccount').flatMap((object): readonly Finding[] => {
+    if (survivesIn(after, object) || namesakeIn(after, object) === undefined) return [];
+    const [lasting, { name, namespace }] = [lastingOwners(before, after), object.metadata];
+    const others = [...successors.keys()]
+      .filter((each) => each.spec.serviceAccountName === name && each.object.metadata.namespace === namespace)
+      .flatMap((each) => (lasting.has(idOf(each.object)) && grantsOf(each, before).length > 0 ? objectNameOf(each.object) : []));
+    const text = `${titleOf(object)} is deleted and created again. The running pods of ${titlesOf(others)} get Unauthorized until they have a new token.`;
+    return others.length === 0
+      ? []
+      : [{ kind: 'may-fail', reason: 'permission-lost', object, others, text, advice: 'Restart these pods afterwards' }];
+  });
+}
+
 function rightText({ verbs, apiGroups: [group] = [], resources, nonResourceURLs, resourceNames = [] }: PolicyRule): string {
   const resource = [...(resources ?? nonResourceURLs ?? []), group].filter(Boolean).join('.');
   return `${[resource, ...resourceNames].join(' ')} (${[...new Set(verbs)].join(', ')})`;
 }
 
-/** Simplified: without the bindings of groups. */
+/** A pod without a token has none. Simplified: without the bindings of groups. */
 function grantsOf({ object, spec }: Workload, { model: { around } }: Snapshot): readonly Grant[] {
   const own = object.metadata.namespace;
   const [account] = around.named({ kind: 'ServiceAccount', namespace: own, name: spec.serviceAccountName || 'default' });
+  const isMounted = (spec.automountServiceAccountToken ?? valueAt(account, ['automountServiceAccountToken'])) !== false;
+  if (!isMounted && !spec.volumes?.some(({ projected }) => projected?.sources?.some((each) => each.serviceAccountToken))) return [];
   return bindingsIn(around).flatMap((binding) => {
     if (account === undefined || !binding.subjects?.some((each) => accountsOf(binding, each, around).includes(account))) return [];
     const [{ namespace }, { kind, name }] = [binding.metadata, binding.roleRef];

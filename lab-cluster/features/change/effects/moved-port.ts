@@ -1,10 +1,11 @@
-// A Service changes its targetPort at once, while the old pods keep their port until they are replaced.
+// Finds the ports that move: in a Service before its pods follow, or only in the pods.
 import type { Service } from '../../../api/core/service/types.ts';
+import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { ObjectName } from '../../../clients/application/model-types.ts';
-import { workloadOf } from '../../../clients/application/workload.ts';
-import { isDown } from '../../../cluster/view/why/settled/workload-state.ts';
+import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
 import { objectNameOf } from '../../try/trial.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
+import { customWorkloads } from '../watch/custom-workloads.ts';
+import { type Finding, type Observed, troubledIn } from '../watch/observed.ts';
 import { idOf, isWell, type Snapshot } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 
@@ -35,12 +36,36 @@ export function movedPorts({ changes, before, after }: Observed): readonly Findi
   });
 }
 
+/** The judge trusts a Service that has one working port. Here the previous version shows that the pods have given up another one. */
+export function abandonedPorts(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
+  const [{ changes, before, after }, custom] = [observed, customWorkloads(observed)];
+  const told = troubledIn(earlier, 'port-not-declared', 'port-not-listening');
+  return [...changes].flatMap(([id, change]) => {
+    if (change.after?.kind !== 'Service' || change.after.apiVersion !== 'v1' || change.before === undefined || told.has(id)) return [];
+    const object = change.after as Service;
+    const { selector: matchLabels } = object.spec;
+    const selected = custom.filter(
+      ([, next]) =>
+        matchLabels && next.object.metadata.namespace === object.metadata.namespace && matchesSelector({ matchLabels }, next.labels),
+    );
+    const had = [...portsBehind(change.before as Service, before), ...selected.flatMap(([old]) => portsOf(old))];
+    const has = [...portsBehind(object, after), ...selected.flatMap(([, next]) => portsOf(next))];
+    const added = has.find(({ containerPort }) => !had.some((each) => each.containerPort === containerPort));
+    return (object.spec.ports ?? []).flatMap(({ targetPort }, index): readonly Finding[] => {
+      const isTarget = ({ containerPort }: DeclaredPort): boolean => containerPort === targetPort;
+      if (added === undefined || !had.some(isTarget) || has.some(isTarget)) return [];
+      const text = `${titleOf(object)} still sends to port ${targetPort}, which ${titleOf(added.owner)} no longer declares. It now has port ${added.containerPort}.`;
+      const [fields, advice] = [[['spec', 'ports', index, 'targetPort']], 'Change targetPort too, if the program has moved'];
+      return [{ kind: 'may-fail', reason: 'port-not-declared', object, fields, others: [added.owner], text, advice }];
+    });
+  });
+}
+
 function portsBehind(service: Service, { model }: Snapshot): readonly DeclaredPort[] {
   const selected = model.linksOf(service).flatMap(({ role, targets }) => (role === 'selects' ? targets : []));
-  return selected
-    .filter((each) => !isDown(each))
-    .flatMap((each) => {
-      const ports = workloadOf(each)?.containers.flatMap(({ container }) => container.ports ?? []) ?? [];
-      return ports.map((port) => ({ ...port, owner: objectNameOf(each) }));
-    });
+  return selected.flatMap((each) => workloadOf(each) ?? []).flatMap(portsOf);
+}
+
+function portsOf({ object, containers }: Workload): readonly DeclaredPort[] {
+  return containers.flatMap(({ container }) => container.ports ?? []).map((port) => ({ ...port, owner: objectNameOf(object) }));
 }

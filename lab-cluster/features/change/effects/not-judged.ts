@@ -6,7 +6,7 @@ import { hooksOf } from '../../try/order.ts';
 import { objectNameOf } from '../../try/trial.ts';
 import { hasActingOperator } from '../watch/custom-kinds.ts';
 import { editedFields, isAltered, type ObjectChange } from '../watch/object-changes.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
+import { type Finding, type Observed, troubledIn } from '../watch/observed.ts';
 import { idOf, isWell } from '../watch/snapshot.ts';
 import { titleOf, titlesOf, toolOf } from '../watch/words.ts';
 
@@ -18,7 +18,7 @@ export function unjudgedChanges(observed: Observed, earlier: readonly Finding[])
     const text = `What follows from the change to ${titlesOf(same.map(([, { name }]) => name))} is unknown: ${obstacle}.`;
     return { kind: 'not-judged', reason: 'outside-simulation', object, others: others.map(objectNameOf), text };
   });
-  return [...ofObjects, ...uncertainObjects(observed)];
+  return [...ofObjects, ...uncertainObjects(observed, troubledIn(earlier, 'port-taken', 'immutable-field'))];
 }
 
 function altersBehaviour(change: ObjectChange): boolean {
@@ -47,10 +47,11 @@ function obstacleTo(change: ObjectChange, isTold: boolean, { before, after }: Ob
 }
 
 /** The simulation may be at fault for their failure. */
-function uncertainObjects({ before, after, changes, hide }: Observed): readonly Finding[] {
+function uncertainObjects({ before, after, changes, hide }: Observed, explained: ReadonlySet<string>): readonly Finding[] {
   const troubled = [...after.rulings.values()].filter((each) => !isWell(each));
   return rootCauses(troubled, after.model).flatMap(({ root: { object, why, ruling } }): readonly Finding[] => {
     const change = changes.get(idOf(object));
+    if (explained.has(idOf(object)) || change?.step?.type === 'not applied') return [];
     if (ruling.state !== 'uncertain' && ruling.state !== 'unfinished') return [];
     if (!isWell(before.rulings.get(idOf(object))) && change !== undefined && !altersBehaviour(change)) return [];
     const text = why.short

@@ -1,19 +1,25 @@
 // Finds the pods that go on running after their ConfigMap or Secret has changed.
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { hasUnknownValues } from '../../../clients/application/sops.ts';
 import { isMap } from '../../../clients/kubectl/values.ts';
+import { secretMakerOf } from '../../../clients/project/needs/makers.ts';
 import { effectsOf } from '../../forecast/effects.ts';
 import { Neighbours } from '../../forecast/neighbours.ts';
 import { nameKey, objectNameOf } from '../../try/trial.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
-import { survivesIn } from '../watch/snapshot.ts';
+import { idOf, lastingOwners, survivesIn } from '../watch/snapshot.ts';
 import { fieldsText, titleOf, titlesOf } from '../watch/words.ts';
+import { programsIn, settingsIn } from './data-unmounted.ts';
 
 /** A server reads these for each request. Most programs read other files only when they start. */
 export const SERVED_FILE = /\.(?:html?|css|svg|png|jpe?g|ico|php)$/i;
+const VALUE_FIELDS: readonly unknown[] = ['data', 'dataFrom', 'stringData', 'encryptedData'];
 const RESTART = 'Run kubectl rollout restart afterwards, or put a checksum of the values into the pod template';
 
-export function oldConfiguration({ cluster, before, after, changes }: Observed): readonly Finding[] {
+export function oldConfiguration(observed: Observed): readonly Finding[] {
+  const { cluster, before, after, changes } = observed;
   const lasting = new Neighbours((plural) => cluster.parts.store.listAt(plural, before.timeUs).filter((each) => survivesIn(after, each)));
   return [...changes.values()].flatMap(({ before: old, after: object, previous, fields }): readonly Finding[] => {
     if (previous === undefined || old === undefined || (object?.kind !== 'ConfigMap' && object?.kind !== 'Secret') || fields.length === 0)
@@ -22,7 +28,8 @@ export function oldConfiguration({ cluster, before, after, changes }: Observed):
     const usersOf = (type: string): readonly KubeObject[] =>
       effects
         .flatMap((each) => (each.type === type && 'users' in each ? each.users : []))
-        .flatMap((user) => changes.get(nameKey(user))?.after ?? []);
+        .flatMap((user) => changes.get(nameKey(user))?.after ?? [])
+        .concat(unstartedUsers(object, type === 'updatesFiles' ? 'files' : 'variables', observed));
     const reloaded = [...new Set([...usersOf('keepsOldValue'), ...usersOf('updatesFiles')])].filter((user) => isReloaded(user, object));
     const stale = usersOf('keepsOldValue').filter((user) => !reloaded.includes(user));
     const updated = usersOf('updatesFiles').filter((user) => !reloaded.includes(user) && !stale.includes(user));
@@ -55,6 +62,19 @@ export function oldConfiguration({ cluster, before, after, changes }: Observed):
   });
 }
 
+/** Their image cannot be pulled here, but their pods run in the user's cluster. */
+function unstartedUsers(source: KubeObject, sort: 'files' | 'variables', observed: Observed): readonly KubeObject[] {
+  return programsIn(observed).flatMap(([old, next]) => {
+    const { object, path } = next.workload;
+    const { cause } = observed.before.rulings.get(idOf(object))?.why ?? {};
+    if (!cause?.name.includes('image') || !deepEqual(valueAt(old.workload.object, path), valueAt(object, path))) return [];
+    const earlier = settingsIn(old)[sort];
+    return [...settingsIn(next)[sort]].some(([key, each]) => each.source?.object === source && each.text !== earlier.get(key)?.text)
+      ? object
+      : [];
+  });
+}
+
 /** By the annotations of Stakater's Reloader and of Wave. */
 export function isReloaded(workload: KubeObject, { kind, metadata }: KubeObject): boolean {
   const ofPods = valueAt(workload, ['spec', 'template', 'metadata', 'annotations']);
@@ -68,4 +88,36 @@ export function isReloaded(workload: KubeObject, { kind, metadata }: KubeObject)
   const switches = [`${group}/auto`, `${type}.${group}/auto`, 'wave.pusher.com/update-on-config-change'];
   if (metadata.annotations?.[`${group}/match`] === 'true') switches.push(`${group}/search`);
   return switches.some((key) => annotations[key] === 'true') || lists(`${type}.${group}/reload`);
+}
+
+/** The stand-in of a Secret stays the same when its encrypted values or its ExternalSecret change. */
+export function oldSecrets({ before, after, changes }: Observed, earlier: readonly Finding[]): readonly Finding[] {
+  const { around } = after.model;
+  const lasting = [...lastingOwners(before, after)].flatMap((id) => changes.get(id)?.after ?? []);
+  return around.ofKind('Secret').flatMap((secret): readonly Finding[] => {
+    const object = hasUnknownValues(secret) ? secret : secretMakerOf(objectNameOf(secret), around);
+    const change = object && changes.get(idOf(object));
+    if (object === undefined || change === undefined || earlier.some((each) => each.object === object)) return [];
+    const fields = change.fields.filter(
+      (field) =>
+        field.some((step) => VALUE_FIELDS.includes(step)) &&
+        [change.previous, change.next].every((each) => typeof valueAt(each, field) === 'string'),
+    );
+    const reads = (user: KubeObject): boolean =>
+      after.model.linksOf(user).some(({ path, targets }) => targets.includes(secret) && (path.includes('env') || path.includes('envFrom')));
+    const users = fields.length === 0 ? [] : lasting.filter((user) => reads(user) && !isReloaded(user, secret));
+    if (users.length === 0) return [];
+    const text = `${titleOf(object)} changes ${fieldsText(object, change.fields)}. If that gives new values, the pods of ${titlesOf(users)} keep the old ones until they restart.`;
+    return [
+      {
+        kind: 'old-configuration',
+        reason: 'read-at-start',
+        object,
+        fields: change.fields,
+        others: users.map(objectNameOf),
+        text,
+        advice: RESTART,
+      },
+    ];
+  });
 }

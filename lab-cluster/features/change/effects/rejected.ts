@@ -5,8 +5,9 @@ import { hasPlaceholder } from '../../../clients/application/placeholders.ts';
 import { isSops } from '../../../clients/application/sops.ts';
 import type { Step } from '../../../clients/project/delivery/step-types.ts';
 import { changedFields, fieldsBelow } from '../../forecast/changed-fields.ts';
-import { IMMUTABLE_WORDS, MUTABLE } from '../../forecast/rejection.ts';
+import { MUTABLE } from '../../forecast/rejection.ts';
 import { nameKey } from '../../try/trial.ts';
+import { immutableFields, saysImmutable } from '../watch/fixed-fields.ts';
 import { editedFields, manifestOf } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, namesakeIn } from '../watch/snapshot.ts';
@@ -14,7 +15,7 @@ import { fieldsText, shortened, titleOf, titlesOf, toolOf } from '../watch/words
 
 type Rejected = Extract<Step, { type: 'rejected' }>;
 
-const CANNOT_CHANGE = /updates to \w+ are forbidden|may not be changed/;
+const ASKS_FOR_REPLACEMENT = /argocd\.argoproj\.io\/hook"|Force=true|fluxcd\.io\/force":"enabled/i;
 const ADVICE: Readonly<Record<string, string>> = {
   StatefulSet: 'Keep the old value, or first run kubectl delete --cascade=orphan on it. Existing claims do not follow their template',
   Job: 'Give the Job a new name, or delete it first',
@@ -61,29 +62,10 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
   const title = titleOf(object);
   if (message.includes('conversion webhook') || isSops(object) || hasPlaceholder(String(object.metadata.namespace)))
     return { kind: 'not-judged', reason: 'outside-simulation', object, text: `${title} could not be applied in the simulation.` };
-  const isFixed = (text: string): boolean => IMMUTABLE_WORDS.test(text) || CANNOT_CHANGE.test(text);
-  if (isFixed(message)) {
-    // The first of several errors can be about another field.
-    const cause = step.causes?.find((each) => isFixed(each.message));
-    const fields = fixedFields(object, { ...step, field: cause?.field ?? field }, observed);
-    // Only a bound claim can grow, and the user's one may be bound.
-    if (valueAt(step.before, ['status', 'phase']) === 'Pending' && object.kind === 'PersistentVolumeClaim' && fields[0]?.length === 1)
-      return {
-        kind: 'not-judged',
-        reason: 'outside-simulation',
-        object,
-        text: `${title} has no volume in the simulation, so it could not be resized.`,
-      };
-    const text = `${title} is rejected: ${fieldsText(object, fields) || 'a field'} cannot change once the object exists.`;
-    return {
-      ...finding,
-      reason: 'immutable-field',
-      fields,
-      text,
-      advice: ADVICE[object.kind] ?? 'Keep the old value, or delete the object first',
-    };
-  }
-  const fields = field.length === 0 ? [] : [field];
+  if (saysImmutable(message)) return ofImmutable(object, step, observed);
+  const resized =
+    object.kind === 'PersistentVolumeClaim' && message.includes('can be resized') ? [['spec', 'resources', 'requests', 'storage']] : [];
+  const fields = field.length === 0 ? resized : [field];
   if (message.includes('invalid ownership metadata')) {
     const text = `${title} is rejected: it exists already, and does not belong to this Helm release.`;
     return { ...finding, reason: 'other-owner', text, advice: 'Upgrade once with --take-ownership, or give it another name' };
@@ -91,6 +73,15 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
   // A message about a Secret can quote a value of any length, or a part of one.
   const fault = step.causes?.[0]?.message.startsWith('Required value') ? 'is required' : 'is not valid';
   const because = object.kind === 'Secret' ? `${fieldsText(object, fields) || 'its content'} ${fault}.` : quoted;
+  const { previous, before } = observed.changes.get(idOf(object)) ?? {};
+  if (previous !== undefined && before === undefined && namesakeIn(observed.previous, previous) === undefined)
+    return {
+      ...finding,
+      reason: 'still-invalid',
+      fields,
+      text: `${title} was not valid before, and is still rejected: ${because}`,
+      fails: false,
+    };
   return {
     ...finding,
     reason: by === 'tool' && field.length === 0 ? 'refused-by-tool' : 'invalid',
@@ -98,8 +89,47 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
     text: `${title} is rejected: ${because}`,
     advice: isLeftOver(step)
       ? `The existing object still has ${fieldsText(object, fields)}. Make this change once with kubectl patch, and remove that field`
-      : 'Correct the manifest',
+      : by === 'tool' && field.length === 0
+        ? ''
+        : 'Correct the manifest',
   };
+}
+
+function ofImmutable(object: KubeObject, step: Rejected, observed: Observed): Finding {
+  const [title, { field }] = [titleOf(object), step];
+  // The first of several errors can be about another field.
+  const cause = step.causes?.find((each) => saysImmutable(each.message));
+  const fields = fixedFields(object, { ...step, field: cause?.field ?? field }, observed);
+  // Only a bound claim can grow, and the user's one may be bound.
+  if (valueAt(step.before, ['status', 'phase']) === 'Pending' && object.kind === 'PersistentVolumeClaim' && fields[0]?.length === 1)
+    return {
+      kind: 'not-judged',
+      reason: 'outside-simulation',
+      object,
+      text: `${title} has no volume in the simulation, so it could not be resized.`,
+    };
+  const text = `${title} is rejected: ${fieldsText(object, fields) || 'a field'} cannot change once the object exists.`;
+  const [finding, doubt] = [{ reason: 'immutable-field', object, fields }, doubtOn(object, step)];
+  if (doubt !== undefined) return { ...finding, kind: 'may-fail', text: `${text} ${doubt}` };
+  return {
+    ...finding,
+    kind: 'rejected',
+    text,
+    advice: ADVICE[object.kind] ?? 'Keep the old value, or delete the object first',
+    fails: true,
+  };
+}
+
+function doubtOn(
+  { kind, metadata: { annotations = {} } }: KubeObject,
+  { delivery: { tool, isChosen }, before }: Rejected,
+): string | undefined {
+  if (tool === 'kubectl' && !isChosen && ASKS_FOR_REPLACEMENT.test(JSON.stringify(annotations)))
+    return 'That holds for kubectl: its annotations ask Argo CD or Flux to replace it.';
+  // Argo CD and Flux create an expired Job again.
+  const expires =
+    kind === 'Job' && valueAt(before, ['spec', 'ttlSecondsAfterFinished']) !== undefined && tool !== 'argocd' && tool !== 'flux';
+  return expires ? 'That holds only until ttlSecondsAfterFinished has deleted the old Job.' : undefined;
 }
 
 /** Server-side apply keeps a default that no longer fits, such as rollingUpdate beside the strategy Recreate. */
@@ -108,15 +138,25 @@ function isLeftOver({ manifest, before, field, message }: Rejected): boolean {
 }
 
 /** The server often names only `spec`, or a whole template. */
-function fixedFields(object: KubeObject, { field, before }: Rejected, { previous, next, changes }: Observed): readonly Path[] {
+function fixedFields(object: KubeObject, { field, before }: Rejected, { previous, next, changes, cluster }: Observed): readonly Path[] {
   const [old, wanted] = [namesakeIn(previous, object), namesakeIn(next, object)];
+  // The server may have named the field of a stand-in.
+  const proven = old && wanted ? immutableFields(old, wanted, cluster.parts.store.release) : [];
   const edited =
-    old && wanted ? changedFields(old, wanted) : editedFields({ previous: changes.get(idOf(object))?.previous ?? before, next: object });
+    proven.length > 0
+      ? proven
+      : old && wanted
+        ? changedFields(old, wanted)
+        : editedFields({ previous: changes.get(idOf(object))?.previous ?? before, next: object });
   const fixed = edited.filter((each) => each[0] !== 'metadata' && MUTABLE[object.kind]?.test(each.join('.')) !== true);
   // Defaults can follow a field that the user has changed, as `clusterIPs` follows `clusterIP`.
   const written = fixed.filter((each) => valueAt(object, each) !== undefined || valueAt(wanted, each) === undefined);
   const alike = written.filter((each) => field.join('.').startsWith(each.join('.')));
-  return [fieldsBelow(written, ...field), alike, fieldsBelow(fixed, ...field), written].find(({ length }) => length > 0) ?? [field];
+  // A replacement drops what the cluster has filled in.
+  const dropped = [['spec', 'volumeName']].filter((each) => valueAt(before, each) && !valueAt(object, each));
+  return (
+    [fieldsBelow(written, ...field), alike, fieldsBelow(fixed, ...field), written, dropped].find(({ length }) => length > 0) ?? [field]
+  );
 }
 
 function withoutDumps(message: string): string {

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Step } from '../../../clients/project/delivery/step-types.ts';
 import { workloadCounts } from '../../../cluster/view/workload-counts.ts';
 import { objectNameOf } from '../../try/trial.ts';
+import { runsSameImages } from '../watch/comparison.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf } from '../watch/snapshot.ts';
 import { titleOf, titlesOf, toolOf } from '../watch/words.ts';
@@ -42,7 +43,7 @@ function isTakenAsDeleted({ kind, metadata }: KubeObject, steps: readonly Step[]
   return steps.some(({ type, delivery: { unit } }) => type === 'deleted' && unit.kind === kind && unit.name === metadata.name);
 }
 
-function leftBehind(object: KubeObject, step: LeftBehind, { after }: Observed): Finding {
+function leftBehind(object: KubeObject, step: LeftBehind, { after, changes }: Observed): Finding {
   const because = {
     'no pruning': step.delivery.tool === 'kubectl' ? 'kubectl apply deletes nothing' : `${toolOf(step)} does not prune it`,
     protected: `it has ${step.option ?? 'an annotation that protects it'}`,
@@ -54,8 +55,14 @@ function leftBehind(object: KubeObject, step: LeftBehind, { after }: Observed): 
   const users = [...after.rulings.values()]
     .map((each) => each.object)
     .filter((each) => after.model.linksOf(each).some(({ role, targets }) => role !== 'governs' && targets.includes(object)));
-  const state = object.kind === 'CronJob' || workloadCounts(object).ready > 0 ? 'keeps running' : 'stays in the cluster';
+  const state = object.kind === 'CronJob' || workloadCounts(object).total > 0 ? 'keeps running' : 'stays in the cluster';
   const use = users.length === 0 ? '' : ` ${titlesOf(users)} still ${users.length === 1 ? 'uses' : 'use'} it.`;
-  const text = `${titleOf(object)} ${state}, because ${because}.${use}`;
+  const twins = [...changes.values()].flatMap((each) =>
+    each.before === undefined && each.after && runsSameImages(object, each.after) ? each.after : [],
+  );
+  const result = object.kind === 'DaemonSet' ? 'a node that fits both gets two pods' : 'both run side by side';
+  const twice =
+    twins.length === 0 || state !== 'keeps running' ? '' : ` The change creates ${titlesOf(twins)} with the same program, so ${result}.`;
+  const text = `${titleOf(object)} ${state}, because ${because}.${twice}${use}`;
   return { kind: 'left-behind', reason: step.why.replace(' ', '-'), object, others: users.map(objectNameOf), text };
 }

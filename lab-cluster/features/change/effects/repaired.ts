@@ -1,4 +1,5 @@
 // Finds the failures and mistakes of the previous version that the new one no longer has.
+import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import { objectNameOf } from '../../try/trial.ts';
 import { isFailing, mistakesIn } from '../watch/comparison.ts';
@@ -29,7 +30,12 @@ export function repairs({ before, after, previous, next, changes, steps, hide }:
     // What it conflicts with may stay in the cluster.
     if (change?.fields.length === 0 && steps.some(({ type }) => type === 'left behind')) return [];
     const remaining = mistakesIn(after, next, object);
-    const own = previous.model.mistakesOf(old).filter((mistake) => !remaining.some((each) => each.name === mistake.name));
+    // A name that still leads nowhere only looks less like a typo.
+    const isStillOpen = (field: Path): boolean =>
+      change?.fields.length === 0 && after.model.linksOf(object).some(({ path, targets }) => path[0] === field[0] && targets.length === 0);
+    const own = previous.model
+      .mistakesOf(old)
+      .filter(({ name, path }) => !remaining.some((each) => each.name === name) && !(name.startsWith('missing-') && isStillOpen(path)));
     return [...new Map(own.map((each) => [each.name, each])).values()].map(({ name, because }) =>
       repaired(object, name, `${titleOf(object)} no longer has this problem: ${hide(because)}.`),
     );

@@ -1,4 +1,5 @@
 // Reads from the stored history when a Service had no ready endpoint, and when a workload fell below its autoscaler.
+import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { counted } from '../../../base/text/phrases.ts';
@@ -59,6 +60,10 @@ function gapOf({ before: old, after: object, next, fields }: ObjectChange, timeU
     return [{ ...finding, reason: 'scaled-to-zero', text: `${titleOf(object)} has no pods any more, because they are scaled to zero.` }];
   // A gap without an end is a failure, which the judge explains.
   if (!isWell(now)) return [];
+  if (after.model.around.selected(object.metadata.namespace, { matchLabels: (object as Service).spec.selector ?? {} }).length === 0) {
+    const text = `${titleOf(object)} loses all its endpoints: its selector no longer matches any pod.`;
+    return [{ ...finding, kind: 'fails-now', reason: 'selector-matches-nothing', fields: [['spec', 'selector']], text, fails: true }];
+  }
   const start = `${titleOf(object)} has no ready pod for a while`;
   const fails = !behind.every(pausesInEveryUpdate);
   const gone = [old, ...behind].filter((each) => !survivesIn(after, each));

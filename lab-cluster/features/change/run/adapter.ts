@@ -2,8 +2,10 @@
 import { cloneValue, deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { SUBSTITUTE } from '../../../api/shared/object/stand-in.ts';
-import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
+import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
 import { applyEdit } from '../../../clients/application/apply-edit.ts';
+import type { FieldEdit } from '../../../clients/application/model-types.ts';
 import { type PlacedContainer, workloadOf } from '../../../clients/application/workload.ts';
 import { withStandIns } from '../../../clients/project/needs/stand-ins.ts';
 import { itemsAt } from '../../../clients/project/release.ts';
@@ -13,21 +15,28 @@ import { OWN_COMMANDS, skippingEdits } from '../../try/skipped-commands.ts';
 import { assuming, keepingFailedPods, withSubstitutes } from '../../try/substitutes.ts';
 import { objectNameOf } from '../../try/trial.ts';
 import type { NotJudged, Side } from '../change-types.ts';
+import { hasPinned, immutableFields, pinnedFields } from '../watch/fixed-fields.ts';
 import { idOf, namesakeIn } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 import type { Sides } from './needs.ts';
 import type { OldVersions } from './old-versions.ts';
 
 const SIDES = ['previous', 'next'] as const;
-/** The immutable fields that a stand-in replaces, and one that it has in their place. */
-const FIXED = new Map([
-  ['PersistentVolume', { fields: /^spec\.(?:nfs|csi|local|iscsi|cephfs|rbd)\b/, standIn: ['spec', 'nfs', 'path'] }],
-  ['StorageClass', { fields: /^(?:provisioner|parameters)\b/, standIn: ['parameters', 'standIn'] }],
+/** Immutable fields that an object still has with its stand-ins, and another value for them. */
+const FIXED = new Map<string, readonly (readonly [Path, unknown])[]>([
+  ['PersistentVolume', ['nfs', 'hostPath'].map((source) => [['spec', source, 'path'], '/changed'])],
+  ['StorageClass', [[['parameters'], { standIn: 'changed' }]]],
+  ['StatefulSet', [[['spec', 'serviceName'], 'changed']]],
+  ['Pod', [[['spec', 'hostname'], 'changed']]],
+  ['Service', [[['spec', 'clusterIP'], '10.96.0.250']]],
+  ['RuntimeClass', [[['handler'], 'changed']]],
+  ['GatewayClass', [[['spec', 'controllerName'], 'example.com/changed']]],
 ]);
 const TEMPLATE = ['spec', 'template'];
 
 export class Adapter {
   readonly #sides: Sides;
+  readonly #release: Release;
   readonly #oldVersions: OldVersions;
   readonly #standIns: Readonly<Record<Side, ReturnType<typeof withStandIns>>>;
   /** The simulated cluster's own add-ons must keep working. */
@@ -39,6 +48,7 @@ export class Adapter {
     const standIns = (side: Side): ReturnType<typeof withStandIns> => withStandIns(sides[side].needs, sides[side].release.namespace);
     const { objects } = cluster.parts.application.at().around;
     this.#sides = sides;
+    this.#release = cluster.parts.store.release;
     this.#oldVersions = oldVersions;
     this.#standIns = { previous: standIns('previous'), next: standIns('next') };
     this.#taken = new Set(
@@ -62,23 +72,46 @@ export class Adapter {
     const [old, next] = SIDES.map((each) => namesakeIn(this.#sides[each], manifest));
     const isSame = (path: readonly string[]): boolean => changedFields(valueAt(old, path), valueAt(next, path)).length === 0;
     const standIns = this.#standIns[valueAt(old, ['spec']) !== undefined && isSame(['spec']) ? 'previous' : side];
-    const adapted = standIns(withSubstitutes([manifest])[0] as KubeObject);
-    // The stand-in of a volume or a class must be rejected if what it replaces cannot change.
-    const fixed = side === 'next' && adapted !== manifest && old !== undefined ? FIXED.get(manifest.kind) : undefined;
-    if (fixed !== undefined && changedFields(old, next).some((field) => fixed.fields.test(field.join('.'))))
-      applyEdit(adapted, { op: 'set', path: fixed.standIn, value: '/changed' });
+    const supplied = standIns(withSubstitutes([manifest])[0] as KubeObject);
+    const adapted = side === 'next' && old && next ? this.#withSameVerdict(supplied, old, next) : supplied;
     if (side === 'previous' || old === undefined || next === undefined || workloadOf(next) === undefined) return keepingFailedPods(adapted);
     const result = this.#skipped
       .filter(({ object }) => idOf(object) === idOf(manifest))
       .reduce((rest, { container }) => without(rest, container), adapted);
     // What was replaced may be all that differs, and must still replace the pods.
-    if (result !== manifest && !isSame(TEMPLATE))
-      applyEdit(result, {
+    const runnable = keepingFailedPods(result);
+    if (runnable !== manifest && !isSame(TEMPLATE))
+      applyEdit(runnable, {
         op: 'set',
         path: [...TEMPLATE, 'metadata', 'annotations', SUBSTITUTE],
         value: 'kubelab runs these pods in a changed form',
       });
-    return keepingFailedPods(result);
+    return runnable;
+  }
+
+  /** The server must reject the adapted manifest exactly if the files prove that it rejects the written one. */
+  #withSameVerdict(adapted: KubeObject, old: KubeObject, next: KubeObject): KubeObject {
+    const edited = (edits: readonly FieldEdit[], text: string): KubeObject => {
+      const copy = edits.length === 0 ? adapted : cloneValue({ ...adapted, metadata: assuming(adapted, text) });
+      for (const edit of edits) applyEdit(copy, edit);
+      return copy;
+    };
+    if (!FIXED.has(next.kind) && next.kind !== 'PersistentVolumeClaim') return adapted;
+    if (immutableFields(old, next, this.#release).length === 0)
+      return edited(
+        pinnedFields(old, next)
+          .filter((path) => hasPinned(this.#sides.previous, next, path) || !hasPinned(this.#sides.next, next, path))
+          .map((path) => ({ op: 'remove', path })),
+        'kubelab keeps the value that the simulated cluster has chosen',
+      );
+    const first = this.#standIns.previous(withSubstitutes([old])[0] as KubeObject);
+    const second = this.#standIns.next(withSubstitutes([next])[0] as KubeObject);
+    if (immutableFields(first, second, this.#release).length > 0) return adapted;
+    const marks = (FIXED.get(next.kind) ?? []).filter(([path]) => valueAt(adapted, path.slice(0, -1)) !== undefined);
+    return edited(
+      marks.map(([path, value]) => ({ op: 'set', path, value })),
+      'kubelab changes another immutable field in place of yours',
+    );
   }
 
   /** The skipped commands that the change alters. */

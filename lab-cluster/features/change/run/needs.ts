@@ -96,11 +96,13 @@ async function deleteStandIns(api: KubeApi, needs: readonly Need[]): Promise<voi
   }
 }
 
-export function newNeeds({ previous, next }: Sides): readonly ChangeEffect[] {
+/** What only rejected objects need is left out. */
+export function newNeeds({ previous, next }: Sides, effects: readonly ChangeEffect[]): readonly ChangeEffect[] {
+  const rejected = new Set(effects.flatMap(({ kind, object }) => (object && kind === 'rejected' ? nameKey(object) : [])));
   const known = new Map(previous.needs.map((need) => [nameKey(need), need]));
   return next.needs.flatMap((need): readonly ChangeEffect[] => {
     const { kind, namespace, name, neededBy, madeFrom, keys = [] } = need;
-    const [first] = neededBy;
+    const first = neededBy.find(({ object }) => !rejected.has(nameKey(objectNameOf(object))));
     const old = known.get(nameKey(need));
     // A new image is named with the pods that it replaces.
     if (first === undefined || kind === 'image' || madeFrom !== undefined || creates(previous, need)) return [];
@@ -111,6 +113,7 @@ export function newNeeds({ previous, next }: Sides): readonly ChangeEffect[] {
       : `${old ? `the ${added.length === 1 ? 'key' : 'keys'} ${listed(added)} in ${needTitle(need)}` : needText(need)}, which the files do not create`;
     const others = [...new Set(neededBy.map(({ object }) => object))].map(objectNameOf);
     const [line] = linesOfField(next, first.object, first.path);
+    const isOptional = kind === 'node label' && others.every((each) => each.kind === 'DaemonSet');
     return [
       {
         kind: 'new-need',
@@ -118,7 +121,9 @@ export function newNeeds({ previous, next }: Sides): readonly ChangeEffect[] {
         object: { kind, namespace, name },
         fields: [],
         others,
-        text: `${titlesOf(others)} ${others.length === 1 ? 'needs' : 'need'} ${what}.`,
+        text: isOptional
+          ? `Only nodes with the label ${name} get a pod of ${titlesOf(others)}.`
+          : `${titlesOf(others)} ${others.length === 1 ? 'needs' : 'need'} ${what}.`,
         advice: '',
         place: line && { ...line, side: 'next' },
         fails: false,

@@ -3,6 +3,8 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { sharedCauseKey } from '../../../clients/application/cause-key.ts';
 import type { Mistake } from '../../../clients/application/model-types.ts';
+import { repositoryOf } from '../../../clients/application/successors.ts';
+import { workloadOf } from '../../../clients/application/workload.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import type { ObservedName } from '../../../cluster/view/why/cause-names.ts';
 import { causeKeyOf, type Ruled } from '../../../cluster/view/why/settled/ruling.ts';
@@ -31,8 +33,15 @@ function predecessorOf(object: KubeObject, { before, previous, next, successors 
     renamed?.[0].object ??
     namesakeIn(previous, object) ??
     before.model.around.named({ kind: object.kind, name: object.metadata.name }).find(isOwn) ??
-    renamedFrom(object, previous, next)
+    renamedFrom(object, previous, next) ??
+    previous.model.around.ofKind(object.kind).find((each) => namesakeIn(next, each) === undefined && runsSameImages(each, object))
   );
+}
+
+/** Workloads of one kind, with images that differ at most in their tags. */
+export function runsSameImages(left: KubeObject, right: KubeObject): boolean {
+  const [first, second] = [left, right].map((each) => workloadOf(each)?.containers.map(repositoryOf).join());
+  return left.kind === right.kind && first !== undefined && first === second;
 }
 
 /** A file that loses one object of a kind and gains one has renamed it. */

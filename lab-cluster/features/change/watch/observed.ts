@@ -8,7 +8,7 @@ import type { Project } from '../../../clients/project/project-types.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import type { EffectKind, Side } from '../change-types.ts';
 import type { ObjectChange } from './object-changes.ts';
-import type { Snapshot, Version } from './snapshot.ts';
+import { idOf, type Snapshot, type Version } from './snapshot.ts';
 
 export interface Observed extends Readonly<Record<Side, Version>> {
   readonly cluster: Cluster;
@@ -42,4 +42,11 @@ export interface Finding {
   readonly part?: string;
   /** Default: that of the object's step. */
   readonly timeUs?: number | undefined;
+}
+
+/** The ids of the objects that these findings say fail, or may fail for one of `reasons`. */
+export function troubledIn(findings: readonly Finding[], ...reasons: readonly string[]): ReadonlySet<string> {
+  return new Set(
+    findings.flatMap(({ object, kind, reason }) => (object && (kind.startsWith('fails-') || reasons.includes(reason)) ? idOf(object) : [])),
+  );
 }

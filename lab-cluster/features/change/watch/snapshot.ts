@@ -94,3 +94,9 @@ export function namesakeIn({ model }: Pick<Snapshot, 'model'>, object: KubeObjec
 export function survivesIn(snapshot: Snapshot, object: KubeObject): boolean {
   return namesakeIn(snapshot, object)?.metadata.uid === object.metadata.uid;
 }
+
+/** The ids of the workloads that keep a pod. Those of Jobs do not count. */
+export function lastingOwners({ model: { around } }: Snapshot, after: Snapshot): ReadonlySet<string> {
+  const owners = around.ofKind('Pod').flatMap((pod) => (survivesIn(after, pod) ? around.topOwner(pod) : []));
+  return new Set(owners.filter(({ kind }) => !kind.endsWith('Job')).map(idOf));
+}

@@ -1,0 +1,77 @@
+// Finds the new pods that stay Pending because a DaemonSet holds their host port. More nodes would not help.
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
+import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
+import { lastingOf } from '../../../clients/application/successors.ts';
+import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
+import { objectNameOf } from '../../try/trial.ts';
+import type { Finding, Observed } from '../watch/observed.ts';
+import { idOf, type Snapshot } from '../watch/snapshot.ts';
+import { titleOf } from '../watch/words.ts';
+
+interface HostPort {
+  readonly number: number;
+  readonly key: string;
+  readonly path: Path;
+}
+
+export function takenHostPorts({ before, after, changes }: Observed): readonly Finding[] {
+  const { around } = after.model;
+  const [waited, waiting] = [pendingIn(before), pendingIn(after)];
+  return [...after.rulings].flatMap(([id, { object }]): readonly Finding[] => {
+    const workload = waiting.has(id) && !waited.has(id) ? workloadOf(object) : undefined;
+    if (workload === undefined) return [];
+    const holders = around.ofKind<Pod>('Pod').filter((pod) => pod.spec.nodeName && around.topOwner(pod).kind === 'DaemonSet');
+    const [clash] = hostPortsOf(workload)
+      .flatMap((port) =>
+        holders.flatMap((pod) =>
+          hostPortsOf(workloadOf(pod)).some(({ key }) => key === port.key) ? { port, owner: around.topOwner(pod) } : [],
+        ),
+      )
+      .filter(({ owner }) => owner !== object || surges(workload));
+    if (clash === undefined) return [];
+    const { port, owner } = clash;
+    const finding = { object, fields: [port.path], timeUs: after.timeUs };
+    if (owner === object) {
+      const text = `${titleOf(object)} hangs in this rollout: maxSurge starts the new pod first, and the old pod on its node holds host port ${port.number}.`;
+      return [
+        {
+          ...finding,
+          kind: 'fails-now',
+          reason: 'no-room-for-update',
+          text,
+          advice: 'Set maxSurge to 0 and maxUnavailable to 1',
+          fails: true,
+        },
+      ];
+    }
+    const placementOf = (each: Workload | undefined): unknown => [each?.spec.nodeSelector, each?.spec.affinity?.nodeAffinity];
+    // Plain files can be alternatives.
+    const areBothApplied = changes.get(id)?.step?.delivery.tool !== 'kubectl' || changes.get(idOf(owner))?.step?.type === 'left behind';
+    const fails = areBothApplied && deepEqual(placementOf(workload), placementOf(workloadOf(owner)));
+    const home = owner.metadata.namespace === object.metadata.namespace ? '' : ` in ${owner.metadata.namespace}`;
+    const text = `${titleOf(object)} stays Pending on each node where ${titleOf(owner)}${home} holds host port ${port.number}.`;
+    const advice = 'Use another port or other nodes, or delete the other DaemonSet first';
+    return [
+      { ...finding, kind: fails ? 'fails-now' : 'may-fail', reason: 'port-taken', others: [objectNameOf(owner)], text, advice, fails },
+    ];
+  });
+}
+
+/** The ids of the workloads that have a pod without a node. */
+function pendingIn({ model: { around } }: Snapshot): ReadonlySet<string> {
+  return new Set(around.ofKind<Pod>('Pod').flatMap((pod) => (pod.spec.nodeName ? [] : idOf(around.topOwner(pod)))));
+}
+
+function surges({ object }: Workload): boolean {
+  return Number.parseInt(String(valueAt(object, ['spec', 'updateStrategy', 'rollingUpdate', 'maxSurge'])), 10) > 0;
+}
+
+function hostPortsOf(workload: Workload | undefined): readonly HostPort[] {
+  return (workload ? lastingOf(workload) : []).flatMap(({ container, path }) =>
+    (container.ports ?? []).flatMap(({ hostPort, containerPort, protocol, hostIP }, index) => {
+      const number = workload?.spec.hostNetwork ? containerPort : hostPort;
+      return number ? { number, key: `${hostIP} ${protocol} ${number}`, path: [...path, 'ports', index] } : [];
+    }),
+  );
+}
