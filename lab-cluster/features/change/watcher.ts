@@ -14,6 +14,7 @@ import { brokenFiles } from './effects/broken-files.ts';
 import { deletedData } from './effects/data-deleted.ts';
 import { movedData } from './effects/data-moved.ts';
 import { unmountedData } from './effects/data-unmounted.ts';
+import { wipedData } from './effects/data-wiped.ts';
 import { dormantNeeds } from './effects/dormant.ts';
 import { delayedFailures } from './effects/fails-at-restart.ts';
 import { newFailures } from './effects/fails-now.ts';
@@ -59,6 +60,7 @@ export type Watched = Pick<EnvironmentReport, 'effects' | 'notJudged' | 'sharedM
 const RULES = [
   deletedData,
   unmountedData,
+  wipedData,
   operatorData,
   uninstalledReleases,
   rejections,

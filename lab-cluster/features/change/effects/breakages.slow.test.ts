@@ -188,6 +188,8 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
   ],
   ['a mount gets a subPath', storing({ mount: 'mountPath: /data, «|subPath: a»' }), 'may-fail starts-empty data'],
   ['a mount moves', storing({ mount: 'mountPath: /«data|srv»' }), 'may-fail starts-empty api'],
+  ['a script removes the data', storing({ main: 'args: ["«|rm -rf /data/*; »serve"]' }), 'may-fail data-removed api'],
+  ['a script removes a lock', storing({ main: 'args: ["«|rm -rf /data/lock; »serve"]' })],
   ['a mount moves with its setting', storing({ mount: 'mountPath: /«data|srv»', main: 'args: [--dir=/«data|srv»]' })],
   ['a claim becomes an emptyDir', storing({ source: `«${CLAIM}|emptyDir: {}»` }), '!data-deleted starts-empty data'],
   ['an emptyDir becomes a claim', storing({ source: `«emptyDir: {}|${CLAIM}»` })],

@@ -14,7 +14,7 @@ interface Move {
   readonly because: string;
 }
 
-const DATA_VARIABLE = /(?:DATA|DB|DATABASE|STORAGE|PERSIST\w*)_*(?:DIR|DIRECTORY|PATH|FOLDER|FILE|ROOT)$|^PGDATA$/;
+export const DATA_VARIABLE = /(?:DATA|DB|DATABASE|STORAGE|PERSIST\w*)_*(?:DIR|DIRECTORY|PATH|FOLDER|FILE|ROOT)$|^PGDATA$/;
 
 export function movedData(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
   const told = new Set(
@@ -22,7 +22,7 @@ export function movedData(observed: Observed, earlier: readonly Finding[]): read
   );
   return programsIn(observed).flatMap(([old, next]): readonly Finding[] => {
     const { object } = next.workload;
-    const rules = dataFoldersOf(next) === undefined ? [leftVolumes, movedSettings, movedMounts] : [leftVolumes];
+    const rules = dataFoldersOf(next) === undefined ? [leftVolumes, movedSettings, movedMounts] : [leftVolumes, movedSettings];
     const [move] = told.has(idOf(object)) ? [] : rules.flatMap((rule) => rule(old, next, observed));
     if (move === undefined) return [];
     told.add(idOf(object));

@@ -127,6 +127,7 @@ function ofProgram(old: PlacedProgram, next: PlacedProgram, observed: Observed):
     if (!isKnown && (now.mount === undefined || now.mount.isProjected)) return [];
     const { object } = next.workload;
     const isSameClaim = now.claim?.metadata.uid === claim.metadata.uid;
+    if (isSameClaim && isSamePlace(was, dataPlaceOf(next, path)) && (isOnlyMount(was, old) || isOnlyMount(now, next))) return [];
     // On the user's disks, the old layout may never have started.
     const mayHaveFailed = mistakesIn(observed.before, observed.previous, old.workload.object).some(
       ({ name }) => name === 'image-start-fails',
@@ -152,6 +153,12 @@ function ofProgram(old: PlacedProgram, next: PlacedProgram, observed: Observed):
       },
     ];
   });
+}
+
+/** A script or a file names the mount, so the folder within it is unknown. */
+function isOnlyMount({ mount }: DataPlace, program: PlacedProgram): boolean {
+  const { words, files } = settingsIn(program);
+  return mount !== undefined && [...words, ...files.values()].some(({ text }) => text.includes(mount.at));
 }
 
 /** The data of a deleted claim lasts only in a retained volume. */

@@ -77,13 +77,17 @@ function keysOf(entry: Entry): readonly string[] {
   ];
 }
 
-/** What only one object in a cluster can have. */
+/** What only one object in a cluster or on a node can have. */
 function claimsOf({ value }: Entry): readonly string[] {
   const ports = itemsAt(value, ['spec', 'ports']).flatMap((port) => valueAt(port, ['nodePort']) ?? []);
   const routes = itemsAt(value, ['spec', 'rules']).flatMap((rule) =>
     itemsAt(rule, ['http', 'paths']).map((path) => `route ${stringAt(rule, 'host')}${stringAt(path, 'path')}`),
   );
-  return [...ports.map((port) => `port ${JSON.stringify(port)}`), ...routes];
+  const pod = valueAt(value, ['spec', 'template', 'spec']);
+  const hostPorts = itemsAt(pod, ['containers'])
+    .flatMap((container) => itemsAt(container, ['ports']))
+    .flatMap((port) => valueAt(port, [valueAt(pod, ['hostNetwork']) === true ? 'containerPort' : 'hostPort']) ?? []);
+  return [...[...ports, ...hostPorts].map((port) => `port ${JSON.stringify(port)}`), ...routes];
 }
 
 function targetOf({ value }: Entry): string | undefined {

@@ -16,16 +16,14 @@ export function movedObjects(facts: Facts): readonly Risk[] {
   const created = facts.edits.flatMap(({ before, after }) => (before === undefined ? (after ?? []) : []));
   const about = (release: ChartRelease, entries: readonly Entry[], text: (names: string) => string, advice: string): readonly Risk[] =>
     // A chart that is part of an overlay or of another chart has the same owner as the files.
-    entries
-      .slice(0, release.owner === undefined ? 0 : 1)
-      .map((first) =>
-        inObject(first, [], {
-          reason: 'owner-changed',
-          others: [release.object, ...entries.slice(1).map(nameOfEntry)],
-          text: text(titlesOf(entries)),
-          advice,
-        }),
-      );
+    entries.slice(0, release.owner === undefined ? 0 : 1).map((first) =>
+      inObject(first, [], {
+        reason: 'owner-changed',
+        others: [release.object, ...entries.slice(1).map(nameOfEntry)],
+        text: text(titlesOf(entries)),
+        advice,
+      }),
+    );
   const intoChart = (release: ChartRelease, entries: readonly Entry[]): readonly Risk[] =>
     about(
       release,
