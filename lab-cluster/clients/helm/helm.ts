@@ -1,5 +1,6 @@
 // All of helm. The build gives it a file of its own, and `load-helm.ts` loads that file when a chart first needs it.
 import { renderChartEntry } from './chart-entry.ts';
+import { loadChart } from './chart/load-chart.ts';
 import { runHelm, runHelmOnNode } from './cli/run-helm.ts';
 import { previewChart } from './preview-chart.ts';
 import { diffRelease, installOrUpgrade, listReleases, uninstallRelease } from './release/from-files.ts';
@@ -8,7 +9,9 @@ import { addRevision, deleteRevisions, renderRevision } from './release/revision
 import { checkOwner, checkRelease, writeObject } from './release/single-steps.ts';
 import { patchOf } from './release/write-objects.ts';
 import { createTextRenderer } from './render-text.ts';
-import { missingArchives } from './repository/remote/missing-archives.ts';
+import { isInRange } from './render/version-range.ts';
+import { missingArchives, wantedBy } from './repository/remote/missing-archives.ts';
+import { switchFinder } from './switches/switch-finder.ts';
 
 export const helm = {
   runHelm,
@@ -16,6 +19,10 @@ export const helm = {
   renderChartEntry,
   previewChart,
   missingArchives,
+  wantedBy,
+  loadChart,
+  isInRange,
+  switchFinder,
   createTextRenderer,
   installOrUpgrade,
   checkRelease,

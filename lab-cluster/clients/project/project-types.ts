@@ -1,6 +1,7 @@
 // What the reader of a project makes of a folder. All paths are absolute, with `/` between folders.
 import type { Application } from '../application/application.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
+import type { ChartPreparation, InlineValues } from '../helm/release/release-requests.ts';
 import type { Definitions } from '../manifests/definitions.ts';
 import type { FileRole } from '../manifests/file-role.ts';
 import type { TextChange } from '../manifests/manifest-types.ts';
@@ -8,7 +9,7 @@ import type { FieldPath, Range } from '../manifests/field-ranges.ts';
 import type { ChartArguments } from '../sources/application-files.ts';
 import type { Place, SourceFiles } from '../rendering/rendering.ts';
 import type { SharedRenderings } from '../sources/shared-renderings.ts';
-import type { RenderedSource } from '../sources/source-types.ts';
+import type { ChartSource, RenderedSource } from '../sources/source-types.ts';
 import type { ProjectConfig } from './config/config-types.ts';
 import type { Delivery, ToolChoice } from './delivery/delivery-types.ts';
 import type { Declared } from './gitops/declared.ts';
@@ -195,6 +196,24 @@ export interface CheckedManifest extends ManifestPart {
   readonly isOptional: boolean;
 }
 
+/** What a chart is rendered with. */
+export interface Installation {
+  readonly source: ChartSource;
+  readonly release?: string | undefined;
+  readonly namespace?: string | undefined;
+  readonly set?: readonly string[] | undefined;
+  readonly inline?: readonly InlineValues[];
+  readonly variables?: Variables;
+  readonly skipsSchema?: boolean;
+  /** All values of the installer are known, so a missing one is a mistake. */
+  readonly hasAllValues: boolean;
+  /** Each missing value gets a stand-in, also one that looks like a mistake. */
+  readonly lacksValues?: boolean;
+  /** In place of those of the project. */
+  readonly files?: SourceFiles;
+  readonly preparation?: Omit<ChartPreparation, 'root' | 'values' | 'skipsSchema'>;
+}
+
 /** A chart or an overlay. `release` and `set` are those with which the chart was rendered. */
 export interface RenderedPart extends PartFacts {
   readonly rendered: RenderedSource;
@@ -207,6 +226,8 @@ export interface RenderedPart extends PartFacts {
   readonly resourceSets?: readonly ResourceSet[];
   /** The variables that Flux replaces with nothing, each with the text of its document. */
   readonly emptied?: readonly { readonly name: string; readonly document: string; readonly place: Place }[];
+  /** Only for a chart. A `preparation` adds to the one that it has. */
+  readonly renderedWith?: (changes: Partial<Installation>) => RenderedPart;
 }
 
 export interface FilePlace extends Place {

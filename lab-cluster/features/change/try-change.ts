@@ -8,6 +8,7 @@ import { isNamed, type Release, releaseOf } from '../../clients/project/release.
 import { needsToTry } from '../try/try-project.ts';
 import { objectNameOf, type Written } from '../try/trial.ts';
 import type { ChangeReport, ChangeRequest, ChangeResult, EnvironmentReport, NotJudged, Side } from './change-types.ts';
+import { withChartNotes } from './charts/chart-effects.ts';
 import { reportsOfValues, withRemoteEffects } from './remote/remote-effects.ts';
 import { fileEffects, isReadable, restsOnMadeUpValue, skipsOtherTemplates } from './run/file-effects.ts';
 import { withArgoForHooks, withHelm3, withHelm4Rejection } from './run/guessed-tool.ts';
@@ -31,7 +32,8 @@ export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
     const tried = await tryEnvironment(withArgoForHooks(environment) ?? environment, request);
     if (typeof tried === 'string') return { type: 'refused', errors: [tried] };
     const whole = withOwnerEffects(withRemoteEffects(tried, environment.wholes, request), environment, request);
-    const report = { ...whole, outcome: outcomeOf([whole]) };
+    const noted = withChartNotes(whole, environment.pairs, environments, request);
+    const report = { ...noted, outcome: outcomeOf([noted]) };
     request.onReport?.(report);
     environments.push(report);
   }

@@ -58,6 +58,8 @@ export interface Chart {
   readonly dependencies: readonly Chart[];
   /** Only in a project: the dependencies that `charts/` lacks, as Chart.yaml has them. */
   readonly unresolved?: readonly Dependency[];
+  /** Only in a project: the checks that its preparation turns off. */
+  readonly waived?: { readonly kubeVersion: boolean; readonly refusals: readonly string[] };
 }
 
 export type LoadedChart =

@@ -26,9 +26,10 @@ export function loadRequested(files: SourceFiles, { chart: path, preparation }: 
   if (!top.ok || preparation === undefined) return top;
   let count = 0;
   const local = (parent: Chart, { name, repository }: Dependency): Chart | undefined => {
-    const folder = cleanPath(`${fileOf(parent, 'Chart.yaml')?.path}/../${repository.slice('file://'.length)}`);
-    if (!/^file:\/\/[^/\\][^\\]*$/.test(repository) || !isBelow(folder, preparation.root) || files.names(folder) === undefined)
-      return undefined;
+    const named = cleanPath(`${fileOf(parent, 'Chart.yaml')?.path}/../${repository.slice('file://'.length)}`);
+    const isLocal = /^file:\/\/[^/\\][^\\]*$/.test(repository) && isBelow(named, preparation.root) && files.names(named) !== undefined;
+    const folder = isLocal ? named : preparation.borrowed?.find((each) => each.name === name)?.path;
+    if (folder === undefined) return undefined;
     if (++count > MAX_LOADED)
       throw new ChartError(`the file:// dependencies form a cycle, or are more than ${MAX_LOADED}`, placeOfDependency(parent, name));
     const loaded = loadChart(files, folder);
@@ -54,7 +55,10 @@ export function loadRequested(files: SourceFiles, { chart: path, preparation }: 
     };
   };
   try {
-    return { ...top, chart: prepared(top.chart) };
+    const { helpers, skipsKubeVersion: kubeVersion = false, waivedRefusals: refusals = [] } = preparation;
+    const chart = prepared(top.chart);
+    const templates = [...chart.templates, ...standInFiles(chart, 'stand-in', helpers)];
+    return { ...top, chart: { ...chart, templates, waived: { kubeVersion, refusals } } };
   } catch (error) {
     if (!(error instanceof ChartError)) throw error;
     return { ok: false, failure: error.failure };
@@ -73,17 +77,20 @@ export function missingDependencies(chart: Chart, above: readonly string[] = [])
 
 function standInChart(parent: Chart, entry: Dependency): Chart {
   const { name } = entry;
-  const text = commonLibraryText(entry);
-  // The helpers count as packed, so that no finding points into them.
-  const path = cleanPath(`${fileOf(parent, 'Chart.yaml')?.path}/../charts/${name}.tgz`);
   return {
     metadata: { name, version: EMPTY_VERSION, apiVersion: 'v2' },
     raw: [],
-    templates: text === undefined ? [] : [{ name: 'templates/_stand-in.tpl', text, path, offset: undefined }],
+    templates: standInFiles(parent, name, commonLibraryText(entry)),
     files: [],
     values: new Map(),
     dependencies: [],
   };
+}
+
+/** The helpers count as packed, so that no finding points into them. */
+function standInFiles(parent: Chart, name: string, text: string | undefined): Chart['templates'] {
+  const path = cleanPath(`${fileOf(parent, 'Chart.yaml')?.path}/../charts/${name}.tgz`);
+  return text === undefined ? [] : [{ name: 'templates/_stand-in.tpl', text, path, offset: undefined }];
 }
 
 function placeOfDependency(chart: Chart, name: string): Place | undefined {

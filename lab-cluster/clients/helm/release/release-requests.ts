@@ -39,6 +39,13 @@ export interface ChartPreparation {
   /** On top of `valueFiles`. */
   readonly values?: readonly InlineValues[];
   readonly skipsSchema?: boolean;
+  readonly skipsKubeVersion?: boolean;
+  /** The folders and archives that replace missing dependencies. */
+  readonly borrowed?: readonly { readonly name: string; readonly path: string }[];
+  /** Definitions that stand in for those of a missing library. */
+  readonly helpers?: string;
+  /** `required` and `fail` do not stop with these messages. */
+  readonly waivedRefusals?: readonly string[];
 }
 
 export interface InlineValues {

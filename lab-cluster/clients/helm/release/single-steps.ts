@@ -4,10 +4,11 @@ import { valueAt } from '../../kubectl/values.ts';
 import { perform } from './from-files.ts';
 import { checkName } from './install.ts';
 import { adoptable, buildObject, type ReleaseObject, withOwner } from './objects.ts';
+import { problemOf } from './release-client.ts';
 import type { ReleaseApi, ReleaseName, ReleaseResult } from './release-requests.ts';
 import { surelyFits } from './release-secret.ts';
 import type { Release, ReleaseContent } from './release-types.ts';
-import { createRelease } from './storage.ts';
+import { createRelease, EXISTS } from './storage.ts';
 import { createObjects } from './write-objects.ts';
 
 /** Checks the name and the size of a release, and stores nothing. */
@@ -17,7 +18,9 @@ export function checkRelease(api: ReleaseApi, { name, namespace }: ReleaseName, 
   return perform(dry, { name, namespace: 'default' }, function* (client) {
     yield* checkName(client, name);
     const release: Release = { name, namespace, version: 1, info: { status: 'pending-install' }, labels: {}, ...content };
-    if (!surelyFits(release)) yield* createRelease(client, release);
+    // The server checks the size first, and the first revision exists in each upgrade.
+    const problem = surelyFits(release) ? undefined : yield* problemOf(createRelease(client, release));
+    if (problem !== undefined && problem !== EXISTS) fail(problem);
     return undefined;
   });
 }

@@ -7,6 +7,7 @@ import { prefixed, problemOf, type ReleaseClient } from './release-client.ts';
 import { releaseOf, secretName, secretOf, userLabels } from './release-secret.ts';
 import type { Release } from './release-types.ts';
 
+export const EXISTS = 'release: already exists';
 export const NOT_FOUND = 'release: not found';
 
 const NAME_PATTERN = '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$';
@@ -64,7 +65,7 @@ export function* readRelease(client: ReleaseClient, name: string, revision = 0):
 export function* createRelease(client: ReleaseClient, release: Release): Task<void> {
   const body = secretOf(release, { createdAt: secondsOf(client) });
   const problem = yield* problemOf(client.request({ method: 'POST', path: secretsPath(client.namespace), headers, body }));
-  if (problem !== undefined) fail(problem.endsWith(' already exists') ? 'release: already exists' : `create: failed to create: ${problem}`);
+  if (problem !== undefined) fail(problem.endsWith(' already exists') ? EXISTS : `create: failed to create: ${problem}`);
 }
 
 export function* updateRelease(client: ReleaseClient, release: Release): Task<void> {

@@ -20,6 +20,7 @@ import { RefusalError, TplError } from './template-errors.ts';
 export interface EngineOptions extends Pick<ChartOptions, 'random' | 'nowMs' | 'lookup' | 'isLint'> {
   readonly tracer?: ValueTracer;
   readonly watch?: RunWatch | undefined;
+  readonly waivedRefusals?: readonly string[] | undefined;
   readonly warn: (message: string) => void;
 }
 
@@ -121,15 +122,18 @@ function callFunctions(getSet: () => TemplateSet, tracer: ValueTracer | undefine
   };
 }
 
-function checkFunctions({ isLint, lookup, warn }: EngineOptions): TemplateFunctions {
-  const refuse = (message: string, log: string): string => {
+function checkFunctions({ isLint, lookup, warn, waivedRefusals }: EngineOptions): TemplateFunctions {
+  const refuse = (message: string, log: string, standIn = ''): string => {
+    if (waivedRefusals?.includes(message)) return standIn;
     if (isLint !== true) throw new RefusalError(message);
     warn(`${log} message=${/^[^\s"=]+$/.test(message) ? message : quoted(message)}`);
     return '';
   };
   return {
     required: defineFunction(['string', 'any'], (message, value) =>
-      value === null || value === '' ? refuse(message, `level=WARN msg="missing required value${value === null ? '' : 's'}"`) : value,
+      value === null || value === ''
+        ? refuse(message, `level=WARN msg="missing required value${value === null ? '' : 's'}"`, 'stand-in')
+        : value,
     ),
     fail: defineFunction(['string'], (message) => refuse(message, 'level=INFO msg="funcMap fail"')),
     lookup: defineFunction(['string', 'string', 'string', 'string'], (...names) => fromJson(lookup?.(...names) ?? {}, 'int64')),

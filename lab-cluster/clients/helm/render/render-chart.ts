@@ -47,8 +47,11 @@ export function renderChart(given: Chart, options: ChartOptions): ChartRendering
     values = coalesceValues(defaults, user.values, { warn });
     const schema = options.skipsSchema === true ? { failures: [], unknown: [] } : schemaFindings(defaults, values, placeOf);
     if (schema.failures.length > 0) return result(schema);
-    if (options.isLint !== true) checkKubeVersion(chart, options);
-    return result({ ...rendered(chart, values, { ...options, warn }, placeOf), unknown: schema.unknown });
+    if (options.isLint !== true && !given.waived?.kubeVersion) checkKubeVersion(chart, options);
+    return result({
+      ...rendered(chart, values, { ...options, warn, waivedRefusals: given.waived?.refusals }, placeOf),
+      unknown: schema.unknown,
+    });
   } catch (error) {
     if (!(error instanceof ChartError || error instanceof ValuesError)) throw error;
     return result({ failures: [new ChartError(error.message, error.place).failure] });

@@ -1,6 +1,6 @@
 // Renders a chart as far as the repository allows: with its local dependencies, and with stand-ins for what its installer gives.
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
-import type { ChartPreparation, InlineValues } from '../../helm/release/release-requests.ts';
+import type { ChartPreparation } from '../../helm/release/release-requests.ts';
 import { isMap, type JsonMap, valueAt } from '../../kubectl/values.ts';
 import { readDocument } from '../../kubectl/yaml-documents.ts';
 import type { FieldPath } from '../../manifests/field-ranges.ts';
@@ -10,24 +10,12 @@ import { isPacked } from '../../sources/places.ts';
 import { nameOf, valueFilesOf } from '../../sources/source-of.ts';
 import type { ChartSource, MissingValue, RenderedSource } from '../../sources/source-types.ts';
 import { leftOut, leftOutDependency } from '../left-out.ts';
-import type { LeftOut, RenderedPart } from '../project-types.ts';
-import { fillsIn, type Variables } from '../values/placeholders.ts';
+import type { Installation, LeftOut, RenderedPart } from '../project-types.ts';
+import { fillsIn } from '../values/placeholders.ts';
 import { standInValue } from '../values/stand-in-values.ts';
 import { standInsOf } from './parts.ts';
 import { nameIn, type Reading } from './reading.ts';
 import { environmentRank } from './variants.ts';
-
-export interface Installation {
-  readonly source: ChartSource;
-  readonly release?: string | undefined;
-  readonly namespace?: string | undefined;
-  readonly set?: readonly string[] | undefined;
-  readonly inline?: readonly InlineValues[];
-  readonly variables?: Variables;
-  readonly skipsSchema?: boolean;
-  /** All values of the installer are known, so a missing one is a mistake. */
-  readonly hasAllValues: boolean;
-}
 
 type Change = readonly [path: FieldPath, value: unknown];
 
@@ -38,11 +26,13 @@ const INSTRUCTIONS =
   /(?:\.(?:md|sh|tf|ps1)|\/(?:Makefile|Jenkinsfile|Tiltfile|justfile)|(?:workflows\/[^/]*|-ci|pipelines?|skaffold|Taskfile)\.ya?ml)$/;
 
 export function chartPart(reading: Reading, given: Installation): RenderedPart {
-  const { files } = reading;
+  const { files = reading.files } = given;
   const first = render(reading, given, {});
-  const guess = given.hasAllValues ? undefined : withOtherValues(reading, given, first);
+  const guess = given.hasAllValues || given.lacksValues ? undefined : withOtherValues(reading, given, first);
   const installation = guess?.installation ?? given;
-  const gaps: LeftOut[] = [];
+  const gaps = (given.preparation?.skipped ?? []).map((path) =>
+    leftOut('template', nameIn(reading, path), { path, start: 0, end: 0 }, 'unchecked'),
+  );
   const rendered = completed(reading, installation, guess?.rendered ?? first, gaps);
   const missing = (rendered.chart?.missing ?? []).filter(({ isEnabled }) => isEnabled);
   const { release, set, namespace } = given;
@@ -54,6 +44,8 @@ export function chartPart(reading: Reading, given: Installation): RenderedPart {
     namespace,
     guessedValues: guess?.installation.source.valueFiles.at(-1),
     leftOut: [...missing.map(leftOutDependency), ...gaps],
+    renderedWith: (changes) =>
+      chartPart(reading, { ...installation, ...changes, preparation: { ...given.preparation, ...changes.preparation } }),
   };
 }
 
@@ -66,12 +58,13 @@ function render(
   // A chart that is named outside any repository still has its libraries beside it.
   const isAlone = root === source.path && request.project === undefined && files.names(root)?.includes('.git') !== true;
   const preparation = {
+    ...installation.preparation,
     ...changes,
     ...(installation.skipsSchema && { skipsSchema: true }),
     root: isAlone ? folderOf(root) : root,
     values: [...inline, ...(changes.values ?? [])],
   };
-  return reader().render(source, files, { release, set, namespace, preparation });
+  return reader().render(source, installation.files ?? files, { release, set, namespace, preparation });
 }
 
 /** The first of the chart's other values files with which no value is missing. One that gives a workload is preferred. */
@@ -110,7 +103,7 @@ function filesWith({ files, allPaths, root }: Reading, { path: chart }: ChartSou
 function completed(reading: Reading, installation: Installation, first: RenderedSource, gaps: LeftOut[]): RenderedSource {
   let rendered = first;
   let values: JsonMap = {};
-  const skipped: string[] = [];
+  const skipped = [...(installation.preparation?.skipped ?? [])];
   const tried = new Set<string>();
   for (let round = 0; round < MAX_ROUNDS; round++) {
     const changes = [...placeholderChanges(installation, rendered, gaps)];
@@ -160,12 +153,12 @@ function isRefusal({ message }: RenderingFailure): boolean {
 
 function isGivenElsewhere(
   reading: Reading,
-  { hasAllValues, source }: Installation,
+  { hasAllValues, lacksValues, source }: Installation,
   { chart }: RenderedSource,
   value: MissingValue,
 ): boolean {
   const { path, isDeclared, isDemanded } = value;
-  if (chart?.missing.some(({ prefix }) => prefix.every((step, at) => path[at] === step))) return true;
+  if (lacksValues || chart?.missing.some(({ prefix }) => prefix.every((step, at) => path[at] === step))) return true;
   if (hasAllValues || isDeclared) return !hasAllValues;
   const depth = path.findIndex((_, at) => valueAt(chart?.values(), path.slice(0, at + 1)) === undefined);
   const parent = valueAt(chart?.values(), path.slice(0, depth)) ?? {};

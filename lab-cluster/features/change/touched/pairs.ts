@@ -6,9 +6,10 @@ import { cached } from '../../../clients/project/files/listing.ts';
 import { ancestorsOf, unitKey } from '../../../clients/project/gitops/owner-facts.ts';
 import type { Owner, Part } from '../../../clients/project/project-types.ts';
 import { failuresOf, hasChangedFiles, isApplied, type Member, membersOf, ownerKey, withReleaseOf } from './members.ts';
+import type { ChartFacts } from './touched-types.ts';
 import { both, type Both, otherSide, type Version } from './versions.ts';
 
-export type Pair = Both<Member | undefined>;
+export type Pair = Both<Member | undefined> & ChartFacts;
 
 export interface Pairing {
   readonly pairs: readonly Pair[];

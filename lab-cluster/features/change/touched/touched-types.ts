@@ -60,13 +60,45 @@ export interface BlockedOwner {
 }
 
 /** Two versions of what one owner applies: a release, a Flux or Argo CD object, an overlay, or plain files. */
-export interface ApplicationPair {
+export interface ApplicationPair extends ChartFacts {
   /** Undefined for a new one. One that does not render is here, with its failures. */
   readonly before: ProjectApplication | undefined;
   /** Undefined for a removed one. */
   readonly after: ProjectApplication | undefined;
   /** False if it only runs because it uses a changed object, or a changed application uses it. It is not applied again. */
   readonly isChanged: boolean;
+}
+
+/** Only for a changed chart that both sides have. */
+export interface ChartFacts {
+  /** What kubelab has assumed to render it. */
+  readonly chartNotes?: ChartNotes | undefined;
+  /** kubelab has chosen its values. */
+  readonly variation?: Variation | undefined;
+}
+
+export interface ChartNotes {
+  readonly assumptions: readonly string[];
+  readonly unjudged: readonly Unjudged[];
+  readonly sharedMistakes: number;
+  readonly madeUp: MadeUp | undefined;
+  /** The messages of `required` and `fail` that only the new version gives. Their templates are left out. */
+  readonly newRefusals: readonly string[];
+}
+
+export interface MadeUp {
+  /** `Kind/name` of the objects whose templates call a stand-in. */
+  readonly objects: ReadonlySet<string>;
+  /** Those among them that call other stand-ins than before, so that their differences may be made up too. */
+  readonly doubtful: ReadonlySet<string>;
+}
+
+export interface Variation {
+  /** Such as `persistence.enabled=true`. */
+  readonly title: string;
+  readonly flags: string;
+  /** The previous version does not read one of the values, so no release has it yet. */
+  readonly isNew: boolean;
 }
 
 /** A changed file or field whose effect the simulation cannot show. */

@@ -3,6 +3,9 @@ import { listed } from '../../../base/text/phrases.ts';
 import { commonFolderOf } from '../../../clients/manifests/warnings/folders.ts';
 import { environmentRank, folderVariants } from '../../../clients/project/applications/variants.ts';
 import { cached } from '../../../clients/project/files/listing.ts';
+import { withCompletedCharts } from '../charts/completed.ts';
+import { switchedPairs } from '../charts/switched.ts';
+import { treatsValuesDifferently } from '../charts/chart-effects.ts';
 import { essenceOf, readWithAssumptions } from './assumed.ts';
 import { changedEntries, createEntryReader, type EntriesOf, type Entry, isWanted, mayDiffer, ownerText } from './entries.ts';
 import { environmentsOf } from './environments.ts';
@@ -30,18 +33,24 @@ export function touchedBy(before: Side, after: Side): Touched {
   const versions = readWithAssumptions({ before, after });
   const { errors } = versions.after.project;
   if (errors.length > 0) return { environments: [], unrun: [], unjudged: [], untouched: 0, errors };
-  const { pairs, unknown } = pairUp(versions);
+  const { pairs: asRead, unknown } = pairUp(versions);
+  const pairs = withCompletedCharts(asRead, versions);
   const entriesOf = createEntryReader();
+  const switched = switchedPairs(pairs, versions, entriesOf);
   const wanted = pairs.filter((pair) => membersIn(pair).some((member) => isWanted(member)));
   const whole = new Set(
-    wanted.filter((pair) => failsDifferently(pair) || membersIn(pair).some((each) => upgradesDifferently(versions, each))),
+    wanted.filter(
+      (pair) =>
+        failsDifferently(pair) || treatsValuesDifferently(pair) || membersIn(pair).some((each) => upgradesDifferently(versions, each)),
+    ),
   );
   const suspects = new Set(pairs.filter((pair) => whole.has(pair) || mayDiffer(pair)));
   const environments = cached(() => environmentsOf(pairs));
   const runs = (suspects.size === 0 ? [] : environments()).flatMap((all) => runOf(all, { suspects, whole }, entriesOf) ?? []);
+  runs.push(...switched.flatMap((pair) => runOf([pair], { suspects: new Set([pair]), whole }, entriesOf) ?? []));
   const touched = new Set(runs.flatMap(({ changedPairs }) => changedPairs));
   const changed = runs.flatMap((run) => run.changed);
-  const unjudged = unjudgedIn({ versions, pairs: wanted, unknown, touched, changed });
+  const unjudged = unjudgedIn({ versions, pairs: [...wanted, ...switched], unknown, touched, changed });
   const hasRemote = unjudged.some(({ type }) => type === 'dependency' || type.startsWith('remote'));
   const unrun = (hasRemote ? environments() : []).filter((all) => !runs.some((run) => run.all === all));
   const tried = distinct(runs).map((same) => environmentOf(same, versions, entriesOf));
@@ -118,6 +127,7 @@ function withoutCopies(runs: readonly Run[]): readonly Run[] {
 function environmentOf(same: readonly Run[], versions: Both<Version>, entriesOf: EntriesOf): TouchedEnvironment {
   const { pairs: all, changedPairs, kept } = same[0] as Run;
   const pairs = all.map((pair) => ({
+    ...pair,
     ...both((side) => pair[side] && narrowed(pair[side], kept, entriesOf)),
     isChanged: changedPairs.includes(pair),
   }));

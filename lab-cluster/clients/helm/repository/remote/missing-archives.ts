@@ -35,7 +35,7 @@ export function* missingArchives(charts: readonly Chart[]): Fetching<MissingArch
   for (const chart of charts) {
     const file = fileOf(chart, 'Chart.yaml');
     if (file?.offset === undefined) continue;
-    for (const wanted of wantedBy(chart)) {
+    for (const wanted of wantedBy(chart).filter(({ repository }) => /^(?:https?|oci):\/\//.test(repository))) {
       const key = JSON.stringify([wanted.repository, wanted.name, wanted.version]);
       if (!known.has(key)) known.set(key, yield* get(wanted));
       const found = known.get(key);
@@ -47,14 +47,12 @@ export function* missingArchives(charts: readonly Chart[]): Fetching<MissingArch
 }
 
 /** Simplified: a locked version counts while Chart.yaml allows it. Helm refuses the whole lock after any change of the dependencies. */
-function wantedBy(chart: Chart): readonly Dependency[] {
+export function wantedBy(chart: Chart): readonly Dependency[] {
   const locked = (readLock(chart)?.dependencies ?? []).map((each) => ({ version: '', ...each }));
-  return (chart.unresolved ?? [])
-    .map((wanted) => {
-      // Only the lock knows the URL of a repository such as `@stable`.
-      const isSame = ({ name, repository }: Dependency): boolean =>
-        name === wanted.name && (repository === wanted.repository || /^(?:@|alias:)/.test(wanted.repository));
-      return inRange(locked.filter(isSame), wanted.version ?? '*')[0] ?? wanted;
-    })
-    .filter(({ repository }) => /^(?:https?|oci):\/\//.test(repository));
+  return (chart.unresolved ?? []).map((wanted) => {
+    // Only the lock knows the URL of a repository such as `@stable`.
+    const isSame = ({ name, repository }: Dependency): boolean =>
+      name === wanted.name && (repository === wanted.repository || /^(?:@|alias:)/.test(wanted.repository));
+    return inRange(locked.filter(isSame), wanted.version ?? '*')[0] ?? wanted;
+  });
 }

@@ -16,7 +16,8 @@ export function unjudgedIn(comparison: Comparison): readonly Unjudged[] {
       application.parts.flatMap(inputsOf).flatMap((path) => [path, version.counterpartOf(path)]),
     ),
   ]);
-  const all = [...named, ...unreadFiles(comparison).filter(({ place }) => !explained.has(place?.path))];
+  const ofCharts = comparison.pairs.flatMap(({ chartNotes }) => chartNotes?.unjudged ?? []);
+  const all = [...named, ...ofCharts, ...unreadFiles(comparison).filter(({ place }) => !explained.has(place?.path))];
   return [...new Map(all.map((each) => [JSON.stringify([each.text, each.place]), each])).values()];
 }
 

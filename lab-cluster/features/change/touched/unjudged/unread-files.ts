@@ -35,6 +35,8 @@ interface Reason {
   readonly line?: number | undefined;
 }
 
+const NOT_SWITCHED_ON = 'has a change that these values do not render';
+const MAX_LISTED_TEMPLATES = 3;
 const CANDIDATE =
   /\.(?:ya?ml|json|jsonnet|libsonnet|cue|tf|tfvars|nix|k|pkl|dhall|j2|jinja2?|gotmpl|tmpl|tpl|template|erb|env|enc|age|gpg)$|\/Tiltfile$/i;
 const OF_OTHER_TOOL =
@@ -55,7 +57,7 @@ export function unreadFiles(comparison: Comparison): readonly Unjudged[] {
     return [...paths].filter((path) => hasChanged(path) && project.files.text(path) !== undefined);
   });
   const texts = both((side) => new Set(changed[side].map((path) => versions[side].project.files.text(path))));
-  const found = new Map<string, Unjudged>();
+  const found = new Map<string, Unjudged & Pick<Reason, 'why'>>();
   for (const side of SIDES)
     for (const path of changed[side]) {
       const [version, other] = [versions[side], otherSide(side)];
@@ -66,9 +68,23 @@ export function unreadFiles(comparison: Comparison): readonly Unjudged[] {
       const reason = own === undefined ? whyUnused(version, path) : whyUnseen(comparison, version, path, own);
       const place = reason?.line === undefined ? reason && changedLine(versions, version, path) : { path, line: reason.line, side };
       const name = version.nameOf(path);
-      if (reason !== undefined && place !== undefined) found.set(name, { type: reason.type, name, text: `${name} ${reason.why}.`, place });
+      if (reason !== undefined && place !== undefined)
+        found.set(name, { type: reason.type, why: reason.why, name, text: `${name} ${reason.why}.`, place });
     }
-  return [...found.values()];
+  return folded([...found.values()]);
+}
+
+/** A chart can have dozens of templates that are switched off. */
+function folded(all: readonly (Unjudged & Pick<Reason, 'why'>)[]): readonly Unjudged[] {
+  const groups = grouped(all, ({ name, why }) => [why === NOT_SWITCHED_ON ? name.replace(/templates\/.*/, '') : name]);
+  return [...groups.values()].flatMap((same) => {
+    const items = same.map(({ why: _why, ...item }) => item);
+    const text = `${listed(
+      same.map(({ name }, at) => (at === 0 ? name : nameOf(name))),
+      30,
+    )} have changes that these values do not render.`;
+    return same.length <= MAX_LISTED_TEMPLATES ? items : items.slice(0, 1).map((item) => ({ ...item, text }));
+  });
 }
 
 function readBy(part: Part): readonly string[] {
@@ -150,7 +166,7 @@ function whyUnseen(comparison: Comparison, version: Version, path: string, uses:
     path,
     charts.map(({ part }) => part),
   );
-  return line === undefined ? undefined : { type: 'not rendered', why: 'has a change that these values do not render', line };
+  return line === undefined ? undefined : { type: 'not rendered', why: NOT_SWITCHED_ON, line };
 }
 
 /** The made-up value of a placeholder can equal what the other version has there. */

@@ -1,0 +1,158 @@
+// Warns about the values that the new version of a chart needs or ignores, and weighs the effects that rest on a guess.
+import { listed } from '../../../base/text/phrases.ts';
+import { isIgnored } from '../../../clients/application/mistake-names.ts';
+import type { ObjectName } from '../../../clients/application/model-types.ts';
+import { lineAt } from '../../../clients/manifests/picture/excerpt.ts';
+import { entryOf } from '../../../clients/project/applications/heads.ts';
+import type { Place } from '../../../clients/rendering/rendering.ts';
+import { fileText } from '../../../clients/sources/places.ts';
+import type { ChangeEffect, ChangeRequest, EffectKind, EnvironmentReport } from '../change-types.ts';
+import type { Pair } from '../touched/pairs.ts';
+import type { ApplicationPair, MadeUp, Variation } from '../touched/touched-types.ts';
+import { both } from '../touched/versions.ts';
+import { verdictOn, worstFirst } from '../watch/reported.ts';
+import { shortened, titlesOf } from '../watch/words.ts';
+import { hasFailures, templatesOf } from './chart-pair.ts';
+import { chartsOf } from './completed.ts';
+import { ignoredKeys } from './value-keys.ts';
+
+const WRITES: readonly EffectKind[] = ['left-behind', 'deleted', 'pods-replaced', 'changed', 'created'];
+
+/** `earlier` are the reports of the other environments. The caller computes the outcome again. */
+export function withChartNotes(
+  given: EnvironmentReport,
+  pairs: readonly ApplicationPair[],
+  earlier: readonly EnvironmentReport[],
+  request: ChangeRequest,
+): EnvironmentReport {
+  let report = given;
+  for (const pair of pairs) {
+    const { chartNotes: notes, variation, isChanged } = pair;
+    if (notes === undefined || !isChanged) continue;
+    if (notes.madeUp) report = withMadeUp(report, notes.madeUp);
+    if (variation) report = withVariation(report, variation, earlier);
+    report = {
+      ...report,
+      effects: worstFirst([...report.effects, ...(variation ? [] : valueWarnings(pair, request))]),
+      assumptions: [...new Set([...notes.assumptions, ...report.assumptions])],
+      sharedMistakes: report.sharedMistakes + notes.sharedMistakes,
+    };
+  }
+  return report;
+}
+
+/** Whether the new version needs or ignores a value, which need not alter any object of its preview. */
+export function treatsValuesDifferently({ before, after, chartNotes }: Pair): boolean {
+  const pair = { before: before?.application, after: after?.application, chartNotes };
+  return valueWarnings(pair, { accepted: [], showPath: (path) => path }).length > 0;
+}
+
+function valueWarnings(
+  { before, after, chartNotes }: Omit<ApplicationPair, 'isChanged'>,
+  { accepted, showPath }: Pick<ChangeRequest, 'accepted' | 'showPath'>,
+): readonly ChangeEffect[] {
+  const charts = chartNotes && chartsOf(before, after);
+  if (charts === undefined || hasFailures(charts.before) || hasFailures(charts.after)) return [];
+  const part = charts.after;
+  const warning = (reason: string, text: string, advice: string, at: Place = { path: entryOf(part), start: 0, end: 0 }): ChangeEffect => ({
+    ...{ kind: 'may-fail', reason, fields: [], others: [], text, advice },
+    place: { file: showPath(at.path, 'next'), line: lineAt(fileText(part.files, at), at.start), side: 'next' },
+    ...verdictOn(
+      { kind: 'may-fail' },
+      false,
+      ['may-fail', reason].some((name) => isIgnored(name, undefined, accepted)),
+    ),
+  });
+  const gaps = both((side) => (charts[side].leftOut ?? []).filter(({ type }) => type === 'value'));
+  const isOfDependency = (key: string): boolean =>
+    part.rendered.chart?.missing.some(({ prefix }) => key.startsWith(`${prefix[0]}.`)) === true;
+  const needed = gaps.after.filter(({ name }) => !gaps.before.some((old) => old.name === name) && !isOfDependency(name));
+  const ignored = ignoredKeys(charts);
+  const warnings: ChangeEffect[] = [];
+  if (needed.length > 0) {
+    const text = `The chart now needs a value for ${listed(needed.map(({ name }) => name))}. The upgrade of a release without one fails.`;
+    warnings.push(warning('value-required', text, 'Give it a default, or set it in each release', needed[0]?.place));
+  }
+  for (const message of chartNotes?.newRefusals.slice(0, 1) ?? []) {
+    // Only a message that the template has word for word is free of the user's values.
+    const file = templatesOf(part).find(({ text, offset }) => offset !== undefined && text.includes(message));
+    const start = file?.text.indexOf(message) ?? 0;
+    const text = `The chart now refuses values that its previous version accepts${file ? `: ${shortened(message)}` : '.'}`;
+    warnings.push(
+      warning('values-refused', text, 'Try it with the values of your release', file && { path: file.path, start, end: start }),
+    );
+  }
+  if (ignored.length > 0) {
+    const text = `Your values still set ${listed(ignored)}, which the chart no longer reads.`;
+    const place = part.rendered.chart?.placeOfValue(ignored[0]?.split('.') ?? []);
+    warnings.push(warning('value-ignored', text, 'Move the setting to its new key, or remove it', place));
+  }
+  return warnings;
+}
+
+/** Only what the files prove may fail. */
+function asWarning(effect: ChangeEffect, condition: string): ChangeEffect {
+  return effect.fails ? { ...effect, kind: 'may-fail', text: `${effect.text} ${condition}`, fails: false, acceptWith: undefined } : effect;
+}
+
+/** A new object may fail only because the guess is incomplete. An old one has worked with the same guess. */
+function isAboutNewObject({ kind, object, reason }: ChangeEffect, { effects }: EnvironmentReport): boolean {
+  const isCreated = effects.some((each) => each.kind === 'created' && titleIn(each.object) === titleIn(object));
+  return kind === 'rejected' ? reason === 'invalid' || reason === 'refused-by-tool' : isCreated && kind.startsWith('fails-');
+}
+
+function titleIn(object: ObjectName | undefined): string {
+  return `${object?.kind}/${object?.name}`;
+}
+
+function withMadeUp(report: EnvironmentReport, { objects, doubtful }: MadeUp): EnvironmentReport {
+  const concerns = ({ object, others, kind }: ChangeEffect, titles: ReadonlySet<string>): boolean =>
+    [object, ...(kind === 'rejected' ? [] : others)].some((each) => titles.has(titleIn(each)));
+  // A Service fails because of its pods' labels, and a pod because of a Secret's name.
+  const mayFollow = ({ kind }: ChangeEffect): boolean =>
+    doubtful.size > 0 && !WRITES.includes(kind) && kind !== 'rejected' && kind !== 'data-deleted';
+  // No stand-in gives a size, a class or a mode.
+  const isLiteral = ({ reason, fields }: ChangeEffect): boolean =>
+    reason === 'immutable-field' &&
+    fields.length > 0 &&
+    fields.every((field) => /(?:storage|accessModes|clusterIP|podManagementPolicy)\b/.test(field));
+  const unsure = report.effects.filter(
+    (effect) =>
+      !isLiteral(effect) &&
+      (concerns(effect, doubtful) || mayFollow(effect) || (concerns(effect, objects) && isAboutNewObject(effect, report))),
+  );
+  const names = unsure.flatMap(({ object }) => object ?? []);
+  const text = `What happens to ${titlesOf(names)} depends on the helpers of a missing dependency.`;
+  return {
+    ...report,
+    effects: report.effects
+      .filter((effect) => !unsure.includes(effect))
+      .map((effect) =>
+        effect.object ? asWarning(effect, 'This assumes that the missing helpers give the same in both versions.') : effect,
+      ),
+    notJudged: [...report.notJudged, ...(names.length === 0 ? [] : [{ text, objects: names, place: unsure[0]?.place }])],
+  };
+}
+
+function withVariation(
+  report: EnvironmentReport,
+  { title, flags, isNew }: Variation,
+  earlier: readonly EnvironmentReport[],
+): EnvironmentReport {
+  const keyOf = ({ reason, object, fields, place }: ChangeEffect): string =>
+    JSON.stringify([reason, object?.kind, fields, fields.length > 0 ? object?.name : place]);
+  const known = new Set(earlier.flatMap(({ effects }) => effects.map(keyOf)));
+  const own = report.effects.filter((effect) => !known.has(keyOf(effect)));
+  // The made-up values name objects that no cluster has.
+  const isSure = (effect: ChangeEffect): boolean =>
+    WRITES.includes(effect.kind) || (!isNew && effect.kind !== 'new-need' && !isAboutNewObject(effect, report));
+  const harm = own.find(({ fails }) => fails);
+  const text = `kubelab does not know whether a release has ${title}. To judge such a release, add: ${flags}`;
+  return {
+    ...report,
+    effects: own.filter(isSure).map((effect) => asWarning(effect, `This concerns a release with ${title}.`)),
+    notJudged: [...report.notJudged, ...(harm ? [{ text, objects: [], place: harm.place }] : [])],
+    assumptions: [...report.assumptions, `To render more of the change, kubelab has also tried it with ${flags}.`],
+    sharedMistakes: 0,
+  };
+}

@@ -1,0 +1,156 @@
+// Gets a chart past the errors that both its versions have. The previous version counts as running, so its installer got past them too.
+import { hasPlaceholder } from '../../../clients/application/placeholders.ts';
+import type { ChartPart } from '../../../clients/project/installer.ts';
+import type { Installation } from '../../../clients/project/project-types.ts';
+import type { RenderingFailure, SourceFiles } from '../../../clients/rendering/rendering.ts';
+import { both, type Both, SIDES } from '../touched/versions.ts';
+import { type Charts, hasFailures, nameInChart, pathInChart, renderedWith, skippedIn, templatesOf } from './chart-pair.ts';
+
+export interface Waiver {
+  readonly changes: Both<Partial<Installation>>;
+  /** To follow `Both versions of the chart`. */
+  readonly assumption: string;
+  /** The change itself may lie in what is waived. To follow the chart's name. */
+  readonly doubt?: string | undefined;
+}
+
+/** A template stops at its first error. */
+const MAX_ROUNDS = 10;
+const VERSION_LINE = /^((?:appV|v)ersion:| +(?:- )?version:)(.*)$/gm;
+const OF_HELM_2 = /\$?\.Release\.Time(\.Seconds)?\b|\.Capabilities\.TillerVersion(\.SemVer)?/g;
+
+export function withoutSharedErrors(given: Charts): { readonly charts: Charts; readonly waivers: readonly Waiver[] } {
+  let charts = given;
+  const waivers: Waiver[] = [];
+  const once = new Set([placeholders, kubeVersion, helm2, lackingValues, schema]);
+  for (let round = 0; round < MAX_ROUNDS; round++) {
+    const current = charts;
+    const rule = [...once, refusals].find((each) => each(current) !== undefined);
+    const waiver = rule?.(current);
+    if (rule === undefined || waiver === undefined) break;
+    once.delete(rule);
+    charts = both((side) => renderedWith(current[side], waiver.changes[side]));
+    // Stand-ins do not help against every error.
+    if (rule !== lackingValues || failuresOf(charts.before).join() !== failuresOf(current.before).join()) waivers.push(waiver);
+    else charts = current;
+  }
+  return { charts, waivers };
+}
+
+/** Leaves out the templates that fail on both sides. With `anySide`, the cause may be a stand-in, so one side is enough. */
+export function withoutBrokenTemplates(given: Charts, anySide: boolean): Charts {
+  let charts = given;
+  for (let round = 0; round < MAX_ROUNDS; round++) {
+    const current = charts;
+    const { before, after } = both((side) => brokenIn(current[side]));
+    const broken = anySide ? [...before, ...after] : before.filter((name) => after.includes(name));
+    // The objects of a template that only one side skips would seem to come or go.
+    const names = [...broken, ...SIDES.flatMap((side) => skippedIn(current[side]).map((path) => nameInChart(current[side], path)))];
+    charts = both((side) => {
+      const part = current[side];
+      const paths = templatesOf(part).flatMap(({ path, offset }) => (offset === undefined ? [] : path));
+      const skipped = [...new Set(names.flatMap((name) => pathInChart(part, name, paths) ?? []))];
+      return skipped.every((path) => skippedIn(part).includes(path)) ? part : renderedWith(part, { preparation: { skipped } });
+    });
+    if (SIDES.every((side) => charts[side] === current[side])) break;
+  }
+  return charts.before.rendered.rendering.documents.length === 0 ? given : charts;
+}
+
+/** The messages of `required` and `fail`, also those of skipped templates. */
+export function refusalsIn(part: ChartPart): readonly string[] {
+  const messages = [...failuresOf(part), ...(part.leftOut ?? []).flatMap(({ message }) => message ?? [])];
+  return messages.flatMap((message) => /^execution error at \(.*?\): (.*)/s.exec(message)?.[1] ?? []);
+}
+
+function failuresOf({ rendered }: ChartPart): readonly string[] {
+  return rendered.rendering.failures.map(({ message }) => message);
+}
+
+function brokenIn(part: ChartPart): readonly string[] {
+  const nameOf = ({ templateFile, message }: RenderingFailure): string | undefined =>
+    templateFile === undefined ? /^YAML parse error on [^/]+\/(.*?): /.exec(message)?.[1] : nameInChart(part, templateFile);
+  return part.rendered.rendering.failures.flatMap((failure) => nameOf(failure) ?? []);
+}
+
+function bothFail(charts: Charts, pattern: RegExp): boolean {
+  return SIDES.every((side) => failuresOf(charts[side]).some((message) => pattern.test(message)));
+}
+
+function edited({ files }: ChartPart, paths: RegExp, edit: (text: string) => string): { readonly files: SourceFiles } {
+  const text = (path: string): string | undefined => {
+    const written = files.text(path);
+    return written !== undefined && paths.test(path) ? edit(written) : written;
+  };
+  return {
+    files: { text, bytes: (path) => files.bytes(path), names: (path) => files.names(path), realPath: (path) => files.realPath?.(path) },
+  };
+}
+
+function placeholders(charts: Charts): Waiver | undefined {
+  const isOpen = (key: string, value: string): boolean =>
+    key === 'version:'
+      ? !/^v?\d+(?:\.\d+){0,2}(?:[-+][\da-z.+-]+)?$/i.test(value)
+      : /[$%{@]|^[<_]+[a-z]/i.test(value) && hasPlaceholder(value);
+  const fill = (text: string): string =>
+    (/^["']?version\b|^\{/m.test(text) ? text : `${text}\nversion:`).replace(VERSION_LINE, (line, key: string, value: string) =>
+      isOpen(key, value.replace(/\s#.*|&\S+|["'\s]/g, '')) && !/^\s*\*/.test(value) ? `${key} 0.0.0` : line,
+    );
+  const texts = SIDES.map((side) => charts[side].files.text(`${charts[side].rendered.request.chart}/Chart.yaml`));
+  if (texts.some((text) => text === undefined || fill(text) === text)) return undefined;
+  return {
+    changes: both((side) => edited(charts[side], /\/Chart\.yaml$/, fill)),
+    assumption: 'leave a version in Chart.yaml to your pipeline. kubelab uses 0.0.0',
+  };
+}
+
+function kubeVersion(charts: Charts): Waiver | undefined {
+  if (!bothFail(charts, /^chart requires kubeVersion/)) return undefined;
+  const { before, after } = both((side) => charts[side].rendered.chart?.parts[0]?.chart.metadata.kubeVersion);
+  return {
+    changes: both(() => ({ preparation: { skipsKubeVersion: true } })),
+    assumption: 'require another version of Kubernetes than the simulated one. Your cluster has it',
+    doubt: before === after ? undefined : 'changes its kubeVersion, and the version of your cluster is unknown',
+  };
+}
+
+function helm2(charts: Charts): Waiver | undefined {
+  if (!failuresOf(charts.before).some((message) => /\.Release\.Time|TillerVersion/.test(message))) return undefined;
+  const modern = (text: string): string =>
+    text.replace(OF_HELM_2, (field, seconds?: string) =>
+      field.includes('Tiller') ? '.Capabilities.HelmVersion.Version' : seconds ? '(now | unixEpoch)' : '(now)',
+    );
+  return {
+    changes: both((side) => edited(charts[side], /\/templates\//, modern)),
+    assumption: 'get the fields that only Helm 2 gave to templates',
+  };
+}
+
+function lackingValues(charts: Charts): Waiver | undefined {
+  if (!SIDES.every((side) => hasFailures(charts[side]) && charts[side].rendered.missingValues().length > 0)) return undefined;
+  return {
+    changes: both(() => ({ hasAllValues: false, lacksValues: true })),
+    assumption: 'need values that these files and flags lack. kubelab uses stand-ins',
+  };
+}
+
+function schema(charts: Charts): Waiver | undefined {
+  if (!bothFail(charts, /^values don't meet the specifications/)) return undefined;
+  const { before, after } = both((side) => failuresOf(charts[side])[0]?.split('\n') ?? []);
+  return {
+    changes: both(() => ({ skipsSchema: true })),
+    assumption: 'fail the check against values.schema.json. kubelab skips that check',
+    doubt: after.every((line) => before.includes(line)) ? undefined : 'fails the check against values.schema.json in a new way',
+  };
+}
+
+function refusals(charts: Charts): Waiver | undefined {
+  const { before, after } = both((side) => refusalsIn(charts[side]));
+  const waived = charts.before.rendered.request.preparation?.waivedRefusals ?? [];
+  const shared = before.filter((message) => after.includes(message) && !waived.includes(message));
+  if (shared.length === 0) return undefined;
+  return {
+    changes: both(() => ({ preparation: { waivedRefusals: [...waived, ...shared] } })),
+    assumption: 'stop at the same call of required or fail. Your values and your cluster pass that check',
+  };
+}
