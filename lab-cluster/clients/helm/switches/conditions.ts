@@ -42,7 +42,7 @@ export function satisfy(term: Term, wanted: boolean, values: Values, chosen: Swi
 }
 
 export function fewest(options: readonly (Switches | undefined)[]): Switches | undefined {
-  return options.flatMap((each) => each ?? []).sort((a, b) => Object.keys(a).length - Object.keys(b).length)[0];
+  return options.filter((each) => each !== undefined).sort((a, b) => Object.keys(a).length - Object.keys(b).length)[0];
 }
 
 function compare({ name, args }: Term & { is: 'call' }, wanted: boolean, values: Values, chosen: Switches): Switches | undefined {

@@ -127,6 +127,7 @@ function helm2(charts: Charts): Waiver | undefined {
 }
 
 function lackingValues(charts: Charts): Waiver | undefined {
+  if (bothFail(charts, /is not valid against metaschema/)) return undefined;
   if (!SIDES.every((side) => hasFailures(charts[side]) && charts[side].rendered.missingValues().length > 0)) return undefined;
   return {
     changes: both(() => ({ hasAllValues: false, lacksValues: true })),
