@@ -1,4 +1,5 @@
 // Warns about the values that the new version of a chart needs or ignores, and weighs the effects that rest on a guess.
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { isIgnored } from '../../../clients/application/mistake-names.ts';
 import type { ObjectName } from '../../../clients/application/model-types.ts';
@@ -31,9 +32,13 @@ export function withChartNotes(
     if (notes === undefined || !isChanged) continue;
     if (notes.madeUp) report = withMadeUp(report, notes.madeUp);
     if (variation) report = withVariation(report, variation, earlier);
+    const warnings = variation ? [] : valueWarnings(pair, request);
+    // The check of a values file also finds a key that nothing reads.
+    const isRepeated = ({ reason, place }: ChangeEffect): boolean =>
+      reason === 'doubtful' && warnings.some((each) => deepEqual(each.place, place));
     report = {
       ...report,
-      effects: worstFirst([...report.effects, ...(variation ? [] : valueWarnings(pair, request))]),
+      effects: worstFirst([...report.effects.filter((each) => !isRepeated(each)), ...warnings]),
       assumptions: [...new Set([...notes.assumptions, ...report.assumptions])],
       sharedMistakes: report.sharedMistakes + notes.sharedMistakes,
     };
