@@ -12,6 +12,7 @@ import { createTextRenderer } from './render-text.ts';
 import { isInRange } from './render/version-range.ts';
 import { missingArchives, wantedBy } from './repository/remote/missing-archives.ts';
 import { switchFinder } from './switches/switch-finder.ts';
+import { namedArchives } from './repository/remote/named-archives.ts';
 
 export const helm = {
   runHelm,
@@ -23,6 +24,7 @@ export const helm = {
   loadChart,
   isInRange,
   switchFinder,
+  namedArchives,
   createTextRenderer,
   installOrUpgrade,
   checkRelease,

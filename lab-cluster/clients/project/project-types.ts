@@ -42,6 +42,8 @@ export interface ProjectRequest extends ReleaseChoice {
   readonly without?: readonly string[] | undefined;
   /** The folders of the overlays that are built without their failing steps. */
   readonly lenientBuilds?: readonly string[] | undefined;
+  /** The paths of the archives of remote charts, by `downloadKey`. */
+  readonly downloadedCharts?: ReadonlyMap<string, string> | undefined;
   /** The whole repository is searched for the Flux or Argo CD objects that apply the named files. */
   readonly findsTool?: boolean | undefined;
   /** For `kubelab run`: nothing gets a stand-in, and a folder's files are applied as kubectl applies them. */

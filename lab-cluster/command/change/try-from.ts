@@ -49,7 +49,15 @@ async function compare(args: TryArguments, output: Output): Promise<Comparison |
     return step.value;
   };
   const [previous, next] = [await complete(versions.previous), await complete(versions.next)];
-  const result = await tryChange({ previous, next, cluster, progress, accepted: args.ignored, showPath: versions.shown });
+  const result = await tryChange({
+    previous,
+    next,
+    cluster,
+    progress,
+    accepted: args.ignored,
+    showPath: versions.shown,
+    download: args.downloads.isAllowed ? download : 'not allowed',
+  });
   if (result.type === 'refused') return result;
   const { outcome, environments, notJudged } = result.report;
   const { unknown, notes } = versions.remarks();

@@ -4,6 +4,7 @@ import type { ObjectName } from '../../clients/application/model-types.ts';
 import type { ProjectRequest } from '../../clients/project/project-types.ts';
 import type { SourceFiles } from '../../clients/rendering/rendering.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
+import type { Download } from '../../unix/download-types.ts';
 import type { FileLine, TryRequest } from '../try/try-types.ts';
 
 export type Side = 'previous' | 'next';
@@ -18,6 +19,8 @@ export interface ChangeRequest extends Pick<TryRequest, 'cluster' | 'progress'>,
   readonly accepted: readonly string[];
   /** Turns an absolute path into the one that the user reads. */
   readonly showPath: (path: string, side: Side) => string;
+  /** For remote charts. With `not allowed`, the report names the flag that allows it. */
+  readonly download?: Download | 'not allowed';
   /** For replays: gets the cluster of each environment that has run, and then the report of each environment. */
   readonly onRun?: (cluster: Cluster, options: ClusterOptions) => void;
   readonly onReport?: (report: EnvironmentReport) => void;

@@ -9,6 +9,7 @@ import { needsToTry } from '../try/try-project.ts';
 import { objectNameOf, type Written } from '../try/trial.ts';
 import type { ChangeReport, ChangeRequest, ChangeResult, EnvironmentReport, NotJudged, Side } from './change-types.ts';
 import { withChartNotes } from './charts/chart-effects.ts';
+import { withRemoteCharts } from './remote/downloads.ts';
 import { reportsOfValues, withRemoteEffects } from './remote/remote-effects.ts';
 import { fileEffects, isReadable, restsOnMadeUpValue, skipsOtherTemplates } from './run/file-effects.ts';
 import { withArgoForHooks, withHelm3, withHelm4Rejection } from './run/guessed-tool.ts';
@@ -25,7 +26,7 @@ const NOTHING: Watched = { effects: [], notJudged: [], sharedMistakes: 0, assump
 const PARTIAL = 'What the previous version fails to render counts as new. Your cluster may have it from an earlier version.';
 
 export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
-  const touched = touchedBy(request.previous, request.next);
+  const { touched, assumptions } = await withRemoteCharts(touchedBy(request.previous, request.next), request);
   if (touched.errors.length > 0) return { type: 'refused', errors: touched.errors.map((error) => `error: ${error}`) };
   const environments: EnvironmentReport[] = [];
   for (const environment of touched.environments) {
@@ -33,7 +34,7 @@ export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
     if (typeof tried === 'string') return { type: 'refused', errors: [tried] };
     const whole = withOwnerEffects(withRemoteEffects(tried, environment.wholes, request), environment, request);
     const noted = withChartNotes(whole, environment.pairs, environments, request);
-    const report = { ...noted, outcome: outcomeOf([noted]) };
+    const report = { ...noted, outcome: outcomeOf([noted]), assumptions: [...noted.assumptions, ...assumptions] };
     request.onReport?.(report);
     environments.push(report);
   }

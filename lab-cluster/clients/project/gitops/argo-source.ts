@@ -38,6 +38,7 @@ export function withOverrides({ files }: Reading, target: Target): Target {
 
 /** Settings for kustomize win over a Chart.yaml. */
 export function typeOf({ files }: Reading, { object, source, folder }: Target): keyof typeof KNOWN_FIELDS {
+  if (object.text(...source, 'chart') !== undefined) return 'helm';
   const isOverlay = kustomizationIn(folder, files) !== undefined;
   if (isOverlay && object.fieldsAt(...source, 'kustomize').length > 0) return 'kustomize';
   return files.text(`${folder}/Chart.yaml`) !== undefined ? 'helm' : isOverlay ? 'kustomize' : 'directory';

@@ -12,6 +12,7 @@ import { leftOut } from '../left-out.ts';
 import type { Content, LeftOut, Part } from '../project-types.ts';
 import { forcedName, type Target, typeOf, unmodelledSettings, withOverrides } from './argo-source.ts';
 import type { Declared } from './declared.ts';
+import { downloadedChart } from './downloaded-chart.ts';
 import { componentsOf, type Repository } from './repository.ts';
 
 export function argoApplication(repository: Repository, object: Declared): Content {
@@ -28,6 +29,12 @@ export function argoApplication(repository: Repository, object: Declared): Conte
     const [chart, path, url, revision] = ['chart', 'path', 'repoURL', 'targetRevision'].map((field) => object.text(...source, field));
     for (const entry of object.list(...source, 'helm', 'valueFiles').map(String))
       if (entry.startsWith('$')) valueFiles.push(...[pathInside(repository.reading.root, entry.replace(/^[^/]*/, '')) ?? []].flat());
+    const archive = downloadedChart(repository.reading, object, source);
+    if (archive !== undefined) {
+      const packed = { object, source, folder: archive, namespace };
+      unmodelled.push(...unmodelledSettings(repository.reading, packed));
+      return [chartOf(repository.reading, packed, gaps)];
+    }
     if (chart !== undefined) gaps.push(leftOut('remote chart', chart, object.placeOf(...source, 'chart')));
     if (chart !== undefined || path === undefined) return [];
     const folder = repository.locate({ url, revision, path }, () => object.placeOf(...source, 'path'));

@@ -15,6 +15,7 @@ import { leftOut } from '../left-out.ts';
 import type { Content, LeftOut } from '../project-types.ts';
 import type { Variables } from '../values/placeholders.ts';
 import { Declared } from './declared.ts';
+import { downloadedChart } from './downloaded-chart.ts';
 import { componentsOf, type Repository } from './repository.ts';
 
 const MAX_RELEASE_NAME = 53;
@@ -48,11 +49,12 @@ export function rootOfInstance(instance: Declared): readonly Declared[] {
 export function helmRelease(repository: Repository, object: Declared): Content {
   const { reading } = repository;
   const spec = ['spec', 'chart', 'spec'];
-  if (object.text(...spec, 'sourceRef', 'kind') !== 'GitRepository') {
+  const archive = downloadedChart(reading, object, ['spec']);
+  if (archive === undefined && object.text(...spec, 'sourceRef', 'kind') !== 'GitRepository') {
     const name = object.text(...spec, 'chart') ?? object.text('spec', 'chartRef', 'name') ?? object.name;
     return { parts: [], leftOut: [leftOut('remote chart', name, object.placeOf(...spec, 'chart'))] };
   }
-  const path = locate(repository, object, spec, 'chart');
+  const path = archive ?? locate(repository, object, spec, 'chart');
   if (typeof path !== 'string') return { parts: [], leftOut: [path] };
   const valueFiles = object
     .list(...spec, 'valuesFiles')

@@ -2,22 +2,16 @@
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { isIgnored } from '../../../clients/application/mistake-names.ts';
-import { grouped } from '../../../clients/application/surroundings.ts';
 import { splitDocuments } from '../../../clients/kubectl/yaml-text.ts';
 import { lineAt } from '../../../clients/manifests/picture/excerpt.ts';
 import { switchesIn } from '../../../clients/manifests/warnings/switches.ts';
-import { inputsOf } from '../../../clients/project/applications/heads.ts';
-import { rulesOf } from '../../../clients/project/delivery/tool-rules.ts';
-import { ancestorsOf } from '../../../clients/project/gitops/owner-facts.ts';
 import { fileText } from '../../../clients/sources/places.ts';
 import { nameKey } from '../../try/trial.ts';
 import type { ChangeEffect, ChangeRequest, EnvironmentReport } from '../change-types.ts';
-import { failuresOf } from '../touched/members.ts';
 import type { WholeEnvironment } from '../touched/touched-types.ts';
-import { both, type Both } from '../touched/versions.ts';
 import { worstFirst } from '../watch/reported.ts';
-import { Inventory } from './inventory.ts';
-import type { Facts, Risk, Upgrade } from './risk.ts';
+import { factsOf } from './facts.ts';
+import type { Facts, Risk } from './risk.ts';
 import { changedValues } from './rules/changed-values.ts';
 import { customResources } from './rules/custom-resources.ts';
 import { danglingLinks } from './rules/dangling-links.ts';
@@ -26,7 +20,6 @@ import { isolatedPods } from './rules/isolated-pods.ts';
 import { movedObjects } from './rules/moved-objects.ts';
 import { namedInValues } from './rules/named-in-values.ts';
 import { podValues } from './rules/pod-values.ts';
-import type { ChartRelease } from './values/releases.ts';
 
 const RULES = [describedObjects, changedValues, podValues, namedInValues, movedObjects, customResources, danglingLinks, isolatedPods];
 
@@ -65,73 +58,6 @@ function remoteEffects(facts: Facts, observed: readonly ChangeEffect[], reader: 
   const risks = RULES.flatMap((rule) => rule(facts)).filter((each) => !isTold(each));
   return [...new Map(risks.map((each) => [nameKey(each.object) + each.text, each])).values()].map((risk) =>
     reportedRisk(risk, facts, reader),
-  );
-}
-
-function factsOf({ versions, pairs, changed, entriesOf }: WholeEnvironment, observed: readonly ChangeEffect[]): Facts {
-  const sides = both(
-    (side) =>
-      new Inventory(
-        versions[side],
-        pairs.flatMap((pair) => pair[side] ?? []),
-        entriesOf,
-      ),
-  );
-  const unread = new Set(pairs.filter(({ after }) => after && failuresOf(after.application).length > 0).map(({ before }) => before));
-  const edits = [
-    ...grouped(
-      changed.filter(({ member }) => !unread.has(member)),
-      ({ id }) => [id],
-    ).values(),
-  ].map((same) => both((side) => same.find(({ member }) => member.version.side === side)));
-  const deletions = observed.filter(({ kind, reason }) => kind === 'deleted' || kind === 'data-deleted' || reason === 'owner-deleted');
-  const gone = new Set(deletions.flatMap(({ object, others }) => [object ?? [], others].flat()).map(nameKey));
-  const namespaces = new Set(changed.map(({ namespace }) => namespace));
-  const isConcerned = ({ namespace, object, files, part, owner, delivery }: ChartRelease): boolean =>
-    ![delivery, ...ancestorsOf(owner).map((each) => each.delivery)].some((each) => rulesOf(each).isSuspended) &&
-    (namespaces.has(namespace) ||
-      changed.some(({ kind, name }) => name === object.name || kind === 'ApplicationSet' || kind === 'OCIRepository') ||
-      [...files, ...inputsOf(part)].some(
-        (path) => versions.after.hasChanged(path) && [path, ...inputsOf(part)].some(versions.after.isRead),
-      ));
-  const byKey = both((side) => new Map(sides[side].releases.map((each) => [each.key, each])));
-  const concerned = [...byKey.after.values()].filter(isConcerned);
-  return {
-    ...sides,
-    edits,
-    deleted: edits.flatMap(({ before, after }) =>
-      before && !after && gone.has(nameKey(before)) && !sides.after.named(before) ? before : [],
-    ),
-    upgrades: concerned.flatMap((after) => {
-      const before = byKey.before.get(after.key);
-      return before?.name === after.name && before.namespace === after.namespace ? upgradeOf({ before, after }, sides) : [];
-    }),
-    installed: concerned.filter(({ key }) => !byKey.before.has(key)),
-    uninstalled: sides.before.releases.filter(({ key }) => !byKey.after.has(key)),
-  };
-}
-
-function upgradeOf(releases: Both<ChartRelease>, sides: Both<Inventory>): Upgrade {
-  const { before, after } = both((side) => releases[side].read());
-  // A value may only have moved into a source that is not read.
-  const isComparable = (key: string): boolean =>
-    before.unknown === after.unknown || [before, after].every(({ values }) => values.at(key) !== undefined);
-  const all = after.values.changesFrom(before.values);
-  const changed = all.filter((key) => isComparable(key) && !isMadeUp(releases.before, key) && !isMadeUp(releases.after, key));
-  const isDescribed = changed.length === all.length && Boolean(sides.before.wholly(releases.before) && sides.after.wholly(releases.after));
-  return { ...releases, changed, isDescribed };
-}
-
-/** Only the user's cluster or pipeline knows the value. */
-function isMadeUp(release: ChartRelease, key: string): boolean {
-  const settings = release.read();
-  const [text, path] = [settings.values.text(key), settings.values.pathOf(key)];
-  if (text === undefined || path === undefined) return false;
-  const gaps = (release.part.leftOut ?? []).flatMap(({ type, place }) => (type === 'placeholder' ? (place ?? []) : []));
-  const place = gaps.length === 0 ? undefined : settings.placeOf(path);
-  return (
-    /^(?:\$\{\w+\}$|ENC\[|<path:)/.test(text) ||
-    gaps.some((gap) => gap.path === place?.path && gap.start <= place.end && place.start <= gap.end)
   );
 }
 

@@ -115,6 +115,8 @@ export interface Unjudged {
     | 'old version';
   /** The chart, base, object or file. */
   readonly name: string;
+  /** For a remote chart: its HelmRelease or Application, as `KIND NAME`. */
+  readonly release?: string;
   /** One whole sentence. It has no value of the user, except for versions. */
   readonly text: string;
   /** `path` is absolute. It is one of the old side only if the new side lacks the file. */

@@ -20,7 +20,7 @@ interface Loss {
   readonly after?: KubeObject | undefined;
 }
 
-const NAMED = /^(?:Service|Gateway|Middleware|AppProject|\w*(?:Issuer|SecretStore|Repository|TriggerAuthentication))$/;
+const NAMED = /^(?:Service|Gateway|Middleware|ImageRepository|\w*(?:Issuer|SecretStore|TriggerAuthentication))$/;
 
 export function danglingLinks(facts: Facts): readonly Risk[] {
   return lossesIn(facts).flatMap(({ before, after }) => {

@@ -28,6 +28,8 @@ export interface ChartRelease {
   readonly namespace: string;
   readonly delivery: Delivery;
   readonly owner?: Owner;
+  /** The field of the owner that has the chart and its values. */
+  readonly source?: Path;
   readonly part: Part;
   /** Those with values that are no input of `part`. */
   readonly files: readonly string[];
@@ -41,7 +43,16 @@ export interface ReleaseSettings {
   readonly values: Values;
   /** Identifies the sources of values that are not read, such as Secrets. Empty if there are none. */
   readonly unknown: string;
+  /** Undefined if a download would not be enough to render the release. */
+  readonly address?: () => ChartAddress | undefined;
   placeOf(path: Path): Place | undefined;
+}
+
+export interface ChartAddress {
+  readonly repository: string;
+  readonly name: string;
+  /** It can be a range. */
+  readonly version: string;
 }
 
 /** Finds another object of the same version. */
@@ -62,13 +73,16 @@ export function releasesOfOwner(owner: Owner, project: Project, find: Find): rea
   if (object.kind === 'HelmRelease') {
     const target = object.text('spec', 'targetNamespace');
     const name = object.text('spec', 'releaseName') ?? [target ?? [], object.name].flat().join('-');
-    return [{ ...shared, key, name, namespace: target ?? home, read: cached(() => fluxSettings(owner, home, project, find)) }];
+    return [
+      { ...shared, key, source: ['spec'], name, namespace: target ?? home, read: cached(() => fluxSettings(owner, home, project, find)) },
+    ];
   }
   const several = object.list('spec', 'sources').map((_, index): Path => ['spec', 'sources', index]);
   const isWanted = (source: Path): boolean =>
     object.text(...source, 'chart') !== undefined || (parts.length === 0 && object.text(...source, 'path') !== undefined);
   return (several.length > 0 ? several.filter(isWanted) : [['spec', 'source']]).map((source) => ({
     ...shared,
+    source,
     key: `${key} ${argoChartOf(owner, source)}`,
     name: object.text(...source, 'helm', 'releaseName') ?? object.name,
     namespace: object.text('spec', 'destination', 'namespace') ?? project.namespace,
@@ -92,11 +106,27 @@ function fluxSettings(owner: Owner, home: string, project: Project, find: Find):
   const [kind = '', name = '', namespace = home] = ['kind', 'name', 'namespace'].map((each) => object.text('spec', 'chartRef', each));
   const spec = name === '' ? object.at('spec', 'chart', 'spec') : valueAt(find({ kind, name, namespace })?.value, ['spec']);
   const ref = valueAt(spec, ['ref']);
-  const version = stringAt(spec, 'version') ?? stringAt(ref, 'tag') ?? stringAt(ref, 'semver');
-  return settingsOf(stringAt(spec, 'chart') ?? stringAt(spec, 'url') ?? name, version, [
+  const version = stringAt(spec, 'version') ?? stringAt(ref, 'semver') ?? stringAt(ref, 'tag');
+  const settings = settingsOf(stringAt(spec, 'chart') ?? stringAt(spec, 'url') ?? name, version, [
     ...referenced,
     fieldLayer(owner, ['spec', 'values']),
   ]);
+  const address = (): ChartAddress | undefined => {
+    const source = valueAt(spec, ['sourceRef']);
+    // A digest wins over the tag, and `valuesFiles` are inside the chart.
+    if ((valueAt(ref, ['digest']) ?? valueAt(spec, ['valuesFiles'])) !== undefined) return undefined;
+    if (kind === 'OCIRepository')
+      return version === undefined ? undefined : addressIn(stringAt(spec, 'url')?.replace(/\/[^/]+\/?$/, ''), settings.chart, version);
+    const wanted = { kind: 'HelmRepository', name: stringAt(source, 'name') ?? '', namespace: stringAt(source, 'namespace') ?? namespace };
+    const url = stringAt(source, 'kind') === wanted.kind ? stringAt(valueAt(find(wanted)?.value, ['spec']), 'url') : undefined;
+    return addressIn(url, stringAt(spec, 'chart'), version);
+  };
+  return { ...settings, address };
+}
+
+/** Not with a login in the URL, which a message could show. */
+function addressIn(repository = '', name = '', version = '*'): ChartAddress | undefined {
+  return /^(?:https?|oci):\/\/[^@$?]+$/.test(repository) && name !== '' ? { repository, name, version } : undefined;
 }
 
 function argoChartOf({ object }: Owner, source: Path): string {
@@ -124,7 +154,13 @@ function argoSettings(owner: Owner, source: Path, project: Project): ReleaseSett
     tree: treeOf(stringAt(entry, 'name') ?? '', stringAt(entry, 'value') ?? ''),
     placeOf: () => fieldOf(owner, [...helm, 'parameters', index, 'value']),
   }));
-  return settingsOf(argoChartOf(owner, source), object.text(...source, 'targetRevision'), [...files, inline, ...parameters]);
+  const settings = settingsOf(argoChartOf(owner, source), object.text(...source, 'targetRevision'), [...files, inline, ...parameters]);
+  // Argo CD writes a registry without its scheme.
+  const url = object.text(...source, 'repoURL')?.replace(/^(?!\w+:\/\/)/, 'oci://');
+  return {
+    ...settings,
+    address: () => (settings.unknown === '' ? addressIn(url, object.text(...source, 'chart'), settings.version) : undefined),
+  };
 }
 
 export function releasesOfPart(part: Part, project: Project): readonly ChartRelease[] {

@@ -6,6 +6,7 @@ import { inputsOf } from '../../../../clients/project/applications/heads.ts';
 import { ancestorsOf, fieldOf, unitKey } from '../../../../clients/project/gitops/owner-facts.ts';
 import type { Owner } from '../../../../clients/project/project-types.ts';
 import { Release } from '../../../../clients/project/release.ts';
+import { isPacked } from '../../../../clients/sources/places.ts';
 import type { Entry } from '../entries.ts';
 import { failuresOf, ownerKey } from '../members.ts';
 import type { Unjudged } from '../touched-types.ts';
@@ -69,7 +70,9 @@ function ofOwner(comparison: Comparison, owners: Both<Owner | undefined>): reado
       },
     ];
   const gap = [after, before].flatMap((each) => each?.leftOut ?? []).find(({ type }) => type !== 'missing path');
-  const counts = (path: Path): boolean => (gap === undefined ? ADDRESS.test(path.join('.')) : !TIMING.test(path.join('.')));
+  const isDownloaded = owner.parts.some((part) => 'rendered' in part && isPacked(part.rendered.source));
+  const counts = (path: Path): boolean =>
+    gap === undefined ? !isDownloaded && ADDRESS.test(path.join('.')) : !TIMING.test(path.join('.'));
   const changes =
     before === undefined || after === undefined
       ? gap === undefined || isHidden(versions, version.side, owner)
@@ -87,7 +90,15 @@ function ofOwner(comparison: Comparison, owners: Both<Owner | undefined>): reado
       : type === 'plugin'
         ? `kubelab cannot run ${gap.name}.`
         : `${type === 'remote chart' ? 'Its chart' : 'Its source'} ${gap.name} is not in this repository.`;
-  const items = changes.map(({ what, place }): Unjudged => ({ type, name: gap?.name ?? title, text: `${title} ${what}. ${why}`, place }));
+  const items = changes.map(
+    ({ what, place }): Unjudged => ({
+      type,
+      name: gap?.name ?? title,
+      text: `${title} ${what}. ${why}`,
+      place,
+      ...(type === 'remote chart' && { release: title }),
+    }),
+  );
   return gap === undefined && after !== undefined ? [...items, ...ownerOptions(version, before, after)] : items;
 }
 

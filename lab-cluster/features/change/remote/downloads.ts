@@ -1,0 +1,119 @@
+// Downloads both versions of the remote charts whose release changes, so that they run like charts of the repository.
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
+import { loadHelm } from '../../../clients/helm/load-helm.ts';
+import { downloadKey } from '../../../clients/project/gitops/downloaded-chart.ts';
+import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
+import type { ChangeRequest, ChangeSide } from '../change-types.ts';
+import { touchedBy } from '../touched/touched.ts';
+import type { Touched } from '../touched/touched-types.ts';
+import { both, type Both, type SideName, SIDES } from '../touched/versions.ts';
+import { shortened } from '../watch/words.ts';
+import { inventoriesOf } from './facts.ts';
+import type { ChartAddress, ChartRelease } from './values/releases.ts';
+
+interface Wish {
+  readonly side: SideName;
+  readonly key: string;
+  readonly title: string;
+  readonly root: string;
+  readonly address: ChartAddress;
+}
+
+interface Completed {
+  readonly touched: Touched;
+  /** Whole sentences. */
+  readonly assumptions: readonly string[];
+}
+
+export async function withRemoteCharts(touched: Touched, request: ChangeRequest): Promise<Completed> {
+  const { download } = request;
+  const releases = download !== undefined && touched.unjudged.some(({ release }) => release) ? wishesIn(touched) : [];
+  if (typeof download !== 'function' || releases.length === 0)
+    return {
+      touched: withRemarks(
+        touched,
+        releases.flat().map(({ title }) => [title, 'To try it, add --allow-downloads.']),
+      ),
+      assumptions: [],
+    };
+  await request.progress('downloading the charts');
+  const addresses = [...new Map(releases.flat().map(({ address }) => [JSON.stringify(address), address])).values()];
+  const fetching = loadHelm().namedArchives(addresses);
+  let step = fetching.next();
+  while (step.done !== true) step = fetching.next(await download(step.value));
+  const results = step.value;
+  const failures: [string, string][] = [];
+  const found = releases.flatMap((wishes) => {
+    const archives = wishes.flatMap((wish) => {
+      const index = addresses.findIndex((each) => deepEqual(each, wish.address));
+      const result = results[index] ?? '';
+      if (typeof result !== 'string') return { ...wish, ...result, path: `${wish.root}/.kubelab/downloads/${index}/${result.fileName}` };
+      failures.push([wish.title, `It was not downloaded: ${shortened(result)}`]);
+      return [];
+    });
+    // With only one version, all its objects would seem to come or go.
+    return archives.length === wishes.length ? archives : [];
+  });
+  const archives = new Map(found.map(({ path, bytes }) => [path, bytes]));
+  const completed = (given: ChangeSide, side: SideName): ChangeSide => ({
+    request: {
+      ...given.request,
+      downloadedCharts: new Map(found.filter((each) => each.side === side).map(({ key, path }) => [key, path])),
+    },
+    files: withUnlisted(given.files, archives),
+  });
+  const again = found.length === 0 ? touched : touchedBy(completed(request.previous, 'before'), completed(request.next, 'after'));
+  const ranges = found.filter(({ address, version }) => address.version.replace(/^v/, '') !== version.replace(/^v/, ''));
+  return {
+    touched: withRemarks(again, failures),
+    assumptions: [
+      ...new Set(ranges.map(({ title, version }) => `${title} has version ${version} of its chart, today's newest in its range.`)),
+    ],
+  };
+}
+
+/** For each release that can be downloaded: one wish for each version that has it. */
+function wishesIn({ environments, unrun, unjudged }: Touched): readonly (readonly Wish[])[] {
+  const all = [...environments.flatMap(({ wholes }) => wholes), ...unrun].flatMap((whole) => {
+    const sides = inventoriesOf(whole);
+    const wishOf = (release: ChartRelease, side: SideName): Wish | undefined => {
+      const { owner, title, source } = release;
+      const address = release.read().address?.();
+      return (
+        owner &&
+        source &&
+        address && { side, title, address, key: downloadKey(owner.object, source), root: whole.versions[side].project.root }
+      );
+    };
+    const named = both((side) => sides[side].releases.filter(({ title }) => unjudged.some(({ release }) => release === title)));
+    // The sources of one Application are pruned together.
+    const idOf = ({ object }: ChartRelease): string => JSON.stringify(object);
+    return [...new Set([...named.before, ...named.after].map(idOf))].flatMap((id) => {
+      const own: Both<readonly ChartRelease[]> = both((side) => named[side].filter((each) => idOf(each) === id));
+      const wishes = SIDES.flatMap((side) => own[side].map((each) => wishOf(each, side)));
+      return wishes.every((each) => each !== undefined) ? [wishes] : [];
+    });
+  });
+  // Two environments can give one HelmRelease different sources.
+  const isClear = (wish: Wish): boolean =>
+    all.flat().every(({ side, key, address }) => side !== wish.side || key !== wish.key || deepEqual(address, wish.address));
+  return all.filter((wishes) => wishes.every(isClear));
+}
+
+function withRemarks(touched: Touched, remarks: readonly (readonly [release: string, sentence: string])[]): Touched {
+  const unjudged = touched.unjudged.map((each) => {
+    const remark = remarks.find(([release]) => release === each.release)?.[1];
+    return remark === undefined ? each : { ...each, text: `${each.text} ${remark}` };
+  });
+  return { ...touched, unjudged };
+}
+
+/** No folder lists the archives, so they are not taken for applications of their own. */
+function withUnlisted(files: SourceFiles, archives: ReadonlyMap<string, Uint8Array>): SourceFiles {
+  return {
+    text: (path) => files.text(path),
+    bytes: (path) => archives.get(path) ?? files.bytes(path),
+    names: (folder) => files.names(folder),
+    realPath: (path) => files.realPath?.(path),
+  };
+}
