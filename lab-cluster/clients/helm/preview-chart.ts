@@ -69,7 +69,7 @@ export function previewChart(files: SourceFiles, request: PreviewRequest, base?:
     const memory = memoryFor(chart, request, [JSON.stringify(base ?? {}), ...request.valueFiles.map((path) => files.text(path) ?? '')]);
     const { kubeVersion, apiVersions } = { ...DEFAULT_CAPABILITIES, ...request };
     const rendering = renderChart(chart, {
-      release: request,
+      release: request.preparation?.isUpgrade ? { ...request, isUpgrade: true, revision: 2 } : request,
       capabilities: { kubeVersion, apiVersions },
       values,
       memory,

@@ -40,6 +40,8 @@ export interface ChartPreparation {
   readonly values?: readonly InlineValues[];
   readonly skipsSchema?: boolean;
   readonly skipsKubeVersion?: boolean;
+  /** The preview is that of an upgrade. */
+  readonly isUpgrade?: boolean;
   /** The folders and archives that replace missing dependencies. */
   readonly borrowed?: readonly { readonly name: string; readonly path: string }[];
   /** Definitions that stand in for those of a missing library. */

@@ -31,6 +31,7 @@ export function withChartNotes(
     const { chartNotes: notes, variation, isChanged } = pair;
     if (notes === undefined || !isChanged) continue;
     if (notes.madeUp) report = withMadeUp(report, notes.madeUp);
+    report = withBorrowed(report, notes.borrowed);
     if (variation) report = withVariation(report, variation, earlier);
     const warnings = variation ? [] : valueWarnings(pair, request);
     // The check of a values file also finds a key that nothing reads.
@@ -108,6 +109,20 @@ function isAboutNewObject({ kind, object, reason }: ChangeEffect, { effects }: E
 
 function titleIn(object: ObjectName | undefined): string {
   return `${object?.kind}/${object?.name}`;
+}
+
+function withBorrowed(report: EnvironmentReport, borrowed: ReadonlySet<string>): EnvironmentReport {
+  const unproven = report.effects.filter(
+    ({ fails, object, others }) => fails && [object, ...others.slice(0, 1)].some((each) => borrowed.has(titleIn(each))),
+  );
+  if (unproven.length === 0) return report;
+  const objects = unproven.flatMap(({ object }) => object ?? []);
+  const text = `kubelab has tried ${titlesOf(objects)} with another version of a dependency. To use the right one, run: helm dependency build`;
+  return {
+    ...report,
+    effects: report.effects.map((each) => (unproven.includes(each) ? asWarning(each, 'Your version of the dependency may differ.') : each)),
+    notJudged: [...report.notJudged, { text, objects, place: unproven[0]?.place }],
+  };
 }
 
 function withMadeUp(report: EnvironmentReport, { objects, doubtful }: MadeUp): EnvironmentReport {

@@ -67,6 +67,17 @@ describe('an error of both versions', () => {
     expect(touched.environments[0]?.pairs[0]?.chartNotes?.sharedMistakes).toBe(1);
   });
 
+  test('assumes the passwords that each upgrade demands', async () => {
+    const files = {
+      ...chart(),
+      'shop/values.yaml': 'password: ""',
+      'shop/templates/NOTES.txt': when('and .Release.IsUpgrade (not .Values.password)', '{{ fail "add --set password=$OLD" }}'),
+      'shop/templates/secret.yaml': manifest('v1 Secret', 'db', 'stringData: {a: "{{ .Values.password | default (randAlpha 9) }}"}'),
+    };
+    const { lines } = await triedChange({ ...files, [MAIN]: settings('1') }, { [MAIN]: settings('2') });
+    expect(lines).toEqual(['changed updated web']);
+  });
+
   test('does not excuse a new error', async () => {
     const { outcome } = await triedChange({ ...chart('kubeVersion: <1.20.0'), [MAIN]: settings('1') }, { [MAIN]: '{{ nothing }}' });
     expect(outcome).toBe('failed');
@@ -110,6 +121,11 @@ describe('a change behind a switch', () => {
     const touched = touchedWith({ ...old, [MAIN]: claim('{{ .Release.Name }}') }, { [MAIN]: claim('{{ .Chart.Name }}') });
     expect(environmentLines(touched)).toEqual(['shop with the release name my-release: helm4(my-release) → helm4(shop)']);
   });
+});
+
+test('upgrades a release that is too large for the quick check of its size', async () => {
+  const files = { ...chart(), 'shop/large.txt': 'a'.repeat(900_000), [MAIN]: settings('1') };
+  expect((await triedChange(files, { [MAIN]: settings('2') })).lines).toEqual(['changed updated web']);
 });
 
 describe('the values of a release', () => {

@@ -1,7 +1,9 @@
 // Renders both versions of each changed chart as far as possible, and notes what that assumes.
 import { listed } from '../../../base/text/phrases.ts';
-import { entryOf } from '../../../clients/project/applications/heads.ts';
+import { isEqual, valueAt } from '../../../clients/kubectl/values.ts';
+import { entryOf, headsOf } from '../../../clients/project/applications/heads.ts';
 import { type ChartPart, isChart } from '../../../clients/project/installer.ts';
+import { isBelow } from '../../../clients/rendering/is-below.ts';
 import { isWanted, mayDiffer } from '../touched/entries.ts';
 import { hasChangedFiles, type Member } from '../touched/members.ts';
 import { membersIn, type Pair } from '../touched/pairs.ts';
@@ -11,7 +13,7 @@ import { both, type Both, SIDES, type Version } from '../touched/versions.ts';
 import { type Loan, loansFor, type Shelf, shelfOf, withLoans } from './borrowed.ts';
 import { type Charts, hasFailures, withPart } from './chart-pair.ts';
 import { withMadeUpHelpers } from './made-up-helpers.ts';
-import { refusalsIn, withoutBrokenTemplates, withoutSharedErrors } from './shared-errors.ts';
+import { refusalsIn, withoutBrokenTemplates, withoutSharedErrors, withUpgradeValues } from './shared-errors.ts';
 
 export function withCompletedCharts(pairs: readonly Pair[], versions: Both<Version>): readonly Pair[] {
   const shelves = both((side) => shelfOf(versions[side]));
@@ -51,13 +53,17 @@ function completed(given: Charts, { name, version }: Member, shelves: Both<Shelf
   const guess = withMadeUpHelpers(second.charts);
   const third = guess && withoutSharedErrors(guess.charts);
   const whole = (third ?? second).charts;
-  const charts = withoutBrokenTemplates(whole, guess !== undefined && !hasFailures(second.charts.after));
+  const last = withUpgradeValues(withoutBrokenTemplates(whole, guess !== undefined && !hasFailures(second.charts.after)));
+  const { charts } = last;
   const isUseless = guess !== undefined && hasFailures(charts.after) && !hasFailures(second.charts.after);
-  const waivers = [first, second, third].flatMap((each) => each?.waivers ?? []);
-  const title = name === '.' || name === '' ? 'the chart' : name;
+  const waivers = [first, second, third, last].flatMap((each) => each?.waivers ?? []);
+  const title = `the chart ${charts.after.rendered.chart?.parts[0]?.chart.metadata.name ?? name}`;
   const missing = charts.after.rendered.chart?.missing.filter(({ isEnabled }) => isEnabled) ?? [];
   const doubts = [
     ...waivers.flatMap(({ doubt }) => (doubt === undefined ? [] : `The new version of ${title} ${doubt}.`)),
+    ...lent.loans
+      .filter((loan) => inexactObjects(loan, charts).length > 0 && getsOtherValues(loan, charts))
+      .map((loan) => `The dependency ${loan.name} gets other values, and this repository has only another version of it.`),
     ...lent.loans.flatMap(({ name: dependency, wanted: { before, after }, isExact }) =>
       isExact || before === after
         ? []
@@ -77,9 +83,23 @@ function completed(given: Charts, { name, version }: Member, shelves: Both<Shelf
       unjudged: doubts.map((text) => ({ type: 'not rendered', name, text, place })),
       sharedMistakes: Number(SIDES.every((side) => hasFailures(given[side])) && !hasFailures(charts.before)),
       madeUp,
+      borrowed: new Set(lent.loans.flatMap((loan) => inexactObjects(loan, charts))),
       newRefusals: hasFailures(charts.after) || refusals.before.length > 0 ? [] : [...new Set(refusals.after)],
     },
   };
+}
+
+function inexactObjects({ isExact, copies }: Loan, charts: Charts): readonly string[] {
+  const heads = isExact ? [] : SIDES.flatMap((side) => headsOf(charts[side]));
+  return heads.flatMap(({ kind, name, source }) => (isBelow(source, copies.after.path) ? `${kind}/${name}` : []));
+}
+
+function getsOtherValues({ name }: Loan, charts: Charts): boolean {
+  const { before, after } = both((side) => {
+    const { chart } = charts[side].rendered;
+    return chart?.parts.flatMap((part) => (part.chart.metadata.name === name ? [valueAt(chart.values(), part.prefix)] : []));
+  });
+  return !isEqual(before, after);
 }
 
 function loanText({ name, copies: { after: copy }, wanted, isExact }: Loan): string {

@@ -22,14 +22,15 @@ export function unknownHelpers(files: readonly ChartFile[]): readonly string[] {
 
 /** The calls of unknown helpers that a text reaches, each with its argument, in a fixed order. */
 export function unknownCalls(text: string, known: ReadonlyMap<string, string>): readonly string[] {
-  const [texts, found] = [new Set([text]), [] as string[]];
-  for (const each of texts)
-    for (const { name, argument } of callsIn(each)) {
-      const body = known.get(name);
-      if (body === undefined) found.push(`${name} ${argument}`);
-      else texts.add(body);
-    }
-  return [...new Set(found)].sort();
+  const calls = reachedTexts(text, known).flatMap(callsIn);
+  return [...new Set(calls.flatMap(({ name, argument }) => (known.has(name) ? [] : `${name} ${argument}`)))].sort();
+}
+
+/** The text itself, and the definitions that it calls directly or through others. */
+export function reachedTexts(text: string, known: ReadonlyMap<string, string>): readonly string[] {
+  const texts = new Set([text]);
+  for (const each of texts) for (const { name } of callsIn(each)) texts.add(known.get(name) ?? text);
+  return [...texts];
 }
 
 function callsIn(text: string): readonly { readonly name: string; readonly argument: string }[] {

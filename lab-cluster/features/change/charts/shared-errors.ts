@@ -1,12 +1,17 @@
 // Gets a chart past the errors that both its versions have. The previous version counts as running, so its installer got past them too.
+import { listed } from '../../../base/text/phrases.ts';
 import { hasPlaceholder } from '../../../clients/application/placeholders.ts';
+import { loadHelm } from '../../../clients/helm/load-helm.ts';
+import { valueAt } from '../../../clients/kubectl/values.ts';
 import type { ChartPart } from '../../../clients/project/installer.ts';
 import type { Installation } from '../../../clients/project/project-types.ts';
+import { standInValue } from '../../../clients/project/values/stand-in-values.ts';
 import type { RenderingFailure, SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { both, type Both, SIDES } from '../touched/versions.ts';
 import { type Charts, hasFailures, nameInChart, pathInChart, renderedWith, skippedIn, templatesOf } from './chart-pair.ts';
+import { definitionsIn, reachedTexts } from './helper-calls.ts';
 
-export interface Waiver {
+interface Waiver {
   readonly changes: Both<Partial<Installation>>;
   /** To follow `Both versions of the chart`. */
   readonly assumption: string;
@@ -16,6 +21,7 @@ export interface Waiver {
 
 /** A template stops at its first error. */
 const MAX_ROUNDS = 10;
+const INVALID_SCHEMA = /is not valid against metaschema/;
 const VERSION_LINE = /^((?:appV|v)ersion:| +(?:- )?version:)(.*)$/gm;
 const OF_HELM_2 = /\$?\.Release\.Time(\.Seconds)?\b|\.Capabilities\.TillerVersion(\.SemVer)?/g;
 
@@ -31,7 +37,7 @@ export function withoutSharedErrors(given: Charts): { readonly charts: Charts; r
     once.delete(rule);
     charts = both((side) => renderedWith(current[side], waiver.changes[side]));
     // Stand-ins do not help against every error.
-    if (rule !== lackingValues || failuresOf(charts.before).join() !== failuresOf(current.before).join()) waivers.push(waiver);
+    if (rule !== lackingValues || missingKeysOf(charts.before).join() !== missingKeysOf(current.before).join()) waivers.push(waiver);
     else charts = current;
   }
   return { charts, waivers };
@@ -60,7 +66,11 @@ export function withoutBrokenTemplates(given: Charts, anySide: boolean): Charts 
 /** The messages of `required` and `fail`, also those of skipped templates. */
 export function refusalsIn(part: ChartPart): readonly string[] {
   const messages = [...failuresOf(part), ...(part.leftOut ?? []).flatMap(({ message }) => message ?? [])];
-  return messages.flatMap((message) => /^execution error at \(.*?\): (.*)/s.exec(message)?.[1] ?? []);
+  return messages.flatMap(refusalIn);
+}
+
+function refusalIn(message: string): readonly string[] {
+  return /^execution error at \(.*?\): (.*)/s.exec(message)?.slice(1) ?? [];
 }
 
 function failuresOf({ rendered }: ChartPart): readonly string[] {
@@ -105,12 +115,12 @@ function placeholders(charts: Charts): Waiver | undefined {
 }
 
 function kubeVersion(charts: Charts): Waiver | undefined {
-  if (!bothFail(charts, /^chart requires kubeVersion/)) return undefined;
+  if (!failuresOf(charts.before).some((message) => message.startsWith('chart requires kubeVersion'))) return undefined;
   const { before, after } = both((side) => charts[side].rendered.chart?.parts[0]?.chart.metadata.kubeVersion);
   return {
     changes: both(() => ({ preparation: { skipsKubeVersion: true } })),
-    assumption: 'require another version of Kubernetes than the simulated one. Your cluster has it',
-    doubt: before === after ? undefined : 'changes its kubeVersion, and the version of your cluster is unknown',
+    assumption: 'accept your version of Kubernetes, although the previous one refuses the simulated one',
+    doubt: before === after || after === undefined ? undefined : 'changes its kubeVersion, and the version of your cluster is unknown',
   };
 }
 
@@ -127,12 +137,52 @@ function helm2(charts: Charts): Waiver | undefined {
 }
 
 function lackingValues(charts: Charts): Waiver | undefined {
-  if (bothFail(charts, /is not valid against metaschema/)) return undefined;
-  if (!SIDES.every((side) => hasFailures(charts[side]) && charts[side].rendered.missingValues().length > 0)) return undefined;
+  const fails = SIDES.every((side) => hasFailures(charts[side]));
+  // A value can also be missing from an object that renders. Without flags, the reader has filled those.
+  const hasFlags = charts.after.delivery?.place === undefined && (charts.after.set?.length ?? 0) > 0;
+  if ((!fails && !hasFlags) || bothFail(charts, INVALID_SCHEMA)) return undefined;
+  const before = missingKeysOf(charts.before);
+  const after = before.length === 0 ? [] : missingKeysOf(charts.after);
+  if (after.length === 0 || (!fails && after.some((key) => !before.includes(key)))) return undefined;
   return {
     changes: both(() => ({ hasAllValues: false, lacksValues: true })),
     assumption: 'need values that these files and flags lack. kubelab uses stand-ins',
   };
+}
+
+function missingKeysOf({ rendered }: ChartPart): readonly string[] {
+  return rendered.missingValues().map(({ path }) => path.join('.'));
+}
+
+/** Many charts refuse each upgrade that does not repeat the generated passwords. The user of such a chart passes them. */
+export function withUpgradeValues(charts: Charts): ReturnType<typeof withoutSharedErrors> {
+  const before = upgradeRefusalsOf(charts.before);
+  const after = before.length === 0 ? [] : upgradeRefusalsOf(charts.after);
+  if (after.length === 0) return { charts, waivers: [] };
+  const values = charts.before.rendered.chart?.values();
+  const keys = [...new Set(before.join(' ').match(/(?<=--set )\w+(?:[.-]\w+)*(?==)/g))].filter((key) => !valueAt(values, key.split('.')));
+  const set = keys.map((key) => `${key}=${standInValue(['password'], key)}`);
+  const waivedRefusals = [...(charts.before.rendered.request.preparation?.waivedRefusals ?? []), ...before];
+  const changes = both((side) => ({ set: [...set, ...(charts[side].set ?? [])], preparation: { waivedRefusals } }));
+  const assumption = `refuse each upgrade without more values. You pass ${listed(keys) || 'them'}`;
+  return { charts: both((side) => renderedWith(charts[side], changes[side])), waivers: [{ changes, assumption }] };
+}
+
+/** Without those that depend on `lookup`, which only the run can answer. */
+function upgradeRefusalsOf(part: ChartPart): readonly string[] {
+  const templates = templatesOf(part);
+  const checks = templates.some(({ text }) => /\.Release\.Is(?:Upgrade|Install)/.test(text) && /\b(?:fail|required)\b/.test(text));
+  if (!checks || part.delivery?.place !== undefined || hasFailures(part)) return [];
+  const known = definitionsIn(templates);
+  const { request } = part.rendered;
+  const preparation = request.preparation && { ...request.preparation, isUpgrade: true, skipsKubeVersion: true };
+  return loadHelm()
+    .previewChart(part.files, { ...request, preparation })
+    .rendering.failures.flatMap(({ message, templateFile }) => {
+      const own = templates.filter(({ path, name }) => path === templateFile && message.includes(`/${name}:`));
+      const asksCluster = own.flatMap(({ text }) => reachedTexts(text, known)).some((text) => /\blookup\s+"/.test(text));
+      return asksCluster ? [] : refusalIn(message);
+    });
 }
 
 function schema(charts: Charts): Waiver | undefined {

@@ -82,6 +82,8 @@ export interface ChartNotes {
   readonly unjudged: readonly Unjudged[];
   readonly sharedMistakes: number;
   readonly madeUp: MadeUp | undefined;
+  /** `Kind/name` of the objects that come from another version of a dependency than the chart asks for. */
+  readonly borrowed: ReadonlySet<string>;
   /** The messages of `required` and `fail` that only the new version gives. Their templates are left out. */
   readonly newRefusals: readonly string[];
 }
