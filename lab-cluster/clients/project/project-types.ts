@@ -102,6 +102,8 @@ export interface Content {
   readonly unmodelled?: Delivery['unmodelled'];
   /** Flux's variables that have neither a value nor a default. */
   readonly unsetVariables?: ReadonlySet<string>;
+  /** The YAML files without manifests that Flux reads, because their folder has no kustomization. */
+  readonly strayFiles?: readonly string[];
   /** The files of this repository that a remote chart gets. */
   readonly valueFiles?: readonly string[];
 }
@@ -226,8 +228,8 @@ export interface RenderedPart extends PartFacts {
   readonly guessedValues?: string | undefined;
   /** Their objects are among its documents. */
   readonly resourceSets?: readonly ResourceSet[];
-  /** The variables that Flux replaces with nothing, each with the text of its document. */
-  readonly emptied?: readonly { readonly name: string; readonly document: string; readonly place: Place }[];
+  /** The variables that Flux replaces with nothing or cannot parse, each with the text of its document. */
+  readonly emptied?: readonly { readonly name: string; readonly isMalformed: boolean; readonly document: string; readonly place: Place }[];
   /** Only for a chart. A `preparation` adds to the one that it has. */
   readonly renderedWith?: (changes: Partial<Installation>) => RenderedPart;
 }

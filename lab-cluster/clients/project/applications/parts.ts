@@ -68,8 +68,8 @@ export function overlayPart(reading: Reading, path: string, { namespace, variabl
         return isKeptOfVendored(/^kind: (\w+)/m.exec(document.text)?.[1]) || isInvalid(filled.text, reading) ? [filled] : [];
       }
       gaps.push(...standInsOf(fills, ({ start, end }) => document.originOf(start, end).place));
-      for (const { name, start, end } of variables === undefined ? [] : emptiedIn(document.text, variables))
-        emptied.push({ name, document: filled.text, place: document.originOf(start, end).place });
+      for (const { start, end, ...use } of variables === undefined ? [] : emptiedIn(document.text, variables))
+        emptied.push({ ...use, document: filled.text, place: document.originOf(start, end).place });
       const set = build && resourceSetIn(filled);
       if (set !== undefined) resourceSets.push(set);
       return [filled, ...(set?.documents ?? [])];

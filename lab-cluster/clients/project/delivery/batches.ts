@@ -61,8 +61,8 @@ export class Version {
   }
 }
 
-export function unitKey({ kind, namespace = '', name }: Unit): string {
-  return `${kind}/${namespace}/${name}`;
+export function unitKey({ kind, namespace = '', name, set }: Unit): string {
+  return `${kind}/${namespace}/${name}${set === undefined ? '' : `/${set}`}`;
 }
 
 function typeOf(manifest: unknown): string {

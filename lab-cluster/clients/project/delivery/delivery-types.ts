@@ -13,6 +13,8 @@ export interface Unit {
   readonly kind: 'files' | 'release' | 'Application' | 'Kustomization' | 'HelmRelease';
   readonly name: string;
   readonly namespace?: string | undefined;
+  /** The ApplicationSet. The Applications of a renamed one are deleted with it. */
+  readonly set?: string;
 }
 
 export interface Delivery {

@@ -33,7 +33,12 @@ const PROPAGATIONS = ['Background', 'Foreground', 'Orphan'] as const;
 /** `parent` is the delivery of the part that has the object. `ofContent` are the options that the reader of its files does not model. */
 export function readDelivery(object: Declared, parent: Delivery | undefined, ofContent: Delivery['unmodelled'] = []): Delivery {
   const kind = object.kind === 'Application' || object.kind === 'HelmRelease' ? object.kind : 'Kustomization';
-  const unit = { kind, name: object.name, namespace: object.text('metadata', 'namespace') } as const;
+  const unit = {
+    kind,
+    name: object.name,
+    namespace: object.text('metadata', 'namespace'),
+    ...(object.generator && { set: object.generator.name }),
+  } as const;
   const read = { Application: application, Kustomization: kustomization, HelmRelease: helmRelease }[kind](object, unit);
   const unknown = Object.entries(KNOWN_FIELDS[kind]).flatMap(([path, known]) => object.unknownOptions(path.split('.'), known));
   const conditions = object

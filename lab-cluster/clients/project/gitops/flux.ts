@@ -10,6 +10,7 @@ import { chartPart } from '../applications/chart-part.ts';
 import { overlayPart } from '../applications/parts.ts';
 import type { Reading } from '../applications/reading.ts';
 import { isMeantForCluster } from '../files/other-tools.ts';
+import { cached } from '../files/listing.ts';
 import { ignoreTest, pathInside } from '../files/patterns.ts';
 import { leftOut } from '../left-out.ts';
 import type { Content, LeftOut } from '../project-types.ts';
@@ -25,17 +26,18 @@ export function fluxKustomization(repository: Repository, object: Declared): Con
   const folder = locate(repository, object, ['spec'], 'path');
   if (typeof folder !== 'string') return { parts: [], leftOut: [folder] };
   const pairs = object.at('spec', 'commonMetadata', 'labels');
+  const strayFiles: string[] = [];
   const additions = object.additions(['spec'], {
     ...Object.fromEntries(['patches', 'images', 'namePrefix', 'nameSuffix'].map((field) => [field, object.at('spec', field)])),
     components: componentsOf(reading, object, ['spec'], folder),
     namespace: object.text('spec', 'targetNamespace'),
     labels: pairs === undefined ? undefined : [{ pairs }],
-    resources: kustomizationIn(folder, reading.files) === undefined ? generatedResources(reading, folder) : [],
+    resources: kustomizationIn(folder, reading.files) === undefined ? generatedResources(reading, folder, strayFiles) : [],
   });
   const unsetVariables = new Set<string>();
   const variables = variablesOf(repository, object, unsetVariables);
   const part = overlayPart(reading, folder, { variables, build: { additions, readsAnyFile: true } });
-  return { parts: [{ ...part, dropsUnknownFields: true }], leftOut: [], unsetVariables };
+  return { parts: [{ ...part, dropsUnknownFields: true }], leftOut: [], unsetVariables, strayFiles };
 }
 
 /** The Kustomization that the Flux Operator creates for a FluxInstance. */
@@ -115,14 +117,20 @@ function locate(repository: Repository, object: Declared, parent: FieldPath, fie
   return repository.locate(address, () => object.placeOf(...parent, field));
 }
 
-/** All manifests below the folder. A subfolder with a kustomization counts as one. Simplified: Flux fails at other YAML files. */
-function generatedResources({ files, root, yamlBelow }: Reading, top: string): readonly string[] {
-  const isIgnored = ignoreTest(root, files.text(`${root}/.sourceignore`)?.split('\n') ?? []);
+/** All manifests below the folder. A subfolder with a kustomization counts as one. `strays` gets the YAML files at which Flux fails. */
+function generatedResources({ files, root, yamlBelow }: Reading, top: string, strays: string[]): readonly string[] {
+  const testOf = cached((folder: string) => ignoreTest(folder, files.text(`${folder}/.sourceignore`)?.split('\n') ?? []));
+  const isIgnored = (path: string): boolean => foldersAbove(path).some((folder) => isBelow(folder, root) && testOf(folder)(path));
   const entries = yamlBelow(top).flatMap((path) => {
     const folders = foldersAbove(path).filter((folder) => isBelow(folder, top));
     if (isIgnored(path) || folders.some((folder) => files.text(`${folder}/Chart.yaml`) !== undefined)) return [];
     const base = folders.findLast((folder) => kustomizationIn(folder, files) !== undefined);
-    return base ?? (/\.ya?ml$/.test(path) && isMeantForCluster(files.text(path) ?? '') ? path : []);
+    if (base !== undefined || !/\.ya?ml$/.test(path)) return base ?? [];
+    const text = files.text(path) ?? '';
+    if (isMeantForCluster(text)) return path;
+    // Flux ignores the hidden files of common tools by default.
+    if (/^\w/m.test(text) && !/^kind:/m.test(text) && !path.slice(top.length).includes('/.')) strays.push(path);
+    return [];
   });
   return [...new Set(entries)].map((path) => path.slice(top.length + 1));
 }

@@ -79,15 +79,20 @@ function isNeverFilled(text: string): boolean {
   return /^kind: CustomResourceDefinition/m.test(text) || /fluxcd\.io\/substitute: ["']?disabled/.test(text);
 }
 
-/** The first use of each variable that Flux replaces with nothing. With unknown sources, only of those that the document sets itself. */
-export function emptiedIn(text: string, { filler, values }: Variables): readonly { name: string; start: number; end: number }[] {
+/** The first use of each variable that Flux empties or cannot parse. With unknown sources, only of those that the document sets itself. */
+export function emptiedIn(
+  text: string,
+  { filler, values }: Variables,
+): readonly { name: string; isMalformed: boolean; start: number; end: number }[] {
   if (filler === 'pipeline' || !text.includes('${') || isNeverFilled(text)) return [];
   const seen = new Set<string>();
-  return [...text.matchAll(OF_FLUX)].slice(0, MAX_PLACEHOLDERS).flatMap(({ index: start, 0: whole }) => {
+  return [...text.matchAll(OF_FLUX)].slice(0, MAX_PLACEHOLDERS).flatMap(({ index: start, 0: whole }): ReturnType<typeof emptiedIn> => {
     const name = /^\$\{(\w+)\b(?!:?[-=])/.exec(whole)?.[1];
+    const range = { start, end: start + whole.length };
+    if (/^\$\{\w+[[. (]/.test(whole)) return seen.size < seen.add(whole).size ? [{ name: whole, isMalformed: true, ...range }] : [];
     if (name === undefined || values.has(name) || seen.size === seen.add(name).size) return [];
     const setting = new RegExp(`\\s${name}=(?!.*\\{${name})|\\bfor ${name} in |name: ${name}\\s+valueFrom:`);
-    return filler === 'flux' || setting.test(text) ? [{ name, start, end: start + whole.length }] : [];
+    return filler === 'flux' || setting.test(text) ? [{ name, isMalformed: false, ...range }] : [];
   });
 }
 

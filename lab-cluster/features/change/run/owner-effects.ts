@@ -2,7 +2,7 @@
 import { isIgnored } from '../../../clients/application/mistake-names.ts';
 import { headsOf } from '../../../clients/project/applications/heads.ts';
 import { ownerName } from '../../../clients/project/gitops/owner-facts.ts';
-import type { ChangeEffect, ChangeRequest, EnvironmentReport } from '../change-types.ts';
+import type { ChangeEffect, ChangeRequest, EnvironmentReport, Side } from '../change-types.ts';
 import type { TouchedEnvironment } from '../touched/touched-types.ts';
 import { verdictOn, worstFirst } from '../watch/reported.ts';
 
@@ -14,18 +14,19 @@ export function withOwnerEffects(
   const ofOwners = blocked.map(({ owner, isProven, place, ...words }): ChangeEffect => {
     const subject = { kind: isProven ? 'fails-now' : 'may-fail', object: ownerName(owner) } as const;
     const isWanted = [subject.kind, words.reason].some((name) => isIgnored(name, subject.object.name, request.accepted));
-    const line = place && { file: request.showPath(place.path, 'next'), line: place.line, side: 'next' as const };
+    const side: Side = place?.side === 'before' ? 'previous' : 'next';
+    const line = place && { file: request.showPath(place.path, side), line: place.line, side };
     return { ...subject, ...words, fields: [], place: line, ...verdictOn(subject, isProven, isWanted) };
   });
-  const changed = pairs.flatMap(({ before, after, isChanged }) => (isChanged ? [before ?? [], after ?? []].flat() : []));
-  const assumed = changed.filter(({ assumption }) => assumption !== undefined);
-  const heads = assumed.flatMap(({ parts }) => parts.flatMap(headsOf));
+  const changed = pairs.filter(({ isChanged }) => isChanged).map(({ before, after }) => [before ?? [], after ?? []].flat());
+  const assumed = changed.filter((sides) => sides.some(({ assumption }) => assumption !== undefined));
+  const heads = assumed.flat().flatMap(({ parts }) => parts.flatMap(headsOf));
   const isAssumed = ({ object }: ChangeEffect): boolean =>
     (assumed.length > 0 && assumed.length === changed.length) ||
     heads.some(({ kind, name }) => kind === object?.kind && name === object.name);
   const all = [...ofOwners, ...report.effects];
   const doubtful = all.filter((effect) => effect.fails && isAssumed(effect));
-  const text = 'This harm does not count as a failure, because the files do not show that its application is deployed in this way.';
+  const text = 'This harm does not count as a failure, because it rests on an assumption about its application.';
   return {
     ...report,
     effects: worstFirst(all.map((effect) => (doubtful.includes(effect) ? { ...effect, ...verdictOn(effect, false, false) } : effect))),
@@ -33,6 +34,6 @@ export function withOwnerEffects(
       ...report.notJudged,
       ...doubtful.slice(0, 1).map(({ place }) => ({ text, place, objects: doubtful.flatMap(({ object }) => object ?? []) })),
     ],
-    assumptions: [...report.assumptions, ...new Set(assumed.flatMap(({ assumption }) => assumption ?? []))],
+    assumptions: [...report.assumptions, ...new Set(assumed.flat().flatMap(({ assumption }) => assumption ?? []))],
   };
 }

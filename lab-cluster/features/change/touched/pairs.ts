@@ -36,11 +36,21 @@ export function pairUp(versions: Both<Version>): Pairing {
     const [first, second] = membersIn(pair) as [Member, Member?];
     if (!membersIn(pair).some(({ application }) => isApplied(application))) continue;
     if (second !== undefined && losesSightOfSet(pair)) unknown.push(first);
-    else if (second !== undefined) pairs.push({ before: withReleaseOf(second, first), after: first });
+    else if (second !== undefined) pairs.push({ before: withReleaseOf(second, first), after: withUnseenObjects(second, first) });
     else if (isUnreadable[otherSide(first.version.side)](first) && !isNewRelease(first, versions)) unknown.push(first);
     else if (first.form === 'delivered' || first.form === 'values' || hasChangedFiles(first)) pairs.push(pair);
   }
   return { pairs, unknown };
+}
+
+/** What leaves the files may now come from a remote base or a plugin. */
+function withUnseenObjects(old: Member, next: Member): Member {
+  const gapsOf = ({ application: { parts } }: Member): readonly string[] =>
+    parts.flatMap(({ leftOut = [] }) => leftOut.flatMap(({ type, name }) => (/^(?:remote|plugin|private)/.test(type) ? name : [])));
+  const [known, gaps] = [gapsOf(old), gapsOf(next)];
+  if (gaps.length <= known.length || [...old.objects].every((object) => next.objects.has(object))) return next;
+  const assumption = `The objects that leave ${next.name} do not come back through ${gaps.find((name) => !known.includes(name)) ?? gaps[0]}, which kubelab cannot read.`;
+  return { ...next, application: { ...next.application, assumption } };
 }
 
 /** The objects of a ResourceSet that only one version can render would seem to come or go. */

@@ -1,7 +1,7 @@
 // Tests that a changed manifest reaches the simulation with its tool, however the repository leads to it.
 import { expect, test } from 'vitest';
 import { argoText, fluxText } from '../../../testing/fixtures/project-files.ts';
-import { manifest, triedChange, web } from '../testing.ts';
+import { claim, manifest, triedChange, web } from '../testing.ts';
 import { type Edits, environmentLines, touchedWith } from './testing.ts';
 
 const map = (name: string, body = ''): string => manifest('v1 ConfigMap', name, body, 'namespace: default');
@@ -63,6 +63,11 @@ test.each<[string, Edits, string]>([
     { ...LOOSE, 'apps/x/root.yaml': argoText('a', { path: 'apps/x' }) },
     'argocd(a2)',
   ],
+  [
+    'a renamed ApplicationSet',
+    { 'set.yaml': generating('{list: {elements: [{to: web}]}}', 'to')['set.yaml']?.replace('all', 'all@'), 'web/a.yaml': map('a') },
+    'argocd(a)',
+  ],
   ['a folder without an owner', { ...OWNED, 'manual/a.yaml': manifest('v1 Pod', 'a@') }, '?a2'],
   ['a folder that a kustomization leaves out', { ...OWNED, ...LOOSE }, ''],
   [
@@ -112,4 +117,15 @@ test('deletes nothing if the new ResourceSet cannot be rendered', () => {
 test('names a harm that rests on an assumption, and does not fail', async () => {
   const files = { 'kustomization.yaml': 'resources: [module, a.yaml]', 'a.yaml': map('a', 'immutable: true\ndata: {a: b@}') };
   expect(await triedChange(...versionsOf(files))).toMatchObject({ outcome: 'not-judged', lines: ['rejected immutable-field a'] });
+});
+
+test('does not fail for a claim that a new remote base may have', async () => {
+  const old = { 'root.yaml': fluxText('root', 'app'), 'app/kustomization.yaml': 'resources: [a.yaml]', 'app/a.yaml': claim('data') };
+  const tried = await triedChange(old, { 'app/kustomization.yaml': 'resources: ["https://example.com/a/b"]', 'app/a.yaml': undefined });
+  expect(tried).toMatchObject({ outcome: 'not-judged', lines: ['data-deleted claim-deleted data'] });
+});
+
+test('warns of a new type for a Secret that an operator may have completed', async () => {
+  const typed = (type: string): Edits => ({ 'a.yaml': manifest('v1 Secret', 'login', `type: ${type}`) });
+  expect((await triedChange(typed('kubernetes.io/basic-auth'), typed('Opaque'))).lines).toContain('may-fail immutable-field login');
 });

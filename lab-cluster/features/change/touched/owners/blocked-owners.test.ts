@@ -16,6 +16,7 @@ const reading = (name: string, optional = false): Edits =>
   unit('web', { postBuild: { substituteFrom: [{ kind: 'ConfigMap', name, optional }] } });
 const FILLING = unit('web', { postBuild: { substitute: { SITE: 'a' } } });
 const script = (text: string): Edits => added(map('script', `data: {run: "${text}"}`));
+const space = (metadata = ''): string => manifest('v1 Namespace', 'shop', '', metadata);
 const SOURCE = manifest('source.toolkit.fluxcd.io/v1 HelmRepository', 'charts', '', 'namespace: shop');
 const RELEASE = manifest(
   'helm.toolkit.fluxcd.io/v2 HelmRelease',
@@ -58,6 +59,29 @@ test.each<[string, Edits, Edits, string]>([
   ['SOPS without decryption', {}, added(SEALED), 'no-decryption web'],
   ['SOPS with decryption', unit('web', { decryption: { provider: 'sops' } }), added(SEALED), ''],
   ['an object without a namespace', {}, added(map('c', '', '')), 'no-namespace web'],
+  ['values among the manifests', {}, added('image: a'), 'not-a-manifest web'],
+  ['such values that are ignored', { 'web/.sourceignore': 'new.yaml' }, added('image: a'), ''],
+  ['a file with only comments', {}, added('# image: a'), ''],
+  ['a Namespace that leaves one of two owners', { ...added(space()), 'db/c.yaml': space() }, added(undefined), 'shared-object-pruned web'],
+  [
+    'a protected one',
+    { ...added(space('labels: {kustomize.toolkit.fluxcd.io/prune: disabled}')), 'db/c.yaml': space() },
+    added(undefined),
+    '',
+  ],
+  [
+    'a root that removes itself',
+    { 'root.yaml': undefined, 'cluster/root.yaml': FLUX['root.yaml'] },
+    { 'cluster/root.yaml': undefined },
+    'prunes-itself root',
+  ],
+  [
+    'a removed owner of remote files',
+    unit('far', { sourceRef: { kind: 'GitRepository', name: 'far' } }),
+    { 'cluster/far.yaml': undefined },
+    'remote-objects-pruned far',
+  ],
+  ["a script's array", reading('far'), script('rm ${all[0]}'), 'bad-substitution web'],
   ['a variable without a value', FILLING, script('rm ${DIR}/a'), 'emptied-variable web'],
   ['variables with a value, a default or an escape', FILLING, script('${SITE} ${DIR:-a} $${DIR} $DIR'), ''],
   ['a variable that an unknown source may have', reading('far'), script('set DIR=${DIR}'), ''],
@@ -69,6 +93,11 @@ test.each<[string, Edits, Edits, string]>([
 const project = (spec = 'sourceRepos: ["*"]'): Edits => ({
   'root/project.yaml': manifest('argoproj.io/v1alpha1 AppProject', 'team', `spec: {destinations: [{namespace: "shop*"}], ${spec}}`),
 });
+const claimIn = (wave: number): Edits =>
+  added(
+    manifest('v1 PersistentVolumeClaim', 'data', '', `annotations: {argocd.argoproj.io/sync-wave: "${wave}"}`) +
+      manifest('v1 Pod', 'a', 'spec: {volumes: [{persistentVolumeClaim: {claimName: data}}]}'),
+  );
 const app = (namespace: string, name = 'team'): Edits => ({
   'root/app.yaml': argoText('web', { path: 'web' }, { project: name, destination: { namespace } }),
 });
@@ -84,8 +113,10 @@ test.each<[string, Edits, string]>([
     '',
   ],
   ['fewer repositories', project('sourceRepos: [other]'), 'forbidden-by-project web'],
+  ['a claim in an earlier wave than its pod', claimIn(-1), 'claim-blocks-wave web'],
+  ['a claim in the same wave', claimIn(0), ''],
   ['an unknown project', app('shop', 'taem'), 'missing-project web'],
-])('judges %s under an AppProject', (_, edits, expected) => {
+])('judges %s under Argo CD', (_, edits, expected) => {
   expect(blockedBy({ ...project(), ...app('shop'), 'web/a.yaml': map('a') }, edits)).toBe(expected);
 });
 

@@ -12,11 +12,12 @@ import { lineOf } from '../unjudged/comparison.ts';
 import { both, type Both, type Version } from '../versions.ts';
 import { failuresOf } from '../members.ts';
 import { projectLimits } from './app-projects.ts';
-import { earlyCustomResources, emptiedVariables, missingNamespaces, undecryptedSecrets } from './content.ts';
+import { earlyClaims, earlyCustomResources, emptiedVariables, missingNamespaces, strayFiles, undecryptedSecrets } from './content.ts';
+import { unseenDeletions } from './pruning.ts';
 import { dependencyCycles, lostHealthChecks, misplacedValues, missingDependencies, missingPaths, missingSources } from './references.ts';
-import { type Search, Setting } from './setting.ts';
+import { type Obstacle, type Search, Setting } from './setting.ts';
 
-const OF_CONTENT = [earlyCustomResources, emptiedVariables, missingNamespaces, undecryptedSecrets, dependencyCycles];
+const OF_CONTENT = [earlyClaims, earlyCustomResources, emptiedVariables, missingNamespaces, undecryptedSecrets, dependencyCycles];
 const OF_ABSENCE = [missingDependencies, missingSources, misplacedValues, lostHealthChecks];
 
 export function blockedOwners(versions: Both<Version>, { pairs, unknown }: Pairing, changed: readonly Entry[]): readonly BlockedOwner[] {
@@ -39,7 +40,7 @@ export function blockedOwners(versions: Both<Version>, { pairs, unknown }: Pairi
     const hasNewLimits = isTouched || edited.has(`AppProject/${owner.object.text('spec', 'project')}`);
     if (owner.delivery.options.isSuspended) return [];
     return [
-      ...(isNamed ? [missingPaths] : []),
+      ...(isNamed ? [missingPaths, strayFiles] : []),
       ...(isTouched ? OF_CONTENT : []),
       ...(isWhole && changed.length > 0 ? OF_ABSENCE : []),
       ...(isWhole && hasNewLimits ? [projectLimits] : []),
@@ -56,6 +57,14 @@ export function blockedOwners(versions: Both<Version>, { pairs, unknown }: Pairi
         .map((obstacle) => ({ ...obstacle, owner })),
     ),
   );
+  const deletions = versions.before.project.owners
+    .filter((owner) => isWhole && (touched.has(owner) || edited.has(`${owner.object.kind}/${owner.object.name}`)))
+    .flatMap((owner) => unseenDeletions(owner, here, old).map((obstacle) => ({ ...obstacle, owner })));
+  return [...worded(found, versions.after), ...worded(deletions, versions.before)];
+}
+
+/** One for all owners with the same obstacle. */
+function worded(found: readonly (Obstacle & { readonly owner: Owner })[], version: Version): readonly BlockedOwner[] {
   return [...grouped(found, ({ owner, text }) => [`${owner.parent && owner.entryPoint} ${text}`]).values()].map((same) => {
     const { owner, reason, text, advice, isProven = false, place } = same[0] as (typeof found)[number];
     const others = same.slice(1).map((each) => ownerName(each.owner));
@@ -67,7 +76,7 @@ export function blockedOwners(versions: Both<Version>, { pairs, unknown }: Pairi
       advice,
       isProven,
       text: `${titleOf(ownerName(owner))} ${text}${rest}`,
-      place: lineOf(versions.after, place()),
+      place: lineOf(version, place()),
     };
   });
 }
@@ -83,8 +92,10 @@ export function withBlocked(
   if (environments.length === 0)
     return [{ name: first.owner.object.name, ...both((side) => versions[side].project.narrowedTo([])), pairs: [], wholes: [], blocked }];
   const homes = grouped(blocked, ({ owner }) => {
-    const index = environments.findIndex(({ after }) => after.applications.some(({ entryPoint }) => entryPoint === owner.entryPoint));
-    return [String(Math.max(0, index))];
+    const indexes = environments.flatMap(({ before, after }, index) =>
+      [...before.applications, ...after.applications].some(({ entryPoint }) => entryPoint === owner.entryPoint) ? String(index) : [],
+    );
+    return [indexes[0] ?? '0'];
   });
   return environments.map((each, index) => ({
     ...each,

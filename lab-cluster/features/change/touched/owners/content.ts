@@ -6,6 +6,8 @@ import type { ObjectName } from '../../../../clients/application/model-types.ts'
 import { isSopsText } from '../../../../clients/application/sops.ts';
 import { resourceByKind } from '../../../../clients/kubectl/resources.ts';
 import { stringAt, valueAt } from '../../../../clients/kubectl/values.ts';
+import { optionsOf } from '../../../../clients/project/delivery/object-options.ts';
+import { rulesOf } from '../../../../clients/project/delivery/tool-rules.ts';
 import { ancestorsOf, fieldOf, ownerName } from '../../../../clients/project/gitops/owner-facts.ts';
 import type { Owner, RenderedPart } from '../../../../clients/project/project-types.ts';
 import { Release } from '../../../../clients/project/release.ts';
@@ -21,7 +23,8 @@ interface Written extends ObjectName {
 }
 
 /** The words of API groups that name no project, and the projects whose charts have other names. */
-const COMMON_WORD = /^(?:k8s|x-k8s|kubernetes|github|networking|monitoring|storage|operator|apps|toolkit|fluxcd|argoproj)$/;
+const COMMON_WORD =
+  /^(?:k8s|x-k8s|kubernetes|github|networking|monitoring|storage|operator|apps|helm|source|image|toolkit|fluxcd|argoproj)$/;
 const CHART_WORDS = new Map([
   ['cnpg', 'cloudnative-pg'],
   ['coreos', 'prometheus'],
@@ -84,6 +87,32 @@ export const earlyCustomResources: Search = (owner, here, old) => {
   return found.slice(0, 1);
 };
 
+/** Argo CD waits until a claim is bound, and many classes bind it only for a pod. */
+export const earlyClaims: Search = (owner, here, old) => {
+  if (here === old || owner.delivery.tool !== 'argocd') return [];
+  const waveOf = ({ text }: Written): number => {
+    const { hook, wave = 0 } = optionsOf(here.parsed(text), rulesOf(owner.delivery));
+    return hook?.events.includes('PreSync') ? -Infinity : wave;
+  };
+  return writtenBy(owner, here, (text) => /^kind: PersistentVolumeClaim/m.test(text) && !text.includes('volumeName:')).flatMap((claim) => {
+    if (old.objects(claim).length > 0) return [];
+    const users = writtenBy(owner, here, (text) => text.match(/(?<=claimName: ["']?)[\w.-]+/g)?.includes(claim.name) === true);
+    const [user] = users;
+    if (user === undefined || users.some((each) => waveOf(each) <= waveOf(claim))) return [];
+    const name = valueAt(here.parsed(claim.text), ['spec', 'storageClassName']);
+    const bindsAtOnce = ({ text }: { text: string }): boolean =>
+      nameIn(here.parsed(text)).name === name && !text.includes('WaitForFirstConsumer');
+    if (here.mentions('kind: StorageClass').some(bindsAtOnce)) return [];
+    return {
+      reason: 'claim-blocks-wave',
+      key: '',
+      text: `waits for ${titleOf(claim)} before the wave of ${titleOf(user)}. If its StorageClass has WaitForFirstConsumer, the claim waits for that pod, and the sync hangs.`,
+      advice: 'Put the claim into the wave of its pod',
+      place: claim.place,
+    };
+  });
+};
+
 export const undecryptedSecrets: Search = (owner, here) => {
   if (owner.delivery.tool !== 'flux' || owner.object.at('spec', 'decryption') !== undefined) return [];
   return writtenBy(owner, here, (text) => /^kind: Secret$/m.test(text) && isSopsText(text))
@@ -110,6 +139,15 @@ export const missingNamespaces: Search = (owner, here) =>
       place: object.place,
     }));
 
+export const strayFiles: Search = ({ strayFiles: paths = [] }, { version }) =>
+  paths.slice(0, 1).map((path) => ({
+    reason: 'not-a-manifest',
+    key: '',
+    text: `reads a folder without a kustomization, and ${version.nameOf(path)} is not a manifest. Unless its source ignores that file, it fails and applies nothing.`,
+    advice: 'Move the file, list it in .sourceignore, or add a kustomization.yaml',
+    place: () => ({ path, start: 0, end: 0 }),
+  }));
+
 export const emptiedVariables: Search = (owner, here, old) => {
   const usesIn = (each: Owner | undefined): NonNullable<RenderedPart['emptied']> =>
     each?.parts.flatMap((part) => ('rendered' in part ? (part.emptied ?? []) : [])) ?? [];
@@ -117,17 +155,22 @@ export const emptiedVariables: Search = (owner, here, old) => {
   const twin = old.twinOf(owner, here);
   const known = new Set((twin === undefined ? old.version.project.owners : [twin]).flatMap(usesIn).map(({ name }) => name));
   const added = usesIn(owner).filter(({ name }) => !known.has(name));
-  return added.slice(0, 1).map(({ document, place }) => {
+  return [...added.filter(({ isMalformed }) => isMalformed), ...added].slice(0, 1).map(({ document, place, isMalformed }) => {
+    const facts = { key: '', place: () => place };
     const object = nameIn(here.parsed(document));
     const names = added.filter((each) => each.document === document).map(({ name }) => `\${${name}}`);
     // In a Secret, the name may be a part of a password.
     const what = object.kind === 'Secret' ? 'a variable' : listed(names, 3);
-    return {
-      reason: 'emptied-variable',
-      key: '',
-      text: `replaces ${what} in ${object.kind ? titleOf(object) : 'a manifest'} with an empty text, because the files give Flux no value.`,
-      advice: 'Define the variable for postBuild, or write $$ in place of $ if it is not meant for Flux',
-      place: () => place,
-    };
+    const title = object.kind ? titleOf(object) : 'a manifest';
+    const advice = 'Write $$ in place of $ if it is not meant for Flux';
+    if (isMalformed)
+      return {
+        ...facts,
+        reason: 'bad-substitution',
+        text: `cannot parse a \${…} in ${title}, so its postBuild fails and it applies nothing.`,
+        advice,
+      };
+    const text = `replaces ${what} in ${title} with an empty text, because the files give Flux no value.`;
+    return { ...facts, reason: 'emptied-variable', text, advice: `${advice}, or define it for postBuild` };
   });
 };
