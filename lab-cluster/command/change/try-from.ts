@@ -56,7 +56,7 @@ async function compare(args: TryArguments, output: Output): Promise<Comparison |
     progress,
     accepted: args.ignored,
     showPath: versions.shown,
-    download: args.downloads.isAllowed ? download : 'not allowed',
+    download: args.downloads.isAllowed || args.downloads.cacheFile !== undefined ? download : 'not allowed',
   });
   if (result.type === 'refused') return result;
   const { outcome, environments, notJudged } = result.report;

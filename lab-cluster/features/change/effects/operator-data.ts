@@ -8,7 +8,7 @@ import { leavesOf } from '../watch/remote-releases.ts';
 import { survivesIn } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 
-/** Their claims have an owner reference to them. */
+/** Their claims have an owner reference to them. See `persistentvolumeclaim.Build`, `reconcilePostgresDataVolume` and CDI's controller. */
 const OWN_CLAIMS = ['Cluster.postgresql.cnpg.io', 'PostgresCluster.postgres-operator.crunchydata.com', 'DataVolume.cdi.kubevirt.io'];
 const STORES =
   /(?:Bucket|BucketClaim|Database|Topic|Volume|DBInstance|DBCluster)$|^(?:Ceph(?:Cluster|BlockPool|Filesystem|ObjectStore)|Elasticsearch)$/;

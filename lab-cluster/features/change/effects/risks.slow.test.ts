@@ -77,6 +77,20 @@ const CASES: readonly (readonly [string, readonly [Files, Files], ...string[]])[
     removal(withFlux, manifest('v1 Secret', 'a', '', HERE), release('', 'existingSecret: a')),
     'may-fail reference-lost wiki',
   ],
+  [
+    'a custom resource names the Secret of a pruned ExternalSecret',
+    removal(
+      withFlux,
+      manifest('external-secrets.io/v1 ExternalSecret', 'a', 'spec: {}', HERE),
+      manifest('example.com/v1 Ledger', 'db', 'spec: {secretName: a}', HERE),
+    ),
+    'may-fail reference-lost db',
+  ],
+  [
+    'a backup is pruned',
+    removal(withFlux, manifest('volsync.backube/v1alpha1 ReplicationSource', 'a', 'spec: {sourcePVC: a}', HERE)),
+    'may-fail backup-stopped a',
+  ],
   ['a CloudNativePG Cluster is pruned', removal(withFlux, store('postgresql.cnpg.io/v1 Cluster')), '!data-deleted owner-deleted db'],
   ['an unknown kind with storage is pruned', removal(withFlux, store('example.com/v1 Ledger')), 'may-fail owner-deleted db'],
   ['a policy denies all egress', besideWeb(NO_EGRESS), 'may-fail traffic-denied deny'],

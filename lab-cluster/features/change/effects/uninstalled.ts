@@ -2,7 +2,7 @@
 import { rulesOf } from '../../../clients/project/delivery/tool-rules.ts';
 import { ownerName } from '../../../clients/project/gitops/owner-facts.ts';
 import { nameKey } from '../../try/trial.ts';
-import { claimBlocksOf } from '../remote/values/conventions.ts';
+import { claimBlocksOf, CRD_SWITCH } from '../remote/values/conventions.ts';
 import { isPrunedInRace } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { type RemoteRelease, remoteReleases } from '../watch/remote-releases.ts';
@@ -30,7 +30,9 @@ export function uninstalledReleases(observed: Observed): readonly Finding[] {
     if (cause === undefined) return [];
     const isFlux = object.kind === 'HelmRelease';
     const removal = isFlux ? `Flux then uninstalls the release ${old.name}` : 'Argo CD then deletes its old objects';
-    const text = `${title} ${cause}. ${removal}. Its pods stop, and ${claims} is deleted with its data, unless the chart or a StatefulSet keeps it.`;
+    const hasDefinitions = old.values.matching(CRD_SWITCH).some(({ value }) => value === true) && old.values.at('crds.keep') !== true;
+    const definitions = hasDefinitions ? ' Its CRDs can be deleted too, with all their objects.' : '';
+    const text = `${title} ${cause}. ${removal}. Its pods stop, and ${claims} is deleted with its data, unless the chart or a StatefulSet keeps it.${definitions}`;
     const guard = deletion === undefined ? 'keep the old name' : isFlux ? 'first deploy suspend: true' : 'first remove its finalizer';
     const advice = `Back up the data, or ${guard}`;
     const finding: Finding = { kind: 'may-fail', reason: 'release-uninstalled', object, fields, text, advice };

@@ -34,9 +34,11 @@ export function factsOf(whole: WholeEnvironment, observed: readonly ChangeEffect
       ({ id }) => [id],
     ).values(),
   ].map((same) => both((side) => same.find(({ member }) => member.version.side === side)));
-  const deletions = observed.filter(({ kind, reason }) => kind === 'deleted' || kind === 'data-deleted' || reason === 'owner-deleted');
+  const deletions = observed.filter(
+    ({ kind, reason }) => kind === 'deleted' || kind === 'data-deleted' || reason === 'owner-deleted' || reason === 'release-uninstalled',
+  );
   const gone = new Set(deletions.flatMap(({ object, others }) => [object ?? [], others].flat()).map(nameKey));
-  const namespaces = new Set(changed.map(({ namespace }) => namespace));
+  const namespaces = new Set(changed.map(({ kind, name, namespace }) => (kind === 'Namespace' ? name : namespace)));
   const isConcerned = ({ namespace, object, files, part, owner, delivery }: ChartRelease): boolean =>
     ![delivery, ...ancestorsOf(owner).map((each) => each.delivery)].some((each) => rulesOf(each).isSuspended) &&
     (namespaces.has(namespace) ||
@@ -68,7 +70,8 @@ function upgradeOf(releases: Both<ChartRelease>, sides: Both<Inventory>): Upgrad
     before.unknown === after.unknown || [before, after].every(({ values }) => values.at(key) !== undefined);
   const all = after.values.changesFrom(before.values);
   const changed = all.filter((key) => isComparable(key) && !isMadeUp(releases.before, key) && !isMadeUp(releases.after, key));
-  const isDescribed = changed.length === all.length && Boolean(sides.before.wholly(releases.before) && sides.after.wholly(releases.after));
+  const isKnown = all.every((key) => !/^(?:persistence|global)\.|\.statefulset\./.test(key) || changed.includes(key));
+  const isDescribed = isKnown && Boolean(sides.before.wholly(releases.before) && sides.after.wholly(releases.after));
   return { ...releases, changed, isDescribed };
 }
 

@@ -7,11 +7,12 @@ import type { ObjectName } from '../../../clients/application/model-types.ts';
 import { grouped } from '../../../clients/application/surroundings.ts';
 import { documentsOf, entryOf, inputsOf } from '../../../clients/project/applications/heads.ts';
 import { cached } from '../../../clients/project/files/listing.ts';
+import type { Part } from '../../../clients/project/project-types.ts';
 import { inNamespace, isNamed, Release } from '../../../clients/project/release.ts';
 import type { Place } from '../../../clients/rendering/rendering.ts';
 import { objectNameOf } from '../../try/trial.ts';
 import type { EntriesOf, Entry } from '../touched/entries.ts';
-import type { Member } from '../touched/members.ts';
+import { failuresOf, type Member } from '../touched/members.ts';
 import type { Version } from '../touched/versions.ts';
 import { appTemplateObjects, type Described } from './values/app-template.ts';
 import { type ChartRelease, type Find, releasesOfOwner, releasesOfPart } from './values/releases.ts';
@@ -59,6 +60,14 @@ export class Inventory {
     return this.#entriesAt(kind).filter((each) => each.kind === kind);
   }
 
+  /** Whether this version has the chart or overlay of the other one, and it renders. */
+  renders(other: Part): boolean {
+    const parts = this.#members
+      .flatMap(({ application }) => application.parts)
+      .filter((each) => this.version.counterpartOf(entryOf(each)) === entryOf(other));
+    return parts.length > 0 && failuresOf({ parts }).length === 0;
+  }
+
   mentioning(word: string): readonly Entry[] {
     const has = ({ text }: Pick<Entry, 'text'>): boolean => text.includes(word);
     return this.#members
@@ -84,7 +93,8 @@ export class Inventory {
   /** Of one namespace, with the objects that values describe. */
   readonly modelOf = cached((namespace: string): Application => {
     const written = [
-      ...this.#entriesAt(`/${namespace}`).filter((each) => (each.kind === 'Namespace' ? each.name : each.namespace) === namespace),
+      ...this.#entriesAt(`/${namespace}`).filter((each) => each.namespace === namespace),
+      ...this.#namespaces().filter(({ name }) => name === namespace),
       ...['StorageClass', 'PersistentVolume'].flatMap((kind) => this.ofKind(kind)),
     ];
     const described = this.releases.filter((each) => each.namespace === namespace).flatMap((each) => this.describedBy(each));
@@ -97,6 +107,7 @@ export class Inventory {
     });
   });
 
+  readonly #namespaces = cached(() => this.mentioning('kind: Namespace').filter(({ kind }) => kind === 'Namespace'));
   readonly #documentsOf = cached(({ application }: Member) => application.parts.flatMap(documentsOf));
 
   #entriesAt(key: string): readonly Entry[] {

@@ -44,6 +44,7 @@ function check(cases: readonly (readonly [name: string, text: string, ...reasons
 }
 
 const DISK = 'persistence: {enabled: true, size: 1Gi}';
+const RESTRICTED = manifest('v1 Namespace', 'default', '', 'labels: {«|pod-security.kubernetes.io/enforce: restricted»}');
 const IMAGE = 'image: {tag: «a|b»}';
 const affinity = (key: string, value: string): string =>
   `nodeSelector: {pool: a}, «|affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: ${key}, operator: In, values: [${value}]}]}]}}}»`;
@@ -109,6 +110,10 @@ describe('values by convention', () => {
     ['runAsNonRoot alone', release('«|securityContext: {runAsNonRoot: true}»'), 'root-with-run-as-non-root'],
     ['runAsNonRoot with a user', release('podSecurityContext: {runAsUser: 1}, «|securityContext: {runAsNonRoot: true}»')],
     ['a request above its limit', release('resources: {requests: {cpu: «1|3»}, limits: {cpu: 2}}'), 'invalid'],
+    ['a second replica with one disk', release(`${DISK}, replicas: «1|2»`, 'grafana'), 'disk-shared-by-replicas'],
+    ['a second replica of a StatefulSet', release(`${DISK}, useStatefulSet: true, replicas: «1|2»`, 'grafana')],
+    ['a claim of a token', release('oauth: {groupClaimName: «a|b»}')],
+    ['a stricter Namespace', release('') + RESTRICTED, 'pod-security-violated'],
     ['a suspended release', release('persistence: {storageClass: «a|b»}', 'wiki', 'suspend: true')],
   ]);
 });
@@ -126,6 +131,15 @@ describe('objects that values name', () => {
     ['an ExternalSecret in place of a Secret', `${release('existingSecret: a')}«${manifest('v1 Secret', 'a')}|${EXTERNAL}»`],
     ['a Secret that nothing creates', release('«|existingSecret: a»'), 'outside-object'],
     ['a value that may be a password', release('«|clientSecret: hunter2»')],
+    ['a ConfigMap from trust-manager', release('«|existingConfigMap: roots»') + manifest('trust.cert-manager.io/v1alpha1 Bundle', 'roots')],
+    ['a deleted Service', `${release('url: "http://web.default.svc:80"')}«${web()}|»`, 'reference-lost'],
+    ['its namesake in another namespace', `${release('url: "http://web.other.svc:80"')}«${web()}|»`],
+    [
+      'a renamed Gateway',
+      release('route: {parentRefs: [{name: a}]}') +
+        manifest('gateway.networking.k8s.io/v1 Gateway', '«a|b»', 'spec: {gatewayClassName: a, listeners: []}'),
+      'reference-lost',
+    ],
     ['an optional Secret', release('«|envFrom: [{secretRef: {name: a, optional: true}}]»')],
     ['a key that the Secret lacks', release('secretKeyRef: {name: a, key: «b|c»}') + EXTERNAL, 'missing-key'],
     ['a changed ConfigMap', release('existingConfigMap: a') + SETTINGS, 'read-at-start'],
@@ -158,6 +172,13 @@ describe('app-template', () => {
       app({ controller: 'replicas: «1|2»', values: `persistence: {data: ${OWN}}` }),
       'disk-shared-by-replicas',
     ],
+    ['a stricter Namespace', app({}) + RESTRICTED, 'pod-security-violated'],
+    [
+      'another folder of a claim',
+      app({ values: 'persistence: {data: {existingClaim: a, globalMounts: [{path: /data, «|subPath: b»}]}}' }),
+      'starts-empty',
+    ],
+    ['a route to a removed release', `«${app({ values: 'service: {a: {ports: {http: {port: 80}}}}' })}|»${ROUTE}`, 'reference-lost'],
     ['a renamed controller', app({ id: '«main|wiki»' }), 'immutable-field'],
     [
       'version 4, with its new selector and names',
@@ -263,6 +284,14 @@ test.each<[string, Files]>([
 ])('finds the line of a value in %s', (_, files) => {
   const lines = effectsIn(files).map(({ place }) => files[place?.file ?? '']?.split('\n')[(place?.line ?? 0) - 1]);
   expect(lines).toEqual([expect.stringContaining('«a|b»')]);
+});
+
+test('warns about the claim of a dependency that is switched off', () => {
+  const files = {
+    'Chart.yaml': UMBRELLA['Chart.yaml'].replace('name: wiki', 'name: wiki, condition: wiki.enabled'),
+    'values.yaml': `wiki: {enabled: «true|false», ${DISK}}`,
+  };
+  expect(effectsIn(files)).toMatchObject([{ reason: 'claim-deleted', place: { side: 'previous' } }]);
 });
 
 test('a value that a later layer overrides has no effect', () => {

@@ -12,16 +12,27 @@ import type { WholeEnvironment } from '../touched/touched-types.ts';
 import { worstFirst } from '../watch/reported.ts';
 import { factsOf } from './facts.ts';
 import type { Facts, Risk } from './risk.ts';
-import { changedValues } from './rules/changed-values.ts';
+import { changedValues, droppedCharts } from './rules/changed-values.ts';
 import { customResources } from './rules/custom-resources.ts';
 import { danglingLinks } from './rules/dangling-links.ts';
 import { describedObjects } from './rules/described-objects.ts';
 import { isolatedPods } from './rules/isolated-pods.ts';
 import { movedObjects } from './rules/moved-objects.ts';
 import { namedInValues } from './rules/named-in-values.ts';
-import { podValues } from './rules/pod-values.ts';
+import { podValues, stricterNamespaces } from './rules/pod-values.ts';
 
-const RULES = [describedObjects, changedValues, podValues, namedInValues, movedObjects, customResources, danglingLinks, isolatedPods];
+const RULES = [
+  describedObjects,
+  changedValues,
+  droppedCharts,
+  podValues,
+  stricterNamespaces,
+  namedInValues,
+  movedObjects,
+  customResources,
+  danglingLinks,
+  isolatedPods,
+];
 
 type Reader = Pick<ChangeRequest, 'accepted' | 'showPath'>;
 
@@ -40,7 +51,11 @@ export function reportsOfValues(
   const known = earlier.flatMap((each) => each.effects);
   const effects = worstFirst(remoteEffects(facts, [], reader)).filter((effect) => !known.some((each) => deepEqual(each, effect)));
   if (effects.length === 0) return [];
-  const releases = [...facts.upgrades.flatMap(({ after, changed }) => (changed.length > 0 ? after : [])), ...facts.installed];
+  const releases = [
+    ...facts.upgrades.flatMap(({ after, changed }) => (changed.length > 0 ? after : [])),
+    ...facts.installed,
+    ...facts.uninstalled,
+  ];
   const name = listed([...new Set(releases.map((each) => each.name))]);
   const kubernetes = whole.versions.after.project.definitions.release.version;
   return [{ name, outcome: 'not-judged', kubernetes, applications: [], effects, notJudged: [], sharedMistakes: 0, assumptions: [] }];

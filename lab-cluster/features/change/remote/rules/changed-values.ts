@@ -6,7 +6,16 @@ import { rulesOf, type ToolRules } from '../../../../clients/project/delivery/to
 import { postgresMajorOf } from '../../effects/old-data.ts';
 import { both, type Both } from '../../touched/versions.ts';
 import { type Facts, inValues, type Risk, type Upgrade } from '../risk.ts';
-import { altersPods, CLAIM_KEY, type ClaimBlock, claimBlocksOf, fullNameOf, kindNamed, workloadFactsOf } from '../values/conventions.ts';
+import {
+  altersPods,
+  CLAIM_KEY,
+  type ClaimBlock,
+  claimBlocksOf,
+  CRD_SWITCH,
+  fullNameOf,
+  kindNamed,
+  workloadFactsOf,
+} from '../values/conventions.ts';
 import type { ReleaseSettings } from '../values/releases.ts';
 import { blocksAround, isInside, keyOf, parentOf, type Values } from '../values/values.ts';
 
@@ -33,7 +42,6 @@ interface Convention {
 }
 
 const SIZE = /\.(?:size|storage)$/;
-const CRD_SWITCH = /(?:^|\.)(?:(?:install|include|create)CRDs?|crds?\.(?:enabled|create|install))$/i;
 const CLASS_FIELD =
   /(?<=(?:^|\.)storageClass(?:es\.[^.]+)?)\.(?:reclaimPolicy|volumeBindingMode|provisioner(?:Name)?|parameters\..+|fsType|archiveOnDelete|pathPattern|onDelete)$/;
 /** The Prometheus operator recreates its StatefulSets. */
@@ -47,7 +55,7 @@ export const ORPHAN = 'Delete the StatefulSet with --cascade=orphan first, and c
 const CONVENTIONS: readonly Convention[] = [
   {
     reason: 'claim-unchanged',
-    key: /\.(?:storage|storageClassName)$/,
+    key: /\.(?:storage|storageClassName|volumeName|accessModes\.\d+)$/,
     applies: ({ claim, key }) => claim !== undefined && OF_OPERATOR.test(key),
     result: 'The Prometheus operator uses that only for new claims, so the existing ones stay as they are',
     advice: 'Resize or replace the claims yourself',
@@ -101,6 +109,13 @@ const CONVENTIONS: readonly Convention[] = [
     result: 'Its pods may start without the data of the old claim',
     advice: 'Copy the data first, if the pods still need it',
     isGuess: true,
+  },
+  {
+    reason: 'starts-empty',
+    key: /persistence\.subPath$/,
+    applies: ({ hasData }) => hasData,
+    result: 'Its pods then see another folder of the claim, so they may start without their data',
+    advice: 'Move the files first',
   },
   {
     reason: 'immutable-field',
@@ -234,6 +249,20 @@ const CONVENTIONS: readonly Convention[] = [
     advice: 'Run kubectl rollout restart afterwards',
   },
 ];
+
+/** For a dependency or an entry of `helmCharts`. The run shows the fate of a HelmRelease or an Application. */
+export function droppedCharts({ uninstalled, after }: Facts): readonly Risk[] {
+  return uninstalled.flatMap((release) => {
+    const [block] =
+      release.owner === undefined && rulesOf(release.delivery).prunes && after.renders(release.part)
+        ? claimBlocksOf(release.read().values)
+        : [];
+    // The chart may now be in the repository.
+    if (block === undefined || after.ofKind('Service').some(({ name }) => name === fullNameOf(release))) return [];
+    const text = `is removed, renamed or switched off. The claim that it asks for in ${block.key} is deleted with its data, unless the chart or a StatefulSet keeps it.`;
+    return { ...inValues({ after: release }, [block.key], { reason: 'claim-deleted', text, advice: BACK_UP }), side: 'before' as const };
+  });
+}
 
 export function changedValues({ upgrades }: Facts): readonly Risk[] {
   return upgrades

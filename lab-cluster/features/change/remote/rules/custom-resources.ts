@@ -52,6 +52,13 @@ const FIELD_RULES: readonly FieldRule[] = [
     result: 'CloudNativePG rejects that for an existing Cluster',
   },
   {
+    kind: /^(?:ScheduledBackup\.postgresql\.cnpg\.io|ReplicationSource\.volsync\.backube|Schedule\.velero\.io)$/,
+    key: /^spec\.(?:suspend|paused)$/,
+    applies: (_, to) => to === 'true',
+    reason: 'backup-stopped',
+    result: 'Its operator then makes no more backups',
+  },
+  {
     kind: CNPG,
     key: /^spec\.bootstrap\.initdb\.(?:database|owner)$/,
     applies: isReplaced,

@@ -6,12 +6,13 @@ import type { Link } from '../../../../clients/application/model-types.ts';
 import { grouped, kindKeyOf } from '../../../../clients/application/surroundings.ts';
 import { valueAt } from '../../../../clients/kubectl/values.ts';
 import { rulesOf } from '../../../../clients/project/delivery/tool-rules.ts';
-import { objectNameOf } from '../../../try/trial.ts';
+import { nameKey, objectNameOf } from '../../../try/trial.ts';
 import type { Entry } from '../../touched/entries.ts';
 import { idOf } from '../../watch/snapshot.ts';
 import { fieldName, titleOf, titlesOf } from '../../watch/words.ts';
-import { type Facts, inObject, nameOfEntry, type Risk } from '../risk.ts';
+import { type Facts, inObject, inValues, nameOfEntry, type Risk } from '../risk.ts';
 import { fullNameOf } from '../values/conventions.ts';
+import { parentOf } from '../values/values.ts';
 import { describedIn } from './described-objects.ts';
 
 interface Loss {
@@ -20,10 +21,54 @@ interface Loss {
   readonly after?: KubeObject | undefined;
 }
 
+const ADVICE = 'Keep it, or update what names it';
+const SERVICE_ADDRESS = /^(?:[\w+]+:\/\/(?:[^/@]*@)?)?([\w-]+)(?:\.([\w-]+)(?:\.svc[\w.]*)?)?(?:[:/]|$)/;
 const NAMED = /^(?:Service|Gateway|Middleware|ImageRepository|\w*(?:Issuer|SecretStore|TriggerAuthentication))$/;
 
+/** Kind → the keys with which the values of a release in any namespace name it. */
+const NAMING_KEYS = new Map([
+  ['Gateway', /parentRefs\.[^.]+\.name$/],
+  ['ClusterIssuer', /cluster-issuer$|issuerRef\.name$/],
+  ['PriorityClass', /priorityClassName$/],
+  ['RuntimeClass', /runtimeClassName$/],
+  ['IngressClass', /ingressClassName$|\.className$/],
+  ['Service', /(?:host(?:name)?|url|uri|addr(?:ess)?|endpoint|server)(?:\.value)?$/i],
+]);
+
 export function danglingLinks(facts: Facts): readonly Risk[] {
-  return lossesIn(facts).flatMap(({ before, after }) => {
+  const losses = lossesIn(facts);
+  return [...ofObjects(losses, facts), ...losses.flatMap(({ before, after }) => (after === undefined ? ofValues(before, facts) : []))];
+}
+
+function ofValues(lost: KubeObject, facts: Facts): readonly Risk[] {
+  const [{ name, namespace }, pattern] = [lost.metadata, NAMING_KEYS.get(lost.kind)];
+  if (pattern === undefined) return [];
+  const users = facts.after.releases.flatMap((release) => {
+    const { values } = release.read();
+    const found = values.matching(pattern).find(({ key }) => {
+      const text = values.text(key) ?? '';
+      const [, own, space = release.namespace] =
+        lost.kind === 'Service' ? (SERVICE_ADDRESS.exec(text) ?? []) : ['', text, values.text(parentOf(key), 'namespace')];
+      return own === name && space === (namespace ?? space);
+    });
+    return found === undefined ? [] : [{ release, key: found.key }];
+  });
+  const others = users.slice(1).map(({ release }) => release.object);
+  const more = others.length === 0 ? '' : ` The values of ${titlesOf(others)} name it too.`;
+  return users
+    .slice(0, 1)
+    .map(({ release, key }) =>
+      inValues({ after: release }, [key], {
+        reason: 'reference-lost',
+        others: [objectNameOf(lost), ...others],
+        text: `still names ${titleOf(lost)} in ${key}, and this change removes it.${more}`,
+        advice: ADVICE,
+      }),
+    );
+}
+
+function ofObjects(losses: readonly Loss[], facts: Facts): readonly Risk[] {
+  return losses.flatMap(({ before, after }) => {
     const users = facts.after.mentioning(before.metadata.name).flatMap((entry) => {
       const object = facts.after.stored(entry.value);
       if (object === undefined || (kindKeyOf(object) === object.kind && !/^Ingress$|Route$/.test(object.kind))) return [];
@@ -44,7 +89,7 @@ export function danglingLinks(facts: Facts): readonly Risk[] {
         reason: 'reference-lost',
         others: [objectNameOf(before), ...entries.slice(1).map(nameOfEntry)],
         text: `This change removes ${part}${titleOf(before)}, and ${titlesOf(entries)} still ${where}.`,
-        advice: 'Keep it, or update what names it',
+        advice: ADVICE,
       });
     });
   });
@@ -53,13 +98,18 @@ export function danglingLinks(facts: Facts): readonly Risk[] {
 function lossesIn(facts: Facts): readonly Loss[] {
   const lossOf = (old: unknown, next?: unknown): readonly Loss[] => {
     const [before, after] = [facts.before.stored(old), facts.after.stored(next)];
-    if (before === undefined || !NAMED.test(before.kind)) return [];
+    if (before === undefined || !(NAMED.test(before.kind) || NAMING_KEYS.has(before.kind))) return [];
     if (next !== undefined)
       return after && !deepEqual(valueAt(before, ['spec', 'ports']), valueAt(after, ['spec', 'ports'])) ? [{ before, after }] : [];
     return isStillMade(before, facts) ? [] : [{ before }];
   };
   return [
     ...facts.deleted.flatMap(({ value }) => lossOf(value)),
+    ...facts.uninstalled
+      .filter(
+        ({ object, delivery }) => rulesOf(delivery, 'delete').cascades && facts.deleted.some((each) => nameKey(each) === nameKey(object)),
+      )
+      .flatMap((release) => facts.before.describedBy(release).flatMap(({ manifest }) => lossOf(manifest))),
     ...facts.edits.flatMap(({ before, after }) => (before && after?.kind === 'Service' ? lossOf(before.value, after.value) : [])),
     ...facts.upgrades.flatMap((upgrade) => {
       const { before, after } = describedIn(upgrade, facts);

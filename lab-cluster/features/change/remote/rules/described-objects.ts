@@ -3,7 +3,9 @@ import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../../base/text/phrases.ts';
+import { isPersistent, mountsOf } from '../../../../clients/application/hazards/reading/mounts.ts';
 import type { Mistake } from '../../../../clients/application/model-types.ts';
+import { workloadOf } from '../../../../clients/application/workload.ts';
 import { rulesOf } from '../../../../clients/project/delivery/tool-rules.ts';
 import { textsAt } from '../../../../clients/project/needs/survey.ts';
 import { hidingValuesOf } from '../../../try/hidden-secrets.ts';
@@ -21,6 +23,7 @@ const ASSUMED = 'kubelab infers this object from the values.';
 /** Other rules name these, or the description lacks what they rest on. */
 const LEFT_OUT =
   /^(?:missing-(?!port-name|service-port)|policy-|egress-|root-with|request-|stateful-set-service|port-not-declared|invalid-image|no-node-fits|namespace-)/;
+const LIMITING = /^(?:Namespace|LimitRange|ResourceQuota)$/;
 const OF_ROLLOUT = ['disk-blocks-update', 'no-room-for-update'];
 
 type Found = Warning & { readonly key: string; readonly path?: Path };
@@ -28,13 +31,14 @@ type Found = Warning & { readonly key: string; readonly path?: Path };
 export function describedObjects(facts: Facts): readonly Risk[] {
   return facts.upgrades.flatMap((upgrade) => {
     const all = describedIn(upgrade, facts);
-    if (deepEqual(all.before, all.after)) return [];
+    if (deepEqual(all.before, all.after) && !facts.edits.some(({ after }) => LIMITING.test(after?.kind ?? ''))) return [];
     const found = [
       ...lostClaims(all, upgrade, facts),
       ...all.after.flatMap((after) => {
         const before = all.before.find(({ manifest }) => idOf(manifest) === idOf(after.manifest));
         return [
           ...rejection(before, after, upgrade, facts),
+          ...movedFolders(before, after, facts),
           ...newMistakes(before ?? all.before.find(({ key }) => key === after.key), after, upgrade, facts),
         ];
       }),
@@ -94,6 +98,26 @@ function lostClaims(all: Both<readonly Described[]>, upgrade: Upgrade, facts: Fa
       return names.length === 0 ? [] : [{ key: old.key, path: ['existingClaim'], reason: 'starts-empty', text, advice }];
     }),
   ];
+}
+
+function movedFolders(before: Described | undefined, { key, manifest }: Described, facts: Facts): readonly Found[] {
+  const [old = [], next = []] = [facts.before.stored(before?.manifest), facts.after.stored(manifest)].map((object) => {
+    const workload = object && workloadOf(object);
+    return workload?.containers.flatMap((placed) =>
+      mountsOf(placed, workload)
+        .filter(isPersistent)
+        .map(({ mount }) => ({ ...mount, place: [placed.container.name, mount.name, mount.mountPath].join() })),
+    );
+  });
+  return next
+    .filter(({ place, subPath }) => old.some((each) => each.place === place && each.subPath !== subPath))
+    .map(({ name, mountPath }) => ({
+      key,
+      path: ['subPath'],
+      reason: 'starts-empty',
+      text: `mounts another folder of the volume ${name} at ${mountPath} in ${titleOf(manifest)}, so its pods may start without their data.`,
+      advice: 'Move the files first',
+    }));
 }
 
 function rejection(before: Described | undefined, { key, manifest }: Described, upgrade: Upgrade, facts: Facts): readonly Found[] {

@@ -149,25 +149,33 @@ class Network {
         'Egress',
         (rule) => allowsPort(rule, { number: 53, protocol: 'UDP', name: 'dns' }) && !isOnlyOutside(rule),
       );
-      return [...about(closed, 'all clients of its Service'), ...(dns === undefined ? calls : about(dns, 'DNS'))];
+      return [...about(closed, 'all clients of its Service'), ...(dns === undefined ? calls : about(dns, "the cluster's DNS"))];
     });
   }
 
   /** By the title of the Service that a setting names. */
   #callsOf(workload: Workload, home: string): ReadonlyMap<string, readonly Server[]> {
-    const calls = allAddressesOf(workload, this.#around(home)).flatMap(({ host, port, isUsualPort, use, setting }) => {
-      const [, name, namespace = home] = /^([\w-]+)(?:\.([\w-]+)(?:\.svc\b.*)?)?$/.exec(host) ?? [];
-      if (name === undefined || use === 'mention' || setting.isSecret) return [];
-      const around = this.#around(namespace);
-      const [service] = around.named<Service>({ kind: 'Service', namespace, name });
-      const ports = (service?.spec.ports ?? []).filter((each) => port === undefined || isUsualPort === true || each.port === port);
-      const servers: Server[] = (service === undefined ? [] : workloadsOf(service, around)).flatMap((server) =>
-        ports.flatMap((each) => podPortOf(each, server) ?? []).map((target) => ({ namespace, labels: server.labels, port: target })),
-      );
-      const isDatabase = around.named({ kind: DATABASES, namespace, name: name.replace(/-r[wo]?$/, '') }).length > 0;
-      if (service === undefined && isDatabase) servers.push({ namespace, port: { number: 5432, protocol: 'TCP', name: 'postgresql' } });
-      return servers.length === 0 ? [] : [[`Service ${name} (port ${servers[0]?.port.number})`, servers] as const];
-    });
+    const addresses = allAddressesOf(workload, this.#around(home));
+    const own = servicesOf(workload, this.#around(home)).map(({ metadata }) => metadata.name);
+    // A ConfigMap with the workload's own address is shared, so it does not say who calls whom.
+    const shared = addresses.flatMap(({ host, setting }) =>
+      own.includes(host.replace(/\.[\w-]+\.svc\b.*/, '')) ? (setting.source?.object ?? []) : [],
+    );
+    const calls = addresses
+      .filter(({ setting }) => !shared.some((each) => each === setting.source?.object))
+      .flatMap(({ host, port, isUsualPort, use, setting }) => {
+        const [, name, namespace = home] = /^([\w-]+)(?:\.([\w-]+)(?:\.svc\b.*)?)?$/.exec(host) ?? [];
+        if (name === undefined || use === 'mention' || setting.isSecret) return [];
+        const around = this.#around(namespace);
+        const [service] = around.named<Service>({ kind: 'Service', namespace, name });
+        const ports = (service?.spec.ports ?? []).filter((each) => port === undefined || isUsualPort === true || each.port === port);
+        const servers: Server[] = (service === undefined ? [] : workloadsOf(service, around)).flatMap((server) =>
+          ports.flatMap((each) => podPortOf(each, server) ?? []).map((target) => ({ namespace, labels: server.labels, port: target })),
+        );
+        const isDatabase = around.named({ kind: DATABASES, namespace, name: name.replace(/-r[wo]?$/, '') }).length > 0;
+        if (service === undefined && isDatabase) servers.push({ namespace, port: { number: 5432, protocol: 'TCP', name: 'postgresql' } });
+        return servers.length === 0 ? [] : [[`Service ${name} (port ${servers[0]?.port.number})`, servers] as const];
+      });
     return new Map(calls);
   }
 

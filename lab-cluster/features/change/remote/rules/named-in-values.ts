@@ -23,6 +23,8 @@ import { parentOf } from '../values/values.ts';
 
 type User = Pick<Upgrade, 'after'> & Partial<Upgrade>;
 
+/** A controller copies these into other namespaces. */
+const COPIES = /^kind: (?:Bundle|Cluster\w*Secret)\b|reflection-auto-enabled|\/replicate-to/m;
 const DATA = ['data', 'stringData', 'binaryData'];
 /** A controller or a sidecar watches these, or each run reads them anew. */
 const WATCHED = /tls|ingress|dashboard|pullSecret|(?:prometheus|alertmanager)Spec|job/i;
@@ -75,6 +77,7 @@ function newNeed(user: User, { key, isSure }: Reference, target: ObjectName, { b
       : release.read().values.matching(/^(?:rawResources|externalSecrets)$/).length > 0 ||
         release.read().values.at('secrets', target.name) !== undefined);
   const maker = namesakeOf(target, around);
+  if (isSure && after.mentioning(target.name).some(({ text }) => COPIES.test(text))) return undefined;
   if (
     !isSure ||
     sourceIn(before, target) ||

@@ -11,14 +11,18 @@ import { readDocument } from '../../../../clients/kubectl/yaml-documents.ts';
 import { textsAt } from '../../../../clients/project/needs/survey.ts';
 import { itemsAt } from '../../../../clients/project/release.ts';
 import { both } from '../../touched/versions.ts';
+import { titleOf, titlesOf } from '../../watch/words.ts';
 import type { Inventory } from '../inventory.ts';
-import { type Facts, inValues, type Risk, type Upgrade } from '../risk.ts';
+import { type Facts, inObject, inValues, type Risk, type Upgrade } from '../risk.ts';
 import { altersPods, CLAIM_KEY, claimBlocksOf, componentOf, workloadFactsOf } from '../values/conventions.ts';
 import type { ChartRelease, ReleaseSettings } from '../values/releases.ts';
-import { blocksAround, isInside, parentOf, Values } from '../values/values.ts';
+import { blocksAround, isInside, keyOf, parentOf, Values } from '../values/values.ts';
 import { creationErrors, errorClause } from './validation.ts';
 
 const HOST_PORT = /(?:^|\.)(?:(?:ports\.[^.]+\.)?hostPort(?:\.enabled)?|hostNetwork)$/;
+const REPLICAS = /^(?:deployment\.)?replica(?:s|Count)$/;
+const ENFORCED = ['metadata', 'labels', 'pod-security.kubernetes.io/enforce'];
+const LEVELS = ['privileged', 'baseline', 'restricted'];
 const TERMS = 'nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms';
 /** Almost every node has the same value. */
 const USUAL_LABEL = /kubernetes\.io\/(?:os|arch)$/;
@@ -37,7 +41,7 @@ export function podValues({ upgrades, after }: Facts): readonly Risk[] {
 function surges(settings: ReleaseSettings, component: string): boolean {
   const { kind, strategy, maxSurge, maxUnavailable = '25%' } = workloadFactsOf(settings, component);
   if (kind === 'DaemonSet') return strategy !== 'OnDelete' && Number.parseInt(maxSurge ?? '0', 10) > 0;
-  const replicas = Number(settings.values.matching(/^(?:deployment\.)?replica(?:s|Count)$/, component)[0]?.value ?? 1);
+  const replicas = replicasIn(settings, component);
   const bound = (text: string): string | number => (text.endsWith('%') ? text : Number(text));
   const rollingUpdate = { maxSurge: bound(maxSurge ?? '25%'), maxUnavailable: bound(maxUnavailable) };
   return (
@@ -46,6 +50,10 @@ function surges(settings: ReleaseSettings, component: string): boolean {
     replicas > 0 &&
     rolloutBounds({ type: strategy, rollingUpdate }, replicas).unavailable === 0
   );
+}
+
+function replicasIn({ values }: ReleaseSettings, component: string): number {
+  return Number(values.matching(REPLICAS, component)[0]?.value ?? 1);
 }
 
 function heldDisks(upgrade: Upgrade, inventory: Inventory): readonly Risk[] {
@@ -60,7 +68,11 @@ function heldDisks(upgrade: Upgrade, inventory: Inventory): readonly Risk[] {
   return blocksIn(values).flatMap((block) => {
     const component = componentOf(block);
     const keys = upgrade.changed.filter((key) => altersPods(key, component));
-    if (keys.length === 0 || !old.includes(block) || !surges(settings, component)) return [];
+    const isShared =
+      replicasIn(settings, component) > 1 &&
+      (replicasIn(upgrade.before.read(), component) <= 1 || !old.includes(block)) &&
+      workloadFactsOf(settings, component).kind === 'Deployment';
+    if (!isShared && (keys.length === 0 || !old.includes(block) || !surges(settings, component))) return [];
     if (values.at(component, 'nodeSelector.kubernetes.io/hostname') !== undefined) return [];
     const { around } = inventory.modelOf(namespace);
     const name = values.text(block, 'existingClaim');
@@ -71,6 +83,16 @@ function heldDisks(upgrade: Upgrade, inventory: Inventory): readonly Risk[] {
         ? [{ metadata: {}, spec: { accessModes, storageClassName } } as unknown as PersistentVolumeClaim]
         : around.named<PersistentVolumeClaim>({ kind: 'PersistentVolumeClaim', namespace, name });
     if (!claim?.spec.accessModes?.every((mode) => mode.startsWith('ReadWriteOnce')) || !mayBeAttached(claim, around)) return [];
+    if (isShared)
+      return inValues(
+        upgrade,
+        values.matching(REPLICAS, component).map(({ key }) => key),
+        {
+          reason: 'disk-shared-by-replicas',
+          text: `has several replicas, and the claim in ${block} is ReadWriteOnce. If they share it, a pod on a second node cannot start.`,
+          advice: 'Keep one replica, or use storage with ReadWriteMany',
+        },
+      );
     const text = `replaces pods for ${listed(keys, 2)}, and the claim in ${block} is ReadWriteOnce. In the chart's usual rolling update, the old pod holds that disk, so a new pod on another node hangs.`;
     return inValues(upgrade, keys, { reason: 'disk-blocks-update', text, advice: 'Set the strategy Recreate in the values' });
   });
@@ -87,7 +109,7 @@ function heldPorts(upgrade: Upgrade): readonly Risk[] {
     return inValues(upgrade, keys, {
       reason: 'no-room-for-update',
       text,
-      advice: "Set maxSurge: 0 and maxUnavailable: 1 in the chart's update strategy",
+      advice: `Set maxSurge: 0 and maxUnavailable: 1, usually in ${keyOf(component, 'updateStrategy.rollingUpdate')}`,
     });
   });
 }
@@ -179,4 +201,30 @@ function unknownUsers(upgrade: Upgrade): readonly Risk[] {
   return [
     inValues(upgrade, keys, { reason: 'root-with-run-as-non-root', text, advice: 'Set runAsUser to a user that the image supports' }),
   ];
+}
+
+export function stricterNamespaces({ edits, upgrades }: Facts): readonly Risk[] {
+  return edits.flatMap(({ before, after }) => {
+    if (before === undefined || after?.kind !== 'Namespace') return [];
+    const [from = 0, to = 0] = [before, after].map(({ value }) => Math.max(0, LEVELS.indexOf(String(valueAt(value, ENFORCED)))));
+    // Most charts meet the baseline.
+    const mayViolate = ({ after: release }: Upgrade): boolean =>
+      LEVELS[to] === 'restricted' ||
+      release
+        .read()
+        .values.matching(/(?:host(?:Network|PID|Port|Path)|privileged)$/)
+        .some(({ value }) => value && valueAt(value, ['enabled']) !== false);
+    const others = upgrades
+      .filter((each) => to > from && !each.isDescribed && each.after.namespace === after.name && mayViolate(each))
+      .map((each) => each.after.object);
+    const text = `${titleOf(after)} now enforces the Pod Security level ${LEVELS[to]}. The next pods of ${titlesOf(others)} are rejected unless they meet it.`;
+    return others.length === 0
+      ? []
+      : inObject(after, ENFORCED, {
+          reason: 'pod-security-violated',
+          others,
+          text,
+          advice: 'Test the label with kubectl label --dry-run=server',
+        });
+  });
 }

@@ -3,7 +3,8 @@ import { cached } from '../../../../clients/project/files/listing.ts';
 import type { ChartRelease, ReleaseSettings } from './releases.ts';
 import { blocksAround, keyOf, parentOf, type Values } from './values.ts';
 
-export const CLAIM_KEY = /(?:existing(?:Volume)?Claim(?:Name)?|claimName)$/i;
+export const CLAIM_KEY = /(?:existing(?:Volume)?Claim(?:Name)?|(?<=(?:persist|pvc|volume)[^.]*\.(?:[^.]+\.)?)claimName)$/i;
+export const CRD_SWITCH = /(?:^|\.)(?:(?:install|include|create)CRDs?|crds?\.(?:enabled|create|install))$/i;
 const STORAGE_STEP = /persist|volumeClaim|pvc|^(?:data|audit|wal)?storage(?:Spec)?$/i;
 const CLAIM_FIELD =
   /(?<=persistence|persistentVolume(?:Claim)?|(?:data|audit)Storage)\.enabled$|\.(?:size|storageClass(?:Name)?|(?:resources\.)?requests\.storage)$/;
@@ -12,16 +13,19 @@ const KIND_KEY = /^(?:(?:deployment|controller|workload|persistence)\.)?(?:kind|
 const POD_KEY =
   /^(?:image|resources|(?:extra|additional)?(?:env\w*|args|arguments|volumes|volumeMounts|(?:init)?containers)|command|pod(?:Annotations|Labels)|\w*securityContext|nodeSelector|affinity|tolerations|priorityClassName|\w+Probe|ports\.[^.]+\.(?:host|container)?port)(?:\.|$)/i;
 
-export interface WorkloadFacts {
+interface WorkloadFacts {
   readonly kind?: string | undefined;
   readonly strategy?: string | undefined;
   readonly maxSurge?: string | undefined;
   readonly maxUnavailable?: string | undefined;
+  /** The chart has one strategy for all its components. */
+  readonly sharesStrategy?: true;
 }
 
 /** The defaults of widespread charts, by `CHART.COMPONENT`. They also hold for a subchart of that name. */
 const DEFAULTS: readonly (readonly [RegExp, WorkloadFacts])[] = [
-  [/(?:^|\.)(?:grafana|harbor\.(?:jobservice|registry))$/, { kind: 'Deployment', strategy: 'RollingUpdate' }],
+  [/(?:^|\.)grafana$/, { kind: 'Deployment', strategy: 'RollingUpdate' }],
+  [/(?:^|\.)harbor\.(?:jobservice|registry)$/, { kind: 'Deployment', strategy: 'RollingUpdate', sharesStrategy: true }],
   [/(?:^|\.)traefik$/, { kind: 'Deployment', strategy: 'RollingUpdate', maxSurge: '1', maxUnavailable: '0' }],
   [/(?:^|\.)(?:postgresql|mysql|mariadb|redis|valkey)\.(?:primary|secondary|master|replica|readReplicas)$/, { kind: 'StatefulSet' }],
   [/(?:^|\.)(?:rabbitmq|etcd|zookeeper|tempo|(?:vault|openbao)\.server|loki\.(?:singleBinary|write|backend))$/, { kind: 'StatefulSet' }],
@@ -41,7 +45,7 @@ export function claimBlocksOf(values: Values): readonly ClaimBlock[] {
   );
   const isClaim = (key: string): boolean =>
     key.split('.').some((step) => STORAGE_STEP.test(step)) &&
-    !/\.ephemeral\.|^global\./.test(key) &&
+    !/\.ephemeral\.|WorkVolume|^global\./.test(key) &&
     values.text(key, 'enabled') !== 'false' &&
     !/^(?:emptyDir|hostPath|nfs|configMap|secret)$/.test(values.text(key, 'type') ?? '') &&
     !values.matching(CLAIM_KEY, key).some(({ value }) => value);
@@ -60,7 +64,7 @@ export function componentOf(storageKey: string): string {
 export function workloadFactsOf({ chart, values }: ReleaseSettings, component: string): WorkloadFacts {
   const usual = DEFAULTS.find(([name]) => name.test(keyOf(chart, component)))?.[1] ?? {};
   const strategyAt = (field: string): string | undefined =>
-    [component, parentOf(component)]
+    [usual.sharesStrategy ? parentOf(component) : component]
       .flatMap((block) => ['deploymentStrategy', 'updateStrategy', 'strategy'].map((name) => values.text(block, name, field)))
       .find(Boolean);
   const strategy = strategyAt('type') ?? strategyAt('') ?? usual.strategy;

@@ -185,7 +185,11 @@ export function releasesOfPart(part: Part, project: Project): readonly ChartRele
         const listed = itemsAt(fileLayer(place?.path, project)?.tree, ['dependencies']);
         const entry = listed.find((each) => (stringAt(each, 'alias') ?? stringAt(each, 'name')) === name);
         const own = { tree: valueAt(chart?.values(), prefix), placeOf: (path: Path) => chart?.placeOfValue([...prefix, ...path]) ?? place };
-        return settingsOf(stringAt(entry, 'name') ?? name, stringAt(entry, 'version'), [own]);
+        const shared = {
+          tree: { global: valueAt(chart?.values(), ['global']) ?? {} },
+          placeOf: (path: Path) => chart?.placeOfValue(path) ?? place,
+        };
+        return settingsOf(stringAt(entry, 'name') ?? name, stringAt(entry, 'version'), [own, shared]);
       }),
     }));
 }
@@ -265,13 +269,14 @@ function fileLayer(path: string | undefined, project: Project): Layer | undefine
 function textLayer(text: string, start: () => Place | undefined, { files }: Project): Layer | string {
   const { objects, errors } = readObjects(text);
   if (errors.length > 0 || valueAt(objects[0], ['sops']) !== undefined) return 'text';
+  const document = cached(() => parseYaml(text));
   return {
     tree: objects[0],
     placeOf(path) {
       const place = start();
       if (place === undefined) return undefined;
       const file = files.text(place.path) ?? '';
-      const lines = text.slice(0, (underline(placeOf(parseYaml(text), path), text)?.start ?? 0) + 1).split('\n');
+      const lines = text.slice(0, (underline(placeOf(document(), path), text)?.start ?? 0) + 1).split('\n');
       let end = place.start;
       // Only the keys are searched, because variables may have changed the values.
       for (const key of lines.map((line) => line.trim().replace(/:.*/, ':'))) {
