@@ -120,7 +120,10 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
       ? object
       : { ...object, spec: valueAt(namesakeIn(observed.next, object), ['spec']) };
   const ofPods = effects.flatMap((effect) => ofEffect(effect, shown, fields, observed));
-  const rest = fields.filter((field) => !ofPods.some((each) => each.fields?.includes(field)));
+  // The Deployment that runs for a Rollout has named its template.
+  const isSubstituted = object.kind === 'Rollout' && observed.changes.get(idOf({ ...object, kind: 'Deployment' }))?.fields.length;
+  const named = [...ofPods.flatMap((each) => each.fields ?? []), ...(isSubstituted ? fieldsBelow(fields, 'spec', 'template') : [])];
+  const rest = fields.filter((field) => !named.includes(field));
   const text = `${title} changes ${fieldsText(object, rest)}.${effects.map((effect) => remarkOn(effect, before, object)).find(Boolean) ?? olderRule(object, rest)}`;
   return [...ofPods, ...(rest.length === 0 ? [] : [{ kind: 'changed', reason: 'updated', object, fields: rest, text } as const])];
 }

@@ -190,6 +190,11 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
   ['a mount moves', storing({ mount: 'mountPath: /«data|srv»' }), 'may-fail starts-empty api'],
   ['a script removes the data', storing({ main: 'args: ["«|rm -rf /data/*; »serve"]' }), 'may-fail data-removed api'],
   ['a script removes a lock', storing({ main: 'args: ["«|rm -rf /data/lock; »serve"]' })],
+  [
+    'a shared disk is rejected, and repairs nothing',
+    storing({ spec: '' }).replace('Once', '«Once|Many»'),
+    '!rejected immutable-field data',
+  ],
   ['a mount moves with its setting', storing({ mount: 'mountPath: /«data|srv»', main: 'args: [--dir=/«data|srv»]' })],
   ['a claim becomes an emptyDir', storing({ source: `«${CLAIM}|emptyDir: {}»` }), '!data-deleted starts-empty data'],
   ['an emptyDir becomes a claim', storing({ source: `«emptyDir: {}|${CLAIM}»` })],
@@ -434,7 +439,7 @@ test.each(
   const [files, folder] = TOOLS[name.replace(/ .*/, '')] ?? [CHART, 'templates/'];
   const [file, [old, next]] = [`${folder}all.yaml`, sidesOf(text)];
   const { lines } = await triedChange({ ...files, [file]: old }, { [file]: next });
-  expect(lines.filter((line) => /^(?:!|may-fail|old-configuration|new-need)/.test(line))).toEqual(harms);
+  expect(lines.filter((line) => /^(?:!|may-fail|old-configuration|new-need|repaired)/.test(line))).toEqual(harms);
 });
 
 test.each([

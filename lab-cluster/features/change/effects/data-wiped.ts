@@ -1,5 +1,6 @@
 // Finds the scripts that newly remove a whole folder of data. A condition may guard that, and the simulated volume lacks the real files.
 import type { Path } from '../../../api/shared/schema/field-path.ts';
+import type { ContainerSettings } from '../../../clients/application/container-settings.ts';
 import type { Workload } from '../../../clients/application/workload.ts';
 import { objectNameOf } from '../../try/trial.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
@@ -33,10 +34,16 @@ function removalsOf(workload: Workload, snapshot: Snapshot): readonly Removal[] 
     const program = { workload, placed, snapshot };
     const { variables, words, files } = settingsIn(program);
     return [...words, ...files.values()].flatMap(({ text, path }) =>
-      [...text.matchAll(REMOVAL)].flatMap(([, name = '', folder = variables.get(name)?.text ?? '']) => {
+      [...text.matchAll(REMOVAL)].flatMap(([, name = '', folder = valueIn(text, name, variables)]) => {
         const { claim, mount } = dataPlaceOf(program, folder);
         return claim && (folder === mount?.at || DATA_VARIABLE.test(name)) ? { claim, container: placed.container.name, path } : [];
       }),
     );
   });
+}
+
+/** The script may set the variable itself, to a path or to another variable. */
+function valueIn(script: string, name: string, variables: ContainerSettings['variables']): string {
+  const [, other = name, path] = new RegExp(String.raw`\b${name}="?(?:\$\{?(\w+)(?::-.*?)?\}?|(/[\w./-]+))"?$`, 'm').exec(script) ?? [];
+  return path ?? variables.get(other)?.text ?? '';
 }

@@ -67,7 +67,7 @@ function unstartedUsers(source: KubeObject, sort: 'files' | 'variables', observe
   return programsIn(observed).flatMap(([old, next]) => {
     const { object, path } = next.workload;
     const { cause } = observed.before.rulings.get(idOf(object))?.why ?? {};
-    if (!cause?.name.includes('image') || !deepEqual(valueAt(old.workload.object, path), valueAt(object, path))) return [];
+    if (cause?.name !== 'image-not-pulled' || !deepEqual(valueAt(old.workload.object, path), valueAt(object, path))) return [];
     const earlier = settingsIn(old)[sort];
     return [...settingsIn(next)[sort]].some(([key, each]) => each.source?.object === source && each.text !== earlier.get(key)?.text)
       ? object

@@ -6,6 +6,7 @@ import { isFailing, mistakesIn } from '../watch/comparison.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, isWell, namesakeIn } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
+import { stopsUnit } from './rejected.ts';
 
 export function repairs({ before, after, previous, next, changes, steps, hide }: Observed): readonly Finding[] {
   const repaired = (object: Finding['object'], reason: string, text: string): Finding => {
@@ -28,7 +29,7 @@ export function repairs({ before, after, previous, next, changes, steps, hide }:
     const [old, change] = [namesakeIn(previous, object), changes.get(id)];
     if (told.has(id) || old === undefined || change?.step?.type === 'rejected' || change?.step?.type === 'not applied') return [];
     // What it conflicts with may stay in the cluster.
-    if (change?.fields.length === 0 && steps.some(({ type }) => type === 'left behind')) return [];
+    if (change?.fields.length === 0 && steps.some((step) => step.type === 'left behind' || stopsUnit(step))) return [];
     const remaining = mistakesIn(after, next, object);
     // A name that still leads nowhere only looks less like a typo.
     const isStillOpen = (field: Path): boolean =>

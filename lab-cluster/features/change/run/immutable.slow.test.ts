@@ -72,6 +72,7 @@ const CASES: readonly (readonly [string, string])[] = [
   ['attachRequired', of('storage.k8s.io/v1 CSIDriver', 'spec: {attachRequired: «true|false»}')],
   ['scopes', of('v1 ResourceQuota', 'spec: {hard: {pods: "99"}, «|scopes: [BestEffort]»}')],
   ['addressType', of('discovery.k8s.io/v1 EndpointSlice', 'addressType: «IPv4|FQDN»\nendpoints: []')],
+  ['', volume(`local: {path: /a}, «nodeAffinity: {required: {}}|${onNode('a')}»`)],
   ['scope', definition('«Namespaced|Cluster»', 'v1')],
   ['ersions', definition('Namespaced', '«v1|v2»')],
 ];

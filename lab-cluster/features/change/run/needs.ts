@@ -12,6 +12,7 @@ import { needText, needTitle } from '../../../clients/project/needs/need-text.ts
 import type { Need, StandInManifest } from '../../../clients/project/needs/need-types.ts';
 import { linesOfField, nameKey, objectNameOf, type Written } from '../../try/trial.ts';
 import type { ChangeEffect, Side } from '../change-types.ts';
+import { delivers } from '../watch/custom-kinds.ts';
 import { titlesOf } from '../watch/words.ts';
 
 export type Sides = Readonly<Record<Side, Written>>;
@@ -106,6 +107,12 @@ export function newNeeds({ previous, next }: Sides, effects: readonly ChangeEffe
     const old = known.get(nameKey(need));
     // A new image is named with the pods that it replaces.
     if (first === undefined || kind === 'image' || madeFrom !== undefined || creates(previous, need)) return [];
+    // An operator installs the kinds of its group together.
+    if (
+      kind === 'CustomResourceDefinition' &&
+      previous.release.objects.some((each) => each.apiVersion === first.object.apiVersion && delivers(each) === delivers(first.object))
+    )
+      return [];
     const added = keys.filter((key) => old?.keys?.includes(key) !== true);
     if (old !== undefined && old.madeFrom === undefined && added.length === 0) return [];
     const what = old?.madeFrom

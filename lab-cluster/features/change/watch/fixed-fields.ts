@@ -1,5 +1,6 @@
 // Asks the API server's validation about two manifests as they are written, where the run has only stand-ins or no object at all.
 import { builtInCatalogOf } from '../../../api/catalog.ts';
+import type { FieldError } from '../../../api/shared/errors/field-errors.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
@@ -26,13 +27,24 @@ export function immutableFields(old: KubeObject, next: KubeObject, release: Rele
     (field) => field[0] !== 'metadata' && !mutable?.test(field.join('.')) && !pinned.includes(String(field)),
   );
   if (changed.length === 0) return [];
+  if (next.kind === 'CustomResourceDefinition') return changed.filter((field) => field[1] === 'scope');
   if (next.kind === 'GatewayClass') return changed.filter((field) => field[1] === 'controllerName');
   if (next.kind === 'Service') return changed.filter((field) => isFixedInService(field, old, next));
-  const errors = builtInCatalogOf(release).kindOf(next.apiVersion, next.kind)?.validateUpdate?.(next, old, release) ?? [];
-  const named = errors.flatMap(({ field, detail }) => (saysImmutable(detail) ? field : []));
+  const named = updateErrors(old, next, release).flatMap(({ field, detail }) => (saysImmutable(detail) ? field : []));
   // These errors name no field of the manifest.
   if (next.kind === 'PersistentVolume') return named.length > 0 ? changed : [];
   return changed.filter((field) => named.some((each) => `${field.join('.')}.`.startsWith(`${each}.`)));
+}
+
+function updateErrors(old: KubeObject, next: KubeObject, release: Release): readonly FieldError[] {
+  const kind = builtInCatalogOf(release).kindOf(next.apiVersion, next.kind);
+  try {
+    return kind?.validateUpdate?.(next, old, release) ?? [];
+  } catch (error) {
+    // The rules for an update rely on the required fields of the stored object.
+    if ([old, next].some((each) => kind?.validate?.(each, release).length)) return [];
+    throw error;
+  }
 }
 
 /** Its validation needs the allocated addresses. The server keeps one that the new manifest leaves out. Simplified: without IP families. */

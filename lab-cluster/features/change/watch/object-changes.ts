@@ -122,7 +122,10 @@ function alteredFields(change: Omit<ObjectChange, 'fields'>): readonly Path[] {
   if (before.metadata.uid !== after.metadata.uid) return editedFields(change);
   if (step === undefined) return after.metadata.annotations?.[SUBSTITUTE] === undefined ? [] : editedFields(change);
   if (step.type !== 'updated' && step.type !== 'unchanged') return [];
-  const stored = wholeFields(step.before, step.after);
+  // The server copies serviceAccountName to its older alias.
+  const stored = wholeFields(step.before, step.after).filter(
+    (field, _, all) => field.at(-1) !== 'serviceAccount' || !all.some((each) => each.at(-1) === 'serviceAccountName'),
+  );
   const isAdapted = [before, after].some(({ metadata }) => metadata.annotations?.[STAND_IN] ?? metadata.annotations?.[SUBSTITUTE]);
   // A stand-in can hide a field of the user, or add one.
   return isAdapted && !deepEqual(change.previous, change.next) && change.previous !== undefined ? editedFields(change) : stored;
