@@ -5,6 +5,7 @@ import { documentsOf, entryOf, inputsOf, resourceSetsOf } from '../../../clients
 import { cached } from '../../../clients/project/files/listing.ts';
 import { ancestorsOf, unitKey } from '../../../clients/project/gitops/owner-facts.ts';
 import type { Owner, Part } from '../../../clients/project/project-types.ts';
+import { isBelow } from '../../../clients/rendering/is-below.ts';
 import { failuresOf, hasChangedFiles, isApplied, type Member, membersOf, ownerKey, withReleaseOf } from './members.ts';
 import type { ChartFacts } from './touched-types.ts';
 import { both, type Both, otherSide, type Version } from './versions.ts';
@@ -28,7 +29,14 @@ export function pairUp(versions: Both<Version>): Pairing {
     const isAdopted = side === 'before' && versions.before.project.owners.length === 0;
     const isDormant = (path: string): boolean =>
       !delivered[side].has(path) && delivered[otherSide(side)].has(versions[side].counterpartOf(path));
-    return membersOf(versions[side], (part) => !isAdopted && isDormant(entryOf(part)));
+    // A kustomization that only collects the bases below it, which owners apply through other overlays.
+    const isCollection = (part: Part): boolean =>
+      'rendered' in part &&
+      part.rendered.source.type === 'overlay' &&
+      !versions[side].project.owners.some(({ writtenIn, parts }) => parts.length > 0 && entryOf(writtenIn) === entryOf(part)) &&
+      documentsOf(part).every(({ source }) => isBelow(source, part.rendered.source.path)) &&
+      documentsOf(part).some(({ source }) => delivered[side].has(source) || isDormant(source));
+    return membersOf(versions[side], (part) => !isAdopted && (isDormant(entryOf(part)) || isCollection(part)));
   });
   const isUnreadable = both((side) => unreadableTest(versions[side]));
   const [pairs, unknown]: [Pair[], Member[]] = [[], []];

@@ -68,6 +68,16 @@ test.each<[string, Edits, string]>([
     { 'set.yaml': generating('{list: {elements: [{to: web}]}}', 'to')['set.yaml']?.replace('all', 'all@'), 'web/a.yaml': map('a') },
     'argocd(a)',
   ],
+  [
+    'a base, and not its collection',
+    {
+      ...LOOSE,
+      'apps/kustomization.yaml': 'resources: [x]',
+      'live/kustomization.yaml': 'resources: [../apps/x]\nnamePrefix: b',
+      'root.yaml': fluxText('root', 'live'),
+    },
+    'flux(ba2)',
+  ],
   ['a folder without an owner', { ...OWNED, 'manual/a.yaml': manifest('v1 Pod', 'a@') }, '?a2'],
   ['a folder that a kustomization leaves out', { ...OWNED, ...LOOSE }, ''],
   [

@@ -116,11 +116,14 @@ function distinct(runs: readonly Run[]): readonly (readonly Run[])[] {
 function withoutCopies(runs: readonly Run[]): readonly Run[] {
   const isEnvironment = ({ form, stage, name, application }: Member): boolean =>
     form === 'delivered' || (application.reason !== undefined && (form !== 'plain' || stage >= 0 || folderVariants(name).length > 0));
+  const isDelivered = (pair: Pair): boolean => membersIn(pair).every(({ form }) => form === 'delivered');
   const tried = new Set<Pair>();
   return runs.filter(({ pairs, changedPairs }) => {
     const isNew = changedPairs.some((pair) => !tried.has(pair));
-    for (const pair of changedPairs) tried.add(pair);
-    return isNew || pairs.flatMap(membersIn).some(isEnvironment);
+    // What an owner applies has one cluster, so only further owners can add to its result.
+    const isRepeat = changedPairs.every(isDelivered) && pairs.filter(isDelivered).every((pair) => tried.has(pair));
+    for (const pair of [...changedPairs, ...pairs.filter(isDelivered)]) tried.add(pair);
+    return isNew || (!isRepeat && pairs.flatMap(membersIn).some(isEnvironment));
   });
 }
 
