@@ -42,6 +42,11 @@ export function restrictedPrograms(observed: Observed, earlier: readonly Finding
   });
 }
 
+/** For the values of a remote chart, whose own default may be the same user. */
+export function restrictionsBetween(old: Container, next: Container): readonly Restriction[] {
+  return [lessMemory, readOnlyRoot, fewerCapabilities].flatMap((rule) => rule(old, next) ?? []);
+}
+
 function effective(container: Container, { spec }: Workload): Container {
   return { ...container, securityContext: { ...spec.securityContext, ...container.securityContext } };
 }

@@ -114,6 +114,9 @@ describe('values by convention', () => {
     ['a second replica of a StatefulSet', release(`${DISK}, useStatefulSet: true, replicas: «1|2»`, 'grafana')],
     ['a claim of a token', release('oauth: {groupClaimName: «a|b»}')],
     ['a stricter Namespace', release('') + RESTRICTED, 'pod-security-violated'],
+    ['far less memory', release('resources: {limits: {memory: «4|1»Gi}}'), 'memory-lowered'],
+    ['a read-only root', release('«|securityContext: {readOnlyRootFilesystem: true}»'), 'privilege-lost'],
+    ['a read-only root with a new volume', release('«|securityContext: {readOnlyRootFilesystem: true}, extraVolumeMounts: [{name: tmp}]»')],
     ['a suspended release', release('persistence: {storageClass: «a|b»}', 'wiki', 'suspend: true')],
   ]);
 });

@@ -6,10 +6,12 @@ import type { LabelSelector } from '../../../../api/shared/selectors/label-selec
 import { type Labels, matchesSelector } from '../../../../api/shared/selectors/selector.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { mayBeAttached } from '../../../../clients/application/hazards/storage/claim-facts.ts';
+import { workloadOf } from '../../../../clients/application/workload.ts';
 import { isMap, stringAt, valueAt } from '../../../../clients/kubectl/values.ts';
 import { readDocument } from '../../../../clients/kubectl/yaml-documents.ts';
 import { textsAt } from '../../../../clients/project/needs/survey.ts';
 import { itemsAt } from '../../../../clients/project/release.ts';
+import { restrictionsBetween } from '../../effects/restricted.ts';
 import { both } from '../../touched/versions.ts';
 import { titleOf, titlesOf } from '../../watch/words.ts';
 import type { Inventory } from '../inventory.ts';
@@ -23,6 +25,7 @@ const HOST_PORT = /(?:^|\.)(?:(?:ports\.[^.]+\.)?hostPort(?:\.enabled)?|hostNetw
 const REPLICAS = /^(?:deployment\.)?replica(?:s|Count)$/;
 const ENFORCED = ['metadata', 'labels', 'pod-security.kubernetes.io/enforce'];
 const LEVELS = ['privileged', 'baseline', 'restricted'];
+const LIMITED = /(?:^|\.)(?:resources\.limits\.memory$|(?:containerS|s)ecurityContext\..*)/;
 const TERMS = 'nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms';
 /** Almost every node has the same value. */
 const USUAL_LABEL = /kubernetes\.io\/(?:os|arch)$/;
@@ -34,6 +37,7 @@ export function podValues({ upgrades, after }: Facts): readonly Risk[] {
       : [...heldDisks(upgrade, after), ...heldPorts(upgrade), ...invalidShapes(upgrade, after)]),
     ...narrowedNodes(upgrade),
     ...unknownUsers(upgrade),
+    ...restrictedContainers(upgrade, after),
   ]);
 }
 
@@ -201,6 +205,39 @@ function unknownUsers(upgrade: Upgrade): readonly Risk[] {
   return [
     inValues(upgrade, keys, { reason: 'root-with-run-as-non-root', text, advice: 'Set runAsUser to a user that the image supports' }),
   ];
+}
+
+function restrictedContainers(upgrade: Upgrade, inventory: Inventory): readonly Risk[] {
+  const { changed } = upgrade;
+  const limited = changed.filter(
+    (key) => LIMITED.test(key) && !upgrade.before.read().values.isOff(key) && !upgrade.after.read().values.isOff(key),
+  );
+  const found = [...new Set(limited.map((key) => key.replace(LIMITED, '')))].flatMap((holder) => {
+    const { before, after } = both((side) => {
+      const { values } = upgrade[side].read();
+      const own = values.at(holder, 'containerSecurityContext') ?? values.at(holder, 'securityContext');
+      const isNonRoot = values.matching(/\.runAs(?:User|NonRoot)$/).some(({ value }) => value);
+      const securityContext = { ...(isNonRoot && { runAsNonRoot: true }), ...(isMap(own) && own) };
+      const containers = [{ name: 'main', image: 'main', resources: values.at(holder, 'resources'), securityContext }];
+      const pod = inventory.stored({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'pod' }, spec: { containers } });
+      const container = pod && values.at(holder) !== undefined ? workloadOf(pod)?.containers[0]?.container : undefined;
+      const volumeMounts = values.matching(/(?:Mounts|persistence)\.[^.]+$/).map(({ key }) => ({ name: key, mountPath: key }));
+      return container && { ...container, volumeMounts };
+    });
+    if (before === undefined || after === undefined || changed.some((key) => key.startsWith(keyOf(holder, 'image')))) return [];
+    return restrictionsBetween(before, after).flatMap((each) => {
+      const key = limited.find((one) => one.replace(LIMITED, '') === holder && one.includes(String(each.field.at(-1))));
+      return key === undefined ? [] : { ...each, key };
+    });
+  });
+  return [...new Map(found.map((each) => [each.text, each])).values()].map(({ reason, text }) => {
+    const keys = found.filter((each) => each.text === text).map(({ key }) => key);
+    return inValues(upgrade, keys, {
+      reason,
+      text: `changes ${listed(keys, 2)}. If the chart follows that, its pods ${text}.`,
+      advice: '',
+    });
+  });
 }
 
 export function stricterNamespaces({ edits, upgrades }: Facts): readonly Risk[] {
