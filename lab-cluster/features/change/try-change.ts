@@ -26,7 +26,7 @@ const NOTHING: Watched = { effects: [], notJudged: [], sharedMistakes: 0, assump
 const PARTIAL = 'What the previous version fails to render counts as new. Your cluster may have it from an earlier version.';
 
 export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
-  const { touched, assumptions } = await withRemoteCharts(touchedBy(request.previous, request.next), request);
+  const { touched, amended } = await withRemoteCharts(touchedBy(request.previous, request.next), request);
   if (touched.errors.length > 0) return { type: 'refused', errors: touched.errors.map((error) => `error: ${error}`) };
   const environments: EnvironmentReport[] = [];
   for (const environment of touched.environments) {
@@ -34,7 +34,7 @@ export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
     if (typeof tried === 'string') return { type: 'refused', errors: [tried] };
     const whole = withOwnerEffects(withRemoteEffects(tried, environment.wholes, request), environment, request);
     const noted = withChartNotes(whole, environment.pairs, environments, request);
-    const report = { ...noted, outcome: outcomeOf([noted]), assumptions: [...noted.assumptions, ...assumptions] };
+    const report = { ...amended(noted), outcome: outcomeOf([noted]) };
     request.onReport?.(report);
     environments.push(report);
   }

@@ -48,8 +48,9 @@ const DELETED = '!data-deleted claim-deleted pages';
 
 test.each(Object.entries({ fromRepository, fromRegistry, withArgo }))('runs both versions of the changed release: %s', async (_, files) => {
   const { promised, requests } = host();
-  const { lines, notJudged } = await triedChange(files('1.0.0'), files('2.0.0'), { download: promised });
+  const { lines, notJudged, effects } = await triedChange(files('1.0.0'), files('2.0.0'), { download: promised });
   expect([lines[0], notJudged]).toEqual([DELETED, []]);
+  expect(Object.keys(files(''))).toContain(effects[0]?.place?.file);
   expect(requests.filter(({ url }) => url.includes('1.1.0'))).toEqual([]);
 });
 

@@ -3,9 +3,10 @@ import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { loadHelm } from '../../../clients/helm/load-helm.ts';
 import { downloadKey } from '../../../clients/project/gitops/downloaded-chart.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
-import type { ChangeRequest, ChangeSide } from '../change-types.ts';
+import type { ChangeRequest, ChangeSide, EnvironmentReport, SideLine } from '../change-types.ts';
 import { touchedBy } from '../touched/touched.ts';
-import type { Touched } from '../touched/touched-types.ts';
+import type { Touched, Unjudged } from '../touched/touched-types.ts';
+import { lineOf } from '../touched/unjudged/comparison.ts';
 import { both, type Both, type SideName, SIDES } from '../touched/versions.ts';
 import { shortened } from '../watch/words.ts';
 import { inventoriesOf } from './facts.ts';
@@ -16,13 +17,14 @@ interface Wish {
   readonly key: string;
   readonly title: string;
   readonly root: string;
+  readonly place: Unjudged['place'];
   readonly address: ChartAddress;
 }
 
 interface Completed {
   readonly touched: Touched;
-  /** Whole sentences. */
-  readonly assumptions: readonly string[];
+  /** Says which version a range has got. An archive is no file of the user, so its places lead to the release. */
+  readonly amended: (report: EnvironmentReport) => EnvironmentReport;
 }
 
 export async function withRemoteCharts(touched: Touched, request: ChangeRequest): Promise<Completed> {
@@ -34,7 +36,7 @@ export async function withRemoteCharts(touched: Touched, request: ChangeRequest)
         touched,
         releases.flat().map(({ title }) => [title, 'To try it, add --allow-downloads.']),
       ),
-      assumptions: [],
+      amended: (report) => report,
     };
   await request.progress('downloading the charts');
   const addresses = [...new Map(releases.flat().map(({ address }) => [JSON.stringify(address), address])).values()];
@@ -44,10 +46,12 @@ export async function withRemoteCharts(touched: Touched, request: ChangeRequest)
   const results = step.value;
   const failures: [string, string][] = [];
   const found = releases.flatMap((wishes) => {
+    const folder = releases.findIndex(([other]) => other?.key === wishes[0]?.key);
     const archives = wishes.flatMap((wish) => {
       const index = addresses.findIndex((each) => deepEqual(each, wish.address));
       const result = results[index] ?? '';
-      if (typeof result !== 'string') return { ...wish, ...result, path: `${wish.root}/.kubelab/downloads/${index}/${result.fileName}` };
+      if (typeof result !== 'string')
+        return { ...wish, ...result, path: `${wish.root}/.kubelab/downloads/${folder}-${index}/${result.fileName}` };
       failures.push([wish.title, `It was not downloaded: ${shortened(result)}`]);
       return [];
     });
@@ -63,12 +67,27 @@ export async function withRemoteCharts(touched: Touched, request: ChangeRequest)
     files: withUnlisted(given.files, archives),
   });
   const again = found.length === 0 ? touched : touchedBy(completed(request.previous, 'before'), completed(request.next, 'after'));
-  const ranges = found.filter(({ address, version }) => address.version.replace(/^v/, '') !== version.replace(/^v/, ''));
+  return { touched: withRemarks(again, failures), amended: (report) => withArchivesExplained(report, found, request) };
+}
+
+function withArchivesExplained(
+  report: EnvironmentReport,
+  found: readonly (Wish & { readonly path: string; readonly version: string })[],
+  { showPath }: ChangeRequest,
+): EnvironmentReport {
+  const moved = <Item extends { readonly place?: SideLine | undefined }>(item: Item): Item => {
+    const { place } = found.findLast(({ path }) => item.place?.file.startsWith(showPath(path, item.place.side))) ?? {};
+    const side = place?.side === 'before' ? 'previous' : 'next';
+    return place === undefined ? item : { ...item, place: { file: showPath(place.path, side), line: place.line, side } };
+  };
+  const ranges = found
+    .filter(({ address, version }) => address.version.replace(/^v/, '') !== version.replace(/^v/, ''))
+    .map(({ title, version }) => `${title} has version ${version} of its chart, today's newest in its range.`);
   return {
-    touched: withRemarks(again, failures),
-    assumptions: [
-      ...new Set(ranges.map(({ title, version }) => `${title} has version ${version} of its chart, today's newest in its range.`)),
-    ],
+    ...report,
+    effects: report.effects.map(moved),
+    notJudged: report.notJudged.map(moved),
+    assumptions: [...report.assumptions, ...new Set(ranges)],
   };
 }
 
@@ -82,7 +101,16 @@ function wishesIn({ environments, unrun, unjudged }: Touched): readonly (readonl
       return (
         owner &&
         source &&
-        address && { side, title, address, key: downloadKey(owner.object, source), root: whole.versions[side].project.root }
+        address && {
+          side,
+          title,
+          address,
+          key: downloadKey(owner.object, source),
+          root: whole.versions[side].project.root,
+          place:
+            unjudged.find((each) => each.release === title && each.place?.path === owner.object.file.path)?.place ??
+            lineOf(whole.versions[side], owner.object.placeOf('kind')),
+        }
       );
     };
     const named = both((side) => sides[side].releases.filter(({ title }) => unjudged.some(({ release }) => release === title)));

@@ -157,7 +157,9 @@ function narrowedNodes(upgrade: Upgrade): readonly Risk[] {
       const isKept = deepEqual(upgrade.before.read().values.at(key), labels);
       if (!isMap(labels) || terms.after.length === 0 || (isKept && deepEqual(terms.before, terms.after))) return [];
       const lists = terms.after.map((term) =>
-        itemsAt(term, ['matchExpressions']).filter((each) => Array.isArray(valueAt(each, ['values']) ?? [])),
+        itemsAt(term, ['matchExpressions'])
+          .filter(isMap)
+          .map((each): unknown => ({ ...each, values: itemsAt(each, ['values']) })),
       );
       const isSet = (expression: unknown): boolean => (stringAt(expression, 'key') ?? '') in labels;
       const fits = (list: readonly unknown[]): boolean =>

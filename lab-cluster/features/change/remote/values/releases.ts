@@ -113,6 +113,7 @@ function fluxSettings(owner: Owner, home: string, project: Project, find: Find):
   ]);
   const address = (): ChartAddress | undefined => {
     const source = valueAt(spec, ['sourceRef']);
+    if (settings.unknown !== '' || object.list('spec', 'postRenderers').length > 0) return undefined;
     // A digest wins over the tag, and `valuesFiles` are inside the chart.
     if ((valueAt(ref, ['digest']) ?? valueAt(spec, ['valuesFiles'])) !== undefined) return undefined;
     if (kind === 'OCIRepository')
