@@ -106,6 +106,7 @@ describe('values by convention', () => {
     ['no surge with a host port', release(`kind: DaemonSet, ports: {web: {hostPort: 80}}, ${IMAGE}`)],
     ['an affinity against the nodeSelector', release(affinity('pool', 'b')), 'no-node-fits'],
     ['an affinity beside the nodeSelector', release(affinity('group', 'b')), 'no-node-fits'],
+    ['an affinity without values', release(affinity('pool', 'a').replace('[a]', 'null')), 'no-node-fits'],
     ['an affinity like the nodeSelector', release(affinity('pool', 'a'))],
     ['runAsNonRoot alone', release('«|securityContext: {runAsNonRoot: true}»'), 'root-with-run-as-non-root'],
     ['runAsNonRoot with a user', release('podSecurityContext: {runAsUser: 1}, «|securityContext: {runAsNonRoot: true}»')],

@@ -128,7 +128,9 @@ function fold<Item extends Pick<NotJudged, 'place'>>(all: readonly Occurrence<It
 }
 
 function comparedText({ from, environments }: Comparison): string {
-  const releases = [...new Set(environments.map((each) => releaseTitle(chosenRelease(each))))];
+  const releases = [
+    ...new Set(environments.filter(({ applications }) => applications.length > 0).map((each) => releaseTitle(chosenRelease(each)))),
+  ];
   const cluster = releases.length === 0 ? '. No cluster was started' : `, on simulated ${listed(releases)}`;
   return `Compared with ${baselineText(from)}${cluster}.`;
 }

@@ -55,23 +55,27 @@ function ofValues(lost: KubeObject, facts: Facts): readonly Risk[] {
   });
   const others = users.slice(1).map(({ release }) => release.object);
   const more = others.length === 0 ? '' : ` The values of ${titlesOf(others)} name it too.`;
-  return users
-    .slice(0, 1)
-    .map(({ release, key }) =>
-      inValues({ after: release }, [key], {
-        reason: 'reference-lost',
-        others: [objectNameOf(lost), ...others],
-        text: `still names ${titleOf(lost)} in ${key}, and this change removes it.${more}`,
-        advice: ADVICE,
-      }),
-    );
+  return users.slice(0, 1).map(({ release, key }) =>
+    inValues({ after: release }, [key], {
+      reason: 'reference-lost',
+      others: [objectNameOf(lost), ...others],
+      text: `still names ${titleOf(lost)} in ${key}, and this change removes it.${more}`,
+      advice: ADVICE,
+    }),
+  );
 }
 
 function ofObjects(losses: readonly Loss[], facts: Facts): readonly Risk[] {
   return losses.flatMap(({ before, after }) => {
     const users = facts.after.mentioning(before.metadata.name).flatMap((entry) => {
       const object = facts.after.stored(entry.value);
-      if (object === undefined || (kindKeyOf(object) === object.kind && !/^Ingress$|Route$/.test(object.kind))) return [];
+      // A monitor selects by labels, which another Service may have.
+      if (
+        object === undefined ||
+        object.kind.endsWith('Monitor') ||
+        (kindKeyOf(object) === object.kind && !/^Ingress$|Route$/.test(object.kind))
+      )
+        return [];
       const wholeWith = (target: KubeObject | undefined): readonly Link[] =>
         target === undefined
           ? []

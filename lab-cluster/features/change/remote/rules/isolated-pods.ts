@@ -94,7 +94,7 @@ function unknownPods(namespace: string, networks: Both<Network>, facts: Facts): 
       .map(({ object }) => object),
     ...facts.before.modelOf(namespace).around.ofKind(DATABASES).map(objectNameOf),
   ];
-  const text = `${titleOf(policy)} now limits the ${listed(directions).toLowerCase()} of every pod in ${namespace}, including those of ${titlesOf(others)}. They lose each connection that no rule allows, and the files show neither their labels nor their connections.`;
+  const text = `With ${titleOf(policy)}, the policies now limit the ${listed(directions).toLowerCase()} of every pod in ${namespace}, including those of ${titlesOf(others)}. They lose each connection that no rule allows, and the files show neither their labels nor their connections.`;
   return others.length === 0
     ? []
     : [

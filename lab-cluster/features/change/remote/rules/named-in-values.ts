@@ -133,7 +133,7 @@ function staleTarget({ before, after, changed = [] }: User, key: string, target:
     kind: 'old-configuration',
     reason: 'read-at-start',
     others: [after.object],
-    text: `${titleOf(target)} changes ${fieldsText(next.value, fields)}. ${after.title} names it in ${key}, and nothing restarts its pods. They keep the old settings, unless their program reloads them.`,
+    text: `${titleOf(target)} changes ${fieldsText(next.value, fields)}. ${after.title} names it in ${key}, and nothing in its values restarts its pods. They keep the old settings, unless their program reloads them.`,
     advice: 'Run kubectl rollout restart afterwards, or let Reloader do it',
   });
 }

@@ -2,7 +2,7 @@
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { isMap, stringAt } from '../../../../clients/kubectl/values.ts';
 
-export interface Value {
+interface Value {
   readonly key: string;
   readonly path: Path;
   readonly value: unknown;
