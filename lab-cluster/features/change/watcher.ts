@@ -37,7 +37,6 @@ import { operatorData } from './effects/operator-data.ts';
 import { randomValues } from './effects/random-value.ts';
 import { rejections } from './effects/rejected.ts';
 import { removedObjects } from './effects/removed.ts';
-import { fixedFieldsOfInvalid } from './effects/fixed-fields.ts';
 import { repairs } from './effects/repaired.ts';
 import { restrictedPrograms } from './effects/restricted.ts';
 import { downtime } from './effects/unavailable.ts';
@@ -64,7 +63,6 @@ const RULES = [
   wipedData,
   operatorData,
   uninstalledReleases,
-  fixedFieldsOfInvalid,
   rejections,
   possibleRejections,
   takenHostPorts,

@@ -44,7 +44,7 @@ export function candidatesOf(reading: Reading, seeds: readonly Seed[]): readonly
   return seeds.flatMap((seed) => (isContained(seed) ? [] : (found.get(seed) ?? [])));
 }
 
-/** No kustomization lists the first Application. It applies what would stand alone without it, and no other root is left beside it. */
+/** No kustomization lists the first owner. It is Argo CD's, or applies what would stand alone, and no other root is beside it. */
 function isAppliedByHand(
   { files, config }: Reading,
   { path, source }: Seed,
@@ -60,7 +60,7 @@ function isAppliedByHand(
   const isCovered = ({ seed }: Candidate): boolean =>
     delivered.has(seed.source === undefined ? seed.path : entryFileOf(seed.source, files));
   return (
-    others.some(isCovered) &&
+    (others.some(isCovered) || /^kind: Application/m.test(files.text(path) ?? '')) &&
     others.every((each) => each.children.length === 0 || isCovered(each)) &&
     !foldersAbove(path).some(isCommentedOut)
   );

@@ -87,6 +87,12 @@ describe('Argo CD', () => {
       'b left behind (protected), c deleted',
     ],
     ['leaves a confirmation to the user', app(a + option('b', 'Prune=confirm')), app(a), 'b not judged (Prune=confirm)'],
+    [
+      "does not wait for an operator's finalizer",
+      app(boatDefinition('example.com') + boat.replace('metadata:', 'metadata:\n  finalizers: [example.com/dock]')),
+      app(boatDefinition('example.com') + wave('c', 1)),
+      'ferry deleted, c created',
+    ],
     ['prunes no CRD', app(a + boatDefinition('example.com')), app(a), 'boats.example.com left behind (crds)'],
     ['does not prune everything', app(chart(a)), app(chart('')), 'a left behind (emptied)'],
     [

@@ -1,8 +1,10 @@
 // Carries out the waves of a unit, until one fails.
+import { groupOf } from '../../../api/custom/catalog-for.ts';
+import { isServedGroup } from '../../../api/registry.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { readinessOf, type WaitGoal } from '../../kubectl/kstatus.ts';
 import type { ApplyTarget } from '../../kubectl/apply-object.ts';
-import { valueAt } from '../../kubectl/values.ts';
+import { stringAt, valueAt } from '../../kubectl/values.ts';
 import { isTarget, type Item } from './items.ts';
 import { prune, type Pruning } from './prune-item.ts';
 import type { UnitRun } from './unit-run.ts';
@@ -79,9 +81,14 @@ async function dryRun(run: UnitRun, items: readonly Item[]): Promise<ReadonlyMap
   return new Map();
 }
 
+/** Its controller, such as that of Applications, would remove the finalizer, but is not simulated. */
+function hasOwnFinalizer({ sent }: Item): boolean {
+  return valueAt(sent, ['metadata', 'finalizers', 0]) !== undefined && !isServedGroup(groupOf(stringAt(sent, 'apiVersion') ?? ''));
+}
+
 async function awaitDeletions(run: UnitRun, deleted: ReadonlyMap<Item, ApplyTarget | undefined>): Promise<void> {
   for (const [item, target] of deleted)
-    if (target !== undefined && !run.hasFailed && !(await run.writer.untilGone(target, run.timeoutMs)))
+    if (target !== undefined && !hasOwnFinalizer(item) && !run.hasFailed && !(await run.writer.untilGone(target, run.timeoutMs)))
       run.reject(item, 'the tool waits for its deletion, but a finalizer holds it', await run.writer.read(target));
 }
 

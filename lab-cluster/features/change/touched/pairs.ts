@@ -1,10 +1,10 @@
 // Finds the old version of each member, also after it was renamed or moved.
 import { grouped } from '../../../clients/application/surroundings.ts';
 import { readObjects } from '../../../clients/kubectl/read-objects.ts';
-import { documentsOf, entryOf, inputsOf, resourceSetsOf } from '../../../clients/project/applications/heads.ts';
+import { documentsOf, entryOf, headsOf, inputsOf, resourceSetsOf } from '../../../clients/project/applications/heads.ts';
 import { cached } from '../../../clients/project/files/listing.ts';
 import { ancestorsOf, unitKey } from '../../../clients/project/gitops/owner-facts.ts';
-import type { Owner, Part } from '../../../clients/project/project-types.ts';
+import type { Owner, Part, ProjectApplication } from '../../../clients/project/project-types.ts';
 import { isBelow } from '../../../clients/rendering/is-below.ts';
 import { failuresOf, hasChangedFiles, isApplied, type Member, membersOf, ownerKey, withReleaseOf } from './members.ts';
 import type { ChartFacts } from './touched-types.ts';
@@ -29,14 +29,8 @@ export function pairUp(versions: Both<Version>): Pairing {
     const isAdopted = side === 'before' && versions.before.project.owners.length === 0;
     const isDormant = (path: string): boolean =>
       !delivered[side].has(path) && delivered[otherSide(side)].has(versions[side].counterpartOf(path));
-    // A kustomization that only collects the bases below it, which owners apply through other overlays.
-    const isCollection = (part: Part): boolean =>
-      'rendered' in part &&
-      part.rendered.source.type === 'overlay' &&
-      !versions[side].project.owners.some(({ writtenIn, parts }) => parts.length > 0 && entryOf(writtenIn) === entryOf(part)) &&
-      documentsOf(part).every(({ source }) => isBelow(source, part.rendered.source.path)) &&
-      documentsOf(part).some(({ source }) => delivered[side].has(source) || isDormant(source));
-    return membersOf(versions[side], (part) => !isAdopted && (isDormant(entryOf(part)) || isCollection(part)));
+    const isOwned = (path: string): boolean => delivered[side].has(path) || isDormant(path);
+    return membersOf(versions[side], (part) => !isAdopted && (isDormant(entryOf(part)) || isSpare(part, versions[side], isOwned)));
   });
   const isUnreadable = both((side) => unreadableTest(versions[side]));
   const [pairs, unknown]: [Pair[], Member[]] = [[], []];
@@ -49,6 +43,21 @@ export function pairUp(versions: Both<Version>): Pairing {
     else if (first.form === 'delivered' || first.form === 'values' || hasChangedFiles(first)) pairs.push(pair);
   }
   return { pairs, unknown };
+}
+
+/** A kustomization without an owner that only collects bases which owners apply, or only repeats their changed settings. */
+function isSpare(part: Part, { project: { owners }, hasChanged }: Version, isOwned: (path: string) => boolean): boolean {
+  if (!('rendered' in part) || part.rendered.source.type !== 'overlay' || owners.length === 0) return false;
+  if (owners.some(({ writtenIn, parts }) => parts.length > 0 && entryOf(writtenIn) === entryOf(part))) return false;
+  const sources = documentsOf(part).map(({ source }) => source);
+  if (sources.some(isOwned)) return sources.every((source) => isBelow(source, part.rendered.source.path));
+  const edited = inputsOf(part).filter(hasChanged);
+  return edited.length > 0 && edited.every(isOwned) && !headsOf(part).some(({ isWorkload }) => isWorkload);
+}
+
+/** No kustomization and no other owner applies its root, so only the reader's guess can switch it off. */
+function hasLooseRoot({ owner }: ProjectApplication): boolean {
+  return 'text' in (ancestorsOf(owner).at(-1)?.writtenIn ?? {});
 }
 
 /** What leaves the files may now come from a remote base or a plugin. */
@@ -95,9 +104,12 @@ function matched(members: Both<readonly Member[]>): readonly Pair[] {
   const isSameCluster = (old: Member, next: Member): boolean =>
     isSameStage(old, next) &&
     old.variants.every((mine) => next.variants.every(({ choice, option }) => choice !== mine.choice || option === mine.option));
+  const entryPointOf = ({ version, application }: Member): string => version.nameOf(application.entryPoint ?? '');
   // An application that is switched on or off is new or removed. Only the reader's guess about the others can change.
   const isSwitchedAlike = (old: Member, next: Member): boolean =>
-    old.form !== 'delivered' || isApplied(old.application) === isApplied(next.application);
+    old.form !== 'delivered' ||
+    isApplied(old.application) === isApplied(next.application) ||
+    (hasLooseRoot(old.application) && hasLooseRoot(next.application) && entryPointOf(old) === entryPointOf(next));
   match(({ key, application: { entryPoint }, version }) => [`${key} ${entryPoint && version.nameOf(entryPoint)}`], isSwitchedAlike);
   match(({ key }) => [key], isSwitchedAlike);
   for (const fits of [isSameCluster, isSameStage, mayBeOne]) match(signsOf, fits);
@@ -116,7 +128,8 @@ function signsOf({ objects, application: { owner, parts }, version }: Member): r
 /** Whether `version` lacks a member of the other side only because its owner, or one above it, is broken or remote there. */
 function unreadableTest(version: Version): (member: Member) => boolean {
   const { owners, applications } = version.project;
-  const known = new Map(owners.map((owner) => [ownerKey(version, owner), owner]));
+  const broken = applications.flatMap((each) => (hasLooseRoot(each) && failuresOf(each).length > 0 ? (each.owner ?? []) : []));
+  const known = new Map([...broken, ...owners].map((owner) => [ownerKey(version, owner), owner]));
   const tops = new Map(applications.flatMap(({ parts }) => parts.map((part) => [entryOf(part), part] as const)));
   const isBroken = cached((part: Part): boolean =>
     'text' in part ? documentsOf(part).some(({ text }) => readObjects(text).errors.length > 0) : failuresOf({ parts: [part] }).length > 0,

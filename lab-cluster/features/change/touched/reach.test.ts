@@ -1,6 +1,6 @@
 // Tests that a changed manifest reaches the simulation with its tool, however the repository leads to it.
 import { expect, test } from 'vitest';
-import { argoText, fluxText } from '../../../testing/fixtures/project-files.ts';
+import { argoText, chartFiles, fluxText } from '../../../testing/fixtures/project-files.ts';
 import { claim, manifest, triedChange, web } from '../testing.ts';
 import { type Edits, environmentLines, touchedWith } from './testing.ts';
 
@@ -78,6 +78,21 @@ test.each<[string, Edits, string]>([
     },
     'flux(ba2)',
   ],
+  [
+    'an ApplicationSet that nothing lists',
+    { ...generating('{list: {elements: [{to: web}]}}', 'to'), 'kustomization.yaml': 'resources: []' },
+    'argocd(a2)',
+  ],
+  [
+    'values, and not a spare copy of them',
+    {
+      ...chartFiles('web', map('{{ .Values.id }}')),
+      'root.yaml': argoText('a', { path: 'web', helm: { valueFiles: ['../own/v.yaml'] } }),
+      'own/v.yaml': 'id: a@',
+      'own/kustomization.yaml': 'configMapGenerator: [{name: v, files: [v.yaml]}]',
+    },
+    'argocd(a2)',
+  ],
   ['a folder without an owner', { ...OWNED, 'manual/a.yaml': manifest('v1 Pod', 'a@') }, '?a2'],
   ['a folder that a kustomization leaves out', { ...OWNED, ...LOOSE }, ''],
   [
@@ -135,7 +150,15 @@ test('does not fail for a claim that a new remote base may have', async () => {
   expect(tried).toMatchObject({ outcome: 'not-judged', lines: ['data-deleted claim-deleted data'] });
 });
 
-test('warns of a new type for a Secret that an operator may have completed', async () => {
-  const typed = (type: string): Edits => ({ 'a.yaml': manifest('v1 Secret', 'login', `type: ${type}`) });
-  expect((await triedChange(typed('kubernetes.io/basic-auth'), typed('Opaque'))).lines).toContain('may-fail immutable-field login');
+test('deletes nothing if the folder of a root that is applied by hand no longer builds', async () => {
+  const old = {
+    'argo/kustomization.yaml': 'resources: []',
+    'argo/root.yaml': argoText('root', { path: 'argo/apps' }),
+    'argo/apps/kustomization.yaml': 'resources: [team.yaml]',
+    'argo/apps/team.yaml': argoText('team', { path: 'team' }),
+    'team/web.yaml': argoText('web', { path: 'web' }),
+    'web/a.yaml': claim('data'),
+  };
+  const { effects } = await triedChange(old, { 'argo/apps/kustomization.yaml': 'resources: [team.yaml, none.yaml]' });
+  expect(effects).toMatchObject([{ kind: 'fails-now', place: { file: 'argo/apps/kustomization.yaml' } }]);
 });
