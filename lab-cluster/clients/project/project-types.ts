@@ -28,6 +28,8 @@ export interface ProjectRequest extends ReleaseChoice {
   readonly project?: string | undefined;
   /** `project` is the folder of a shared link, so nothing outside it is read. */
   readonly isSealed?: true | undefined;
+  /** Whether Git tracks a real path. A link in a named chart may lead to such a file, because it has the same authors. */
+  readonly isTracked?: ((path: string) => boolean) | undefined;
   /** The top of a repository without `.git` is searched up to this folder. */
   readonly workingFolder?: string | undefined;
   /** In place of the config's: the names or paths of the alternatives to choose. */

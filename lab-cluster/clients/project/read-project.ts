@@ -160,7 +160,8 @@ function search(shared: Shared, named: string): { readonly reading: Reading; rea
   // In a project, the editor has found the values files, and they may be links.
   const chosen = [named, ...(chart?.valueFiles ?? []).filter((file) => project === undefined || !isBelow(file, project))];
   const isConfined = isSealed && open !== undefined && sourceOf(named, all)?.type !== 'chart';
-  const files = projectFiles(isConfined ? sealedFiles(all, open) : all, boundary, chosen);
+  const isTracked = request.isTracked && sourceOf(named, all)?.type === 'chart' ? request.isTracked : undefined;
+  const files = projectFiles(isConfined ? sealedFiles(all, open) : all, boundary, chosen, isTracked);
   const links = new Set<string>();
   const isIgnored = ignoreTest(root, config.exclude);
   const isExcluded = isIgnored(named) ? () => false : isIgnored;
@@ -169,7 +170,7 @@ function search(shared: Shared, named: string): { readonly reading: Reading; rea
       boundary: isBelow(folder, boundary) ? boundary : root,
       isExcluded,
     });
-    if (folder === named) for (const link of linksOut) links.add(link);
+    if (folder === named) for (const link of linksOut) if (!isTracked?.(all.realPath?.(link) ?? link)) links.add(link);
     for (const each of folders) shared.folders.push(each);
     const found = paths.filter((path) => MANIFEST_NAME.test(path) || path.endsWith('/Kustomization'));
     let size = 0;

@@ -9,7 +9,12 @@ export interface ProjectFiles extends SourceFiles {
 }
 
 /** A link in `project` must stay inside it. A link elsewhere, as in a base, must stay in its own folder. The user has named `chosen`. */
-export function projectFiles(files: SourceFiles, project: string, chosen: readonly string[]): ProjectFiles {
+export function projectFiles(
+  files: SourceFiles,
+  project: string,
+  chosen: readonly string[],
+  isAllowed?: (target: string) => boolean,
+): ProjectFiles {
   const linksOut = new Set<string>();
   const known = new Map<string, string | undefined>();
   const realPath = (path: string): string | undefined => {
@@ -20,7 +25,7 @@ export function projectFiles(files: SourceFiles, project: string, chosen: readon
     if (isBelow(project, path) || chosen.includes(path) || !path.includes('/')) return false;
     const folder = isBelow(path, project) ? project : folderOf(path);
     const real = realPath(path);
-    return (real !== undefined && !isBelow(real, realPath(folder) ?? folder)) || leadsOut(folder);
+    return (real !== undefined && !isBelow(real, realPath(folder) ?? folder) && !isAllowed?.(real)) || leadsOut(folder);
   };
   const read = <T>(path: string, content: () => T | undefined): T | undefined => {
     if (!leadsOut(path)) return content();

@@ -1,4 +1,5 @@
 // Tests `kubelab try --from` and `kubelab test --from` on small Git repositories.
+import { symlinkSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { flowClaim, flowManifest, flowWorkload } from '../../clients/project/needs/testing.ts';
 import { GitRepository, type RepositoryFiles } from '../../testing/fixtures/git-repository.ts';
@@ -34,6 +35,16 @@ test('each version has its own values, and an intended deletion can be accepted'
   expect(failed).toMatch(/^1 Data deleted\n.*archive\.yaml:\d+ \(old\)[^]*Applied with Helm 4[^]*Compared with main at \w{8}/);
   expect(await kubelab(`${command} ${/--ignore \S+/.exec(failed)?.[0]} --tool helm3`)).toMatch(/^0 [^]*\[accepted\][^]*Helm 3/);
   expect(await kubelab('test shop --from main --values prod.yaml --only upgrade')).toMatch(/^1 [^]*archive[^]*previous version is main at/);
+});
+
+test.skipIf(process.platform === 'win32').each([
+  ['prod.yaml', /^0 /],
+  ['.env', /^1 .*link out of its folder/],
+  ['.git/config', /^1 .*link out of its folder/],
+])('a link out of a chart is followed only if Git tracks its target: %s', async (target, expected) => {
+  enter({ ...CHART, '.gitignore': '.env' }).write({ '.env': 'A=b' });
+  symlinkSync(`../${target}`, 'shop/README.md');
+  expect(await kubelab('try shop --from main')).toMatch(expected);
 });
 
 test('a folder may be a copy of the whole repository, and lie inside it', async () => {

@@ -42,13 +42,14 @@ async function compare(args: TryArguments, output: Output): Promise<Comparison |
   progress('reading both versions');
   const versions = versionsOf(args);
   const download = commandDownload(args.downloads, output);
-  const complete = async (side: ChangeSide): Promise<ChangeSide & Pick<Comparison, 'notes'>> => {
-    const reading = sideWithDependencies(side);
+  const complete = async (side: ChangeSide, other?: ChangeSide): Promise<ChangeSide & Pick<Comparison, 'notes'>> => {
+    const reading = sideWithDependencies(side, other);
     let step = reading.next();
     while (step.done !== true) step = reading.next(await download(step.value));
     return step.value;
   };
-  const [previous, next] = [await complete(versions.previous), await complete(versions.next)];
+  const previous = await complete(versions.previous);
+  const next = await complete(versions.next, previous);
   const result = await tryChange({
     previous,
     next,

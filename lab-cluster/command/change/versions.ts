@@ -58,9 +58,13 @@ function besideRevision({ request, files, shown }: NamedRequest, name: string): 
   const ownerOf = (path: string): SourceFiles => (local.includes(path) ? files : stored);
   const old: SourceFiles = { ...stored, text: (path) => ownerOf(path).text(path), bytes: (path) => ownerOf(path).bytes(path) };
   const commandLine = { nameOf: shown, whyUnreadable: (path: string) => (old.realPath?.(path) ? undefined : `does not exist in ${name}`) };
+  const { isTracked } = stored;
   return {
-    previous: { request: withValues({ ...request, commandLine }, (file) => (old.text(file) === undefined ? [] : [file])), files: old },
-    next: { request, files },
+    previous: {
+      request: withValues({ ...request, commandLine, isTracked }, (file) => (old.text(file) === undefined ? [] : [file])),
+      files: old,
+    },
+    next: { request: { ...request, isTracked }, files },
     from: { type: 'revision', name, commit, isMergeBase },
     shown,
     remarks() {

@@ -1,17 +1,19 @@
 // Gives one version of a project the dependencies that its charts lack.
 import { listFiles } from '../../clients/project/files/listing.ts';
 import { isRepository, rootOf } from '../../clients/project/project-root.ts';
+import { SharedRenderings } from '../../clients/sources/shared-renderings.ts';
 import type { Fetching } from '../../unix/download-types.ts';
 import { readWithDependencies } from '../try/with-dependencies.ts';
 import type { ChangeSide } from './change-types.ts';
 
 const MAX_SEARCHED = 50_000;
 
-/** `notes` say why a dependency was not downloaded. */
-export function* sideWithDependencies(side: ChangeSide): Fetching<ChangeSide & { readonly notes: readonly string[] }> {
+/** `notes` say why a dependency was not downloaded. The result shares its renderings with `other`, and with later readings. */
+export function* sideWithDependencies(side: ChangeSide, other?: ChangeSide): Fetching<ChangeSide & { readonly notes: readonly string[] }> {
   if (!hasRemoteDependencies(side)) return { ...side, notes: [] };
-  const { project, downloadNotes } = yield* readWithDependencies(side.request, side.files);
-  return { ...side, files: project.files, notes: downloadNotes === undefined ? [] : [...downloadNotes, ...project.errors] };
+  const request = { ...side.request, renderings: other?.request.renderings ?? new SharedRenderings() };
+  const { project, downloadNotes } = yield* readWithDependencies(request, side.files);
+  return { request, files: project.files, notes: downloadNotes === undefined ? [] : [...downloadNotes, ...project.errors] };
 }
 
 /** Most projects have none, and this search costs less than rendering their charts once more. */

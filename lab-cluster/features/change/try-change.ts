@@ -95,7 +95,7 @@ async function tryEnvironment(environment: TouchedEnvironment, request: ChangeRe
   const sure = watched.effects.filter(
     (effect) => !madeUp.includes(effect) && !(isPartial && effect.kind === 'repaired' && effect.fields.length === 0),
   );
-  const ofFiles = fileEffects(sides, watched.effects);
+  const ofFiles = fileEffects(sides, watched.effects, pairs);
   const effects = worstFirst([...sure, ...ofFiles.effects, ...ofVersions.effects, ...newNeeds(plan, watched.effects)]);
   const isExplained = ofFiles.effects.some(({ fails }) => fails);
   const notJudged = [

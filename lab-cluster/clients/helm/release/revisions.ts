@@ -6,6 +6,7 @@ import { inputOf, perform } from './from-files.ts';
 import type { ChartRequest, ReleaseApi, ReleaseName } from './release-requests.ts';
 import type { Release, ReleaseContent } from './release-types.ts';
 import { capabilitiesOf, checkRendering, contentOf, renderAlone, renderWithCluster } from './render-release.ts';
+import { hasUnsettledChecksums, withSettledChecksums } from './settled-checksums.ts';
 import { createRelease, deleteRelease, supersedeDeployed } from './storage.ts';
 import { type UpgradeOptions, withOldValues } from './upgrade.ts';
 
@@ -14,6 +15,8 @@ interface RevisionRequest extends Pick<UpgradeOptions, 'oldValues'> {
   readonly history: readonly Release[] | undefined;
   /** Decides the random values. */
   readonly stream: string;
+  /** The installation stands for a release that has had upgrades. */
+  readonly isSettled?: boolean;
 }
 
 interface RenderedRevision {
@@ -42,9 +45,13 @@ export async function renderRevision(
       revision: (history?.length ?? 0) + 1,
       isUpgrade: current !== undefined,
     };
-    const rendering = history
+    let rendering = history
       ? yield* renderWithCluster(client, input, release)
       : renderAlone(client, input, { release, capabilities: yield* capabilitiesOf(client) });
+    if (options.isSettled && history?.length === 0 && hasUnsettledChecksums(rendering)) {
+      const capabilities = yield* capabilitiesOf(client);
+      rendering = withSettledChecksums(rendering, (lookup) => renderAlone(client, input, { release, capabilities, lookup }));
+    }
     const { crds, documents, hooks } = rendering;
     rendered = { crds: manifestText(crds), text: manifestText([...documents, ...hooks]), content: history && contentOf(rendering, input) };
     yield* checkRendering(client, rendering);

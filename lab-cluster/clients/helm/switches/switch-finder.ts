@@ -2,10 +2,11 @@
 import { ParseError, parseTemplate } from '../../go-template/parser.ts';
 import type { Body, Operand, ParsedTemplate, Range } from '../../go-template/syntax.ts';
 import { TextCache } from '../../go-template/text-cache.ts';
+import { valueAt } from '../../kubectl/values.ts';
 import { startOfLine } from '../../kubectl/yaml-text.ts';
 import type { ChartPart } from '../preview-chart.ts';
 import { isPartial } from '../render/chart-templates.ts';
-import { fewest, satisfy, type Switches, type Term, UNKNOWN } from './conditions.ts';
+import { fewest, satisfy, type Switches, type Term, UNKNOWN, type Values } from './conditions.ts';
 
 interface Scope {
   readonly path: string;
@@ -48,11 +49,25 @@ export function switchFinder(
       fewest(
         visits
           .filter((visit) => visit.start === at)
-          .map(({ guards, prefix }) => satisfy(call('and', ...guards), true, { all, fixed, prefix }, {})),
+          .map(({ guards, prefix }) =>
+            satisfy(call('and', ...guards), true, { all, fixed, prefix }, switchesOfSubchart(parts, { all, fixed, prefix })),
+          ),
       ),
     );
     return places.find((each) => Object.keys(each ?? {}).length > 0) ?? places[0];
   };
+}
+
+/** From the conditions in Chart.yaml. One that is not set leaves its subchart on. */
+function switchesOfSubchart(parts: readonly ChartPart[], { all, fixed, prefix }: Values): Switches {
+  const paths = prefix.map((key, depth) => {
+    const above = prefix.slice(0, depth);
+    const entries = parts.find((part) => part.prefix.join() === above.join())?.chart.metadata.dependencies;
+    const { condition = '' } = entries?.find(({ name, alias = name }) => alias === key) ?? {};
+    return [...above, ...(/^[\w.-]*/.exec(condition)?.[0] ?? '').split('.')];
+  });
+  const off = paths.filter((path) => valueAt(all, path) === false && valueAt(fixed, path) === undefined);
+  return Object.fromEntries(off.map((path) => [path.join('.'), true]));
 }
 
 const sizes = new WeakMap<Term, number>();

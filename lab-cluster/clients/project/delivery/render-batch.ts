@@ -52,6 +52,7 @@ export async function renderBatch(run: UnitRun, history: readonly Revision[]): P
       history: rules.hasReleases ? history : undefined,
       oldValues: rules.oldValues === 'reuse if none' ? undefined : rules.oldValues,
       stream: randomStreamOf(request, round.number, options.seed),
+      isSettled: round.isLenient,
     });
     const read = [readObjects(crds), readObjects(text)];
     const [definitions = [], others = []] = read.map(({ objects }, index) =>

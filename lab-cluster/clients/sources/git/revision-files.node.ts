@@ -42,6 +42,7 @@ class RevisionReader {
     unread: (named = []) => this.#unread(named),
     borrowed: () => [...this.#borrowed].filter((path) => !this.#gaps.has(path) && mayReachCluster(path)),
     statusOf: (path) => this.#statusOf(path),
+    isTracked: (path) => this.#statusOf(path) === 'tracked' && this.#find(path)?.type !== 'unmanaged',
   };
   readonly #borrowed = new Set<string>();
   readonly #revision: Revision;

@@ -26,6 +26,8 @@ export interface RevisionFiles extends SourceFiles {
   /** The ignored manifests, values, archives and env files that were read so far. Both versions have today's content. */
   borrowed(): readonly string[];
   statusOf(path: string): 'tracked' | 'untracked' | 'ignored' | 'outside';
+  /** False for Git's own files, which can hold a token. */
+  readonly isTracked: (path: string) => boolean;
 }
 
 /** `near` is a file or folder of the repository. */

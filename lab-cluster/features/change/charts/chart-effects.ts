@@ -165,7 +165,8 @@ function withVariation(
   const own = report.effects.filter((effect) => !known.has(keyOf(effect)));
   // The made-up values name objects that no cluster has.
   const isSure = (effect: ChangeEffect): boolean =>
-    WRITES.includes(effect.kind) || (!isNew && effect.kind !== 'new-need' && !isAboutNewObject(effect, report));
+    WRITES.includes(effect.kind) ||
+    (!isNew && effect.kind !== 'new-need' && (effect.kind === 'rejected' || !isAboutNewObject(effect, report)));
   const harm = own.find(({ fails }) => fails);
   const text = `kubelab does not know whether a release has ${title}. To judge such a release, add: ${flags}`;
   return {

@@ -1,6 +1,6 @@
 // Tries changes to charts that do not render as they are, or whose defaults hide the change.
 import { describe, expect, test } from 'vitest';
-import { CHART, claim, type Files, manifest, triedChange } from '../testing.ts';
+import { CHART, claim, type Files, manifest, triedChange, web } from '../testing.ts';
 import { environmentLines, touchedWith } from '../touched/testing.ts';
 
 const chart = (more = ''): Files => ({ 'shop/Chart.yaml': CHART['Chart.yaml'] + more });
@@ -40,6 +40,16 @@ describe('a missing dependency', () => {
 
   test('gets made-up helpers, with which a harm is a warning and nothing passes', async () => {
     const { lines, outcome } = await triedChange({ ...old, [MAIN]: claim(NAME) }, { [MAIN]: claim(NAME, 'volumeMode: Block') });
+    expect([outcome, ...lines]).toEqual(['not-judged', 'may-fail immutable-field shop']);
+  });
+
+  test('gives only a warning for an object of another version', async () => {
+    const files = {
+      ...needing('2.0.0'),
+      'lib/Chart.yaml': 'apiVersion: v2\nname: lib\nversion: 3.0.0\nhome: https://example.com/acme',
+      'lib/templates/a.yaml': claim('{{ .Release.Name }}', 'volumeMode: {{ .Values.mode | default "Filesystem" }} '),
+    };
+    const { lines, outcome } = await triedChange(files, { 'shop/values.yaml': 'lib: {mode: Block}' });
     expect([outcome, ...lines]).toEqual(['not-judged', 'may-fail immutable-field shop']);
   });
 
@@ -111,6 +121,23 @@ describe('a change behind a switch', () => {
     expect([outcome, ...lines]).toEqual(['not-judged']);
   });
 
+  test('warns about a template that no longer renders with its switch on', async () => {
+    const [before, after] = ['1', '{{ .Values.disk.other.size }}'].map((value) => when('.Values.disk.enabled', settings(value)));
+    const { effects, outcome } = await triedChange({ ...old, [MAIN]: before }, { [MAIN]: after });
+    expect([outcome, ...effects.map(({ text }) => text)]).toEqual(['not-judged', expect.stringMatching(/nil pointer.*disk.enabled=true/)]);
+  });
+
+  test('switches a subchart on', () => {
+    const files = {
+      ...old,
+      ...chart('dependencies: [{name: disk, version: 1.0.0, condition: disk.enabled}]'),
+      'shop/charts/disk/Chart.yaml': 'apiVersion: v2\nname: disk\nversion: 1.0.0',
+    };
+    const template = 'shop/charts/disk/templates/main.yaml';
+    const touched = touchedWith({ ...files, [template]: settings('1') }, { [template]: settings('2') });
+    expect(environmentLines(touched)).toEqual(['shop with disk.enabled=true: helm4(web) → helm4(web)']);
+  });
+
   test('keeps a value of the user', () => {
     const request = { ...ONLY_CHART, chart: { valueFiles: [], set: ['disk.enabled=false'], release: undefined } };
     const [before, after] = ['1', '2'].map((value) => when('.Values.disk.enabled', settings(value)));
@@ -126,6 +153,17 @@ describe('a change behind a switch', () => {
 test('upgrades a release that is too large for the quick check of its size', async () => {
   const files = { ...chart(), 'shop/large.txt': 'a'.repeat(900_000), [MAIN]: settings('1') };
   expect((await triedChange(files, { [MAIN]: settings('2') })).lines).toEqual(['changed updated web']);
+});
+
+test('replaces no pod for the checksum of a password that lookup keeps', async () => {
+  const password = '{{ ((lookup "v1" "Secret" "default" "db").data).a | default (randAlpha 9 | b64enc) }}';
+  const checksum = '\n      annotations:\n        checksum/db: {{ include "shop/templates/secret.yaml" . | sha256sum }}';
+  const files = {
+    ...chart(),
+    'shop/templates/secret.yaml': manifest('v1 Secret', 'db', `data: {a: ${password} }`),
+    'shop/templates/web.yaml': web().replace(/metadata: \{(labels: .*)\}/, `metadata:\n      $1${checksum}`),
+  };
+  expect((await triedChange({ ...files, [MAIN]: settings('1') }, { [MAIN]: settings('2') })).lines).toEqual(['changed updated web']);
 });
 
 describe('the values of a release', () => {

@@ -6,7 +6,7 @@ import { valueAt } from '../../../clients/kubectl/values.ts';
 import { cached } from '../../../clients/project/files/listing.ts';
 import { changedFields } from '../../forecast/changed-fields.ts';
 import type { EntriesOf } from '../touched/entries.ts';
-import type { Member } from '../touched/members.ts';
+import { failuresOf, type Member } from '../touched/members.ts';
 import type { Pair } from '../touched/pairs.ts';
 import { isTemplateFile, ownLines } from '../touched/templates.ts';
 import { both, type Both, SIDES, type Version } from '../touched/versions.ts';
@@ -36,7 +36,7 @@ const MAX_CANDIDATES = 8;
 const MAX_RENDERED_CHARACTERS = 2_000_000;
 const STORAGE = /^\s*volumeClaimTemplates:|^kind: ["']?(?:PersistentVolumeClaim|StatefulSet)\b/;
 const RISKY =
-  /^(?:deleted |PersistentVolumeClaim spec|\w+ spec\.(?:selector|serviceName|volumeClaimTemplates|podManagementPolicy))|\.(?:claimName|mountPath|subPath) /;
+  /^(?:fails$|deleted |PersistentVolumeClaim spec|\w+ spec\.(?:selector|serviceName|volumeClaimTemplates|podManagementPolicy))|\.(?:claimName|mountPath|subPath) /;
 const OTHER_RELEASE = 'my-release';
 
 /** The values of a Flux or Argo CD object, or of a named values file, are the real ones. */
@@ -124,18 +124,18 @@ function joined(all: readonly Tried[], attempt: (candidate: Candidate) => Tried 
   return groups;
 }
 
-/** Undefined if the chart does not accept these values. */
+/** Undefined if no release can have these values. */
 function variedPair(pair: Pair, given: Charts, { switches, release, isNew }: Candidate): Pair | undefined {
   const settings = settingsOf(switches);
   const charts = both((side) =>
     renderedWith(given[side], {
       set: [...settings, ...(given[side].set ?? [])],
       hasAllValues: false,
-      lacksValues: true,
       ...(release && { release }),
     }),
   );
-  if (SIDES.some((side) => hasFailures(charts[side]) || skippedIn(charts[side]).length > skippedIn(given[side]).length)) return undefined;
+  const skipsMore = SIDES.some((side) => skippedIn(charts[side]).length > skippedIn(given[side]).length);
+  if (skipsMore || hasFailures(charts.before) || (isNew && hasFailures(charts.after))) return undefined;
   const title = listed([...settings, ...(release ? [`the release name ${release}`] : [])], 3);
   const flags = [settings.length > 0 && `--set ${settings.join()}`, release && `--release ${release}`].filter(Boolean).join(' ');
   const members = both((side) => {
@@ -153,6 +153,7 @@ function settingsOf(switches: Switches): readonly string[] {
 
 /** Without the names of objects, which the values can change. A new version of the chart alone is no difference. */
 function differencesIn(pair: Pair, entriesOf: EntriesOf): readonly string[] {
+  if (pair.after && failuresOf(pair.after.application).length > 0) return ['fails'];
   const { before, after } = both((side) => new Map(entriesOf(pair[side]).map((entry) => [entry.id, entry])));
   return [...new Map([...before, ...after])].flatMap(([id, { kind, source, member, value }]) => {
     const file = member.version.nameOf(source);

@@ -1,5 +1,6 @@
 // Compares what is wrong in the files of the two versions before anything runs, such as a chart that does not render.
 import { isIgnored } from '../../../clients/application/mistake-names.ts';
+import { headsOf } from '../../../clients/project/applications/heads.ts';
 import { type ChartPart, isChart } from '../../../clients/project/installer.ts';
 import type { Part } from '../../../clients/project/project-types.ts';
 import type { Release } from '../../../clients/project/release.ts';
@@ -48,8 +49,19 @@ export function restsOnMadeUpValue({ fails, place, reason }: ChangeEffect, next:
 }
 
 /** `observed`: the effects of the run, which say the same about a rejected object. */
-export function fileEffects(sides: Sides, observed: readonly ChangeEffect[]): Pick<EnvironmentReport, 'effects' | 'sharedMistakes'> {
-  const [old, next] = [causesIn(sides.previous), causesIn(sides.next)];
+export function fileEffects(
+  sides: Sides,
+  observed: readonly ChangeEffect[],
+  pairs: readonly ApplicationPair[],
+): Pick<EnvironmentReport, 'effects' | 'sharedMistakes'> {
+  const partsOf = (isChanged: boolean): readonly Part[] =>
+    pairs.flatMap((pair) => (pair.isChanged === isChanged ? [pair.before, pair.after].flatMap((each) => each?.parts ?? []) : []));
+  // Only another definition can bring a new error to an unchanged application.
+  const definesKinds = partsOf(true)
+    .flatMap(headsOf)
+    .some(({ kind }) => kind === 'CustomResourceDefinition');
+  const unchanged = new Set(definesKinds ? [] : partsOf(false));
+  const [old, next] = [causesIn(sides.previous, unchanged), causesIn(sides.next, unchanged)];
   const hide = hidingValuesOf([...sides.previous.release.objects, ...sides.next.release.objects]);
   const effectOf = (found: FileCause, side: Side): ChangeEffect => {
     const {
@@ -87,10 +99,11 @@ export function fileEffects(sides: Sides, observed: readonly ChangeEffect[]): Pi
 }
 
 /** By a key that stays the same when lines move, and in another folder. */
-function causesIn(written: Written): ReadonlyMap<string, FileCause> {
+function causesIn(written: Written, unchanged: ReadonlySet<Part>): ReadonlyMap<string, FileCause> {
   const { applications, root } = written.request.project;
   const ofParts = written.release.parts.flatMap((part) => {
     const { source, isUnreadable = false } = part;
+    if (unchanged.has(source) && !isUnreadable) return [];
     const mayQuoteSecret = 'text' in source && /kind["']?:\s*["']?Secret\b/.test(source.text);
     return withoutFilledLines(written, errorsIn(written, part)).map((found) => {
       const isFatal = isUnreadable && found.type === 'mistake';

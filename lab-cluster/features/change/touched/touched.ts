@@ -47,7 +47,11 @@ export function touchedBy(before: Side, after: Side): Touched {
   const suspects = new Set(pairs.filter((pair) => whole.has(pair) || mayDiffer(pair)));
   const environments = cached(() => environmentsOf(pairs));
   const runs = (suspects.size === 0 ? [] : environments()).flatMap((all) => runOf(all, { suspects, whole }, entriesOf) ?? []);
-  runs.push(...switched.flatMap((pair) => runOf([pair], { suspects: new Set([pair]), whole }, entriesOf) ?? []));
+  runs.push(
+    ...switched.flatMap(
+      (pair) => runOf([pair], { suspects: new Set([pair]), whole: new Set([pair].filter(failsDifferently)) }, entriesOf) ?? [],
+    ),
+  );
   const touched = new Set(runs.flatMap(({ changedPairs }) => changedPairs));
   const changed = runs.flatMap((run) => run.changed);
   const unjudged = unjudgedIn({ versions, pairs: [...wanted, ...switched], unknown, touched, changed });
