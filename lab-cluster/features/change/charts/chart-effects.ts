@@ -141,6 +141,8 @@ function withMadeUp(report: EnvironmentReport, { objects, doubtful }: MadeUp): E
       !isLiteral(effect) &&
       (concerns(effect, doubtful) || mayFollow(effect) || (concerns(effect, objects) && isAboutNewObject(effect, report))),
   );
+  const isProven = (effect: ChangeEffect): boolean =>
+    effect.object === undefined || ((effect.kind === 'rejected' || effect.kind === 'data-deleted') && !concerns(effect, objects));
   const names = unsure.flatMap(({ object }) => object ?? []);
   const text = `What happens to ${titlesOf(names)} depends on the helpers of a missing dependency.`;
   return {
@@ -148,7 +150,7 @@ function withMadeUp(report: EnvironmentReport, { objects, doubtful }: MadeUp): E
     effects: report.effects
       .filter((effect) => !unsure.includes(effect))
       .map((effect) =>
-        effect.object ? asWarning(effect, 'This assumes that the missing helpers give the same in both versions.') : effect,
+        isProven(effect) ? effect : asWarning(effect, 'This assumes that the missing helpers give the same in both versions.'),
       ),
     notJudged: [...report.notJudged, ...(names.length === 0 ? [] : [{ text, objects: names, place: unsure[0]?.place }])],
   };

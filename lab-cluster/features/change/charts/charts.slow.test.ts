@@ -43,6 +43,12 @@ describe('a missing dependency', () => {
     expect([outcome, ...lines]).toEqual(['not-judged', 'may-fail immutable-field shop']);
   });
 
+  test('does not excuse a harm to an object that needs none of its helpers', async () => {
+    const file = 'shop/templates/data.yaml';
+    const { lines } = await triedChange({ ...old, [file]: claim('data') }, { [file]: claim('data', 'volumeMode: Block') });
+    expect(lines).toEqual(['!rejected immutable-field data']);
+  });
+
   test('gives only a warning for an object of another version', async () => {
     const files = {
       ...needing('2.0.0'),
