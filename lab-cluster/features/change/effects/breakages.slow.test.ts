@@ -195,6 +195,7 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     storing({ spec: '' }).replace('Once', '«Once|Many»'),
     '!rejected immutable-field data',
   ],
+  ['an account with a similar name goes, which repairs nothing', `${viewer('vault')}«${manifest('v1 ServiceAccount', 'vault-config')}|»`],
   ['a mount moves with its setting', storing({ mount: 'mountPath: /«data|srv»', main: 'args: [--dir=/«data|srv»]' })],
   ['a claim becomes an emptyDir', storing({ source: `«${CLAIM}|emptyDir: {}»` }), '!data-deleted starts-empty data'],
   ['an emptyDir becomes a claim', storing({ source: `«emptyDir: {}|${CLAIM}»` })],

@@ -1,8 +1,9 @@
 // Finds the failures and mistakes of the previous version that the new one no longer has.
-import type { Path } from '../../../api/shared/schema/field-path.ts';
+import type { Mistake } from '../../../clients/application/model-types.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import { objectNameOf } from '../../try/trial.ts';
 import { isFailing, mistakesIn } from '../watch/comparison.ts';
+import { isEdited } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, isWell, namesakeIn } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
@@ -13,8 +14,15 @@ export function repairs({ before, after, previous, next, changes, steps, hide }:
     const fields = (object && changes.get(idOf(object))?.fields) ?? [];
     return { kind: 'repaired', reason, object, fields, text, timeUs: after.timeUs };
   };
-  const roots = rootCauses([...before.rulings.values()].filter(isFailing), before.model).filter(({ root }) =>
-    isWell(after.rulings.get(idOf(root.object))),
+  // A name that still leads nowhere only looks less like a typo.
+  const isStillOpen = (mistake: Mistake | undefined): boolean => {
+    const change = mistake?.name.startsWith('missing-') ? changes.get(idOf(mistake.object)) : undefined;
+    if (change?.after === undefined || isEdited(change)) return false;
+    const links = after.model.linksOf(change.after).filter(({ path }) => path.slice(0, 2).join() === mistake?.path.slice(0, 2).join());
+    return links.every(({ targets }) => targets.length === 0);
+  };
+  const roots = rootCauses([...before.rulings.values()].filter(isFailing), before.model).filter(
+    ({ root }) => isWell(after.rulings.get(idOf(root.object))) && !isStillOpen(root.ruling.mistake),
   );
   const working = roots.map(({ root: { object, why, ruling }, affected }) => ({
     ...repaired(
@@ -31,12 +39,9 @@ export function repairs({ before, after, previous, next, changes, steps, hide }:
     // What it conflicts with may stay in the cluster.
     if (change?.fields.length === 0 && steps.some((step) => step.type === 'left behind' || stopsUnit(step))) return [];
     const remaining = mistakesIn(after, next, object);
-    // A name that still leads nowhere only looks less like a typo.
-    const isStillOpen = (field: Path): boolean =>
-      change?.fields.length === 0 && after.model.linksOf(object).some(({ path, targets }) => path[0] === field[0] && targets.length === 0);
     const own = previous.model
       .mistakesOf(old)
-      .filter(({ name, path }) => !remaining.some((each) => each.name === name) && !(name.startsWith('missing-') && isStillOpen(path)));
+      .filter((mistake) => !remaining.some((each) => each.name === mistake.name) && !isStillOpen(mistake));
     return [...new Map(own.map((each) => [each.name, each])).values()].map(({ name, because }) =>
       repaired(object, name, `${titleOf(object)} no longer has this problem: ${hide(because)}.`),
     );
