@@ -14,7 +14,7 @@ import type { Finding, Observed } from '../watch/observed.ts';
 import { hasRolledOut } from '../watch/settling.ts';
 import { idOf, isWell, judged, namesakeIn, type Snapshot } from '../watch/snapshot.ts';
 import { shortened, titleOf, titlesOf, toolOf } from '../watch/words.ts';
-import { stopsUnit, withSkipped } from './rejected.ts';
+import { stopsUnit, withSkipped } from './writes/rejected.ts';
 
 /** Without their counterpart, requests fail. */
 const SERVING = ['Service', 'Ingress', 'HTTPRoute'];

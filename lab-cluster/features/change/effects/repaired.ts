@@ -7,7 +7,7 @@ import { isEdited } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, isWell, namesakeIn } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
-import { stopsUnit } from './rejected.ts';
+import { stopsUnit } from './writes/rejected.ts';
 
 export function repairs({ before, after, previous, next, changes, steps, hide }: Observed): readonly Finding[] {
   const repaired = (object: Finding['object'], reason: string, text: string): Finding => {

@@ -3,7 +3,7 @@ import { compareQuantities, isQuantity } from '../../../../api/shared/quantities
 import { listed } from '../../../../base/text/phrases.ts';
 import { grouped } from '../../../../clients/application/surroundings.ts';
 import { rulesOf, type ToolRules } from '../../../../clients/project/delivery/tool-rules.ts';
-import { postgresMajorOf } from '../../effects/old-data.ts';
+import { postgresMajorOf } from '../../effects/data/old-data.ts';
 import { both, type Both } from '../../touched/versions.ts';
 import { type Facts, inValues, type Risk, type Upgrade } from '../risk.ts';
 import {

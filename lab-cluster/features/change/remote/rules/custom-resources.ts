@@ -1,4 +1,4 @@
-// The documented consequences of changing or deleting common custom resources. `effects/operator-data.ts` has those that own data.
+// The documented consequences of changing or deleting common custom resources. `effects/data/operator-data.ts` has those that own data.
 import { kindKeyOf } from '../../../../clients/application/surroundings.ts';
 import { textsAt } from '../../../../clients/project/needs/survey.ts';
 import { isNamed } from '../../../../clients/project/release.ts';

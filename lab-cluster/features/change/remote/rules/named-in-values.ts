@@ -9,7 +9,7 @@ import { valueAt } from '../../../../clients/kubectl/values.ts';
 import { namesakeOf, secretMakerOf } from '../../../../clients/project/needs/makers.ts';
 import { textsAt } from '../../../../clients/project/needs/survey.ts';
 import { nameKey } from '../../../try/trial.ts';
-import { isReloaded, SERVED_FILE } from '../../effects/old-configuration.ts';
+import { isReloaded, SERVED_FILE } from '../../effects/pods/old-configuration.ts';
 import { ownsItsSecret } from '../../run/needs.ts';
 import { differences } from '../../touched/unjudged/comparison.ts';
 import { both } from '../../touched/versions.ts';

@@ -11,7 +11,7 @@ import { isMap, stringAt, valueAt } from '../../../../clients/kubectl/values.ts'
 import { readDocument } from '../../../../clients/kubectl/yaml-documents.ts';
 import { textsAt } from '../../../../clients/project/needs/survey.ts';
 import { itemsAt } from '../../../../clients/project/release.ts';
-import { restrictionsBetween } from '../../effects/restricted.ts';
+import { restrictionsBetween } from '../../effects/pods/restricted.ts';
 import { both } from '../../touched/versions.ts';
 import { titleOf, titlesOf } from '../../watch/words.ts';
 import type { Inventory } from '../inventory.ts';

@@ -1,18 +1,18 @@
 // Finds the updates that the user's cluster may reject, although the simulated one has accepted them or never got them.
-import type { Ingress } from '../../../api/networking/ingress/types.ts';
-import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import { objectOfValidManifest } from '../../../clients/application/manifest-object.ts';
-import { itemsAt } from '../../../clients/project/release.ts';
-import { fieldsBelow } from '../../forecast/changed-fields.ts';
-import { hooksOf } from '../../try/order.ts';
-import { nameKey, objectNameOf } from '../../try/trial.ts';
-import { hasPinned, immutableFields, pinnedFields } from '../watch/fixed-fields.ts';
-import { isEdited, type ObjectChange } from '../watch/object-changes.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { namesakeIn, survivesIn } from '../watch/snapshot.ts';
-import { fieldsText, titleOf } from '../watch/words.ts';
+import type { Ingress } from '../../../../api/networking/ingress/types.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
+import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
+import { listed } from '../../../../base/text/phrases.ts';
+import { objectOfValidManifest } from '../../../../clients/application/manifest-object.ts';
+import { itemsAt } from '../../../../clients/project/release.ts';
+import { fieldsBelow } from '../../../forecast/changed-fields.ts';
+import { hooksOf } from '../../../try/order.ts';
+import { nameKey, objectNameOf } from '../../../try/trial.ts';
+import { hasPinned, immutableFields, pinnedFields } from '../../watch/fixed-fields.ts';
+import { isEdited, type ObjectChange } from '../../watch/object-changes.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { namesakeIn, survivesIn } from '../../watch/snapshot.ts';
+import { fieldsText, titleOf } from '../../watch/words.ts';
 
 type Risk = Omit<Finding, 'kind' | 'object'> | undefined;
 

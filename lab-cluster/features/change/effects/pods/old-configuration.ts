@@ -1,17 +1,17 @@
 // Finds the pods that go on running after their ConfigMap or Secret has changed.
-import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
-import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { hasUnknownValues } from '../../../clients/application/sops.ts';
-import { isMap } from '../../../clients/kubectl/values.ts';
-import { secretMakerOf } from '../../../clients/project/needs/makers.ts';
-import { effectsOf } from '../../forecast/effects.ts';
-import { Neighbours } from '../../forecast/neighbours.ts';
-import { nameKey, objectNameOf } from '../../try/trial.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { idOf, lastingOwners, survivesIn } from '../watch/snapshot.ts';
-import { fieldsText, titleOf, titlesOf } from '../watch/words.ts';
-import { programsIn, settingsIn } from './data-unmounted.ts';
+import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
+import { valueAt } from '../../../../api/shared/schema/field-path.ts';
+import { hasUnknownValues } from '../../../../clients/application/sops.ts';
+import { isMap } from '../../../../clients/kubectl/values.ts';
+import { secretMakerOf } from '../../../../clients/project/needs/makers.ts';
+import { effectsOf } from '../../../forecast/effects.ts';
+import { Neighbours } from '../../../forecast/neighbours.ts';
+import { nameKey, objectNameOf } from '../../../try/trial.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { idOf, lastingOwners, survivesIn } from '../../watch/snapshot.ts';
+import { fieldsText, titleOf, titlesOf } from '../../watch/words.ts';
+import { programsIn, settingsIn } from '../data/data-unmounted.ts';
 
 /** A server reads these for each request. Most programs read other files only when they start. */
 export const SERVED_FILE = /\.(?:html?|css|svg|png|jpe?g|ico|php)$/i;

@@ -1,12 +1,12 @@
 // Finds the deleted custom resources that own data. Their operator does not run, so its documented default counts.
-import { groupOf } from '../../../api/custom/catalog-for.ts';
-import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { hasActingOperator } from '../watch/custom-kinds.ts';
-import { isPrunedInRace } from '../watch/object-changes.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { leavesOf } from '../watch/remote-releases.ts';
-import { survivesIn } from '../watch/snapshot.ts';
-import { titleOf } from '../watch/words.ts';
+import { groupOf } from '../../../../api/custom/catalog-for.ts';
+import { valueAt } from '../../../../api/shared/schema/field-path.ts';
+import { hasActingOperator } from '../../watch/custom-kinds.ts';
+import { isPrunedInRace } from '../../watch/object-changes.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { leavesOf } from '../../watch/remote-releases.ts';
+import { survivesIn } from '../../watch/snapshot.ts';
+import { titleOf } from '../../watch/words.ts';
 
 /** Their claims have an owner reference to them. See `persistentvolumeclaim.Build`, `reconcilePostgresDataVolume` and CDI's controller. */
 const OWN_CLAIMS = ['Cluster.postgresql.cnpg.io', 'PostgresCluster.postgres-operator.crunchydata.com', 'DataVolume.cdi.kubevirt.io'];

@@ -1,9 +1,9 @@
 // Finds the workloads without pods that still need an object which the change deletes. No restart can show that.
-import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { objectNameOf } from '../../try/trial.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { idOf, namesakeIn } from '../watch/snapshot.ts';
-import { titleOf, titlesOf } from '../watch/words.ts';
+import { valueAt } from '../../../../api/shared/schema/field-path.ts';
+import { objectNameOf } from '../../../try/trial.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { idOf, namesakeIn } from '../../watch/snapshot.ts';
+import { titleOf, titlesOf } from '../../watch/words.ts';
 
 export function dormantNeeds({ before, after, successors }: Observed, earlier: readonly Finding[]): readonly Finding[] {
   const told = new Set(earlier.flatMap(({ object, reason }) => (object && reason.startsWith('missing-') ? idOf(object) : [])));

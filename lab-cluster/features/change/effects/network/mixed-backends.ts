@@ -1,14 +1,14 @@
 // Finds the Services that keep their pods, and now also select those of another program. A canary has the same image in another version.
-import type { Service } from '../../../api/core/service/types.ts';
-import { podPortOf, workloadsOf } from '../../../clients/application/hazards/network/policy-reach.ts';
-import { lastingOf, repositoryOf } from '../../../clients/application/successors.ts';
-import type { Workload } from '../../../clients/application/workload.ts';
-import { workloadCounts } from '../../../cluster/view/workload-counts.ts';
-import { objectNameOf } from '../../try/trial.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { ROLLING_KINDS } from '../watch/settling.ts';
-import { idOf } from '../watch/snapshot.ts';
-import { titleOf, titlesOf } from '../watch/words.ts';
+import type { Service } from '../../../../api/core/service/types.ts';
+import { podPortOf, workloadsOf } from '../../../../clients/application/hazards/network/policy-reach.ts';
+import { lastingOf, repositoryOf } from '../../../../clients/application/successors.ts';
+import type { Workload } from '../../../../clients/application/workload.ts';
+import { workloadCounts } from '../../../../cluster/view/workload-counts.ts';
+import { objectNameOf } from '../../../try/trial.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { ROLLING_KINDS } from '../../watch/settling.ts';
+import { idOf } from '../../watch/snapshot.ts';
+import { titleOf, titlesOf } from '../../watch/words.ts';
 
 const VARIANT = /canary|preview|stable|blue|green|\bv\d/;
 

@@ -1,10 +1,10 @@
 // Finds the Services that lose an address which clients outside the cluster may use.
-import type { Service } from '../../../api/core/service/types.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import { fieldsBelow } from '../../forecast/changed-fields.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { isPresent, type Snapshot, survivesIn } from '../watch/snapshot.ts';
-import { titleOf } from '../watch/words.ts';
+import type { Service } from '../../../../api/core/service/types.ts';
+import { listed } from '../../../../base/text/phrases.ts';
+import { fieldsBelow } from '../../../forecast/changed-fields.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { isPresent, type Snapshot, survivesIn } from '../../watch/snapshot.ts';
+import { titleOf } from '../../watch/words.ts';
 
 export function lostAddresses(observed: Observed): readonly Finding[] {
   return [...ofUpdated(observed), ...ofReplaced(observed)];

@@ -1,18 +1,18 @@
 // Reads from the stored history when a Service had no ready endpoint, and when a workload fell below its autoscaler.
-import type { Service } from '../../../api/core/service/types.ts';
-import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { counted } from '../../../base/text/phrases.ts';
-import { grouped } from '../../../clients/application/surroundings.ts';
-import { itemsAt } from '../../../clients/project/release.ts';
-import { isDown } from '../../../cluster/view/why/settled/workload-state.ts';
-import { workloadCounts } from '../../../cluster/view/workload-counts.ts';
-import { fieldsBelow } from '../../forecast/changed-fields.ts';
-import { nameKey, objectNameOf } from '../../try/trial.ts';
-import { isPrunedInRace, type ObjectChange } from '../watch/object-changes.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { idOf, isWell, storeKeyOf, survivesIn } from '../watch/snapshot.ts';
-import { titleOf, titlesOf } from '../watch/words.ts';
+import type { Service } from '../../../../api/core/service/types.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
+import { valueAt } from '../../../../api/shared/schema/field-path.ts';
+import { counted } from '../../../../base/text/phrases.ts';
+import { grouped } from '../../../../clients/application/surroundings.ts';
+import { itemsAt } from '../../../../clients/project/release.ts';
+import { isDown } from '../../../../cluster/view/why/settled/workload-state.ts';
+import { workloadCounts } from '../../../../cluster/view/workload-counts.ts';
+import { fieldsBelow } from '../../../forecast/changed-fields.ts';
+import { nameKey, objectNameOf } from '../../../try/trial.ts';
+import { isPrunedInRace, type ObjectChange } from '../../watch/object-changes.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { idOf, isWell, storeKeyOf, survivesIn } from '../../watch/snapshot.ts';
+import { titleOf, titlesOf } from '../../watch/words.ts';
 
 export function downtime(observed: Observed): readonly Finding[] {
   const gaps = gapsIn(observed);

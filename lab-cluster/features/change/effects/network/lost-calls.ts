@@ -1,12 +1,12 @@
 // Finds the workloads that still have the address of a Service that the change deletes. Their program may not need it any more.
-import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { settingsOf } from '../../../clients/application/container-settings.ts';
-import { allAddressesOf } from '../../../clients/application/links/address-link.ts';
-import type { Workload } from '../../../clients/application/workload.ts';
-import { objectNameOf } from '../../try/trial.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { namesakeIn, type Snapshot } from '../watch/snapshot.ts';
-import { titleOf } from '../watch/words.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
+import { settingsOf } from '../../../../clients/application/container-settings.ts';
+import { allAddressesOf } from '../../../../clients/application/links/address-link.ts';
+import type { Workload } from '../../../../clients/application/workload.ts';
+import { objectNameOf } from '../../../try/trial.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { namesakeIn, type Snapshot } from '../../watch/snapshot.ts';
+import { titleOf } from '../../watch/words.ts';
 
 export function lostCalls({ before, after, successors }: Observed): readonly Finding[] {
   const gone = before.model.around.ofKind('Service').filter((each) => namesakeIn(after, each) === undefined);

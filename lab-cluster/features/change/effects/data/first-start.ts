@@ -1,13 +1,13 @@
 // Finds the changed settings that a database reads only when it sets up its data, such as its password.
-import { INVENTED } from '../../../api/shared/object/stand-in.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import type { Setting } from '../../../clients/application/container-settings.ts';
-import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
-import { hasPlaceholder } from '../../../clients/application/placeholders.ts';
-import { shownName } from '../../../clients/project/values/stand-in-values.ts';
-import { objectNameOf } from '../../try/trial.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { titleOf } from '../watch/words.ts';
+import { INVENTED } from '../../../../api/shared/object/stand-in.ts';
+import { listed } from '../../../../base/text/phrases.ts';
+import type { Setting } from '../../../../clients/application/container-settings.ts';
+import { imageOf } from '../../../../clients/application/hazards/reading/image-facts.ts';
+import { hasPlaceholder } from '../../../../clients/application/placeholders.ts';
+import { shownName } from '../../../../clients/project/values/stand-in-values.ts';
+import { objectNameOf } from '../../../try/trial.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { titleOf } from '../../watch/words.ts';
 import { dataFoldersOf, dataPlaceOf, isSamePlace, type PlacedProgram, programsIn, settingsIn } from './data-unmounted.ts';
 
 export function keptFromFirstStart(observed: Observed): readonly Finding[] {

@@ -1,17 +1,17 @@
 // Finds the containers that keep their image, and lose a privilege or much of their memory. The run cannot tell whether they need it.
-import type { Container } from '../../../api/core/pod/spec/container.ts';
-import { milliValue } from '../../../api/shared/quantities/quantity.ts';
-import type { Path } from '../../../api/shared/schema/field-path.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
-import { isForOpenShift } from '../../../clients/application/openshift.ts';
-import { grouped } from '../../../clients/application/surroundings.ts';
-import type { Workload } from '../../../clients/application/workload.ts';
-import { objectNameOf } from '../../try/trial.ts';
-import { customWorkloads } from '../watch/custom-workloads.ts';
-import { type Finding, type Observed, troubledIn } from '../watch/observed.ts';
-import { idOf } from '../watch/snapshot.ts';
-import { titlesOf } from '../watch/words.ts';
+import type { Container } from '../../../../api/core/pod/spec/container.ts';
+import { milliValue } from '../../../../api/shared/quantities/quantity.ts';
+import type { Path } from '../../../../api/shared/schema/field-path.ts';
+import { listed } from '../../../../base/text/phrases.ts';
+import { imageOf } from '../../../../clients/application/hazards/reading/image-facts.ts';
+import { isForOpenShift } from '../../../../clients/application/openshift.ts';
+import { grouped } from '../../../../clients/application/surroundings.ts';
+import type { Workload } from '../../../../clients/application/workload.ts';
+import { objectNameOf } from '../../../try/trial.ts';
+import { customWorkloads } from '../../watch/custom-workloads.ts';
+import { type Finding, type Observed, troubledIn } from '../../watch/observed.ts';
+import { idOf } from '../../watch/snapshot.ts';
+import { titlesOf } from '../../watch/words.ts';
 
 interface Restriction {
   readonly reason: string;

@@ -1,18 +1,18 @@
 // Finds the workloads whose service account loses permissions. Their program may not need them.
-import type { PolicyRule } from '../../../api/rbac/rules-and-subjects.ts';
-import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import { accountsOf, bindingsIn } from '../../../clients/application/links/binding-subjects.ts';
-import { grouped } from '../../../clients/application/surroundings.ts';
-import type { Workload } from '../../../clients/application/workload.ts';
-import { itemsAt } from '../../../clients/project/release.ts';
-import { compacted, uncovered } from '../../../components/apiserver/authz/covers.ts';
-import { objectNameOf } from '../../try/trial.ts';
-import { isAltered } from '../watch/object-changes.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { idOf, lastingOwners, namesakeIn, type Snapshot, survivesIn } from '../watch/snapshot.ts';
-import { titleOf, titlesOf } from '../watch/words.ts';
+import type { PolicyRule } from '../../../../api/rbac/rules-and-subjects.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
+import { valueAt } from '../../../../api/shared/schema/field-path.ts';
+import { listed } from '../../../../base/text/phrases.ts';
+import { accountsOf, bindingsIn } from '../../../../clients/application/links/binding-subjects.ts';
+import { grouped } from '../../../../clients/application/surroundings.ts';
+import type { Workload } from '../../../../clients/application/workload.ts';
+import { itemsAt } from '../../../../clients/project/release.ts';
+import { compacted, uncovered } from '../../../../components/apiserver/authz/covers.ts';
+import { objectNameOf } from '../../../try/trial.ts';
+import { isAltered } from '../../watch/object-changes.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { idOf, lastingOwners, namesakeIn, type Snapshot, survivesIn } from '../../watch/snapshot.ts';
+import { titleOf, titlesOf } from '../../watch/words.ts';
 
 interface Grant {
   /** The binding and its role. */

@@ -1,13 +1,13 @@
 // Finds the releases of remote charts that a change uninstalls. That needs no chart, but only the chart knows which claims it keeps.
-import { rulesOf } from '../../../clients/project/delivery/tool-rules.ts';
-import { ownerName } from '../../../clients/project/gitops/owner-facts.ts';
-import { nameKey } from '../../try/trial.ts';
-import { claimBlocksOf, CRD_SWITCH } from '../remote/values/conventions.ts';
-import { isPrunedInRace } from '../watch/object-changes.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { type RemoteRelease, remoteReleases } from '../watch/remote-releases.ts';
-import { survivesIn } from '../watch/snapshot.ts';
-import { titleOf } from '../watch/words.ts';
+import { rulesOf } from '../../../../clients/project/delivery/tool-rules.ts';
+import { ownerName } from '../../../../clients/project/gitops/owner-facts.ts';
+import { nameKey } from '../../../try/trial.ts';
+import { claimBlocksOf, CRD_SWITCH } from '../../remote/values/conventions.ts';
+import { isPrunedInRace } from '../../watch/object-changes.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { type RemoteRelease, remoteReleases } from '../../watch/remote-releases.ts';
+import { survivesIn } from '../../watch/snapshot.ts';
+import { titleOf } from '../../watch/words.ts';
 
 export function uninstalledReleases(observed: Observed): readonly Finding[] {
   return remoteReleases(observed).flatMap(([old, next]): readonly Finding[] => {

@@ -1,20 +1,20 @@
 // Lists the objects that the change creates or updates, with their fields and what follows for their pods.
-import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { SUBSTITUTE } from '../../../api/shared/object/stand-in.ts';
-import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
-import { counted } from '../../../base/text/phrases.ts';
-import type { Step } from '../../../clients/project/delivery/step-types.ts';
-import { fieldsBelow } from '../../forecast/changed-fields.ts';
-import { effectsOf } from '../../forecast/effects.ts';
-import type { Effect, KeepReason } from '../../forecast/forecast-types.ts';
-import { Neighbours } from '../../forecast/neighbours.ts';
-import { hooksOf } from '../../try/order.ts';
-import { isRepairedInFiles } from '../watch/comparison.ts';
-import { editedFields, isEdited, isPrunedInRace, type ObjectChange } from '../watch/object-changes.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { hasRolledOut } from '../watch/settling.ts';
-import { idOf, isWell, namesakeIn, survivesIn } from '../watch/snapshot.ts';
-import { fieldsText, titleOf, toolOf } from '../watch/words.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
+import { SUBSTITUTE } from '../../../../api/shared/object/stand-in.ts';
+import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
+import { counted } from '../../../../base/text/phrases.ts';
+import type { Step } from '../../../../clients/project/delivery/step-types.ts';
+import { fieldsBelow } from '../../../forecast/changed-fields.ts';
+import { effectsOf } from '../../../forecast/effects.ts';
+import type { Effect, KeepReason } from '../../../forecast/forecast-types.ts';
+import { Neighbours } from '../../../forecast/neighbours.ts';
+import { hooksOf } from '../../../try/order.ts';
+import { isRepairedInFiles } from '../../watch/comparison.ts';
+import { editedFields, isEdited, isPrunedInRace, type ObjectChange } from '../../watch/object-changes.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { hasRolledOut } from '../../watch/settling.ts';
+import { idOf, isWell, namesakeIn, survivesIn } from '../../watch/snapshot.ts';
+import { fieldsText, titleOf, toolOf } from '../../watch/words.ts';
 
 const KEEPS_PODS: Readonly<Record<KeepReason, string>> = {
   paused: 'its rollout is paused',

@@ -1,11 +1,11 @@
 // Finds the rollouts that can hang with the user's nodes and disks. The change starts them, so an old risk counts.
-import { needsExtraPod } from '../../../clients/application/hazards/reading/replicas.ts';
-import { textsAt } from '../../../clients/project/needs/survey.ts';
-import { fieldsBelow } from '../../forecast/changed-fields.ts';
-import { nameKey } from '../../try/trial.ts';
-import { mistakesIn } from '../watch/comparison.ts';
-import { type Finding, type Observed, troubledIn } from '../watch/observed.ts';
-import { titleOf } from '../watch/words.ts';
+import { needsExtraPod } from '../../../../clients/application/hazards/reading/replicas.ts';
+import { textsAt } from '../../../../clients/project/needs/survey.ts';
+import { fieldsBelow } from '../../../forecast/changed-fields.ts';
+import { nameKey } from '../../../try/trial.ts';
+import { mistakesIn } from '../../watch/comparison.ts';
+import { type Finding, type Observed, troubledIn } from '../../watch/observed.ts';
+import { titleOf } from '../../watch/words.ts';
 
 const RISKS = ['disk-blocks-update', 'no-room-for-update', 'disk-shared-by-replicas'];
 

@@ -1,13 +1,13 @@
 // Finds the new pods that stay Pending because a DaemonSet holds their host port. More nodes would not help.
-import type { Pod } from '../../../api/core/pod/types.ts';
-import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
-import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
-import { lastingOf } from '../../../clients/application/successors.ts';
-import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
-import { objectNameOf } from '../../try/trial.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { idOf, type Snapshot } from '../watch/snapshot.ts';
-import { titleOf } from '../watch/words.ts';
+import type { Pod } from '../../../../api/core/pod/types.ts';
+import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
+import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
+import { lastingOf } from '../../../../clients/application/successors.ts';
+import { type Workload, workloadOf } from '../../../../clients/application/workload.ts';
+import { objectNameOf } from '../../../try/trial.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { idOf, type Snapshot } from '../../watch/snapshot.ts';
+import { titleOf } from '../../watch/words.ts';
 
 interface HostPort {
   readonly number: number;

@@ -1,12 +1,12 @@
 // Finds the programs that may look for their data in another place, by the hints that the manifests give about an unknown image.
-import type { Path } from '../../../api/shared/schema/field-path.ts';
-import { type Mount, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
-import { workloadOf } from '../../../clients/application/workload.ts';
-import { textsAt } from '../../../clients/project/needs/survey.ts';
-import { nameKey } from '../../try/trial.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { idOf, namesakeIn, type Version } from '../watch/snapshot.ts';
-import { titleOf } from '../watch/words.ts';
+import type { Path } from '../../../../api/shared/schema/field-path.ts';
+import { type Mount, mountsOf } from '../../../../clients/application/hazards/reading/mounts.ts';
+import { workloadOf } from '../../../../clients/application/workload.ts';
+import { textsAt } from '../../../../clients/project/needs/survey.ts';
+import { nameKey } from '../../../try/trial.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { idOf, namesakeIn, type Version } from '../../watch/snapshot.ts';
+import { titleOf } from '../../watch/words.ts';
 import { dataFoldersOf, dataPlaceOf, isSamePlace, type PlacedProgram, programsIn, settingsIn, startsEmpty } from './data-unmounted.ts';
 
 interface Move {

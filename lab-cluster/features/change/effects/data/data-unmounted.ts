@@ -1,19 +1,19 @@
 // Finds the programs that no longer see their data, although its claim still exists.
-import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
-import { standInTexts } from '../../../api/shared/object/stand-in.ts';
-import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { type ContainerSettings, settingsOf } from '../../../clients/application/container-settings.ts';
-import { absolutePath, isPersistent, type Mount, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
-import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
-import { knownDataFolders } from '../../../clients/application/known-data-folders.ts';
-import { containerSuccessors } from '../../../clients/application/successors.ts';
-import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
-import { parseImageReference } from '../../../components/node/images/image-reference.ts';
-import { nameKey, objectNameOf } from '../../try/trial.ts';
-import { isRepairedInFiles, mistakesIn } from '../watch/comparison.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { idOf, isWell, namesakeIn, type Snapshot, survivesIn } from '../watch/snapshot.ts';
-import { titleOf } from '../watch/words.ts';
+import type { PersistentVolumeClaim } from '../../../../api/core/persistent-volume-claim/types.ts';
+import { standInTexts } from '../../../../api/shared/object/stand-in.ts';
+import { valueAt } from '../../../../api/shared/schema/field-path.ts';
+import { type ContainerSettings, settingsOf } from '../../../../clients/application/container-settings.ts';
+import { absolutePath, isPersistent, type Mount, mountAt, mountsOf } from '../../../../clients/application/hazards/reading/mounts.ts';
+import { imageOf } from '../../../../clients/application/hazards/reading/image-facts.ts';
+import { knownDataFolders } from '../../../../clients/application/known-data-folders.ts';
+import { containerSuccessors } from '../../../../clients/application/successors.ts';
+import type { PlacedContainer, Workload } from '../../../../clients/application/workload.ts';
+import { parseImageReference } from '../../../../components/node/images/image-reference.ts';
+import { nameKey, objectNameOf } from '../../../try/trial.ts';
+import { isRepairedInFiles, mistakesIn } from '../../watch/comparison.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { idOf, isWell, namesakeIn, type Snapshot, survivesIn } from '../../watch/snapshot.ts';
+import { titleOf } from '../../watch/words.ts';
 import { reclaimPolicyOf, usersOfClaim } from './data-deleted.ts';
 
 export interface PlacedProgram {

@@ -1,15 +1,15 @@
 // Finds the claims that a change deletes, in whatever way, and the definitions that take their custom resources with them.
-import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
-import type { Pod } from '../../../api/core/pod/types.ts';
-import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import type { Step } from '../../../clients/project/delivery/step-types.ts';
-import { hooksOf } from '../../try/order.ts';
-import { nameKey, objectNameOf } from '../../try/trial.ts';
-import { isPrunedInRace } from '../watch/object-changes.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { idOf, isPresent, namesakeIn, type Snapshot, survivesIn } from '../watch/snapshot.ts';
-import { fieldsText, titleOf, toolOf } from '../watch/words.ts';
+import type { PersistentVolumeClaim } from '../../../../api/core/persistent-volume-claim/types.ts';
+import type { Pod } from '../../../../api/core/pod/types.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
+import { valueAt } from '../../../../api/shared/schema/field-path.ts';
+import type { Step } from '../../../../clients/project/delivery/step-types.ts';
+import { hooksOf } from '../../../try/order.ts';
+import { nameKey, objectNameOf } from '../../../try/trial.ts';
+import { isPrunedInRace } from '../../watch/object-changes.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { idOf, isPresent, namesakeIn, type Snapshot, survivesIn } from '../../watch/snapshot.ts';
+import { fieldsText, titleOf, toolOf } from '../../watch/words.ts';
 
 const HELM_KEEPS = 'helm.sh/resource-policy: keep';
 const PROTECTIONS: Readonly<Record<string, string>> = {

@@ -1,9 +1,9 @@
 // Finds the JSON and YAML files in ConfigMaps that the change makes unreadable. The API server takes them as plain text.
-import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { readObjects } from '../../../clients/kubectl/read-objects.ts';
-import { fieldsBelow } from '../../forecast/changed-fields.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { titleOf } from '../watch/words.ts';
+import { valueAt } from '../../../../api/shared/schema/field-path.ts';
+import { readObjects } from '../../../../clients/kubectl/read-objects.ts';
+import { fieldsBelow } from '../../../forecast/changed-fields.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { titleOf } from '../../watch/words.ts';
 
 export function brokenFiles({ changes }: Observed): readonly Finding[] {
   return [...changes.values()].flatMap(({ before, after: object, fields }) => {

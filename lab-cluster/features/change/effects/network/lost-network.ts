@@ -1,11 +1,11 @@
 // Finds the workloads that a NetworkPolicy newly cuts off in one direction. Their program may not need that traffic.
-import { type Direction, policiesFor, rulesOf, servicesOf } from '../../../clients/application/hazards/network/policy-reach.ts';
-import { grouped } from '../../../clients/application/surroundings.ts';
-import type { Workload } from '../../../clients/application/workload.ts';
-import { objectNameOf } from '../../try/trial.ts';
-import type { Finding, Observed } from '../watch/observed.ts';
-import { idOf, type Snapshot } from '../watch/snapshot.ts';
-import { titleOf, titlesOf } from '../watch/words.ts';
+import { type Direction, policiesFor, rulesOf, servicesOf } from '../../../../clients/application/hazards/network/policy-reach.ts';
+import { grouped } from '../../../../clients/application/surroundings.ts';
+import type { Workload } from '../../../../clients/application/workload.ts';
+import { objectNameOf } from '../../../try/trial.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
+import { idOf, type Snapshot } from '../../watch/snapshot.ts';
+import { titleOf, titlesOf } from '../../watch/words.ts';
 
 const RESULTS = {
   Egress: 'They can no longer reach DNS, the API server or other pods',

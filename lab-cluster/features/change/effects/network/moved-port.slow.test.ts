@@ -1,6 +1,6 @@
 // Tests that a port which moves in a rollout is reported, unless the Service follows its name.
 import { expect, test } from 'vitest';
-import { type Files, manifest, triedChange } from '../testing.ts';
+import { type Files, manifest, triedChange } from '../../testing.ts';
 
 function api(port: number, target: string): Files {
   const container = `{name: api, image: "example.com/api:${port}", ports: [{name: http, containerPort: ${port}}]}`;
