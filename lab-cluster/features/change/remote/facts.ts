@@ -42,6 +42,7 @@ export function factsOf(whole: WholeEnvironment, observed: readonly ChangeEffect
   const isConcerned = ({ namespace, object, files, part, owner, delivery }: ChartRelease): boolean =>
     ![delivery, ...ancestorsOf(owner).map((each) => each.delivery)].some((each) => rulesOf(each).isSuspended) &&
     (namespaces.has(namespace) ||
+      namespaces.has(object.namespace) ||
       changed.some(({ kind, name }) => name === object.name || kind === 'ApplicationSet' || kind === 'OCIRepository') ||
       [...files, ...inputsOf(part)].some(
         (path) => versions.after.hasChanged(path) && [path, ...inputsOf(part)].some(versions.after.isRead),

@@ -298,6 +298,14 @@ test('warns about the claim of a dependency that is switched off', () => {
   expect(effectsIn(files)).toMatchObject([{ reason: 'claim-deleted', place: { side: 'previous' } }]);
 });
 
+test('a release reads only its own key of a shared ConfigMap', () => {
+  const counts = ['values.yaml: "a: «1|2»", other: b', 'values.yaml: "a: 1", other: «b|c»'].map((data) => {
+    const [old, next] = versionsIn(withFlux(REFERRING + manifest('v1 ConfigMap', 'a', `data: {${data}}`)));
+    return touchedBy(sideOf(old), sideOf(next)).unjudged.length;
+  });
+  expect(counts).toEqual([1, 0]);
+});
+
 test('a value that a later layer overrides has no effect', () => {
   expect(effectsIn(application(`parameters: [{name: persistence.storageClass, value: c}]\n      valuesObject:\n${indented(8)}`))).toEqual(
     [],

@@ -140,8 +140,11 @@ function namedChanges({ changed }: Comparison, { object }: Owner, counts: (path:
       kind === stringAt(reference, 'kind') && name === stringAt(reference, 'name') && (wanted ?? namespace) === namespace;
     const { before, after } = both((side) => changed.find((entry) => entry.member.version.side === side && isIt(entry)));
     const entry = after ?? before;
+    const read = stringAt(reference, 'valuesKey') ?? 'values.yaml';
+    const isOtherKey = ([map = '', key]: Path): boolean =>
+      valueAt(entry?.value, [map, read]) !== undefined && key !== undefined && key !== read;
     const field = differences(before?.value, after?.value).find(
-      (path) => path[0] !== 'metadata' && path[0] !== 'apiVersion' && counts(path),
+      (path) => path[0] !== 'metadata' && path[0] !== 'apiVersion' && counts(path) && !isOtherKey(path),
     );
     if (entry === undefined || field === undefined) return [];
     const { version } = entry.member;
