@@ -55,7 +55,10 @@ export class Deliverer {
   #handOverReleases({ batches }: Version): void {
     for (const batch of batches.values()) {
       const request = releaseRequestOf(batch);
-      const key = request && rulesOf(batch.delivery).hasReleases ? unitKey({ kind: 'release', ...request }) : '';
+      const key =
+        request && rulesOf(batch.delivery).hasReleases
+          ? unitKey({ kind: 'release', name: request.name, namespace: request.namespace })
+          : '';
       const old = this.#installed.get(key);
       if (old === undefined || batches.has(key) || this.#installed.has(batch.key)) continue;
       this.#installed.delete(key);

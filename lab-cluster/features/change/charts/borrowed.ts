@@ -37,6 +37,11 @@ const MAX_COPIES = 12;
 const MAX_DEPTH = 3;
 const USUAL_WORDS = /^(?:https?|file|charts?|helm|git(?:hub|lab)\w*|docker|registry|ghcr|quay|public|stable|repo\w*|kubernetes|library)$/;
 
+/** So that 1.10 sorts after 1.9. */
+function padded(path: string): string {
+  return path.replace(/\d+/g, (digits) => digits.padStart(10, '0'));
+}
+
 export function shelfOf(version: Version): Shelf {
   const { root, files: all } = version.project;
   const files = projectFiles(all, root, []);
@@ -50,7 +55,7 @@ export function shelfOf(version: Version): Shelf {
   );
   return cached((name: string) =>
     (index().get(name) ?? [])
-      .toSorted((a, b) => Number(a.endsWith('.tgz')) - Number(b.endsWith('.tgz')) || b.localeCompare(a, 'en', { numeric: true }))
+      .toSorted((a, b) => Number(a.endsWith('.tgz')) - Number(b.endsWith('.tgz')) || (padded(a) < padded(b) ? 1 : -1))
       .slice(0, MAX_COPIES)
       .flatMap((file) => {
         const path = file.endsWith('.tgz') ? file : folderOf(file);

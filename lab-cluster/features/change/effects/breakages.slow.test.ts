@@ -312,7 +312,7 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
   ],
   [
     'the host network has no cluster DNS',
-    app({ spec: RECREATE, pod: '«|hostNetwork: true»', main: 'env: [{name: URL, value: "http://api.default.svc"}]' }) + service(),
+    app({ spec: RECREATE, pod: '«|hostNetwork: true»', main: 'env: [{name: URL, value: "grpc://api.default.svc"}]' }) + service(),
     'may-fail node-resolver api',
   ],
   [

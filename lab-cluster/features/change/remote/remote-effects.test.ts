@@ -136,8 +136,8 @@ describe('objects that values name', () => {
     ['a Secret that nothing creates', release('«|existingSecret: a»'), 'outside-object'],
     ['a value that may be a password', release('«|clientSecret: hunter2»')],
     ['a ConfigMap from trust-manager', release('«|existingConfigMap: roots»') + manifest('trust.cert-manager.io/v1alpha1 Bundle', 'roots')],
-    ['a deleted Service', `${release('url: "http://web.default.svc:80"')}«${web()}|»`, 'reference-lost'],
-    ['its namesake in another namespace', `${release('url: "http://web.other.svc:80"')}«${web()}|»`],
+    ['a deleted Service', `${release('url: "grpc://web.default.svc:80"')}«${web()}|»`, 'reference-lost'],
+    ['its namesake in another namespace', `${release('url: "grpc://web.other.svc:80"')}«${web()}|»`],
     [
       'a renamed Gateway',
       release('route: {parentRefs: [{name: a}]}') +

@@ -10,11 +10,11 @@ import { ancestorsOf } from '../../../clients/project/gitops/owner-facts.ts';
 import type { Part, Project, ProjectApplication, RenderedPart } from '../../../clients/project/project-types.ts';
 import { isBelow } from '../../../clients/rendering/is-below.ts';
 import { basesOf, kustomizationIn, namedPaths } from '../../../clients/sources/source-of.ts';
+import type { ChangeSide } from '../change-types.ts';
 import { failuresOf, isApplied } from './members.ts';
-import type { Side } from './touched-types.ts';
 import { both, type Both, otherSide, readVersions, type Version } from './versions.ts';
 
-export function readWithAssumptions(sides: Both<Side>): Both<Version> {
+export function readWithAssumptions(sides: Both<ChangeSide>): Both<Version> {
   const strict = readVersions(sides);
   return withUnowned(withLenientBuilds(sides, strict) ?? strict);
 }
@@ -49,7 +49,7 @@ function mayHideChange({ hasChanged, project: { files } }: Version, part: Render
 }
 
 /** The user's tool may build what fails in both versions here: it can be older, or have a submodule or a generated file. */
-function withLenientBuilds(sides: Both<Side>, strict: Both<Version>): Both<Version> | undefined {
+function withLenientBuilds(sides: Both<ChangeSide>, strict: Both<Version>): Both<Version> | undefined {
   const alike = (versions: Both<Version>, messagesOf: (part: Part) => readonly string[]): readonly RenderedPart[] => {
     const { before, after } = both((side) =>
       grouped(

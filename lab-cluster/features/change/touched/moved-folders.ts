@@ -1,13 +1,13 @@
 // Finds the old name of a named folder that the change renames or moves.
 import { listFiles } from '../../../clients/project/files/listing.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
-import type { Side } from './touched-types.ts';
+import type { ChangeSide } from '../change-types.ts';
 
 /** As Git's default for renames. */
 const MIN_LIKENESS = 0.5;
 
 /** The old side with those names. Undefined if no named folder has moved. */
-export function withOldNames(before: Side, after: Side, root: string): Side | undefined {
+export function withOldNames(before: ChangeSide, after: ChangeSide, root: string): ChangeSide | undefined {
   const { request, files } = before;
   const added = request.paths.filter((path) => files.names(path) === undefined && after.files.names(path) !== undefined);
   if (added.length === 0) return undefined;

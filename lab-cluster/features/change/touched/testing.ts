@@ -3,13 +3,14 @@ import { deliveryOf } from '../../../clients/project/delivery/detect.ts';
 import type { Project, ProjectRequest } from '../../../clients/project/project-types.ts';
 import { isNamed, releaseOf } from '../../../clients/project/release.ts';
 import { filesInMemory } from '../../../clients/rendering/files-in-memory.ts';
-import type { Side, Touched } from './touched-types.ts';
+import type { ChangeSide } from '../change-types.ts';
+import type { Touched } from './touched-types.ts';
 import { touchedBy } from './touched.ts';
 
 /** Undefined removes a file. */
 export type Edits = Readonly<Record<string, string | undefined>>;
 
-export function sideWith(texts: Edits, request: Partial<ProjectRequest> = {}, root = '/shop'): Side {
+export function sideWith(texts: Edits, request: Partial<ProjectRequest> = {}, root = '/shop'): ChangeSide {
   const files = Object.entries(texts).flatMap(([name, text]) => (text === undefined ? [] : [[`${root}/${name}`, text] as const]));
   return { request: { paths: [root], ...request }, files: filesInMemory(Object.fromEntries(files)) };
 }

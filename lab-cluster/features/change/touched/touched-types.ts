@@ -1,16 +1,9 @@
 // What a change touches, as far as the files of its two sides tell.
 import type { ObjectName } from '../../../clients/application/model-types.ts';
-import type { Owner, Project, ProjectApplication, ProjectRequest } from '../../../clients/project/project-types.ts';
-import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
+import type { Owner, Project, ProjectApplication } from '../../../clients/project/project-types.ts';
 import type { EntriesOf, Entry } from './entries.ts';
 import type { Pair } from './pairs.ts';
 import type { Both, Version } from './versions.ts';
-
-/** One version of the files. A Git revision has the same paths as the working copy, and a folder has its own. */
-export interface Side {
-  readonly request: ProjectRequest;
-  readonly files: SourceFiles;
-}
 
 export interface Touched {
   /** Empty if the change alters no object. */

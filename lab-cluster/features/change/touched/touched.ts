@@ -3,6 +3,7 @@ import { listed } from '../../../base/text/phrases.ts';
 import { commonFolderOf } from '../../../clients/manifests/warnings/folders.ts';
 import { environmentRank, folderVariants } from '../../../clients/project/applications/variants.ts';
 import { cached } from '../../../clients/project/files/listing.ts';
+import type { ChangeSide } from '../change-types.ts';
 import { withCompletedCharts } from '../charts/completed.ts';
 import { switchedPairs } from '../charts/switched.ts';
 import { treatsValuesDifferently } from '../charts/chart-effects.ts';
@@ -14,7 +15,7 @@ import { narrowed, objectsToRun } from './narrow.ts';
 import { blockedOwners, withBlocked } from './owners/blocked-owners.ts';
 import { membersIn, type Pair, pairUp } from './pairs.ts';
 import { upgradesDifferently } from './templates.ts';
-import type { Side, Touched, TouchedEnvironment } from './touched-types.ts';
+import type { Touched, TouchedEnvironment } from './touched-types.ts';
 import { unjudgedIn } from './unjudged/unjudged.ts';
 import { both, type Both, type Version } from './versions.ts';
 
@@ -29,7 +30,7 @@ interface Run {
   readonly content: ReadonlySet<string>;
 }
 
-export function touchedBy(before: Side, after: Side): Touched {
+export function touchedBy(before: ChangeSide, after: ChangeSide): Touched {
   const versions = readWithAssumptions({ before, after });
   const { errors } = versions.after.project;
   if (errors.length > 0) return { environments: [], unrun: [], unjudged: [], untouched: 0, errors };

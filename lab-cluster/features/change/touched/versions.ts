@@ -12,8 +12,8 @@ import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { isPacked, relativePath } from '../../../clients/sources/places.ts';
 import { SharedRenderings } from '../../../clients/sources/shared-renderings.ts';
 import { nameOf } from '../../../clients/sources/source-of.ts';
+import type { ChangeSide } from '../change-types.ts';
 import { withOldNames } from './moved-folders.ts';
-import type { Side } from './touched-types.ts';
 
 export const SIDES = ['before', 'after'] as const;
 export type SideName = (typeof SIDES)[number];
@@ -43,7 +43,7 @@ export function otherSide(side: SideName): SideName {
   return side === 'before' ? 'after' : 'before';
 }
 
-export function readVersions(named: Both<Side>): Both<Version> {
+export function readVersions(named: Both<ChangeSide>): Both<Version> {
   const { renderings = new SharedRenderings() } = named.after.request;
   const asked = both((side) => ({ ...named[side], request: { ...named[side].request, renderings } }));
   const newer = readSide(readable(asked, 'after'), 'after');
@@ -84,7 +84,7 @@ function exists(files: SourceFiles, path: string): boolean {
 }
 
 /** Leaves out what only the other side has, and the other side's folder if it lies inside this one. */
-function readable(given: Both<Side>, side: SideName): Side {
+function readable(given: Both<ChangeSide>, side: SideName): ChangeSide {
   const { request, files } = given[side];
   const other = given[otherSide(side)];
   const paths = request.paths.filter(
@@ -119,7 +119,7 @@ function without(files: SourceFiles, hidden: readonly string[]): SourceFiles {
 }
 
 /** The change may repair the config, or turn plain files into the chart that the flags are for. */
-function readSide({ request, files }: Side, side: SideName): Project {
+function readSide({ request, files }: ChangeSide, side: SideName): Project {
   const { readProject } = loadProject();
   const isRefused = ({ errors, applications }: Project): boolean => side === 'before' && errors.length > 0 && applications.length === 0;
   let project = readProject(request, files);
@@ -128,7 +128,7 @@ function readSide({ request, files }: Side, side: SideName): Project {
 }
 
 /** A subfolder is rendered as its Flux or Argo CD objects say. If flags say how, or the old side is a plain copy, only the tool is theirs. */
-function withRepositories(given: Both<Side>, sides: Both<Side>, own: Both<Project>): Both<Project> {
+function withRepositories(given: Both<ChangeSide>, sides: Both<ChangeSide>, own: Both<Project>): Both<Project> {
   const { readProject, readRepository } = loadProject();
   const whole = both((side) => readRepository(given[side].request, own[side]));
   if (whole.before === undefined && whole.after === undefined) return own;
@@ -153,10 +153,10 @@ function joined(own: Project, whole: Project | undefined): Project {
   return { ...whole, applications: [...rest, ...delivered], owners: [...owners, ...whole.owners], errors: own.errors };
 }
 
-function pathMapper(from: Side, to: Side): (path: string) => string {
+function pathMapper(from: ChangeSide, to: ChangeSide): (path: string) => string {
   const [mine, theirs] = [from.request.paths, to.request.paths];
   if (mine.join() === theirs.join()) return (path) => path;
-  const baseOf = ({ request, files }: Side): string =>
+  const baseOf = ({ request, files }: ChangeSide): string =>
     commonFolderOf(request.paths.map((path) => `${files.text(path) === undefined ? path : folderOf(path)}/`));
   const [start, end] = [baseOf(from), baseOf(to)];
   return (path) => {
