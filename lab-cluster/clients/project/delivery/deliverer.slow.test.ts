@@ -154,6 +154,12 @@ describe('Argo CD', () => {
       ignoring(fixed('2', KEEP), { jqPathExpressions: ['.["data"]'] }),
       'fixed updated',
     ],
+    [
+      'ignores by a pattern and a namespace',
+      app(a),
+      ignoring(newA, { kind: 'Config*', namespace: 'default', jsonPointers: ['/data'] }),
+      'a not applied (ignored fields)',
+    ],
     ['ignores nothing in another group', app(a), ignoring(newA, { group: 'apps', jsonPointers: ['/data'] }), 'a updated'],
     [
       'judges only what a filter of jq cannot reach',

@@ -1,5 +1,6 @@
 // The fields that an Application's `ignoreDifferences` keeps out of a sync.
 import { isMap, stringAt, valueAt } from '../../kubectl/values.ts';
+import { globTest } from '../files/patterns.ts';
 import type { IgnoredField } from './delivery-types.ts';
 
 const EACH_ITEM = '[]';
@@ -29,11 +30,15 @@ export function withValuesOf<T>(live: unknown, manifest: T, fields: readonly Ign
   return fields.reduce((result, field) => (isAbout(field, manifest) ? (copied(live, result, field.path) as T) : result), manifest);
 }
 
-function isAbout(field: IgnoredField, manifest: unknown): boolean {
+function isAbout({ group, kind = '', name, namespace }: IgnoredField, manifest: unknown): boolean {
+  const matches = (pattern: string, text = ''): boolean =>
+    pattern === '*' || pattern === text || (pattern.includes('*') && globTest(pattern)(text));
+  const metadata = valueAt(manifest, ['metadata']);
   return (
-    ['*', stringAt(manifest, 'apiVersion')?.replace(/\/?[^/]*$/, '')].includes(field.group) &&
-    ['*', stringAt(manifest, 'kind')].includes(field.kind) &&
-    (['name', 'namespace'] as const).every((key) => !field[key] || field[key] === valueAt(manifest, ['metadata', key]))
+    matches(group, stringAt(manifest, 'apiVersion')?.replace(/\/?[^/]*$/, '')) &&
+    matches(kind, stringAt(manifest, 'kind')) &&
+    (!name || name === stringAt(metadata, 'name')) &&
+    (!namespace || namespace === (stringAt(metadata, 'namespace') ?? namespace))
   );
 }
 

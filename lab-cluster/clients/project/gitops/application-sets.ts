@@ -28,7 +28,7 @@ export function generatedApplications(reading: Reading, set: Declared, gaps: Lef
   };
   return set.list('spec', 'generators').flatMap((generator, index) => {
     const all = parametersOf(reading, generator, fill, 0);
-    const own = Object.values(isMap(generator) ? generator : {}).map((each) => valueAt(each, ['template']));
+    const own = Object.values(isMap(generator) ? generator : {}).map((each) => withoutEmpty(valueAt(each, ['template'])));
     const template = own.reduce(merged, set.at('spec', 'template'));
     const applications = all.slice(0, MAX_GENERATED).flatMap((parameters) => {
       const patch = valueAt(readDocument(String(fill(set.text('spec', 'templatePatch') ?? '', parameters))), ['value']);
@@ -58,6 +58,13 @@ function renderNames(text: string, parameters: JsonMap): string {
     const value = isMap(found) ? valueAt(found, index === undefined ? ['path'] : ['segments', Number(index)]) : found;
     return typeof value === 'string' ? value : (JSON.stringify(value) ?? whole);
   });
+}
+
+/** A generator's template must spell out the required fields, and its empty ones override nothing. */
+function withoutEmpty(value: unknown): unknown {
+  if (!isMap(value)) return value;
+  const set = Object.entries(value).filter(([, each]) => (Array.isArray(each) ? each.length : each));
+  return Object.fromEntries(set.map(([key, each]) => [key, withoutEmpty(each)]));
 }
 
 export function merged(base: unknown, patch: unknown): unknown {

@@ -1,5 +1,6 @@
 // The objects that a ResourceSet of the Flux Operator makes from its inputs.
 import { stringify } from 'yaml';
+import { groupOf } from '../../../api/custom/catalog-for.ts';
 import { loadHelm } from '../../helm/load-helm.ts';
 import { isMap, stringAt, valueAt } from '../../kubectl/values.ts';
 import { parseYaml, readDocument } from '../../kubectl/yaml-documents.ts';
@@ -44,7 +45,12 @@ function generatedBy(set: Declared, document: RenderedDocument): ResourceSet['do
       const read = readDocument(text);
       if (!read.ok) return undefined;
       const metadata = valueAt(read.value, ['metadata']);
-      const key = [stringAt(read.value, 'kind'), stringAt(metadata, 'namespace'), stringAt(metadata, 'name')].join();
+      const key = [
+        groupOf(stringAt(read.value, 'apiVersion') ?? ''),
+        stringAt(read.value, 'kind'),
+        stringAt(metadata, 'namespace'),
+        stringAt(metadata, 'name'),
+      ].join();
       if (metadata === undefined || isDisabled(read.value) || found.has(key)) continue;
       found.set(key, { text: text.replace(/^---\n/, ''), source: document.source, originOf: () => document.originOf(start, end) });
     }

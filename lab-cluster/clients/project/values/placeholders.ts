@@ -11,6 +11,9 @@ import { standInOfImagePart, standInValue, wordOf } from './stand-in-values.ts';
 export type { Variables };
 
 const OF_FLUX = /\$\$(?=\{)|\$\{[A-Za-z_](?:[^{}\n]|\{\w*\}){0,200}\}/g;
+/** Also what Flux cannot parse. Models `parseFunc` of its envsubst. */
+const ANY_OF_FLUX = /\$\$|\$\{[^}\n]{0,200}\}/g;
+const PARSED_BY_FLUX = /^\$(?:\$|\{(?:#\w+\}|\w+[:=,^/#%}]))/;
 const FORMS = [
   /\$?\{\{[^{}\n]{1,200}\}\}/,
   /\$\{[A-Za-z_][^{}\n]{0,200}\}|\$\([\w.]{1,80}\)|\$[A-Za-z_]\w+/,
@@ -86,13 +89,14 @@ export function emptiedIn(
 ): readonly { name: string; isMalformed: boolean; start: number; end: number }[] {
   if (filler === 'pipeline' || !text.includes('${') || isNeverFilled(text)) return [];
   const seen = new Set<string>();
-  return [...text.matchAll(OF_FLUX)].slice(0, MAX_PLACEHOLDERS).flatMap(({ index: start, 0: whole }): ReturnType<typeof emptiedIn> => {
-    const name = /^\$\{(\w+)\b(?!:?[-=])/.exec(whole)?.[1];
+  return [...text.matchAll(ANY_OF_FLUX)].slice(0, MAX_PLACEHOLDERS).flatMap(({ index: start, 0: whole }): ReturnType<typeof emptiedIn> => {
+    const name = /^\$\{(\w+)\b(?!:[-=?+]|=)/.exec(whole)?.[1];
     const range = { start, end: start + whole.length };
-    if (/^\$\{\w+[[. (]/.test(whole)) return seen.size < seen.add(whole).size ? [{ name: whole, isMalformed: true, ...range }] : [];
+    if (!PARSED_BY_FLUX.test(whole)) return seen.size < seen.add(whole).size ? [{ name: whole, isMalformed: true, ...range }] : [];
     if (name === undefined || values.has(name) || seen.size === seen.add(name).size) return [];
     const setting = new RegExp(`\\s${name}=(?!.*\\{${name})|\\bfor ${name} in |name: ${name}\\s+valueFrom:`);
-    return filler === 'flux' || setting.test(text) ? [{ name, isMalformed: false, ...range }] : [];
+    // No source can define the `${1}` of a script or a regular expression.
+    return filler === 'flux' || /^\d/.test(name) || setting.test(text) ? [{ name, isMalformed: false, ...range }] : [];
   });
 }
 

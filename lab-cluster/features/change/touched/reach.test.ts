@@ -57,6 +57,11 @@ test.each<[string, Edits, string]>([
     'argocd(a2)',
   ],
   ['a prefix of path parameters', generating('{git: {pathParamPrefix: app, directories: [{path: "w*"}]}}', 'app.path'), 'argocd(a2)'],
+  [
+    'an empty field in the template of a generator',
+    generating('{list: {elements: [{to: web}], template: {spec: {source: {path: ""}}}}}', 'to'),
+    'argocd(a2)',
+  ],
   ['a selector', generating('{list: {elements: [{to: x}, {to: web}]}, selector: {matchLabels: {to: web}}}', 'to'), 'argocd(a2)'],
   [
     'an Application that its own kustomization does not list',

@@ -11,7 +11,7 @@ import type { Obstacle, Search, Setting } from './setting.ts';
 
 type Refusal = Pick<Obstacle, 'key' | 'place'> & { readonly what: string; readonly field: string };
 
-/** These only warn, because a global project can permit more. */
+/** These only warn, because a global project or a repository of the project's own can permit more. */
 export const projectLimits: Search = (owner, here, old) => {
   const name = owner.object.kind === 'Application' ? owner.object.text('spec', 'project') : undefined;
   if (name === undefined || name.includes('{{')) return [];
@@ -49,7 +49,11 @@ export const projectLimits: Search = (owner, here, old) => {
 
 /** Simplified: `*` also matches a slash in an address, and the cluster of a destination is not compared. */
 function permits(patterns: readonly unknown[], text: string): boolean {
-  const plain = (written: string): string => written.toLowerCase().replace(/^oci:\/\/|(?:\.git)?\/?$/g, '');
+  const plain = (written: string): string =>
+    written
+      .toLowerCase()
+      .replace(/^(\w+@[^:/]+):/, '$1/')
+      .replace(/^(?:oci|ssh):\/\/|(?:\.git)?\/?$/g, '');
   const matches = (pattern: string): boolean =>
     pattern === '*' || pattern === text || globTest(plain(pattern).replace(/\*+/g, '{**}'))(plain(text));
   const all = patterns.map(String);
@@ -72,17 +76,20 @@ function refusalsBy(spec: unknown, owner: Owner, here: Setting): readonly Refusa
     if (url !== undefined && !/[${]/.test(url) && !permits(itemsAt(spec, ['sourceRepos']), url))
       refuse(`the repository ${url.replace(/\/\/.*@/, '//')}`, 'sourceRepos', () => fieldOf(owner, [...path, 'repoURL']));
   }
-  for (const { apiVersion, kind, namespace, place } of writtenBy(owner, here, (text) => !/helm\.sh\/hook"?: "?test/.test(text))) {
+  for (const { apiVersion, kind, name, namespace, place } of writtenBy(owner, here, (text) => !/helm\.sh\/hook"?: "?test/.test(text))) {
     const isNamespaced = resourceByKind(apiVersion, kind)?.namespaced;
     if (isNamespaced === undefined) continue;
     const lists = (field: string): boolean =>
       itemsAt(spec, [field]).some(
-        (each) => permits([stringAt(each, 'group') ?? ''], groupOf(apiVersion)) && permits([stringAt(each, 'kind')], kind),
+        (each) =>
+          permits([stringAt(each, 'group') ?? ''], groupOf(apiVersion)) &&
+          permits([stringAt(each, 'kind')], kind) &&
+          (isNamespaced || permits([stringAt(each, 'name') || '*'], name)),
       );
     const scope = isNamespaced ? 'namespace' : 'cluster';
     const [allowed, denied] = [`${scope}ResourceWhitelist`, `${scope}ResourceBlacklist`];
     if (lists(denied)) refuse(`the kind ${kind}`, denied, place);
-    else if (!lists(allowed) && !(isNamespaced && itemsAt(spec, [allowed]).length === 0)) refuse(`the kind ${kind}`, allowed, place);
+    else if (!lists(allowed) && !(isNamespaced && !Array.isArray(valueAt(spec, [allowed])))) refuse(`the kind ${kind}`, allowed, place);
     if (isNamespaced) checkNamespace(namespace, place);
   }
   return [...found.values()];

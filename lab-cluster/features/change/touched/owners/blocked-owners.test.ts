@@ -39,6 +39,12 @@ test.each<[string, Edits, Edits, string]>([
   ['a dependency that others have outside the files', unit('db', after('cache')), unit('web', after('cache')), ''],
   ['a dependency that exists', {}, unit('web', after('db')), ''],
   ['a cycle', unit('db', after('web')), unit('web', after('db')), '!dependency-cycle web'],
+  [
+    'a cycle with its own test',
+    unit('db', { dependsOn: [{ name: 'web', readyExpr: 'true' }] }),
+    unit('web', after('db')),
+    'dependency-cycle web',
+  ],
   ['a parent that waits', { 'root.yaml': fluxText('root', 'cluster', { wait: true }) }, unit('web', after('root')), 'dependency-cycle web'],
   ['a parent that does not', {}, unit('web', after('root')), ''],
   ['variables in another namespace', {}, reading('b'), 'values-in-other-namespace web'],
@@ -57,6 +63,12 @@ test.each<[string, Edits, Edits, string]>([
   ['one whose operator has another owner', {}, { ...added(BOAT), 'db/c.yaml': RELEASE }, ''],
   ['one whose operator waits for it', unit('db', after('web')), { ...added(BOAT), 'db/c.yaml': RELEASE }, 'definition-comes-later web'],
   ['SOPS without decryption', {}, added(SEALED), 'no-decryption web'],
+  [
+    'SOPS that stays encrypted',
+    {},
+    added(SEALED.replace('shop', 'shop, annotations: {kustomize.toolkit.fluxcd.io/decrypt: disabled}')),
+    '',
+  ],
   ['SOPS with decryption', unit('web', { decryption: { provider: 'sops' } }), added(SEALED), ''],
   ['an object without a namespace', {}, added(map('c', '', '')), 'no-namespace web'],
   ['values among the manifests', {}, added('image: a'), 'not-a-manifest web'],
@@ -82,6 +94,10 @@ test.each<[string, Edits, Edits, string]>([
     'remote-objects-pruned far',
   ],
   ["a script's array", reading('far'), script('rm ${all[0]}'), 'bad-substitution web'],
+  ['a default without its colon', reading('far'), script('${DIR-a}'), 'bad-substitution web'],
+  ['an expression of GitHub Actions', reading('far'), script('${{ a }}'), 'bad-substitution web'],
+  ['a group of a regular expression', reading('far'), script('${1}:80'), 'emptied-variable web'],
+  ['string functions', FILLING, script('${#SITE} ${SITE%a} ${DIR:+a} ${DIR:-${SITE}} $${{ a }}'), ''],
   ['a variable without a value', FILLING, script('rm ${DIR}/a'), 'emptied-variable web'],
   ['variables with a value, a default or an escape', FILLING, script('${SITE} ${DIR:-a} $${DIR} $DIR'), ''],
   ['a variable that an unknown source may have', reading('far'), script('set DIR=${DIR}'), ''],
@@ -110,6 +126,29 @@ test.each<[string, Edits, string]>([
   [
     'a listed one',
     { ...added(manifest('v1 Namespace', 'shop')), ...project('sourceRepos: ["https://*"], clusterResourceWhitelist: [{kind: Namespace}]') },
+    '',
+  ],
+  [
+    'a denied kind of another name',
+    {
+      ...added(manifest('v1 Namespace', 'shop')),
+      ...project(
+        'sourceRepos: ["*"], clusterResourceWhitelist: [{kind: Namespace}], clusterResourceBlacklist: [{kind: Namespace, name: kube-*}]',
+      ),
+    },
+    '',
+  ],
+  ['an empty list of kinds', project('sourceRepos: ["*"], namespaceResourceWhitelist: []'), 'forbidden-by-project web'],
+  [
+    'another spelling of an SSH address',
+    {
+      ...project('sourceRepos: ["ssh://git@example.com/a/*"]'),
+      'root/app.yaml': argoText(
+        'web',
+        { path: 'web', repoURL: 'git@example.com:a/shop.git' },
+        { project: 'team', destination: { namespace: 'shop' } },
+      ),
+    },
     '',
   ],
   ['fewer repositories', project('sourceRepos: [other]'), 'forbidden-by-project web'],

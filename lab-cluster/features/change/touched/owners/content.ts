@@ -115,7 +115,7 @@ export const earlyClaims: Search = (owner, here, old) => {
 
 export const undecryptedSecrets: Search = (owner, here) => {
   if (owner.delivery.tool !== 'flux' || owner.object.at('spec', 'decryption') !== undefined) return [];
-  return writtenBy(owner, here, (text) => /^kind: Secret$/m.test(text) && isSopsText(text))
+  return writtenBy(owner, here, (text) => /^kind: Secret$/m.test(text) && isSopsText(text) && !/fluxcd\.io\/decrypt: disabled/i.test(text))
     .slice(0, 1)
     .map((secret) => ({
       reason: 'no-decryption',
@@ -170,7 +170,7 @@ export const emptiedVariables: Search = (owner, here, old) => {
         text: `cannot parse a \${…} in ${title}, so its postBuild fails and it applies nothing.`,
         advice,
       };
-    const text = `replaces ${what} in ${title} with an empty text, because the files give Flux no value.`;
+    const text = `replaces ${what} in ${title} with an empty string, because the files give Flux no value. From kustomize-controller 1.9 on, it fails instead.`;
     return { ...facts, reason: 'emptied-variable', text, advice: `${advice}, or define it for postBuild` };
   });
 };

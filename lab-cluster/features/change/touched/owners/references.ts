@@ -76,7 +76,9 @@ export const dependencyCycles: Search = (owner, here, old) => {
       key: wanted.key,
       text: `depends on ${wanted.kind} ${wanted.name}, ${how}. They wait for each other.`,
       advice: 'Remove one of these dependencies',
-      isProven,
+      // An expression can replace the usual test for readiness.
+      isProven:
+        isProven && ![...awaited].some(({ object }) => object.list('spec', 'dependsOn').some((each) => stringAt(each, 'readyExpr'))),
       place: () => fieldOf(owner, wanted.path),
     };
   });
