@@ -45,7 +45,7 @@ import { assumptionsOf } from './watch/assumptions.ts';
 import { hadTrouble, sharedMistakesIn } from './watch/comparison.ts';
 import { manifestOf, objectChanges } from './watch/object-changes.ts';
 import type { Observed } from './watch/observed.ts';
-import { effectOf, notJudgedOf, worstFirst } from './watch/reported.ts';
+import { doubtAbout, effectOf, notJudgedOf, worstFirst } from './watch/reported.ts';
 import { restartPods } from './watch/restart.ts';
 import { settle } from './watch/settling.ts';
 import { idOf, judged, namesakeIn, type Snapshot, snapshotOf, Version } from './watch/snapshot.ts';
@@ -132,11 +132,15 @@ export class ChangeWatcher {
     findings.push(...delayedFailures(observed, restarted, findings));
     for (const rule of LATER_RULES) findings.push(...rule(observed, findings));
     findings.push(...(await randomValues(observed)));
+    const told = findings.flatMap((each) =>
+      each.kind === 'not-judged' ? [] : { finding: each, effect: effectOf(each, each.kind, observed, this.#request) },
+    );
     return {
-      effects: worstFirst(
-        findings.flatMap((each) => (each.kind === 'not-judged' ? [] : effectOf(each, each.kind, observed, this.#request))),
-      ),
-      notJudged: findings.flatMap((each) => (each.kind === 'not-judged' ? notJudgedOf(each, observed, this.#request) : [])),
+      effects: worstFirst(told.map(({ effect }) => effect)),
+      notJudged: [
+        ...findings.flatMap((each) => (each.kind === 'not-judged' ? notJudgedOf(each, observed, this.#request) : [])),
+        ...told.flatMap(({ finding, effect }) => doubtAbout(finding, effect) ?? []),
+      ],
       sharedMistakes: sharedMistakesIn(observed),
       assumptions: assumptionsOf(observed),
     };

@@ -152,7 +152,7 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     '!fails-at-restart missing-key api',
     'old-configuration read-at-start settings',
   ],
-  ['a key of a withdrawn image is renamed', app({ main: KEY, image: GONE }) + settings('«a|b»: c'), '!fails-now missing-key api'],
+  ['a key of a withdrawn image is renamed', app({ main: KEY, image: GONE }) + settings('«a|b»: c'), '!fails-at-restart missing-key api'],
   [
     'a withdrawn image gets other settings',
     app({ main: KEY, image: GONE }) + settings('a: «b|c»'),
@@ -185,6 +185,27 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     reading() + settings(`a.yaml: 'a: [1«]|»'`),
     'old-configuration files-updated settings',
     'may-fail file-malformed settings',
+  ],
+  ['a YAML file becomes a list', settings(`a.yaml: '«a: 1|[a]»'`)],
+  ['a YAML file gets a tag of its program', settings(`a.yaml: 'a: «1|!secret b»'`)],
+  ['a YAML list breaks', settings(`a.yaml: '[a«]|»'`), 'may-fail file-malformed settings'],
+  [
+    'a store on a host path is replaced',
+    storing({ image: 'vaultwarden/server:«1|2»', source: 'hostPath: {path: /mnt/a, type: Directory}' }),
+  ],
+  ['a store on an NFS share is replaced', storing({ image: 'vaultwarden/server:«1|2»', source: 'nfs: {server: nas, path: /a}' })],
+  ['a custom workload gets a limit that is not a quantity', memory('«1Gi|lots»').replace('apps', 'example.com')],
+  [
+    'a Service turns to the pods of an operator',
+    app() +
+      service().replace('app: api', '«app: api|cnpg.io/cluster: db»') +
+      manifest('postgresql.cnpg.io/v1 Cluster', 'db', 'spec: {instances: 1}'),
+    'may-fail selector-matches-nothing api',
+  ],
+  [
+    'a pod with a taken host port tolerates other nodes',
+    `${agent('api')}«|${agent('other', '9100', { kind: 'Deployment', spec: RECREATE, pod: 'tolerations: [{key: edge, operator: Exists}]' })}»`,
+    'may-fail port-taken other',
   ],
   ['a mount gets a subPath', storing({ mount: 'mountPath: /data, «|subPath: a»' }), 'may-fail starts-empty data'],
   ['a mount moves', storing({ mount: 'mountPath: /«data|srv»' }), 'may-fail starts-empty api'],
@@ -446,11 +467,20 @@ test.each(
 test.each([
   { name: 'says that a renamed DaemonSet runs twice', text: app({ name: '«api|agent»', kind: 'DaemonSet' }), words: 'gets two pods' },
   {
-    name: 'says which older clusters reject a field',
-    text: manifest('storage.k8s.io/v1 CSIDriver', 'a', 'spec: {«|fsGroupPolicy: File»}'),
-    words: 'before 1.29',
+    name: 'does not take a word in a variable for a Service',
+    text: `${app({ main: 'env: [{name: HTTP_SERVER, value: gunicorn}]' })}«|${policy('egress: [{ports: [{port: 53, protocol: UDP}]}]')}»`,
+    words: 'If that is a Service',
   },
 ])('$name', async ({ text, words }) => {
   const [old, next] = sidesOf(text);
   expect((await triedChange({ 'all.yaml': old }, { 'all.yaml': next })).effects[0]?.text).toContain(words);
+});
+
+test('passes a rejection that depends on the cluster only once the user accepts it', async () => {
+  const job = manifest('batch/v1 Job', 'b', jobSpec('command: [echo, «a|b»]').replace('{', '{ttlSecondsAfterFinished: 86400, '));
+  const claims = ['a', 'known'].map((name) => claim(name, '«|storageClassName: longhorn»')).join('');
+  const [old, next] = sidesOf(claims + job + app().replace('containers', '«pods|container»'));
+  const { outcome, environments } = await triedChange({ 'all.yaml': old }, { 'all.yaml': next }, { accepted: ['may-fail:known'] });
+  expect(outcome).toBe('not-judged');
+  expect(new Set(environments[0]?.notJudged.map(({ objects }) => objects[0]?.name))).toEqual(new Set(['a', 'b', 'api']));
 });

@@ -1,39 +1,57 @@
 // Finds the mistakes that only the new version has, and that the run has not shown to fail.
+import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import { sharedCauseKey } from '../../../clients/application/cause-key.ts';
 import type { Mistake } from '../../../clients/application/model-types.ts';
 import { grouped } from '../../../clients/application/surroundings.ts';
 import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { hadMistake, isFailing, mistakesIn } from '../watch/comparison.ts';
+import { isAltered } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
-import { idOf } from '../watch/snapshot.ts';
+import { idOf, namesakeIn } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 
 export function newWarnings(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
-  const { after, next, hide } = observed;
+  const { before, after, next, changes, hide } = observed;
   const isTold = ({ object, name }: Mistake): boolean =>
     earlier.some(
       (each) =>
         (each.reason === name || each.kind === 'fails-now' || each.kind === 'fails-at-restart') &&
         [each.object && idOf(each.object), each.at && nameKey(each.at.object), ...(each.others ?? []).map(nameKey)].includes(idOf(object)),
     );
-  const mistakes = [...after.rulings.values()]
+  const added = [...after.rulings.values()]
     .flatMap(({ object }) => [...new Map(mistakesIn(after, next, object).map((each) => [each.name + each.path.join(), each])).values()])
     .filter((each) => !isTold(each) && !hadMistake(each, observed));
+  const callers = new Set(
+    added.flatMap((each) => (each.name === 'policy-blocks-call' && !callsStandIn(each, observed) ? idOf(each.object) : [])),
+  );
+  const mistakes = added.filter((each) => !callsStandIn(each, observed) || !callers.has(idOf(each.object)));
   return [...grouped(mistakes, (each) => [sharedCauseKey(each)]).values()].map((same): Finding => {
-    const { name, object, path, outcome, state, because, repair, stopsPod } = same[0] as Mistake;
+    const first = same[0] as Mistake;
+    const { name, object, path, outcome, state, repair, stopsPod, other } = first;
+    const because = callsStandIn(first, observed)
+      ? `it names ${other?.metadata.name}, which the files do not create. If that is a Service, the NetworkPolicies may block calls to it`
+      : first.because;
     const ruled = after.rulings.get(idOf(object));
     // An older failure of the same pods hides this one.
     const fails = outcome === 'fails' && ruled !== undefined && isFailing(ruled) && stopsPod !== undefined;
+    // The user's nodes still have an image that cannot be pulled here, so its old pods run.
+    const isLater =
+      fails && before.rulings.get(idOf(object))?.why.cause?.name === 'image-not-pulled' && !isAltered(changes.get(idOf(object)));
     return {
-      kind: fails ? 'fails-now' : 'may-fail',
+      kind: isLater ? 'fails-at-restart' : fails ? 'fails-now' : 'may-fail',
       reason: name,
       object,
       fields: [path],
       others: same.flatMap((each) => (idOf(each.object) === idOf(object) ? [] : objectNameOf(each.object))),
-      text: `${titleOf(object)} ${fails || outcome === 'can-hang' ? state : 'may fail'}: ${hide(because)}.`,
+      text: `${titleOf(object)} ${fails || outcome === 'can-hang' ? state : 'may fail'}: ${hide(because)}.${isLater ? ' This shows only when its pods restart.' : ''}`,
       advice: hide(repair.text),
       fails,
       timeUs: after.timeUs,
     };
   });
+}
+
+/** The labels of its pods are made up, and the word in the settings may not even be a host. */
+function callsStandIn({ name, other }: Mistake, { next }: Observed): boolean {
+  return name === 'policy-blocks-call' && other !== undefined && standInTexts(other).length > 0 && namesakeIn(next, other) === undefined;
 }

@@ -5,6 +5,10 @@ import { ownerName } from '../../../clients/project/gitops/owner-facts.ts';
 import type { ChangeEffect, ChangeRequest, EnvironmentReport, Side } from '../change-types.ts';
 import type { TouchedEnvironment } from '../touched/touched-types.ts';
 import { verdictOn, worstFirst } from '../watch/reported.ts';
+import { titlesOf } from '../watch/words.ts';
+
+/** In spite of these, the owner applies its files. */
+const NOT_BLOCKING = ['emptied-variable', 'missing-health-check', 'shared-object-pruned', 'remote-objects-pruned', 'prunes-itself'];
 
 export function withOwnerEffects(
   report: EnvironmentReport,
@@ -27,6 +31,10 @@ export function withOwnerEffects(
   const all = [...ofOwners, ...report.effects];
   const doubtful = all.filter((effect) => effect.fails && isAssumed(effect));
   const text = 'This harm does not count as a failure, because it rests on an assumption about its application.';
+  const stopped = blocked.flatMap(({ owner, reason }) =>
+    NOT_BLOCKING.includes(reason) || report.effects.length === 0 ? [] : ownerName(owner),
+  );
+  const unblocked = stopped.length === 0 ? [] : [`The other effects show what happens once nothing blocks ${titlesOf(stopped)}.`];
   return {
     ...report,
     effects: worstFirst(all.map((effect) => (doubtful.includes(effect) ? { ...effect, ...verdictOn(effect, false, false) } : effect))),
@@ -34,6 +42,6 @@ export function withOwnerEffects(
       ...report.notJudged,
       ...doubtful.slice(0, 1).map(({ place }) => ({ text, place, objects: doubtful.flatMap(({ object }) => object ?? []) })),
     ],
-    assumptions: [...report.assumptions, ...new Set(assumed.flat().flatMap(({ assumption }) => assumption ?? []))],
+    assumptions: [...report.assumptions, ...unblocked, ...new Set(assumed.flat().flatMap(({ assumption }) => assumption ?? []))],
   };
 }

@@ -9,7 +9,7 @@ import { titlesOf } from './words.ts';
 const READY_OWNERS = 'All else that Flux waits for is ready: dependencies outside these files, and the owners below a Kustomization.';
 const OF_TOOLS: Readonly<Partial<Record<Tool, readonly string[]>>> = {
   argocd: ['Argo CD syncs this change, even where it would not start by itself.'],
-  flux: [READY_OWNERS, 'Where Flux reads a folder without a kustomization, all its YAML files are manifests.'],
+  flux: [READY_OWNERS],
   'flux-helm': [READY_OWNERS, "Each HelmRelease's namespace exists, and you raise the chart's version if Flux needs that."],
 };
 

@@ -36,6 +36,8 @@ export interface Finding {
   readonly text: string;
   readonly advice?: string;
   readonly fails?: boolean;
+  /** A rejection that depends on the user's cluster. The change neither fails nor passes. */
+  readonly isUndecided?: boolean;
   /** Default: the first field of the object. */
   readonly at?: { readonly object: ObjectName; readonly path: Path } | undefined;
   /** The file, chart or overlay, if no object has a line. */

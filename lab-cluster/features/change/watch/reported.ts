@@ -6,7 +6,7 @@ import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { type ChangeEffect, type ChangeRequest, type EffectKind, effectTitles, type NotJudged } from '../change-types.ts';
 import type { Finding, Observed } from './observed.ts';
 import { idOf, storeKeyOf } from './snapshot.ts';
-import { byWeight, fieldName } from './words.ts';
+import { byWeight, fieldName, titleOf } from './words.ts';
 
 type Reader = Pick<ChangeRequest, 'accepted' | 'showPath'>;
 
@@ -17,7 +17,7 @@ export function effectOf(finding: Finding, kind: EffectKind, observed: Observed,
   const rules = { release: observed.next.release, ignored: reader.accepted };
   const accepts = (name: string): boolean =>
     isAccepted({ name, object, field: [] }, rules) || isAccepted({ name, object: spot?.object, field: spot?.path ?? [] }, rules);
-  const isWanted = (finding.fails === true || kind === 'may-fail') && [kind, reason].some(accepts);
+  const isWanted = (finding.fails === true || finding.isUndecided === true || kind === 'may-fail') && [kind, reason].some(accepts);
   const timeUs = finding.timeUs ?? (stored && observed.changes.get(idOf(stored))?.step?.atUs) ?? observed.after.timeUs;
   return {
     kind,
@@ -50,6 +50,12 @@ export function notJudgedOf(finding: Finding, observed: Observed, reader: Reader
 export function worstFirst<T extends ChangeEffect>(effects: readonly T[]): readonly T[] {
   const kinds = Object.keys(effectTitles);
   return effects.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind) || Number(b.fails) - Number(a.fails));
+}
+
+/** Undefined if the user has accepted the effect. */
+export function doubtAbout(finding: Finding, { isAccepted: isWanted, object, place }: ChangeEffect): NotJudged | undefined {
+  if (finding.isUndecided !== true || isWanted || object === undefined) return undefined;
+  return { text: `Whether this update does harm depends on the state of ${titleOf(object)} in your cluster.`, objects: [object], place };
 }
 
 function spotOf({ at, object, fields = [] }: Finding, { changes }: Observed): Finding['at'] {

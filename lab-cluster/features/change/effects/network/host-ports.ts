@@ -4,6 +4,7 @@ import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
 import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { lastingOf } from '../../../../clients/application/successors.ts';
 import { type Workload, workloadOf } from '../../../../clients/application/workload.ts';
+import type { Step } from '../../../../clients/project/delivery/step-types.ts';
 import { objectNameOf } from '../../../try/trial.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { idOf, type Snapshot } from '../../watch/snapshot.ts';
@@ -28,7 +29,7 @@ export function takenHostPorts({ before, after, changes }: Observed): readonly F
           hostPortsOf(workloadOf(pod)).some(({ key }) => key === port.key) ? { port, owner: around.topOwner(pod) } : [],
         ),
       )
-      .filter(({ owner }) => owner !== object || surges(workload));
+      .filter(({ owner }) => owner !== object || (surges(workload) && before.rulings.has(id)));
     if (clash === undefined) return [];
     const { port, owner } = clash;
     const finding = { object, fields: [port.path], timeUs: after.timeUs };
@@ -46,9 +47,12 @@ export function takenHostPorts({ before, after, changes }: Observed): readonly F
       ];
     }
     const placementOf = (each: Workload | undefined): unknown => [each?.spec.nodeSelector, each?.spec.affinity?.nodeAffinity];
-    // Plain files can be alternatives.
-    const areBothApplied = changes.get(id)?.step?.delivery.tool !== 'kubectl' || changes.get(idOf(owner))?.step?.type === 'left behind';
-    const fails = areBothApplied && deepEqual(placementOf(workload), placementOf(workloadOf(owner)));
+    // Only a DaemonSet needs each node. Another workload may find a tainted one.
+    const hasOtherNodes = object.kind !== 'DaemonSet' && workload.spec.tolerations !== undefined;
+    const fails =
+      areBothApplied(changes.get(id)?.step, changes.get(idOf(owner))?.step) &&
+      !hasOtherNodes &&
+      deepEqual(placementOf(workload), placementOf(workloadOf(owner)));
     const home = owner.metadata.namespace === object.metadata.namespace ? '' : ` in ${owner.metadata.namespace}`;
     const text = `${titleOf(object)} stays Pending on each node where ${titleOf(owner)}${home} holds host port ${port.number}.`;
     const advice = 'Use another port or other nodes, or delete the other DaemonSet first';
@@ -61,6 +65,13 @@ export function takenHostPorts({ before, after, changes }: Observed): readonly F
 /** The ids of the workloads that have a pod without a node. */
 function pendingIn({ model: { around } }: Snapshot): ReadonlySet<string> {
   return new Set(around.ofKind<Pod>('Pod').flatMap((pod) => (pod.spec.nodeName ? [] : idOf(around.topOwner(pod)))));
+}
+
+/** Plain files and separate charts can be alternatives. */
+function areBothApplied(own: Step | undefined, other: Step | undefined): boolean {
+  if (other?.type === 'left behind') return true;
+  const unit = own?.delivery.unit;
+  return unit !== undefined && unit.kind !== 'files' && (unit.kind !== 'release' || deepEqual(unit, other?.delivery.unit));
 }
 
 function surges({ object }: Workload): boolean {

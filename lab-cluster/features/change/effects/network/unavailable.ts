@@ -9,10 +9,13 @@ import { isDown } from '../../../../cluster/view/why/settled/workload-state.ts';
 import { workloadCounts } from '../../../../cluster/view/workload-counts.ts';
 import { fieldsBelow } from '../../../forecast/changed-fields.ts';
 import { nameKey, objectNameOf } from '../../../try/trial.ts';
+import { mayMakeObjects } from '../../watch/custom-kinds.ts';
 import { isPrunedInRace, type ObjectChange } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { idOf, isWell, storeKeyOf, survivesIn } from '../../watch/snapshot.ts';
 import { titleOf, titlesOf } from '../../watch/words.ts';
+
+const HIDES_PODS = /^(?:remote|dependency|plugin|template)/;
 
 export function downtime(observed: Observed): readonly Finding[] {
   const gaps = gapsIn(observed);
@@ -61,8 +64,11 @@ function gapOf({ before: old, after: object, next, fields }: ObjectChange, timeU
   // A gap without an end is a failure, which the judge explains.
   if (!isWell(now)) return [];
   if (after.model.around.selected(object.metadata.namespace, { matchLabels: (object as Service).spec.selector ?? {} }).length === 0) {
-    const text = `${titleOf(object)} loses all its endpoints: its selector no longer matches any pod.`;
-    return [{ ...finding, kind: 'fails-now', reason: 'selector-matches-nothing', fields: [['spec', 'selector']], text, fails: true }];
+    const isWhole = observed.projects.next.applications.every(({ leftOut }) => !leftOut.some(({ type }) => HIDES_PODS.test(type)));
+    const fails = isWhole && !observed.next.release.objects.some(mayMakeObjects);
+    const text = `${titleOf(object)} loses all its endpoints${fails ? '' : ', unless an operator or a remote chart makes its pods'}: its selector matches no pod of the files.`;
+    const kind = fails ? 'fails-now' : 'may-fail';
+    return [{ ...finding, kind, reason: 'selector-matches-nothing', fields: [['spec', 'selector']], text, fails }];
   }
   const start = `${titleOf(object)} has no ready pod for a while`;
   const fails = !behind.every(pausesInEveryUpdate);

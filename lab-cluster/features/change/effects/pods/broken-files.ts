@@ -1,6 +1,7 @@
 // Finds the JSON and YAML files in ConfigMaps that the change makes unreadable. The API server takes them as plain text.
 import { valueAt } from '../../../../api/shared/schema/field-path.ts';
-import { readObjects } from '../../../../clients/kubectl/read-objects.ts';
+import { readDocument } from '../../../../clients/kubectl/yaml-documents.ts';
+import { splitDocuments } from '../../../../clients/kubectl/yaml-text.ts';
 import { fieldsBelow } from '../../../forecast/changed-fields.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { titleOf } from '../../watch/words.ts';
@@ -21,7 +22,7 @@ export function brokenFiles({ changes }: Observed): readonly Finding[] {
 }
 
 function isYaml(text: string): boolean {
-  return readObjects(text).errors.length === 0;
+  return splitDocuments(text).every((each) => readDocument(each.text).ok);
 }
 
 function isJson(text: string): boolean {

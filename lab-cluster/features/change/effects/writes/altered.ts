@@ -124,7 +124,7 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
   const isSubstituted = object.kind === 'Rollout' && observed.changes.get(idOf({ ...object, kind: 'Deployment' }))?.fields.length;
   const named = [...ofPods.flatMap((each) => each.fields ?? []), ...(isSubstituted ? fieldsBelow(fields, 'spec', 'template') : [])];
   const rest = fields.filter((field) => !named.includes(field));
-  const text = `${title} changes ${fieldsText(object, rest)}.${effects.map((effect) => remarkOn(effect, before, object)).find(Boolean) ?? olderRule(object, rest)}`;
+  const text = `${title} changes ${fieldsText(object, rest)}.${effects.map((effect) => remarkOn(effect, before, object)).find(Boolean) ?? ''}`;
   return [...ofPods, ...(rest.length === 0 ? [] : [{ kind: 'changed', reason: 'updated', object, fields: rest, text } as const])];
 }
 
@@ -181,11 +181,6 @@ function remarkOn({ type }: Effect, before: KubeObject, after: KubeObject): stri
   if (type === 'changesNextJobs') return ' That applies from its next run on.';
   const [from, to] = [Number(valueAt(before, ['spec', 'replicas'])), Number(valueAt(after, ['spec', 'replicas']))];
   return (type === 'addsPods' || type === 'removesPods') && from !== to ? ` It goes from ${from} to ${counted(to, 'pod')}.` : '';
-}
-
-function olderRule({ kind }: KubeObject, fields: readonly Path[]): string {
-  const wasFixed = kind === 'CSIDriver' && fields.some((field) => field[1] === 'fsGroupPolicy' || field[1] === 'podInfoOnMount');
-  return wasFixed ? ' Kubernetes before 1.29 rejects that as immutable.' : '';
 }
 
 /** Those before the change. */

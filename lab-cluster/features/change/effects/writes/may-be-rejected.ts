@@ -61,7 +61,7 @@ function pinnedValue({ before }: ObjectChange, observed: Observed): Risk {
   const fields = pinnedFields(old, next).filter((field) => !isSame(field));
   if (fields.length === 0) return undefined;
   const text = `now sets ${fieldsText(next, fields)}, which cannot change once the object exists. Unless your cluster has chosen the same value, it is rejected, or deleted by a forced update.`;
-  return { reason: 'immutable-field', fields, text, advice: 'Compare it with the object in your cluster' };
+  return { reason: 'immutable-field', fields, text, advice: 'Compare it with the object in your cluster', isUndecided: true };
 }
 
 function fixedSize({ name, next, fields: all }: ObjectChange, { changes }: Observed): Risk {
@@ -95,6 +95,7 @@ function takenRoute({ step, after }: ObjectChange, { steps }: Observed): Risk {
 }
 
 function nginxRoutesOf(ingress: KubeObject): readonly string[] {
+  if (!ingress.apiVersion.startsWith('networking.k8s.io/')) return [];
   const {
     metadata: { annotations = {} },
     spec,

@@ -81,6 +81,7 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
       fields,
       text: `${title} was not valid before, and is still rejected: ${because}`,
       fails: false,
+      isUndecided: true,
     };
   return {
     ...finding,
@@ -110,7 +111,7 @@ function ofImmutable(object: KubeObject, step: Rejected, observed: Observed): Fi
     };
   const text = `${title} is rejected: ${fieldsText(object, fields) || 'a field'} cannot change once the object exists.`;
   const [finding, doubt] = [{ reason: 'immutable-field', object, fields }, doubtOn(object, step)];
-  if (doubt !== undefined) return { ...finding, kind: 'may-fail', text: `${text} ${doubt}` };
+  if (doubt !== undefined) return { ...finding, kind: 'may-fail', text: `${text} ${doubt}`, isUndecided: true };
   return {
     ...finding,
     kind: 'rejected',

@@ -62,7 +62,7 @@ function leftBehind(object: KubeObject, step: LeftBehind, { after, changes }: Ob
   );
   const result = object.kind === 'DaemonSet' ? 'a node that fits both gets two pods' : 'both run side by side';
   const twice =
-    twins.length === 0 || state !== 'keeps running' ? '' : ` The change creates ${titlesOf(twins)} with the same program, so ${result}.`;
+    twins.length === 0 || state !== 'keeps running' ? '' : ` The change creates ${titlesOf(twins)} with the same image, so ${result}.`;
   const text = `${titleOf(object)} ${state}, because ${because}.${twice}${use}`;
   return { kind: 'left-behind', reason: step.why.replace(' ', '-'), object, others: users.map(objectNameOf), text };
 }
