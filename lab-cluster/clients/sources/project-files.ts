@@ -25,10 +25,12 @@ export function projectFiles(
     if (isBelow(project, path) || chosen.includes(path) || !path.includes('/')) return false;
     const folder = isBelow(path, project) ? project : folderOf(path);
     const real = realPath(path);
-    return (real !== undefined && !isBelow(real, realPath(folder) ?? folder) && !isAllowed?.(real)) || leadsOut(folder);
+    return (real !== undefined && !isBelow(real, realPath(folder) ?? folder)) || leadsOut(folder);
   };
+  // An allowed folder can hold files that are not allowed, so each path behind a link is checked.
+  const isClosed = (path: string): boolean => leadsOut(path) && !isAllowed?.(realPath(path) ?? path);
   const read = <T>(path: string, content: () => T | undefined): T | undefined => {
-    if (!leadsOut(path)) return content();
+    if (!isClosed(path)) return content();
     if (realPath(path) !== undefined) linksOut.add(path);
     return undefined;
   };
@@ -38,7 +40,7 @@ export function projectFiles(
     text: (path) => read(path, () => files.text(path)),
     bytes: (path) => read(path, () => files.bytes(path)),
     // Helm also asks this about the entries that .helmignore excludes.
-    names: (path) => (leadsOut(path) ? undefined : files.names(path)),
+    names: (path) => (isClosed(path) ? undefined : files.names(path)),
   };
 }
 

@@ -47,6 +47,27 @@ test.skipIf(process.platform === 'win32').each([
   expect(await kubelab('try shop --from main')).toMatch(expected);
 });
 
+test.skipIf(process.platform === 'win32')('a link to a file that Git no longer tracks is not followed', async () => {
+  enter({ ...CHART, '.env': 'A=b' }).git('rm', '--cached', '.env');
+  symlinkSync('../.env', 'shop/README.md');
+  expect(await kubelab('try shop --from main')).toMatch(/^1 .*link out of its folder/);
+});
+
+test.skipIf(process.platform === 'win32').each([
+  ['file://../lib', '1.0.0'],
+  ['https://example.com/acme', '2.0.0'],
+])('a dependency reads no ignored file through a link to a tracked folder: %s', async (repository, version) => {
+  enter({
+    'shop/Chart.yaml': `apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: lib, version: ${version}, repository: "${repository}"}]`,
+    'lib/Chart.yaml': 'apiVersion: v2\nname: lib\nversion: 1.0.0\nhome: https://example.com/acme',
+    'lib/templates/a.yaml': flowClaim('a{{ .Files.Get "linked/.env" }}x'),
+    'config/README.md': '',
+    '.gitignore': '.env',
+  }).write({ 'config/.env': 'hunter2', 'shop/templates/b.yaml': flowClaim('b') });
+  symlinkSync('../config', 'lib/linked');
+  expect(await kubelab('try shop --from main --all')).not.toContain('hunter2');
+});
+
 test('a folder may be a copy of the whole repository, and lie inside it', async () => {
   const repository = enter(CHART);
   repository.git('worktree', 'add', 'old');

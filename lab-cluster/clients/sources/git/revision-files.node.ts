@@ -42,7 +42,7 @@ class RevisionReader {
     unread: (named = []) => this.#unread(named),
     borrowed: () => [...this.#borrowed].filter((path) => !this.#gaps.has(path) && mayReachCluster(path)),
     statusOf: (path) => this.#statusOf(path),
-    isTracked: (path) => this.#statusOf(path) === 'tracked' && this.#find(path)?.type !== 'unmanaged',
+    isTracked: (path) => this.#isTracked(path),
   };
   readonly #borrowed = new Set<string>();
   readonly #revision: Revision;
@@ -93,6 +93,12 @@ class RevisionReader {
     const real = disk.realPath?.(path) ?? path;
     const around = [...this.#repositories.values()].findLast(({ top }) => isBelow(real, top));
     return around === undefined ? 'outside' : around.working.staged(real) === undefined ? 'untracked' : 'tracked';
+  }
+
+  #isTracked(path: string): boolean {
+    if (this.#statusOf(path) !== 'tracked' || this.#find(path)?.type === 'unmanaged') return false;
+    const { working } = [...this.#repositories.values()].findLast(({ top }) => isBelow(path, top)) ?? {};
+    return disk.realPath?.(path) === undefined || (working?.staged(path) !== undefined && working.filtered(path) === undefined);
   }
 
   #find(path: string): Target | undefined {

@@ -26,7 +26,7 @@ export interface RevisionFiles extends SourceFiles {
   /** The ignored manifests, values, archives and env files that were read so far. Both versions have today's content. */
   borrowed(): readonly string[];
   statusOf(path: string): 'tracked' | 'untracked' | 'ignored' | 'outside';
-  /** False for Git's own files, which can hold a token. */
+  /** False where the disk can hold a secret: Git's own files, a file that has left the index, and one with a filter such as git-crypt. */
   readonly isTracked: (path: string) => boolean;
 }
 

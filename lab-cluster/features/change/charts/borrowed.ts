@@ -15,6 +15,7 @@ import { definitionsIn, unknownHelpers } from './helper-calls.ts';
 
 interface Copy {
   readonly path: string;
+  readonly files: SourceFiles;
   readonly chart: Chart;
   readonly version: Version;
 }
@@ -59,11 +60,13 @@ export function shelfOf(version: Version): Shelf {
       .slice(0, MAX_COPIES)
       .flatMap((file) => {
         const path = file.endsWith('.tgz') ? file : folderOf(file);
-        const loaded = loadHelm().loadChart(files, path);
+        // The user has not named this chart, so its links must stay in its folder.
+        const own = projectFiles(files, folderOf(file), []);
+        const loaded = loadHelm().loadChart(own, path);
         // A wrapper often has the name and the version of the chart that it wraps.
         const isIt =
           loaded.ok && loaded.chart.metadata.name === name && !loaded.chart.metadata.dependencies?.some((each) => each.name === name);
-        return isIt ? [{ path, chart: loaded.chart, version }] : [];
+        return isIt && own.linksOut.size === 0 ? [{ path, files: own, chart: loaded.chart, version }] : [];
       }),
   );
 }
@@ -106,10 +109,7 @@ export function withLoans(given: Charts, shelves: Both<Shelf>): { readonly chart
 
 function lent(charts: Charts, loans: readonly Loan[]): Charts {
   return both((side) => {
-    const foreign = loans
-      .map(({ copies }) => copies[side])
-      .filter(({ version }) => version.side !== side)
-      .map(({ path, version: { project } }) => ({ path, files: projectFiles(project.files, project.root, []) }));
+    const foreign = loans.map(({ copies }) => copies[side]).filter(({ version }) => version.side !== side);
     const holder = (path: string): SourceFiles => (foreign.find((copy) => isBelow(path, copy.path)) ?? charts[side]).files;
     const files: SourceFiles = {
       text: (path) => holder(path).text(path),

@@ -18,6 +18,7 @@ import { chartsOf } from './completed.ts';
 import { ignoredKeys } from './value-keys.ts';
 
 const WRITES: readonly EffectKind[] = ['left-behind', 'deleted', 'pods-replaced', 'changed', 'created'];
+const RELEASES = ['Chart', 'HelmRelease', 'Application'];
 
 /** `earlier` are the reports of the other environments. The caller computes the outcome again. */
 export function withChartNotes(
@@ -129,8 +130,11 @@ function withMadeUp(report: EnvironmentReport, { objects, doubtful }: MadeUp): E
   const concerns = ({ object, others, kind }: ChangeEffect, titles: ReadonlySet<string>): boolean =>
     [object, ...(kind === 'rejected' ? [] : others)].some((each) => titles.has(titleIn(each)));
   // A Service fails because of its pods' labels, and a pod because of a Secret's name.
-  const mayFollow = ({ kind }: ChangeEffect): boolean =>
-    doubtful.size > 0 && !WRITES.includes(kind) && kind !== 'rejected' && kind !== 'data-deleted';
+  // A warning about the values of a remote chart needs no helper.
+  const mayFollow = ({ kind, object }: ChangeEffect): boolean =>
+    doubtful.size > 0 &&
+    ![...WRITES, 'rejected', 'data-deleted'].includes(kind) &&
+    !(kind === 'may-fail' && RELEASES.includes(object?.kind ?? ''));
   // No stand-in gives a size, a class or a mode.
   const isLiteral = ({ reason, fields }: ChangeEffect): boolean =>
     reason === 'immutable-field' &&

@@ -32,6 +32,21 @@ describe('a missing dependency', () => {
     expect(touched.unjudged.map(({ text }) => text).join()).toContain('lib changes from 1.x.x to 2.0.0');
   });
 
+  test.each<[string, Files, number]>([
+    ['a value that only the library can read', { 'shop/values.yaml': 'disk: false' }, 1],
+    ['a removed call', { [MAIN]: settings('1', 'real') }, 1],
+    ['a line without a call', { [MAIN]: settings('2', NAME) }, 0],
+  ])('in another version judges only what does not depend on it: %s', (_, edits, count) => {
+    const { unjudged } = touchedWith({ ...old, ...library('3.0.0') }, edits, ONLY_CHART);
+    expect(unjudged.filter(({ text }) => text.includes('another version'))).toHaveLength(count);
+  });
+
+  test('keeps the warnings about its values beside made-up helpers', async () => {
+    const values = (name: string): Files => ({ 'shop/values.yaml': `lib: {persistence: {storageClass: ${name}}}` });
+    const { lines } = await triedChange({ ...old, ...values('a'), [MAIN]: settings('1') }, { ...values('b'), [MAIN]: settings('1', NAME) });
+    expect(lines).toEqual(['may-fail immutable-field lib']);
+  });
+
   test('is not replaced by the chart of another publisher', () => {
     const other = { 'lib/Chart.yaml': 'apiVersion: v2\nname: lib\nversion: 1.0.0\n', 'lib/templates/a.yaml': settings('1', 'foreign') };
     const touched = touchedWith({ ...old, ...other, [MAIN]: settings('1') }, { [MAIN]: settings('2') }, ONLY_CHART);

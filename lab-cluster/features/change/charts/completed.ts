@@ -1,6 +1,6 @@
 // Renders both versions of each changed chart as far as possible, and notes what that assumes.
 import { listed } from '../../../base/text/phrases.ts';
-import { isEqual, valueAt } from '../../../clients/kubectl/values.ts';
+import { isEqual, type JsonMap, valueAt } from '../../../clients/kubectl/values.ts';
 import { entryOf, headsOf } from '../../../clients/project/applications/heads.ts';
 import { type ChartPart, isChart } from '../../../clients/project/installer.ts';
 import { isBelow } from '../../../clients/rendering/is-below.ts';
@@ -11,8 +11,9 @@ import type { ChartNotes } from '../touched/touched-types.ts';
 import { lineOf, versionStep } from '../touched/unjudged/comparison.ts';
 import { both, type Both, SIDES, type Version } from '../touched/versions.ts';
 import { type Loan, loansFor, type Shelf, shelfOf, withLoans } from './borrowed.ts';
-import { type Charts, hasFailures, withPart } from './chart-pair.ts';
-import { withMadeUpHelpers } from './made-up-helpers.ts';
+import { type Charts, hasFailures, templatesOf, withPart } from './chart-pair.ts';
+import { definitionsIn, unknownHelpers } from './helper-calls.ts';
+import { madeUpIn, withMadeUpHelpers } from './made-up-helpers.ts';
 import { refusalsIn, withoutBrokenTemplates, withoutSharedErrors, withUpgradeValues } from './shared-errors.ts';
 
 export function withCompletedCharts(pairs: readonly Pair[], versions: Both<Version>): readonly Pair[] {
@@ -59,7 +60,11 @@ function completed(given: Charts, { name, version }: Member, shelves: Both<Shelf
   const waivers = [first, second, third, last].flatMap((each) => each?.waivers ?? []);
   const title = `the chart ${charts.after.rendered.chart?.parts[0]?.chart.metadata.name ?? name}`;
   const missing = charts.after.rendered.chart?.missing.filter(({ isEnabled }) => isEnabled) ?? [];
+  const ofLibraries = lent.loans.map((loan) => ({ ...loan, objects: objectsLeftTo(loan, first.charts, charts) }));
   const doubts = [
+    ...ofLibraries
+      .filter(({ objects }) => objects.length > 0)
+      .map((loan) => `The change depends on the helpers of ${loan.name}, and this repository has only another version of them.`),
     ...waivers.flatMap(({ doubt }) => (doubt === undefined ? [] : `The new version of ${title} ${doubt}.`)),
     ...lent.loans
       .filter((loan) => inexactObjects(loan, charts).length > 0 && getsOtherValues(loan, charts))
@@ -83,7 +88,7 @@ function completed(given: Charts, { name, version }: Member, shelves: Both<Shelf
       unjudged: doubts.map((text) => ({ type: 'not rendered', name, text, place })),
       sharedMistakes: Number(SIDES.every((side) => hasFailures(given[side])) && !hasFailures(charts.before)),
       madeUp,
-      borrowed: new Set(lent.loans.flatMap((loan) => inexactObjects(loan, charts))),
+      borrowed: new Set(ofLibraries.flatMap((loan) => [...loan.objects, ...inexactObjects(loan, charts)])),
       newRefusals: hasFailures(charts.after) || refusals.before.length > 0 ? [] : [...new Set(refusals.after)],
     },
   };
@@ -92,6 +97,22 @@ function completed(given: Charts, { name, version }: Member, shelves: Both<Shelf
 function inexactObjects({ isExact, copies }: Loan, charts: Charts): readonly string[] {
   const heads = isExact ? [] : SIDES.flatMap((side) => headsOf(charts[side]));
   return heads.flatMap(({ kind, name, source }) => (isBelow(source, copies.after.path) ? `${kind}/${name}` : []));
+}
+
+/** The objects whose change another version of a library has decided: through other calls, or values that only the library can read. */
+function objectsLeftTo({ isExact, copies }: Loan, given: Charts, charts: Charts): readonly string[] {
+  if (isExact) return [];
+  const defined = definitionsIn(copies.after.chart.templates);
+  const called = both((side) => unknownHelpers(templatesOf(given[side])).filter((name) => defined.has(name)));
+  if (called.before.length + called.after.length === 0) return [];
+  const { before, after } = both((side) => (given[side].rendered.chart?.values() ?? {}) as JsonMap);
+  const isNamed = (key: string): boolean =>
+    SIDES.some((side) => templatesOf(given[side]).some(({ text }) => text.includes(`Values.${key}`)));
+  const hasOtherInput =
+    called.after.some((name) => !called.before.includes(name)) ||
+    Object.keys({ ...before, ...after }).some((key) => !isEqual(before[key], after[key]) && !isNamed(key));
+  const { objects, doubtful } = madeUpIn(given, charts);
+  return [...(hasOtherInput ? objects : []), ...doubtful];
 }
 
 function getsOtherValues({ name }: Loan, charts: Charts): boolean {

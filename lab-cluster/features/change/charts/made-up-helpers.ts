@@ -59,7 +59,8 @@ export function withMadeUpHelpers(given: Charts): { readonly charts: Charts; rea
   return gains ? { charts, madeUp: madeUpIn(given, charts) } : undefined;
 }
 
-function madeUpIn(given: Charts, charts: Charts): MadeUp {
+/** The objects of `charts` that need helpers which `given` lacks. */
+export function madeUpIn(given: Charts, charts: Charts): MadeUp {
   const calls = both((side) => {
     const templates = templatesOf(given[side]);
     const known = definitionsIn(templates);

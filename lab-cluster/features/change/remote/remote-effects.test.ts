@@ -94,7 +94,8 @@ describe('values by convention', () => {
     ['a skipped version of MongoDB', release('image: {tag: «5|7».0.1}', 'mongodb'), 'data-version'],
     ['the password of a database', release('auth: {password: «a|b»}', 'mysql'), 'password-kept'],
     ['another user', release(`${DISK}, securityContext: {runAsUser: «1|2»}`), 'user-changed'],
-    ['settings for a ConfigMap', release('prices: {createConfigMap: true, cpu: «1|2»}'), 'read-at-start'],
+    ['the password of a client', release('auth: {password: «a|b»}', 'mongo-express')],
+    ['a database without data', release('postgresql: {image: {tag: «16|17».1.0}, primary: {persistence: {enabled: false}}}')],
     ['a rolling update with a disk', release(`grafana: {${DISK}, ${IMAGE}}`), 'disk-blocks-update'],
     ['Recreate with a disk', release(`${DISK}, ${IMAGE}, deploymentStrategy: {type: Recreate}`, 'grafana')],
     ['a rolling update with a local disk', release(`persistence: {storageClass: local-path}, ${IMAGE}`, 'grafana')],
@@ -105,7 +106,8 @@ describe('values by convention', () => {
     ],
     ['no surge with a host port', release(`kind: DaemonSet, ports: {web: {hostPort: 80}}, ${IMAGE}`)],
     ['an affinity against the nodeSelector', release(affinity('pool', 'b')), 'no-node-fits'],
-    ['an affinity beside the nodeSelector', release(affinity('group', 'b')), 'no-node-fits'],
+    ['an affinity beside the nodeSelector', release(affinity('group', 'b'))],
+    ['an affinity for a label that null removes', release(affinity('pool', 'b').replace('pool: a', 'pool: null'))],
     ['an affinity without values', release(affinity('pool', 'a').replace('[a]', 'null')), 'no-node-fits'],
     ['an affinity like the nodeSelector', release(affinity('pool', 'a'))],
     ['runAsNonRoot alone', release('«|securityContext: {runAsNonRoot: true}»'), 'root-with-run-as-non-root'],
@@ -296,6 +298,17 @@ test('warns about the claim of a dependency that is switched off', () => {
     'values.yaml': `wiki: {enabled: «true|false», ${DISK}}`,
   };
   expect(effectsIn(files)).toMatchObject([{ reason: 'claim-deleted', place: { side: 'previous' } }]);
+});
+
+test.each([
+  ['Prune=false', []],
+  ['Validate=false', ['claim-deleted']],
+])('Argo CD prunes a claim in the values as its option says: %s', (option, reasons) => {
+  const metadata = `{name: a, annotations: {argocd.argoproj.io/sync-options: ${option}}}`;
+  const files = application(
+    `valuesObject: {extraObjects: [«{apiVersion: v1, kind: PersistentVolumeClaim, metadata: ${metadata}}|»]}\n  syncPolicy: {automated: {prune: true}}`,
+  );
+  expect(effectsIn(files).map(({ reason }) => reason)).toEqual(reasons);
 });
 
 test('a release reads only its own key of a shared ConfigMap', () => {

@@ -6,16 +6,7 @@ import { rulesOf, type ToolRules } from '../../../../clients/project/delivery/to
 import { postgresMajorOf } from '../../effects/data/old-data.ts';
 import { both, type Both } from '../../touched/versions.ts';
 import { type Facts, inValues, type Risk, type Upgrade } from '../risk.ts';
-import {
-  altersPods,
-  CLAIM_KEY,
-  type ClaimBlock,
-  claimBlocksOf,
-  CRD_SWITCH,
-  fullNameOf,
-  kindNamed,
-  workloadFactsOf,
-} from '../values/conventions.ts';
+import { CLAIM_KEY, type ClaimBlock, claimBlocksOf, CRD_SWITCH, fullNameOf, kindNamed, workloadFactsOf } from '../values/conventions.ts';
 import type { ReleaseSettings } from '../values/releases.ts';
 import { blocksAround, isInside, keyOf, parentOf, type Values } from '../values/values.ts';
 
@@ -46,8 +37,8 @@ const CLASS_FIELD =
   /(?<=(?:^|\.)storageClass(?:es\.[^.]+)?)\.(?:reclaimPolicy|volumeBindingMode|provisioner(?:Name)?|parameters\..+|fsType|archiveOnDelete|pathPattern|onDelete)$/;
 /** The Prometheus operator recreates its StatefulSets. */
 const OF_OPERATOR = /(?:prometheus|alertmanager|thanosRuler)Spec\./;
-const DATABASE = /postgres|mysql|mariadb|mongo/;
-const MIGRATE = 'Keep the old value, or move the data to a new claim';
+const DATABASE = /(?:^|\.)(?:postgres(?:ql)?|mysql|mariadb|mongo(?:db)?)(?:-ha|-galera|-sharded)?\.auth\./;
+export const MIGRATE = 'Keep the old value, or move the data to a new claim';
 const BACK_UP = 'Back up the data first';
 export const ORPHAN = 'Delete the StatefulSet with --cascade=orphan first, and change existing claims yourself';
 
@@ -213,17 +204,18 @@ const CONVENTIONS: readonly Convention[] = [
   {
     reason: 'data-version',
     key: /(?:image(?:\.tag|Tag|Name)?)$/,
-    applies: (edit) => !/init|backup|job|client|dump/i.test(edit.key) && (edit.hasData || !edit.upgrade.isDescribed) && isOtherFormat(edit),
+    applies: (edit) =>
+      !/init|backup|job|client|dump/i.test(edit.key) &&
+      (edit.hasData || !edit.upgrade.isDescribed) &&
+      isOtherFormat(edit) &&
+      !isEphemeral(edit),
     result: 'That version of the database cannot read the data of the old one, unless something converts it',
     advice: "Dump and restore the data, or follow the database's upgrade path",
   },
   {
     reason: 'password-kept',
     key: /(?:^|\.)auth\.(?:(?:root|postgres)Password|password|username|database)$/,
-    applies: ({ key, from, to, after }) =>
-      Boolean(from && to) &&
-      DATABASE.test(keyOf(after.chart, key)) &&
-      !after.values.matching(/persistence\.enabled$/, parentOf(parentOf(key))).some(({ value }) => value === false),
+    applies: (edit) => Boolean(edit.from && edit.to) && DATABASE.test(keyOf(edit.after.chart, edit.key)) && !isEphemeral(edit),
     result: 'A database reads that only at its first start, so if it keeps its volume, logins with the new value fail',
     advice: 'Change it in the database too',
   },
@@ -234,19 +226,6 @@ const CONVENTIONS: readonly Convention[] = [
       hasData && Boolean(from && to) && to !== '0' && !/init/i.test(key) && after.values.matching(/\.fsGroup$/).length === 0,
     result: 'The old user owns the files in its claim, so the new one may be denied access, unless the chart sets fsGroup',
     advice: 'Change the owner of the files first, or set fsGroup',
-  },
-  {
-    reason: 'read-at-start',
-    key: /\./,
-    applies: ({ key, before, after, upgrade }) =>
-      blocksAround(key).some(
-        (block) => block !== '' && ['createConfigMap', 'createConfigmap'].some((name) => before.values.text(block, name) === 'true'),
-      ) &&
-      before.version === after.version &&
-      !upgrade.changed.some((each) => altersPods(each)) &&
-      after.values.matching(/reloader/i).length === 0,
-    result: 'That goes into a ConfigMap, so the pods keep the old settings, unless the chart restarts them or their program reloads it',
-    advice: 'Run kubectl rollout restart afterwards',
   },
 ];
 
@@ -287,8 +266,7 @@ export function changedValues({ upgrades }: Facts): readonly Risk[] {
         });
       const ofKeys = [...grouped(found, ({ convention }) => [convention.result]).values()].map((same) => {
         const [{ reason, result, advice }, keys] = [same[0]?.convention as Convention, same.map(({ key }) => key)];
-        const kind = reason === 'read-at-start' ? 'old-configuration' : 'may-fail';
-        return inValues(upgrade, keys, { kind, reason, advice, text: `changes ${listed(keys, 2)} in its values. ${result}.` });
+        return inValues(upgrade, keys, { reason, advice, text: `changes ${listed(keys, 2)} in its values. ${result}.` });
       });
       return [...(upgrade.isDescribed ? [] : switchedClaims(upgrade, claims)), ...ofKeys];
     });
@@ -345,6 +323,12 @@ function mayBeTemplate({ key, component }: ClaimBlock, settings: ReleaseSettings
     /ClaimTemplate/i.test(key) ||
     (settings.chart !== 'app-template' && (workloadFactsOf(settings, component).kind ?? 'StatefulSet') === 'StatefulSet')
   );
+}
+
+/** For a key such as `postgresql.image.tag`: that component has persistence switched off. */
+function isEphemeral({ key, after: { values } }: Edit): boolean {
+  const component = key.replace(/\.?(?:image|auth\.).*/, '');
+  return ['', 'primary'].some((part) => values.text(component, part, 'persistence.enabled') === 'false');
 }
 
 /** NaN unless both are quantities. */

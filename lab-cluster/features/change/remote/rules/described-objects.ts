@@ -16,7 +16,7 @@ import { titleOf } from '../../watch/words.ts';
 import { type Facts, inValues, type Risk, type Upgrade, type Warning } from '../risk.ts';
 import type { Described } from '../values/app-template.ts';
 import { isInside } from '../values/values.ts';
-import { ORPHAN } from './changed-values.ts';
+import { MIGRATE, ORPHAN } from './changed-values.ts';
 import { creationErrors, errorClause, updateErrors } from './validation.ts';
 
 const ASSUMED = 'kubelab infers this object from the values.';
@@ -63,6 +63,10 @@ export function isKeptByHelm({ metadata }: KubeObject): boolean {
   return metadata.annotations?.['helm.sh/resource-policy'] === 'keep';
 }
 
+function isKeptFromPruning({ metadata }: KubeObject): boolean {
+  return /\bPrune=(?:false|confirm)\b/.test(JSON.stringify(metadata.annotations?.['argocd.argoproj.io/sync-options'] ?? ''));
+}
+
 function lostClaims(all: Both<readonly Described[]>, upgrade: Upgrade, facts: Facts): readonly Found[] {
   const { prunes, hasReleases } = rulesOf(upgrade.after.delivery);
   const remains = (object: KubeObject): boolean => all.after.some(({ manifest }) => idOf(manifest) === idOf(object));
@@ -71,7 +75,7 @@ function lostClaims(all: Both<readonly Described[]>, upgrade: Upgrade, facts: Fa
       manifest.kind === 'PersistentVolumeClaim' &&
       !remains(manifest) &&
       prunes &&
-      (hasReleases ? !isKeptByHelm(manifest) : !facts.after.named(objectNameOf(manifest))),
+      (hasReleases ? !isKeptByHelm(manifest) : !isKeptFromPruning(manifest) && !facts.after.named(objectNameOf(manifest))),
   );
   const mountedBy = ({ manifest }: Described): readonly string[] => [
     ...textsAt(manifest, 'spec.template.spec.volumes.*.persistentVolumeClaim.claimName'),
@@ -133,7 +137,7 @@ function rejection(before: Described | undefined, { key, manifest }: Described, 
   const text = `changes ${titleOf(manifest)} in a way that the API server rejects (${errorClause(error)}).`;
   const ways: Readonly<Record<string, string>> = {
     StatefulSet: ORPHAN,
-    PersistentVolumeClaim: 'Keep the old value, or move the data to a new claim',
+    PersistentVolumeClaim: MIGRATE,
   };
   const advice = next === undefined ? '' : (ways[manifest.kind] ?? `Delete ${titleOf(manifest)} first`);
   return [{ key, reason: next === undefined ? 'invalid' : 'immutable-field', others: [objectNameOf(manifest)], text, advice }];

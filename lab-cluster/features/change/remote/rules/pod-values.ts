@@ -8,8 +8,6 @@ import { listed } from '../../../../base/text/phrases.ts';
 import { mayBeAttached } from '../../../../clients/application/hazards/storage/claim-facts.ts';
 import { workloadOf } from '../../../../clients/application/workload.ts';
 import { isMap, stringAt, valueAt } from '../../../../clients/kubectl/values.ts';
-import { readDocument } from '../../../../clients/kubectl/yaml-documents.ts';
-import { textsAt } from '../../../../clients/project/needs/survey.ts';
 import { itemsAt } from '../../../../clients/project/release.ts';
 import { restrictionsBetween } from '../../effects/pods/restricted.ts';
 import { both } from '../../touched/versions.ts';
@@ -17,8 +15,8 @@ import { titleOf, titlesOf } from '../../watch/words.ts';
 import type { Inventory } from '../inventory.ts';
 import { type Facts, inObject, inValues, type Risk, type Upgrade } from '../risk.ts';
 import { altersPods, CLAIM_KEY, claimBlocksOf, componentOf, workloadFactsOf } from '../values/conventions.ts';
-import type { ChartRelease, ReleaseSettings } from '../values/releases.ts';
-import { blocksAround, isInside, keyOf, parentOf, Values } from '../values/values.ts';
+import type { ReleaseSettings } from '../values/releases.ts';
+import { blocksAround, isInside, keyOf, parentOf, type Values } from '../values/values.ts';
 import { creationErrors, errorClause } from './validation.ts';
 
 const HOST_PORT = /(?:^|\.)(?:(?:ports\.[^.]+\.)?hostPort(?:\.enabled)?|hostNetwork)$/;
@@ -27,15 +25,13 @@ const ENFORCED = ['metadata', 'labels', 'pod-security.kubernetes.io/enforce'];
 const LEVELS = ['privileged', 'baseline', 'restricted'];
 const LIMITED = /(?:^|\.)(?:resources\.limits\.memory$|(?:containerS|s)ecurityContext\..*)/;
 const TERMS = 'nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms';
-/** Almost every node has the same value. */
-const USUAL_LABEL = /kubernetes\.io\/(?:os|arch)$/;
 
 export function podValues({ upgrades, after }: Facts): readonly Risk[] {
   return upgrades.flatMap((upgrade) => [
     ...(upgrade.isDescribed || upgrade.changed.length === 0
       ? []
       : [...heldDisks(upgrade, after), ...heldPorts(upgrade), ...invalidShapes(upgrade, after)]),
-    ...narrowedNodes(upgrade),
+    ...contradictoryNodes(upgrade),
     ...unknownUsers(upgrade),
     ...restrictedContainers(upgrade, after),
   ]);
@@ -141,19 +137,12 @@ function invalidShapes(upgrade: Upgrade, { version }: Inventory): readonly Risk[
     });
 }
 
-/** From the values, or from the patches of a post-renderer. */
-function nodeTermsOf(release: ChartRelease, component: string): readonly unknown[] {
-  const patches = textsAt(release.owner?.object.value, 'spec.postRenderers.*.kustomize.patches.*.patch');
-  const patched = patches.flatMap((text) => new Values(valueAt(readDocument(text), ['value'])).matching(/\.nodeSelectorTerms$/));
-  return itemsAt(patched[0]?.value ?? release.read().values.at(component, 'affinity', TERMS), []);
-}
-
-function narrowedNodes(upgrade: Upgrade): readonly Risk[] {
+function contradictoryNodes(upgrade: Upgrade): readonly Risk[] {
   return upgrade.after
     .read()
     .values.matching(/(?:^|\.)nodeSelector$/)
     .flatMap(({ key, value: labels }) => {
-      const terms = both((side) => nodeTermsOf(upgrade[side], parentOf(key)));
+      const terms = both((side) => itemsAt(upgrade[side].read().values.at(parentOf(key), 'affinity', TERMS), []));
       const isKept = deepEqual(upgrade.before.read().values.at(key), labels);
       if (!isMap(labels) || terms.after.length === 0 || (isKept && deepEqual(terms.before, terms.after))) return [];
       const lists = terms.after.map((term) =>
@@ -161,22 +150,13 @@ function narrowedNodes(upgrade: Upgrade): readonly Risk[] {
           .filter(isMap)
           .map((each): unknown => ({ ...each, values: itemsAt(each, ['values']) })),
       );
-      const isSet = (expression: unknown): boolean => (stringAt(expression, 'key') ?? '') in labels;
+      const isSet = (expression: unknown): boolean => stringAt(labels, stringAt(expression, 'key') ?? '') !== undefined;
       const fits = (list: readonly unknown[]): boolean =>
         matchesSelector({ matchExpressions: list.filter(isSet) } as LabelSelector, labels as Labels);
-      const warn = (text: string): Risk =>
-        inValues(upgrade, [key], { reason: 'no-node-fits', text, advice: 'Remove the nodeSelector or the affinity' });
-      if (!lists.some(fits))
-        return warn(`has a node affinity that contradicts its ${key}. If the chart sets both, the new pods stay Pending.`);
-      const own = Object.keys(labels).filter((label) => !USUAL_LABEL.test(label));
-      const added = lists
-        .flat()
-        .flatMap((each) => (!isSet(each) && stringAt(each, 'operator') === 'In' ? (stringAt(each, 'key') ?? []) : []))
-        .filter((label) => !USUAL_LABEL.test(label));
-      if (!isKept || terms.before.length > 0 || own.length === 0 || added.length === 0) return [];
-      return warn(
-        `gains a node affinity for ${listed([...new Set(added)])}, and keeps ${listed(own)} in ${key}. The new pods stay Pending unless a node matches both.`,
-      );
+      const text = `has a node affinity that contradicts its ${key}. If the chart sets both, the new pods stay Pending.`;
+      return lists.some(fits)
+        ? []
+        : inValues(upgrade, [key], { reason: 'no-node-fits', text, advice: 'Remove the nodeSelector or the affinity' });
     });
 }
 

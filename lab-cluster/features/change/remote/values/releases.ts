@@ -15,6 +15,7 @@ import { isChart } from '../../../../clients/project/installer.ts';
 import type { Owner, Part, Project } from '../../../../clients/project/project-types.ts';
 import { itemsAt } from '../../../../clients/project/release.ts';
 import type { Place } from '../../../../clients/rendering/rendering.ts';
+import { projectFiles } from '../../../../clients/sources/project-files.ts';
 import { titleOf } from '../../watch/words.ts';
 import { Values } from './values.ts';
 
@@ -261,7 +262,7 @@ function fieldLayer(owner: Owner, field: Path): Layer {
 }
 
 function fileLayer(path: string | undefined, project: Project): Layer | undefined {
-  const text = path === undefined ? undefined : project.files.text(path);
+  const text = path === undefined ? undefined : projectFiles(project.files, project.root, []).text(path);
   const layer = path === undefined || text === undefined ? '' : textLayer(text, () => ({ path, start: 0, end: 0 }), project);
   return typeof layer === 'string' ? undefined : layer;
 }
