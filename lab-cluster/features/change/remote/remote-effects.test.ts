@@ -120,6 +120,7 @@ describe('values by convention', () => {
     ['far less memory', release('resources: {limits: {memory: «4|1»Gi}}'), 'memory-lowered'],
     ['a read-only root', release('«|securityContext: {readOnlyRootFilesystem: true}»'), 'privilege-lost'],
     ['a read-only root with a new volume', release('«|securityContext: {readOnlyRootFilesystem: true}, extraVolumeMounts: [{name: tmp}]»')],
+    ['maps in place of numbers', release(`${DISK}, ${IMAGE}, replicas: {toString: 1}, hostPort: {toString: 1}`)],
     ['a suspended release', release('persistence: {storageClass: «a|b»}', 'wiki', 'suspend: true')],
   ]);
 });

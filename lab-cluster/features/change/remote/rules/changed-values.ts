@@ -8,7 +8,7 @@ import { both, type Both } from '../../touched/versions.ts';
 import { type Facts, inValues, type Risk, type Upgrade } from '../risk.ts';
 import { CLAIM_KEY, type ClaimBlock, claimBlocksOf, CRD_SWITCH, fullNameOf, kindNamed, workloadFactsOf } from '../values/conventions.ts';
 import type { ReleaseSettings } from '../values/releases.ts';
-import { blocksAround, isInside, keyOf, parentOf, type Values } from '../values/values.ts';
+import { blocksAround, isInside, keyOf, parentOf, scalarOf, type Values } from '../values/values.ts';
 
 interface Edit extends Both<ReleaseSettings> {
   readonly upgrade: Upgrade;
@@ -165,7 +165,7 @@ const CONVENTIONS: readonly Convention[] = [
       tool.prunesDefinitions &&
       (to === 'false' || (from === 'true' && to === undefined)) &&
       (from === 'true' || before.values.matching(CRD_SWITCH).length === 0) &&
-      !after.values.matching(CRD_SWITCH, key.replace(CRD_SWITCH, '')).some(({ value }) => String(value) === 'true') &&
+      !after.values.matching(CRD_SWITCH, key.replace(CRD_SWITCH, '')).some(({ value }) => scalarOf(value) === 'true') &&
       !(tool.hasReleases && before.values.text(key.replace(CRD_SWITCH, ''), 'crds.keep') === 'true'),
     result: 'If the chart has had its CRDs as templates and does not keep them, they are deleted with all their objects',
     advice: 'First annotate the CRDs with helm.sh/resource-policy: keep, or protect them from pruning',

@@ -8,6 +8,7 @@ import { isMap, stringAt, valueAt } from '../../../../clients/kubectl/values.ts'
 import { textsAt } from '../../../../clients/project/needs/survey.ts';
 import { itemsAt } from '../../../../clients/project/release.ts';
 import type { Entry } from '../../touched/entries.ts';
+import { scalarOf } from '../values/values.ts';
 
 export interface Translated {
   readonly entry: Entry;
@@ -56,7 +57,7 @@ function translatedRule(rule: unknown, side: 'from' | 'to', isClusterWide: boole
     .flatMap((each) => itemsAt(each, ['ports']))
     .flatMap((each) => {
       const written = stringAt(each, 'protocol') ?? 'ANY';
-      const range = { port: Number(valueAt(each, ['port'])) || undefined, endPort: valueAt(each, ['endPort']) };
+      const range = { port: Number(scalarOf(valueAt(each, ['port']))) || undefined, endPort: valueAt(each, ['endPort']) };
       return (written === 'ANY' ? ['TCP', 'UDP'] : [written]).map((protocol) => ({ ...range, protocol }));
     });
   // Unlike in a NetworkPolicy, an empty rule allows nothing.
@@ -90,7 +91,7 @@ function partsOfSelector(selector: unknown) {
       ({
         key: stringAt(each, 'key')?.replace(/^(?:k8s|any):/, '') ?? '',
         operator: stringAt(each, 'operator'),
-        values: itemsAt(each, ['values']).map(String),
+        values: itemsAt(each, ['values']).map(scalarOf),
       }) as LabelSelectorRequirement,
   );
   return {

@@ -6,6 +6,7 @@ import { listed } from '../../../../base/text/phrases.ts';
 import { isPersistent, mountsOf } from '../../../../clients/application/hazards/reading/mounts.ts';
 import type { Mistake } from '../../../../clients/application/model-types.ts';
 import { workloadOf } from '../../../../clients/application/workload.ts';
+import { optionsOf } from '../../../../clients/project/delivery/object-options.ts';
 import { rulesOf } from '../../../../clients/project/delivery/tool-rules.ts';
 import { textsAt } from '../../../../clients/project/needs/survey.ts';
 import { hidingValuesOf } from '../../../try/hidden-secrets.ts';
@@ -63,19 +64,15 @@ export function isKeptByHelm({ metadata }: KubeObject): boolean {
   return metadata.annotations?.['helm.sh/resource-policy'] === 'keep';
 }
 
-function isKeptFromPruning({ metadata }: KubeObject): boolean {
-  return /\bPrune=(?:false|confirm)\b/.test(JSON.stringify(metadata.annotations?.['argocd.argoproj.io/sync-options'] ?? ''));
-}
-
 function lostClaims(all: Both<readonly Described[]>, upgrade: Upgrade, facts: Facts): readonly Found[] {
-  const { prunes, hasReleases } = rulesOf(upgrade.after.delivery);
+  const rules = rulesOf(upgrade.after.delivery);
+  const isPruned = (object: KubeObject): boolean => {
+    const { stopsPruning, asksBeforePruning } = optionsOf(object, rules);
+    return rules.prunes && !stopsPruning && !asksBeforePruning && (rules.hasReleases || !facts.after.named(objectNameOf(object)));
+  };
   const remains = (object: KubeObject): boolean => all.after.some(({ manifest }) => idOf(manifest) === idOf(object));
   const deleted = all.before.filter(
-    ({ manifest }) =>
-      manifest.kind === 'PersistentVolumeClaim' &&
-      !remains(manifest) &&
-      prunes &&
-      (hasReleases ? !isKeptByHelm(manifest) : !isKeptFromPruning(manifest) && !facts.after.named(objectNameOf(manifest))),
+    ({ manifest }) => manifest.kind === 'PersistentVolumeClaim' && !remains(manifest) && isPruned(manifest),
   );
   const mountedBy = ({ manifest }: Described): readonly string[] => [
     ...textsAt(manifest, 'spec.template.spec.volumes.*.persistentVolumeClaim.claimName'),

@@ -16,7 +16,7 @@ import type { Inventory } from '../inventory.ts';
 import { type Facts, inObject, inValues, type Risk, type Upgrade } from '../risk.ts';
 import { altersPods, CLAIM_KEY, claimBlocksOf, componentOf, workloadFactsOf } from '../values/conventions.ts';
 import type { ReleaseSettings } from '../values/releases.ts';
-import { blocksAround, isInside, keyOf, parentOf, type Values } from '../values/values.ts';
+import { blocksAround, isInside, keyOf, parentOf, scalarOf, type Values } from '../values/values.ts';
 import { creationErrors, errorClause } from './validation.ts';
 
 const HOST_PORT = /(?:^|\.)(?:(?:ports\.[^.]+\.)?hostPort(?:\.enabled)?|hostNetwork)$/;
@@ -53,7 +53,7 @@ function surges(settings: ReleaseSettings, component: string): boolean {
 }
 
 function replicasIn({ values }: ReleaseSettings, component: string): number {
-  return Number(values.matching(REPLICAS, component)[0]?.value ?? 1);
+  return Number(scalarOf(values.matching(REPLICAS, component)[0]?.value) ?? 1);
 }
 
 function heldDisks(upgrade: Upgrade, inventory: Inventory): readonly Risk[] {
@@ -100,7 +100,9 @@ function heldDisks(upgrade: Upgrade, inventory: Inventory): readonly Risk[] {
 
 function heldPorts(upgrade: Upgrade): readonly Risk[] {
   const { before, after } = both((side) => upgrade[side].read());
-  const held = after.values.matching(HOST_PORT).filter(({ key, value }) => Number(value) > 0 && before.values.at(key) === value);
+  const held = after.values
+    .matching(HOST_PORT)
+    .filter(({ key, value }) => (value === true || Number(scalarOf(value)) > 0) && before.values.at(key) === value);
   return [...new Set(held.map(({ key }) => key.replace(HOST_PORT, '')))].flatMap((component) => {
     const keys = upgrade.changed.filter((key) => altersPods(key, component));
     if (keys.length === 0 || !surges(after, component)) return [];
@@ -170,7 +172,7 @@ function unknownUsers(upgrade: Upgrade): readonly Risk[] {
         values.matching(/^(?:(?:defaultPodOptions|pod|global)\.)?\w*securityContext\.runAsUser$/i, block),
       ),
     ];
-    return values.text(key) === 'true' && !users.some(({ value }) => Number(value) > 0);
+    return values.text(key) === 'true' && !users.some(({ value }) => Number(scalarOf(value)) > 0);
   };
   if (!upgrade.changed.some((key) => /\.runAs(?:NonRoot|User)$/.test(key))) return [];
   const keysIn = (values: Values): readonly string[] =>
@@ -225,7 +227,7 @@ function restrictedContainers(upgrade: Upgrade, inventory: Inventory): readonly 
 export function stricterNamespaces({ edits, upgrades }: Facts): readonly Risk[] {
   return edits.flatMap(({ before, after }) => {
     if (before === undefined || after?.kind !== 'Namespace') return [];
-    const [from = 0, to = 0] = [before, after].map(({ value }) => Math.max(0, LEVELS.indexOf(String(valueAt(value, ENFORCED)))));
+    const [from = 0, to = 0] = [before, after].map(({ value }) => Math.max(0, LEVELS.indexOf(scalarOf(valueAt(value, ENFORCED)) ?? '')));
     // Most charts meet the baseline.
     const mayViolate = ({ after: release }: Upgrade): boolean =>
       LEVELS[to] === 'restricted' ||

@@ -208,7 +208,9 @@ class AppTemplate {
     const controller = stringAt(settings, 'controller') ?? this.#items('controllers')[0]?.[0];
     const ports = enabledIn(settings, 'ports').map(([name, each]) => ({
       name,
-      ...Object.fromEntries(Object.entries(picked(each, 'port targetPort nodePort')).map(([key, port]) => [key, Number(port) || port])),
+      ...Object.fromEntries(
+        Object.entries(picked(each, 'port targetPort nodePort')).map(([key, port]) => [key, Number(scalarText(port)) || port]),
+      ),
       protocol: stringAt(each, 'protocol')?.replace(/^HTTPS?$/, 'TCP'),
     }));
     const selector = { ...this.#selectorOf(controller), ...mapAt(settings, 'extraSelectorLabels') };

@@ -26,8 +26,7 @@ export class Values {
 
   /** Argo CD's parameters are texts, so `false` and `"false"` are the same. */
   text(...steps: readonly string[]): string | undefined {
-    const value = this.at(...steps);
-    return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : undefined;
+    return scalarOf(this.at(...steps));
   }
 
   pathOf(key: string): Path | undefined {
@@ -62,6 +61,11 @@ export class Values {
       this.#add({ key: keyOf(key, step), path: [...path, index], value: item });
     }
   }
+}
+
+/** `String` and `Number` throw for a map with the key `toString`. */
+export function scalarOf(value: unknown): string | undefined {
+  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : undefined;
 }
 
 export function keyOf(...steps: readonly string[]): string {
