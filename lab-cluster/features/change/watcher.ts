@@ -45,7 +45,7 @@ import { assumptionsOf } from './watch/assumptions.ts';
 import { hadTrouble, sharedMistakesIn } from './watch/comparison.ts';
 import { manifestOf, objectChanges } from './watch/object-changes.ts';
 import type { Observed } from './watch/observed.ts';
-import { doubtAbout, effectOf, notJudgedOf, worstFirst } from './watch/reported.ts';
+import { doubtsAbout, effectOf, notJudgedOf, worstFirst } from './watch/reported.ts';
 import { restartPods } from './watch/restart.ts';
 import { settle } from './watch/settling.ts';
 import { idOf, judged, namesakeIn, type Snapshot, snapshotOf, Version } from './watch/snapshot.ts';
@@ -139,7 +139,7 @@ export class ChangeWatcher {
       effects: worstFirst(told.map(({ effect }) => effect)),
       notJudged: [
         ...findings.flatMap((each) => (each.kind === 'not-judged' ? notJudgedOf(each, observed, this.#request) : [])),
-        ...told.flatMap(({ finding, effect }) => doubtAbout(finding, effect) ?? []),
+        ...doubtsAbout(told.flatMap(({ finding, effect }) => (finding.isUndecided ? effect : []))),
       ],
       sharedMistakes: sharedMistakesIn(observed),
       assumptions: assumptionsOf(observed),

@@ -479,8 +479,10 @@ test.each([
 test('passes a rejection that depends on the cluster only once the user accepts it', async () => {
   const job = manifest('batch/v1 Job', 'b', jobSpec('command: [echo, «a|b»]').replace('{', '{ttlSecondsAfterFinished: 86400, '));
   const claims = ['a', 'known'].map((name) => claim(name, '«|storageClassName: longhorn»')).join('');
-  const [old, next] = sidesOf(claims + job + app().replace('containers', '«pods|container»'));
+  const [old, next] = sidesOf(
+    claims + job + manifest('v1 Secret', 'c', 'type: «kubernetes.io/basic-auth|Opaque»') + app().replace('containers', '«pods|container»'),
+  );
   const { outcome, environments } = await triedChange({ 'all.yaml': old }, { 'all.yaml': next }, { accepted: ['may-fail:known'] });
   expect(outcome).toBe('not-judged');
-  expect(new Set(environments[0]?.notJudged.map(({ objects }) => objects[0]?.name))).toEqual(new Set(['a', 'b', 'api']));
+  expect(new Set(environments[0]?.notJudged[0]?.objects.map(({ name }) => name))).toEqual(new Set(['a', 'b', 'c', 'api']));
 });

@@ -6,7 +6,7 @@ import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { type ChangeEffect, type ChangeRequest, type EffectKind, effectTitles, type NotJudged } from '../change-types.ts';
 import type { Finding, Observed } from './observed.ts';
 import { idOf, storeKeyOf } from './snapshot.ts';
-import { byWeight, fieldName, titleOf } from './words.ts';
+import { byWeight, fieldName, titlesOf } from './words.ts';
 
 type Reader = Pick<ChangeRequest, 'accepted' | 'showPath'>;
 
@@ -52,10 +52,12 @@ export function worstFirst<T extends ChangeEffect>(effects: readonly T[]): reado
   return effects.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind) || Number(b.fails) - Number(a.fails));
 }
 
-/** Undefined if the user has accepted the effect. */
-export function doubtAbout(finding: Finding, { isAccepted: isWanted, object, place }: ChangeEffect): NotJudged | undefined {
-  if (finding.isUndecided !== true || isWanted || object === undefined) return undefined;
-  return { text: `Whether this update does harm depends on the state of ${titleOf(object)} in your cluster.`, objects: [object], place };
+/** One for all undecided effects that the user has not accepted. */
+export function doubtsAbout(undecided: readonly ChangeEffect[]): readonly NotJudged[] {
+  const open = undecided.filter((each) => !each.isAccepted);
+  const objects = open.flatMap(({ object }) => object ?? []);
+  const text = `The files do not show the state of ${titlesOf(objects)} in your cluster, so it is unknown whether this change does new harm.`;
+  return open.slice(0, 1).map(({ place }) => ({ text, objects, place }));
 }
 
 function spotOf({ at, object, fields = [] }: Finding, { changes }: Observed): Finding['at'] {

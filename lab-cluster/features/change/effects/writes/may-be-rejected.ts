@@ -50,7 +50,7 @@ function untriedUpdate({ previous, next, before, step }: ObjectChange, observed:
   if (fields.length === 0) return undefined;
   const when = isInvalid ? 'if your cluster has it from an earlier, valid version' : 'when it is updated in place';
   const text = `can be rejected ${when}: ${fieldsText(wanted, fields)} cannot change once the object exists.`;
-  return { reason: 'immutable-field', fields, text };
+  return { reason: 'immutable-field', fields, text, isUndecided: isInvalid };
 }
 
 function pinnedValue({ before }: ObjectChange, observed: Observed): Risk {
