@@ -7,7 +7,7 @@ import { isBelow } from '../../../clients/rendering/is-below.ts';
 import { isWanted, mayDiffer } from '../touched/entries.ts';
 import { hasChangedFiles, type Member } from '../touched/members.ts';
 import { membersIn, type Pair } from '../touched/pairs.ts';
-import type { ChartNotes } from '../touched/touched-types.ts';
+import type { ChartNotes } from './chart-types.ts';
 import { lineOf, versionStep } from '../touched/unjudged/comparison.ts';
 import { both, type Both, SIDES, type Version } from '../touched/versions.ts';
 import { type Loan, loansFor, type Shelf, shelfOf, withLoans } from './borrowed.ts';

@@ -1,7 +1,7 @@
 // Stands in for the named templates of a library that is nowhere in the repository. Both versions get the same ones.
 import { headsOf } from '../../../clients/project/applications/heads.ts';
 import type { ChartPart } from '../../../clients/project/installer.ts';
-import type { MadeUp } from '../touched/touched-types.ts';
+import type { MadeUp } from './chart-types.ts';
 import { both, SIDES } from '../touched/versions.ts';
 import { type Charts, nameInChart, renderedWith, skippedIn, templatesOf } from './chart-pair.ts';
 import { definitionsIn, unknownCalls, unknownHelpers } from './helper-calls.ts';

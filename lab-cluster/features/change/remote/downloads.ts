@@ -5,7 +5,8 @@ import { downloadKey } from '../../../clients/project/gitops/downloaded-chart.ts
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import type { ChangeRequest, ChangeSide, EnvironmentReport, SideLine } from '../change-types.ts';
 import { touchedBy } from '../touched/touched.ts';
-import type { Touched, Unjudged } from '../touched/touched-types.ts';
+import type { Touched } from '../touched/touched-types.ts';
+import type { Unjudged } from '../touched/unjudged/unjudged-types.ts';
 import { lineOf } from '../touched/unjudged/comparison.ts';
 import { both, type Both, type SideName, SIDES } from '../touched/versions.ts';
 import { shortened } from '../watch/words.ts';

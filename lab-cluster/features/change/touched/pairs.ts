@@ -7,7 +7,7 @@ import { ancestorsOf, unitKey } from '../../../clients/project/gitops/owner-fact
 import type { Owner, Part, ProjectApplication } from '../../../clients/project/project-types.ts';
 import { isBelow } from '../../../clients/rendering/is-below.ts';
 import { failuresOf, hasChangedFiles, isApplied, type Member, membersOf, ownerKey, withReleaseOf } from './members.ts';
-import type { ChartFacts } from './touched-types.ts';
+import type { ChartFacts } from '../charts/chart-types.ts';
 import { both, type Both, otherSide, type Version } from './versions.ts';
 
 export type Pair = Both<Member | undefined> & ChartFacts;

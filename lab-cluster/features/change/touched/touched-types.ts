@@ -1,8 +1,10 @@
 // What a change touches, as far as the files of its two sides tell.
 import type { ObjectName } from '../../../clients/application/model-types.ts';
 import type { Owner, Project, ProjectApplication } from '../../../clients/project/project-types.ts';
+import type { ChartFacts } from '../charts/chart-types.ts';
 import type { EntriesOf, Entry } from './entries.ts';
 import type { Pair } from './pairs.ts';
+import type { Unjudged } from './unjudged/unjudged-types.ts';
 import type { Both, Version } from './versions.ts';
 
 export interface Touched {
@@ -60,60 +62,4 @@ export interface ApplicationPair extends ChartFacts {
   readonly after: ProjectApplication | undefined;
   /** False if it only runs because it uses a changed object, or a changed application uses it. It is not applied again. */
   readonly isChanged: boolean;
-}
-
-/** Only for a changed chart that both sides have. */
-export interface ChartFacts {
-  /** What kubelab has assumed to render it. */
-  readonly chartNotes?: ChartNotes | undefined;
-  /** kubelab has chosen its values. */
-  readonly variation?: Variation | undefined;
-}
-
-export interface ChartNotes {
-  readonly assumptions: readonly string[];
-  readonly unjudged: readonly Unjudged[];
-  readonly sharedMistakes: number;
-  readonly madeUp: MadeUp | undefined;
-  /** `Kind/name` of the objects that come from another version of a dependency than the chart asks for. */
-  readonly borrowed: ReadonlySet<string>;
-  /** The messages of `required` and `fail` that only the new version gives. Their templates are left out. */
-  readonly newRefusals: readonly string[];
-}
-
-export interface MadeUp {
-  /** `Kind/name` of the objects whose templates call a stand-in. */
-  readonly objects: ReadonlySet<string>;
-  /** Those among them that call other stand-ins than before, so that their differences may be made up too. */
-  readonly doubtful: ReadonlySet<string>;
-}
-
-export interface Variation {
-  /** Such as `persistence.enabled=true`. */
-  readonly title: string;
-  readonly flags: string;
-  /** The previous version does not read one of the values, so no release has it yet. */
-  readonly isNew: boolean;
-}
-
-/** A changed file or field whose effect the simulation cannot show. */
-export interface Unjudged {
-  readonly type:
-    | 'remote chart'
-    | 'remote base'
-    | 'dependency'
-    | 'plugin'
-    | 'encrypted'
-    | 'other tool'
-    | 'not rendered'
-    | 'not applied'
-    | 'old version';
-  /** The chart, base, object or file. */
-  readonly name: string;
-  /** For a remote chart: its HelmRelease or Application, as `KIND NAME`. */
-  readonly release?: string;
-  /** One whole sentence. It has no value of the user, except for versions. */
-  readonly text: string;
-  /** `path` is absolute. It is one of the old side only if the new side lacks the file. */
-  readonly place: { readonly path: string; readonly line: number; readonly side: 'before' | 'after' } | undefined;
 }

@@ -9,7 +9,7 @@ import { fileText } from '../../../../clients/sources/places.ts';
 import type { Entry } from '../entries.ts';
 import type { Pair, Pairing } from '../pairs.ts';
 import { ownLines } from '../templates.ts';
-import type { Unjudged } from '../touched-types.ts';
+import type { Unjudged } from './unjudged-types.ts';
 import { type Both, otherSide, type Version } from '../versions.ts';
 
 export interface Comparison extends Pairing {

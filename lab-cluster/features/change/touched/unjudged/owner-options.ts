@@ -3,7 +3,7 @@ import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { fieldOf } from '../../../../clients/project/gitops/owner-facts.ts';
 import type { Owner } from '../../../../clients/project/project-types.ts';
-import type { Unjudged } from '../touched-types.ts';
+import type { Unjudged } from './unjudged-types.ts';
 import type { Version } from '../versions.ts';
 import { lineOf } from './comparison.ts';
 

@@ -9,7 +9,7 @@ import { Release } from '../../../../clients/project/release.ts';
 import { isPacked } from '../../../../clients/sources/places.ts';
 import type { Entry } from '../entries.ts';
 import { failuresOf, ownerKey } from '../members.ts';
-import type { Unjudged } from '../touched-types.ts';
+import type { Unjudged } from './unjudged-types.ts';
 import { both, type Both, otherSide, type SideName, type Version } from '../versions.ts';
 import { changedLine, type Comparison, differences, lineOf, versionStep } from './comparison.ts';
 import { ownerOptions } from './owner-options.ts';

@@ -14,7 +14,7 @@ import { isBelow } from '../../../../clients/rendering/is-below.ts';
 import { isComponent, kustomizationIn, namedPaths, nameOf } from '../../../../clients/sources/source-of.ts';
 import { failuresOf, type Member } from '../members.ts';
 import { membersIn, type Pair } from '../pairs.ts';
-import type { Unjudged } from '../touched-types.ts';
+import type { Unjudged } from './unjudged-types.ts';
 import { both, type Both, type Version } from '../versions.ts';
 import { changedLine, type Comparison, differences, lineOf, versionStep } from './comparison.ts';
 

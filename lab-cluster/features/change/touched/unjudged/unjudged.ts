@@ -1,7 +1,7 @@
 // Lists all that a change alters and the simulation cannot show.
 import { isWanted } from '../entries.ts';
 import { hasChangedFiles } from '../members.ts';
-import type { Unjudged } from '../touched-types.ts';
+import type { Unjudged } from './unjudged-types.ts';
 import { type Comparison, lineOf } from './comparison.ts';
 import { remoteOwners } from './remote-owners.ts';
 import { remoteParts } from './remote-parts.ts';

@@ -19,7 +19,7 @@ import { isLenient, unreachedFiles } from '../assumed.ts';
 import { failuresOf } from '../members.ts';
 import type { Pair } from '../pairs.ts';
 import { DEPENDS_ON_CLUSTER, isTemplateFile, ownLines } from '../templates.ts';
-import type { Unjudged } from '../touched-types.ts';
+import type { Unjudged } from './unjudged-types.ts';
 import { both, otherSide, SIDES, type Version } from '../versions.ts';
 import { changedLine, type Comparison } from './comparison.ts';
 
