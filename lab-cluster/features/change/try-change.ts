@@ -23,7 +23,8 @@ import { worstFirst } from './watch/reported.ts';
 import type { Watched } from './watcher.ts';
 
 const NOTHING: Watched = { effects: [], notJudged: [], sharedMistakes: 0, assumptions: [] };
-const PARTIAL = 'What the previous version fails to render counts as new. Your cluster may have it from an earlier version.';
+const PARTIAL =
+  'What the previous version fails to render counts as new, and the rest as running. Your cluster may have all of it, or none.';
 
 export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
   const { touched, amended } = await withRemoteCharts(touchedBy(request.previous, request.next), request);
@@ -96,7 +97,8 @@ async function tryEnvironment(environment: TouchedEnvironment, request: ChangeRe
     (effect) => !madeUp.includes(effect) && !(isPartial && effect.kind === 'repaired' && effect.fields.length === 0),
   );
   const ofFiles = fileEffects(sides, watched.effects, pairs);
-  const effects = worstFirst([...sure, ...ofFiles.effects, ...ofVersions.effects, ...newNeeds(plan, watched.effects)]);
+  const inFiles = ofFiles.effects.filter((effect) => !(isPartial && oldVersions.excuses(effect, newRelease.objects, sides.next)));
+  const effects = worstFirst([...sure, ...inFiles, ...ofVersions.effects, ...newNeeds(plan, watched.effects)]);
   const isExplained = ofFiles.effects.some(({ fails }) => fails);
   const notJudged = [
     ...watched.notJudged,

@@ -1,4 +1,6 @@
 // Finds the failures and mistakes of the previous version that the new one no longer has.
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { autoscalersOf } from '../../../clients/application/hazards/reading/replicas.ts';
 import type { Mistake } from '../../../clients/application/model-types.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import { objectNameOf } from '../../try/trial.ts';
@@ -39,9 +41,14 @@ export function repairs({ before, after, previous, next, changes, steps, hide }:
     // What it conflicts with may stay in the cluster.
     if (change?.fields.length === 0 && steps.some((step) => step.type === 'left behind' || stopsUnit(step))) return [];
     const remaining = mistakesIn(after, next, object);
+    // The rule is silent at the autoscaler's maximum, where each apply still resets the count.
+    const stillResets = ({ name }: Mistake): boolean =>
+      name === 'replicas-beside-autoscaler' &&
+      valueAt(change?.next, ['spec', 'replicas']) !== undefined &&
+      autoscalersOf(object, after.model.around).length > 0;
     const own = previous.model
       .mistakesOf(old)
-      .filter((mistake) => !remaining.some((each) => each.name === mistake.name) && !isStillOpen(mistake));
+      .filter((mistake) => !remaining.some((each) => each.name === mistake.name) && !isStillOpen(mistake) && !stillResets(mistake));
     return [...new Map(own.map((each) => [each.name, each])).values()].map(({ name, because }) =>
       repaired(object, name, `${titleOf(object)} no longer has this problem: ${hide(because)}.`),
     );

@@ -9,7 +9,7 @@ import { errorsIn, filledLinesOf, withoutFilledLines } from '../../try/file-caus
 import { type Found, reportedCause } from '../../try/finding.ts';
 import { hidingValuesOf } from '../../try/hidden-secrets.ts';
 import { orderCauses } from '../../try/order.ts';
-import { nameKey, type Written } from '../../try/trial.ts';
+import { linesOfField, nameKey, type Written } from '../../try/trial.ts';
 import type { ChangeEffect, EnvironmentReport, Side } from '../change-types.ts';
 import type { ApplicationPair } from '../touched/touched-types.ts';
 import { verdictOn } from '../watch/reported.ts';
@@ -95,7 +95,20 @@ export function fileEffects(
   const isWhole = [...next.values()].every(({ isFatal }) => !isFatal);
   const isOwn = ({ isFatal, name }: FileCause): boolean => isFatal || (name !== 'invalid' && name !== 'doubtful');
   const gone = [...old].flatMap(([key, each]) => (isWhole && !next.has(key) && isOwn(each) ? effectOf(each, 'previous') : []));
-  return { effects: [...added, ...gone], sharedMistakes: [...next].filter(([key, each]) => old.has(key) && isOwn(each)).length };
+  const late = lateNamespaces(sides).map((found) => effectOf({ ...found, isFatal: false, mayQuoteSecret: false }, 'next'));
+  return { effects: [...added, ...late, ...gone], sharedMistakes: [...next].filter(([key, each]) => old.has(key) && isOwn(each)).length };
+}
+
+/** The order of the files matters for a Namespace that the previous version neither has nor uses. */
+function lateNamespaces({ previous, next }: Sides): readonly Found[] {
+  const known = new Set(previous.release.objects.map(({ kind, metadata }) => (kind === 'Namespace' ? metadata.name : metadata.namespace)));
+  const lines = next.release.objects.flatMap((each) =>
+    each.kind === 'Namespace' && !known.has(each.metadata.name) ? linesOfField(next, each, []) : [],
+  );
+  if (lines.length === 0) return [];
+  return orderCauses(next).filter(
+    ({ name, places: [place] }) => name === 'late-namespace' && lines.some(({ file, line }) => file === place?.file && line === place.line),
+  );
 }
 
 /** By a key that stays the same when lines move, and in another folder. */

@@ -115,9 +115,12 @@ export function newNeeds({ previous, next }: Sides, effects: readonly ChangeEffe
       return [];
     const added = keys.filter((key) => old?.keys?.includes(key) !== true);
     if (old !== undefined && old.madeFrom === undefined && added.length === 0) return [];
+    // The name of a definition has a plural, which is only a guess.
+    const whole =
+      kind === 'CustomResourceDefinition' ? `the ${kind} for ${first.object.kind} in ${first.object.apiVersion}` : needText(need);
     const what = old?.madeFrom
       ? `${needTitle(need)}, which no ${old.madeFrom.kind} makes any more`
-      : `${old ? `the ${added.length === 1 ? 'key' : 'keys'} ${listed(added)} in ${needTitle(need)}` : needText(need)}, which the files do not create`;
+      : `${old ? `the ${added.length === 1 ? 'key' : 'keys'} ${listed(added)} in ${needTitle(need)}` : whole}, which the files do not create`;
     const others = [...new Set(neededBy.map(({ object }) => object))].map(objectNameOf);
     const [line] = linesOfField(next, first.object, first.path);
     const isOptional = kind === 'node label' && others.every((each) => each.kind === 'DaemonSet');

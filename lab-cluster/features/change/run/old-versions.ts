@@ -44,6 +44,12 @@ export class OldVersions {
     return this.#old.length > 0 && isRemoved(converted);
   }
 
+  /** A warning about a file with a converted object. The checks of files know only today's API. */
+  excuses({ kind, reason, place }: ChangeEffect, objects: readonly KubeObject[], next: Written): boolean {
+    if (this.#old.length === 0 || kind !== 'may-fail' || reason !== 'invalid') return false;
+    return objects.filter(isRemoved).some((object) => linesOfField(next, object, ['kind']).some(({ file }) => file === place?.file));
+  }
+
   /** `objects`: those of the new version as written. */
   remarks(objects: readonly KubeObject[], next: Written): Omit<Watched, 'notJudged'> {
     const effects = objects.flatMap((object): readonly ChangeEffect[] => {

@@ -15,8 +15,8 @@ export function withOwnerEffects(
   { pairs, blocked }: TouchedEnvironment,
   request: ChangeRequest,
 ): EnvironmentReport {
-  const ofOwners = blocked.map(({ owner, isProven, place, ...words }): ChangeEffect => {
-    const subject = { kind: isProven ? 'fails-now' : 'may-fail', object: ownerName(owner) } as const;
+  const ofOwners = blocked.map(({ owner, isProven, isRepaired, place, ...words }): ChangeEffect => {
+    const subject = { kind: isRepaired ? 'repaired' : isProven ? 'fails-now' : 'may-fail', object: ownerName(owner) } as const;
     const isWanted = [subject.kind, words.reason].some((name) => isIgnored(name, subject.object.name, request.accepted));
     const side: Side = place?.side === 'before' ? 'previous' : 'next';
     const line = place && { file: request.showPath(place.path, side), line: place.line, side };
@@ -31,8 +31,8 @@ export function withOwnerEffects(
   const all = [...ofOwners, ...report.effects];
   const doubtful = all.filter((effect) => effect.fails && isAssumed(effect));
   const text = 'This harm does not count as a failure, because it rests on an assumption about its application.';
-  const stopped = blocked.flatMap(({ owner, reason }) =>
-    NOT_BLOCKING.includes(reason) || report.effects.length === 0 ? [] : ownerName(owner),
+  const stopped = blocked.flatMap(({ owner, reason, isRepaired }) =>
+    isRepaired || NOT_BLOCKING.includes(reason) || report.effects.length === 0 ? [] : ownerName(owner),
   );
   const unblocked = stopped.length === 0 ? [] : [`The other effects show what happens once nothing blocks ${titlesOf(stopped)}.`];
   return {

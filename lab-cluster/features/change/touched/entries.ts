@@ -27,6 +27,8 @@ export interface Entry {
   readonly value: unknown;
   /** Of its document. */
   readonly text: string;
+  /** Flux has no default namespace, so it matters whether the object names one. */
+  readonly lacksFluxNamespace: boolean;
   readonly source: string;
   readonly part: Part;
   readonly member: Member;
@@ -54,6 +56,7 @@ export function createEntryReader(): EntriesOf {
           namespace,
           value,
           text,
+          lacksFluxNamespace: part.delivery?.tool === 'flux' && !valueAt(written, ['metadata', 'namespace']),
           source,
           part,
           member,
@@ -101,7 +104,7 @@ export function changedEntries(pairs: readonly Pair[], entriesOf: EntriesOf): re
     const { before, after } = both((side) =>
       same
         .filter(({ member }) => member.version.side === side)
-        .map(({ part, value, source }) => [ownerOf(part), value, isInCrds(part, source)]),
+        .map(({ part, value, source, lacksFluxNamespace }) => [ownerOf(part), value, lacksFluxNamespace, isInCrds(part, source)]),
     );
     return deepEqual(before, after) ? [] : same;
   });

@@ -4,9 +4,20 @@ import { readObjects } from '../../../clients/kubectl/read-objects.ts';
 import { documentsOf, entryOf, headsOf, inputsOf, resourceSetsOf } from '../../../clients/project/applications/heads.ts';
 import { cached } from '../../../clients/project/files/listing.ts';
 import { ancestorsOf, unitKey } from '../../../clients/project/gitops/owner-facts.ts';
+import { type ChartPart, isChart } from '../../../clients/project/installer.ts';
 import type { Owner, Part, ProjectApplication } from '../../../clients/project/project-types.ts';
 import { isBelow } from '../../../clients/rendering/is-below.ts';
-import { failuresOf, hasChangedFiles, isApplied, type Member, membersOf, ownerKey, withReleaseOf } from './members.ts';
+import {
+  failuresOf,
+  hasChangedFiles,
+  isApplied,
+  type Member,
+  membersOf,
+  otherValueFiles,
+  ownerKey,
+  withReleaseOf,
+  withUnownedValues,
+} from './members.ts';
 import type { ChartFacts } from '../charts/chart-types.ts';
 import { both, type Both, otherSide, type Version } from './versions.ts';
 
@@ -38,11 +49,43 @@ export function pairUp(versions: Both<Version>): Pairing {
     const [first, second] = membersIn(pair) as [Member, Member?];
     if (!membersIn(pair).some(({ application }) => isApplied(application))) continue;
     if (second !== undefined && losesSightOfSet(pair)) unknown.push(first);
-    else if (second !== undefined) pairs.push({ before: withReleaseOf(second, first), after: withUnseenObjects(second, first) });
+    else if (second !== undefined)
+      pairs.push({ before: withReleaseOf(second, first), after: inSameCluster(second, withUnseenObjects(second, first)) });
     else if (isUnreadable[otherSide(first.version.side)](first) && !isNewRelease(first, versions)) unknown.push(first);
     else if (first.form === 'delivered' || first.form === 'values' || hasChangedFiles(first)) pairs.push(pair);
   }
-  return { pairs, unknown };
+  return { pairs: [...pairs, ...unownedValues(pairs)], unknown };
+}
+
+/** An owner installs the chart with some values files, and the change edits another one. */
+function unownedValues(pairs: readonly Pair[]): readonly Pair[] {
+  const chartsOf = (member: Member | undefined): readonly ChartPart[] => member?.application.parts.filter(isChart) ?? [];
+  const used = new Set(
+    pairs
+      .flatMap(membersIn)
+      .flatMap((member) =>
+        [...(member.application.owner?.valueFiles ?? []), ...chartsOf(member).flatMap(({ rendered }) => rendered.request.valueFiles)].map(
+          (file) => member.version.nameOf(file),
+        ),
+      ),
+  );
+  return pairs.flatMap(({ before: old, after: next }) => {
+    const [[oldChart], [chart]] = [chartsOf(old), chartsOf(next)];
+    if (old === undefined || next?.form !== 'delivered' || oldChart === undefined || chart === undefined) return [];
+    const { hasChanged, nameOf, isNamed, counterpartOf } = next.version;
+    return otherValueFiles(next.version, chart.rendered.source.path).flatMap((file) => {
+      if (
+        used.has(nameOf(file)) ||
+        !isNamed(file) ||
+        !hasChanged(file) ||
+        old.version.project.files.text(counterpartOf(file)) === undefined
+      )
+        return [];
+      used.add(nameOf(file));
+      const [before, after] = [withUnownedValues(old.version, oldChart, counterpartOf(file)), withUnownedValues(next.version, chart, file)];
+      return before && after ? { before, after } : [];
+    });
+  });
 }
 
 /** A kustomization without an owner that only collects bases which owners apply, or only repeats their changed settings. */
@@ -68,6 +111,14 @@ function withUnseenObjects(old: Member, next: Member): Member {
   if (gaps.length <= known.length || [...old.objects].every((object) => next.objects.has(object))) return next;
   const assumption = `The objects that leave ${next.name} do not come back through ${gaps.find((name) => !known.includes(name)) ?? gaps[0]}, which kubelab cannot read.`;
   return { ...next, application: { ...next.application, assumption } };
+}
+
+/** Both versions run in one simulated cluster, but an owner prunes nothing in a cluster that it has left. */
+function inSameCluster(old: Member, next: Member): Member {
+  const [from, to] = [old.application.owner, next.application.owner];
+  if (from === undefined || to === undefined || from.cluster === to.cluster || unitKey(from) !== unitKey(to)) return next;
+  const text = `Both destinations of ${next.name} are the same cluster. Otherwise its old objects stay, and all new ones are created.`;
+  return { ...next, application: { ...next.application, assumption: [next.application.assumption ?? [], text].flat().join(' ') } };
 }
 
 /** The objects of a ResourceSet that only one version can render would seem to come or go. */

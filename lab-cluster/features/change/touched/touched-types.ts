@@ -51,6 +51,8 @@ export interface BlockedOwner {
   readonly advice: string;
   /** The files show it, whatever else the cluster has. */
   readonly isProven: boolean;
+  /** Only the previous version is blocked. */
+  readonly isRepaired?: boolean;
   readonly place: Unjudged['place'];
 }
 

@@ -22,8 +22,9 @@ export function movedPorts({ changes, before, after }: Observed): readonly Findi
     const [old, object] = [change.before as Service, change.after as Service];
     if (!isWell(before.rulings.get(idOf(old))) || !isWell(after.rulings.get(idOf(object)))) return [];
     const [oldPorts, newPorts] = [portsBehind(old, before), portsBehind(object, after)];
-    return (object.spec.ports ?? []).flatMap(({ port, targetPort }, index): readonly Finding[] => {
-      const target = old.spec.ports?.find((each) => each.port === port)?.targetPort;
+    return (object.spec.ports ?? []).flatMap(({ port, name: portName, targetPort }, index): readonly Finding[] => {
+      const { ports = [] } = old.spec;
+      const target = (ports.find((each) => each.port === port) ?? ports.find((each) => each.name === portName))?.targetPort;
       if (target === undefined) return [];
       const from = oldPorts.find(({ name, containerPort }) => name === target || containerPort === target);
       const isTarget = ({ containerPort }: DeclaredPort): boolean => containerPort === targetPort;

@@ -60,7 +60,20 @@ export function blockedOwners(versions: Both<Version>, { pairs, unknown }: Pairi
   const deletions = versions.before.project.owners
     .filter((owner) => isWhole && (touched.has(owner) || edited.has(`${owner.object.kind}/${owner.object.name}`)))
     .flatMap((owner) => unseenDeletions(owner, here, old).map((obstacle) => ({ ...obstacle, owner })));
-  return [...worded(found, versions.after), ...worded(deletions, versions.before)];
+  const cleared = project.owners
+    .filter((owner) => isWhole && touched.has(owner))
+    .flatMap((owner) => {
+      const twin = old.twinOf(owner, here);
+      if (twin === undefined || missingNamespaces(owner, here, old).length > 0) return [];
+      return missingNamespaces(twin, old, old).map((obstacle) => ({ ...obstacle, owner: twin }));
+    });
+  const repairs = worded(cleared, versions.before).map((each) => ({
+    ...each,
+    text: `This problem is gone: ${each.text}`,
+    advice: '',
+    isRepaired: true,
+  }));
+  return [...worded(found, versions.after), ...worded(deletions, versions.before), ...repairs];
 }
 
 /** One for all owners with the same obstacle. */
