@@ -1,8 +1,8 @@
 // Finds the object that a field names. If it is absent, this says whether it is missing or may exist elsewhere, and what was meant.
 import { nearestName } from '../../api/shared/names/nearest-name.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
-import { valueAt } from '../../api/shared/schema/field-path.ts';
 import { listed } from '../../base/text/phrases.ts';
+import { madeSecretNames } from './made-secrets.ts';
 import type { ObjectName } from './model-types.ts';
 import { type Likeness, NameIndex, nearMisses, type NearName } from './near-miss.ts';
 import { namesInUse } from './references.ts';
@@ -164,8 +164,7 @@ function unreadableNames({ unreadable }: Surroundings): ReadonlySet<string> {
 export function secretMakers({ objects }: Surroundings): ReadonlyMap<string, readonly KubeObject[]> {
   return grouped(objects, (object) => {
     if (!/^(?:Certificate|\w*Secret\w*|OnePasswordItem|KafkaUser)\./.test(kindKeyOf(object)) || object.kind.endsWith('Store')) return [];
-    const paths = [['secretName'], ['target', 'name'], ['destination', 'name'], ['secretObjects', 0, 'secretName']];
-    const names = paths.map((path) => valueAt(object, ['spec', ...path])).filter((name) => typeof name === 'string');
+    const names = madeSecretNames(object);
     return names.length > 0 ? names : [object.metadata.name];
   });
 }
