@@ -165,6 +165,16 @@ describe('a change behind a switch', () => {
     expect(touchedWith({ ...old, [MAIN]: before }, { [MAIN]: after }, request).environments).toEqual([]);
   });
 
+  test("finds a rename that only a release with the chart's name has", () => {
+    const files = {
+      ...old,
+      'shop/Chart.yaml': 'apiVersion: v2\nname: store\nversion: 1.0.0\n',
+      [MAIN]: claim('{{ .Release.Name }}-store'),
+    };
+    const touched = touchedWith(files, { [MAIN]: claim('{{ .Release.Name }}{{ if ne .Release.Name "store" }}-store{{ end }}') });
+    expect(environmentLines(touched)).toEqual([expect.stringContaining('with the release name store')]);
+  });
+
   test('finds a rename that the name of the release hides', () => {
     const touched = touchedWith({ ...old, [MAIN]: claim('{{ .Release.Name }}') }, { [MAIN]: claim('{{ .Chart.Name }}') });
     expect(environmentLines(touched)).toEqual(['shop with the release name my-release: helm4(my-release) → helm4(shop)']);

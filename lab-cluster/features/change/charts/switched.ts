@@ -96,8 +96,13 @@ function candidatesFor(charts: Charts, versions: Both<Version>): readonly Candid
         offset !== undefined && edits[side](path).some(({ text }) => /\.(?:Release|Chart)\.Name|name"|name:/i.test(text)),
     ),
   );
+  // Any other name hides a change to how the chart shortens a repeated name.
+  const { chart, request } = charts.after.rendered;
+  const names = [OTHER_RELEASE, chart?.parts[0]?.chart.metadata.name].filter((name) => name !== undefined && name !== request.name);
   const renames =
-    isRenamed && charts.after.release === undefined ? [{ switches: {}, release: OTHER_RELEASE, isNew: false, isForEdit: false }] : [];
+    isRenamed && charts.after.release === undefined
+      ? names.map((release) => ({ switches: {}, release, isNew: false, isForEdit: false }))
+      : [];
   const size = templatesOf(charts.after).reduce((sum, { text }) => sum + text.length, 0);
   return [...[...distinct.values()].slice(0, Math.min(MAX_CANDIDATES, Math.ceil(MAX_RENDERED_CHARACTERS / 2 / size))), ...renames];
 }
