@@ -95,8 +95,8 @@ export class UnitRun {
 
   /** Records nothing for a manifest that stays the same. */
   skip(item: Item, why: Extract<StepResult, { type: 'not applied' }>['why']): undefined {
-    if (!this.results.has(item) && !isEqual(item.written, this.round.earlier.get(item.id)?.item.written))
-      this.record(item, { type: 'not applied', why });
+    const old = this.inventory.get(item.id) ?? this.round.earlier.get(item.id)?.item;
+    if (!this.results.has(item) && !isEqual(item.written, old?.written)) this.record(item, { type: 'not applied', why });
   }
 
   /** A new random value counts, too. */

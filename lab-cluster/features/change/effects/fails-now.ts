@@ -2,6 +2,8 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { grouped } from '../../../clients/application/surroundings.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
+import type { Step } from '../../../clients/project/delivery/step-types.ts';
+import { textsAt } from '../../../clients/project/needs/survey.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import { causeKeyOf, type Ruled } from '../../../cluster/view/why/settled/ruling.ts';
 import { adviceForFiles } from '../../../cluster/view/why/short-answer.ts';
@@ -84,6 +86,38 @@ export function failureOf(ruled: Ruled, observed: Observed): Omit<Finding, 'kind
     text: why.outcome === undefined ? text : `${text} ${why.outcome}`,
     advice: deleted ? `Keep ${titleOf(deleted)}, or stop using it` : observed.hide(adviceForFiles(why)),
     at: isWritten ? at : undefined,
+    ...gainedSelector(ruled, observed),
+  };
+}
+
+function gainedSelector({ object, ruling }: Ruled, { changes }: Observed): Pick<Finding, 'text' | 'advice'> | undefined {
+  const old = changes.get(idOf(object))?.before;
+  if (old?.kind !== 'Service' || ruling.mistake?.path[1] !== 'selector') return undefined;
+  if (textsAt(old, 'spec.selector.#').length > 0 || textsAt(old, 'spec.externalName').length > 0) return undefined;
+  return {
+    text: `${titleOf(object)} gains a selector that matches no pod. Kubernetes now manages its Endpoints, and removes the manual addresses.`,
+    advice: "Remove the selector. Kustomize's commonLabels adds one to each Service",
+  };
+}
+
+/** The files have what the hook needs, but the tool would create it only after the hook. */
+function laterTarget(
+  { object, ruling: { mistake } }: Ruled,
+  step: Step,
+  { cluster, steps }: Observed,
+): Pick<Finding, 'text' | 'advice'> | undefined {
+  const link =
+    mistake &&
+    cluster.parts.application
+      .at(step.atUs)
+      .linksOf(mistake.object)
+      .find(({ path }) => path.join() === mistake.path.join());
+  if (link === undefined || link.targets.length > 0) return undefined;
+  const skipped = steps.flatMap((each) => (each.type === 'not applied' && each.why === 'earlier failure' ? (each.object ?? []) : []));
+  if (!skipped.map(nameKey).includes(nameKey(link.wants))) return undefined;
+  return {
+    text: `${titleOf(object)} needs ${titleOf(link.wants)}, which ${toolOf(step)} creates only after it.`,
+    advice: `Make ${titleOf(link.wants)} an earlier hook, or run this hook later`,
   };
 }
 
@@ -111,8 +145,9 @@ function stoppedUnits(observed: Observed): readonly Finding[] {
     if (!stopsUnit(step) || !('after' in step)) return [];
     const ruled = judged(cluster, next, step.after, step.atUs);
     const failure = ruled ? failureOf(ruled, observed) : { reason: 'broken', object: step.after, text: `${titleOf(step.after)} fails.` };
-    const text = step.type === 'hook' ? `${failure.text} This ${step.event} hook stops ${toolOf(step)}.` : failure.text;
-    return withSkipped({ ...failure, kind: 'fails-now', text, fails: true }, step, observed);
+    const order = ruled && step.type === 'hook' ? laterTarget(ruled, step, observed) : undefined;
+    const text = step.type === 'hook' ? `${(order ?? failure).text} This ${step.event} hook stops ${toolOf(step)}.` : failure.text;
+    return withSkipped({ ...failure, ...order, kind: 'fails-now', text, fails: true }, step, observed);
   });
 }
 

@@ -1,7 +1,7 @@
 // Tests the harms that follow from the files where the run cannot show them, and the similar changes that do no harm.
 import { expect, test } from 'vitest';
 import { sliceOf } from '../../../testing/slice.ts';
-import { argo, CHART, claim, type Files, flux, manifest, triedChange, web } from '../testing.ts';
+import { argo, CHART, claim, type Files, flux, jobSpec, manifest, triedChange, web } from '../testing.ts';
 
 const withFlux = (text: string): Files => ({ ...flux(''), 'app/all.yaml': manifest('v1 Namespace', 'other') + text });
 const withArgo = (text: string): Files => ({ ...argo(), 'app/all.yaml': manifest('v1 Namespace', 'other') + text });
@@ -141,4 +141,50 @@ test("follows Flux's own folder to a file outside it", async () => {
   };
   const edits = { 'cluster/main/kustomization.yaml': 'resources: [flux-system/gotk-sync.yaml]', 'cluster/sync.yaml': undefined };
   expect((await triedChange(files, edits)).lines).toContain('!data-deleted owner-deleted db');
+});
+
+test('warns when an anti-affinity begins to match its own pods, and not in later rollouts', async () => {
+  const term = '{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: other}}}';
+  const text = web({ spec: '', pod: `affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [${term}]}}` });
+  expect((await triedChange(...edit(helm, text, 'other', 'web'))).lines).toContain('may-fail no-room-for-update web');
+  expect((await triedChange(...edit(helm, text.replace('other', 'web'), '1.27', '1.28'))).lines).toEqual([
+    'pods-replaced template-changed web',
+  ]);
+});
+
+test('blames the new selector of a Service with manual Endpoints', async () => {
+  const text =
+    manifest('v1 Service', 'mail', 'spec: {ports: [{port: 25}]}') +
+    manifest('v1 Endpoints', 'mail', 'subsets: [{addresses: [{ip: 192.0.2.1}], ports: [{port: 25}]}]');
+  const { effects } = await triedChange(...edit(helm, text, 'spec: {', 'spec: {selector: {app: mail}, '));
+  expect(effects[0]?.text).toContain('Service mail gains a selector');
+});
+
+test('blames the order when a hook needs a new object of its release', async () => {
+  const hook = manifest(
+    'batch/v1 Job',
+    'load',
+    jobSpec('envFrom: [{configMapRef: {name: settings}}]'),
+    'annotations: {helm.sh/hook: pre-upgrade}',
+  );
+  const { effects } = await triedChange(...besideWeb(hook + SETTINGS));
+  expect(effects[0]?.text).toContain('needs ConfigMap settings, which Helm 4 creates only after it');
+});
+
+const SECOND_OWNER = { 'cluster/more.yaml': flux('')['cluster/sync.yaml']?.replace('name: shop', 'name: more').replace('./app', './more') };
+
+test('does not list an untouched object that two owners overwrite', async () => {
+  const data = (name: string, value: string): string => manifest('v1 ConfigMap', name, `data: {a: ${value}}`, HERE);
+  const files = (value: string): Files => ({
+    ...SECOND_OWNER,
+    ...withFlux(data('shared', 'one') + data('a', value)),
+    'more/all.yaml': data('shared', 'two') + data('b', value),
+  });
+  expect((await triedChange(files('old'), files('new'))).lines.toSorted()).toEqual(['changed updated a', 'changed updated b']);
+});
+
+test('does not call a CRD a new need if another application uses it', async () => {
+  const ledger = (name: string): string => manifest('example.com/v1 Ledger', name, '', HERE);
+  const { lines } = await triedChange({ ...SECOND_OWNER, ...withFlux(''), 'more/all.yaml': ledger('a') }, withFlux(ledger('b')));
+  expect(lines).toEqual(['created new b']);
 });

@@ -230,6 +230,9 @@ const CLIENT = cluster() + web({ container: 'env: [{name: DB_HOST, value: db-rw}
 const DNS = '{toEndpoints: [{matchLabels: {"k8s:io.kubernetes.pod.namespace": kube-system}}], toPorts: [{ports: [{port: "53"}]}]}';
 const cilium = (spec: string): string =>
   `«|${manifest('cilium.io/v2 CiliumNetworkPolicy', 'web', `spec: {endpointSelector: {matchLabels: {app: web}}, ${spec}}`)}»`;
+const CALLER = release('url: "http://web-server.default.svc.cluster.local"');
+const admitting = (namespace: string): string =>
+  `ingress: [{fromEndpoints: [{matchLabels: {io.kubernetes.pod.namespace: ${namespace}, app: a}}]}]`;
 
 describe('custom resources', () => {
   check([
@@ -242,6 +245,9 @@ describe('custom resources', () => {
     ['a renamed store', EXTERNAL + manifest('external-secrets.io/v1 ClusterSecretStore', '«vault|safe»'), 'reference-lost'],
     ['a policy without the database', CLIENT + cilium(`egress: [${DNS}, {toEntities: [world]}]`), 'traffic-denied'],
     ['a policy with the database', CLIENT + cilium(`egress: [${DNS}, {toEndpoints: [{matchLabels: {cnpg.io/cluster: db}}]}]`)],
+    ['a first policy that omits a client of unknown pods', CALLER + cilium(admitting('edge')), 'traffic-denied'],
+    ['a first policy that admits the client of unknown pods', CALLER + cilium(admitting('default'))],
+    ['a first policy for unknown pods without clients', release('') + cilium(admitting('edge'))],
     ['a policy without DNS', web() + cilium('egress: [{toEntities: [world]}]'), 'traffic-denied'],
     ['a policy that does not isolate', CLIENT + cilium('enableDefaultDeny: {egress: false}, egress: [{toEntities: [world]}]')],
     ['a policy for another port', web() + cilium('ingress: [{toPorts: [{ports: [{port: "81"}]}]}]'), 'traffic-denied'],

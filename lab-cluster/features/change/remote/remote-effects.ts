@@ -2,6 +2,7 @@
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { isIgnored } from '../../../clients/application/mistake-names.ts';
+import { stringAt } from '../../../clients/kubectl/values.ts';
 import { splitDocuments } from '../../../clients/kubectl/yaml-text.ts';
 import { lineAt } from '../../../clients/manifests/picture/excerpt.ts';
 import { switchesIn } from '../../../clients/manifests/warnings/switches.ts';
@@ -37,8 +38,17 @@ const RULES = [
 type Reader = Pick<ChangeRequest, 'accepted' | 'showPath'>;
 
 export function withRemoteEffects(report: EnvironmentReport, wholes: readonly WholeEnvironment[], reader: Reader): EnvironmentReport {
-  const added = wholes.flatMap((whole) => remoteEffects(factsOf(whole, report.effects), report.effects, reader));
-  return { ...report, effects: worstFirst([...report.effects, ...new Map(added.map((each) => [JSON.stringify(each), each])).values()]) };
+  const facts = wholes.map((whole) => factsOf(whole, report.effects));
+  const added = facts.flatMap((each) => remoteEffects(each, report.effects, reader));
+  const kept = report.effects.filter((effect) => facts.length === 0 || !facts.every((each) => isOldNeed(effect, each)));
+  return { ...report, effects: worstFirst([...kept, ...new Map(added.map((each) => [JSON.stringify(each), each])).values()]) };
+}
+
+/** An application outside the run has used this CRD before. */
+function isOldNeed({ kind, object, others: [user] }: ChangeEffect, { before, after }: Facts): boolean {
+  if (kind !== 'new-need' || object?.kind !== 'CustomResourceDefinition' || user === undefined) return false;
+  const version = stringAt(after.named(user)?.value, 'apiVersion');
+  return before.ofKind(user.kind).some(({ value }) => stringAt(value, 'apiVersion') === version);
 }
 
 /** For an environment in which only values change: a report, if it has effects that the `earlier` ones lack. */

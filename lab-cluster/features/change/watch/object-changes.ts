@@ -32,7 +32,15 @@ interface Known {
   readonly after: Snapshot;
   readonly steps: readonly Step[];
 }
-type Entry = { name: ObjectName; version: Version; manifest: KubeObject; previous?: KubeObject; next?: KubeObject; step?: Step };
+type Entry = {
+  name: ObjectName;
+  version: Version;
+  manifest: KubeObject;
+  previous?: KubeObject;
+  next?: KubeObject;
+  step?: Step;
+  copies: Record<'previous' | 'next', KubeObject[]>;
+};
 
 const OWN_MARKS: readonly unknown[] = [STAND_IN, SUBSTITUTE, INVENTED];
 
@@ -43,12 +51,16 @@ export function objectChanges(known: Known): ReadonlyMap<string, ObjectChange> {
     const isWide = [known.before, known.after].some(({ model }) => isClusterWide(manifest, model.around));
     const namespace = isWide ? undefined : manifest.metadata.namespace || version.release.namespace;
     const name = { kind: manifest.kind, namespace, name: manifest.metadata.name };
-    const entry = entries.get(nameKey(name)) ?? { name, version, manifest };
+    const entry = entries.get(nameKey(name)) ?? { name, version, manifest, copies: { previous: [], next: [] } };
     entries.set(nameKey(name), entry);
     return entry;
   };
   for (const side of ['next', 'previous'] as const)
-    for (const manifest of known[side].manifests) entryOf(manifest, known[side])[side] = manifest;
+    for (const manifest of known[side].manifests) {
+      const entry = entryOf(manifest, known[side]);
+      entry[side] = manifest;
+      entry.copies[side].push(manifest);
+    }
   const previewed = new Map(entries);
   for (const step of known.steps) {
     const manifest = manifestOf(step);
@@ -65,12 +77,14 @@ export function objectChanges(known: Known): ReadonlyMap<string, ObjectChange> {
     if (step === undefined && renamed.has(name.kind) && ![known.before, known.after].some(({ model }) => version.storedIn(model, manifest)))
       entries.delete(key);
   return new Map(
-    [...entries].map(([key, { name, version, manifest, previous, next, step }]) => {
+    [...entries].map(([key, { name, version, manifest, previous, next, step, copies }]) => {
       const [before, last] = [known.before, known.after].map(({ model }) => version.storedIn(model, manifest));
       // A template can leave an object out of an upgrade, although the preview has it.
       const isDropped = step?.type === 'deleted' && step.why === 'removed' && step.movesTo === undefined && !isPresent(last);
       const change = { name, previous, next: isDropped ? undefined : next, step, before, after: isPresent(last) ? last : undefined };
-      return [key, { ...change, fields: alteredFields(change).filter((field) => !OWN_MARKS.includes(field.at(-1))) }];
+      // Owners with different copies of an object overwrite each other, with or without this change.
+      const fields = copies.next.length > 1 && deepEqual(copies.previous, copies.next) ? [] : alteredFields(change);
+      return [key, { ...change, fields: fields.filter((field) => !OWN_MARKS.includes(field.at(-1))) }];
     }),
   );
 }

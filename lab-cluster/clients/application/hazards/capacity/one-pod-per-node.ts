@@ -76,11 +76,11 @@ interface Limit {
   fillsUsualCluster(replicas: number): boolean;
 }
 
-function limitText({ hostPort }: Limit): string {
+export function limitText({ hostPort }: Limit): string {
   return hostPort === undefined ? 'the required anti-affinity' : `host port ${hostPort}`;
 }
 
-function limitOf({ spec, labels, containers, path }: Workload): Limit | undefined {
+export function limitOf({ spec, labels, containers, path }: Workload): Limit | undefined {
   for (const { container, path: at, role } of containers) {
     const index = role === 'init' ? -1 : (container.ports ?? []).findIndex(({ hostPort }) => hostPort || spec.hostNetwork);
     const port = container.ports?.[index];

@@ -1,5 +1,10 @@
 // Finds the rollouts that can hang with the user's nodes and disks. The change starts them, so an old risk counts.
-import { needsExtraPod } from '../../../../clients/application/hazards/reading/replicas.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
+import { counted } from '../../../../base/text/phrases.ts';
+import { limitOf, limitText } from '../../../../clients/application/hazards/capacity/one-pod-per-node.ts';
+import { needsExtraPod, replicasOf, stopFirst } from '../../../../clients/application/hazards/reading/replicas.ts';
+import type { Surroundings } from '../../../../clients/application/surroundings.ts';
+import { workloadOf } from '../../../../clients/application/workload.ts';
 import { textsAt } from '../../../../clients/project/needs/survey.ts';
 import { fieldsBelow } from '../../../forecast/changed-fields.ts';
 import { nameKey } from '../../../try/trial.ts';
@@ -17,10 +22,19 @@ export function blockedRollouts({ changes, after, next, hide }: Observed, earlie
     if (object === undefined || !rolls || told.has(id) || !needsExtraPod(object, after.model.around)) return [];
     const keepsClaim = claimsOf(object).some((name) => claimsOf(before).includes(name));
     const risk = mistakesIn(after, next, object).find(({ name }) => name === 'no-room-for-update' || (keepsClaim && RISKS.includes(name)));
-    if (risk === undefined) return [];
+    if (risk === undefined) return newLimit(before, object, after.model.around);
     const text = `${titleOf(object)} can hang in this rollout, as in each of its updates: ${hide(risk.because)}.`;
     return [{ kind: 'may-fail', reason: risk.name, object, fields: [risk.path], text, advice: risk.repair.text }];
   });
+}
+
+/** The previous version ran on any number of nodes, so it does not show that the cluster has enough. */
+function newLimit(before: KubeObject | undefined, object: KubeObject, around: Surroundings): readonly Finding[] {
+  const [old, limit] = [before && workloadOf(before), workloadOf(object)].map((each) => each && limitOf(each));
+  const replicas = replicasOf(object, around);
+  if (old !== undefined || limit === undefined || !replicas) return [];
+  const text = `${titleOf(object)} can hang in a rollout: ${limitText(limit)} now allows one pod on each node. The additional pod stays Pending unless it can use more than ${counted(replicas, 'node')}.`;
+  return [{ kind: 'may-fail', reason: 'no-room-for-update', object, fields: [limit.path], text, advice: stopFirst(object).text }];
 }
 
 function claimsOf(deployment: unknown): readonly string[] {

@@ -20,16 +20,18 @@ import { allAddressesOf } from '../../../../clients/application/links/address-li
 import { grouped, type Surroundings } from '../../../../clients/application/surroundings.ts';
 import type { Workload } from '../../../../clients/application/workload.ts';
 import { cached } from '../../../../clients/project/files/listing.ts';
-import { objectNameOf } from '../../../try/trial.ts';
+import { nameKey, objectNameOf } from '../../../try/trial.ts';
 import type { Entry } from '../../touched/entries.ts';
 import { both, type Both } from '../../touched/versions.ts';
 import { titleOf, titlesOf } from '../../watch/words.ts';
 import type { Inventory } from '../inventory.ts';
-import { type Facts, inObject, type Risk } from '../risk.ts';
+import { type Facts, inObject, nameOfEntry, type Risk } from '../risk.ts';
 import { DIRECTIONS, OUTSIDE, type Translated, translatedFor } from './cilium-policy.ts';
 
 const POLICY_KINDS = ['NetworkPolicy', 'CiliumNetworkPolicy', 'CiliumClusterwideNetworkPolicy'];
 const DATABASES = 'Cluster.postgresql.cnpg.io';
+const NAME_LABELS = ['app.kubernetes.io/name', 'app', 'k8s-app'];
+const CALLERS = /^(?:Deployment|StatefulSet|DaemonSet|CronJob|ConfigMap|HelmRelease|Application)$/;
 const MAX_NAMESPACES = 20;
 
 /** One way to make a connection. Without labels, an operator or a chart runs the server. */
@@ -71,7 +73,8 @@ export function isolatedPods(facts: Facts): readonly Risk[] {
     return inObject(policy, [], { reason: 'traffic-denied', others, text, advice: 'Add a rule for that traffic' });
   });
   const ofUnknown = namespaces.flatMap((namespace) => unknownPods(namespace, networks, facts));
-  return [...ofBlocks, ...new Map(ofUnknown.map((each) => [JSON.stringify(each.object), each])).values()];
+  const ofServers = namespaces.flatMap((namespace) => (guarded.includes(namespace) ? unknownServers(namespace, networks, facts) : []));
+  return [...ofBlocks, ...ofServers, ...new Map(ofUnknown.map((each) => [JSON.stringify(each.object), each])).values()];
 }
 
 /** A policy for a whole namespace also selects the pods whose labels no file has. */
@@ -105,6 +108,46 @@ function unknownPods(namespace: string, networks: Both<Network>, facts: Facts): 
           advice: 'Compare the rules with the labels and the traffic of the running pods',
         }),
       ];
+}
+
+/** The first ingress policy for the pods of a chart or an operator. The name of their Service usually begins with their name label. */
+function unknownServers(namespace: string, networks: Both<Network>, facts: Facts): readonly Risk[] {
+  return networks.after.policiesIn(namespace).flatMap(({ entry, policy, isolates }) => {
+    const { podSelector } = policy.spec;
+    const name = selectedName(policy);
+    if (name === undefined || !isolates.includes('Ingress')) return [];
+    const related = both((side) => networks[side].policiesIn(namespace).filter((each) => (selectedName(each.policy) ?? name) === name));
+    if (related.before.some((each) => each.isolates.includes('Ingress'))) return [];
+    const { around } = facts.after.modelOf(namespace);
+    if (workloadsIn(namespace, podSelector, around).length > 0) return [];
+    const namesService = ({ value }: Entry): boolean =>
+      JSON.stringify(value)
+        .split(/[^\w.-]+/)
+        .some((word) => word.includes(`.${namespace}.svc`) && (word.startsWith(`${name}-`) || word.startsWith(`${name}.`)));
+    // The labels of a caller may be unknown too, so only its namespace counts.
+    const admits = (home: string): boolean =>
+      related.after.some((each) =>
+        rulesOf(each.policy, 'Ingress').some((rule) => {
+          const peers = rule.peers.map((peer) => ({ ...peer, podSelector: {} }));
+          return allowsPeer({ ...rule, peers }, each.policy, { namespace: home, labels: {} }, facts.after.modelOf(home).around);
+        }),
+      );
+    const callers = facts.after.mentioning(`.${namespace}.svc`).filter((each) => {
+      const home = facts.after.releases.find(({ object }) => nameKey(object) === nameKey(each))?.namespace ?? each.namespace;
+      return CALLERS.test(each.kind) && namesService(each) && home !== undefined && !admits(home);
+    });
+    if (callers.length === 0) return [];
+    const others = callers.map(nameOfEntry);
+    const text = `${titleOf(entry)} is the first policy to limit the ingress of the ${name} pods. It blocks the calls configured in ${titlesOf(others)}, if the Service with a matching name leads to these pods.`;
+    return inObject(entry, [], { reason: 'traffic-denied', others, text, advice: 'Add a rule for each client of these pods' });
+  });
+}
+
+function selectedName({ spec: { podSelector } }: NetworkPolicy): string | undefined {
+  const single = podSelector?.matchExpressions?.filter(({ operator, values }) => operator === 'In' && values?.length === 1);
+  return NAME_LABELS.map((label) => podSelector?.matchLabels?.[label] ?? single?.find(({ key }) => key === label)?.values?.[0]).find(
+    Boolean,
+  );
 }
 
 class Network {
