@@ -21,6 +21,12 @@ export function globTest(pattern: string): (relative: string) => boolean {
 
 /** The patterns are those of a .gitignore in `folder`. The last one that matches decides. */
 export function ignoreTest(folder: string, patterns: readonly string[]): (path: string) => boolean {
+  const verdictOn = ignoreVerdict(folder, patterns);
+  return (path) => verdictOn(path) === true;
+}
+
+/** Undefined for a path that no pattern matches. */
+export function ignoreVerdict(folder: string, patterns: readonly string[]): (path: string) => boolean | undefined {
   const rules = patterns
     .map((line) => line.trim())
     .filter((line) => /^[^#]/.test(line))
@@ -29,7 +35,7 @@ export function ignoreTest(folder: string, patterns: readonly string[]): (path: 
       const anchored = pattern.includes('/') ? pattern.replace(/^\.?\//, '') : `**/${pattern}`;
       return { isIgnored: !line.startsWith('!'), matches: globTest(`${anchored}{,/**}`) };
     });
-  return (path) => isBelow(path, folder) && rules.findLast(({ matches }) => matches(path.slice(folder.length + 1)))?.isIgnored === true;
+  return (path) => (isBelow(path, folder) ? rules.findLast(({ matches }) => matches(path.slice(folder.length + 1)))?.isIgnored : undefined);
 }
 
 /** Whether an absent file is one that each user writes, such as `.env`: Git ignores it, or an example stands in its place. */

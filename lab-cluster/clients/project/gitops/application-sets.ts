@@ -113,7 +113,10 @@ function unselectedParameters(reading: Reading, generator: unknown, fill: Fill, 
       return [content]
         .flat()
         .filter(isMap)
-        .map((own) => ({ ...own, ...placed({ ...pathParameters(folderOf(file)), filename: nameOf(file) }) }));
+        .map((own) => ({
+          ...own,
+          ...placed({ ...pathParameters(folderOf(file)), filename: nameOf(file), filenameNormalized: sanitized(nameOf(file)) }),
+        }));
     }),
   ];
   const [values] = [...mapsAt('git', 'values'), ...mapsAt('clusters', 'values')];
@@ -139,5 +142,14 @@ function matching(
 
 function pathParameters(path: string): JsonMap {
   const basename = nameOf(path);
-  return { path, basename, basenameNormalized: basename.toLowerCase().replace(/[^a-z\d.-]/g, '-'), segments: path.split('/') };
+  return { path, basename, basenameNormalized: sanitized(basename), segments: path.split('/') };
+}
+
+/** Models `SanitizeName`. */
+function sanitized(name: string): string {
+  return name
+    .toLowerCase()
+    .replace(/[^a-z\d.-]/g, '-')
+    .slice(0, 253)
+    .replace(/^[.-]+|[.-]+$/g, '');
 }

@@ -11,7 +11,7 @@ import { overlayPart } from '../applications/parts.ts';
 import type { Reading } from '../applications/reading.ts';
 import { isMeantForCluster } from '../files/other-tools.ts';
 import { cached } from '../files/listing.ts';
-import { ignoreTest, pathInside } from '../files/patterns.ts';
+import { ignoreVerdict, pathInside } from '../files/patterns.ts';
 import { leftOut } from '../left-out.ts';
 import type { Content, LeftOut } from '../project-types.ts';
 import type { Variables } from '../values/placeholders.ts';
@@ -40,11 +40,13 @@ export function fluxKustomization(repository: Repository, object: Declared): Con
   return { parts: [{ ...part, dropsUnknownFields: true }], leftOut: [], unsetVariables, strayFiles };
 }
 
-/** The Kustomization that the Flux Operator creates for a FluxInstance. */
+/** The Kustomization that the Flux Operator creates for a FluxInstance. Simplified: without the instance's patches. */
 export function rootOfInstance(instance: Declared): readonly Declared[] {
-  const [path, kind, name = 'flux-system'] = ['path', 'kind', 'name'].map((field) => instance.text('spec', 'sync', field));
-  const metadata = { name, namespace: instance.text('metadata', 'namespace') };
-  const spec = { path, prune: true, deletionPolicy: 'Orphan', interval: '10m', sourceRef: { kind, name } };
+  const [path, kind, name] = ['path', 'kind', 'name'].map((field) => instance.text('spec', 'sync', field));
+  const namespace = instance.text('metadata', 'namespace');
+  const metadata = { name: name ?? namespace ?? 'flux-system', namespace };
+  // The operator uninstalls Flux without pruning. The source `flux-system` stands for this repository.
+  const spec = { path, prune: true, deletionPolicy: 'Orphan', interval: '10m', sourceRef: { kind, name: name ?? 'flux-system' } };
   return path === undefined || /[${]/.test(path) ? [] : [new Declared({ kind: 'Kustomization', metadata, spec }, instance.file)];
 }
 
@@ -119,8 +121,10 @@ function locate(repository: Repository, object: Declared, parent: FieldPath, fie
 
 /** All manifests below the folder. A subfolder with a kustomization counts as one. `strays` gets the YAML files at which Flux fails. */
 function generatedResources({ files, root, yamlBelow }: Reading, top: string, strays: string[]): readonly string[] {
-  const testOf = cached((folder: string) => ignoreTest(folder, files.text(`${folder}/.sourceignore`)?.split('\n') ?? []));
-  const isIgnored = (path: string): boolean => foldersAbove(path).some((folder) => isBelow(folder, root) && testOf(folder)(path));
+  const testOf = cached((folder: string) => ignoreVerdict(folder, files.text(`${folder}/.sourceignore`)?.split('\n') ?? []));
+  // The nearest file with a matching pattern decides.
+  const isIgnored = (path: string): boolean =>
+    foldersAbove(path).flatMap((folder) => (isBelow(folder, root) ? (testOf(folder)(path) ?? []) : []))[0] === true;
   const entries = yamlBelow(top).flatMap((path) => {
     const folders = foldersAbove(path).filter((folder) => isBelow(folder, top));
     if (isIgnored(path) || folders.some((folder) => files.text(`${folder}/Chart.yaml`) !== undefined)) return [];

@@ -215,6 +215,17 @@ test.each<[string, string, Texts, readonly string[], (readonly string[])?]>([
     ['a1/a'],
   ],
   [
+    'normalized names',
+    set(
+      { git: { pathParamPrefix: 'p', files: [{ path: '*/_Eu.json' }] } },
+      '{{ .p.path.basenameNormalized }}-{{ .p.path.filenameNormalized | trimSuffix ".json" }}',
+      'web',
+      { goTemplate: true },
+    ),
+    { ...web, '_sites/_Eu.json': '{}' },
+    ['sites-eu/a'],
+  ],
+  [
     'a matrix',
     set({ matrix: { generators: [{ clusters: {} }, list('{{name}}-a', 'b')] } }, '{{id}}', 'web'),
     web,
@@ -283,6 +294,18 @@ test('ends at a chart that installs itself under ever new names', () => {
   expect(projectWith(chartFiles('apps', argo('{{ .Release.Name }}x', { path: 'apps' }))).errors).toEqual([
     expect.stringContaining('more than 12 levels deep'),
   ]);
+});
+
+test('a nested .sourceignore overrides the one above it', () => {
+  const ignores = { '.sourceignore': 'web/*.yaml', 'web/.sourceignore': '!b.yaml' };
+  const project = projectWith({ 'a.yaml': flux('a', 'web', { targetNamespace: 'eu' }), ...web, 'web/b.yaml': map('b'), ...ignores });
+  expect(appliedNames(project).filter((name) => name.startsWith('eu/'))).toEqual(['eu/b']);
+});
+
+test("names the Kustomization of a FluxInstance after the instance's namespace", () => {
+  const instance =
+    'apiVersion: fluxcd.controlplane.io/v1\nkind: FluxInstance\nmetadata: {name: flux, namespace: ops}\nspec: {sync: {path: web}}';
+  expect(projectWith({ 'a.yaml': instance, ...web }).owners.map((owner) => owner.object.name)).toEqual(['ops']);
 });
 
 test('does not follow a file that is named alone', () => {

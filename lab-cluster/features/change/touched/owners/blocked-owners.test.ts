@@ -109,10 +109,10 @@ test.each<[string, Edits, Edits, string]>([
 const project = (spec = 'sourceRepos: ["*"]'): Edits => ({
   'root/project.yaml': manifest('argoproj.io/v1alpha1 AppProject', 'team', `spec: {destinations: [{namespace: "shop*"}], ${spec}}`),
 });
-const claimIn = (wave: number): Edits =>
+const claimIn = (wave: number, ofPod = ''): Edits =>
   added(
     manifest('v1 PersistentVolumeClaim', 'data', '', `annotations: {argocd.argoproj.io/sync-wave: "${wave}"}`) +
-      manifest('v1 Pod', 'a', 'spec: {volumes: [{persistentVolumeClaim: {claimName: data}}]}'),
+      manifest('v1 Pod', 'a', 'spec: {volumes: [{persistentVolumeClaim: {claimName: data}}]}', ofPod),
   );
 const app = (namespace: string, name = 'team'): Edits => ({
   'root/app.yaml': argoText('web', { path: 'web' }, { project: name, destination: { namespace } }),
@@ -154,6 +154,7 @@ test.each<[string, Edits, string]>([
   ['fewer repositories', project('sourceRepos: [other]'), 'forbidden-by-project web'],
   ['a claim in an earlier wave than its pod', claimIn(-1), 'claim-blocks-wave web'],
   ['a claim in the same wave', claimIn(0), ''],
+  ['a claim that only a PostSync hook uses', claimIn(0, 'annotations: {argocd.argoproj.io/hook: PostSync}'), 'claim-blocks-wave web'],
   ['an unknown project', app('shop', 'taem'), 'missing-project web'],
 ])('judges %s under Argo CD', (_, edits, expected) => {
   expect(blockedBy({ ...project(), ...app('shop'), 'web/a.yaml': map('a') }, edits)).toBe(expected);

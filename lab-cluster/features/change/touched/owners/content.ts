@@ -92,7 +92,9 @@ export const earlyClaims: Search = (owner, here, old) => {
   if (here === old || owner.delivery.tool !== 'argocd') return [];
   const waveOf = ({ text }: Written): number => {
     const { hook, wave = 0 } = optionsOf(here.parsed(text), rulesOf(owner.delivery));
-    return hook?.events.includes('PreSync') ? -Infinity : wave;
+    const phase = hook?.events.includes('PreSync') ? -1 : hook?.events.includes('PostSync') && !hook.events.includes('Sync') ? 1 : 0;
+    // The phase counts before the wave.
+    return phase * 2 ** 32 + wave;
   };
   return writtenBy(owner, here, (text) => /^kind: PersistentVolumeClaim/m.test(text) && !text.includes('volumeName:')).flatMap((claim) => {
     if (old.objects(claim).length > 0) return [];
