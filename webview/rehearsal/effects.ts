@@ -26,6 +26,10 @@ const LOOKS: Readonly<Record<EffectKind, readonly [IconName, 'risky' | 'busy' | 
   repaired: ['check', 'passed'],
 };
 
+export function needsReview({ kind, isAccepted }: ShownEffect): boolean {
+  return isAccepted || LOOKS[kind][1] === 'risky';
+}
+
 export function changePart(change: ShownChange, state: ReportPage['state'], send: Send): TemplateResult {
   const groups = [...new Set(change.effects.map(({ kind }) => kind))].map((kind) => {
     const own = change.effects.filter((effect) => effect.kind === kind);

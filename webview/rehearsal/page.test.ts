@@ -92,3 +92,13 @@ test('groups the effects of an upgrade, each as text with its line and its repla
     { type: 'replayEffect', id: 0 },
   ]);
 });
+
+test.each([
+  ['passed', 'changed', '.passed', 'Passed'],
+  ['passed', 'may-fail', '.risky', 'Passed, with effects to review'],
+  ['not-judged', 'may-fail', '.risky', 'Not judged, with effects to review'],
+] as const)('words the outcome %s of an upgrade with an effect of the kind %s', async (outcome, kind, tone, title) => {
+  const effect = { id: 0, kind, text: '', advice: '', fails: false, isAccepted: false, environment: undefined, place: undefined };
+  await show({ outcome, change: { tools: [], effects: [{ ...effect, hasReplay: false }], sharedMistakes: 0, sharedLosses: [] } });
+  expect(texts(`.verdict${tone} h1`)).toEqual([title]);
+});

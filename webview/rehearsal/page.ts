@@ -2,14 +2,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { counted } from '../lesson/protocol.ts';
 import { icon, type IconName } from '../theme/icons.ts';
-import { changePart } from './effects.ts';
+import { changePart, needsReview } from './effects.ts';
 import { findingCard, remarkRow, type Send, sentenceOf } from './remarks.ts';
 import type { RehearsalPage, ReportPage, RunningPage, ShownChange } from './protocol.ts';
 
 type Tone = RunningPage['scenarios'][number]['outcome'];
 
 interface Verdict {
-  readonly tone: Tone | 'busy';
+  readonly tone: Tone | 'busy' | 'risky';
   readonly mark: IconName;
   readonly title: string;
   readonly text: string;
@@ -61,7 +61,7 @@ function verdictOf(page: RehearsalPage): Verdict {
       text: 'Rehearse again to check the changed files.',
     };
   }
-  if (page.change !== undefined) return { tone: outcome, mark: MARKS[outcome], ...changeWords(page, page.change) };
+  if (page.change !== undefined) return changeVerdict(page, page.change);
   const words = {
     passed: {
       title: 'Passed',
@@ -73,18 +73,21 @@ function verdictOf(page: RehearsalPage): Verdict {
   return { tone: outcome, mark: MARKS[outcome], ...words[outcome] };
 }
 
-function changeWords({ outcome, findings }: ReportPage, { effects, tools }: ShownChange): Pick<Verdict, 'title' | 'text'> {
+function changeVerdict({ outcome, findings }: ReportPage, { effects, tools }: ShownChange): Verdict {
   const failing = effects.filter(({ fails }) => fails).length;
   const harms = [
     ...(failing > 0 ? [counted(failing, 'harmful effect')] : []),
     ...(findings.length > 0 ? [counted(findings.length, 'finding')] : []),
   ];
   const applied = `${tools.length === 0 ? 'The' : `Applied with ${tools.join(' and ')}, the`} change has ${effects.length === 0 ? 'no effect' : counted(effects.length, 'effect')}`;
-  return {
+  const words = {
     passed: { title: 'Passed', text: `${applied} under the assumptions below.` },
     failed: { title: harms.join(' and '), text: `${applied}.` },
     'not-judged': { title: 'Not judged', text: `${applied} on the parts that the rehearsal can judge.` },
   }[outcome];
+  if (outcome !== 'failed' && effects.some(needsReview))
+    return { tone: 'risky', mark: 'warning', title: `${words.title}, with effects to review`, text: words.text };
+  return { tone: outcome, mark: MARKS[outcome], ...words };
 }
 
 function bodyOf(page: RehearsalPage, send: Send): TemplateResult {

@@ -7,12 +7,10 @@ import { sideWithDependencies } from './side-dependencies.ts';
 import { tryChange } from './try-change.ts';
 import { touchedBy } from './touched/touched.ts';
 import { worstFirst } from './watch/reported.ts';
-import { storeKeyOf } from './watch/snapshot.ts';
 
 export const change = {
   touchedBy,
   worstFirst,
-  storeKeyOf,
   sideWithDependencies,
   tryChange,
   changeScreen,

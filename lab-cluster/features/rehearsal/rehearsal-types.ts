@@ -99,7 +99,7 @@ export interface RehearsedChange {
 export interface RehearsedEffect extends Omit<ChangeEffect, 'moment'> {
   /** Only if the change touches several. */
   readonly environment: string | undefined;
-  /** Undefined if nothing could run. `object` is the key of the object to look at. The upgrade and the restarts are over at `endUs`. */
+  /** Undefined if only the files show it. `object` is the key of the object to select. The upgrade and the restarts are over at `endUs`. */
   readonly instant: (FailingInstant & { readonly object: string | undefined; readonly endUs: Micros }) | undefined;
 }
 

@@ -1,7 +1,7 @@
 // Words the report of a rehearsal. It names no number of lost requests, because that would be no forecast for a real cluster.
 import { counted, listed } from '../../base/text/phrases.ts';
 import { grouped } from '../../clients/application/surroundings.ts';
-import { changeLines } from './change/change-lines.ts';
+import { changeLines, needsReview } from './change/change-lines.ts';
 import type { Finding, Remark, Report, ReportLine, UnavoidableLoss } from './rehearsal-types.ts';
 
 type ShowPath = (path: string) => string;
@@ -52,7 +52,9 @@ export function reportLines(report: Report, showPath: ShowPath = String, follows
       tone: TONES[outcome],
     })),
     GAP,
-    { text: lastLine(report), tone: TONES[report.outcome] },
+    report.outcome === 'passed' && report.change?.effects.some(needsReview)
+      ? { text: 'Passed: no findings under these assumptions, but the upgrade has effects to review.', tone: 'risky' }
+      : { text: lastLine(report), tone: TONES[report.outcome] },
   ];
 }
 

@@ -23,6 +23,10 @@ export function changeLines(change: RehearsedChange, showPath: (path: string) =>
   return sharedMistakes === 0 ? lines : [...lines, { text: `  ${sharedText(change)}`, tone: 'faint' }];
 }
 
+export function needsReview(effect: RehearsedEffect): boolean {
+  return levelOf(effect) !== 'harmless';
+}
+
 export function effectText({ text, environment, isAccepted }: RehearsedEffect): string {
   return `${text}${isAccepted ? ' This is accepted.' : ''}${environment === undefined ? '' : ` (in ${environment})`}`;
 }

@@ -89,6 +89,17 @@ test('accepts one deletion by name, reports the other in each format, and replay
   expect([then?.value?.metadata.name, cluster.objectAt(object)]).toEqual(['b', undefined]);
 });
 
+test('offers no replay for an effect that only the files show, and asks to review it', async () => {
+  const blocked = flux('targetNamespace: default, dependsOn: [{name: gone}]');
+  const report = await rehearsed({ ...flux(), ...plain(claim('a')) }, { ...blocked, ...plain(claim('a') + claim('b')) });
+  expect(reportLines(report, shown).at(-1)).toEqual({ text: expect.stringMatching(/^Passed.*effects to review/), tone: 'risky' });
+  expect(report.change?.effects.map(({ kind, instant }) => [kind, instant !== undefined])).toEqual([
+    ['may-fail', false],
+    ['changed', true],
+    ['created', true],
+  ]);
+});
+
 test('reports a new version without objects', async () => {
   const { findings } = await rehearsed(helm(claim('archive')), helm(''), [], []);
   expect(findings).toMatchObject([{ cause: 'data-deleted', object: { name: 'archive' } }]);

@@ -1,7 +1,7 @@
-// Gets the effects of an upgrade from the engine of `kubelab try --from`, each with the timeline that replays it.
+// Gets the effects of an upgrade from the engine of `kubelab try --from`, with the timeline that replays them.
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { inputEntry } from '../../../cluster/time/session-format.ts';
-import type { ChangeEffect, ChangeRequest, NotJudged, Side } from '../../change/change-types.ts';
+import type { ChangeEffect, ChangeRequest, Moment, NotJudged, Side } from '../../change/change-types.ts';
 import { loadChange } from '../../change/load-change.ts';
 import type { RehearsedChange, RehearsedEffect } from '../rehearsal-types.ts';
 
@@ -21,7 +21,8 @@ export async function triedChange(
     showPath: (path) => path,
     onRun(cluster, options) {
       const timeline = { scenario: 'upgrade', options, inputs: cluster.inputs.map(inputEntry), endUs: cluster.nowUs };
-      instantOf = (effect) => ({ ...timeline, ...viewOf(effect, cluster) });
+      // An effect without a moment comes from the files alone, so the timeline does not show it.
+      instantOf = ({ moment }) => moment && { ...timeline, ...viewOf(moment, cluster) };
     },
     onReport({ effects }) {
       for (const effect of effects) instants.set(effect, instantOf?.(effect));
@@ -49,13 +50,8 @@ export async function triedChange(
   };
 }
 
-/** An object that is gone at its moment shows in the last instant before its deletion. An effect without a moment shows at the end. */
-function viewOf(
-  { moment, object: named, others }: ChangeEffect,
-  cluster: Cluster,
-): { readonly timeUs: number; readonly object: string | undefined } {
-  const [found] = [named ?? [], others].flat().flatMap((name) => cluster.parts.application.at().around.named(name));
-  const { timeUs = cluster.nowUs, object = found && loadChange().storeKeyOf(cluster, found) } = moment ?? {};
+/** An object that is gone at its moment shows in the last instant before its deletion. */
+function viewOf({ timeUs, object }: Moment, cluster: Cluster): { readonly timeUs: number; readonly object: string | undefined } {
   const last = object === undefined ? undefined : cluster.parts.store.versionsOf(object).findLast((each) => each.timeUs <= timeUs);
   if (last === undefined) return { timeUs, object: undefined };
   return { timeUs: last.value === undefined ? last.timeUs - 1 : timeUs, object };
