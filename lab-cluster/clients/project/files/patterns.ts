@@ -1,6 +1,6 @@
 // Paths and patterns that the files of a repository name.
 import { cleanPath } from '../../../base/text/clean-path.ts';
-import { compileGlob } from '../../helm/chart/glob.ts';
+import { compileGlob } from '../../rendering/glob.ts';
 import { folderOf, foldersAbove } from '../../manifests/warnings/folders.ts';
 import { isBelow } from '../../rendering/is-below.ts';
 import type { SourceFiles } from '../../rendering/rendering.ts';
