@@ -1,6 +1,6 @@
-// Tests the way back from the cluster of a finding.
+// Tests the visit to the cluster of a finding or an effect, and the way back.
 import { expect, test } from 'vitest';
-import type { Finding } from '../../lab-cluster/index.ts';
+import type { Finding, RehearsedEffect } from '../../lab-cluster/index.ts';
 import { linkWith } from '../../lab-cluster/testing/sessions/bad-links.node.ts';
 import { smallCourse } from '../test/small-course.ts';
 import { presses } from '../test/stand-in/lesson-page.ts';
@@ -25,4 +25,15 @@ test('a lesson continues after a link that has replaced the cluster of a rehears
     expect(app.keeper.running?.shelf).toBe('link-cluster');
     await user.runs('leaveLink');
     expect(app.keeper.running).toEqual(before);
+  }));
+
+test('a replay names a rejection, which the picture cannot show', () =>
+  withUser({ hasCluster: false }, async (user) => {
+    const visit = new InstantVisit(user.app, () => undefined);
+    user.app.extension.subscriptions.push(visit);
+    for (const kind of ['changed', 'rejected']) {
+      const effect = { kind, text: `Service web is ${kind}.`, instant: { ...finding.instant, endUs: 5_000_000 } } as RehearsedEffect;
+      await user.does('replays the effect', () => visit.replay(effect, { isSealed: false }));
+    }
+    expect(user.transcript.match(/Service web is \w+(?=\. The cluster view)/g)).toEqual(['Service web is rejected']);
   }));

@@ -42,10 +42,14 @@ export class InstantVisit implements vscode.Disposable {
   }
 
   /** Runs the whole upgrade and looks back, so that the timeline also has what follows the effect. */
-  async replay({ instant, text }: RehearsedEffect, origin: Origin): Promise<void> {
+  async replay({ instant, kind, text }: RehearsedEffect, origin: Origin): Promise<void> {
     if (instant === undefined) return;
     const { timeUs, endUs, object } = instant;
-    return this.#open({ ...instant, timeUs: endUs }, origin, text, () => this.#app.clusterView.showPast(timeUs, object));
+    return this.#open({ ...instant, timeUs: endUs }, origin, text, () => {
+      this.#app.clusterView.showPast(timeUs, object);
+      // A rejected request stores nothing, so the picture alone looks like a success.
+      if (kind === 'rejected') void showInformation(`${text} The cluster view shows the state without the rejected change.`);
+    });
   }
 
   async #open(
