@@ -23,7 +23,7 @@ export interface ChangeRequest extends Pick<TryRequest, 'cluster' | 'progress'>,
   readonly download?: Download | 'not allowed';
   /** For replays: gets the cluster of each environment that has run, and then the report of each environment. */
   readonly onRun?: (cluster: Cluster, options: ClusterOptions) => void;
-  readonly onReport?: (report: EnvironmentReport) => void;
+  readonly onReport?: (report: EnvironmentReport, facts: { readonly hasChosenValues: boolean }) => void;
 }
 
 export type ChangeResult =

@@ -36,7 +36,7 @@ export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
     const whole = withOwnerEffects(withRemoteEffects(tried, environment.wholes, request), environment, request);
     const noted = withChartNotes(whole, environment.pairs, environments, request);
     const report = { ...amended(noted), outcome: outcomeOf([noted]) };
-    request.onReport?.(report);
+    request.onReport?.(report, { hasChosenValues: environment.pairs.some(({ variation }) => variation !== undefined) });
     environments.push(report);
   }
   for (const whole of touched.unrun) environments.push(...reportsOfValues(whole, environments, request));

@@ -14,6 +14,8 @@ export async function triedChange(
   request: Pick<ChangeRequest, Side | 'cluster' | 'accepted' | 'progress'>,
 ): Promise<TriedChange | { readonly errors: readonly string[] }> {
   const instants = new Map<ChangeEffect, RehearsedEffect['instant']>();
+  // These environments are not the release that the report's title names.
+  const variations = new Set<string>();
   const { tryChange, worstFirst } = loadChange();
   let instantOf: ((effect: ChangeEffect) => RehearsedEffect['instant']) | undefined;
   const result = await tryChange({
@@ -24,7 +26,8 @@ export async function triedChange(
       // An effect without a moment comes from the files alone, so the timeline does not show it.
       instantOf = ({ moment }) => moment && { ...timeline, ...viewOf(moment, cluster) };
     },
-    onReport({ effects }) {
+    onReport({ name, effects }, { hasChosenValues }) {
+      if (hasChosenValues) variations.add(name);
       for (const effect of effects) instants.set(effect, instantOf?.(effect));
       instantOf = undefined;
     },
@@ -34,7 +37,7 @@ export async function triedChange(
   const effects = environments.flatMap(({ name, effects: own }) =>
     own.map((effect) => {
       const { moment: _moment, ...facts } = effect;
-      return { ...facts, environment: environments.length > 1 ? name : undefined, instant: instants.get(effect) };
+      return { ...facts, environment: environments.length > 1 || variations.has(name) ? name : undefined, instant: instants.get(effect) };
     }),
   );
   return {
