@@ -66,6 +66,11 @@ export const setups: Readonly<Record<string, PageSetup>> = {
   'control-plane-flags.md': { options: { preset: 'kubeadm' } },
   'kubeadm.md': { options: { preset: 'bare' } },
   'try.md': { copies: { k8s: 'lab-cluster/testing/manual/testdata/misspelt-secret' }, instead: { 'try .': 'try k8s' } },
+  'remote-charts.md': {
+    copies: { shop: 'lab-cluster/testing/manual/testdata/change/old' },
+    committed: { shop: 'lab-cluster/testing/manual/testdata/change/new' },
+    instead: { 'try --from': 'try shop --from' },
+  },
   'changes.md': {
     copies: { shop: 'lab-cluster/testing/manual/testdata/change/new' },
     committed: { shop: 'lab-cluster/testing/manual/testdata/change/old' },
