@@ -200,7 +200,7 @@ class Network {
   #callsOf(workload: Workload, home: string): ReadonlyMap<string, readonly Server[]> {
     const addresses = allAddressesOf(workload, this.#around(home));
     const own = servicesOf(workload, this.#around(home)).map(({ metadata }) => metadata.name);
-    // A ConfigMap with the workload's own address is shared, so it does not say who calls whom.
+    // A ConfigMap with the workload's own address is shared, so it does not identify the caller.
     const shared = addresses.flatMap(({ host, setting }) =>
       own.includes(host.replace(/\.[\w-]+\.svc\b.*/, '')) ? (setting.source?.object ?? []) : [],
     );

@@ -1,4 +1,4 @@
-// Finds the objects that move between a remote chart and plain files. Their old owner deletes them, whoever has taken them over.
+// Finds the objects that move between a remote chart and plain files. Their old owner deletes them, even after a takeover.
 import { rulesOf } from '../../../../clients/project/delivery/tool-rules.ts';
 import { nameKey } from '../../../try/trial.ts';
 import type { Entry } from '../../touched/entries.ts';
