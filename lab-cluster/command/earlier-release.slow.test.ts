@@ -1,6 +1,6 @@
 // Opens what release 0.1.0 has saved: a data directory, the editor's folders and a session file. Its build wrote the samples, with one
 // change: the certificates of its HTTPS server are valid for 100 years, because OpenSSL reads the real clock. For all other dates, the tests
-// set the clock back. The samples of 0.9.0 run Kubernetes 1.37, so their state files have format 3. They hold no credentials of the server.
+// set the clock back. Later samples run Kubernetes 1.37, so their state files have format 3. They hold no credentials of the server.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -126,8 +126,8 @@ test('a data directory of the preset kubeadm keeps its objects, and works', asyn
   await expectRollout(user);
 });
 
-test('a data directory of 0.9.0 keeps its objects and its version of Kubernetes, and works', async () => {
-  const sample = unpack('data-directory', '0.9.0');
+test.each(['0.9.0', '0.27.0'])('a data directory of %s keeps its objects and its version of Kubernetes, and works', async (release) => {
+  const sample = unpack('data-directory', release);
   vi.restoreAllMocks();
   const { user } = await served(['--data', sample.dir]);
   await expectWhole(user, sample, 'v1.37.');

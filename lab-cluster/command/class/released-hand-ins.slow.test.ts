@@ -28,6 +28,11 @@ test.each([
   ['drill', '0.18.0', 4, 5],
   ['task', '0.18.0', 4, 4],
   ['exam', '0.18.0', 7, 100],
+  ['lesson', '0.27.0', 4, 15],
+  ['drill', '0.27.0', 5, 5],
+  ['task', '0.27.0', 5, 5],
+  ['milestone', '0.27.0', 1, 1],
+  ['failed-milestone', '0.27.0', 0, 4],
 ])('the %s of %s replays exactly, and earns %d of %d', async (kind, release, points, maxPoints) => {
   const text = saved(`testdata/saved-by-${release}/hand-ins/${kind}`);
   expect(await rowsOf(text)).toMatchObject([{ grade: { points, maxPoints, isExact: true } }]);

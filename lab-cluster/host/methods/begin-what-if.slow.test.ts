@@ -6,7 +6,6 @@ import { HostedLab } from '../../testing/fixtures/hosted-lab.ts';
 import { WEB_BOX } from '../../testing/fixtures/what-if-lab.ts';
 
 // Its user clicked Delete pod, Retry under load and Retry with preStop. Today's cards lack the last two.
-// The file is of generation 6. If a correction joins that generation and changes this history, only its stored state opens.
 const SESSION = new URL('../../testing/testdata/saved-by-0.21.0/retry-with-prestop.json.br', import.meta.url);
 
 test('a session with "Retry with preStop" replays, and What if repeats it after a rewind', async () => {
