@@ -14,10 +14,13 @@ const HISTORIES = [
   { script: 'workloads', generation: 4, fingerprint: 'f52a7b4c15c108e1 at 128426167 µs, revision 1120, objects 4affea85' },
   { script: 'workloads', generation: 5, fingerprint: '32240eb5d237a4ef at 125423348 µs, revision 1113, objects 13f3ffb' },
   { script: 'workloads', generation: 6, fingerprint: '8196529440a8e62b at 125420569 µs, revision 1131, objects c8eaea24' },
+  { script: 'workloads', generation: 7, fingerprint: '8196529440a8e62b at 125420569 µs, revision 1131, objects c8eaea24' },
   { script: 'sidecars', generation: 5, fingerprint: '5bd30f42bdf24cb7 at 132528126 µs, revision 327, objects c1446124' },
   { script: 'sidecars', generation: 6, fingerprint: '61aab711ec7f3321 at 122528342 µs, revision 347, objects 8d78284f' },
   { script: 'relabelled', generation: 5, fingerprint: '2c8eae2d3368bcfb at 42682113 µs, revision 227, objects 1708aad0' },
   { script: 'relabelled', generation: 6, fingerprint: 'b8f7a5986a0f87ea at 42682113 µs, revision 231, objects a7e29729' },
+  { script: 'dotted-path', generation: 6, fingerprint: 'f41d92d1310587bb at 21388233 µs, revision 265, objects 63cc670' },
+  { script: 'dotted-path', generation: 7, fingerprint: 'f480bbf4f2f54eea at 21388233 µs, revision 265, objects c455c19e' },
 ];
 const GENERATIONS = Array.from({ length: NEWEST_GENERATION }, (_, index) => index + 1);
 

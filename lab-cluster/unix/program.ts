@@ -155,6 +155,7 @@ export interface System {
       | 'CurlLookupDeadline'
       | 'DatabaseBehindScript'
       | 'DdNamesFileLimit'
+      | 'DotsInIngressPaths'
       | 'SentinelPort'
       | 'UnsimulatedPackages',
   ): boolean;

@@ -47,7 +47,7 @@ example:
                       name: api
                       port: { number: 80 }
   start: |
-    kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.12.1/deploy/static/provider/cloud/deploy.yaml
+    kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/cloud/deploy.yaml
     kubectl create deployment api --image=traefik/whoami:v1.10
     kubectl expose deployment api --port=80
     kubectl rollout status deployment ingress-nginx-controller -n ingress-nginx

@@ -39,7 +39,7 @@ docs:
 lesson: gateway
 example:
   start: |
-    kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.12.1/deploy/static/provider/cloud/deploy.yaml
+    kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/cloud/deploy.yaml
     for app in shop blog; do
       kubectl create deployment $app --image=gcr.io/google-samples/hello-app:1.0
       kubectl expose deployment $app --port=80 --target-port=8080

@@ -48,7 +48,7 @@ function presentController(around: Surroundings): NginxController | undefined {
       const name = argv.find((word) => word.startsWith('--configmap='))?.replace(/^.*\//, '') ?? '';
       const [configMap] = around.named({ kind: 'ConfigMap', namespace: object.metadata.namespace, name });
       const data = configMap && Object.fromEntries(dataOf(configMap));
-      const settings = settingsOf({ release: /:v?(\d+\.\d+)/.exec(image)?.[1], argv, data });
+      const settings = settingsOf({ release: /:v?(\d+\.\d+(?:\.\d+)?)/.exec(image)?.[1], argv, data });
       return { settings, isPresent: true, hasWebhook: argv.some((word) => word.startsWith('--validating-webhook=')), configMap };
     }
   }

@@ -9,7 +9,10 @@ interface Correction {
   readonly minor?: string;
 }
 
-/** Generation 1 is kubelab 0.1 to 0.9, 2 is 0.10 and 0.11, 3 is 0.12 to 0.14, 4 is 0.16, 5 is 0.17 to 0.20, and 6 begins with 0.21. Never add to a published one. */
+/**
+ * Generation 1 is kubelab 0.1 to 0.9, 2 is 0.10 and 0.11, 3 is 0.12 to 0.14, 4 is 0.16, 5 is 0.17 to 0.20, and 6 is 0.21 to 0.27.
+ * Generation 7 comes after 0.27. Never add to a published one.
+ */
 export const CORRECTIONS = {
   /** Before, the APIService of resource.k8s.io came with the group's first object. */
   AllApiServicesAtStart: { since: 2, minor: '1.34' },
@@ -71,6 +74,8 @@ export const CORRECTIONS = {
   LostClaimsRebind: { since: 6 },
   /** Before, Redis Sentinel was an ordinary Redis, and took its port. */
   SentinelPort: { since: 6 },
+  /** Before, every release of ingress-nginx allowed a dot in a path of the type Prefix or Exact. */
+  DotsInIngressPaths: { since: 7 },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 export const NEWEST_GENERATION = Math.max(...Object.values(CORRECTIONS).map(({ since }) => since));

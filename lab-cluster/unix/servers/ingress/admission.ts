@@ -20,8 +20,8 @@ export function readReview(text: string): Review {
 }
 
 /** `refusal`: why the Ingress is denied. The warnings also go to Ingresses of other classes. */
-export function reviewAnswer({ uid, ingress }: Review, refusal: string | undefined): object {
-  const warnings = ingress === undefined ? [] : pathRefusals(ingress);
+export function reviewAnswer({ uid, ingress }: Review, refusal: string | undefined, settings: Settings): object {
+  const warnings = ingress === undefined ? [] : pathRefusals(ingress, settings);
   const status = { status: 'Failure', code: 400, reason: 'BadRequest', message: refusal };
   const response = { uid, allowed: refusal === undefined, ...(refusal && { status }), ...(warnings.length > 0 && { warnings }) };
   return { kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1', response };
@@ -31,13 +31,13 @@ export function reviewAnswer({ uid, ingress }: Review, refusal: string | undefin
 export function refusalOf(ingress: IngressObject, served: readonly IngressObject[], settings: Settings): string | undefined {
   const { annotations, deletionTimestamp } = ingress.metadata;
   if (deletionTimestamp !== undefined) return undefined;
-  const paths = settings.hasStrictPaths ? pathRefusals(ingress) : [];
+  const paths = settings.hasStrictPaths ? pathRefusals(ingress, settings) : [];
   if (paths.length > 0) return `ingress contains invalid paths: ${paths.join('\n')}`;
   return snippetRefusal(annotations, settings) ?? annotationRefusal(annotations, settings) ?? overlapOf(ingress, served);
 }
 
-function pathRefusals({ spec }: IngressObject): readonly string[] {
-  return (spec.rules ?? []).flatMap(({ http }) => (http?.paths ?? []).flatMap((path) => pathRefusal(path) ?? []));
+function pathRefusals({ spec }: IngressObject, settings: Settings): readonly string[] {
+  return (spec.rules ?? []).flatMap(({ http }) => (http?.paths ?? []).flatMap((path) => pathRefusal(path, settings) ?? []));
 }
 
 /** Two Ingresses may share a path only if one has the annotation `canary`. */

@@ -217,6 +217,17 @@ test.each([
   expect(route([ingress('a')], request, '--configmap=shop/settings', data).output).toBe(answer);
 });
 
+test.each([
+  ['1.12.1', 'ingress contains invalid paths: path /.well-known cannot be used with pathType Exact'],
+  ['1.12.6', 'allowed'],
+])('the webhook of release %s answers a path with a dot: %s', (release, answer) => {
+  const object = ingress('b', { rules: [{ http: { paths: [{ path: '/.well-known', pathType: 'Exact', backend: {} }] } }] });
+  const script = `CONTROLLER_RELEASE=${release} nginx-ingress-controller > log & sleep 0.5
+    curl -sk https://localhost:8443 -d '${JSON.stringify({ request: { uid: '7', object } })}' | jq -r '.response.status.message // "allowed"'`;
+  const ingressclasses = [{ ...meta('nginx'), spec: { controller: 'k8s.io/ingress-nginx' } }];
+  expect(run({ ingresses: [], ingressclasses }, script).output).toBe(answer);
+});
+
 const OWN = 'CN=tls.example';
 const FAKE = 'CN=Kubernetes Ingress Controller Fake Certificate';
 

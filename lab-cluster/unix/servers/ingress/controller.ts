@@ -14,6 +14,7 @@ import { nginxReasons } from '../nginx/reasons.ts';
 import { optionValue } from '../option-values.ts';
 import { type Certificate, certificateDate } from '../../sockets/certificate.ts';
 import { readReview, refusalOf, reviewAnswer } from './admission.ts';
+import { settingsOf } from './rules/settings.ts';
 import { ApiClient } from './api-client.ts';
 import { goesToCanary, stickyHeaders, stickyTarget, canaryFacts } from './balancing.ts';
 import { certificateFor, fakeCertificate } from './certificates.ts';
@@ -85,6 +86,7 @@ class Controller {
     this.#options = {
       argv,
       release: process.environment.get('CONTROLLER_RELEASE'),
+      allowsDotsInEveryRelease: !process.system.isCorrected('DotsInIngressPaths'),
       configMap: optionValue(argv, 'configmap'),
       controller: optionValue(argv, 'controller-class') ?? 'k8s.io/ingress-nginx',
       name: optionValue(argv, 'ingress-class') ?? 'nginx',
@@ -172,7 +174,7 @@ class Controller {
     const { ingress } = review;
     const own = ingress && (yield* readIngresses(this.#api, this.#options, ingress));
     const refusal = ingress && own?.ownsCandidate === true ? refusalOf(ingress, own.ingresses, own.settings) : undefined;
-    return textResponse(toBytes(JSON.stringify(reviewAnswer(review, refusal))), 200, 'application/json');
+    return textResponse(toBytes(JSON.stringify(reviewAnswer(review, refusal, settingsOf(this.#options)))), 200, 'application/json');
   }
 
   *certificateOf(process: Process, host: string): Task<Certificate> {

@@ -33,6 +33,8 @@ const backend = (port: number, image: string): string => `
 
 const REGEX = { path: '/shop(/|$)(.*)' };
 const SPECIFIC = { ...REGEX, pathType: 'ImplementationSpecific' };
+const DOTTED = { path: '/.well-known' };
+const STRICT = '{strict-validate-path-type: "true"}';
 const SNIPPET = { 'configuration-snippet': 'add_header X-Shop yes;' };
 const BASIC = { 'auth-type': 'basic', 'auth-secret': 'logins' };
 const ALLOWING = '{allow-snippet-annotations: "true", annotations-risk-level: Critical}';
@@ -46,6 +48,14 @@ test.each([
   ['a pattern with Prefix', [ingress({ 'rewrite-target': '/$2' }, REGEX)], 'ingress-path-type may-fail'],
   ['that beside the webhook', [ingress({ 'rewrite-target': '/$2' }, REGEX), controller('v1.15.1')], 'ingress-path-type fails'],
   ['that beside an old release', [ingress({ 'rewrite-target': '/$2' }, REGEX), controller('v1.11.0')], ''],
+  ['a dot with Prefix', [ingress({}, DOTTED)], ''],
+  ['a dot in 1.11.5, which is not strict', [ingress({}, DOTTED), controller('v1.11.5')], ''],
+  ['a dot in a strict 1.11.5', [ingress({}, DOTTED), controller('v1.11.5', STRICT)], 'ingress-path-type fails'],
+  ['a dot in 1.12.1', [ingress({}, DOTTED), controller('v1.12.1')], 'ingress-path-type fails'],
+  ['a dot in 1.12.6', [ingress({}, DOTTED), controller('v1.12.6')], ''],
+  ['a dot in 1.13.1', [ingress({}, DOTTED), controller('v1.13.1')], 'ingress-path-type fails'],
+  ['a dot in 1.13.2', [ingress({}, DOTTED), controller('v1.13.2')], ''],
+  ['a dot in 1.13.10', [ingress({}, DOTTED), controller('v1.13.10')], ''],
   ['a pattern without use-regex', [ingress({}, { ...SPECIFIC, path: '/*' })], 'ingress-path-is-literal may-fail'],
   ['that for another class', [ingress({}, { ...SPECIFIC, path: '/*', className: 'alb' })], ''],
   ['a snippet', [ingress(SNIPPET), controller('v1.15.1')], 'ingress-snippet fails'],

@@ -32,11 +32,19 @@ const causes = defineWording({
       },
     };
   },
-  forbiddenCharacters: (evidence: { pathType: 'ImplementationSpecific' | 'Prefix' | 'Exact' | undefined; text: string; path: Path }) => {
-    const { pathType, text, path } = evidence;
+  forbiddenCharacters: (evidence: {
+    pathType: 'ImplementationSpecific' | 'Prefix' | 'Exact' | undefined;
+    text: string;
+    path: Path;
+    isOnlyDot: boolean;
+  }) => {
+    const { pathType, text, path, isOnlyDot } = evidence;
+    const rule = isOnlyDot
+      ? 'before releases 1.12.6 and 1.13.2, ingress-nginx allows no dot'
+      : 'since release 1.12, ingress-nginx allows only letters, digits and - _ . /';
     return {
       state: 'is denied by the webhook of ingress-nginx',
-      because: `since release 1.12, ingress-nginx allows only letters, digits and - _ . / with pathType ${pathType}, and the path is ${text}`,
+      because: `${rule} with pathType ${pathType}, and the path is ${text}`,
       repair: {
         ...safe('Set pathType to ImplementationSpecific'),
         edits: [{ op: 'set', path: [...path, 'pathType'], value: 'ImplementationSpecific' }],
@@ -84,12 +92,13 @@ export const nginxPaths = forNginx(function* (ingress, { settings, hasWebhook },
         path: [...path, 'path'],
         ...causes.literalPattern({ text, plain, path }),
       };
-    } else if (settings.hasStrictPaths && pathRefusal(place) !== undefined) {
+    } else if (settings.hasStrictPaths && pathRefusal(place, settings) !== undefined) {
+      const isOnlyDot = pathRefusal(place, { allowsDotsInPaths: true }) === undefined;
       yield {
         name: 'ingress-path-type',
         outcome: hasWebhook && !isStored ? 'fails' : 'may-fail',
         path: [...path, 'pathType'],
-        ...causes.forbiddenCharacters({ pathType, text, path }),
+        ...causes.forbiddenCharacters({ pathType, text, path, isOnlyDot }),
       };
     }
   }

@@ -12,8 +12,12 @@ const SNIPPET_GROUPS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Only the type ImplementationSpecific allows the characters of regular expressions. */
-export function pathRefusal({ path = '', pathType }: { readonly path?: string; readonly pathType?: string }): string | undefined {
-  const isValid = path === '' || pathType === 'ImplementationSpecific' || /^\/[-\w./]*$/.test(path);
+export function pathRefusal(
+  { path = '', pathType }: { readonly path?: string; readonly pathType?: string },
+  { allowsDotsInPaths }: Pick<Settings, 'allowsDotsInPaths'>,
+): string | undefined {
+  const plainPath = allowsDotsInPaths ? /^\/[-\w./]*$/ : /^\/[-\w/]*$/;
+  const isValid = path === '' || pathType === 'ImplementationSpecific' || plainPath.test(path);
   return isValid ? undefined : `path ${path} cannot be used with pathType ${pathType}`;
 }
 

@@ -7,6 +7,8 @@ export interface Settings {
   /** `annotations-risk-level` is `Critical`, the level of snippets. */
   readonly allowsCriticalRisk: boolean;
   readonly hasStrictPaths: boolean;
+  /** Whether a dot is valid in a path of the type Prefix or Exact. */
+  readonly allowsDotsInPaths: boolean;
   readonly validatesAnnotations: boolean;
   readonly allowsOtherNamespaces: boolean;
   readonly sendsHsts: boolean;
@@ -18,6 +20,8 @@ export interface Settings {
 export interface Installation {
   /** `1.15.1`. Any other text stands for the newest release. */
   readonly release?: string | undefined;
+  /** True in a history from before the correction DotsInIngressPaths. */
+  readonly allowsDotsInEveryRelease?: boolean;
   readonly argv?: readonly string[];
   /** The data of its ConfigMap. */
   readonly data?: Readonly<Record<string, string>> | undefined;
@@ -45,7 +49,7 @@ export const simulatedKeys: ReadonlySet<string> = new Set([
   'ssl-protocols',
 ]);
 
-export function settingsOf({ release = '', argv = [], data = {} }: Installation): Settings {
+export function settingsOf({ release = '', argv = [], data = {}, allowsDotsInEveryRelease = false }: Installation): Settings {
   const [, major, minor] = /^(\d+)\.(\d+)/.exec(release) ?? [];
   const isSince = (first: number): boolean => major === undefined || Number(major) * 1000 + Number(minor) >= 1000 + first;
   const flag = (key: string, unset: boolean): boolean => (data[key] === undefined ? unset : isTrue(data[key]));
@@ -56,10 +60,16 @@ export function settingsOf({ release = '', argv = [], data = {} }: Installation)
     allowsSnippets: flag('allow-snippet-annotations', !isSince(9)),
     allowsCriticalRisk: risk.toLowerCase() === 'critical',
     hasStrictPaths: flag('strict-validate-path-type', isSince(12)),
+    allowsDotsInPaths: allowsDotsInEveryRelease || allowsDots(release),
     validatesAnnotations,
     allowsOtherNamespaces: flag('allow-cross-namespace-resources', !isSince(12)),
     sendsHsts: flag('hsts', true),
     tlsVersions: data['ssl-protocols']?.split(/\s+/),
     defaults: Object.fromEntries(DEFAULT_KEYS.flatMap((key) => (data[key] === undefined ? [] : [[PREFIX + key, data[key]]]))),
   };
+}
+
+/** Paths have been checked since 1.8. Releases 1.12.6 and 1.13.2 added the dot to the valid characters. */
+function allowsDots(release: string): boolean {
+  return !/^1\.(?:(?:8|9|10|11)\.\d+|12\.[0-5]|13\.[01])(?!\d)/.test(release);
 }
