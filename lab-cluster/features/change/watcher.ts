@@ -51,6 +51,8 @@ import { idOf, judged, namesakeIn, type Snapshot, snapshotOf, Version } from './
 interface WatchRequest extends Pick<ChangeRequest, 'accepted' | 'showPath' | 'progress'>, Readonly<Record<Side, Release>> {
   readonly cluster: Cluster;
   readonly projects: Observed['projects'];
+  /** What a second apply of the previous version has written. */
+  readonly control: readonly Step[];
 }
 
 export type Watched = Pick<EnvironmentReport, 'effects' | 'notJudged' | 'shared' | 'notRun' | 'assumptions'>;
@@ -161,7 +163,13 @@ export class ChangeWatcher {
     const stored = [before, known.after].flatMap(({ model }) => model.around.ofKind('Secret'));
     const hide = hidingValuesOf([...previous.manifests, ...next.manifests, ...steps.flatMap((step) => manifestOf(step) ?? []), ...stored]);
     const successors = workloadSuccessors(workloadsIn(before), workloadsIn(known.after));
-    return { ...known, changes: objectChanges(known), successors, hide, projects: this.#request.projects };
+    return {
+      ...known,
+      changes: objectChanges({ ...known, control: this.#request.control }),
+      successors,
+      hide,
+      projects: this.#request.projects,
+    };
   }
 }
 

@@ -1,4 +1,5 @@
 // Installs the user's objects for `run`, `test` and `try`, so all three meet the same refusals. `delivery/` has the rules of the tools.
+import type { KubeObject } from '../../api/shared/object/object.ts';
 import { loadHelm } from '../../clients/helm/load-helm.ts';
 import type { ChartRequest, ReleaseApi, ReleaseResult } from '../../clients/helm/release/release-requests.ts';
 import { applyManifests, type ApplyOptions, createManifest, type Outcome, resolveTarget } from '../../clients/kubectl/apply.ts';
@@ -37,6 +38,11 @@ export class Installer {
   /** Leads from the version that this installer has installed last, or from none, to `release`, as each part's tool does. */
   deliver(release: Release, options: DeliverOptions = {}): Promise<readonly Step[]> {
     return this.#deliverer.deliver(release, options, { isLenient: false });
+  }
+
+  /** Sends the installed version once more, as an upgrade would. `includes` selects the manifests. No failed hook or wait stops it. */
+  reapply(includes: (manifest: KubeObject) => boolean): Promise<readonly Step[]> {
+    return this.#deliverer.reapply(includes);
   }
 
   /** `kubectl apply`. */

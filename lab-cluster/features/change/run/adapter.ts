@@ -61,6 +61,10 @@ export class Adapter {
     this.#skipped.push({ object, container });
   }
 
+  skipsCommandOf(manifest: KubeObject): boolean {
+    return this.#skipped.some(({ object }) => idOf(object) === idOf(manifest));
+  }
+
   /** Undefined leaves the object out. */
   adapt(side: Side, written: KubeObject): unknown {
     const manifest = this.#oldVersions.convert(written, side);

@@ -17,11 +17,12 @@ import { clusterFor, prepareCluster } from '../../try/trial-cluster.ts';
 import type { Trial } from '../../try/trial.ts';
 import type { ChangeRequest, Side } from '../change-types.ts';
 import { deletePodsOf } from '../watch/restart.ts';
-import { ROLLING_KINDS } from '../watch/settling.ts';
+import { ROLLING_KINDS, settle } from '../watch/settling.ts';
 import { namesakeIn, storeKeyOf, Version } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 import { ChangeWatcher, type Watched } from '../watcher.ts';
 import { Adapter, without } from './adapter.ts';
+import { applyControl } from './control.ts';
 import { needsHelm3 } from './guessed-tool.ts';
 import type { OldVersions } from './old-versions.ts';
 import { deleteOwnedStandIns, earlyNeeds, lateNeeds, retireStandIns, type Sides } from './needs.ts';
@@ -77,8 +78,11 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
     skipped: [],
   };
   const skipped = await settlePrevious(trial, api, adapter, plan);
+  const control = await applyControl(installer, (manifest) => plan.isBystander(manifest) || adapter.skipsCommandOf(manifest));
+  if (control.length > 0)
+    await settle(cluster, new Version(previous.release, cluster).objectsIn(cluster.parts.application.at()), request.progress);
   const projects = { previous: previous.request.project, next: next.request.project };
-  const watcher = new ChangeWatcher({ ...request, cluster, projects, previous: previous.release, next: next.release });
+  const watcher = new ChangeWatcher({ ...request, cluster, projects, control, previous: previous.release, next: next.release });
   await request.progress('applying the change');
   if (plan.rebuilt.length > 0) watcher.replaceImages(plan.rebuilt);
   await retireStandIns(api, plan);

@@ -24,8 +24,12 @@ export interface ObjectChange {
   /** Those that the change has altered in the cluster. */
   readonly fields: readonly Path[];
   /** The change edits only a manifest of it that a later one overwrites. */
-  readonly hasHiddenEdit?: boolean;
+  readonly hasHiddenEdit: boolean;
+  /** Its manifest stays the same, and the control has done the same to it, such as running it as a hook. */
+  readonly isRoutine: boolean;
 }
+
+type Manifests = Pick<ObjectChange, 'previous' | 'next'>;
 
 interface Known {
   readonly previous: Version;
@@ -33,6 +37,7 @@ interface Known {
   readonly before: Snapshot;
   readonly after: Snapshot;
   readonly steps: readonly Step[];
+  readonly control: readonly Step[];
 }
 type Entry = {
   name: ObjectName;
@@ -78,6 +83,7 @@ export function objectChanges(known: Known): ReadonlyMap<string, ObjectChange> {
   for (const [key, { name, version, manifest, step }] of previewed)
     if (step === undefined && renamed.has(name.kind) && ![known.before, known.after].some(({ model }) => version.storedIn(model, manifest)))
       entries.delete(key);
+  const controls = new Map(known.control.flatMap((step) => (step.object ? [[nameKey(step.object), step]] : [])));
   return new Map(
     [...entries].map(([key, { name, version, manifest, previous, next, step, copies }]) => {
       const [before, last] = [known.before, known.after].map(({ model }) => version.storedIn(model, manifest));
@@ -88,9 +94,21 @@ export function objectChanges(known: Known): ReadonlyMap<string, ObjectChange> {
       const fields = copies.next.length > 1 && deepEqual(copies.previous, copies.next) ? [] : alteredFields(change);
       const hasEditedCopy = copies.previous.length === copies.next.length && !deepEqual(copies.previous, copies.next);
       const hasHiddenEdit = hasEditedCopy && fields.length === 0 && deepEqual(previous, next);
-      return [key, { ...change, hasHiddenEdit, fields: fields.filter((field) => !OWN_MARKS.includes(field.at(-1))) }];
+      const control = controls.get(key);
+      const routine = routineFields(control, change);
+      const own = fields.filter((field) => !OWN_MARKS.includes(field.at(-1)) && !routine.includes(String(field)));
+      const isRoutine = control !== undefined && control.type === step?.type && own.length === 0 && !isEdited(change);
+      return [key, { ...change, fields: own, hasHiddenEdit, isRoutine }];
     }),
   );
+}
+
+/** The control has reset these too, as it does with the replicas of an autoscaled workload, and the change does not edit them. */
+function routineFields(control: Step | undefined, change: Manifests): readonly string[] {
+  if (control?.type !== 'updated') return [];
+  const edited = editedFields(change);
+  const isUnedited = (field: Path): boolean => fieldsBelow(edited, ...field).length === 0;
+  return wholeFields(control.before, control.after).filter(isUnedited).map(String);
 }
 
 /** As the tool has rendered it, in its namespace. */
@@ -99,7 +117,7 @@ export function manifestOf({ manifest, object }: Step): KubeObject | undefined {
   return object?.namespace === undefined ? manifest : { ...manifest, metadata: { ...manifest.metadata, namespace: object.namespace } };
 }
 
-export function editedFields({ previous, next }: Pick<ObjectChange, 'previous' | 'next'>): readonly Path[] {
+export function editedFields({ previous, next }: Manifests): readonly Path[] {
   const fields = previous === undefined || next === undefined ? [] : wholeFields(previous, next);
   return fields.filter((field) => field[0] !== 'sops' && field.join('.') !== 'metadata.namespace');
 }
@@ -124,7 +142,7 @@ function wholeFields(before: KubeObject, after: KubeObject): readonly Path[] {
   return [...new Map(blocks.map((path) => [JSON.stringify(path), path])).values()].filter((path) => !hasOnlyGrown(path));
 }
 
-export function isEdited(change: ObjectChange): boolean {
+export function isEdited(change: Manifests): boolean {
   return change.previous === undefined || change.next === undefined || editedFields(change).length > 0;
 }
 
@@ -134,7 +152,7 @@ export function isAltered(change: ObjectChange | undefined): boolean {
   return before?.metadata.uid !== after?.metadata.uid || fields.some(([first]) => first !== 'metadata' || after?.kind === 'Namespace');
 }
 
-function alteredFields(change: Omit<ObjectChange, 'fields'>): readonly Path[] {
+function alteredFields(change: Manifests & Pick<ObjectChange, 'step' | 'before' | 'after'>): readonly Path[] {
   const { step, before, after } = change;
   if (before === undefined || after === undefined) return [];
   if (before.metadata.uid !== after.metadata.uid) return editedFields(change);

@@ -51,6 +51,12 @@ export async function deliverUnit(run: UnitRun, old: Installed | undefined): Pro
   return { batch, items: run.hasFailed && old ? oldItems : rendered.items, history: await storeRevision(run, rendered, history) };
 }
 
+/** Also for a tool that would wait for a difference: any later change makes it write all these objects. */
+export async function reapplyUnit(run: UnitRun, items: readonly Item[]): Promise<void> {
+  run.inventory = inventoryOf(items);
+  await runWaves(run, workOf(run, 'upgrade', items, items), { why: 'removed' });
+}
+
 /** For a unit whose tool does not run. */
 export async function holdUnit(run: UnitRun, old: Installed | undefined, why: 'suspended' | 'dependency'): Promise<void> {
   const { items } = await renderBatch(run, old);

@@ -1,12 +1,13 @@
 // Leads a cluster from one version of a project to the next, unit by unit, and remembers what each unit has applied.
-import type { Release } from '../release.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { isNamed, type Release } from '../release.ts';
 import { type Batch, inOrder, unitKey, Version } from './batches.ts';
-import { deliverUnit, holdUnit, type Installed, removeUnit } from './deliver-unit.ts';
+import { deliverUnit, holdUnit, type Installed, reapplyUnit, removeUnit } from './deliver-unit.ts';
 import type { Delivery, Unit } from './delivery-types.ts';
 import { releaseRequestOf } from './render-batch.ts';
 import type { DeliverOptions, Step } from './step-types.ts';
 import { rulesOf, type ToolRules } from './tool-rules.ts';
-import { type Round, UnitRun } from './unit-run.ts';
+import { MAX_LENIENT_WAIT_MS, type Round, UnitRun } from './unit-run.ts';
 import type { Writer } from './writer.ts';
 
 /** What became of a unit. `stopped`: it has applied and pruned nothing. */
@@ -47,6 +48,20 @@ export class Deliverer {
       const old = this.#installed.get(batch.key);
       const isRemoved = old !== undefined && !version.batches.has(batch.key);
       this.#fates.set(batch.key, await (isRemoved ? this.#remove(round, old) : this.#update(round, batch, old)));
+    }
+    return round.steps;
+  }
+
+  /** Nothing is rendered again and no revision is stored, so the next `deliver` starts from the same version. */
+  async reapply(includes: (manifest: KubeObject) => boolean): Promise<readonly Step[]> {
+    if (this.#last === undefined) return [];
+    const options = { excuses: () => true, maxWaitMs: MAX_LENIENT_WAIT_MS };
+    const round: Round = { ...this.#last, options, isLenient: false, number: this.#last.number + 1, steps: [] };
+    this.#writer.mapper.forgetCustom();
+    for (const { batch, items } of this.#installed.values()) {
+      const rules = rulesOf(batch.delivery);
+      const included = items.filter(({ sent }) => isNamed(sent) && includes(sent));
+      if (!rules.isSuspended) await reapplyUnit(new UnitRun(round, batch, rules), included);
     }
     return round.steps;
   }

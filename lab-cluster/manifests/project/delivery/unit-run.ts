@@ -28,7 +28,7 @@ export interface Round {
   readonly steps: Step[];
 }
 
-const MAX_LENIENT_WAIT_MS = 60_000;
+export const MAX_LENIENT_WAIT_MS = 60_000;
 
 export class UnitRun {
   readonly round: Round;

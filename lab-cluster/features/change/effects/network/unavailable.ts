@@ -115,9 +115,10 @@ function pausesInEveryUpdate(workload: KubeObject): boolean {
 }
 
 /** A removed `replicas` gets its default of 1, until the autoscaler next acts. */
-function dipOf({ step, after: object, previous, next }: ObjectChange, { after }: Observed): readonly Finding[] {
+function dipOf({ step, after: object, previous, next, fields }: ObjectChange, { after }: Observed): readonly Finding[] {
   if (step?.type !== 'updated' || object === undefined) return [];
   const field = ['spec', 'replicas'];
+  if (fieldsBelow(fields, ...field).length === 0) return [];
   const [from, to] = [Number(valueAt(step.before, field)), Number(valueAt(step.after, field))];
   const scaler = after.model.around
     .ofKind('HorizontalPodAutoscaler')

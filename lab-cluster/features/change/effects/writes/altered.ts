@@ -47,13 +47,16 @@ export function alteredObjects(observed: Observed, earlier: readonly Finding[]):
     if (step.type !== 'hook' || step.result === 'failed' || step.result === 'timed out') return [];
     const change = changes.get(idOf(step.after));
     const runs = step.after.kind === 'Job' || step.after.kind === 'Pod';
-    if (!runs && change !== undefined && !isEdited(change)) return [];
+    if (change?.isRoutine || (!runs && change !== undefined && !isEdited(change))) return [];
     const fields = change === undefined ? [] : editedFields(change);
     const edit = fields.length === 0 ? '' : `, with a change in ${fieldsText(step.after, fields)}`;
     const text = `${titleOf(step.after)} ${runs ? 'runs' : 'is created'} as a ${step.event} hook${edit}.`;
     return [{ kind: 'created', reason: 'hook', object: step.after, fields, text, part: step.path, timeUs: step.atUs }];
   });
-  return [...[...changes].flatMap(([id, change]) => (told.has(id) ? [] : ofObject(change, around, observed))), ...hooks];
+  return [
+    ...[...changes].flatMap(([id, change]) => (told.has(id) || change.isRoutine ? [] : ofObject(change, around, observed))),
+    ...hooks,
+  ];
 }
 
 function ofObject(change: ObjectChange, around: Neighbours, observed: Observed): readonly Finding[] {

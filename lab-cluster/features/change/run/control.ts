@@ -1,0 +1,13 @@
+// Applies the previous version a second time. What that does is not the work of the change.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Step } from '../../../manifests/project/delivery/step-types.ts';
+import type { Installer } from '../../../manifests/project/installer.ts';
+
+/** A tool can delete these to create them again. The control must not destroy data whose loss the report would name. */
+const HOLDS_DATA = ['PersistentVolumeClaim', 'PersistentVolume', 'Namespace', 'CustomResourceDefinition'];
+
+/** Returns the steps that wrote something. */
+export async function applyControl(installer: Installer, isLeftOut: (manifest: KubeObject) => boolean): Promise<readonly Step[]> {
+  const steps = await installer.reapply((manifest) => !HOLDS_DATA.includes(manifest.kind) && !isLeftOut(manifest));
+  return steps.filter((step) => 'after' in step && step.type !== 'unchanged');
+}
