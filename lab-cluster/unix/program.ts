@@ -156,6 +156,7 @@ export interface System {
       | 'DatabaseBehindScript'
       | 'DdNamesFileLimit'
       | 'DotsInIngressPaths'
+      | 'PgIsReadyArguments'
       | 'SentinelPort'
       | 'UnsimulatedPackages',
   ): boolean;

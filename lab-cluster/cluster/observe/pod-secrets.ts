@@ -3,6 +3,7 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { StoreObserver } from './observe-store.ts';
 import { secretTextsOf } from '../../explain/judge/secret-texts.ts';
+import { dataEntriesOf } from '../../api/core/pod/variables.ts';
 
 /** All of its namespace, and every version of those that it uses: a container keeps a value after its Secret has changed or gone. */
 export function secretsAround(store: StoreObserver, subject: KubeObject | undefined, stored: readonly KubeObject[]): readonly KubeObject[] {
@@ -25,10 +26,9 @@ function servicesNamedIn(store: StoreObserver, secret: KubeObject): readonly Kub
 
 function usedSecrets({ spec: { containers, initContainers = [], ephemeralContainers = [], volumes = [] } }: Pod): readonly string[] {
   return [
-    ...[...containers, ...initContainers, ...ephemeralContainers].flatMap(({ env = [], envFrom = [] }) => [
-      ...env.map(({ valueFrom }) => valueFrom?.secretKeyRef?.name),
-      ...envFrom.map(({ secretRef }) => secretRef?.name),
-    ]),
+    ...[...containers, ...initContainers, ...ephemeralContainers]
+      .flatMap(dataEntriesOf)
+      .flatMap(({ object }) => (object.kind === 'Secret' ? object.name : [])),
     ...volumes.flatMap(({ secret, projected }) => projected?.sources?.map((source) => source.secret?.name) ?? secret?.secretName),
   ].filter((name) => name !== undefined);
 }

@@ -25,6 +25,7 @@ import { skippedNodes } from './skipped-nodes.ts';
 import { changedMounts } from './stale-content.ts';
 import { backgroundNotes } from './wording/background.ts';
 import { autoscalerOf } from './workload-unscaled.ts';
+import { dataEntriesOf } from '../../api/core/pod/variables.ts';
 
 type Note = Diagnosed | false | undefined;
 
@@ -94,9 +95,9 @@ function changedFiles(pod: Pod, source: WhySource): Note {
 
 /** `kubectl create configmap --from-file` stores a whole file under its name. */
 function fileAsVariable({ metadata: { namespace }, spec }: Pod, source: WhySource): Note {
-  for (const { configMapRef, secretRef } of spec.containers.flatMap(({ envFrom = [] }) => envFrom)) {
-    const kind = configMapRef === undefined ? 'Secret' : 'ConfigMap';
-    const name = (configMapRef ?? secretRef)?.name ?? '';
+  for (const { type, object: reference } of spec.containers.flatMap(dataEntriesOf)) {
+    if (type !== 'all-keys') continue;
+    const { kind, name } = reference;
     const entries = source
       .application()
       .around.named({ kind, namespace, name })

@@ -68,7 +68,7 @@ const manifests: Readonly<Record<string, readonly string[]>> = {
   ],
   probe: [
     web(`image: "postgres:16", readinessProbe: {exec: {command: [pg_isready, --host, $(POD_IP)]}},
-    env: [{name: POSTGRES_PASSWORD, value: demo}, {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]`),
+    env: [{name: POSTGRES_PASSWORD, value: demo}]`),
   ],
   disk: [
     object('PersistentVolumeClaim', 'data', 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}'),

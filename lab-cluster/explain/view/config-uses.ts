@@ -3,6 +3,13 @@ import type { Container, VolumeMount } from '../../api/core/pod/spec/container.t
 import type { Volume } from '../../api/core/pod/spec/volume.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { SourceRead } from '../../components/node/pod-records.ts';
+import {
+  type ContainerVariable,
+  type DataObjectReference,
+  type ResolvedVariables,
+  resolveVariables,
+  variableEntriesOf,
+} from '../../api/core/pod/variables.ts';
 
 export interface ConfigKeys extends Pick<SourceRead, 'kind' | 'name'> {
   readonly keys: readonly string[];
@@ -34,13 +41,6 @@ export interface EntryUse {
   readonly isNamed: boolean;
 }
 
-interface Assignment {
-  readonly name: string;
-  readonly use: EntryUse | undefined;
-  /** Its item in `env`. A variable from `envFrom` has none. */
-  readonly item?: NonNullable<Container['env']>[number];
-}
-
 type KeysOf = (source: ConfigSource) => readonly string[];
 type Selector = { readonly name?: string | undefined; readonly optional?: boolean; readonly items?: ConfigSource['items'] };
 
@@ -55,8 +55,10 @@ export function configUses(pod: Pod, { kind, name, keys }: ConfigKeys): ConfigUs
   const isAsked = ({ source, key }: EntryUse): boolean => keysOf(source).includes(key);
   const [variables, files, frozen] = [new Set<string>(), new Set<string>(), new Set<string>()];
   for (const container of running) {
-    const inForce = new Map(assignmentsOf(pod, container, keysOf).map((each) => [each.name, each.use]));
-    for (const use of inForce.values()) if (use !== undefined && isAsked(use)) variables.add(use.name);
+    for (const variable of variablesWithKeys(pod, container, keysOf).variables.values()) {
+      const use = entryUseOf(pod, variable);
+      if (use !== undefined && isAsked(use)) variables.add(use.name);
+    }
     for (const mount of container.volumeMounts ?? [])
       for (const use of mountedEntries(pod, mount, keysOf).filter(isAsked)) {
         if (mount.subPath || mount.subPathExpr) frozen.add(mount.mountPath);
@@ -66,18 +68,16 @@ export function configUses(pod: Pod, { kind, name, keys }: ConfigKeys): ConfigUs
   return { variables: [...variables], files: [...files], frozen: [...frozen] };
 }
 
-/** The variables in the order in which the kubelet sets them, so the last one of a name wins. */
-export function assignmentsOf(pod: Pod, { env = [], envFrom = [] }: Container, keysOf: KeysOf): readonly Assignment[] {
-  const imported = envFrom.flatMap(({ configMapRef, secretRef, prefix = '' }) => {
-    const source = sourceOf(pod, configMapRef, secretRef);
-    return source === undefined ? [] : keysOf(source).map((key) => ({ source, key, name: prefix + key, isNamed: false }));
+/** The variables of a container without their values. `keysOf` gives the keys that `envFrom` imports. */
+export function variablesWithKeys(pod: Pod, container: Container, keysOf: KeysOf): ResolvedVariables {
+  const importedKeys = (object: DataObjectReference) => new Map(keysOf(sourceIn(pod, object)).map((key) => [key, '']));
+  return resolveVariables(variableEntriesOf(container), {
+    dataOf: ({ type, object }) => (type === 'all-keys' ? importedKeys(object) : undefined),
   });
-  const single = env.map((item) => {
-    const { name, valueFrom: { configMapKeyRef, secretKeyRef } = {} } = item;
-    const source = sourceOf(pod, configMapKeyRef, secretKeyRef);
-    return { name, item, use: source && { source, name, key: (configMapKeyRef ?? secretKeyRef)?.key ?? '', isNamed: true } };
-  });
-  return [...imported.map((use) => ({ name: use.name, use })), ...single];
+}
+
+export function entryUseOf(pod: Pod, { name, source, entry }: ContainerVariable): EntryUse | undefined {
+  return source && { source: sourceIn(pod, source.object), key: source.key, name, isNamed: entry.type === 'key' };
 }
 
 /** With `subPathExpr`, any of these may be the mounted one. */
@@ -100,11 +100,9 @@ function sourceOf(pod: Pod, configMap: Selector | undefined, secret: Selector | 
   if (selector === undefined) return undefined;
   const { name = '', optional: isOptional = false, items } = selector;
   const kind = configMap === undefined ? 'Secret' : 'ConfigMap';
-  return {
-    kind,
-    name,
-    object: `${kind.toLowerCase()}s/${pod.metadata.namespace}/${name}`,
-    isOptional,
-    items: items?.length ? items : undefined,
-  };
+  return { ...sourceIn(pod, { kind, name, isOptional }), items: items?.length ? items : undefined };
+}
+
+function sourceIn(pod: Pod, { kind, name, isOptional }: Omit<DataObjectReference, 'path'>): ConfigSource {
+  return { kind, name, object: `${kind.toLowerCase()}s/${pod.metadata.namespace}/${name}`, isOptional, items: undefined };
 }

@@ -1,6 +1,6 @@
 // Collects what a container is told: its variables, its command line and the files from ConfigMaps and Secrets, each with its origin.
-import { referenceExpander } from '../../api/core/pod/expansion.ts';
-import type { EnvVar, VolumeMount } from '../../api/core/pod/spec/container.ts';
+import { type DataObjectReference, resolveVariables, type VariableEntry, variableEntriesOf } from '../../api/core/pod/variables.ts';
+import type { VolumeMount } from '../../api/core/pod/spec/container.ts';
 import type { KeyToPath, Volume } from '../../api/core/pod/spec/volume.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
@@ -89,45 +89,35 @@ function variablesAndWords(
   { container, path }: PlacedContainer,
   around: Surroundings,
 ): Pick<ContainerSettings, 'variables' | 'words' | 'hasAllVariables'> {
-  const variables = new Map<string, Setting>();
-  let hasAllVariables = true;
-  let usesSecret = false;
-  const expand = referenceExpander({
-    get(name) {
-      usesSecret ||= variables.get(name)?.isSecret === true;
-      return variables.get(name)?.text;
+  const entries = variableEntriesOf(container);
+  const objectOf = ({ kind, name }: DataObjectReference): KubeObject | undefined => onlyObject(kind, name, workload, around);
+  const resolved = resolveVariables(entries, {
+    dataOf(entry) {
+      const object = objectOf(entry.object);
+      return object && dataOf(object);
     },
+    textOf: (entry) =>
+      entry.type === 'field' && entry.fieldPath === 'metadata.namespace' ? workload.object.metadata.namespace : undefined,
   });
-  const written = (text: string, at: Path): Setting => {
-    usesSecret = false;
-    return { text: expand(text), path: at, isSecret: usesSecret };
-  };
-  const valueOf = ({ value = '', valueFrom }: EnvVar, at: Path): Setting | undefined => {
-    if (valueFrom === undefined) return written(value, [...at, 'value']);
-    const { namespace } = workload.object.metadata;
-    if (valueFrom.fieldRef?.fieldPath === 'metadata.namespace' && namespace !== undefined) return written(namespace, [...at, 'valueFrom']);
-    const reference = valueFrom.configMapKeyRef ?? valueFrom.secretKeyRef;
-    if (reference === undefined) return undefined;
-    const object = onlyObject(valueFrom.secretKeyRef === undefined ? 'ConfigMap' : 'Secret', reference.name, workload, around);
-    hasAllVariables &&= object !== undefined;
-    return object && fromKey(object, reference.key, [...at, 'valueFrom']);
-  };
-  for (const [index, { prefix = '', configMapRef, secretRef }] of (container.envFrom ?? []).entries()) {
-    const object = onlyObject(secretRef === undefined ? 'ConfigMap' : 'Secret', (secretRef ?? configMapRef)?.name, workload, around);
-    hasAllVariables &&= object !== undefined;
-    if (object === undefined) continue;
-    const [at, isSecret] = [[...path, 'envFrom', index], secretRef !== undefined];
-    for (const [key, text] of dataOf(object)) variables.set(`${prefix}${key}`, { text, path: at, source: { object, key }, isSecret });
-  }
-  for (const [index, variable] of (container.env ?? []).entries()) {
-    const setting = valueOf(variable, [...path, 'env', index]);
-    if (setting === undefined) variables.delete(variable.name);
-    else variables.set(variable.name, setting);
+  const variables = new Map<string, Setting>();
+  for (const { name, text, entry, source, isSecret } of resolved.variables.values()) {
+    if (text === undefined) continue;
+    const object = source && objectOf(source.object);
+    variables.set(name, { text, path: [...path, ...valuePathOf(entry)], ...(object && { source: { object, key: source.key } }), isSecret });
   }
   const words = (['command', 'args'] as const).flatMap((list) =>
-    (container[list] ?? []).map((text, index) => written(text, [...path, list, index])),
+    (container[list] ?? []).map((written, index) => {
+      const { text, isSecret } = resolved.expand(written);
+      return { text, path: [...path, list, index], isSecret };
+    }),
   );
+  const hasAllVariables = entries.every((entry) => !('object' in entry) || objectOf(entry.object) !== undefined);
   return { variables, words, hasAllVariables };
+}
+
+function valuePathOf({ type, path }: VariableEntry): Path {
+  if (type === 'all-keys') return path;
+  return [...path, type === 'text' ? 'value' : 'valueFrom'];
 }
 
 function mountedFiles(

@@ -6,6 +6,7 @@ import { fileSourcesOf } from './container-settings.ts';
 import { kindsNamedAt, namePathsOf } from './links/known-kinds/name-fields.ts';
 import { kindKeyOf, type Surroundings } from './surroundings.ts';
 import { type Workload, workloadOf } from './workload.ts';
+import { dataEntriesOf } from '../../api/core/pod/variables.ts';
 
 /** A ConfigMap or Secret that a pod reads. */
 export interface DataReference {
@@ -20,20 +21,12 @@ export interface DataReference {
 
 export function dataReferencesOf(workload: Workload): readonly DataReference[] {
   const found: DataReference[] = [];
-  type Written = { readonly name?: string; readonly key?: string; readonly optional?: boolean } | undefined;
-  const add = (kind: DataReference['kind'], written: Written, at: Path, ...steps: Path): void => {
-    if (!written?.name) return;
-    const keys = written.key === undefined ? [] : [{ key: written.key, path: [...at, ...steps, 'key'] }];
-    found.push({ kind, name: written.name, path: [...at, ...steps, 'name'], keys, isOptional: written.optional === true });
-  };
   for (const { container, path } of workload.containers) {
-    for (const [index, { configMapRef, secretRef }] of (container.envFrom ?? []).entries()) {
-      add('ConfigMap', configMapRef, path, 'envFrom', index, 'configMapRef');
-      add('Secret', secretRef, path, 'envFrom', index, 'secretRef');
-    }
-    for (const [index, { valueFrom }] of (container.env ?? []).entries()) {
-      add('ConfigMap', valueFrom?.configMapKeyRef, path, 'env', index, 'valueFrom', 'configMapKeyRef');
-      add('Secret', valueFrom?.secretKeyRef, path, 'env', index, 'valueFrom', 'secretKeyRef');
+    for (const entry of dataEntriesOf(container)) {
+      const { kind, name, isOptional } = entry.object;
+      const at = [...path, ...entry.object.path];
+      const keys = entry.type === 'key' && entry.key ? [{ key: entry.key, path: [...at, 'key'] }] : [];
+      if (name) found.push({ kind, name, path: [...at, 'name'], keys, isOptional });
     }
   }
   for (const [index, volume] of (workload.spec.volumes ?? []).entries()) {

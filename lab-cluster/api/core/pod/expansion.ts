@@ -22,3 +22,8 @@ export function referenceExpander(values: Pick<ReadonlyMap<string, string>, 'get
     return text.slice(0, end).replace(/\$(?:\$|\(([^)]*)\))/g, valueOf) + rest;
   };
 }
+
+/** The names that a text refers to. `$$(NAME)` is an escape. */
+export function referencesIn(text: string): readonly string[] {
+  return text.includes('$(') ? [...text.matchAll(/(?<!\$)\$\(([A-Za-z_]\w*)\)/g)].map(([, name = '']) => name) : [];
+}

@@ -76,6 +76,10 @@ export const CORRECTIONS = {
   SentinelPort: { since: 6 },
   /** Before, every release of ingress-nginx allowed a dot in a path of the type Prefix or Exact. */
   DotsInIngressPaths: { since: 7 },
+  /** Before, the kubelet replaced no `$(NAME)` and no `$$` in the command of an exec probe. */
+  VariablesInExecProbes: { since: 7 },
+  /** Before, pg_isready ignored surplus arguments, and failed with an empty host or port. */
+  PgIsReadyArguments: { since: 7 },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 export const NEWEST_GENERATION = Math.max(...Object.values(CORRECTIONS).map(({ since }) => since));

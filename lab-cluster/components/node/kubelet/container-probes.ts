@@ -11,6 +11,8 @@ import type { ProbePlan } from '../runtime/run-types.ts';
 import type { ProbeVerdict } from './pass-facts.ts';
 import type { RuntimeClient } from './runtime-client.ts';
 import { addSample } from '../samples.ts';
+import { expandProbeCommand } from '../../../api/core/pod/variables.ts';
+import { isCorrected } from '../../../api/shared/releases/generations.ts';
 
 export interface ProbeHooks {
   /** Probes run at whole periods after this time. Without it, a period begins with each result. */
@@ -200,12 +202,16 @@ export class ContainerProbes {
 
   *#ask(probe: Probe, ctx: Context): Task<ProbeResult | { readonly error: string }> {
     const containerId = this.#container.id;
-    if (probe.exec !== undefined) return yield* this.#run(probe.exec.command ?? [], probe.timeoutSeconds ?? 1, ctx);
+    if (probe.exec !== undefined) return yield* this.#run(this.#expanded(probe.exec.command ?? []), probe.timeoutSeconds ?? 1, ctx);
     const problem = portProblem(probe, this.#spec);
     if (problem !== undefined) return { error: problem };
     const action = actionOf(probe, this.#spec, `kube-probe/${releaseOf(this.#sim).minor}`);
     const answered = yield* this.#runtime.call(ctx, 'Probe', { containerId, action });
     return answered.ok ? answered.value : { error: answered.message };
+  }
+
+  #expanded(command: readonly string[]): readonly string[] {
+    return isCorrected(this.#sim, 'VariablesInExecProbes') ? expandProbeCommand(command, this.#spec) : command;
   }
 
   /** Models pkg/probe/exec/exec.go. */

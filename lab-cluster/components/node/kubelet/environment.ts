@@ -1,21 +1,25 @@
 // Builds a container's environment from values, fields of the pod, ConfigMaps, Secrets, files and Services. Required entries must exist
 // before it starts. Models pkg/kubelet/kubelet_pods.go makeEnvironmentVariables.
-import type { Container, EnvVar } from '../../../api/core/pod/spec/container.ts';
+import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { goQuote } from '../../../api/shared/errors/field-errors.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
-import { referenceExpander } from '../../../api/core/pod/expansion.ts';
+import { type DataEntry, type PodEntry, resolveVariables, variableEntriesOf } from '../../../api/core/pod/variables.ts';
 import type { SourceRead } from '../pod-records.ts';
 import { variableFromFile } from './env-files.ts';
-import { addSource, type ObjectReader, type ReadKind, textData } from './object-reader.ts';
+import { addSource, type ObjectReader, textData } from './object-reader.ts';
 import type { Lack } from './pass-facts.ts';
 import type { NodeResources } from './settings.ts';
 
-export type EnvironmentResult =
-  | { readonly ok: true; readonly env: ReadonlyMap<string, string> }
-  | { readonly ok: false; readonly message: string; readonly lack?: Lack };
+export type EnvironmentResult = { readonly ok: true; readonly env: ReadonlyMap<string, string> } | Failure;
+
+interface Failure {
+  readonly ok: false;
+  readonly message: string;
+  readonly lack?: Lack;
+}
 
 interface EnvironmentInputs {
   readonly pod: Pod;
@@ -40,63 +44,56 @@ export function* makeEnvironment(
   const { container, services, podIP, hostIP } = inputs;
   if (container.env === undefined && container.envFrom === undefined) return { ok: true, env: services };
   const pod = { ...inputs.pod, status: { ...inputs.pod.status, podIP, hostIP } };
-  const namespace = pod.metadata.namespace ?? '';
-  const env = new Map<string, string>();
-  const expand = referenceExpander({ get: (name) => env.get(name) ?? services.get(name) });
-  for (const { configMapRef, secretRef, prefix = '' } of container.envFrom ?? []) {
-    const kind: ReadKind = configMapRef === undefined ? 'secret' : 'configmap';
-    const { name = '', optional = false } = configMapRef ?? secretRef ?? {};
-    const read = yield* reader.read(ctx, kind, namespace, name);
-    addSource(sources, kind, name, read);
-    if (read.ok) for (const [key, value] of textData(read.object)) env.set(`${prefix}${key}`, value);
-    else if (!optional) return read;
-  }
-  for (const variable of container.env ?? []) {
-    if (variable.valueFrom?.fileKeyRef !== undefined) {
-      const found = variableFromFile(inputs.machine, pod, variable.valueFrom.fileKeyRef);
+  const entries = variableEntriesOf(container);
+  const data = new Map<DataEntry, ReadonlyMap<string, string>>();
+  const texts = new Map<PodEntry, string>();
+  for (const entry of entries) {
+    if (entry.type === 'text') continue;
+    if ('object' in entry) {
+      const read = yield* readData(ctx, reader, entry, { namespace: pod.metadata.namespace ?? '', sources });
+      if (!read.ok) return read;
+      data.set(entry, read.data);
+    } else {
+      const found = readFromPod(entry, { ...inputs, pod });
       if (!found.ok) return found;
-      if (found.value !== '') env.set(variable.name, found.value);
-      continue;
+      texts.set(entry, found.value);
     }
-    const resource = variable.valueFrom?.resourceFieldRef;
-    if (resource !== undefined) {
-      const source = resource.containerName ? containerNamed(pod, resource.containerName) : container;
-      if (source === undefined) return { ok: false, message: `container ${resource.containerName} not found` };
-      // Simplified: upstream gives 0 for the missing limit of an init container that `containerName` names.
-      env.set(variable.name, resourceText(source, resource, inputs.allocatable, pod.spec.resources?.limits));
-      continue;
-    }
-    const reference = referenceOf(variable);
-    if (reference === undefined) {
-      env.set(variable.name, expand(variable.value ?? '') || fieldText(pod, variable.valueFrom?.fieldRef?.fieldPath ?? ''));
-      continue;
-    }
-    const { kind, name, key, optional } = reference;
-    const read = yield* reader.read(ctx, kind, namespace, name);
-    addSource(sources, kind, name, read);
-    const value = read.ok ? textData(read.object).get(key) : undefined;
-    if (value !== undefined) env.set(variable.name, value);
-    else if (!optional)
-      return read.ok
-        ? { ok: false, message: `couldn't find key ${key} in ${kindName(kind)} ${namespace}/${name}`, lack: { kind, name, key } }
-        : read;
   }
+  const { variables } = resolveVariables(entries, { dataOf: (entry) => data.get(entry), textOf: (entry) => texts.get(entry), services });
+  const env = new Map<string, string>();
+  for (const [name, { text = '' }] of variables) env.set(name, text);
   for (const [name, value] of services) if (!env.has(name)) env.set(name, value);
   return { ok: true, env };
 }
 
-interface Reference {
-  readonly kind: ReadKind;
-  readonly name: string;
-  readonly key: string;
-  readonly optional: boolean;
+function* readData(
+  ctx: Context,
+  reader: ObjectReader,
+  entry: DataEntry,
+  { namespace, sources }: { readonly namespace: string; readonly sources: SourceRead[] },
+): Task<Failure | { readonly ok: true; readonly data: ReadonlyMap<string, string> }> {
+  const { name, isOptional } = entry.object;
+  const kind = entry.object.kind === 'Secret' ? 'secret' : 'configmap';
+  const read = yield* reader.read(ctx, kind, namespace, name);
+  addSource(sources, kind, name, read);
+  if (!read.ok) return isOptional ? { ok: true, data: new Map() } : read;
+  const data = textData(read.object);
+  if (entry.type === 'all-keys' || isOptional || data.has(entry.key)) return { ok: true, data };
+  const { key } = entry;
+  return { ok: false, message: `couldn't find key ${key} in ${entry.object.kind} ${namespace}/${name}`, lack: { kind, name, key } };
 }
 
-function referenceOf({ valueFrom }: EnvVar): Reference | undefined {
-  const selector = valueFrom?.configMapKeyRef ?? valueFrom?.secretKeyRef;
-  if (selector === undefined) return undefined;
-  const kind = valueFrom?.configMapKeyRef === undefined ? 'secret' : 'configmap';
-  return { kind, name: selector.name ?? '', key: selector.key, optional: selector.optional ?? false };
+function readFromPod(
+  entry: PodEntry,
+  { pod, container, machine, allocatable }: EnvironmentInputs,
+): Failure | { readonly ok: true; readonly value: string } {
+  if (entry.type === 'field') return { ok: true, value: fieldText(pod, entry.fieldPath) };
+  if (entry.type === 'file') return variableFromFile(machine, pod, entry.selector);
+  const { containerName } = entry.selector;
+  const source = containerName ? containerNamed(pod, containerName) : container;
+  if (source === undefined) return { ok: false, message: `container ${containerName} not found` };
+  // Simplified: upstream gives 0 for the missing limit of an init container that `containerName` names.
+  return { ok: true, value: resourceText(source, entry.selector, allocatable, pod.spec.resources?.limits) };
 }
 
 export function containerNamed({ spec }: Pod, name: string | undefined): Container | undefined {
@@ -154,8 +151,4 @@ export function resourceText(
   const effective = [amount, ...defaults].find((quantity) => milliValue(quantity) > 0);
   const unit = milliValue(divisor);
   return String(Math.ceil(milliValue(effective) / (unit === 0 ? 1_000 : unit)));
-}
-
-function kindName(kind: ReadKind): string {
-  return kind === 'configmap' ? 'ConfigMap' : 'Secret';
 }

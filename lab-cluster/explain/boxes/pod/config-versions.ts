@@ -8,7 +8,7 @@ import type { SourceRead } from '../../../components/node/pod-records.ts';
 import type { Step } from './manifest-paths.ts';
 import { type PodFacts, recordsOf, type Version } from './pod-facts.ts';
 import { type Life, runAt } from './runs.ts';
-import { assignmentsOf, type ConfigSource, type EntryUse, mountedEntries } from '../../view/config-uses.ts';
+import { type ConfigSource, type EntryUse, entryUseOf, mountedEntries, variablesWithKeys } from '../../view/config-uses.ts';
 
 const MAX_VALUE_LENGTH = 80;
 
@@ -32,11 +32,13 @@ export function fileUses(facts: PodFacts, life: Life, mount: VolumeMount): reado
 
 export function variablesIn(facts: PodFacts, life: Life): readonly Variable[] {
   const all = new Map<string, Variable>();
-  for (const { name, use, item } of assignmentsOf(facts.pod, life.spec, (source) => importedKeys(facts, life, source))) {
-    const written = item?.value;
-    const inputs = [name, ...[...(written ?? '').matchAll(/\$\(([^()]+)\)/g)].map(([, other = '']) => other)];
+  const { assignments } = variablesWithKeys(facts.pod, life.spec, (source) => importedKeys(facts, life, source));
+  for (const variable of assignments) {
+    const { name, entry, inputs } = variable;
+    const use = entryUseOf(facts.pod, variable);
+    const written = entry.type === 'text' ? entry.text : undefined;
     const isOfSecret = use?.source.kind === 'Secret';
-    const isSecret = isOfSecret || item?.valueFrom?.fileKeyRef !== undefined || inputs.some((each) => all.get(each)?.isSecret);
+    const isSecret = isOfSecret || entry.type === 'file' || [variable, ...inputs].some((each) => all.get(each.name)?.isSecret);
     const steps: Step[] =
       use?.isNamed === false ? ['envFrom', [use.source.name, isOfSecret ? 'secretRef' : 'configMapRef', 'name']] : ['env', [name, 'name']];
     all.set(name.endsWith('*') ? `* ${use?.source.object}` : name, { name, steps, use: use && { ...use, life }, written, isSecret });

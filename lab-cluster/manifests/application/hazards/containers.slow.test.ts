@@ -141,7 +141,7 @@ describe('variables', () => {
     ['PATH cannot be extended', own('env: [{name: PATH, value: "$PATH:/opt"}]'), 'variable-not-expanded may-fail env[0].value'],
     [
       'an exec probe does not get a variable from a field',
-      own(`${POD_IP}, readinessProbe: {exec: {command: [pg_isready, --host, $(POD_IP)]}}`),
+      own(`${POD_IP}, readinessProbe: {exec: {command: [ask, --host, $(POD_IP)]}}`),
       'variable-not-expanded may-fail readinessProbe.exec.command[2] fixed',
     ],
     ['an exec probe gets a plain value', own('env: [{name: A, value: a}], readinessProbe: {exec: {command: [ask, $(A)]}}')],

@@ -7,7 +7,7 @@ import { postgresVersion } from '../../servers/sql/postgres.ts';
 import { withDeadline } from '../../sockets/deadline.ts';
 import { openConnection, type OpenConnection } from '../../sockets/descriptors.ts';
 import { resolveHost } from '../../sockets/resolver.ts';
-import { type Options, parseOptions } from '../../text/options.ts';
+import { Options, parseOptions } from '../../text/options.ts';
 import { defineTool } from '../../tool.ts';
 import { Accounts } from '../shared/accounts.ts';
 import { psqlTable, type TableStyle } from './sql-table.ts';
@@ -59,7 +59,14 @@ export const pgIsReady = defineTool({
   names: ['pg_isready'],
   folder: '/usr/bin',
   *run(process) {
-    const options = parseOptions(process.argv, { letters: 'h:p:U:d:t:q', long: { ...long, timeout: 't' } });
+    const isCorrected = process.system.isCorrected('PgIsReadyArguments');
+    const written = parseOptions(process.argv, { letters: 'h:p:U:d:t:q', long: { ...long, timeout: 't' } });
+    const options = isCorrected ? withoutEmptyValues(written) : written;
+    const [surplus] = options.operands;
+    if (isCorrected && surplus !== undefined) {
+      yield* process.complain(`pg_isready: error: too many command-line arguments (first is "${surplus}")\n`);
+      return 3;
+    }
     const { host, port } = targetOf(process, options);
     const found = yield* resolveHost(process, host);
     const timeoutMs = Number(options.value('t') ?? 3) * 1000;
@@ -71,6 +78,14 @@ export const pgIsReady = defineTool({
     return opened?.ok === true ? 0 : 2;
   },
 });
+
+/** libpq uses its default for an empty setting. */
+function withoutEmptyValues({ given, operands }: Options): Options {
+  return new Options(
+    given.filter(({ letter, value }) => letter === 'q' || value !== ''),
+    operands,
+  );
+}
 
 export const psql = defineTool({
   names: ['psql'],

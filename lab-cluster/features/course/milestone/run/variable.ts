@@ -7,6 +7,13 @@ import { workloadOf } from '../../../../manifests/application/workload.ts';
 import type { StepOf } from '../requirement.ts';
 import { type MilestoneRun, named } from './milestone-run.ts';
 import { Unmet } from './unmet.ts';
+import {
+  type ContainerVariable,
+  type DataObjectReference,
+  resolveVariables,
+  variableEntriesOf,
+} from '../../../../api/core/pod/variables.ts';
+import { dataOf } from '../../../../manifests/application/object-data.ts';
 
 interface Origin {
   /** Undefined for a value in the manifest of the pod. */
@@ -32,28 +39,27 @@ export function variable(run: MilestoneRun, { tiers, name, from }: StepOf<'varia
   }
 }
 
-/** As in the kubelet, `env` wins over `envFrom`, and a later entry over an earlier one. */
-function originOf(run: MilestoneRun, { env = [], envFrom = [] }: Container, name: string): Origin | undefined {
-  const stored = (plural: string, source: string | undefined, key: string): Origin | undefined => {
-    const object = run.store.objectAt(`${plural}/${run.namespace}/${source}`);
-    return valueAt(object, ['data', key]) === undefined ? undefined : { object, key };
-  };
-  const origins = new Map<string, Origin | undefined>();
-  const imported = (wanted: string): Origin | undefined =>
-    envFrom
-      .filter(({ prefix = '' }) => wanted.startsWith(prefix))
-      .map(({ prefix = '', secretRef, configMapRef }) =>
-        stored(secretRef ? 'secrets' : 'configmaps', (secretRef ?? configMapRef)?.name, wanted.slice(prefix.length)),
-      )
-      .findLast(Boolean);
-  for (const { name: own, value = '', valueFrom } of env) {
-    const reference = valueFrom?.secretKeyRef ?? valueFrom?.configMapKeyRef;
-    const [, copied = ''] = /^\$\((.+)\)$/.exec(value) ?? [];
-    if (reference !== undefined)
-      origins.set(own, stored(valueFrom?.secretKeyRef ? 'secrets' : 'configmaps', reference.name, reference.key));
-    else origins.set(own, origins.get(copied) ?? imported(copied) ?? { object: undefined, key: '' });
-  }
-  return origins.get(name) ?? imported(name);
+function originOf(run: MilestoneRun, container: Container, name: string): Origin | undefined {
+  const stored = ({ kind, name: own }: DataObjectReference): KubeObject | undefined =>
+    run.store.objectAt(`${kind.toLowerCase()}s/${run.namespace}/${own}`);
+  const { variables } = resolveVariables(variableEntriesOf(container), {
+    dataOf({ object }) {
+      const found = stored(object);
+      return found === undefined ? new Map() : dataOf(found);
+    },
+  });
+  const found = variables.get(name);
+  if (found === undefined) return undefined;
+  const { source, text } = originalOf(found);
+  if (source === undefined) return { object: undefined, key: '' };
+  return text === undefined ? undefined : { object: stored(source.object), key: source.key };
+}
+
+/** A value that is nothing but `$(OTHER)` comes from wherever OTHER does. */
+function originalOf(copy: ContainerVariable): ContainerVariable {
+  const { entry, inputs } = copy;
+  const original = inputs.find(({ name }) => entry.type === 'text' && entry.text === `$(${name})`);
+  return original === undefined ? copy : originalOf(original);
 }
 
 function plainSettings(object: KubeObject): readonly string[] {

@@ -11,6 +11,7 @@ import { grouped, isInNamespace, type Surroundings } from '../../surroundings.ts
 import { wordsOf } from '../../wording.ts';
 import { kindsWithPods, workloadOf } from '../../workload.ts';
 import type { Hazard } from '../reading/pod-rule.ts';
+import { dataEntriesOf } from '../../../../api/core/pod/variables.ts';
 
 /** Longer values are files. */
 const MAX_VALUE_LENGTH = 2_000;
@@ -118,14 +119,8 @@ function variableReaders(around: Surroundings): ReadonlyMap<string, readonly Fin
   return grouped(
     kindsWithPods.flatMap((kind) => around.ofKind(kind)),
     (object) =>
-      (workloadOf(object)?.containers ?? []).flatMap(({ container: { env = [], envFrom = [] } }) => [
-        ...env.flatMap(({ valueFrom: { secretKeyRef, configMapKeyRef } = {} }) => [
-          ...(secretKeyRef === undefined ? [] : [`Secret/${secretKeyRef.name}/${secretKeyRef.key}`]),
-          ...(configMapKeyRef === undefined ? [] : [`ConfigMap/${configMapKeyRef.name}/${configMapKeyRef.key}`]),
-        ]),
-        ...envFrom.map(({ secretRef, configMapRef }) =>
-          secretRef === undefined ? `ConfigMap/${configMapRef?.name}/${ALL_KEYS}` : `Secret/${secretRef.name}/${ALL_KEYS}`,
-        ),
-      ]),
+      (workloadOf(object)?.containers ?? [])
+        .flatMap(({ container }) => dataEntriesOf(container))
+        .map((entry) => `${entry.object.kind}/${entry.object.name}/${entry.type === 'key' ? entry.key : ALL_KEYS}`),
   );
 }

@@ -9,6 +9,9 @@ import { defineRule } from '../../rule.ts';
 import type { PlacedContainer } from '../../workload.ts';
 import { type CommandLine, commandLinesOf, effectOf, PROBES } from '../reading/command-lines.ts';
 import { forContainers, type Hazard } from '../reading/pod-rule.ts';
+import { referencesIn } from '../../../../api/core/pod/expansion.ts';
+import { expandProbeCommand } from '../../../../api/core/pod/variables.ts';
+import { isWorkingPgIsReady } from './pg-isready-probe.ts';
 
 const NAME = 'variable-not-expanded';
 /** Variables that Kubernetes or a cloud's webhook adds to containers. */
@@ -45,6 +48,7 @@ const causes = defineWording({
   }),
   inHandler: (evidence: {
     isProbe: boolean;
+    isEmptied: boolean;
     name: string;
     line: CommandLine;
     isSimple: boolean;
@@ -52,11 +56,12 @@ const causes = defineWording({
     script: string;
     text: string;
   }) => {
-    const { isProbe, name, line, isSimple, path, script, text } = evidence;
+    const { isProbe, isEmptied, name, line, isSimple, path, script, text } = evidence;
     const edit = line.shell === undefined ? { path: path.slice(0, -1), value: ['sh', '-c', script] } : { path, value: rewritten(text) };
+    const result = isEmptied ? 'becomes empty' : 'is not expanded';
     return {
       because: isProbe
-        ? `$(${name}) is not expanded in an exec probe, which gets only the variables that have a plain value in env`
+        ? `$(${name}) ${result} in an exec probe, which gets only the variables that have a plain value in env`
         : `$(${name}) is not expanded in a hook`,
       repair: {
         ...safe(line.shell === undefined ? `Use sh -c, and write $${name}` : `Write $${name}, which the shell replaces`),
@@ -86,11 +91,6 @@ function rewritten(word: string): string {
 
 function literal(name: string): Pick<Hazard, 'name' | 'outcome' | 'state'> {
   return { name: NAME, outcome: 'may-fail', ...causes.getsLiteral({ name }) };
-}
-
-/** `$$(NAME)` is an escape. */
-export function referencesIn(text: string): readonly string[] {
-  return text.includes('$(') ? [...text.matchAll(/(?<!\$)\$\(([A-Za-z_]\w*)\)/g)].map(([, name = '']) => name) : [];
 }
 
 function* inVariables({ container, path }: PlacedContainer): Iterable<Hazard> {
@@ -138,16 +138,19 @@ function undefinedVariable(name: string, path: Hazard['path'], { env = [], envFr
   return [{ ...literal(name), path, ...causes.notDefined({ name, near }) }];
 }
 
-/** Models ExpandContainerCommandOnlyStatic: a probe gets only the variables with a plain `value`. A hook gets none. */
-function* inHandler(line: CommandLine, { env = [], envFrom }: Container): Iterable<Hazard> {
+/** A probe gets only the variables with a plain `value`. A hook gets none. */
+function* inHandler(line: CommandLine, container: Container): Iterable<Hazard> {
+  const { env = [], envFrom } = container;
   const isProbe = line.use.endsWith('Probe');
+  if (isProbe && isWorkingPgIsReady(line, container)) return;
   for (const { text, path } of line.words) {
     const name = referencesIn(text).find((one) => {
-      const variable = env.find((other) => other.name === one);
+      const variable = env.findLast((other) => other.name === one);
       if (variable === undefined) return one === one.toUpperCase() && (envFrom !== undefined || line.shell === undefined);
       return !isProbe || variable.valueFrom !== undefined;
     });
     if (name === undefined) continue;
+    const isEmptied = isProbe && expandProbeCommand([`$(${name})`], container)[0] === '';
     const isSimple = line.words.every((word) => /^[\w$()=:/.@,-]+$/.test(word.text));
     const script = line.words.map((word) => rewritten(word.text).replace(/^.*\$.*$/, '"$&"')).join(' ');
     yield {
@@ -155,7 +158,7 @@ function* inHandler(line: CommandLine, { env = [], envFrom }: Container): Iterab
       ...effectOf(line),
       outcome: 'may-fail',
       path,
-      ...causes.inHandler({ isProbe, name, line, isSimple, path, script, text }),
+      ...causes.inHandler({ isProbe, isEmptied, name, line, isSimple, path, script, text }),
     };
     return;
   }
