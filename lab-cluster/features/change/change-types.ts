@@ -60,9 +60,30 @@ export interface EnvironmentReport {
   readonly shared: readonly string[];
   /** The workloads that came up in neither version, so that no harm could show there. */
   readonly notRun: readonly ObjectName[];
+  /** The Ingresses and routes of the new version with a rule that no request got through. */
+  readonly untriedRoutes: readonly ObjectName[];
+  /** Those of the new version, each with its one verdict. */
+  readonly workloads: readonly { readonly object: ObjectName; readonly verdict: Verdict }[];
   /** Whole sentences. */
   readonly assumptions: readonly string[];
 }
+
+/** What the change means for an object, worst first. `assumed`: it works if the assumptions hold. */
+export const verdicts = [
+  'rejected',
+  'fails-now',
+  'data-deleted',
+  'fails-at-restart',
+  'not-judged',
+  'unavailable',
+  'may-fail',
+  'not-run',
+  'repaired',
+  'assumed',
+  'works',
+] as const;
+
+export type Verdict = (typeof verdicts)[number];
 
 /** Worst first, each with its heading. */
 export const effectTitles = {
@@ -97,6 +118,8 @@ export interface ChangeEffect {
   readonly fields: readonly string[];
   /** The other objects that it concerns, such as those that were not applied after a rejection. */
   readonly others: readonly ObjectName[];
+  /** The objects whose verdict it bears on, if that is not just `object`. The finished report omits this. */
+  readonly subjects?: readonly ObjectName[] | undefined;
   /** One or two short sentences that name the object. They need no heading. */
   readonly text: string;
   /** A sentence for each request that gets a worse answer. `text` ends with the first two. */

@@ -22,10 +22,11 @@ import { type Plan, runChange } from './run/run-change.ts';
 import { Setting } from './touched/owners/setting.ts';
 import type { ApplicationPair, TouchedEnvironment } from './touched/touched-types.ts';
 import { touchedBy } from './touched/touched.ts';
+import { withVerdicts } from './verdicts.ts';
 import { worstFirst } from './watch/reported.ts';
 import type { Watched } from './watcher.ts';
 
-const NOTHING: Watched = { effects: [], notJudged: [], shared: [], notRun: [], assumptions: [] };
+const NOTHING: Watched = { effects: [], notJudged: [], shared: [], notRun: [], untriedRoutes: [], workloads: [], assumptions: [] };
 const PARTIAL =
   'What the previous version fails to render counts as new, and the rest as running. Your cluster may have all of it, or none.';
 
@@ -39,7 +40,8 @@ export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
     if (typeof tried === 'string') return { type: 'refused', errors: [tried] };
     const whole = withOwnerEffects(tried, environment, request);
     const noted = withChartNotes(whole, environment.pairs, request);
-    const report = { ...amended(noted), outcome: outcomeOf([noted]) };
+    const decided = withVerdicts(amended(noted));
+    const report = { ...decided, effects: worstFirst(decided.effects), outcome: outcomeOf([decided]) };
     request.onReport?.(report);
     environments.push(report);
   }
@@ -134,6 +136,8 @@ async function tryEnvironment(
     notJudged,
     shared: [...new Set([...watched.shared, ...ofFiles.shared, ...ofVersions.shared])],
     notRun: watched.notRun,
+    untriedRoutes: watched.untriedRoutes,
+    workloads: watched.workloads,
     assumptions: [...watched.assumptions, ...ofVersions.assumptions, ...(isPartial ? [PARTIAL] : [])],
   };
 }

@@ -3,7 +3,6 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
 import { hidingValuesOf } from '../../explain/judge/hidden-secrets.ts';
-import { isDown } from '../../explain/judge/settled/workload-state.ts';
 import { workloadSuccessors } from '../../manifests/application/successors.ts';
 import { type Workload, workloadOf } from '../../manifests/application/workload.ts';
 import type { Step } from '../../manifests/project/delivery/step-types.ts';
@@ -15,8 +14,8 @@ import { unmountedData } from './effects/data/data-unmounted.ts';
 import { keptFromFirstStart } from './effects/data/first-start.ts';
 import { unusableData } from './effects/data/old-data.ts';
 import { uninstalledReleases } from './effects/data/uninstalled.ts';
-import { delayedFailures } from './effects/fails-at-restart.ts';
-import { newFailures } from './effects/fails-now.ts';
+import { failedRuns } from './effects/failed-runs.ts';
+import { newFailures } from './effects/failures.ts';
 import { lostReferences } from './effects/lost-references.ts';
 import { newWarnings } from './effects/may-fail.ts';
 import { lostAddresses } from './effects/network/lost-addresses.ts';
@@ -29,7 +28,7 @@ import { unjudgedChanges } from './effects/not-judged.ts';
 import { blockedRollouts } from './effects/pods/blocked-rollout.ts';
 import { brokenFiles } from './effects/pods/broken-files.ts';
 import { lostRights, revokedTokens } from './effects/pods/lost-rights.ts';
-import { oldConfiguration, oldSecrets } from './effects/pods/old-configuration.ts';
+import { oldConfiguration } from './effects/pods/old-configuration.ts';
 import { restrictedPrograms } from './effects/pods/restricted.ts';
 import { randomValues } from './effects/random-value.ts';
 import { repairs } from './effects/repaired.ts';
@@ -38,15 +37,17 @@ import { lostInMerge } from './effects/writes/lost-in-merge.ts';
 import { possibleRejections } from './effects/writes/may-be-rejected.ts';
 import { rejections } from './effects/writes/rejected.ts';
 import { removedObjects } from './effects/writes/removed.ts';
-import { assumptionsOf } from './watch/assumptions.ts';
 import { hadTrouble, sharedMistakesIn } from './watch/comparison.ts';
+import { evidenceOf } from './watch/evidence.ts';
 import { manifestOf, objectChanges } from './watch/object-changes.ts';
-import type { Observed } from './watch/observed.ts';
+import type { Finding, Observed } from './watch/observed.ts';
 import { doubtsAbout, effectOf, notJudgedOf, worstFirst } from './watch/reported.ts';
 import { type Answers, answersTo, probesOf } from './watch/requests.ts';
-import { restartPods } from './watch/restart.ts';
+import { withoutRepeats } from './watch/repeats.ts';
+import { type Restarted, restartPods } from './watch/restart.ts';
 import { settle } from './watch/settling.ts';
 import { idOf, judged, namesakeIn, type Snapshot, snapshotOf, Version } from './watch/snapshot.ts';
+import { untriedRoutesOf } from './watch/untried-routes.ts';
 
 interface WatchRequest extends Pick<ChangeRequest, 'accepted' | 'showPath' | 'progress'>, Readonly<Record<Side, Release>> {
   readonly cluster: Cluster;
@@ -55,9 +56,12 @@ interface WatchRequest extends Pick<ChangeRequest, 'accepted' | 'showPath' | 'pr
   readonly control: readonly Step[];
 }
 
-export type Watched = Pick<EnvironmentReport, 'effects' | 'notJudged' | 'shared' | 'notRun' | 'assumptions'>;
+export type Watched = Pick<
+  EnvironmentReport,
+  'effects' | 'notJudged' | 'shared' | 'notRun' | 'untriedRoutes' | 'workloads' | 'assumptions'
+>;
 
-const RULES = [
+const RULES: readonly ((observed: Observed, restarted: Restarted) => readonly Finding[])[] = [
   deletedData,
   unmountedData,
   uninstalledReleases,
@@ -73,15 +77,12 @@ const RULES = [
   lostAddresses,
   lostRights,
   repairs,
-];
-
-/** These leave out what an earlier finding says. */
-const LATER_RULES = [
+  newFailures,
+  failedRuns,
   newWarnings,
   blockedRollouts,
   unusableData,
   movedData,
-  oldSecrets,
   restrictedPrograms,
   lostReferences,
   lostNetwork,
@@ -125,15 +126,12 @@ export class ChangeWatcher {
   async finish(steps: readonly Step[]): Promise<Watched> {
     const { progress } = this.#request;
     const observed = await this.#observe(steps, progress);
-    const findings = RULES.flatMap((rule) => rule(observed));
     const ask = (): Answers => answersTo(this.#answers.keys(), observed.cluster, observed.successors);
     const after = ask();
+    const untriedRoutes = untriedRoutesOf(observed);
     const restarted = await restartPods(observed, progress);
     const answers = { before: this.#answers, after, restarted: restarted.rulings.size === 0 ? after : ask() };
-    findings.push(...newFailures(observed, restarted));
-    findings.push(...delayedFailures(observed, restarted, findings));
-    for (const rule of LATER_RULES) findings.push(...rule(observed, findings));
-    findings.push(...(await randomValues(observed)));
+    const findings = withoutRepeats([...RULES.flatMap((rule) => rule(observed, restarted)), ...(await randomValues(observed))]);
     const told = withWorseAnswers(observed, answers, findings).flatMap((each) =>
       each.kind === 'not-judged' ? [] : { finding: each, effect: effectOf(each, each.kind, observed, this.#request) },
     );
@@ -144,10 +142,8 @@ export class ChangeWatcher {
         ...doubtsAbout(told.flatMap(({ finding, effect }) => (finding.isUndecided ? effect : []))),
       ],
       shared: sharedMistakesIn(observed),
-      notRun: [...observed.changes.values()].flatMap((each) =>
-        [each.before, each.after].every((one) => one && isDown(one)) ? each.name : [],
-      ),
-      assumptions: assumptionsOf(observed),
+      untriedRoutes,
+      ...evidenceOf(observed),
     };
   }
 

@@ -10,19 +10,18 @@ import { secretMakerOf } from '../../../manifests/project/needs/makers.ts';
 import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { ownsItsSecret } from '../run/needs.ts';
 import { mayMakeObjects } from '../watch/custom-kinds.ts';
-import { type Finding, type Observed, troubledIn } from '../watch/observed.ts';
+import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, namesakeIn } from '../watch/snapshot.ts';
 import { titleOf, titlesOf } from '../watch/words.ts';
 
-export function lostReferences(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
+export function lostReferences(observed: Observed): readonly Finding[] {
   const { before, after } = observed;
-  const told = troubledIn(earlier, ...earlier.map(({ reason }) => reason).filter((reason) => reason.startsWith('missing-')));
   const named = ['ConfigMap', 'Secret', 'PersistentVolumeClaim', 'ServiceAccount', 'Service'].flatMap((kind) =>
     before.model.around.ofKind(kind),
   );
   const deleted = [...named, ...secretsOfDeletedOwners(observed)].filter((each) => namesakeIn(after, each) === undefined);
-  return [...after.rulings].flatMap(([id, { object }]): readonly Finding[] => {
-    const gone = told.has(id) ? [] : deleted.filter((each) => isNamedBy(object, each, observed));
+  return [...after.rulings.values()].flatMap(({ object }): readonly Finding[] => {
+    const gone = deleted.filter((each) => isNamedBy(object, each, observed));
     if (gone.length === 0) return [];
     const text = `${titleOf(object)} still names ${titlesOf(gone)}, which this change deletes.`;
     const advice = safe(`Keep ${titlesOf(gone)}, or stop using it`);

@@ -3,25 +3,19 @@ import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import { sharedCauseKey } from '../../../manifests/application/cause-key.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
-import { nameKey, objectNameOf } from '../../try/trial.ts';
-import { hadMistake, isFailing, mistakesIn } from '../watch/comparison.ts';
+import { objectNameOf } from '../../try/trial.ts';
+import { hadMistake, hadTrouble, isFailing, mistakesIn } from '../watch/comparison.ts';
 import { isAltered } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, namesakeIn } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 import { reworded } from '../../../base/text/repair-harm.ts';
 
-export function newWarnings(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
+export function newWarnings(observed: Observed): readonly Finding[] {
   const { before, after, next, changes, hide } = observed;
-  const isTold = ({ object, name }: Mistake): boolean =>
-    earlier.some(
-      (each) =>
-        (each.reason === name || each.kind === 'fails-now' || each.kind === 'fails-at-restart') &&
-        [each.object && idOf(each.object), each.at && nameKey(each.at.object), ...(each.others ?? []).map(nameKey)].includes(idOf(object)),
-    );
   const added = [...after.rulings.values()]
     .flatMap(({ object }) => [...new Map(mistakesIn(after, next, object).map((each) => [each.name + each.path.join(), each])).values()])
-    .filter((each) => !isTold(each) && !hadMistake(each, observed));
+    .filter((each) => !hadMistake(each, observed));
   const callers = new Set(
     added.flatMap((each) => (each.name === 'policy-blocks-call' && !callsStandIn(each, observed) ? idOf(each.object) : [])),
   );
@@ -34,7 +28,7 @@ export function newWarnings(observed: Observed, earlier: readonly Finding[]): re
       : first.because;
     const ruled = after.rulings.get(idOf(object));
     // An older failure of the same pods hides this one.
-    const fails = outcome === 'fails' && ruled !== undefined && isFailing(ruled) && stopsPod !== undefined;
+    const fails = outcome === 'fails' && ruled !== undefined && isFailing(ruled) && hadTrouble(ruled, observed) && stopsPod !== undefined;
     // The user's nodes still have an image that cannot be pulled here, so its old pods run.
     const isLater =
       fails && before.rulings.get(idOf(object))?.why.cause?.name === 'image-not-pulled' && !isAltered(changes.get(idOf(object)));
@@ -44,6 +38,7 @@ export function newWarnings(observed: Observed, earlier: readonly Finding[]): re
       object,
       fields: [path],
       others: same.flatMap((each) => (idOf(each.object) === idOf(object) ? [] : objectNameOf(each.object))),
+      subjects: same.map((each) => objectNameOf(each.object)),
       text: `${titleOf(object)} ${fails || outcome === 'can-hang' ? state : 'may fail'}: ${hide(because)}.${isLater ? ' This shows only when its pods restart.' : ''}`,
       advice: reworded(repair, hide(repair.text)),
       fails,

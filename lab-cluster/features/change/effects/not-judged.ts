@@ -6,21 +6,21 @@ import { isNamed } from '../../../manifests/project/release.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import { hooksOf } from '../../try/order.ts';
 import { objectNameOf } from '../../try/trial.ts';
+import { followsFromChange } from '../watch/comparison.ts';
 import { hasActingOperator } from '../watch/custom-kinds.ts';
 import { editedFields, isAltered, type ObjectChange } from '../watch/object-changes.ts';
-import { type Finding, type Observed, troubledIn } from '../watch/observed.ts';
-import { idOf, isWell } from '../watch/snapshot.ts';
+import type { Finding, Observed } from '../watch/observed.ts';
+import { idOf, isWell, type Snapshot } from '../watch/snapshot.ts';
 import { titleOf, titlesOf, toolOf } from '../watch/words.ts';
 
-export function unjudgedChanges(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
-  const told = new Set(earlier.flatMap(({ object }) => (object ? idOf(object) : [])));
-  const groups = grouped(observed.changes, ([id, change]) => [obstacleTo(change, told.has(id), observed) ?? []].flat());
+export function unjudgedChanges(observed: Observed, restarted: Snapshot): readonly Finding[] {
+  const groups = grouped(observed.changes, ([, change]) => [obstacleTo(change, observed) ?? []].flat());
   const ofObjects = [...groups].map(([obstacle, same]): Finding => {
     const [object, ...others] = same.map(([, { after, before, next, previous }]) => (after ?? before ?? next ?? previous) as KubeObject);
     const text = `What follows from the change to ${titlesOf(same.map(([, { name }]) => name))} is unknown: ${obstacle}.`;
     return { kind: 'not-judged', reason: 'outside-simulation', object, others: others.map(objectNameOf), text };
   });
-  return [...ofObjects, ...unnamedManifests(observed), ...uncertainObjects(observed, troubledIn(earlier, 'immutable-field'))];
+  return [...ofObjects, ...unnamedManifests(observed), ...uncertainObjects(observed), ...uncertainRestarts(observed, restarted)];
 }
 
 /** `changes` has only the objects with a name. */
@@ -37,7 +37,7 @@ function altersBehaviour(change: ObjectChange): boolean {
   return change.previous === undefined || change.next === undefined || editedFields(change).some((field) => !field.includes('metadata'));
 }
 
-function obstacleTo(change: ObjectChange, isTold: boolean, { before, after }: Observed): string | undefined {
+function obstacleTo(change: ObjectChange, { before, after }: Observed): string | undefined {
   const { step, next } = change;
   if (change.hasHiddenEdit) return 'a later manifest with the same name overwrites the edited one';
   if (step?.type === 'not judged') return `kubelab does not model the option ${step.option.name} of ${toolOf(step)}`;
@@ -45,13 +45,8 @@ function obstacleTo(change: ObjectChange, isTold: boolean, { before, after }: Ob
     return step.result === 'excused' && altersBehaviour(change) ? 'the simulation cannot run this hook to its end' : undefined;
   if (step?.type === 'rejected')
     return step.isShared && altersBehaviour(change) ? 'the simulated cluster rejects both versions' : undefined;
-  if (
-    step === undefined &&
-    (!isTold || change.before === change.after) &&
-    next !== undefined &&
-    hooksOf(next) === undefined &&
-    altersBehaviour(change)
-  )
+  const isWritten = step !== undefined || isAltered(change) || change.fields.length > 0;
+  if (!isWritten && next !== undefined && hooksOf(next) === undefined && altersBehaviour(change))
     return 'it was not applied in the simulation';
   const object = change.after ?? change.before;
   if (object === undefined || !hasActingOperator(object)) return undefined;
@@ -60,16 +55,25 @@ function obstacleTo(change: ObjectChange, isTold: boolean, { before, after }: Ob
 }
 
 /** The simulation may be at fault for their failure. */
-function uncertainObjects({ before, after, changes, hide }: Observed, explained: ReadonlySet<string>): readonly Finding[] {
+function uncertainObjects({ before, after, changes, hide }: Observed): readonly Finding[] {
   const troubled = [...after.rulings.values()].filter((each) => !isWell(each));
   return rootCauses(troubled, after.model).flatMap(({ root: { object, why, ruling } }): readonly Finding[] => {
     const change = changes.get(idOf(object));
-    if (explained.has(idOf(object)) || change?.step?.type === 'not applied') return [];
+    if (change?.step?.type === 'not applied') return [];
     if (ruling.state !== 'uncertain' && ruling.state !== 'unfinished') return [];
     if (!isWell(before.rulings.get(idOf(object))) && change !== undefined && !altersBehaviour(change)) return [];
     const text = why.short
       ? `${hide(why.short.text)} A real cluster may differ.`
       : `${titleOf(object)} had not finished when the simulation ended.`;
+    return [{ kind: 'not-judged', reason: 'outside-simulation', object, text }];
+  });
+}
+
+function uncertainRestarts(observed: Observed, restarted: Snapshot): readonly Finding[] {
+  return [...restarted.rulings].flatMap(([id, each]): readonly Finding[] => {
+    const { object, why, ruling } = each;
+    if (ruling.state !== 'uncertain' || !isWell(observed.after.rulings.get(id)) || !followsFromChange(each, observed)) return [];
+    const text = `After a restart, ${observed.hide(why.short?.text ?? why.text)} A real cluster may differ.`;
     return [{ kind: 'not-judged', reason: 'outside-simulation', object, text }];
   });
 }

@@ -14,6 +14,8 @@ export function changeJson({ outcome, from, notes, ...report }: Comparison): str
     sharedMistakes: each.shared.length,
     shared: each.shared,
     notRun: each.notRun.map(nameFields),
+    untriedRoutes: each.untriedRoutes.map(nameFields),
+    workloads: each.workloads.map(({ object, verdict }) => ({ ...nameFields(object), verdict })),
     assumptions: each.assumptions,
   }));
   return JSON.stringify({ outcome, from, environments, notJudged: report.notJudged.map(notJudgedFields), notes }, undefined, 2);

@@ -10,7 +10,7 @@ const MARKER = '<!-- kubelab-change -->';
 /** GitHub takes 65,536 characters. The rest is for the headings, the counts, and a few lines that a workflow may add. */
 const MAX_ITEM_BYTES = 58_000;
 const MAX_OPEN_ITEMS = 8;
-const VERDICT_SIGNS = { failed: '❌', 'not-judged': '❔', risky: '⚠️', harmless: '✅' };
+const VERDICT_SIGNS = { failed: '❌', 'not-judged': '❔', risky: '⚠️', unproven: '❕', harmless: '✅' };
 const LEVEL_SIGNS = { fails: '❌', accepted: '☑️ Accepted:', risky: '⚠️', harmless: '✏️' };
 const KIND_SIGNS: Partial<Record<EffectKind, string>> = { deleted: '➖', 'pods-replaced': '🔄', created: '➕', repaired: '✅' };
 
@@ -29,11 +29,11 @@ export function changeMarkdown(report: Comparison): string {
     items: effects.map(effectItem),
   }));
   const open = { title: 'Not judged', items: notJudged.map((each) => placedItem('❔', each)) };
-  const assumptions = { title: 'Assumed', isCollapsed: true, items: assumed.map((text) => `- ≈ ${markdownText(text)}`) };
+  const assumptions = { title: 'Assumed', isCollapsed: level !== 'unproven', items: assumed.map((text) => `- ≈ ${markdownText(text)}`) };
   const closing = { items: [compared, ...tools, ...shared].map(markdownText) };
   const shown = fitting([closing, ...ofEffects, open, assumptions]);
   return [
-    `${MARKER}\n### ${VERDICT_SIGNS[level]} kubelab: ${verdict}`,
+    `${MARKER}\n### ${VERDICT_SIGNS[level]} kubelab: ${markdownText(verdict)}`,
     ...(counts.length === 0 ? [] : [counts.join(' · ')]),
     ...[...ofEffects, open, assumptions, closing].flatMap((section) => blocksOf(section, shown.get(section) ?? 0)),
   ].join('\n\n');

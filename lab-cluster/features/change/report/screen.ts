@@ -25,7 +25,13 @@ const KIND_SIGNS: Partial<Record<EffectKind, Piece>> = {
   created: sign('+', 'good'),
   repaired: sign('✓', 'good'),
 };
-const VERDICTS = { failed: ['✗ ', 'bad'], 'not-judged': ['? ', 'risky'], risky: ['! ', 'risky'], harmless: ['✓ ', 'good'] } as const;
+const VERDICTS = {
+  failed: ['✗ ', 'bad'],
+  'not-judged': ['? ', 'risky'],
+  risky: ['! ', 'risky'],
+  unproven: ['≈ ', 'risky'],
+  harmless: ['✓ ', 'good'],
+} as const;
 
 export function changeScreen(report: Comparison, options: ScreenOptions): readonly ScreenLine[] {
   const { columns, showsAll } = options;
@@ -75,7 +81,7 @@ function clipped(line: ScreenLine, columns: number): ScreenLine {
   return { ...line, body: [...rows.slice(0, MAX_ROWS_OF_A_LINE).flatMap((row) => [...row, piece(' ')]), piece('…', 'faint')] };
 }
 
-function sectionsOf({ groups, notJudged, assumed }: Summary, options: ScreenOptions): readonly Section[] {
+function sectionsOf({ groups, notJudged, assumed, level }: Summary, options: ScreenOptions): readonly Section[] {
   const ranks = { fails: 0, risky: 2, accepted: 3, harmless: 3 };
   return [
     ...groups.map(({ kind, effects }) => ({
@@ -94,7 +100,11 @@ function sectionsOf({ groups, notJudged, assumed }: Summary, options: ScreenOpti
         lines: placedLines(sign('?', 'risky'), each, 'faint', options),
       })),
     },
-    { title: 'Assumed', rank: 4, items: assumed.map((text) => ({ lines: [{ lead: [sign('≈', 'actor')], body: [piece(text)] }] })) },
+    {
+      title: 'Assumed',
+      rank: level === 'unproven' ? 2 : 4,
+      items: assumed.map((text) => ({ lines: [{ lead: [sign('≈', 'actor')], body: [piece(text)] }] })),
+    },
   ];
 }
 

@@ -27,7 +27,7 @@ export interface Summary {
   readonly tools: readonly string[];
   /** At most one sentence. */
   readonly shared: readonly string[];
-  readonly level: 'failed' | 'not-judged' | 'risky' | 'harmless';
+  readonly level: 'failed' | 'not-judged' | 'risky' | 'unproven' | 'harmless';
   readonly verdict: string;
   /** Such as `2 created`. */
   readonly counts: readonly string[];
@@ -63,7 +63,7 @@ export function placeText({ file, line, side }: SideLine): string {
 
 /** `most`: the number of names in a list. */
 export function summaryOf(report: Comparison, most = 4): Summary {
-  const { environments, outcome } = report;
+  const { environments } = report;
   const effects = foldedEffects(report, most);
   const byKind = grouped(effects, ({ item }) => [item.kind]);
   const groups = (Object.keys(effectTitles) as EffectKind[]).flatMap((kind) => {
@@ -74,17 +74,7 @@ export function summaryOf(report: Comparison, most = 4): Summary {
     notJudged.map((item) => ({ item, key: item.text, environment: name })),
   );
   const notJudged = fold(open, environments.length, most);
-  const isRisky = effects.some(({ item }) => levelOf(item) !== 'harmless');
-  const notRun = environments.flatMap((each) => each.notRun);
-  const level = outcome !== 'passed' ? outcome : isRisky || notRun.length > 0 ? 'risky' : 'harmless';
-  const partly = `${isRisky ? 'There are effects to review, and' : 'No harm found, but'} not everything could be judged`;
-  const verdicts = {
-    failed: 'This change does harm',
-    'not-judged': effects.length === 0 ? 'This change could not be judged' : partly,
-    risky: isRisky ? 'Passed, with effects to review' : 'No harm found in what ran',
-    harmless:
-      report.from.type === 'revision' && report.from.isSame ? SAME_SIDES : effects.length === 0 ? 'No object changes' : 'No harm found',
-  };
+  const { level, verdict } = headlineOf(report);
   const counts = groups.map(({ kind, effects: { length } }) => COUNTS[kind]?.(length) ?? `${length} ${effectTitles[kind].toLowerCase()}`);
   return {
     groups,
@@ -94,9 +84,35 @@ export function summaryOf(report: Comparison, most = 4): Summary {
     tools: toolTexts(report, most),
     shared: sharedTexts(report, most),
     level,
-    verdict: verdicts[level] + (notRun.length === 0 ? '' : ` (${titlesOf(notRun)} did not run here)`),
+    verdict,
     counts: notJudged.length === 0 ? counts : [...counts, `${notJudged.length} not judged`],
   };
+}
+
+/** Only a pass that lacks no evidence is `harmless`. */
+function headlineOf({ environments, outcome, from }: Comparison): Pick<Summary, 'level' | 'verdict'> {
+  const effects = environments.flatMap((each) => each.effects);
+  const notRun = environments.flatMap((each) => each.notRun);
+  const untried = environments.flatMap((each) => each.untriedRoutes);
+  const assumptions = new Set(environments.flatMap((each) => each.assumptions));
+  const gaps = [
+    ...(notRun.length > 0 ? [`${titlesOf(notRun)} did not run here`] : []),
+    ...(untried.length > 0 && outcome !== 'failed' ? [`kubelab could not try all routes of ${titlesOf(untried)}`] : []),
+    ...(assumptions.size > 0 && outcome !== 'failed' ? [`the result rests on ${counted(assumptions.size, 'assumption')}`] : []),
+  ];
+  const headline = (level: Summary['level'], verdict: string): Pick<Summary, 'level' | 'verdict'> => ({
+    level,
+    verdict: gaps.length === 0 ? verdict : `${verdict} (${gaps.join('; ')})`,
+  });
+  const isRisky = effects.some((effect) => levelOf(effect) !== 'harmless');
+  if (outcome === 'failed') return headline(outcome, 'This change does harm');
+  if (outcome === 'not-judged' && effects.length === 0) return headline(outcome, 'This change could not be judged');
+  if (outcome === 'not-judged')
+    return headline(outcome, `${isRisky ? 'There are effects to review, and' : 'No harm found, but'} not everything could be judged`);
+  if (isRisky) return headline('risky', 'Passed, with effects to review');
+  if (gaps.length > 0) return headline('unproven', 'Passed, but not proven');
+  if (from.type === 'revision' && from.isSame) return headline('harmless', SAME_SIDES);
+  return headline('harmless', effects.length === 0 ? 'No object changes' : 'No harm found');
 }
 
 interface Occurrence<Item> {

@@ -25,7 +25,17 @@ export function effectOf(kind: EffectKind, name: string, fields: Partial<ChangeE
 
 export function comparisonOf(...given: readonly Partial<EnvironmentReport>[]): Comparison {
   const outcome = given.some(({ effects }) => effects?.some(({ fails }) => fails)) ? 'failed' : 'passed';
-  const usual = { outcome, kubernetes: 'v1.34.1', effects: [], notJudged: [], shared: [], notRun: [], assumptions: [] } as const;
+  const usual = {
+    outcome,
+    kubernetes: 'v1.34.1',
+    effects: [],
+    notJudged: [],
+    shared: [],
+    notRun: [],
+    untriedRoutes: [],
+    workloads: [],
+    assumptions: [],
+  } as const;
   return {
     outcome,
     from: { type: 'revision', name: 'main', commit: '3f2a1bc9'.repeat(5), isMergeBase: true },

@@ -117,6 +117,7 @@ test('a warning about a new user does not hide the one about a read-only root', 
   expect(lines.filter((line) => /user-changed|privilege-lost/.test(line))).toEqual([
     'may-fail user-changed web',
     'may-fail privilege-lost web',
+    'may-fail privilege-lost web',
   ]);
 });
 

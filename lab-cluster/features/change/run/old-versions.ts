@@ -52,7 +52,7 @@ export class OldVersions {
   }
 
   /** `objects`: those of the new version as written. */
-  remarks(objects: readonly KubeObject[], next: Written): Omit<Watched, 'notJudged' | 'notRun'> {
+  remarks(objects: readonly KubeObject[], next: Written): Pick<Watched, 'effects' | 'shared' | 'assumptions'> {
     const effects = objects.flatMap((object): readonly ChangeEffect[] => {
       const old = isRemoved(object) ? undefined : this.#oldVersionOf(object);
       if (old === undefined) return [];

@@ -4,12 +4,13 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import type { ObservedName } from '../../../explain/judge/cause-names.ts';
 import type { Ruled } from '../../../explain/judge/settled/ruling.ts';
+import { objectsBehind } from '../../../explain/judge/uncertainty.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { repositoryOf } from '../../../manifests/application/successors.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { hooksOf } from '../../try/order.ts';
 import { objectNameOf } from '../../try/trial.ts';
-import { editedFields } from './object-changes.ts';
+import { editedFields, isAltered } from './object-changes.ts';
 import type { Observed } from './observed.ts';
 import { idOf, isWell, namesakeIn, type Snapshot, type Version } from './snapshot.ts';
 import { titleOf } from './words.ts';
@@ -105,6 +106,14 @@ export function hadTrouble({ object, why, ruling: { mistake } }: Ruled, past: Pa
 export function isRepairedInFiles({ ruling: { mistake }, object }: Ruled, { next }: Past): boolean {
   const own = namesakeIn(next, object);
   return mistake !== undefined && own !== undefined && !next.model.mistakesOf(own).some(({ name }) => name === mistake.name);
+}
+
+/** The previous version was not restarted, and a program may fail at each second start. */
+export function followsFromChange({ object, why, ruling }: Ruled, { before, changes }: Observed): boolean {
+  if (ruling.mistake !== undefined || why.cause?.name === 'pods-refused' || why.cause?.name === 'access-denied') return true;
+  return objectsBehind(namesakeIn(before, object) ?? object, before.model)
+    .slice(1)
+    .some((each) => isAltered(changes.get(idOf(each))));
 }
 
 export function isFailing({ ruling }: Ruled): boolean {

@@ -9,7 +9,7 @@ import type { Step } from '../../../manifests/project/delivery/step-types.ts';
 import type { Project } from '../../../manifests/project/project-types.ts';
 import type { EffectKind, Reason, Side } from '../change-types.ts';
 import type { ObjectChange } from './object-changes.ts';
-import { idOf, type Snapshot, type Version } from './snapshot.ts';
+import type { Snapshot, Version } from './snapshot.ts';
 
 export interface Observed extends Readonly<Record<Side, Version>> {
   readonly cluster: Cluster;
@@ -36,6 +36,8 @@ export interface Finding {
   /** Paths in `object`. */
   readonly fields?: readonly Path[];
   readonly others?: readonly ObjectName[];
+  /** The objects whose verdict it bears on. Default: `object`. */
+  readonly subjects?: readonly ObjectName[];
   readonly text: string;
   /** A sentence for each request that shows it. */
   readonly answers?: readonly string[];
@@ -49,11 +51,4 @@ export interface Finding {
   readonly part?: string;
   /** Default: that of the object's step. */
   readonly timeUs?: number | undefined;
-}
-
-/** The ids of the objects that these findings say fail, or may fail for one of `reasons`. */
-export function troubledIn(findings: readonly Finding[], ...reasons: readonly Reason[]): ReadonlySet<string> {
-  return new Set(
-    findings.flatMap(({ object, kind, reason }) => (object && (kind.startsWith('fails-') || reasons.includes(reason)) ? idOf(object) : [])),
-  );
 }

@@ -5,9 +5,8 @@ import { isBelow } from '../../../../clients/rendering/is-below.ts';
 import { type Mount, mountsOf } from '../../../../manifests/application/hazards/reading/mounts.ts';
 import { workloadOf } from '../../../../manifests/application/workload.ts';
 import { textsAt } from '../../../../manifests/project/needs/survey.ts';
-import { nameKey } from '../../../try/trial.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { idOf, namesakeIn, type Version } from '../../watch/snapshot.ts';
+import { namesakeIn, survivesIn, type Version } from '../../watch/snapshot.ts';
 import { titleOf } from '../../watch/words.ts';
 import { dataFoldersOf, dataPlaceOf, isSamePlace, type PlacedProgram, programsIn, settingsIn, startsEmpty } from './data-unmounted.ts';
 
@@ -18,16 +17,12 @@ interface Move {
   readonly folder?: string;
 }
 
-export function movedData(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
-  const told = new Set(
-    earlier.flatMap(({ kind, reason, others = [] }) => (kind === 'data-deleted' || reason === 'starts-empty' ? others.map(nameKey) : [])),
-  );
+export function movedData(observed: Observed): readonly Finding[] {
   return programsIn(observed).flatMap(([old, next]): readonly Finding[] => {
     const { object } = next.workload;
     const rules = dataFoldersOf(next) === undefined ? [leftVolumes, movedMounts] : [leftVolumes];
-    const [move] = told.has(idOf(object)) ? [] : rules.flatMap((rule) => rule(old, next, observed));
+    const [move] = rules.flatMap((rule) => rule(old, next, observed));
     if (move === undefined) return [];
-    told.add(idOf(object));
     const fails = move.folder !== undefined && dataFoldersOf(next)?.some((folder) => isBelow(folder, move.folder ?? '')) === true;
     const text = `${titleOf(object)} ${fails ? 'starts' : 'may start'} without its data: ${move.because}.`;
     const advice = safe('Keep the old place, or copy the data first');
@@ -61,7 +56,7 @@ function movedMounts(old: PlacedProgram, next: PlacedProgram): readonly Move[] {
   return oldMounts.flatMap(({ at, mount }) => {
     const was = dataPlaceOf(old, at);
     const moved = mounts.find((each) => isNew(each) && isSamePlace(was, dataPlaceOf(next, each.at)));
-    if (was.claim === undefined || mount.readOnly) return [];
+    if (was.claim === undefined || mount.readOnly || !survivesIn(next.snapshot, was.claim)) return [];
     if (isIdle(mount.name, next)) return { field: next.placed.path, because: `it no longer mounts ${titleOf(was.claim)}` };
     if (moved === undefined) return [];
     return { field: moved.path, because: `${titleOf(was.claim)} moves from ${at} to ${moved.at}, and no setting names the new folder` };

@@ -32,14 +32,8 @@ interface DataPlace {
 }
 
 export function unmountedData(observed: Observed): readonly Finding[] {
-  const lost = programsIn(observed).flatMap(([old, next]) => ofProgram(old, next, observed));
-  const named = new Set(lost.flatMap(({ object }) => (object ? idOf(object) : [])));
-  const distinct = [...new Map(lost.toReversed().map((each) => [each.object, each])).values()];
-  return [
-    ...distinct,
-    ...programsIn(observed).flatMap(([old]) => temporaryData(old, observed)),
-    ...unusedClaims(observed).filter(({ object }) => object && !named.has(idOf(object))),
-  ];
+  const ofPrograms = programsIn(observed).flatMap(([old, next]) => [...ofProgram(old, next, observed), ...temporaryData(old, observed)]);
+  return [...ofPrograms, ...unusedClaims(observed)];
 }
 
 /** The two versions of each container that may have written data. */
@@ -123,6 +117,7 @@ function ofProgram(old: PlacedProgram, next: PlacedProgram, observed: Observed):
         reason: 'starts-empty',
         object: claim,
         others: [objectNameOf(object)],
+        subjects: [objectNameOf(object)],
         text: `${titleOf(object)} ${isSure ? 'starts' : 'may start'} without its data, which stays in the volume of ${titleOf(claim)}. It now uses ${place}.`,
         advice: safe('Use the same claim and folder as before, or copy the data first'),
         fails: isSure,

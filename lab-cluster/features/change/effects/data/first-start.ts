@@ -33,6 +33,7 @@ export function keptFromFirstStart(observed: Observed): readonly Finding[] {
         reason: 'set-at-first-start',
         object: source?.object ?? database,
         fields: [source ? ['data', source.key] : path],
+        subjects: [objectNameOf(database)],
         others: source ? [objectNameOf(database)] : [],
         text: `${subject} keeps the value of its first start in its data.${password ? ' Clients that start with the new password cannot log in.' : ''}`,
         advice: safe('Keep the old value, or change it in the database too'),

@@ -3,25 +3,22 @@ import { safe } from '../../../../base/text/repair-harm.ts';
 import { imageOf } from '../../../../manifests/application/hazards/reading/image-facts.ts';
 import { isPersistent, mountsOf } from '../../../../manifests/application/hazards/reading/mounts.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { idOf } from '../../watch/snapshot.ts';
 import { titleOf } from '../../watch/words.ts';
 import { dataPlaceOf, isSamePlace, type PlacedProgram, programsIn } from './data-unmounted.ts';
 
 type Risk = Pick<Finding, 'reason' | 'text' | 'advice' | 'fields'>;
 
-export function unusableData(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
-  const failed = new Set(earlier.flatMap(({ kind, object }) => (object && kind === 'fails-now' ? idOf(object) : [])));
-  const findings = programsIn(observed).flatMap(([old, next]): readonly Finding[] => {
+export function unusableData(observed: Observed): readonly Finding[] {
+  return programsIn(observed).flatMap(([old, next]): readonly Finding[] => {
     const { object } = next.workload;
     const kept = mountsOf(next.placed, next.workload).find(
       (each) => isPersistent(each) && each.mount.readOnly !== true && isSamePlace(dataPlaceOf(old, each.at), dataPlaceOf(next, each.at)),
     );
     const claim = kept && dataPlaceOf(next, kept.at).claim;
-    if (claim === undefined || failed.has(idOf(object))) return [];
+    if (claim === undefined) return [];
     const risks = [otherUser, otherVersion].flatMap((rule) => rule(old, next, titleOf(claim)) ?? []);
     return risks.map((risk) => ({ ...risk, kind: 'may-fail', object, text: `${titleOf(object)} ${risk.text}` }));
   });
-  return [...new Map(findings.map((each) => [each.text, each])).values()];
 }
 
 function otherUser(old: PlacedProgram, next: PlacedProgram, claim: string): Risk | undefined {

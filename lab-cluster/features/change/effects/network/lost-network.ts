@@ -14,7 +14,7 @@ export function lostNetwork({ before, after, successors }: Observed): readonly F
   const others = cut.map((each) => objectNameOf(each.object));
   const text = `The pods of ${titlesOf(others)} lose all egress, also to DNS and the API server, unless another policy in your cluster allows it.`;
   const advice = safe('Add egress rules for the traffic that they need');
-  return [{ kind: 'may-fail', reason: 'traffic-denied', object, others, text, advice }];
+  return [{ kind: 'may-fail', reason: 'traffic-denied', object, others, subjects: others, text, advice }];
 }
 
 export function isCutOff(workload: Workload, direction: 'Ingress' | 'Egress', { model }: Snapshot): boolean {

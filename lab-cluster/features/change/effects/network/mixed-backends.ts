@@ -11,10 +11,9 @@ import { idOf } from '../../watch/snapshot.ts';
 import { titleOf, titlesOf } from '../../watch/words.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 
-export function mixedBackends({ changes, before, after }: Observed, earlier: readonly Finding[]): readonly Finding[] {
-  const told = new Set(earlier.flatMap(({ object, reason }) => (object && reason === 'selector-too-broad' ? idOf(object) : [])));
-  return [...changes].flatMap(([id, change]): readonly Finding[] => {
-    if (change.after?.kind !== 'Service' || change.after.apiVersion !== 'v1' || change.before === undefined || told.has(id)) return [];
+export function mixedBackends({ changes, before, after }: Observed): readonly Finding[] {
+  return [...changes.values()].flatMap((change): readonly Finding[] => {
+    if (change.after?.kind !== 'Service' || change.after.apiVersion !== 'v1' || change.before === undefined) return [];
     const object = change.after as Service;
     if (object.spec.clusterIP === 'None') return [];
     const old = new Set(workloadsOf(change.before as Service, before.model.around).map((each) => idOf(each.object)));

@@ -33,7 +33,7 @@ export function downtime(observed: Observed): readonly Finding[] {
 }
 
 /** `namespace/name` of a Service → when it lost its last ready endpoint. */
-function gapsIn({ cluster, before }: Observed): ReadonlyMap<string, number> {
+function gapsIn({ cluster, before, after }: Observed): ReadonlyMap<string, number> {
   const { store } = cluster.parts;
   const slices = new Map(before.model.around.ofKind('EndpointSlice').map((each) => [storeKeyOf(cluster, each), each]));
   const serviceOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`;
@@ -41,7 +41,10 @@ function gapsIn({ cluster, before }: Observed): ReadonlyMap<string, number> {
     itemsAt(slice, ['endpoints']).some((each) => valueAt(each, ['conditions', 'ready']) !== false);
   const serving = new Set([...slices.values()].filter(isReady).map(serviceOf));
   const gaps = new Map<string, number>();
-  for (const { object: key, next, revision } of store.changesSince(before.revision).filter(({ plural }) => plural === 'endpointslices')) {
+  const writes = store
+    .changesSince(before.revision)
+    .filter(({ plural, revision }) => plural === 'endpointslices' && revision <= after.revision);
+  for (const { object: key, next, revision } of writes) {
     const slice = next ?? slices.get(key);
     if (next === undefined) slices.delete(key);
     else slices.set(key, next);
@@ -59,7 +62,8 @@ function gapOf({ before: old, after: object, next, fields }: ObjectChange, timeU
   const [first] = behind;
   const now = after.rulings.get(idOf(object));
   if (first === undefined || behind.every(isDown) || valueAt(object, ['spec', 'selector']) === undefined) return [];
-  const finding = { kind: 'unavailable', object, others: [...new Set(behind)].map(objectNameOf), timeUs } as const;
+  const others = [...new Set(behind)].map(objectNameOf);
+  const finding = { kind: 'unavailable', object, others, subjects: others, timeUs } as const;
   if (now?.ruling.state === 'off')
     return [{ ...finding, reason: 'scaled-to-zero', text: `${titleOf(object)} has no pods any more, because they are scaled to zero.` }];
   // A gap without an end is a failure, which the judge explains.
@@ -69,7 +73,17 @@ function gapOf({ before: old, after: object, next, fields }: ObjectChange, timeU
     const fails = isWhole && !observed.next.release.objects.some(mayMakeObjects);
     const text = `${titleOf(object)} loses all its endpoints${fails ? '' : ', unless an operator or a remote chart makes its pods'}: its selector matches no pod of the files.`;
     const kind = fails ? 'fails-now' : 'may-fail';
-    return [{ ...finding, kind, reason: 'selector-matches-nothing', fields: [['spec', 'selector']], text, fails }];
+    return [
+      {
+        ...finding,
+        kind,
+        subjects: [objectNameOf(object)],
+        reason: 'selector-matches-nothing',
+        fields: [['spec', 'selector']],
+        text,
+        fails,
+      },
+    ];
   }
   const start = `${titleOf(object)} has no ready pod for a while`;
   const fails = !behind.every(pausesInEveryUpdate);

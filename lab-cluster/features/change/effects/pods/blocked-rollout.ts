@@ -9,18 +9,21 @@ import { textsAt } from '../../../../manifests/project/needs/survey.ts';
 import { fieldsBelow } from '../../../forecast/changed-fields.ts';
 import { nameKey } from '../../../try/trial.ts';
 import type { Reason } from '../../change-types.ts';
-import { mistakesIn } from '../../watch/comparison.ts';
-import { type Finding, type Observed, troubledIn } from '../../watch/observed.ts';
+import { isFailing, mistakesIn } from '../../watch/comparison.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
 import { titleOf } from '../../watch/words.ts';
+import { oldConfiguration } from './old-configuration.ts';
 
 const RISKS: readonly Reason[] = ['disk-blocks-update', 'no-room-for-update', 'disk-shared-by-replicas'];
 
-export function blockedRollouts({ changes, after, next, hide }: Observed, earlier: readonly Finding[]): readonly Finding[] {
-  const told = troubledIn(earlier, 'broken', ...RISKS);
-  const reloaded = earlier.flatMap(({ reason, others = [] }) => (reason === 'reloader' ? others.map(nameKey) : []));
+export function blockedRollouts(observed: Observed): readonly Finding[] {
+  const { changes, after, next, hide } = observed;
+  const reloaded = oldConfiguration(observed).flatMap(({ reason, others = [] }) => (reason === 'reloader' ? others.map(nameKey) : []));
   return [...changes].flatMap(([id, { before, after: object, fields, step }]): readonly Finding[] => {
     const rolls = reloaded.includes(id) || (step?.type === 'updated' && fieldsBelow(fields, 'spec', 'template').length > 0);
-    if (object === undefined || !rolls || told.has(id) || !needsExtraPod(object, after.model.around)) return [];
+    const ruled = after.rulings.get(id);
+    const hasHung = ruled !== undefined && isFailing(ruled) && ruled.why.cause?.name !== 'image-not-pulled';
+    if (object === undefined || !rolls || hasHung || !needsExtraPod(object, after.model.around)) return [];
     const keepsClaim = claimsOf(object).some((name) => claimsOf(before).includes(name));
     const risk = mistakesIn(after, next, object).find(({ name }) => name === 'no-room-for-update' || (keepsClaim && RISKS.includes(name)));
     if (risk === undefined) return newLimit(before, object, after.model.around);

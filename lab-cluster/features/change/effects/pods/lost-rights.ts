@@ -43,6 +43,7 @@ export function lostRights({ before, after, successors, changes }: Observed): re
       reason: 'permission-lost',
       object: users[0],
       others: users.slice(1).map(objectNameOf),
+      subjects: users.map(objectNameOf),
       text: `The pods of ${titlesOf(users)} lose access to ${lost}. If their program needs that, it gets Forbidden.`,
       at: cause && { object: objectNameOf(cause), path: [] },
     };

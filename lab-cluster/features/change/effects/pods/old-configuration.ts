@@ -1,4 +1,5 @@
 // Finds the pods that go on running after their ConfigMap or Secret has changed.
+import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { type Advice, harmful } from '../../../../base/text/repair-harm.ts';
@@ -18,6 +19,10 @@ const SERVED_FILE = /\.(?:html?|css|svg|png|jpe?g|ico|php)$/i;
 const VALUE_FIELDS: readonly unknown[] = ['data', 'dataFrom', 'stringData', 'encryptedData'];
 
 export function oldConfiguration(observed: Observed): readonly Finding[] {
+  return [...oldValues(observed), ...oldSecrets(observed)];
+}
+
+function oldValues(observed: Observed): readonly Finding[] {
   const { cluster, before, after, changes } = observed;
   const lasting = new Neighbours((plural) => cluster.parts.store.listAt(plural, before.timeUs).filter((each) => survivesIn(after, each)));
   return [...changes.values()].flatMap(({ before: old, after: object, previous, fields }): readonly Finding[] => {
@@ -81,13 +86,18 @@ function isReloaded(workload: KubeObject, { kind, metadata }: KubeObject): boole
 }
 
 /** The stand-in of a Secret stays the same when its encrypted values or its ExternalSecret change. */
-export function oldSecrets({ before, after, changes }: Observed, earlier: readonly Finding[]): readonly Finding[] {
+function oldSecrets({ before, after, changes }: Observed): readonly Finding[] {
   const { around } = after.model;
   const lasting = [...lastingOwners(before, after)].flatMap((id) => changes.get(id)?.after ?? []);
   return around.ofKind('Secret').flatMap((secret): readonly Finding[] => {
     const object = hasUnknownValues(secret) ? secret : secretMakerOf(objectNameOf(secret), around);
     const change = object && changes.get(idOf(object));
-    if (object === undefined || change === undefined || earlier.some((each) => each.object === object)) return [];
+    if (
+      object === undefined ||
+      change === undefined ||
+      (object === secret && !deepEqual(valueAt(change.before, ['data']), valueAt(secret, ['data'])))
+    )
+      return [];
     const fields = change.fields.filter(
       (field) =>
         field.some((step) => VALUE_FIELDS.includes(step)) &&

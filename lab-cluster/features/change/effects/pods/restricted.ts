@@ -7,8 +7,7 @@ import { isForOpenShift } from '../../../../manifests/application/openshift.ts';
 import { grouped } from '../../../../manifests/application/surroundings.ts';
 import type { Workload } from '../../../../manifests/application/workload.ts';
 import { objectNameOf } from '../../../try/trial.ts';
-import { type Finding, type Observed, troubledIn } from '../../watch/observed.ts';
-import { idOf } from '../../watch/snapshot.ts';
+import type { Finding, Observed } from '../../watch/observed.ts';
 import { titlesOf } from '../../watch/words.ts';
 
 interface Restriction {
@@ -18,16 +17,15 @@ interface Restriction {
   readonly text: string;
 }
 
-export function restrictedPrograms(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
-  const [{ around }, told] = [observed.after.model, troubledIn(earlier)];
-  const warnedOfUser = troubledIn(earlier, 'user-changed');
+export function restrictedPrograms(observed: Observed): readonly Finding[] {
+  const { around } = observed.after.model;
   const found = [...observed.successors].flatMap(([old, next]) =>
     next.containers.flatMap(({ container, path }) => {
       const first = old.containers.find((each) => each.container.name === container.name)?.container;
-      if (first === undefined || first.image !== container.image || told.has(idOf(next.object))) return [];
+      if (first === undefined || first.image !== container.image) return [];
       // OpenShift chooses the user, and drops capabilities in any case.
       if (imageOf(container, around).definition !== undefined || isForOpenShift(around)) return [];
-      const rules = [...(warnedOfUser.has(idOf(next.object)) ? [] : [otherUser]), readOnlyRoot, fewerCapabilities];
+      const rules = [otherUser, readOnlyRoot, fewerCapabilities];
       const restrictions = rules.flatMap((rule) => rule(effective(first, old), effective(container, next)) ?? []);
       return restrictions.map((each) => ({ ...each, object: next.object, field: [...path, ...each.field] }));
     }),
@@ -37,7 +35,9 @@ export function restrictedPrograms(observed: Observed, earlier: readonly Finding
     const { object, field } = first;
     const others = rest.flatMap((each) => (each.object === object ? [] : objectNameOf(each.object)));
     const text = `The pods of ${titlesOf([object, ...others])} ${first.text}.`;
-    return [{ kind: 'may-fail', reason: 'privilege-lost', object, fields: [field], others, text }];
+    return [
+      { kind: 'may-fail', reason: 'privilege-lost', object, fields: [field], others, subjects: [objectNameOf(object), ...others], text },
+    ];
   });
 }
 

@@ -31,18 +31,9 @@ const SKIPPED: Readonly<Record<string, string>> = {
   ignored: 'an annotation tells it to skip the object',
 };
 
-export function alteredObjects(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
+export function alteredObjects(observed: Observed): readonly Finding[] {
   const { cluster, before, changes, steps } = observed;
   const around = new Neighbours((plural) => cluster.parts.store.listAt(plural, before.timeUs));
-  const told = new Set(
-    earlier.flatMap(({ kind, object, reason }) =>
-      object &&
-      (['data-deleted', 'old-configuration', 'pods-replaced', 'changed'].includes(kind) ||
-        (reason === 'immutable-field' && changes.get(idOf(object))?.before === undefined))
-        ? idOf(object)
-        : [],
-    ),
-  );
   const hooks = steps.flatMap((step): readonly Finding[] => {
     if (step.type !== 'hook' || step.result === 'failed' || step.result === 'timed out') return [];
     const change = changes.get(idOf(step.after));
@@ -53,10 +44,7 @@ export function alteredObjects(observed: Observed, earlier: readonly Finding[]):
     const text = `${titleOf(step.after)} ${runs ? 'runs' : 'is created'} as a ${step.event} hook${edit}.`;
     return [{ kind: 'created', reason: 'hook', object: step.after, fields, text, part: step.path, timeUs: step.atUs }];
   });
-  return [
-    ...[...changes].flatMap(([id, change]) => (told.has(id) || change.isRoutine ? [] : ofObject(change, around, observed))),
-    ...hooks,
-  ];
+  return [...[...changes.values()].flatMap((change) => (change.isRoutine ? [] : ofObject(change, around, observed))), ...hooks];
 }
 
 function ofObject(change: ObjectChange, around: Neighbours, observed: Observed): readonly Finding[] {

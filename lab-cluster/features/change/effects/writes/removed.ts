@@ -5,7 +5,6 @@ import { workloadCounts } from '../../../../explain/view/workload-counts.ts';
 import { objectNameOf } from '../../../try/trial.ts';
 import { runsSameImages } from '../../watch/comparison.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { idOf } from '../../watch/snapshot.ts';
 import { titleOf, titlesOf, toolOf } from '../../watch/words.ts';
 
 type LeftBehind = Extract<Step, { type: 'left behind' }>;
@@ -15,26 +14,17 @@ const CONTENTS = new Map([
   ['HelmRelease', ', which uninstalls its release'],
 ]);
 
-export function removedObjects(observed: Observed, earlier: readonly Finding[]): readonly Finding[] {
-  const told = new Set(
-    earlier.flatMap(({ kind, object }) => (object && (kind === 'data-deleted' || kind === 'deleted') ? idOf(object) : [])),
-  );
-  return [...observed.changes].flatMap(([id, { before, after, next, step }]): readonly Finding[] => {
+export function removedObjects(observed: Observed): readonly Finding[] {
+  return [...observed.changes.values()].flatMap(({ before, after, next, step }): readonly Finding[] => {
     if (before === undefined || next !== undefined) return [];
-    if (after !== undefined && isTakenAsDeleted(after, observed.steps))
-      return [
-        {
-          kind: 'deleted',
-          reason: 'removed',
-          object: before,
-          text: `${titleOf(before)} has left the files, so kubelab assumes that it is deleted.`,
-        },
-      ];
-    if (after !== undefined) return step?.type === 'left behind' ? [leftBehind(after, step, observed)] : [];
-    if (told.has(id)) return [];
-    const content = CONTENTS.get(before.kind) ?? '';
-    const text = step?.type === 'deleted' ? `${toolOf(step)} deletes ${titleOf(before)}${content}.` : `${titleOf(before)} is deleted.`;
-    return [{ kind: 'deleted', reason: 'removed', object: before, text }];
+    const title = titleOf(before);
+    const deleted = (text: string): readonly Finding[] => [{ kind: 'deleted', reason: 'removed', object: before, text }];
+    if (after === undefined)
+      return deleted(
+        step?.type === 'deleted' ? `${toolOf(step)} deletes ${title}${CONTENTS.get(before.kind) ?? ''}.` : `${title} is deleted.`,
+      );
+    if (isTakenAsDeleted(after, observed.steps)) return deleted(`${title} has left the files, so kubelab assumes that it is deleted.`);
+    return step?.type === 'left behind' ? [leftBehind(after, step, observed)] : [];
   });
 }
 

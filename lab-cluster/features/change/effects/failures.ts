@@ -1,15 +1,16 @@
-// Finds what the judge rules broken after the change and did not before, and the hooks and waits that stop the tool.
+// Finds what the judge rules broken after the change or after a restart, and the hooks and waits that stop the tool.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import type { Step } from '../../../manifests/project/delivery/step-types.ts';
 import { textsAt } from '../../../manifests/project/needs/survey.ts';
-import { rootCauses } from '../../../cluster/observe/root-causes.ts';
+import { type RootCause, rootCauses } from '../../../cluster/observe/root-causes.ts';
 import { causeKeyOf, type Ruled } from '../../../explain/judge/settled/ruling.ts';
 import { adviceForFiles } from '../../../explain/judge/short-answer.ts';
+import { objectsBehind } from '../../../explain/judge/uncertainty.ts';
 import { hooksOf } from '../../try/order.ts';
 import { nameKey, objectNameOf } from '../../try/trial.ts';
-import { hadTrouble, isFailing } from '../watch/comparison.ts';
+import { followsFromChange, hadTrouble, isFailing } from '../watch/comparison.ts';
 import { mayMakeObjects } from '../watch/custom-kinds.ts';
 import { isAltered } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
@@ -22,56 +23,65 @@ import { NO_ADVICE, reworded, safe } from '../../../base/text/repair-harm.ts';
 /** Without their counterpart, requests fail. */
 const SERVING = ['Service', 'Ingress', 'HTTPRoute'];
 
+type Moment = 'now' | 'restart' | 'next run';
+
+const DELAYS: Readonly<Record<Moment, string>> = {
+  now: '',
+  restart: ' This shows only when its pods restart.',
+  'next run': ' This shows at its next run.',
+};
+
 export function newFailures(observed: Observed, restarted: Snapshot): readonly Finding[] {
-  const { after } = observed;
-  const stops = stoppedUnits(observed);
-  const stopped = new Set(stops.flatMap(({ object }) => (object ? idOf(object) : [])));
+  const { before, after, changes } = observed;
   const failsLater = ({ object, ruling }: Ruled): boolean => {
     const later = restarted.rulings.get(idOf(object));
     // A running container keeps the file of its subPath.
-    if (later && ruling.mistake?.name === 'sub-path-not-a-key' && !isAltered(observed.changes.get(idOf(object)))) return true;
-    return object.kind === 'CronJob' || (later !== undefined && isFailing(later) && !hasRolledOut(later.object));
+    if (later && ruling.mistake?.name === 'sub-path-not-a-key' && !isAltered(changes.get(idOf(object)))) return true;
+    return later !== undefined && isFailing(later) && !hasRolledOut(later.object);
   };
-  const roots = newRoots(after, observed).filter(({ root }) => !stopped.has(idOf(root.object)) && !failsLater(root));
-  const failures = roots.map(({ root, others }): Finding => {
-    const [failure, fails] = [failureOf(root, observed), isHarm(root, observed)];
-    const alike = others.filter(({ kind }) => kind === root.object.kind);
-    const text = alike.length === 0 ? failure.text : `${failure.text} This also affects ${titlesOf(alike)}.`;
-    return { ...failure, text, kind: fails ? 'fails-now' : 'may-fail', fails, others, timeUs: after.timeUs };
-  });
-  return [...lostObjects(observed), ...stops, ...failures, ...risksComeTrue(observed)];
+  const now = newRoots(after, observed).filter(({ root }) => !failsLater(root));
+  const failed = new Set(now.map(({ root }) => idOf(root.object)));
+  const hasOwnCause = ({ object, ruling }: Ruled): boolean =>
+    ruling.mistake !== undefined || !objectsBehind(object, restarted.model).some((each) => failed.has(idOf(each)));
+  const later = newRoots(restarted, observed).filter(({ root }) => hasOwnCause(root));
+  // Such as a disk that blocks each update whose pod lands on another node.
+  const risks = rootCauses([...after.rulings.values()].filter(isFailing), after.model)
+    .filter(({ root }) => workloadOf(root.object) && isWell(before.rulings.get(idOf(root.object))) && hadTrouble(root, observed))
+    .map(({ root }) => failureOf(root, observed));
+  return [
+    ...lostObjects(observed),
+    ...stoppedUnits(observed),
+    ...now.map((each) => findingOf(each, each.root.object.kind === 'CronJob' ? 'next run' : 'now', after, observed)),
+    ...later.map((each) => findingOf(each, 'restart', restarted, observed)),
+    ...risks.map(
+      (each): Finding => ({ ...each, kind: 'may-fail', text: `${each.text} Both versions have this risk.`, timeUs: after.timeUs }),
+    ),
+  ];
 }
 
-/** Such as a disk that blocks each update whose pod lands on another node. */
-function risksComeTrue(observed: Observed): readonly Finding[] {
-  const { before, after } = observed;
-  return rootCauses([...after.rulings.values()].filter(isFailing), after.model)
-    .filter(
-      ({ root }) => workloadOf(root.object) !== undefined && isWell(before.rulings.get(idOf(root.object))) && hadTrouble(root, observed),
-    )
-    .map(({ root }) => failureOf(root, observed))
-    .map((failure) => ({ ...failure, kind: 'may-fail', text: `${failure.text} Both versions have this risk.`, timeUs: after.timeUs }));
+function findingOf({ root, affected }: RootCause<Ruled>, moment: Moment, { timeUs }: Snapshot, observed: Observed): Finding {
+  const failure = failureOf(root, observed);
+  const fails = isHarm(root, observed) && (moment === 'now' || followsFromChange(root, observed));
+  const others = affected.map(({ object }) => objectNameOf(object));
+  const alike = others.filter(({ kind }) => kind === root.object.kind);
+  const text = `${failure.text}${alike.length === 0 ? '' : ` This also affects ${titlesOf(alike)}.`}${DELAYS[moment]}`;
+  const harm = moment === 'now' ? 'fails-now' : 'fails-at-restart';
+  return { ...failure, kind: fails ? harm : 'may-fail', text, fails, others, subjects: [objectNameOf(root.object), ...others], timeUs };
 }
 
 /** One for each new cause, with the other objects that fail because of it. */
-export function newRoots(
-  { rulings, model }: Snapshot,
-  observed: Observed,
-): readonly { root: Ruled; others: NonNullable<Finding['others']> }[] {
+function newRoots({ rulings, model }: Snapshot, observed: Observed): readonly RootCause<Ruled>[] {
   const troubled = [...rulings.values()].filter((each) => !isWell(each));
   const roots = rootCauses(troubled, model).filter(({ root }) => isFailing(root) && !hadTrouble(root, observed));
   return [...grouped(roots, ({ root }) => [`${root.object.kind === 'CronJob'} ${causeKeyOf(root)}`]).values()].flatMap((same) => {
-    const [root, ...rest] = same.flatMap((each) => [each.root, ...each.affected]);
-    return root === undefined ? [] : [{ root, others: rest.map(({ object }) => objectNameOf(object)) }];
+    const [root, ...affected] = same.flatMap((each) => [each.root, ...each.affected]);
+    return root === undefined ? [] : { root, affected };
   });
 }
 
-export function failureOf(ruled: Ruled, observed: Observed): Omit<Finding, 'kind'> {
-  const {
-    object,
-    why,
-    ruling: { mistake },
-  } = ruled;
+function failureOf(ruled: Ruled, observed: Observed): Omit<Finding, 'kind'> {
+  const { object, why } = ruled;
+  const { mistake } = ruled.ruling;
   const at = mistake === undefined ? why.place : { object: objectNameOf(mistake.object), path: mistake.path };
   const isWritten = at !== undefined && observed.changes.has(nameKey(at.object));
   const deleted = deletedTargetOf(ruled, observed);
@@ -135,7 +145,7 @@ function deletedTargetOf({ ruling: { mistake } }: Ruled, { before, after, change
 }
 
 /** What an object lacks may come from elsewhere, unless it came from these files until now. */
-export function isHarm({ object, ruling }: Ruled, { before, changes }: Observed): boolean {
+function isHarm({ object, ruling }: Ruled, { before, changes }: Observed): boolean {
   if (ruling.state === 'broken') return true;
   if ([...changes.values()].some(({ previous, next }) => previous === undefined && next !== undefined && mayMakeObjects(next)))
     return false;
@@ -164,7 +174,7 @@ function lostObjects({ changes, after }: Observed): readonly Finding[] {
   return [...grouped(lost, ({ name }) => [name.namespace ?? (name.kind === 'Namespace' ? name.name : '')])].map(([name, same]): Finding => {
     const space = changes.get(nameKey({ kind: 'Namespace', name }));
     const others = same.map((each) => each.name);
-    const finding = { kind: 'fails-now', reason: 'still-in-files', others, fails: true, timeUs: after.timeUs } as const;
+    const finding = { kind: 'fails-now', reason: 'still-in-files', others, subjects: others, fails: true, timeUs: after.timeUs } as const;
     if (space?.before === undefined || space.after !== undefined) {
       const text = `The change deletes ${titlesOf(others)}, which the files still have.`;
       return { ...finding, object: same[0]?.before, text, advice: safe('Protect objects from pruning before they move to another owner') };

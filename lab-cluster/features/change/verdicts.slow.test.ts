@@ -1,0 +1,86 @@
+// Tests that each workload has one verdict, and that a pass says what it has not shown.
+import { expect, test } from 'vitest';
+import { changeMarkdown } from './report/markdown.ts';
+import { changeScreen } from './report/screen.ts';
+import { claim, type Files, manifest, triedChange, web } from './testing.ts';
+
+const plain = (text: string): Files => ({ 'app/all.yaml': text });
+const postgres = (version: number, folder: string): string =>
+  claim('data') +
+  manifest(
+    'apps/v1 Deployment',
+    'db',
+    `spec:
+  strategy: {type: Recreate}
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec:
+      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      containers:
+        - {name: db, image: "postgres:${version}", env: [{name: POSTGRES_PASSWORD, value: example}], volumeMounts: [{name: data, mountPath: ${folder}}]}`,
+  ) +
+  manifest('v1 Service', 'db', 'spec: {selector: {app: db}, ports: [{port: 5432}]}');
+const UPGRADE = [plain(postgres(16, '/var/lib/postgresql/data')), plain(postgres(18, '/var/lib/postgresql'))] as const;
+
+test('a database that cannot start is neither repaired, nor without its data, nor unjudged', async () => {
+  const { lines, environments } = await triedChange(...UPGRADE);
+  expect(lines).toEqual(['!fails-now broken db', 'pods-replaced template-changed db']);
+  expect(environments).toMatchObject([{ notJudged: [], workloads: [{ object: { name: 'db' }, verdict: 'fails-now' }] }]);
+});
+
+test('an accepted failure does not hide a loss of data', async () => {
+  const { lines, outcome } = await triedChange(...UPGRADE, { accepted: ['fails-now:db'] });
+  expect([outcome, lines[0]]).toEqual(['failed', '!data-deleted starts-empty data']);
+});
+
+test.each([
+  ['works', web(), web({ image: 'nginx:1.28' })],
+  ['assumed', web({ image: 'example.com/shop:1' }), web({ image: 'example.com/shop:2' })],
+  ['rejected', web(), web().replaceAll('app: web', 'app: shop')],
+  ['repaired', web({ container: 'command: [ngnix]' }), web()],
+])('a workload gets the verdict %s', async (verdict, old, next) => {
+  const { environments } = await triedChange(plain(old), plain(next));
+  expect(environments[0]?.workloads).toMatchObject([{ verdict }]);
+});
+
+const ROUTE = manifest(
+  'networking.k8s.io/v1 Ingress',
+  'shop',
+  'spec: {rules: [{host: shop.example, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]}',
+);
+const settings = (mode: string): string => manifest('v1 ConfigMap', 'settings', `data: {mode: ${mode}}`);
+const unknown = web({ image: 'example.com/shop:1' });
+const rejected = web({ container: 'ports: [{containerPort: 99999}]' }) + ROUTE;
+
+/** The line with the verdict on the screen, and the heading of the comment. */
+async function headlinesOf(old: string, next: string): Promise<readonly string[]> {
+  const report = { ...(await triedChange(plain(old), plain(next))), from: { type: 'folder', name: 'old' } } as const;
+  const { lead = [], body = [] } = changeScreen(report, { columns: 300, showsAll: true }).at(-2) ?? {};
+  expect(report.outcome).toBe('passed');
+  return [[...lead, ...body].map(({ text }) => text).join(''), changeMarkdown(report).split('\n')[1] ?? ''];
+}
+
+test.each([
+  ['a Service needs IPv6', web(), web().replace('ports: [', 'ipFamilyPolicy: RequireDualStack, $&'), 'rests on 1 assumption'],
+  ['an unknown image changes', unknown, unknown.replace('shop:1', 'shop:2'), 'rests on 1 assumption'],
+  ['both versions of a workload are rejected', rejected + settings('a'), rejected + settings('b'), 'Deployment web did not run here'],
+  [
+    'a route leads nowhere in both versions',
+    rejected + settings('a'),
+    rejected + settings('b'),
+    'could not try all routes of Ingress shop',
+  ],
+])('the headline has no tick if %s', async (_, old, next, gap) => {
+  const [screen, comment] = await headlinesOf(old, next);
+  expect(screen).toMatch(new RegExp(`^≈ Passed, but not proven .*${gap}`));
+  expect(comment).toMatch(new RegExp(`^### ❕ kubelab: Passed, but not proven .*${gap}`));
+});
+
+test.each([
+  ['a known image behind a route changes', web() + ROUTE, web({ image: 'nginx:1.28' }) + ROUTE],
+  ['a new route answers', web() + ROUTE, web() + ROUTE + ROUTE.replaceAll('shop', 'store')],
+  ['the change does not reach an unknown image', unknown + settings('a'), unknown + settings('b')],
+])('the headline has a tick if %s', async (_, old, next) => {
+  expect(await headlinesOf(old, next)).toEqual([expect.stringMatching(/^✓ No harm found: /), '### ✅ kubelab: No harm found']);
+});

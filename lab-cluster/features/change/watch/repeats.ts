@@ -1,0 +1,46 @@
+// Several rules can find the same thing. This keeps the finding that says most.
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
+import { changeReasons } from '../../../manifests/application/change-names.ts';
+import { grouped } from '../../../manifests/application/surroundings.ts';
+import { nameKey } from '../../try/trial.ts';
+import type { Reason } from '../change-types.ts';
+import type { Finding } from './observed.ts';
+import { idOf } from './snapshot.ts';
+
+const ALTERS_SETTINGS = ['read-at-start', 'reloader', 'files-updated'];
+
+/** The others, such as the name of a mistake, can come from the run and also from the files. */
+const OF_ONE_RULE: readonly Reason[] = changeReasons.filter((reason) => reason !== 'starts-empty');
+
+/** A reason → the reasons and kinds that say the same about the object, and more. */
+const INCLUDED_IN: Partial<Record<Reason, readonly string[]>> = {
+  updated: ALTERS_SETTINGS,
+  recreated: [...ALTERS_SETTINGS, 'data-deleted'],
+  removed: ['data-deleted', 'volume-retained'],
+  'claim-unused': ['starts-empty'],
+  'backends-mixed': ['selector-too-broad'],
+  'reference-lost': ['missing-config-map', 'missing-secret', 'missing-claim', 'missing-service', 'missing-service-account'],
+};
+
+export function withoutRepeats(findings: readonly Finding[]): readonly Finding[] {
+  const byObject = grouped(findings, idsOf);
+  return findings.filter((finding) => {
+    const id = finding.object && idOf(finding.object);
+    const alike = byObject.get(id ?? '') ?? [];
+    const names = alike.flatMap(({ object, kind, reason }) => (object && idOf(object) === id ? [kind, reason] : []));
+    if (names.some((name) => INCLUDED_IN[finding.reason]?.includes(name))) return false;
+    return !alike.slice(0, alike.indexOf(finding)).some((first) => repeats(finding, first));
+  });
+}
+
+function idsOf({ object, subjects = [], at }: Finding): readonly string[] {
+  return [...(object ? [idOf(object)] : []), ...subjects.map(nameKey), ...(at ? [nameKey(at.object)] : [])];
+}
+
+function repeats({ kind, reason, text, fields = [], fails = false }: Finding, first: Finding): boolean {
+  // A failure without a name adds nothing to one that has a name.
+  if (reason === 'broken' && fails && first.fails === true && kind === first.kind) return true;
+  if (reason !== first.reason || (fails && first.fails !== true)) return false;
+  if (OF_ONE_RULE.includes(reason)) return text === first.text;
+  return fields.length === 0 || !first.fields?.length || deepEqual(first.fields, fields);
+}
