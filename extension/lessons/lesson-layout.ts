@@ -187,10 +187,14 @@ export class LessonLayout implements vscode.Disposable {
   }
 
   /** Where the file would cover the lesson page, it opens only if the learner asks for it. */
-  async openFile(file: string, { preserveFocus }: { readonly preserveFocus: boolean }): Promise<void> {
+  async openFile(
+    file: string,
+    { preserveFocus, line }: { readonly preserveFocus: boolean; readonly line?: number | undefined },
+  ): Promise<void> {
     const viewColumn = await this.#services.columns.forFiles();
     if (preserveFocus && viewColumn === this.#page.viewColumn) return;
-    await vscode.window.showTextDocument(host.uriOf(file), { viewColumn, preserveFocus, preview: false });
+    const cursor = line !== undefined && { selection: new vscode.Range(line - 1, 0, line - 1, 0) };
+    await vscode.window.showTextDocument(host.uriOf(file), { viewColumn, preserveFocus, preview: false, ...cursor });
   }
 
   async compare(copy: string | undefined, file: string): Promise<void> {

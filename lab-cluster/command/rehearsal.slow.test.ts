@@ -84,7 +84,7 @@ test.each([
   [twin, ['--from', 'missing.yaml'], 'does not exist'],
   [twin.replace('replicas: 2', 'replicas: 5000'), [], 'takes at most 300'],
   ['', [], 'no objects'],
-  ['a: [', [], 'error parsing'],
+  ['a: [', [], 'error converting YAML to JSON'],
 ])('refuses a wrong request (%#)', async (manifests, flags, message) => {
   expect(await kubelabTest(fileWith(manifests), ...flags)).toEqual({ code: 1, text: '', stderr: expect.stringContaining(message) });
 });

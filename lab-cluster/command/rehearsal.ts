@@ -9,7 +9,6 @@ import { reports } from './code-caches.ts';
 import { ciFindings } from './rehearsal/ci-findings.ts';
 import type { ThreadData } from './rehearsal/helper-thread.ts';
 import { Threads } from './rehearsal/threads.ts';
-import { problemLine, problemsOf } from './source-findings.ts';
 import { RunScreen } from './run-screen.ts';
 import { expectedMessage } from '../base/text/internal-error.ts';
 import { checkOutput } from './output-file.ts';
@@ -45,10 +44,7 @@ async function rehearseFiles(
   const { foundLines, junitOfReport, reportJson, reportLines } = loadRehearsal();
   const { application, data, shown } = readRehearsed(args);
   const parts = [...application.sources, ...(application.from ?? [])];
-  const broken = application.sources.flatMap((part) =>
-    'rendered' in part && part.rendered.rendering.failures.length > 0 ? [{ ...part, shown }] : [],
-  );
-  errors.push(...application.errors, ...problemsOf(broken, { purpose: 'command' }).map(problemLine));
+  errors.push(...application.errors);
   if (errors.length > 0) return undefined;
   const screen = args.format === 'text' && output.terminal ? new RunScreen(output.terminal) : undefined;
   let hasShownFindings = false;
@@ -58,8 +54,11 @@ async function rehearseFiles(
     hasShownFindings = true;
   });
   const paths = parts.map((part) => ('text' in part ? part.path : part.rendered.source.path));
-  if (result.type === 'refused')
-    errors.push(...result.errors.map((line) => paths.reduce((text, file) => text.split(file).join(shown(file)), line)));
+  if (result.type === 'refused') {
+    const read = parts.flatMap((part) => ('text' in part ? [] : part.rendered.paths));
+    const files = [...paths, ...read].toSorted((a, b) => b.length - a.length);
+    errors.push(...result.errors.map((line) => files.reduce((text, file) => text.split(file).join(shown(file)), line)));
+  }
   if (result.type !== 'report') return undefined;
   reports.publish('test');
   const { report } = result;

@@ -109,6 +109,7 @@ export interface MomentPage {
 export type MilestoneAction = { readonly type: 'milestone' } & (
   | { readonly act: 'check' | 'cancel' | 'compare' | 'openApp' }
   | { readonly act: 'takeAlong' }
+  | { readonly act: 'showLine'; readonly requirement: number }
   | { readonly act: 'create' | 'rename' | 'delete'; readonly path: string }
 );
 

@@ -113,6 +113,10 @@ export class RunningMilestone implements vscode.Disposable {
         return (this.#differences = solutionDifference(await this.#typedTexts(), lesson.files, project.solved));
       case 'openApp':
         return vscode.commands.executeCommand('kubelab.openApp');
+      case 'showLine': {
+        const { file, line } = this.check.state.result?.requirements[action.requirement]?.place ?? {};
+        return this.#open(file, { preserveFocus: false, line });
+      }
       case 'create':
         return this.#open(await createPath(folder, action.path), { preserveFocus: false });
       case 'rename':
@@ -123,7 +127,7 @@ export class RunningMilestone implements vscode.Disposable {
     }
   }
 
-  async #open(path: string | undefined, options: { readonly preserveFocus: boolean }): Promise<void> {
+  async #open(path: string | undefined, options: { readonly preserveFocus: boolean; readonly line?: number | undefined }): Promise<void> {
     if (path !== undefined) await this.#parts.layout.openFile(this.folder.files.pathOf(path), options);
   }
 

@@ -52,7 +52,7 @@ test('applies both versions in the only namespace that the old one needs', async
 
 test('explains the same error in each object that has it', async () => {
   enter({ 'a.yaml': map('a'), 'b.yaml': map('b') }).write({ 'a.yaml': map('a', 'dta'), 'b.yaml': map('b', 'dta') });
-  expect((await kubelab('try --from HEAD')).match(/is rejected\. .*dta/g)).toHaveLength(2);
+  expect((await kubelab('try --from HEAD')).match(/is rejected: .*dta/g)).toHaveLength(2);
 });
 
 test('stops with the remedy if a partial clone lacks an old file', async () => {

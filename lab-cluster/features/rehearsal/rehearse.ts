@@ -5,6 +5,7 @@ import { invariant } from '../../base/sim/invariant.ts';
 import { listed } from '../../base/text/phrases.ts';
 import { hidingValuesOf } from '../../explain/judge/hidden-secrets.ts';
 import { ignorableNames, isIgnorable, meaningOf, nameInEntry } from '../../manifests/application/mistake-names.ts';
+import { definitionsIn, explainRefusal, refusalText } from '../../manifests/project/refused-file.ts';
 import { Release } from '../../manifests/project/release.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { type TriedChange, triedChange } from './change/tried-change.ts';
@@ -112,13 +113,25 @@ function setupOf(request: Types.RehearsalRequest): Setup | { readonly errors: re
   const release = new Release(request.sources, namespace);
   const previous = request.from && new Release(request.from, namespace);
   const removesAll = release.isEmpty && previous !== undefined && previous.objects.length > 0;
-  const errors = [...nameErrors(request), ...(removesAll ? [] : release.errors).map(hidingValuesOf([]))];
+  const errors = [...nameErrors(request), ...(removesAll ? [] : fileErrors(release, choice)).map(hidingValuesOf([]))];
   if (errors.length > 0)
     return { errors: [...errors, ...(release.objects.length === 0 ? leftOut.map(({ text }) => `note: ${text}`) : [])] };
   const size = sizeFor([release.objects, previous?.objects ?? []]);
   return typeof size === 'string'
     ? { errors: [`error: ${size}`] }
     : { release, previous, size, images, ignored, leftOut, needs, choice, changes: [] };
+}
+
+function fileErrors(release: Release, choice: Setup['choice']): readonly string[] {
+  const unreadable = release.parts.filter(({ isUnreadable }) => isUnreadable);
+  if (unreadable.length === 0) return release.errors;
+  const definitions = definitionsIn(release, chosenRelease(choice ?? {}));
+  return unreadable.flatMap((part) => {
+    const refused = explainRefusal({ part }, release, definitions);
+    const { place, problems } = refused;
+    const first = `${place === undefined ? part.path : `${place.path}:${place.line}`}: error: ${refusalText(refused)}`;
+    return [first, ...problems.slice(1).map(({ path, line, sentence }) => `${path}:${line}: error: ${sentence}`)];
+  });
 }
 
 function ignoreError(name: string): string | undefined {
@@ -149,7 +162,7 @@ function resultsOf(
 ): Omit<Types.Report, 'assumptions' | 'variations' | 'kubernetes'> {
   const remarkOf = ({ cause, scenarios: names, what, because, advice, object, field, place, isOfChange }: Reported): Types.Remark => {
     const remark = { cause, scenarios: names, what, because, advice, object, field };
-    return isOfChange ? { ...remark, place, isOfChange } : { ...remark, place: object ? release.placeOf(object, field) : place };
+    return isOfChange ? { ...remark, place, isOfChange } : { ...remark, place: place ?? (object && release.placeOf(object, field)) };
   };
   const findingOf = (seen: Reported): Types.Finding => ({ ...remarkOf(seen), repair: repairs.get(seen.key), instant: seen.instant });
   const having = (wanted: Reported['verdict']): readonly Reported[] => round.seen.filter(({ verdict }) => verdict === wanted);

@@ -22,6 +22,8 @@ export interface ReleasePart {
   readonly source: Part;
   /** It cannot be parsed or rendered, so objects may be missing. */
   readonly isUnreadable?: boolean;
+  /** The errors of the parser, helm or kustomize that make it so. */
+  readonly errors?: readonly string[];
   readonly path: string;
   readonly manifests: readonly unknown[];
   /** The one of them that no file has, because the tool creates it. It is never pruned. */
@@ -47,10 +49,9 @@ export class Release {
   readonly isEmpty: boolean;
 
   constructor(sources: readonly Part[], namespace: string, convert = (manifest: unknown) => manifest) {
-    const errors: string[] = [];
     this.namespace = namespace;
     const parts = sources.map((source) => {
-      const read = manifestsOf(source, namespace, errors);
+      const read = manifestsOf(source, namespace);
       return { source, ...read, manifests: read.manifests.map(convert) };
     });
     const declared = new Set([
@@ -67,6 +68,7 @@ export class Release {
       return { ...part, createdNamespace, manifests: [createdNamespace, ...part.manifests] };
     });
     const manifests = this.parts.flatMap((part) => part.manifests);
+    const errors = parts.flatMap((part) => part.errors ?? []);
     this.objects = manifests.filter(isNamed);
     this.isEmpty = errors.length + manifests.length === 0;
     this.errors = this.isEmpty ? ['error: the files have no objects to rehearse'] : errors;
@@ -122,7 +124,7 @@ export class Release {
 }
 
 /** Those of a part with its own namespace get it, so that all others are in that of the release. */
-function manifestsOf(source: Part, usual: string, errors: string[]): Omit<ReleasePart, 'source'> {
+function manifestsOf(source: Part, usual: string): Omit<ReleasePart, 'source'> {
   const isPlain = 'text' in source;
   const path = isPlain ? source.path : source.rendered.source.path;
   if (isPlain && source.isTemplate) return { path, manifests: [] };
@@ -131,13 +133,13 @@ function manifestsOf(source: Part, usual: string, errors: string[]): Omit<Releas
     path,
   );
   const failures = isPlain ? [] : source.rendered.rendering.failures;
-  errors.push(...(failures.length > 0 ? failures.map(({ message }) => `error: ${message}`) : read.errors));
+  const errors = failures.length > 0 ? failures.map(({ message }) => `error: ${message}`) : read.errors;
   const isApplied = (manifest: unknown): boolean =>
     isPlain ? !source.vendored || isKeptOfVendored(stringAt(manifest, 'kind')) : !isTestHook(manifest);
   const { namespace = usual } = source;
   const manifests = flattenLists(read.objects).filter(isApplied);
-  const isUnreadable = failures.length + read.errors.length > 0;
-  return { path, isUnreadable, manifests: namespace === usual ? manifests : manifests.map((manifest) => inNamespace(manifest, namespace)) };
+  const placed = namespace === usual ? manifests : manifests.map((manifest) => inNamespace(manifest, namespace));
+  return { path, isUnreadable: errors.length > 0, errors, manifests: placed };
 }
 
 export function inNamespace(manifest: unknown, namespace: string): unknown {

@@ -26,12 +26,13 @@ export function otherGoals({ requirements }: MilestoneState, { goals }: LessonTa
   return goalList({ goals: goals.filter(isOther) }, states.filter(isOther), { showsFound: true, showsPoints: false });
 }
 
-function row({ title, goal, milestone, status, text, moment }: RequirementResult, requirement: number, send: Send): TemplateResult {
+function row({ title, goal, milestone, status, text, moment, place }: RequirementResult, requirement: number, send: Send): TemplateResult {
   const mark = { met: icon('check', 'met'), failed: icon('close', 'lost'), untried: html`<span class="open"></span>` }[status];
   const label = moment?.type === 'request' ? 'Show this request' : 'Look inside at that moment';
   return html`<li class=${status}>${mark}<span><span class="screen-reader">${STATUS_WORDS[status]}</span>${inline(title)}
     ${goal === undefined ? html`<span class="small">(milestone ${milestone})</span>` : nothing}
     ${text === '' ? nothing : html`<span class="found">${text}</span>`}
+    ${place && button(`Go to line ${place.line} of ${place.file}`, () => send({ type: 'milestone', act: 'showLine', requirement }), 'link')}
     ${moment && button(label, () => send({ type: 'detour', to: 'moment', requirement }), 'link')}</span></li>`;
 }
 

@@ -1,5 +1,4 @@
 // Compares what is wrong in the files of the two versions before anything runs, such as a chart that does not render.
-import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
 import { hidingValuesOf } from '../../../explain/judge/hidden-secrets.ts';
 import { isIgnored } from '../../../manifests/application/mistake-names.ts';
@@ -15,7 +14,6 @@ import { linesOfField, nameKey, type Written } from '../../try/trial.ts';
 import type { ChangeEffect, EnvironmentReport, Reason, Side } from '../change-types.ts';
 import type { ApplicationPair } from '../touched/touched-types.ts';
 import { verdictOn } from '../watch/reported.ts';
-import { shortened, titleOf, titlesOf } from '../watch/words.ts';
 import type { Sides } from './needs.ts';
 
 /** These show only in a new cluster. */
@@ -49,12 +47,12 @@ export function restsOnMadeUpValue({ fails, place, reason }: ChangeEffect, next:
   return fails && reason !== 'immutable-field' && place?.side === 'next' && filledLinesOf(next).has(`${place.file}:${place.line}`);
 }
 
-/** `observed`: the effects of the run, of which the `explained` rejections give way to the checker's sentence, line and repair. */
+/** `observed`: the effects of the run, whose rejections have the checker's sentence and line already. */
 export function fileEffects(
   sides: Sides,
   observed: readonly ChangeEffect[],
   pairs: readonly ApplicationPair[],
-): Pick<EnvironmentReport, 'effects' | 'shared'> & { readonly explained: ReadonlySet<ChangeEffect> } {
+): Pick<EnvironmentReport, 'effects' | 'shared'> {
   const partsOf = (isChanged: boolean): readonly Part[] =>
     pairs.flatMap((pair) => (pair.isChanged === isChanged ? [pair.before, pair.after].flatMap((each) => each?.parts ?? []) : []));
   // Only another definition can bring a new error to an unchanged application.
@@ -63,15 +61,16 @@ export function fileEffects(
     .some(({ kind }) => kind === 'CustomResourceDefinition');
   const unchanged = new Set(definesKinds ? [] : partsOf(false));
   const old = new Map(causesIn(sides.previous, unchanged));
-  const withRepeats = causesIn(sides.next, unchanged, new Set(old.keys()));
-  const next = new Map(withRepeats);
+  const next = new Map(causesIn(sides.next, unchanged, new Set(old.keys())));
   const hide = hidingValuesOf([...sides.previous.release.objects, ...sides.next.release.objects]);
   const effectOf = (found: FileCause, side: Side): ChangeEffect => {
     const { type, name, text, advice, places, objects } = reportedCause(found);
     const [[line], [object, ...others]] = [places, objects];
     const isHarm = side === 'next' && type === 'mistake' && (found.isFatal || name !== 'invalid');
     const kind = side === 'previous' ? 'repaired' : isHarm ? 'fails-now' : 'may-fail';
-    const words = shortened(hide(text));
+    const words = hide(text)
+      .replaceAll(/\s+/g, ' ')
+      .replace(/[^.?…]$/, '$&.');
     const isWanted = side === 'next' && [kind, name].some((each) => isIgnored(each, object?.name, sides.next.request.ignored));
     return {
       kind,
@@ -85,39 +84,19 @@ export function fileEffects(
       ...verdictOn({ kind, object }, isHarm, isWanted),
     };
   };
-  const explained = new Set<ChangeEffect>();
-  const added = [...next, ...withRepeats].flatMap(([key, each], index): readonly ChangeEffect[] => {
-    if (old.has(key)) return [];
-    const [effect, rejection] = [effectOf(each, 'next'), rejectionFor(each, observed, sides.next)];
-    // The same error in a further object only explains that object's rejection.
-    if (index >= next.size && (rejection?.object === undefined || explained.has(rejection))) return [];
-    if (rejection?.object === undefined) return [effect];
-    explained.add(rejection);
-    const skipped = rejection.others.length === 0 ? '' : ` That also holds back ${titlesOf(rejection.others)}.`;
-    const text = `${titleOf(rejection.object)} is rejected. ${effect.text}${skipped}`;
-    return [{ ...rejection, text, advice: effect.advice, place: effect.place }];
-  });
+  const rejected = observed.flatMap(({ kind, reason, place }) =>
+    kind === 'rejected' && reason !== 'immutable-field' ? (place ?? []) : [],
+  );
+  const isShown = ({ isFatal, places: [own] }: FileCause): boolean =>
+    !isFatal && rejected.some(({ file, line }) => file === own?.file && line === own.line);
+  const added = [...next].flatMap(([key, each]) => (old.has(key) || isShown(each) ? [] : effectOf(each, 'next')));
   // An error that stops the rendering hides all others.
   const isWhole = [...next.values()].every(({ isFatal }) => !isFatal);
   const isOwn = ({ isFatal, name }: FileCause): boolean => isFatal || (name !== 'invalid' && name !== 'doubtful');
   const gone = [...old].flatMap(([key, each]) => (isWhole && !next.has(key) && isOwn(each) ? effectOf(each, 'previous') : []));
   const late = lateNamespaces(sides).map((found) => effectOf({ ...found, isFatal: false }, 'next'));
   const kept = [...next].flatMap(([key, each]) => (old.has(key) && isOwn(each) && each.type === 'mistake' ? each.places.slice(0, 1) : []));
-  return { effects: [...added, ...late, ...gone], shared: kept.map(({ file, line }) => `${file}:${line} has an error`), explained };
-}
-
-/** That of the object which has the error's line. An error in values or in a patch lies in no object. */
-function rejectionFor(
-  { name, isFatal, places: [place] }: FileCause,
-  observed: readonly ChangeEffect[],
-  next: Written,
-): ChangeEffect | undefined {
-  if (isFatal || name !== 'invalid' || place === undefined) return undefined;
-  const rejections = observed.filter(({ kind, reason }) => kind === 'rejected' && reason !== 'immutable-field');
-  const startOf = (object: KubeObject): number =>
-    linesOfField(next, object, ['apiVersion']).find(({ file }) => file === place.file)?.line ?? Infinity;
-  const [holder] = next.release.objects.filter((each) => startOf(each) <= place.line).toSorted((a, b) => startOf(b) - startOf(a));
-  return rejections.find(({ object }) => object && (holder === undefined || next.release.isManifestOf(holder, object)));
+  return { effects: [...added, ...late, ...gone], shared: kept.map(({ file, line }) => `${file}:${line} has an error`) };
 }
 
 /** The order of the files matters for a Namespace that the previous version neither has nor uses. */

@@ -6,7 +6,7 @@ import type { Cluster } from '../../../cluster/cluster-types.ts';
 import type { ObjectName } from '../../../manifests/application/model-types.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
 import type { Step } from '../../../manifests/project/delivery/step-types.ts';
-import type { Project } from '../../../manifests/project/project-types.ts';
+import type { FilePlace, Project } from '../../../manifests/project/project-types.ts';
 import type { EffectKind, Reason, Side } from '../change-types.ts';
 import type { ObjectChange } from './object-changes.ts';
 import type { Snapshot, Version } from './snapshot.ts';
@@ -47,6 +47,8 @@ export interface Finding {
   readonly isUndecided?: boolean;
   /** Default: the first field of the object. */
   readonly at?: { readonly object: ObjectName; readonly path: Path } | undefined;
+  /** A line of the new version, in place of that of `at`. */
+  readonly place?: FilePlace | undefined;
   /** The file, chart or overlay, if no object has a line. */
   readonly part?: string;
   /** Default: that of the object's step. */

@@ -74,6 +74,7 @@ function spotOf({ at, object, fields = [] }: Finding, { changes }: Observed): Fi
 }
 
 function placeOf(finding: Finding, observed: Observed, { showPath }: Reader): ChangeEffect['place'] {
+  if (finding.place !== undefined) return { file: showPath(finding.place.path, 'next'), line: finding.place.line, side: 'next' };
   const spot = spotOf(finding, observed);
   for (const side of ['next', 'previous'] as const) {
     const { release } = observed[side];

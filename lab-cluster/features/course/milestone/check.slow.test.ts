@@ -88,3 +88,16 @@ test('counts an Ingress as a way in, and names edited source that no image has',
   expect(requirements[0]?.text).toBe('Ingress door leads clients outside the cluster to Deployment site.');
   expect(assumptions).toContain("Images are built from the course's files, without your changes to Dockerfile.");
 });
+
+test.each([
+  ['an unknown field', 'parentRefs:', 'parentRef:', 'unknown field'],
+  ['a misspelt kind', 'kind: HTTPRoute', 'kind: HttpRoute', 'no matches for kind'],
+])("an HTTPRoute with %s fails this milestone's first requirement, which points to the line", (_, from, to, original) => {
+  const solved = cafeFiles({ milestone: 6, edits: [] });
+  const [file = '', text = ''] = Object.entries(solved).find(([, each]) => each.includes('kind: HTTPRoute')) ?? [];
+  const line = text.split('\n').findIndex((each) => each.includes(from)) + 1;
+  const { requirements } = checkMilestone(cafeMilestone(6), { ...solved, [file]: text.replace(from, to) });
+  expect(requirements.filter(({ status }) => status !== 'untried')).toMatchObject([
+    { milestone: 6, goal: 0, status: 'failed', place: { file, line }, text: expect.stringContaining(original) },
+  ]);
+});

@@ -26,6 +26,8 @@ export interface RequirementResult {
   /** Sentences about a failure, as plain text. Otherwise empty. */
   readonly text: string;
   readonly moment?: Moment | undefined;
+  /** The line that made the cluster refuse a file. `file` is a path in the learner's folder. */
+  readonly place?: { readonly file: string; readonly line: number } | undefined;
 }
 
 /** Replay the timeline to `timeUs`. The request is the user's order that began at `startUs`. */

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
+import type { FilePlace } from '../rehearsal-types.ts';
 import type { Run } from '../run/run.ts';
 import type { Loss, Symptom } from '../run/symptom.ts';
 import type { CauseName } from '../../../manifests/application/mistake-names.ts';
@@ -25,6 +26,8 @@ export interface Explanation {
   /** Default: the object of the symptom. */
   readonly object?: KubeObject | undefined;
   readonly field?: Path | undefined;
+  /** Default: that of the field. */
+  readonly place?: FilePlace | undefined;
   readonly advice?: Derived<Advice> | undefined;
   /** The editor's warning about the same field. */
   readonly mistake?: Mistake;

@@ -1,6 +1,9 @@
 // The API server or helm rejects a manifest, for example because an upgrade changes an immutable field.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { definitionsIn, explainRefusal, type RefusedFile, refusalText } from '../../../manifests/project/refused-file.ts';
 import { itemsAt } from '../../../manifests/project/release.ts';
+import { hidingValuesOf } from '../../../explain/judge/hidden-secrets.ts';
 import { missingKind } from '../run/custom-kinds.ts';
 import type { Run } from '../run/run.ts';
 import { broken } from './broken.ts';
@@ -15,7 +18,9 @@ const words = defineWording({
   hookFails: ({ cause }: { cause: Derived<string> | undefined }) => ({
     because: `the installation fails, since this hook does not succeed: ${cause === undefined ? 'it does not end in time' : wordsOf(cause)}`,
   }),
-  rejected: ({ message }: { message: string }) => ({ because: `it is rejected: ${message}` }),
+  rejected: ({ refused, secrets }: { refused: RefusedFile; secrets: readonly KubeObject[] }) => ({
+    because: `it is rejected: ${hidingValuesOf(secrets)(refusalText(refused))}`,
+  }),
   definedKind: ({ name, isServed }: { name: string; isServed: boolean }) => {
     const title = `CustomResourceDefinition ${name}`;
     return { advice: safe(isServed ? `Install ${title} first. In a chart, it belongs in crds/` : `Use a version that ${title} serves`) };
@@ -32,7 +37,11 @@ export const rejected = defineCause({
       return { ...found, ...words.hookFails({ cause: found?.because }) };
     }
     if (symptom.type !== 'rejected') return undefined;
-    return { field: symptom.field, ...words.rejected({ message: symptom.message }), ...adviceOnKind(run, symptom.message) };
+    const { object, manifest = object, field, message } = symptom;
+    const { release } = run.setup;
+    const refused = explainRefusal({ manifest, field, message }, release, definitionsIn(release, run.store.release));
+    const secrets = object?.kind === 'Secret' ? [object] : [];
+    return { field, place: refused.place, ...words.rejected({ refused, secrets }), ...adviceOnKind(run, message) };
   },
 });
 

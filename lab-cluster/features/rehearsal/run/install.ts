@@ -68,12 +68,11 @@ function optionsFor(run: Run, release: Release): Required<Pick<DeliverOptions, '
 }
 
 function reportFailure(run: Run, step: Step): void {
-  const { manifest, path } = step;
+  const { manifest } = step;
   if (step.type === 'rejected') {
     const object = isNamed(manifest) ? manifest : undefined;
-    const place = object !== undefined || manifest === undefined ? undefined : run.setup.release.placeOfUnnamed(path, manifest);
     const message = object?.kind === 'Secret' ? hidingValuesOf([object])(step.message) : step.message;
-    run.report({ type: 'rejected', object, field: step.field, message, place });
+    run.report({ type: 'rejected', object, field: step.field, message, manifest });
   } else if (step.type === 'hook' && (step.result === 'failed' || step.result === 'timed out')) {
     run.report({ type: 'stuck', object: step.after, isHook: true });
     run.failed.add(run.keyOf(step.after));

@@ -19,7 +19,7 @@ import { wordsOf } from '../../../manifests/application/wording.ts';
 import { hidingSecrets } from '../../../explain/judge/hidden-secrets.ts';
 
 export interface Observation extends Omit<Remark, 'scenarios' | 'place'> {
-  /** Only for a manifest without a name, and a part that is left out. Other places follow from the object and the field. */
+  /** Only for a rejected manifest, and a part that is left out. Other places follow from the object and the field. */
   readonly place: Remark['place'];
   /** Equal for the same cause in the same object, in all runs. */
   readonly key: string;
@@ -102,7 +102,7 @@ export class Observations {
     const [{ name: cause, verdict, canBeIgnored = verdict === 'finding' }, explanation] = explain(symptom, run);
     const { object = symptom.object, field = [], facts = [], isOpenEnded = false } = explanation;
     const detail = symptom.type === 'rejected' && object === undefined ? symptom.message : isOpenEnded;
-    const place = 'place' in symptom ? symptom.place : undefined;
+    const place = 'place' in symptom ? symptom.place : explanation.place;
     const key = [cause, object?.kind, object ? run.keyOf(object) : `${place?.path}:${place?.line}`, ...field, ...facts, detail].join(' ');
     const known = this.#entries.get(key);
     if (known !== undefined) return known;

@@ -16,13 +16,13 @@ export type Symptom =
   | Loss
   /** A workload does not get all its pods ready, or another object is broken. `isHook`: helm has waited for it in vain. */
   | { readonly type: 'stuck'; readonly object: KubeObject; readonly isHook?: true }
-  /** `place` is for a manifest without a name. */
+  /** `manifest` is for one without a name. */
   | {
       readonly type: 'rejected';
       readonly object: KubeObject | undefined;
       readonly field: Path;
       readonly message: string;
-      readonly place?: FilePlace | undefined;
+      readonly manifest?: unknown;
     }
   /** The Namespace comes after `first`, an object in it. */
   | { readonly type: 'late-namespace'; readonly object: KubeObject; readonly first: KubeObject }

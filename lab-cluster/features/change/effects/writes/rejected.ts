@@ -6,6 +6,7 @@ import { NO_ADVICE, safe } from '../../../../base/text/repair-harm.ts';
 import { hasPlaceholder } from '../../../../manifests/application/placeholders.ts';
 import { isSops } from '../../../../manifests/application/sops.ts';
 import type { Step } from '../../../../manifests/project/delivery/step-types.ts';
+import { explainRefusal, refusalText } from '../../../../manifests/project/refused-file.ts';
 import { changedFields, fieldsBelow } from '../../../forecast/changed-fields.ts';
 import { nameKey } from '../../../try/trial.ts';
 import { mistakesIn } from '../../watch/comparison.ts';
@@ -50,8 +51,8 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
   const { message, field, by } = step;
   const object = manifestOf(step);
   const finding = { kind: 'rejected', object, fails: true } as const;
-  const quoted = shortened(observed.hide(withoutDumps(message)));
-  if (object === undefined) return { ...finding, reason: 'refused-by-tool', text: `${toolOf(step)} fails: ${quoted}` };
+  if (object === undefined)
+    return { ...finding, reason: 'refused-by-tool', text: `${toolOf(step)} fails: ${shortened(observed.hide(message))}` };
   const title = titleOf(object);
   if (message.includes('conversion webhook') || isSops(object) || hasPlaceholder(String(object.metadata.namespace)))
     return { kind: 'not-judged', reason: 'outside-simulation', object, text: `${title} could not be applied in the simulation.` };
@@ -70,13 +71,17 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
     return { ...finding, reason: lost.name, fields: [lost.path], text: `${title} is rejected: ${lost.because}.`, advice: lost.repair };
   // A message about a Secret can quote a value of any length, or a part of one.
   const fault = step.causes?.[0]?.message.startsWith('Required value') ? 'is required' : 'is not valid';
-  const because = object.kind === 'Secret' ? `${fieldsText(object, fields) || 'its content'} ${fault}.` : quoted;
+  const shown = object.kind === 'Secret' ? `${fieldsText(object, fields) || 'its content'} ${fault}.` : observed.hide(message);
+  const refused = explainRefusal({ manifest: object, field, message: shown }, observed.next.release, observed.projects.next.definitions);
+  const [problem] = refused.problems;
+  const because = observed.hide(refusalText(refused)).replace(/[^.?…]$/, '$&.');
   const { previous, before } = observed.changes.get(idOf(object)) ?? {};
   if (previous !== undefined && before === undefined && namesakeIn(observed.previous, previous) === undefined)
     return {
       ...finding,
       reason: 'still-invalid',
       fields,
+      place: problem,
       text: `${title} was not valid before, and is still rejected: ${because}`,
       fails: false,
       isUndecided: true,
@@ -85,12 +90,13 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
     ...finding,
     reason: by === 'tool' && field.length === 0 ? 'refused-by-tool' : 'invalid',
     fields,
+    place: problem,
     text: `${title} is rejected: ${because}`,
     advice: isLeftOver(step)
       ? safe(`The existing object still has ${fieldsText(object, fields)}. Make this change once with kubectl patch, and remove that field`)
       : by === 'tool' && field.length === 0
         ? NO_ADVICE
-        : safe('Correct the manifest'),
+        : safe(observed.hide(problem?.quickFix ?? 'Correct the manifest')),
   };
 }
 
@@ -156,11 +162,4 @@ function fixedFields(object: KubeObject, { field, before }: Rejected, { previous
   return (
     [fieldsBelow(written, ...field), alike, fieldsBelow(fixed, ...field), written, dropped].find(({ length }) => length > 0) ?? [field]
   );
-}
-
-function withoutDumps(message: string): string {
-  return message
-    .replace(/^.*?"[^"]*" is (?:invalid|forbidden): /, '')
-    .replace(/patch: Invalid value: ".*[\]}]": /, '')
-    .replaceAll(/Invalid value: [\w.[\]&]*\{.*?\}\]?: /g, '');
 }

@@ -59,8 +59,9 @@ function* play(lesson: Lesson, files: LessonFolder, stated: readonly Stated[], s
   yield { done: 0, total, text: 'Applying the files' };
   atStart ??= attempt(() => install(run));
   const reserved = reservedBy(run);
-  // A failed start counts against the first requirement.
-  const outcomes = new Map<Stated | undefined, Unmet | undefined>(atStart && [[stated[0], atStart]]);
+  // A failed start counts against this milestone's first requirement. No earlier one was tried, so none is to blame.
+  const first = stated.find(({ goal }) => goal !== undefined);
+  const outcomes = new Map<Stated | undefined, Unmet | undefined>(atStart && [[first, atStart]]);
   const phases: Figures['phases'][number][] = [];
   let isWorking = true;
   for (const requirement of atStart === undefined ? inRunningOrder(stated) : []) {
@@ -81,7 +82,8 @@ function* play(lesson: Lesson, files: LessonFolder, stated: readonly Stated[], s
   const requirements = stated.map((requirement): RequirementResult => {
     const { title, goal, milestone } = requirement;
     const unmet = outcomes.get(requirement);
-    if (unmet !== undefined) return { title, goal, milestone, status: 'failed', text: unmet.message, moment: unmet.moment };
+    if (unmet !== undefined)
+      return { title, goal, milestone, status: 'failed', text: unmet.message, moment: unmet.moment, place: unmet.place };
     return { title, goal, milestone, status: outcomes.has(requirement) ? 'met' : 'untried', text: '' };
   });
   const hasMoment = requirements.some(({ moment }) => moment !== undefined);

@@ -6,8 +6,8 @@ import { invariant } from '../../../../base/sim/invariant.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { bootToIdle } from '../../../../cluster/boot-to-idle.ts';
 import { probeWaits } from '../../../../cluster/observe/probe-watch.ts';
+import type { AuditEvent } from '../../../../components/apiserver/audit/audit-record.ts';
 import { probeFieldIn, reports } from '../../../../explain/judge/kubernetes-messages.ts';
-import { shortKustomizeError } from '../../../../manifests/sources/kustomize-advice.ts';
 import { type ScriptResult, ScriptRunner } from '../../../computer/script-runner.ts';
 import { inspect } from '../../../rehearsal/run/inspect.ts';
 import { selects } from '../../../rehearsal/run/traffic.ts';
@@ -16,6 +16,7 @@ import type { StepOf } from '../requirement.ts';
 import { visit } from './customers.ts';
 import { containerOf, type MilestoneRun, named } from './milestone-run.ts';
 import { hasClosedEndpoint, waitUntilServing } from './ports.ts';
+import { refusedFileIn } from './refused-files.ts';
 import { attempt, Unmet } from './unmet.ts';
 
 const SCRIPT_LIMIT_MS = 300_000;
@@ -79,16 +80,28 @@ export function script(run: MilestoneRun, { script: text, tiers, failed }: StepO
 function runOnFiles(run: MilestoneRun, text: string, describe: (error: string) => string): void {
   const { cluster, store, applied } = run;
   const written: string[] = [];
-  const endAudit = cluster.onAudit(({ sourceIPs: [source], verb, objectRef }) => {
+  const refused: AuditEvent[] = [];
+  const endAudit = cluster.onAudit((event) => {
+    const {
+      sourceIPs: [source],
+      verb,
+      objectRef,
+      responseStatus,
+    } = event;
     if (objectRef === undefined || source !== cluster.parts.machines.laptop.address || !['create', 'patch', 'update'].includes(verb))
       return;
+    if (responseStatus?.status === 'Failure') refused.push(event);
     const { resource, apiGroup, namespace, name } = objectRef;
     // The collection of a custom kind has its group in its name.
     for (const collection of [resource, `${resource}.${apiGroup}`]) written.push([collection, namespace || [], name].flat().join('/'));
   });
   const result = runScript(run, text, run.files);
   endAudit();
-  if (result.exitCode !== 0) throw new Unmet(describe(errorOf(result)), { endsCheck: written.length > 0 });
+  if (result.exitCode !== 0) {
+    const error = errorOf(result);
+    const file = refusedFileIn(run, { text, error, refused });
+    throw new Unmet(describe(file?.text ?? error), { place: file?.place, endsCheck: written.length > 0 });
+  }
   if (written.length === 0) return;
   for (const key of written) if (store.objectAt(key) !== undefined) applied.add(key);
   waitUntilServing(run);
@@ -129,6 +142,6 @@ function runScript(run: MilestoneRun, text: string, files: LessonFolder): Script
 function errorOf({ stderr, exitCode }: ScriptResult): string {
   const lines = new Set(stderr.replaceAll('\nensure CRDs are installed first', UNKNOWN_KIND).trim().split('\n'));
   const joined = [...lines].map((line) => line.replace(/^error: /, '').trim()).join(' ');
-  const text = joined === NO_OBJECTS ? `${NO_OBJECTS}. The manifests are still empty.` : shortKustomizeError(joined);
+  const text = joined === NO_OBJECTS ? `${NO_OBJECTS}. The manifests are still empty.` : joined;
   return text.length > MAX_ERROR_LENGTH ? `${text.slice(0, MAX_ERROR_LENGTH)}…` : text || `a script ended with exit code ${exitCode}`;
 }

@@ -1,14 +1,20 @@
 // Ends a requirement that the files do not meet, from any depth of its steps and waits.
-import type { Moment } from '../result-types.ts';
+import type { Moment, RequirementResult } from '../result-types.ts';
+
+interface Details extends Pick<RequirementResult, 'moment' | 'place'> {
+  readonly endsCheck?: boolean;
+}
 
 export class Unmet extends Error {
   readonly moment: Moment | undefined;
+  readonly place: RequirementResult['place'];
   /** The application does not work, so further requests and disturbances would only repeat this. */
   readonly endsCheck: boolean;
 
-  constructor(text: string, { moment, endsCheck = false }: { readonly moment?: Moment | undefined; readonly endsCheck?: boolean } = {}) {
+  constructor(text: string, { moment, place, endsCheck = false }: Details = {}) {
     super(text);
     this.moment = moment;
+    this.place = place;
     this.endsCheck = endsCheck;
   }
 }
