@@ -9,6 +9,7 @@ import { createAccessNotices } from './lab/access-notices.ts';
 import { textOf } from './lab/errors.ts';
 import { KubectlServer } from './lab/kubectl-server.ts';
 import type { Course } from './lessons/course.ts';
+import { moveStoredProjects } from './lessons/milestones/project-place.ts';
 import { showWarning } from './notifications.ts';
 import { Forwards } from './pods/forwards.ts';
 import type { DesktopApp } from './ports/desktop-app.ts';
@@ -62,6 +63,7 @@ function start(context: vscode.ExtensionContext): Exports {
     lab.isWindowClosing = true;
     return lab.stop();
   };
+  moveStoredProjects(extension).catch((error: unknown) => app.log(`Your projects were not moved: ${textOf(error)}`));
   welcome(app).catch((error: unknown) => app.log(`The sample did not open: ${textOf(error)}`));
   return { app };
 }

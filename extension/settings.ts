@@ -90,6 +90,14 @@ export const settings = {
     scope: 'application',
     description: 'The URL where you or your school host the web app. Shared links then open there, in a browser.',
   },
+  'kubelab.projectsFolder': {
+    type: 'string',
+    default: '~/Kubelab',
+    // A folder's settings must not choose where Kubelab writes.
+    scope: 'machine',
+    description:
+      'The folder for your course projects, such as the café. To keep your work when you change this, move the whole folder too.',
+  },
   'kubelab.downloads.allowedHosts': {
     type: 'array',
     default: [] as readonly string[],

@@ -4,7 +4,7 @@
 // and breakpoints (keep), Home (home), three tasks of a mock exam (exam), and a desktop's default settings (restricted).
 // The part app opens the page of an Ingress rule. The part objects uses the tree, its menus and the table of events.
 // --only journey --looks all saves each of its steps at two sizes in two themes. --looks 1920-light,1366-dark chooses some.
-// The part project takes a milestone of the café.
+// The part project takes a milestone of the café. The part reinstall passes one, uninstalls the extension, installs it again, and goes on.
 // The part life uses one profile for a whole course, with reloads and restarts at places that KUBELAB_SEED draws.
 // --only NAME,NAME runs just those parts.
 // --packaged tests the .vsix that exists, without a new build. --only-dark leaves out the screenshots in the other themes.
@@ -92,6 +92,7 @@ const usualParts = {
   app: drive('open-app', 'openApp', { wish: { hasPorts: true } }),
   objects: drive('object-actions', 'objectActions'),
   life: liveLong,
+  reinstall,
   web: runOnTheWeb,
   restricted: drive('restricted', 'untrustedFolder', {
     wish: { asksForTrust: !isOldestVscode },
@@ -180,6 +181,17 @@ async function liveLong() {
   const { liveInVscode } = await import(pathToFileURL(await bundleForNode('extension/test/life/vscode-profile.ts')).href);
   const name = 'a long life in one profile loses nothing in its reloads and restarts';
   await withLastingVscode(path.join(screenshots, failedShot), liveInVscode).then(
+    () => report.pass(name),
+    (error) => report.fail(name, `${error.stack}\nsee out/screenshots/${failedShot}`),
+  );
+}
+
+async function reinstall() {
+  const { outlastUninstall } = await import(pathToFileURL(await bundleForNode('extension/test/life/reinstall.ts')).href);
+  const name = 'after an uninstall, a restart and a new installation, the café goes on with the same files';
+  await mkdir(screenshots, { recursive: true });
+  const shoot = (page) => themes !== 'none' && shootWindow(page, path.join(screenshots, 'reinstalled.png'));
+  await withLastingVscode(path.join(screenshots, failedShot), (vscode) => outlastUninstall(vscode, shoot)).then(
     () => report.pass(name),
     (error) => report.fail(name, `${error.stack}\nsee out/screenshots/${failedShot}`),
   );

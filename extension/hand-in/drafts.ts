@@ -4,6 +4,7 @@ import { type HandIn, seenText } from '../../lab-cluster/features/hand-in/hand-i
 import { countedAttempt } from '../../lab-cluster/features/hand-in/lesson-marks.ts';
 import { totalOf } from '../../lab-cluster/features/hand-in/marks/points.ts';
 import { readWork } from '../../lab-cluster/features/hand-in/read-work.ts';
+import type { Note } from '../../lab-cluster/features/hand-in/work.ts';
 import { type Lesson, pointsOf, scoreOf, type Sitting } from '../../lab-cluster/index.ts';
 import type { HandInSummary } from '../../webview/home/teach/protocol.ts';
 import { counted } from '../../webview/lesson/protocol.ts';
@@ -32,7 +33,7 @@ export function lessonDraft(step: string, lesson: Lesson, works: readonly KeptWo
   const sentence = `${score.points} of ${counted(score.maxPoints, unitOf(step, tasks) === 'Goals' ? 'goal' : 'point')}.`;
   const parts = used.map(({ text }) => ({ work: readWork(text) }));
   return {
-    summary: { title: lesson.title, goals, score: sentence, warning },
+    summary: { title: lesson.title, goals, score: sentence, warning, files: heldFiles({ files, parts }) },
     content: { step, seed: 1, hints, seen: tasks.map(({ marks }) => seenText(marks)), score, solutions, files, parts },
   };
 }
@@ -51,14 +52,27 @@ export function sittingDraft({ exam, seed, tasks }: Sitting, works: Readonly<Rec
   if (exam === undefined) {
     const { points, maxPoints } = score;
     const goals = first.goals.map(({ title }, index) => ({ title, state: stateOf(first.results?.[index]) }));
-    return { content, summary: { title: first.title, goals, score: `${points} of ${counted(maxPoints, 'point')}, at your last check.` } };
+    return {
+      content,
+      summary: { title: first.title, goals, score: `${points} of ${counted(maxPoints, 'point')}, at your last check.`, files: [] },
+    };
   }
   const goals = tasks.map(({ title, isSeen, results }) => {
     return { title, state: stateOf(isSeen ? { isMet: results?.every(({ isMet }) => isMet) === true } : undefined) };
   });
   const warning =
     lost.length === 0 ? undefined : `Your work on task ${lost.join(' and task ')} was not recorded, so your teacher cannot verify it.`;
-  return { content, summary: { title: `${exam} mock exam`, goals, score: `${score.points} %.`, warning } };
+  return { content, summary: { title: `${exam} mock exam`, goals, score: `${score.points} %.`, warning, files: [] } };
+}
+
+/** A replay needs the files of each start, check and answer. So a hand-in can hold hidden files, and files that are gone by now. */
+function heldFiles({ files, parts }: Pick<HandIn, 'files' | 'parts'>): readonly string[] {
+  const runs = parts.flatMap(({ work }) => work?.runs ?? []);
+  const records = runs.flatMap(({ begin, entries }) => [begin, ...entries.map(([, , what]) => what as Note)]);
+  const paths = records.flatMap((each) =>
+    each.type === 'start' || each.type === 'check' || each.type === 'choice' ? Object.keys(each.files ?? {}) : [],
+  );
+  return [...new Set([...Object.keys(files), ...paths])].sort();
 }
 
 function stateOf(goal: { readonly isMet: boolean } | undefined): HandInSummary['goals'][number]['state'] {

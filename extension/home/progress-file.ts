@@ -1,23 +1,28 @@
-// The file that carries progress, attempts and the chosen path to another computer. Earlier releases read the progress in it.
+// The file that carries progress, attempts, projects and the chosen path to another computer. Earlier releases read the progress in it.
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { Attempt } from '../../lab-cluster/features/paths/course-types.ts';
 import { attemptProblem } from '../../lab-cluster/features/paths/saved-attempt.ts';
+import { type ExportedProject, projectData, readProject } from '../lessons/milestones/exported-project.ts';
 import { parsedJson, progressData, type Records, readProgress } from '../lessons/saved-progress.ts';
 import { type AttemptDetails, type DetailedAttempt, isDetails } from './attempt-store.ts';
+
+const MAX_PROJECTS = 100;
 
 export interface ProgressFile {
   readonly records: Records;
   readonly path: string | undefined;
   readonly attempts: readonly DetailedAttempt[];
+  readonly projects: readonly ExportedProject[];
 }
 
-export function progressFileText({ records, path, attempts }: ProgressFile): string {
+export function progressFileText({ records, path, attempts, projects }: ProgressFile): string {
   const listed = attempts.map(({ attempt, details }) => ({ ...attempt, details }));
-  return `${JSON.stringify({ ...progressData(records), path, attempts: listed }, undefined, 2)}\n`;
+  const carried = projects.length > 0 && { projects: projects.map(projectData) };
+  return `${JSON.stringify({ ...progressData(records), path, attempts: listed, ...carried }, undefined, 2)}\n`;
 }
 
-/** Returns the content, or what is wrong with it. */
-export function readProgressFile(text: string): ProgressFile | string {
+/** Returns the content, or what is wrong with it. `platform` decides which file names a project may have. */
+export function readProgressFile(text: string, platform = 'linux'): ProgressFile | string {
   const data = parsedJson(text);
   const records = readProgress(data);
   if (typeof records === 'string') return records;
@@ -32,5 +37,17 @@ export function readProgressFile(text: string): ProgressFile | string {
     if (details !== undefined && !isDetails(details)) return `attempts[${index}].details is damaged`;
     attempts.push({ attempt, details });
   }
-  return { records, path, attempts };
+  const projects = readProjects(valueAt(data, ['projects']) ?? [], platform);
+  return typeof projects === 'string' ? projects : { records, path, attempts, projects };
+}
+
+function readProjects(listed: unknown, platform: string): readonly ExportedProject[] | string {
+  if (!Array.isArray(listed) || listed.length > MAX_PROJECTS) return `"projects" must be a list of at most ${MAX_PROJECTS}`;
+  const projects: ExportedProject[] = [];
+  for (const [index, each] of listed.entries()) {
+    const project = readProject(each, platform);
+    if (typeof project === 'string') return `projects[${index}]${project}`;
+    projects.push(project);
+  }
+  return projects;
 }

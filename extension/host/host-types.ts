@@ -23,6 +23,8 @@ export interface Host {
   /** Undefined unless the folder is on a disk that the extension reaches directly. */
   diskFolder(uri: vscode.Uri): Disk | undefined;
   keptFolder(path: string): KeptFolder;
+  /** Finds or creates the learner's own folder for a project, below `root`. A browser has no disk for it. */
+  readonly ownProject?: (root: string, project: StoredProject) => Promise<OwnProject>;
   /** `folder`: as in the worker's method `keep`. */
   hasSavedCluster(folder: string): Promise<boolean>;
   /** `file`: the worker's bundle for Node. A browser starts its counterpart. */
@@ -90,6 +92,21 @@ export interface KeptFolder {
   /** A window that closes meanwhile leaves the earlier version of the file. */
   write(name: string, text: string): Promise<void>;
   remove(name: string): Promise<void>;
+}
+
+export interface StoredProject {
+  readonly key: string;
+  readonly name: string;
+  /** The folder in the extension's storage where release 0.27.0 kept the project's folder and its notes. It may be missing. */
+  readonly stored: string;
+}
+
+export interface OwnProject {
+  readonly folder: string;
+  /** The folder for the notes and the safety copies. */
+  readonly notes: string;
+  /** Where this call has put the files from the extension's storage. */
+  readonly movedTo?: string;
 }
 
 export interface WorkerOptions {

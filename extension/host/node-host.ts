@@ -12,6 +12,7 @@ import { DirectoryHeld, holdDirectory } from '../../lab-cluster/host/node/disk/d
 import { loadNodeDownloads } from '../../lab-cluster/host/node/downloads/load-node-downloads.ts';
 import { DiskFolder } from './disk-folder.ts';
 import type { Files, Host, KeptFolder } from './host-types.ts';
+import { ownProject } from './own-projects.node.ts';
 import { bugInCrash } from '../../lab-cluster/base/text/internal-error.ts';
 
 /** A cluster creates many short-lived objects. With a larger young generation, garbage collection takes a tenth less time. */
@@ -52,6 +53,7 @@ export const host: Host = {
   folder: (root) => new DiskFolder(root),
   diskFolder: (uri) => (uri.scheme === 'file' ? new DiskFolder(uri.fsPath) : undefined),
   keptFolder,
+  ownProject,
   hasSavedCluster: (folder) => files.exists(path.join(folder, 'state.jsonl')),
   startWorker(file, { name, data, onMessage, onEnd }) {
     const worker = new Worker(file, { name, resourceLimits, workerData: data });

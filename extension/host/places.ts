@@ -23,7 +23,7 @@ export function sharedStorage(extension: vscode.ExtensionContext & { readonly sh
   return host.pathOf(extension.sharedStorageUri ?? extension.globalStorageUri);
 }
 
-/** A project outlasts a tab of the page, so it is shared. The languages of a lesson's files depend on the extension's name in the path. */
+/** Where a browser keeps projects. The page's tabs share it. The languages of a lesson's files depend on the extension's name in the path. */
 export function projectStorage(extension: vscode.ExtensionContext): string {
   const shared = sharedStorage(extension);
   return shared === globalStorage(extension) ? shared : host.path.join(shared, EXTENSION_ID);

@@ -8,7 +8,7 @@ import type { CatalogEntry, LoadedLesson } from './catalog.ts';
 import { LearnerFiles } from './learner-files.ts';
 import type { Layout, LessonPanel } from './lesson-layout.ts';
 import type { NotedLesson } from './noted-lesson.ts';
-import { reloadFiles, saveFiles } from './open-files.ts';
+import { reloadFiles, saveCourseFiles } from './open-files.ts';
 import type { SessionParts } from './running-lesson.ts';
 import type { CourseServices } from './services.ts';
 import { ProjectFolder } from './milestones/project-folder.ts';
@@ -48,7 +48,7 @@ export async function beginLesson(
   const started = lab
     .startLesson({ folder, task, options, ...(own && { files: own }) }, keep)
     .then(async ({ files: changed, isContinued: isKept = false, edition }) => {
-      await saveFiles(globalStorage(extension));
+      await saveCourseFiles(extension);
       await project?.write(changed);
       const names = isKept || project ? [] : await files.replace({ ...lesson.files, ...changed });
       await reloadFiles(files.folder);

@@ -2,7 +2,7 @@
 import { vscode } from '../vscode.ts';
 import { stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
 import { host } from '#host';
-import { globalStorage, shippedPath } from '../host/places.ts';
+import { shippedPath } from '../host/places.ts';
 import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
 import { chosenPath, whereToContinue } from '../../lab-cluster/features/paths/path-state.ts';
 import { hashOf } from '../../webview/home/routes.ts';
@@ -38,7 +38,7 @@ import { stripOf } from './lesson-strip.ts';
 import { LessonWorker } from './lesson-worker.ts';
 import { LessonsTree } from './lessons-tree.ts';
 import { lessonAmong, type NotedLesson } from './noted-lesson.ts';
-import { saveFiles } from './open-files.ts';
+import { saveCourseFiles } from './open-files.ts';
 import { openReport } from './open-report.ts';
 import { PagePanel } from './page-panel.ts';
 import { ProgressStore } from './progress-store.ts';
@@ -463,7 +463,7 @@ export class Course implements vscode.Disposable {
     if (this.#panel.isOpen || this.#isStarting || this.#running?.isOver === false || this.exams.running !== undefined) return;
     // The end of the finished lesson's cluster leads here again.
     if (this.#running !== undefined || this.#detours.checked !== undefined) return void this.leave();
-    this.#restoring = saveFiles(globalStorage(this.#services.extension)).then(() => this.#layout.restore());
+    this.#restoring = saveCourseFiles(this.#services.extension).then(() => this.#layout.restore());
   }
 
   #runningChanged(): void {

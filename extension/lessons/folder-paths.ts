@@ -1,7 +1,9 @@
-// Says where the files of lessons are, and compares paths of this computer. Pure.
+// Says where the files of lessons are, and compares paths of this computer.
 import { host } from '#host';
 import type * as vscode from 'vscode';
 import { globalStorage, projectStorage } from '../host/places.ts';
+
+const projectFoldersKey = 'kubelab.course.projectFolders';
 
 /** Has the learner's folder of each lesson. `storage`: the folder of the extension for all windows. */
 export function lessonsFolder(storage: string): string {
@@ -10,7 +12,18 @@ export function lessonsFolder(storage: string): string {
 
 /** Whether a file or folder belongs to a lesson or a project. */
 export function isOfCourse(extension: vscode.ExtensionContext, path: string): boolean {
-  return [globalStorage(extension), projectStorage(extension)].some((storage) => isInside(lessonsFolder(storage), path));
+  const isOfProject = projectFolders(extension).some((folder) => host.path.relative(folder, path) === '' || isInside(folder, path));
+  return isOfProject || [globalStorage(extension), projectStorage(extension)].some((storage) => isInside(lessonsFolder(storage), path));
+}
+
+/** The learner's own folders that Kubelab has opened for projects. Other folders beside them are not the course's, and need trust. */
+export function projectFolders({ globalState }: vscode.ExtensionContext): readonly string[] {
+  return globalState.get(projectFoldersKey, []);
+}
+
+export function noteProjectFolder(extension: vscode.ExtensionContext, folder: string): void {
+  const known = projectFolders(extension);
+  if (!known.includes(folder)) void extension.globalState.update(projectFoldersKey, [...known, folder]);
 }
 
 /** The folder of the shared link that has this path, which has slashes. It stays a stranger's folder after its cluster has ended. */

@@ -8,8 +8,15 @@ import { vscode } from '../vscode.ts';
 import { readFolder } from './folder-files.ts';
 import { isInside, lessonsFolder } from './folder-paths.ts';
 
+/** The name of the folder for `id`, and a key that tells it from others of that name. */
+export function folderNames(id: string): { readonly key: string; readonly name: string } {
+  return { key: host.sha256(id).slice(0, 8), name: portableName(posix.basename(id).replace(/[^\w-]/g, '_')) };
+}
+
 export class LearnerFiles {
   readonly folder: string;
+  /** The paths of what Kubelab keeps about the folder begin with this. */
+  readonly notesPrefix: string;
   readonly #copies: string;
   /** Has what the lesson wrote last. Files that differ from it are the learner's work. */
   readonly #writtenFile: string;
@@ -17,24 +24,25 @@ export class LearnerFiles {
 
   /** `storage`: a folder of the extension. `id`: that of the lesson. */
   static async open(storage: string, id: string): Promise<LearnerFiles> {
-    const ownName = portableName(posix.basename(id).replace(/[^\w-]/g, '_'));
-    const home = host.path.join(lessonsFolder(storage), host.sha256(id).slice(0, 8));
+    const { key, name: ownName } = folderNames(id);
+    const home = host.path.join(lessonsFolder(storage), key);
     // The prompt shows the folder, and the name of a drill can tell its cause. A folder of an earlier release keeps its name.
     const name = id.startsWith('drills/') && !(await host.files.exists(host.path.join(home, ownName))) ? 'drill' : ownName;
-    const files = new LearnerFiles(home, name);
+    const files = LearnerFiles.at(host.path.join(home, name));
     await files.#findCopies();
     return files;
   }
 
-  /** `folder`: that of an earlier `open`. */
-  static at(folder: string): LearnerFiles {
-    return new LearnerFiles(host.path.dirname(folder), host.path.basename(folder));
+  /** Unlike `open`, it does not look for earlier copies. */
+  static at(folder: string, notesPrefix = folder): LearnerFiles {
+    return new LearnerFiles(folder, notesPrefix);
   }
 
-  private constructor(home: string, name: string) {
-    this.folder = host.path.join(home, name);
-    this.#copies = host.path.join(home, `${name}.earlier`);
-    this.#writtenFile = host.path.join(home, `${name}.json`);
+  private constructor(folder: string, notesPrefix: string) {
+    this.folder = folder;
+    this.notesPrefix = notesPrefix;
+    this.#copies = `${notesPrefix}.earlier`;
+    this.#writtenFile = `${notesPrefix}.json`;
   }
 
   pathOf(name: string): string {

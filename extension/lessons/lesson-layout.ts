@@ -7,7 +7,7 @@ import { isTerminalLost } from '../lab/returning-terminal.ts';
 import { closedParts, type Closer, forgetClosedParts, noteClosedPart, reopeners } from '../views/closed-parts.ts';
 import { standardPx } from '../views/column-widths.ts';
 import { isClusterView, isLessonPage, isTerminal } from '../views/editor-columns.ts';
-import { isInside } from './folder-paths.ts';
+import { isInside, projectFolders } from './folder-paths.ts';
 import type { PagePanel } from './page-panel.ts';
 import type { CourseServices } from './services.ts';
 import { type LayoutKind, terminalHeightPx } from './terminal-height.ts';
@@ -105,7 +105,7 @@ export class LessonLayout implements vscode.Disposable {
       await opened;
       if (earlier !== undefined) terminals.close(earlier);
       this.#page.reveal(vscode.ViewColumn.One);
-      await closeOtherTabs(globalStorage(extension), folder);
+      await closeOtherTabs(extension, folder);
     });
     await this.#keepWidths();
   }
@@ -166,7 +166,7 @@ export class LessonLayout implements vscode.Disposable {
     forgetClosedParts(extension.workspaceState);
     if (before === undefined || !isArranged()) return;
     await columns.whileArranging(async () => {
-      await closeOtherTabs(globalStorage(extension), undefined);
+      await closeOtherTabs(extension, undefined);
       await this.#joinColumns();
       this.#folder = undefined;
       for (const closer of closed) await workbench(reopeners[closer]);
@@ -378,7 +378,10 @@ function shape(): string {
 }
 
 /** Closes the saved files of earlier lessons, those that a reset has removed, and Get Started, whose tab has no type. */
-async function closeOtherTabs(storage: string, folder: string | undefined): Promise<void> {
+async function closeOtherTabs(extension: vscode.ExtensionContext, folder: string | undefined): Promise<void> {
+  // If the learner has opened their project as the workspace, its tabs are their own.
+  const projects = projectFolders(extension).filter((each) => vscode.workspace.getWorkspaceFolder(host.uriOf(each)) === undefined);
+  const isOurs = (file: string): boolean => file !== '' && [globalStorage(extension), ...projects].some((each) => isInside(each, file));
   const isOther = async ({ input, isDirty, label }: vscode.Tab): Promise<boolean> => {
     if (input === undefined) return folder !== undefined && /^Welcome$|Learning Lab for Kubernetes/.test(label);
     const file =
@@ -387,7 +390,7 @@ async function closeOtherTabs(storage: string, folder: string | undefined): Prom
         : input instanceof vscode.TabInputTextDiff
           ? host.pathOf(input.original)
           : '';
-    return !isDirty && isInside(storage, file) && !(folder !== undefined && isInside(folder, file) && (await host.files.exists(file)));
+    return !isDirty && isOurs(file) && !(folder !== undefined && isInside(folder, file) && (await host.files.exists(file)));
   };
   const openTabs = (): readonly vscode.Tab[] => vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs);
   const others = await Promise.all(openTabs().map(async (tab) => (await isOther(tab)) && tab));

@@ -1,8 +1,8 @@
 // Keeps the open editors of a folder and its files on disk the same.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
-import { hasPath } from '../host/places.ts';
-import { isInside } from './folder-paths.ts';
+import { globalStorage, hasPath } from '../host/places.ts';
+import { isInside, projectFolders } from './folder-paths.ts';
 
 /** A save that has failed looks like one that is still under way, so the wait needs a limit. */
 const OTHER_SAVE_TIMEOUT_MS = 2000;
@@ -14,6 +14,11 @@ const lastSaves = new WeakMap<vscode.TextDocument, Promise<void>>();
  */
 export async function saveFiles(folder: string): Promise<void> {
   await Promise.all(documentsIn(folder).map(saveInTurn));
+}
+
+/** Saves the open files of all lessons and projects. */
+export async function saveCourseFiles(extension: vscode.ExtensionContext): Promise<void> {
+  await Promise.all([globalStorage(extension), ...projectFolders(extension)].map(saveFiles));
 }
 
 function saveInTurn(document: vscode.TextDocument): Promise<void> {

@@ -14,6 +14,9 @@ import { Emitter } from '../lab/emitter.ts';
 import { showInformation, showWarning } from '../notifications.ts';
 import { intactRecords, joinedRecord, joinedRecords, noRecord, progressData, type Records, readProgress } from './saved-progress.ts';
 import { fittedRecords } from './earlier-progress.ts';
+import { projectFolders } from './folder-paths.ts';
+import type { ExportedProject } from './milestones/exported-project.ts';
+import { exportProjects, importProject } from './milestones/project-transfer.ts';
 
 const progressKey = globalKeys.progress;
 const maxFileBytes = 50_000_000;
@@ -22,11 +25,13 @@ const filters = { 'Course progress': ['json'] };
 
 export class ProgressStore {
   readonly attempts: AttemptStore;
+  readonly #extension: vscode.ExtensionContext;
   readonly #memory: vscode.Memento;
   readonly #workspace: vscode.Memento;
   readonly #changes = new Emitter<void>();
 
   constructor(extension: vscode.ExtensionContext) {
+    this.#extension = extension;
     this.#memory = extension.globalState;
     this.#workspace = extension.workspaceState;
     extension.globalState.setKeysForSync([progressKey]);
@@ -105,31 +110,41 @@ export class ProgressStore {
     const defaultUri = vscode.Uri.joinPath(host.homeFolder(), 'kubelab-progress.json');
     const uri = target ?? (await vscode.window.showSaveDialog({ title: 'Export course progress', defaultUri, filters }));
     if (uri === undefined) return;
-    await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(await this.fileText()));
-    void showInformation('Your progress is saved. On the other computer, run “Kubelab: Lessons and Teaching… > Import Course Progress”.');
+    const projects = await exportProjects(this.#extension);
+    const whole = new TextEncoder().encode(await this.fileText(projects));
+    const fits = projects.length === 0 || whole.length <= maxFileBytes;
+    await vscode.workspace.fs.writeFile(uri, fits ? whole : new TextEncoder().encode(await this.fileText([])));
+    if (!fits)
+      return void showWarning('Your progress is saved without your project, which is too large. Get it under “Your files” in a milestone.');
+    const saved = projects.length === 0 ? 'Your progress is saved.' : 'Your progress is saved, with the files of your project.';
+    const own = projectFolders(this.#extension).map((folder) => ` The file leaves out your project in ${folder}.`);
+    void showInformation(`${saved} On the other computer, run “Kubelab: Lessons and Teaching… > Import Course Progress”.${own.join('')}`);
   }
 
   /** An attempt whose review cannot be read keeps its results. */
-  async fileText(): Promise<string> {
+  async fileText(projects: readonly ExportedProject[] = []): Promise<string> {
     const attempts = await Promise.all(
       this.attempts.all.map(async (attempt) => ({ attempt, details: await this.attempts.details(attempt.id).catch(() => undefined) })),
     );
-    return progressFileText({ records: this.records, path: this.learner.path, attempts });
+    return progressFileText({ records: this.records, path: this.learner.path, attempts, projects });
   }
 
   async importFile(source?: vscode.Uri): Promise<void> {
     const uri = source ?? (await vscode.window.showOpenDialog({ title: 'Import course progress', filters }))?.[0];
     if (uri === undefined) return;
     const isTooLarge = (await vscode.workspace.fs.stat(uri)).size > maxFileBytes;
-    const imported = isTooLarge ? 'it is larger than 50 MB' : readProgressFile(decodeText(await vscode.workspace.fs.readFile(uri)));
+    if (isTooLarge) throw new Error('The file was not imported, because it is larger than 50 MB.');
+    const imported = readProgressFile(decodeText(await vscode.workspace.fs.readFile(uri)), host.platform);
     if (typeof imported === 'string') throw new Error(`The file was not imported, because ${imported}.`);
-    const { records, path, attempts } = imported;
+    const { records, path, attempts, projects } = imported;
     const fitted = fittedRecords(records, () => attempts.map(({ attempt }) => attempt));
     this.#save(joinedRecords(this.records, fitted));
     if (path !== undefined && this.learner.path === undefined) this.choosePath(path);
     await this.attempts.add(attempts);
     const more = attempts.length === 0 ? '' : `, with ${counted(attempts.length, 'attempt')}`;
-    void showInformation(`The progress in ${counted(records.size, 'lesson')} was added to yours${more}.`);
+    const sentences = [`The progress in ${counted(records.size, 'lesson')} was added to yours${more}.`];
+    for (const project of projects) sentences.push(await importProject(this.#extension, project));
+    void showInformation(sentences.join(' '));
   }
 
   async #setDamageAside(): Promise<void> {

@@ -4,7 +4,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { courseLesson } from '../../lab-cluster/testing/course/course.ts';
 import type { PageTab } from '../test/page/driver.ts';
-import { answer } from '../test/page/file-steps.ts';
+import { answer, downloaded, message, runCommand, upload } from '../test/page/file-steps.ts';
 import { needsPage, usePage } from '../test/page/page-tests.ts';
 import { audit, untilFocused } from '../test/page/window.ts';
 
@@ -92,6 +92,19 @@ test('a learner finds a wrong port, visits a lesson, orders a coffee, and takes 
   const files = Object.entries(unzipSync(readFileSync(await zip.path()))).map(([path, bytes]) => [path, strFromU8(bytes)]);
   const kept = { 'cafe/k8s/kitchen.yaml': api, 'cafe/k8s/settings.yaml': '', 'cafe/README.md': solved['README.md'] };
   expect(Object.fromEntries(files)).toMatchObject(kept);
+});
+
+test('a copy of the progress takes the café to another browser', options, async () => {
+  const first = await openPage('#/lesson/cafe-pod', { viewport });
+  await sees(first, 'A copy of your progress includes them');
+  await write(first, 'k8s/web.yaml', '# My café');
+  const { text } = await downloaded(first, () => runCommand(first, 'Export Course Progress'));
+  const second = await openPage('#/lesson/cafe-pod', { viewport });
+  await sees(second, 'Task 1 of');
+  await upload(second, { 'progress.json': text }, () => runCommand(second, 'Import Course Progress'));
+  await message(second, 'The files of your project cafe are here too').waitFor();
+  await second.openFile('k8s/web.yaml');
+  await expect.poll(() => second.editorText()).toBe('# My café');
 });
 
 test('the opening day starts with the reference files, and compares them with our solution', options, async () => {

@@ -49,7 +49,7 @@ test('a submission is read in order, without hidden files and those of tools', (
     ],
     ['big.png'],
   ]);
-  expect(() => readFolder(folder, /png/)).toThrow('is too large: it may have at most');
+  expect(() => readFolder(folder, (name) => name.endsWith('png'))).toThrow('is too large: it may have at most');
   expect(() => readFolder(path.join(folder, 'b.sh'))).toThrow('b.sh" is not a folder');
 });
 

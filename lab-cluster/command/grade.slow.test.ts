@@ -75,6 +75,12 @@ test('ignores a screenshot that is too large, and names the submission in each J
   expect(readFileSync(junit, 'utf8').match(/<testcase classname="alice: Create/g)).toHaveLength(2);
 });
 
+test('grades a submission that has a large program without an extension, and names that file', () => {
+  const files = { 'solution.sh': 'kubectl create cm a; kubectl create cm b', kubectl: '\x7fELF\0'.repeat(1_000_000) };
+  const { code, lines } = run('grade', lesson, '--submission', folderWith('with-program', files));
+  expect([code, lines.at(-2)]).toEqual([0, 'Ignored, beyond the limits of a submission: kubectl']);
+});
+
 test('writes JUnit for a submission that it refuses', () => {
   const junit = path.join(root, 'huge.xml');
   const submission = folderWith('huge', { 'a.yaml': 'x'.repeat(2_000_001) });
@@ -131,7 +137,9 @@ test('says what is wrong with the arguments', () => {
   const large = folderWith('large', { big: 'x'.repeat(2_000_001) });
   expect(run('grade', lesson).lines).toEqual(["name the folder with the learner's files: --submission DIR"]);
   expect(run('grade', lesson, '--submission', 'absent').lines).toEqual(['error: "absent" is not a folder']);
-  expect(run('grade', lesson, '--submission', large).lines[0]).toMatch(/is too large: it may have at most 200 files, with 2 MB in total$/);
+  expect(run('grade', lesson, '--submission', large).lines[0]).toMatch(
+    /is too large: it may have at most 200 files, with 2 MB in total. Its largest is "big", with 2.0 MB$/,
+  );
   expect(run('grade', root, '--submission', root).lines[0]).toMatch(/is no folder with a lesson.yaml, and no lesson of the course$/);
 });
 

@@ -17,6 +17,7 @@ import {
 } from '../index.ts';
 import { readText } from '../manifests/validation/manifest-file.node.ts';
 import type { Output } from '../host/node/terminal-output.ts';
+import { startOf } from './output-file.ts';
 
 export interface FolderContent {
   readonly files: LessonFolder;
@@ -24,8 +25,6 @@ export interface FolderContent {
   readonly ignored: readonly string[];
 }
 
-/** Scripts and manifests. A file without an extension may be a script, too. */
-const SUBMISSION_PART = /\.(?:sh|ya?ml|json)$|(?:^|\/)[^./]+$/i;
 const LESSON_PART = /^(?:lesson\.yaml$|(?:files|setup|images|earlier)\/)/;
 const MAX_ENTRIES = 10_000;
 
@@ -49,7 +48,7 @@ export function withChoice(lesson: Lesson, flags: ReleaseChoice, output: Output)
 /** Only the files that the lesson uses. A teacher's notes, or the work of learners, may be in the same folder. */
 export function lessonFiles(folder: string, depth = 1): LessonFolder {
   const read = (part: RegExp): LessonFolder =>
-    Object.fromEntries(Object.entries(readFolder(folder, part).files).filter(([name]) => part.test(name)));
+    Object.fromEntries(Object.entries(readFolder(folder, (name) => part.test(name)).files).filter(([name]) => part.test(name)));
   const plain = read(LESSON_PART);
   // In any other lesson, solution/ is the teacher's own, and must not be published.
   const own = /^\uFEFF?project:/m.test(plain[LESSON_FILE] ?? '') ? { ...plain, ...read(/^solution\//) } : plain;
@@ -59,15 +58,15 @@ export function lessonFiles(folder: string, depth = 1): LessonFolder {
 }
 
 /**
- * Reads the files that match `needed`, and as many others as fit, the smallest first. So a screenshot does no harm. Links are left out,
+ * Reads the files that are needed, and as many others as fit, the smallest first. So a screenshot does no harm. Links are left out,
  * because they could point to any file of the computer.
  */
-export function readFolder(folder: string, needed = SUBMISSION_PART, hidden?: RegExp): FolderContent {
+export function readFolder(folder: string, needs = isScriptOrManifest, hidden?: RegExp): FolderContent {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) throw new Error(`"${folder}" is not a folder`);
   const sized = filesBelow(folder, hidden).map((name) => ({
     name,
     size: lstatSync(path.join(folder, name)).size,
-    isNeeded: needed.test(name),
+    isNeeded: needs(name, folder),
   }));
   const [files, ignored] = [new Map<string, string>(), [] as string[]];
   let bytes = 0;
@@ -75,15 +74,30 @@ export function readFolder(folder: string, needed = SUBMISSION_PART, hidden?: Re
     if (files.size < FOLDER_LIMITS.files && bytes + size <= FOLDER_LIMITS.characters) {
       bytes += size;
       files.set(name, readText(path.join(folder, name)));
-    } else if (isNeeded) throw new Error(`"${folder}" is too large: it may have at most ${FOLDER_LIMITS.files} files, with 2 MB in total`);
+    } else if (isNeeded) throw new Error(tooLarge(folder, sized));
     else ignored.push(name);
   }
   return { files: Object.fromEntries([...files].toSorted(([a], [b]) => (a < b ? -1 : 1))), ignored };
 }
 
+/** A file without an extension may be a script too, unless it is binary, like a downloaded kubectl. */
+function isScriptOrManifest(name: string, folder: string): boolean {
+  if (/\.(?:sh|ya?ml|json)$/i.test(name)) return true;
+  return !path.posix.basename(name).includes('.') && !startOf(path.join(folder, name)).includes(0);
+}
+
+function tooLarge(folder: string, files: readonly { readonly name: string; readonly size: number; readonly isNeeded: boolean }[]): string {
+  const needed = files.filter(({ isNeeded }) => isNeeded);
+  const { name, size } = needed.reduce((largest, each) => (each.size > largest.size ? each : largest));
+  const sizeText = size < 1e6 ? `${Math.ceil(size / 1e3)} KB` : `${(size / 1e6).toFixed(1)} MB`;
+  const found =
+    needed.length > FOLDER_LIMITS.files ? `It has ${needed.length}` : `Its largest is ${JSON.stringify(name)}, with ${sizeText}`;
+  return `"${folder}" is too large: it may have at most ${FOLDER_LIMITS.files} files, with 2 MB in total. ${found}`;
+}
+
 /** In a project, a kustomization may generate its settings from a hidden file such as `.env`. */
 export function readSubmitted(folder: string, { project }: { readonly project?: object }): FolderContent {
-  return readFolder(folder, SUBMISSION_PART, project && /\.env\b/);
+  return readFolder(folder, isScriptOrManifest, project && /\.env\b/);
 }
 
 /** Paths with `/`, in order. Of the names that begin with a dot, only files that match `hidden` are listed. */

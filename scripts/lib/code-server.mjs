@@ -14,7 +14,7 @@ export function makeProfile(settings = {}) {
   return profileIn(mkdtempSync(path.join(tmpdir(), 'vscode-profile-')), { ...quietSettings, ...settings });
 }
 
-/** A profile that is already in the folder keeps its settings. */
+/** A profile that is already in the folder keeps its settings. Its course projects stay out of the user's home folder. */
 export function profileIn(folder, settings) {
   const profile = {
     folder,
@@ -27,7 +27,8 @@ export function profileIn(folder, settings) {
   mkdirSync(profile.extensions, { recursive: true });
   writeFileSync(profile.config, 'auth: none\n');
   const settingsFile = path.join(profile.userData, 'User/settings.json');
-  if (!existsSync(settingsFile)) writeFileSync(settingsFile, JSON.stringify(settings, null, 2));
+  const all = { 'kubelab.projectsFolder': path.join(folder, 'projects'), ...settings };
+  if (!existsSync(settingsFile)) writeFileSync(settingsFile, JSON.stringify(all, null, 2));
   return profile;
 }
 
@@ -64,10 +65,14 @@ async function runInstaller(profile, vsix) {
   await mustRun(codeServerNode, [codeServerEntry, ...profileFlags(profile), '--install-extension', vsix, '--force'], { env: serverEnv() });
 }
 
+export async function uninstallExtension(profile, id) {
+  await mustRun(codeServerNode, [codeServerEntry, ...profileFlags(profile), '--uninstall-extension', id], { env: serverEnv() });
+}
+
 /**
  * Resolves when the server responds. `password` protects it. Without a password, every user of this computer can connect.
  * `allowExtensionTests` lets a page start tests in the extension host, with an extension from a folder. It also hides notifications.
- * `startsUntrusted`: folders are untrusted until the user trusts them.
+ * `startsUntrusted`: folders are untrusted until the user trusts them. `home` replaces the user's home folder.
  */
 export async function startCodeServer(profile, options = {}) {
   if (options.port) return startOn(options.port, profile, options);
@@ -81,7 +86,7 @@ export async function startCodeServer(profile, options = {}) {
   }
 }
 
-async function startOn(listening, profile, { allowExtensionTests = false, startsUntrusted = false, password = '', flags = [] }) {
+async function startOn(listening, profile, { allowExtensionTests = false, startsUntrusted = false, password = '', home = '', flags = [] }) {
   const log = openSync(profile.log, 'a');
   const args = [
     codeServerEntry,
@@ -94,7 +99,7 @@ async function startOn(listening, profile, { allowExtensionTests = false, starts
     ...leanServerFlags(profile),
     ...flags,
   ];
-  const env = serverEnv(password ? { PASSWORD: password } : {});
+  const env = serverEnv({ ...(password && { PASSWORD: password }), ...(home && { HOME: home }) });
   // Detached, because the server starts child processes. Its process group contains all of them.
   const child = spawn(codeServerNode, args, { env, stdio: ['ignore', log, log], detached: true });
   const state = { exited: false };

@@ -2,21 +2,28 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { openChromiumProfile } from './chromium.mjs';
-import { installVsix, makeProfile, removeProfile, startCodeServer } from './code-server.mjs';
+import { installVsix, makeProfile, removeProfile, startCodeServer, uninstallExtension } from './code-server.mjs';
 import { shootWindow } from './lean-vscode.mjs';
+import { manifest } from './manifest.mjs';
 import { vsixFile } from './paths.mjs';
 import { browserFlags, openWorkbench } from './workbench.mjs';
 import { copySamples } from './workspace.mjs';
 
-/** Calls `act` with `{ folder, openWindow, quit }`. A second window gets another folder, as on a desktop. A failure writes `screenshot`. */
+/**
+ * Calls `act` with `{ folder, home, storage, openWindow, quit, install, uninstall }`. A second window gets another folder, as on a desktop.
+ * VS Code has a home folder of its own, so projects can have their default place. A failure writes `screenshot`.
+ */
 export async function withLastingVscode(screenshot, act) {
-  const profile = makeProfile();
+  const profile = makeProfile({ 'kubelab.projectsFolder': undefined });
+  const home = path.join(profile.folder, 'home');
+  const id = `${manifest.publisher}.${manifest.name}`;
+  const storage = path.join(profile.userData, 'User/globalStorage', id);
   const [folder, otherFolder] = [copySamples(profile.folder), path.join(profile.folder, 'other')];
-  mkdirSync(otherFolder);
+  for (const each of [otherFolder, home]) mkdirSync(each);
   let server, context, port;
   const openWindow = async () => {
     const wanted = context === undefined ? folder : otherFolder;
-    server ??= await startCodeServer(profile, { port });
+    server ??= await startCodeServer(profile, { port, home });
     port = new URL(server.url).port;
     context ??= await openChromiumProfile(path.join(profile.folder, 'browser'), browserFlags);
     return (await openWorkbench({ newContext: () => context }, server, { folder: wanted })).page;
@@ -31,9 +38,10 @@ export async function withLastingVscode(screenshot, act) {
       server = context = undefined;
     }
   };
+  const install = () => installVsix(profile, vsixFile);
   try {
-    await installVsix(profile, vsixFile);
-    await act({ folder, openWindow, quit });
+    await install();
+    await act({ folder, home, storage, openWindow, quit, install, uninstall: () => uninstallExtension(profile, id) });
   } catch (error) {
     const page = context?.pages().at(-1);
     if (page !== undefined) await shootWindow(page, screenshot);

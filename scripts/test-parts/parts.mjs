@@ -35,7 +35,7 @@ export const PARTS = [
   part('vscode-hosts', 'test:all', ['build', 'VS Code'], vscode('host,app,objects,web,restricted')),
   part('vscode-course', 'test:all', ['build', 'VS Code'], vscode('lesson,home,project,exam')),
   part('vscode-screens', 'test:all', ['build', 'VS Code'], vscode('screens')),
-  part('vscode-reloads', 'test:all', ['build', 'VS Code'], vscode('keep,life')),
+  part('vscode-reloads', 'test:all', ['build', 'VS Code'], vscode('keep,life,reinstall')),
   part('web-screens', 'test:all', ['build', 'Chromium'], unit('browser', [], [...WEB_JOURNEY, ...WEB_STORAGE, ...WEB_SHARING])),
   part('web-storage', 'test:all', ['build', 'Chromium'], unit('browser', WEB_STORAGE, [...WEB_JOURNEY, ...WEB_LIFE])),
   part('web-life', 'test:all', ['build', 'Chromium'], unit('browser', WEB_LIFE)),

@@ -57,8 +57,8 @@ export interface MilestoneState {
   /** Sorted. The path of a folder ends with a slash. */
   readonly paths: readonly string[];
   readonly copies: readonly FolderCopy[];
-  /** The learner takes the folder along as a zip. */
-  readonly isZipped: boolean;
+  /** A project is in the extension's storage only if its move to a folder of the learner's own has failed. */
+  readonly place: { readonly in: 'browser' } | { readonly in: 'own folder' | 'storage'; readonly folder: string };
   /** As they are before any check. */
   readonly requirements: MilestoneResult['requirements'];
   readonly check: CheckState;
@@ -107,7 +107,7 @@ export interface MomentPage {
 }
 
 export type MilestoneAction = { readonly type: 'milestone' } & (
-  | { readonly act: 'check' | 'cancel' | 'compare' | 'openApp' }
+  | { readonly act: 'check' | 'cancel' | 'compare' | 'openApp' | 'openFolder' }
   | { readonly act: 'takeAlong' }
   | { readonly act: 'showLine'; readonly requirement: number }
   | { readonly act: 'create' | 'rename' | 'delete'; readonly path: string }

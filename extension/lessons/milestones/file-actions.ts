@@ -1,4 +1,4 @@
-// Creates, renames and deletes the files and folders of a project. VS Code's Explorer does not show them, as they are outside the workspace.
+// Creates, renames and deletes the files and folders of a project. No Explorer shows them in a browser, or in a window with another workspace.
 import { host } from '#host';
 import { folded, nameProblem } from '../../terminal/file-names.ts';
 import { vscode } from '../../vscode.ts';

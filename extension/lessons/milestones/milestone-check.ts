@@ -37,7 +37,7 @@ export class MilestoneCheck {
 
   constructor(parts: CheckParts) {
     this.#parts = parts;
-    this.#file = `${parts.folder.files.folder}.check.json`;
+    this.#file = `${parts.folder.files.notesPrefix}.check.json`;
   }
 
   get state(): CheckState {

@@ -61,10 +61,12 @@ test('the learner’s files pass, go on to the next milestone and its cluster, a
     await presses(user, { type: 'detour', to: 'milestone' }, 2);
     expect(statuses(user)).toEqual(failed);
     await writes(user, 'service.yaml', serviceText('mine'));
+    await presses(user.answers('.env'), { type: 'milestone', act: 'create', path: '' }, 1);
     await checks(user);
 
     await opens(user, 'hand-in/lesson/reach');
-    await onHome(user, { type: 'ready' });
+    const { handIn } = await onHome(user, { type: 'ready' });
+    expect(handIn?.summary?.files).toEqual(['.env', 'k8s/mine.yaml', 'service.yaml']);
     await onHome(user.answers(user.uri('work').fsPath), { type: 'saveHandIn', name: 'Ann' });
     const grade = async (text: string) =>
       (await onHome(user, { type: 'teach', action: 'add', given: { file: String(text.length), text } })).teach?.rows.at(-1)?.grade;
@@ -112,10 +114,9 @@ test('a reset, a jump and going back keep the files, and a skip, the reference f
       await presses(user, { type: 'detour', to: 'copy', id: pageOf(user).milestone?.copies.at(-1)?.id ?? 0 }, 2);
       expect(await filesOf(user)).toEqual(own);
     }
-    await user.writes('site/taken', '');
-    await presses(user.answers(user.uri('').fsPath), { type: 'milestone', act: 'takeAlong' }, 1);
-    expect(user.read('site-2/service.yaml')).toBe('broken: [');
-    expect(user.read('site-2/README.md')).toContain('real cluster');
+    await presses(user, { type: 'milestone', act: 'takeAlong' }, 1);
+    expect(await filesOf(user)).toEqual({ ...own, 'README.md': expect.stringContaining('real cluster') });
+    expect(user.transcript).toContain('vscode.openFolder ~/projects/site {"forceNewWindow":true}');
   }));
 
 test('a check does not pass the milestone if a file changes while it runs', () =>

@@ -3,29 +3,17 @@ import { host } from '#host';
 import { decodeText } from '../../../lab-cluster/base/text/file-text.ts';
 import { posix } from '../../../lab-cluster/base/text/slash-paths.ts';
 import type { Lesson, LessonFolder } from '../../../lab-cluster/index.ts';
-import type { FolderCopy } from '../../../webview/lesson/protocol.ts';
-import { projectStorage } from '../../host/places.ts';
 import { isLeftOut } from '../../terminal/file-names.ts';
+import { PathCheck } from '../../terminal/real-folder.ts';
 import { vscode } from '../../vscode.ts';
-import { LearnerFiles } from '../learner-files.ts';
+import { folderNames, LearnerFiles } from '../learner-files.ts';
 import { closeMissingFiles, reloadFiles, saveFiles } from '../open-files.ts';
-
-/** How far the files are, in numbers of milestones. */
-interface Stage {
-  /** The last one whose files were handed out. */
-  readonly begun: number;
-  readonly passed: number;
-}
-
-export interface ProjectNotes extends Stage {
-  /** The fingerprint of the reference files that were written last. A folder that still has it holds no work. */
-  readonly given: string;
-  readonly copies: readonly (FolderCopy & Stage)[];
-}
+import type { ExportedProject } from './exported-project.ts';
+import { notesText, type ProjectNotes, readNotes, type Stage } from './project-notes.ts';
+import { NOTES_SUFFIX, placeOf, type ProjectName } from './project-place.ts';
 
 type FolderBytes = ReadonlyMap<string, Uint8Array>;
 
-export const NO_NOTES: ProjectNotes = { begun: 0, passed: 0, given: '', copies: [] };
 /** No manifest or source file is larger. A saved image may be. */
 const MAX_TEXT_BYTES = 500_000;
 
@@ -34,18 +22,23 @@ export class ProjectFolder {
   readonly #notesFile: string;
 
   /** `id`: that of a milestone. Projects of one name in different courses have different folders. */
-  static async open(extension: vscode.ExtensionContext, id: string, name: string): Promise<ProjectFolder> {
-    return new ProjectFolder(await LearnerFiles.open(projectStorage(extension), `projects/${posix.dirname(id)}/${name}`));
+  static open(extension: vscode.ExtensionContext, id: string, name: string): Promise<ProjectFolder> {
+    return ProjectFolder.named(extension, folderNames(`projects/${posix.dirname(id)}/${name}`));
+  }
+
+  static async named(extension: vscode.ExtensionContext, { key, name }: ProjectName): Promise<ProjectFolder> {
+    const { folder, notesPrefix } = await placeOf(extension, { key, name });
+    return new ProjectFolder(LearnerFiles.at(folder, notesPrefix));
   }
 
   constructor(files: LearnerFiles) {
     this.files = files;
-    this.#notesFile = `${files.folder}.project.json`;
+    this.#notesFile = files.notesPrefix + NOTES_SUFFIX;
   }
 
   /** Read each time, because another window may work on the project too. Without notes, every file counts as the learner's work. */
   async notes(): Promise<ProjectNotes> {
-    return { ...NO_NOTES, ...(await readJson<ProjectNotes>(this.#notesFile)) };
+    return readNotes(await readJson(this.#notesFile));
   }
 
   /** The path of a folder ends with a slash. */
@@ -113,26 +106,44 @@ export class ProjectFolder {
     if (copy === undefined || !content?.size) throw new Error('That copy is gone. Your files stay as they are.');
     const hasCopy = await this.keepCopy('you restored a copy');
     await this.#removeAllBut([...content.keys()]);
+    // A link in the learner's folder could lead to files that no copy has.
+    const check = new PathCheck(host.folder(this.files.folder));
+    for (const path of content.keys()) await check.allowAnyName(path);
     await writeBytes(host.uriOf(this.files.folder), content);
     await this.#followInEditors();
     await this.#note({ begun: copy.begun, passed: copy.passed, given: '' });
     return hasCopy;
   }
 
+  /** An import only adds. If the folder has other work, the imported files become a copy that the learner can restore. */
+  async import({ files, begun, passed }: ExportedProject): Promise<'in the folder' | 'as a copy'> {
+    const [notes, present] = [await this.notes(), await this.bytes()];
+    if (files.size === 0 || isSameContent(present, files)) return 'in the folder';
+    const id = await this.#addCopy(files, 'you exported your progress', { begun, passed });
+    if (holdsWork(present, notes)) return 'as a copy';
+    await this.restore(id);
+    return 'in the folder';
+  }
+
   /** Returns false if the folder holds no work. `before` continues that word. */
   async keepCopy(before: string): Promise<boolean> {
     const [notes, content] = [await this.notes(), await this.bytes()];
     if (!holdsWork(content, notes)) return false;
-    const { begun, passed, copies } = notes;
+    await this.#addCopy(content, before, notes);
+    return true;
+  }
+
+  async #addCopy(content: FolderBytes, before: string, { begun, passed }: Stage): Promise<number> {
+    const { copies } = await this.notes();
     let id = (copies.at(-1)?.id ?? 0) + 1;
     while (await host.files.exists(this.#copyFolder(id))) id += 1;
     await writeBytes(host.uriOf(this.#copyFolder(id)), content);
     await this.#note({ copies: [...copies, { id, before, atMs: Date.now(), begun, passed }] });
-    return true;
+    return id;
   }
 
   #copyFolder(id: number): string {
-    return host.path.join(`${this.files.folder}.copies`, String(id));
+    return host.path.join(`${this.files.notesPrefix}.copies`, String(id));
   }
 
   /** A folder stays if it still has something that no copy has, such as a Git repository. */
@@ -150,7 +161,7 @@ export class ProjectFolder {
   }
 
   async #note(change: Partial<ProjectNotes>): Promise<void> {
-    await host.files.writePrivate(this.#notesFile, JSON.stringify({ ...(await this.notes()), ...change }));
+    await host.files.writePrivate(this.#notesFile, notesText({ ...(await this.notes()), ...change }));
   }
 }
 
@@ -167,7 +178,7 @@ export async function readJson<Value>(file: string): Promise<Value | undefined> 
   }
 }
 
-export async function writeBytes(folder: vscode.Uri, content: FolderBytes): Promise<void> {
+async function writeBytes(folder: vscode.Uri, content: FolderBytes): Promise<void> {
   for (const [path, bytes] of content) {
     await vscode.workspace.fs.createDirectory(vscode.Uri.joinPath(folder, posix.dirname(path)));
     await vscode.workspace.fs.writeFile(vscode.Uri.joinPath(folder, path), bytes);
@@ -177,6 +188,14 @@ export async function writeBytes(folder: vscode.Uri, content: FolderBytes): Prom
 function holdsWork(content: FolderBytes, { given }: ProjectNotes): boolean {
   const texts = textsOf(content);
   return content.size > 0 && (content.size > Object.keys(texts).length || fingerprintOf(texts) !== given);
+}
+
+function isSameContent(a: FolderBytes, b: FolderBytes): boolean {
+  const isInBoth = ([path, bytes]: readonly [string, Uint8Array]): boolean => {
+    const other = b.get(path);
+    return other?.length === bytes.length && other.every((byte, index) => byte === bytes[index]);
+  };
+  return a.size === b.size && [...a].every(isInBoth);
 }
 
 function textsOf(content: FolderBytes): LessonFolder {

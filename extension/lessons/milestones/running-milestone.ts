@@ -2,17 +2,20 @@
 import { host } from '#host';
 import { type Lesson, type LessonFolder, type LessonProject, untriedRequirements } from '../../../lab-cluster/index.ts';
 import type { Difference, MilestoneAction, MilestoneState } from '../../../webview/lesson/protocol.ts';
+import { globalStorage } from '../../host/places.ts';
 import { throttle } from '../../lab/throttle.ts';
 import { vscode } from '../../vscode.ts';
+import { isInside } from '../folder-paths.ts';
 import type { Layout } from '../lesson-layout.ts';
 import { closeMissingFiles, documentsIn } from '../open-files.ts';
 import type { CourseServices } from '../services.ts';
 import type { Checker } from './checker.ts';
 import { createPath, deletePath, renamePath } from './file-actions.ts';
 import { MilestoneCheck } from './milestone-check.ts';
-import { NO_NOTES, type ProjectFolder } from './project-folder.ts';
+import type { ProjectFolder } from './project-folder.ts';
+import { NO_NOTES } from './project-notes.ts';
 import { solutionDifference } from './solution-difference.ts';
-import { takeAlong } from './take-along.ts';
+import { openFolder, takeAlong } from './take-along.ts';
 
 interface MilestoneParts {
   readonly services: CourseServices;
@@ -52,6 +55,8 @@ export class RunningMilestone implements vscode.Disposable {
       services.terminals.onLine(() => look()),
       vscode.workspace.onDidChangeTextDocument(({ document }) => documentsIn(folder.files.folder).includes(document) && look()),
       vscode.window.onDidChangeActiveTextEditor(() => look()),
+      // The learner may have changed the folder in another window, or with Git.
+      vscode.window.onDidChangeWindowState(() => look()),
     );
     void this.check.load().then(() => this.look());
   }
@@ -59,8 +64,14 @@ export class RunningMilestone implements vscode.Disposable {
   get state(): MilestoneState {
     const { name, number } = this.#parts.project;
     const { begun, passed, copies } = this.#notes;
-    const files = { paths: this.#paths, copies, begun, passed, isZipped: !host.hasPorts };
+    const files = { paths: this.#paths, copies, begun, passed, place: this.#place };
     return { name, number, ...files, requirements: this.#requirements, check: this.check.state, differences: this.#differences };
+  }
+
+  get #place(): MilestoneState['place'] {
+    const { folder } = this.folder.files;
+    if (host.ownProject === undefined) return { in: 'browser' };
+    return { in: isInside(globalStorage(this.#parts.services.extension), folder) ? 'storage' : 'own folder', folder };
   }
 
   /** Resolves to a notice for the page, which may be empty. */
@@ -117,6 +128,8 @@ export class RunningMilestone implements vscode.Disposable {
         const { file, line } = this.check.state.result?.requirements[action.requirement]?.place ?? {};
         return this.#open(file, { preserveFocus: false, line });
       }
+      case 'openFolder':
+        return openFolder(folder);
       case 'create':
         return this.#open(await createPath(folder, action.path), { preserveFocus: false });
       case 'rename':

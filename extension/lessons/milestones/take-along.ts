@@ -1,31 +1,32 @@
-// Gives the learner the folder of their project: as a copy on their disk, or in a browser as a zip.
+// Gives the learner the folder of their project: in a window of its own, or in a browser as a zip.
 import { zipSync } from 'fflate/browser';
 import { host } from '#host';
 import type { LessonProject } from '../../../lab-cluster/index.ts';
 import { vscode } from '../../vscode.ts';
-import { type ProjectFolder, writeBytes } from './project-folder.ts';
+import type { ProjectFolder } from './project-folder.ts';
 
 const README = 'README.md';
 
-/** Resolves to a sentence for the page, which is empty if the user cancels. */
+/** Resolves to a sentence for the page, which may be empty. It adds a README if the project has none. */
 export async function takeAlong(folder: ProjectFolder, { name, solved }: LessonProject): Promise<string> {
   const content = new Map(await folder.bytes());
   const hasReadme = [...content.keys()].some((path) => path.toLowerCase() === README.toLowerCase());
-  if (!hasReadme) content.set(README, new TextEncoder().encode(solved[README] ?? generalReadme(name)));
-  const place = await (host.hasPorts ? saveFolder(name, content) : saveZip(name, content));
+  const readme = solved[README] ?? generalReadme(name);
+  if (host.ownProject !== undefined) {
+    if (!hasReadme) await folder.files.write({ [README]: readme });
+    await openFolder(folder);
+    return '';
+  }
+  if (!hasReadme) content.set(README, new TextEncoder().encode(readme));
+  const place = await saveZip(name, content);
   return place === undefined ? '' : `A copy of your project is in ${place}. To run it on a real cluster, start with its ${README}.`;
 }
 
-async function saveFolder(name: string, content: ReadonlyMap<string, Uint8Array>): Promise<string | undefined> {
-  const question = { title: `Where should the folder ${name} go?`, openLabel: 'Save Here', defaultUri: host.homeFolder() };
-  const [parent] = (await vscode.window.showOpenDialog({ ...question, canSelectFolders: true, canSelectFiles: false })) ?? [];
-  if (parent === undefined) return undefined;
-  const taken = (await vscode.workspace.fs.readDirectory(parent)).map(([other]) => other.toLowerCase());
-  let free = name;
-  for (let number = 2; taken.includes(free); number++) free = `${name}-${number}`;
-  const target = vscode.Uri.joinPath(parent, free);
-  await writeBytes(target, content);
-  return host.pathOf(target);
+/** The milestone keeps this window. Adding the folder to its workspace would restart the extension. */
+export async function openFolder({ files }: ProjectFolder): Promise<void> {
+  const uri = host.uriOf(files.folder);
+  if (vscode.workspace.getWorkspaceFolder(uri) !== undefined) await vscode.commands.executeCommand('revealInExplorer', uri);
+  else await vscode.commands.executeCommand('vscode.openFolder', uri, { forceNewWindow: true });
 }
 
 async function saveZip(name: string, content: ReadonlyMap<string, Uint8Array>): Promise<string | undefined> {

@@ -3,8 +3,7 @@ import type { ProgressStore } from '../../lessons/progress-store.ts';
 import type { Shell } from '../shell.ts';
 
 const ADVISED = 'page.advisedCopy';
-const ADVICE =
-  'This browser may delete your progress if you stay away for a while, or if its disk is full. Save a copy to be safe. It leaves out a project’s folder, which you download under “Your files” in a milestone.';
+const ADVICE = 'This browser may delete your progress if you stay away for a while, or if its disk is full. Save a copy to be safe.';
 
 /** A browser may agree later, when it knows the site better. So the page asks after each passed lesson, but advises only once. */
 export function protectProgress({ storage: { isSaved, settings }, messages, report }: Shell, progress: ProgressStore): void {

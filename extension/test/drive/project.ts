@@ -7,7 +7,7 @@ import { reload } from './saved-cluster.ts';
 import { type Step, takeScreenshots } from './step.ts';
 import { editorTab, giveAnswer, runCommand, until } from './workbench-actions.ts';
 
-const draft = (tag: string): string =>
+export const draft = (tag: string): string =>
   `kubectl run mine --image=registry.lab.example/public/cafe-web:${tag} --dry-run=client -o yaml > k8s/mine.yaml`;
 
 export const project: readonly Step[] = [
@@ -67,18 +67,13 @@ export const project: readonly Step[] = [
     },
   },
   {
-    name: 'the file goes on to the next milestone, and into a folder that the learner chooses',
-    async act({ page, folder }) {
+    name: 'the file goes on to the next milestone, whose page says where it is',
+    async act({ page }) {
       const frame = await lessonPage(page);
       await press(frame, 'Start next milestone');
       await untilText(frame, 'Task 1 of');
-      await unfold(frame, 'Your files');
-      await press(frame, 'Save a copy of the folder');
-      const dialog = page.locator('.quick-input-widget:visible');
-      await dialog.locator('.monaco-list-row').first().waitFor();
-      await giveAnswer(page, { search: `${folder}/` });
-      await dialog.getByRole('button', { name: 'Save Here' }).click();
-      await until('the copy', async () => existsSync(path.join(folder, 'cafe/k8s/mine.yaml')), Boolean);
+      const folder = await frame.locator('.project-place code').innerText();
+      await until('the file', async () => existsSync(path.join(folder, 'k8s/mine.yaml')), Boolean);
     },
   },
 ];

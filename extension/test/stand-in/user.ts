@@ -48,8 +48,10 @@ export class User {
     this.installation = installation;
     this.#options = options;
     // With a fixed version, a new minor release changes no generated name in the transcripts.
+    const cluster = { 'kubelab.workers': 1, 'kubelab.kubernetes': '1.34' };
     this.#settings = {
-      user: new Map(Object.entries({ 'kubelab.workers': 1, 'kubelab.kubernetes': '1.34', ...options.settings })),
+      // By default, projects would be written to the real home folder.
+      user: new Map(Object.entries({ ...cluster, 'kubelab.projectsFolder': installation.path('projects'), ...options.settings })),
       workspace: new Map(),
     };
   }

@@ -27,5 +27,16 @@ export function handInPage({ state: { handIn }, send }: HomeContext, subject: st
       @input=${(event: Event) => (typedName = (event.target as HTMLInputElement).value)}></span></label>
     ${alert}<button class="button large">${icon('save')}Save my hand-in</button>
     <small role="status">${savedAs && html`<b>Saved as ${savedAs}.</b> `}Send the file to your teacher. It holds your name, your commands and edits, and your use of hints and solutions.</small>
+    ${heldFiles(summary.files)}
   </form>`;
+}
+
+/** Hidden files are named outside the fold, because a learner may have forgotten a password in one. */
+function heldFiles(files: readonly string[]): TemplateResult | typeof nothing {
+  if (files.length === 0) return nothing;
+  const hidden = files.filter((path) => /(?:^|\/)\.[^/]*$/.test(path));
+  const caution = `Your teacher can also read ${hidden.join(', ')}, so make sure that no real password is in there.`;
+  return html`<details class="smaller"><summary>It holds ${files.length} of your files</summary>
+      <ul>${files.map((path) => html`<li>${path}</li>`)}</ul></details>
+    ${hidden.length === 0 ? nothing : html`<p class="smaller">${caution}</p>`}`;
 }

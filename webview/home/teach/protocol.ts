@@ -8,6 +8,8 @@ export interface HandInSummary {
   /** A sentence. */
   readonly score: string;
   readonly warning?: string | undefined;
+  /** The paths of the learner's files that the hand-in holds, sorted. An exam task has only simulated files. */
+  readonly files: readonly string[];
 }
 
 export interface HandInState {

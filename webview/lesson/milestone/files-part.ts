@@ -4,24 +4,29 @@ import { icon } from '../../theme/icons.ts';
 import { button, fold, type Part, type Send } from '../parts.ts';
 import type { FolderCopy, MilestoneState } from '../protocol.ts';
 
+const OPEN_FOLDER = 'Open the folder';
+
 export function filesFold(milestone: MilestoneState, send: Send): TemplateResult {
-  const { paths, copies } = milestone;
-  return fold(
+  const { paths, copies, place } = milestone;
+  const openButton = button(OPEN_FOLDER, () => send({ type: 'milestone', act: 'openFolder' }), 'link');
+  const files = fold(
     'Your files',
     html`${tree(paths, '', send)}
       <p class="copies">${button('New file or folder…', () => send({ type: 'milestone', act: 'create', path: '' }), 'link')}
-        ${takeAlongButton(milestone, 'link', send)}${referenceButton(send)}</p>
-      ${milestone.isZipped ? html`<p class="muted">Only this browser has these files. A copy of your progress leaves them out.</p>` : nothing}
+        ${place.in === 'browser' ? takeAlongButton(milestone, 'link', send) : openButton}${referenceButton(send)}</p>
       ${copies.length === 0 ? nothing : html`<h2>Copies of your files</h2>${copies.toReversed().map((copy) => copyRow(copy, send))}`}`,
   );
+  return html`${files}${placeNote(milestone)}`;
 }
 
-export function takeAlongButton({ name, isZipped }: MilestoneState, kind: 'main' | 'link', send: Send): TemplateResult {
-  return button(
-    isZipped ? `Download ${name}.zip` : 'Save a copy of the folder…',
-    () => send({ type: 'milestone', act: 'takeAlong' }),
-    kind,
-  );
+export function takeAlongButton({ name, place }: MilestoneState, kind: 'main' | 'link', send: Send): TemplateResult {
+  return button(place.in === 'browser' ? `Download ${name}.zip` : OPEN_FOLDER, () => send({ type: 'milestone', act: 'takeAlong' }), kind);
+}
+
+function placeNote({ place }: MilestoneState): TemplateResult {
+  if (place.in === 'browser') return html`<p class="small">Only this browser has these files. A copy of your progress includes them.</p>`;
+  const fate = place.in === 'storage' ? 'Uninstalling Kubelab would delete that folder.' : 'They stay if you uninstall Kubelab.';
+  return html`<p class="small project-place">Your files are in <code>${place.folder}</code>. ${fate}</p>`;
 }
 
 /** For a learner who has jumped ahead, or has come back from a later milestone. */

@@ -76,6 +76,7 @@ addStyles(`
 .figures th{font-weight:400;overflow-wrap:break-word}
 .figures :is(td,thead th){padding:2px 0 2px 8px;text-align:right;white-space:nowrap}
 .figures thead th{font-weight:600}
+.project-place code{white-space:normal;overflow-wrap:anywhere}
 .paths{list-style:none;margin:0 0 6px;padding:0}
 .paths .paths{margin:0 0 0 4px;padding-left:10px;border-left:1px solid var(--line)}
 .path-row{display:flex;align-items:center}

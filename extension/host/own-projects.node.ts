@@ -1,0 +1,130 @@
+// Gives each project of the course an ordinary folder on the disk, and moves there what earlier releases kept in the extension's storage.
+//
+//   ROOT/cafe/                  the learner's files
+//   ROOT/.kubelab/KEY-cafe/     our notes and safety copies. Its name alone says that ROOT/cafe belongs to the project KEY
+import { createHash, randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { cp, mkdir, open, readdir, readlink, rename, rm, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { DirectoryHeld, holdDirectory } from '../../lab-cluster/host/node/disk/directory-lock.ts';
+import { reasonOf } from '../../lab-cluster/host/node/disk/error-code.ts';
+import type { OwnProject, StoredProject } from './host-types.ts';
+
+const NOTES = '.kubelab';
+const LOCK_TIMEOUT_MS = 60_000;
+const LOCK_POLL_MS = 100;
+
+/** Never changes a folder that it has not created. If it fails, the original is whole, and the error's message continues "because". */
+export async function ownProject(root: string, project: StoredProject): Promise<OwnProject> {
+  try {
+    const known = await findProject(root, project);
+    if (known !== undefined && !needsMove(project)) return known;
+    const release = await lock(path.join(root, NOTES));
+    return await createOrMove(root, project).finally(release);
+  } catch (error) {
+    throw new Error(reasonOf(error), { cause: error });
+  }
+}
+
+/** Another window may have done either while this one waited for the lock. */
+async function createOrMove(root: string, project: StoredProject): Promise<OwnProject> {
+  const known = await findProject(root, project);
+  if (known !== undefined && !needsMove(project)) return known;
+  const name = await freeName(root, project.name);
+  const folder = path.join(root, name);
+  // A second edition of VS Code has a storage of its own, and so may bring the same project again. Its files go beside the first.
+  const key = known === undefined ? project.key : 'unused';
+  const notes = path.join(root, NOTES, `${key}-${name}`);
+  if (needsMove(project)) {
+    await move(project, folder, notes);
+    return { ...(known ?? { folder, notes }), movedTo: folder };
+  }
+  await mkdir(folder);
+  await mkdir(notes);
+  return { folder, notes };
+}
+
+async function findProject(root: string, { key }: StoredProject): Promise<OwnProject | undefined> {
+  const notes = (await namesIn(path.join(root, NOTES))).find((name) => name.startsWith(`${key}-`));
+  if (notes === undefined) return undefined;
+  return { folder: path.join(root, notes.slice(key.length + 1)), notes: path.join(root, NOTES, notes) };
+}
+
+/** A name stays taken after the learner has deleted its folder, because its notes would adopt a new one. */
+async function freeName(root: string, name: string): Promise<string> {
+  const noted = (await namesIn(path.join(root, NOTES))).map((notes) => notes.replace(/^\w+-/, ''));
+  const taken = new Set([...(await namesIn(root)), ...noted].map((each) => each.toLowerCase()));
+  let free = name;
+  for (let number = 2; taken.has(free.toLowerCase()); number++) free = `${name}-${number}`;
+  return free;
+}
+
+function needsMove({ stored }: StoredProject): boolean {
+  return existsSync(stored) && !existsSync(`${stored}.moved`);
+}
+
+/** The copy gets its final names only when it is verified, so a crash leaves no half project. */
+async function move({ stored, name }: StoredProject, folder: string, notes: string): Promise<void> {
+  const copy = path.join(path.dirname(notes), 'moving');
+  try {
+    await rm(copy, { recursive: true, force: true });
+    await cp(stored, copy, { recursive: true, verbatimSymlinks: true, preserveTimestamps: true });
+    if ((await digestOf(copy)) !== (await digestOf(stored))) throw new Error('the copy differs from the original');
+    await mkdir(path.join(copy, name), { recursive: true });
+    await rename(path.join(copy, name), folder);
+    await rename(copy, notes);
+  } finally {
+    await rm(copy, { recursive: true, force: true });
+  }
+  await removeOriginal(stored).catch(() => undefined);
+}
+
+/** Windows cannot delete a file that is open. The marker then stays, so that the leftovers are not moved again. */
+async function removeOriginal(stored: string): Promise<void> {
+  await writeFile(`${stored}.moved`, '');
+  await rm(stored, { recursive: true, maxRetries: 3 });
+  await rm(`${stored}.moved`);
+}
+
+/** A hash of all names, contents and links below the folder. */
+async function digestOf(folder: string): Promise<string> {
+  const digests: string[] = [];
+  for (const entry of await readdir(folder, { withFileTypes: true })) {
+    const place = path.join(folder, entry.name);
+    if (entry.isSymbolicLink()) digests.push(`${entry.name} link ${await readlink(place)}`);
+    else if (entry.isDirectory()) digests.push(`${entry.name} folder ${await digestOf(place)}`);
+    else digests.push(`${entry.name} file ${await digestOfFile(place)}`);
+  }
+  return createHash('sha256').update(JSON.stringify(digests.sort())).digest('hex');
+}
+
+/** It also flushes the file, so that a power cut after the original's removal loses nothing. */
+async function digestOfFile(file: string): Promise<string> {
+  const hash = createHash('sha256');
+  // Windows flushes only a file that is open for writing, and Git's objects are read-only.
+  const handle = await open(file, 'r+').catch(() => open(file, 'r'));
+  try {
+    for await (const chunk of handle.createReadStream({ autoClose: false })) hash.update(chunk as Buffer);
+    await handle.sync().catch(() => undefined);
+  } finally {
+    await handle.close();
+  }
+  return hash.digest('hex');
+}
+
+async function lock(folder: string): Promise<() => void> {
+  for (let waitedMs = 0; waitedMs < LOCK_TIMEOUT_MS; waitedMs += LOCK_POLL_MS) {
+    try {
+      // With a new name each time, two calls in one window also take turns.
+      return holdDirectory(folder, randomUUID());
+    } catch (error) {
+      if (!(error instanceof DirectoryHeld)) throw error;
+    }
+    await new Promise((resolve) => setTimeout(resolve, LOCK_POLL_MS));
+  }
+  throw new Error('another window is still busy with that folder');
+}
+
+async function namesIn(folder: string): Promise<readonly string[]> {
+  return existsSync(folder) ? (await readdir(folder)).sort() : [];
+}

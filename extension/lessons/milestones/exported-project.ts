@@ -1,0 +1,37 @@
+// A project as a part of a progress file. Pure.
+import { base64Of, isBase64, latinOfBase64 } from '../../../lab-cluster/base/text/base64.ts';
+import { toByteArray } from '../../../lab-cluster/base/text/byte-text.ts';
+import { isMap } from '../../../lab-cluster/clients/kubectl/values.ts';
+import { contentProblem, nameProblem } from '../../terminal/file-names.ts';
+import { isStage, type Stage } from './project-notes.ts';
+
+export interface ExportedProject extends Stage {
+  readonly key: string;
+  readonly name: string;
+  readonly files: ReadonlyMap<string, Uint8Array>;
+}
+
+export function projectData({ files, ...project }: ExportedProject): object {
+  return { ...project, files: Object.fromEntries([...files].map(([path, bytes]) => [path, base64Of(bytes)])) };
+}
+
+/** Returns the project, or what is wrong with it. The file may be a stranger's, and its names become real paths on `platform`. */
+export function readProject(data: unknown, platform: string): ExportedProject | string {
+  if (!isMap(data)) return ' must be a map';
+  const { key, name, files } = data;
+  if (typeof key !== 'string' || !/^[\da-f]{8}$/.test(key)) return '.key must have 8 hexadecimal digits';
+  if (typeof name !== 'string' || !/^[\w-]{1,200}$/.test(name) || nameProblem(name, 'win32') !== undefined)
+    return '.name must be a folder name of letters, digits, - and _';
+  if (!isStage(data)) return '.begun and .passed must be whole numbers from 0';
+  if (!isMap(files)) return '.files must be a map';
+  const content = new Map<string, Uint8Array>();
+  for (const [path, encoded] of Object.entries(files)) {
+    const field = `.files[${JSON.stringify(path)}]`;
+    if (typeof encoded !== 'string' || !isBase64(encoded)) return `${field} must be in Base64`;
+    const text = latinOfBase64(encoded);
+    const problem = path.split('/').flatMap((each) => nameProblem(each, platform) ?? [])[0] ?? contentProblem(path, text);
+    if (problem !== undefined) return `${field} is not allowed: ${problem}`;
+    content.set(path, toByteArray(text));
+  }
+  return { key, name, begun: data.begun, passed: data.passed, files: content };
+}
