@@ -55,6 +55,15 @@ async function opens(user: User, row: string, ...answers: string[]) {
   return loads(user, { entrance: entrance?.object ?? '', ...entrance?.request });
 }
 
+test('the tab gets the text of the clipboard when it asks for it', () =>
+  withUser({}, async (user) => {
+    await user.has(shopSite());
+    await user.answers('tea').runs('openApp');
+    await posts(user, { type: 'ready' });
+    await posts(user, { type: 'readClipboard' });
+    expect(last(user, 'clipboard')?.text).toBe('copied text');
+  }));
+
 test('each rule of an Ingress opens with its host, in the tab and in a real browser', () =>
   withUser({}, async (user) => {
     await user.has(together(shopSite(), INGRESS));

@@ -92,6 +92,8 @@ class AppPanel {
         const answer = await withoutWaitingNotice(this.#app.lab.call('loadPage', message.order)).catch(textOf);
         return asking === this.#starts && this.#panel.post({ type: 'loaded', id: message.id, answer });
       }
+      case 'readClipboard':
+        return this.#panel.post({ type: 'clipboard', text: await vscode.env.clipboard.readText() });
       case 'showPath':
         return this.#app.clusterView.showPacket(message.walk);
       case 'showField':

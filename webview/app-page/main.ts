@@ -43,6 +43,8 @@ function receiveFromEditor(message: ToAppPage): void {
       return draw();
     case 'otherHistory':
       return visit?.noteOtherHistory();
+    case 'clipboard':
+      return frame.paste(message.text);
     case 'loaded':
       waiting.get(message.id)?.(message.answer);
       return void waiting.delete(message.id);
@@ -56,6 +58,8 @@ function receiveFromPage(message: FromPageFrame): void {
       return message.url.startsWith(`${shown}#`) ? frame.scrollTo(message.url) : void visit?.go({ url: message.url });
     case 'form':
       return void visit?.go(formRequest(message.form, shown));
+    case 'paste':
+      return editor.postMessage({ type: 'readClipboard' });
     case 'key':
       return void dispatchEvent(new KeyboardEvent('keydown', message.pressed));
   }

@@ -22,11 +22,12 @@ export type ToAppPage =
   | { readonly type: 'surroundings'; readonly surroundings: Surroundings }
   /** The cluster has stopped, gone back or been replaced. */
   | { readonly type: 'otherHistory' }
+  | { readonly type: 'clipboard'; readonly text: string }
   /** A text says why the request was not sent or answered. */
   | { readonly type: 'loaded'; readonly id: number; readonly answer: PageAnswer | string };
 
 export type FromAppPage =
-  | { readonly type: 'ready' | 'start' | 'resume' }
+  | { readonly type: 'ready' | 'start' | 'resume' | 'readClipboard' }
   | { readonly type: 'load'; readonly id: number; readonly order: PacketOrder }
   | { readonly type: 'showPath'; readonly walk: PacketWalk }
   | { readonly type: 'showField'; readonly place: ManifestPlace; readonly purpose: 'look' | 'edit' }

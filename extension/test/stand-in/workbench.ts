@@ -66,7 +66,10 @@ export class Workbench {
     shell: '/bin/bash',
     uriScheme: 'vscode',
     remoteName: undefined as string | undefined,
-    clipboard: { writeText: (text: string) => later(() => this.screen.show(`clipboard: ${text}`)) },
+    clipboard: {
+      writeText: (text: string) => later(() => this.screen.show(`clipboard: ${text}`)),
+      readText: () => later(() => 'copied text'),
+    },
     asExternalUri: (uri: Uri) => later(() => (this.env.remoteName === undefined ? uri : uri.with({ authority: 'proxy.example.com:8443' }))),
     openExternal: (uri: Uri) => later(() => this.screen.show(`browser: ${uri.toString(true)}`)),
   } satisfies Part<typeof api.env>;

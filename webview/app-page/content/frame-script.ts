@@ -1,5 +1,5 @@
 // The only script in the frame of an application's page. It builds the page, and reports links, forms and keys instead of acting on them.
-import type { PageElement, PageNode } from './page-tree.ts';
+import { INERT_PREFIX, type PageElement, type PageNode } from './page-tree.ts';
 
 export interface SubmittedForm {
   /** Empty for the address of the page. */
@@ -14,25 +14,50 @@ export type PressedKey = Pick<KeyboardEvent, 'key' | 'code' | 'keyCode' | 'altKe
 export type FromPageFrame =
   | { readonly type: 'link'; readonly url: string }
   | { readonly type: 'form'; readonly form: SubmittedForm }
-  | { readonly type: 'key'; readonly pressed: PressedKey };
+  | { readonly type: 'key'; readonly pressed: PressedKey }
+  | { readonly type: 'paste' };
 
-export interface ToPageFrame {
-  readonly root?: PageElement;
-  /** Where to scroll to, without `#`. */
-  readonly fragment: string;
+export type ToPageFrame =
+  /** `fragment`: where to scroll to, without `#`. */
+  { readonly type: 'show'; readonly root?: PageElement; readonly fragment: string } | { readonly type: 'paste'; readonly text: string };
+
+/** What shows the frame. */
+export type FrameHost = 'desktop VS Code' | 'browser';
+
+export function frameScript(host: FrameHost): string {
+  const parts = [buildPage, reportActions, ...(host === 'desktop VS Code' ? [handleEditKeys] : [])];
+  return `(${String(connect)})([${parts.map(String).join(', ')}], ${JSON.stringify(INERT_PREFIX)})`;
 }
 
 // The text of these functions runs in the frame, so they must use nothing else of this file.
 
-export function connect(build: typeof buildPage, report: typeof reportActions, prefix: string): void {
+function connect(parts: readonly ((port: MessagePort, prefix: string) => void)[], prefix: string): void {
   addEventListener('message', ({ source, ports: [port] }) => {
     if (source !== parent || port === undefined) return;
-    build(port);
-    report(port, prefix);
+    for (const part of parts) part(port, prefix);
   });
 }
 
-export function buildPage(port: MessagePort): void {
+/**
+ * On macOS, these keys work through the application's Edit menu, which VS Code does not pass on to a frame in a webview
+ * (microsoft/vscode#129178). A frame without an origin may not read the clipboard, so it asks for the text.
+ */
+function handleEditKeys(port: MessagePort): void {
+  const commands: Readonly<Record<string, string>> = { A: 'selectAll', C: 'copy', X: 'cut', V: 'paste', Z: 'undo', 'Shift+Z': 'redo' };
+  addEventListener('keydown', (event) => {
+    // Unlike `key`, `keyCode` names a Latin letter with any keyboard layout.
+    const command = commands[(event.shiftKey ? 'Shift+' : '') + String.fromCharCode(event.keyCode)];
+    if (command === undefined || !event.metaKey || event.ctrlKey || event.altKey) return;
+    event.preventDefault();
+    if (command === 'paste') port.postMessage({ type: 'paste' } satisfies FromPageFrame);
+    else document.execCommand(command);
+  });
+  port.addEventListener('message', ({ data }: MessageEvent<ToPageFrame>) => {
+    if (data.type === 'paste' && data.text !== '') document.execCommand('insertText', false, data.text);
+  });
+}
+
+function buildPage(port: MessagePort): void {
   const build = (node: PageNode): Node => {
     if (typeof node === 'string') return new Text(node);
     const element = document.createElementNS(node.namespace, node.name);
@@ -40,7 +65,9 @@ export function buildPage(port: MessagePort): void {
     element.append(...node.children.map(build));
     return element;
   };
-  port.onmessage = ({ data: { root, fragment } }: MessageEvent<ToPageFrame>) => {
+  port.onmessage = ({ data }: MessageEvent<ToPageFrame>) => {
+    if (data.type !== 'show') return;
+    const { root, fragment } = data;
     if (root !== undefined) document.documentElement.replaceWith(build(root));
     const target = document.getElementById(fragment) ?? document.getElementsByName(fragment)[0];
     // `scrollIntoView` would also scroll the windows around the frame.
@@ -48,7 +75,7 @@ export function buildPage(port: MessagePort): void {
   };
 }
 
-export function reportActions(port: MessagePort, prefix: string): void {
+function reportActions(port: MessagePort, prefix: string): void {
   const send = (message: FromPageFrame): void => port.postMessage(message);
   const isSubmitter = (each: unknown): each is HTMLButtonElement | HTMLInputElement =>
     (each instanceof HTMLButtonElement || each instanceof HTMLInputElement) && ['submit', 'image'].includes(each.type);

@@ -1,6 +1,6 @@
 // Shows a cleaned page in a sandboxed frame. The frame has no origin, and its policy lets it load nothing.
-import { buildPage, connect, type FromPageFrame, reportActions, type ToPageFrame } from './frame-script.ts';
-import { INERT_PREFIX, type PageElement } from './page-tree.ts';
+import { frameScript, type FromPageFrame, type ToPageFrame } from './frame-script.ts';
+import type { PageElement } from './page-tree.ts';
 
 /** It stands after our own script, so it forbids every later one. A policy stays in force when its element is removed. */
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
@@ -18,7 +18,7 @@ export class PageFrame {
     if (this.#shown?.root === root && this.#shown.element.isConnected) return this.#shown.element;
     const element = Object.assign(document.createElement('iframe'), { title: 'The page of the application' });
     const nonce = document.querySelector<HTMLScriptElement>('script[nonce]')?.nonce ?? '';
-    const script = `(${String(connect)})(${String(buildPage)}, ${String(reportActions)}, ${JSON.stringify(INERT_PREFIX)})`;
+    const script = frameScript(location.protocol === 'vscode-webview:' ? 'desktop VS Code' : 'browser');
     element.setAttribute('sandbox', 'allow-scripts');
     element.srcdoc = `<script nonce="${nonce}">${script}</script><meta http-equiv="Content-Security-Policy" content="${POLICY}">`;
     // With a channel of its own, the frame's messages never mix with those of the editor.
@@ -27,12 +27,16 @@ export class PageFrame {
     element.addEventListener('load', () => element.contentWindow?.postMessage('', '*', [port2]), { once: true });
     this.#shown?.port.close();
     this.#shown = { root, element, port };
-    this.#post({ root, fragment: fragmentOf(url) });
+    this.#post({ type: 'show', root, fragment: fragmentOf(url) });
     return element;
   }
 
   scrollTo(url: string): void {
-    this.#post({ fragment: fragmentOf(url) });
+    this.#post({ type: 'show', fragment: fragmentOf(url) });
+  }
+
+  paste(text: string): void {
+    this.#post({ type: 'paste', text });
   }
 
   #post(message: ToPageFrame): void {
