@@ -26,7 +26,8 @@ export function usualRevisions(near: string): { readonly lastCommit?: Revision |
     const revision = name === undefined ? undefined : revisionIn(repository, name);
     return typeof revision === 'object' ? revision : undefined;
   };
-  return { lastCommit: found('HEAD'), mainBranch: found(mainBranchAmong(branchesOf(repository))) };
+  const main = mainBranchAmong(branchesOf(repository));
+  return { lastCommit: found('HEAD'), mainBranch: found(main && (forkedFrom(repository.top, main) ?? main)) };
 }
 
 function repositoryAround(near: string, name: string): Repository | string {
@@ -52,7 +53,8 @@ function revisionIn(repository: Repository, name: string): Revision | string {
   if (tip === undefined) return whyUnknown(repository, name);
   const [reference = ''] = name === 'HEAD' ? [] : (gitLines(top, ['rev-parse', '--verify', '--quiet', '--symbolic-full-name', name]) ?? []);
   if (!/^refs\/(?:heads|remotes)\//.test(reference)) return { top, name, commit: tip, isMergeBase: false };
-  const upstream = newerUpstream(top, reference);
+  const followed = newerUpstream(top, reference);
+  const upstream = reference.startsWith('refs/heads/') ? (forkedFrom(top, followed ?? reference) ?? followed) : undefined;
   const newer = upstream === undefined ? undefined : revisionIn(repository, upstream);
   if (typeof newer === 'object') return { ...newer, insteadOf: name };
   // During a merge, the working tree already has the other side's changes.
@@ -70,6 +72,21 @@ function newerUpstream(top: string, reference: string): string | undefined {
   const [, upstream, branch] = /^refs\/remotes\/([^/]+\/(\S+)) </.exec(line) ?? [];
   // A branch that was started from origin/main follows it, but is not its copy.
   return reference === `refs/heads/${branch}` ? upstream : undefined;
+}
+
+/**
+ * In a fork: the original repository's copy of `branch`, if the current branch began at one of its commits that `branch` still lacks.
+ * That remote is `upstream`, or the one that the current branch follows. Any other may already have the commits that are to be judged.
+ */
+function forkedFrom(top: string, branch: string): string | undefined {
+  const first = (...words: Parameters<typeof gitLines>[1]): string | undefined => gitLines(top, words)?.[0];
+  const name = first('rev-parse', '--symbolic-full-name', branch)?.replace(/^refs\/(?:heads|remotes\/[^/]+)\//, '');
+  const followed = /^refs\/remotes\/([^/]+)\/(.+)/.exec(first('rev-parse', '--symbolic-full-name', '@{upstream}') ?? '');
+  const remotes = new Set(['upstream', ...(followed !== null && followed[2] === name ? [followed[1]] : [])]);
+  const isAhead = (copy: string): boolean =>
+    runGit(top, ['merge-base', '--is-ancestor', branch, `refs/remotes/${copy}`]).isOk &&
+    first('merge-base', `refs/remotes/${copy}`, 'HEAD') !== first('merge-base', branch, 'HEAD');
+  return [...remotes].map((remote) => `${remote}/${name}`).find(isAhead);
 }
 
 function whyUnknown(repository: Repository, name: string): string {

@@ -25,6 +25,28 @@ test('a branch stands for the merge base, and a tag or a commit for itself', () 
   expect(findRevision(top, 'main')).toMatchObject({ commit: tip });
 });
 
+test('a fork uses the main branch of the original only where that hides none of its own work', () => {
+  const original = new GitRepository().commit({ a: '1' });
+  const mine = new GitRepository('clone', new GitRepository('clone', original.top).top);
+  original.commit({ b: '2' });
+  mine.git('remote', 'add', '--fetch', 'source', original.top);
+  mine.git('checkout', '-b', 'work', 'source/main');
+  mine.commit({ c: '3' }).git('update-ref', 'refs/remotes/friend/main', 'HEAD');
+  expect(findRevision(mine.top, 'main')).toMatchObject({ name: 'source/main', insteadOf: 'main' });
+  expect(usualRevisions(mine.top).mainBranch).toMatchObject({ name: 'source/main' });
+  expect(findRevision(mine.top, 'origin/main')).toMatchObject({ name: 'origin/main' });
+  mine.git('checkout', 'main');
+  mine.commit({ own: '4' }).git('checkout', 'work');
+  expect(findRevision(mine.top, 'main')).toMatchObject({ name: 'main' });
+});
+
+test('an editor gets its revisions in a subfolder of a linked worktree', () => {
+  const repository = forked();
+  repository.git('worktree', 'add', '--detach', '../second');
+  const top = `${path.posix.dirname(repository.top)}/second`;
+  expect(usualRevisions(`${top}/app`)).toMatchObject({ lastCommit: { top }, mainBranch: { top, name: 'main' } });
+});
+
 test('a wrong name gets one sentence with the remedy', () => {
   const repository = forked();
   const { top } = repository;

@@ -11,7 +11,7 @@ export interface Revision {
   readonly commit: string;
   /** `name` is a branch with later commits, which the comparison leaves out. */
   readonly isMergeBase: boolean;
-  /** The local branch that the user has named. `name` is its upstream branch, which has further commits. */
+  /** The local branch that the user has named. `name` is its copy on a remote, which has further commits. */
   readonly insteadOf?: string | undefined;
 }
 
