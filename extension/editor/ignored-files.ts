@@ -1,12 +1,10 @@
 // Finds the files of the workspace that Git ignores, or that belong to another checkout.
+import { host } from '#host';
 import { isBelow } from '../../lab-cluster/clients/rendering/is-below.ts';
 import { outsideGit } from '../../lab-cluster/manifests/project/files/outside-git.ts';
 import { FetchedFiles, type FileContent, type WantedFile } from '../../lab-cluster/manifests/sources/fetched-files.ts';
 import { foldersAbove } from '../../lab-cluster/manifests/validation/warnings/folders.ts';
 import { vscode } from '../vscode.ts';
-
-/** Stands for the workspace folder, whatever its scheme. */
-const TOP = '/folder';
 
 /** A file that the user has opened counts as named, so typing in it reads nothing. */
 export async function ignoredAmong(uris: readonly vscode.Uri[]): Promise<ReadonlySet<vscode.Uri>> {
@@ -16,9 +14,10 @@ export async function ignoredAmong(uris: readonly vscode.Uri[]): Promise<Readonl
     const own = uris.filter((uri) => !open.has(uri.toString()) && uri.toString().startsWith(`${folder.toString()}/`));
     const fetched = new FetchedFiles((wanted) => Promise.all(wanted.map((each) => contentOf(folder, each))));
     const search = (): readonly vscode.Uri[] => {
-      const outside = outsideGit(fetched.files(), { project: TOP });
+      // On a disk, the repository may begin above the workspace's folder.
+      const outside = outsideGit(fetched.files(), { project: projectOf(folder), isSealed: isOnDisk(folder) ? undefined : true });
       const isOutside = (path: string): boolean => [path, ...foldersAbove(path)].some((each) => outside(each) !== undefined);
-      return own.filter(({ path }) => isOutside(TOP + path.slice(folder.path.length)));
+      return own.filter(({ path }) => isOutside(path));
     };
     await fetched.fetchFor(search);
     for (const uri of search()) ignored.add(uri);
@@ -26,11 +25,23 @@ export async function ignoredAmong(uris: readonly vscode.Uri[]): Promise<Readonl
   return ignored;
 }
 
+function projectOf(folder: vscode.Uri): string {
+  return folder.path.replace(/\/$/, '');
+}
+
+function isOnDisk(folder: vscode.Uri): boolean {
+  return host.diskFolder(folder) !== undefined;
+}
+
 async function contentOf(folder: vscode.Uri, { type, path }: WantedFile): Promise<FileContent> {
-  if (!isBelow(path, TOP)) return undefined;
-  const uri = vscode.Uri.joinPath(folder, path.slice(TOP.length + 1));
+  if (!isOnDisk(folder) && !isBelow(path, projectOf(folder))) return undefined;
+  // On Windows, a linked worktree names its Git folder as `C:/…`.
+  const uri = folder.with({ path: path.startsWith('/') ? path : `/${path}` });
   try {
-    return type === 'file' ? await vscode.workspace.fs.readFile(uri) : (await vscode.workspace.fs.readDirectory(uri)).map(([name]) => name);
+    if (type === 'folder') return (await vscode.workspace.fs.readDirectory(uri)).map(([name]) => name);
+    // Reading a pipe or a device may never end.
+    const isFile = ((await vscode.workspace.fs.stat(uri)).type & vscode.FileType.File) !== 0;
+    return isFile ? await vscode.workspace.fs.readFile(uri) : undefined;
   } catch {
     return undefined;
   }

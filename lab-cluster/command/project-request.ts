@@ -6,6 +6,8 @@ import type { ProjectRequest } from '../manifests/project/project-types.ts';
 import { isBelow } from '../clients/rendering/is-below.ts';
 import type { SourceFiles } from '../clients/rendering/rendering.ts';
 import { diskFiles } from '../manifests/sources/disk-files.node.ts';
+import { askGit } from '../manifests/sources/git/working-tree.node.ts';
+import { cached } from '../manifests/project/files/listing.ts';
 import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { errorCode } from '../host/node/disk/error-code.ts';
 import { choiceIn } from '../index.ts';
@@ -61,6 +63,7 @@ export function requestOf(
     tool,
     ...choiceIn(flags),
     workingFolder: keyOf('.'),
+    askGit: cached(askGit),
     commandLine: { nameOf: shown, whyUnreadable },
   };
   return { request, files: { ...disk, text }, shown };

@@ -1,5 +1,6 @@
 // Tests the commands in checkouts as people have them: with ignored files, a stale main, and converted line ends.
-import { expect, test } from 'vitest';
+import { existsSync } from 'node:fs';
+import { expect, test, vi } from 'vitest';
 import { CHART, claim, flux, manifest, web } from '../../features/change/testing.ts';
 import { enter, kubelab } from '../../testing/fixtures/command-in-git.ts';
 import type { GitRepository, RepositoryFiles } from '../../testing/fixtures/git-repository.ts';
@@ -26,6 +27,28 @@ test('a search skips ignored files and other checkouts, and reads them when they
   expect(await kubelab('check .')).toMatch(/^0 .*1 object[^]*not searched: tmp\.\nOther checkouts, so not searched: second/);
   expect(await kubelab('try --from HEAD')).toMatch(/^0 [^]*not searched: second[^]*No object changes/);
   for (const named of ['tmp', 'tmp/b.yaml']) expect(await kubelab(`check ${named}`)).toMatch(/^1 .*dta/);
+});
+
+test('check asks Git what is ignored, starts no program of the repository, and reads the patterns itself without git', async () => {
+  const broken = map('b', 'dta');
+  const repository = enter({ 'a.yaml': map('a'), '.gitignore': 'tmp/' }).write({ 'Tmp/b.yaml': broken, 'new/mine.yaml': broken });
+  repository.write({ 'new/c.yaml': map('c'), '../my-ignores': 'mine.yaml' }).git('update-index', '--split-index');
+  repository.git('config', 'core.ignorecase', 'true');
+  repository.git('config', '--global', 'core.excludesFile', `${repository.top}/../my-ignores`);
+  repository.git('config', 'core.fsmonitor', 'touch ran');
+  expect(await kubelab('check .')).toMatch(/^0 .*2 objects/);
+  expect(existsSync(`${repository.top}/ran`)).toBe(false);
+  vi.stubEnv('PATH', '');
+  expect(await kubelab('check .')).toMatch(/^1 .*mine\.yaml[^]*not searched: Tmp\./);
+});
+
+test('in a fork, compares with the original repository, from which the branch has started', async () => {
+  const original = enter(SHOP);
+  for (const line of ['clone --bare . ../fork.git', 'clone ../fork.git ../mine']) original.git(...line.split(' '));
+  original.commit({ 'shop/templates/data.yaml': undefined });
+  for (const line of ['remote add upstream ../repository', 'fetch upstream', 'checkout --no-track -b notes upstream/main'])
+    original.git('-C', '../mine', ...line.split(' '));
+  expect(await kubelab('try ../mine --from main')).toMatch(/^0 [^]*upstream\/main at \w+ \(your main is behind it\)/);
 });
 
 test('compares with the upstream branch if the local one is behind, and says when both sides are the same', async () => {

@@ -17,6 +17,12 @@ import type { ResourceSet } from './gitops/resource-sets.ts';
 import type { Need } from './needs/need-types.ts';
 import type { ReleaseChoice } from '../../api/shared/releases/choice.ts';
 
+/** What Git says about the paths of a checkout. */
+export interface GitCheckout {
+  isIgnored(path: string): boolean;
+  isTracked(path: string): boolean;
+}
+
 export interface ProjectRequest extends ReleaseChoice {
   /** For a project whose config names no version either. */
   readonly usual?: ReleaseChoice | undefined;
@@ -30,8 +36,10 @@ export interface ProjectRequest extends ReleaseChoice {
   readonly isSealed?: true | undefined;
   /** Whether Git tracks a real path. A link in a named chart may lead to such a file, because it has the same authors. */
   readonly isTracked?: ((path: string) => boolean) | undefined;
-  /** The files and folders that Git itself calls ignored. Default: those that the patterns in the files give. */
+  /** The files and folders that Git itself calls ignored. Default: those that `askGit` gives. */
   readonly ignoredPaths?: readonly string[] | undefined;
+  /** Asks Git about the checkout at `top`. Without an answer, its patterns and its index are read from the files. */
+  readonly askGit?: ((top: string) => GitCheckout | undefined) | undefined;
   /** The top of a repository without `.git` is searched up to this folder. */
   readonly workingFolder?: string | undefined;
   /** In place of the config's: the names or paths of the alternatives to choose. */

@@ -1,14 +1,19 @@
 // Reads the paths in Git's index. The editor may not run git in a folder that the user does not trust, and a browser has none.
-import { fromByteArray } from '../../../base/text/byte-text.ts';
+import { fromByteArray, hexOf } from '../../../base/text/byte-text.ts';
 import { utf8Text } from '../../../base/text/utf8.ts';
 
 const HEADER_BYTES = 12;
+const EXTENSION_HEADER_BYTES = 8;
 const STAT_BYTES = 40;
 const EXTENDED = 0x4000;
 const MAX_PATH_BYTES = 4096;
 
-/** The tracked files with their folders, relative to the top. Undefined for an index that is split or damaged. */
-export function trackedPaths(index: Uint8Array, hashBytes: number): ReadonlySet<string> | undefined {
+/** The tracked files with their folders, relative to the top. Undefined for a damaged index. `beside` reads a file next to it. */
+export function readIndex(
+  index: Uint8Array,
+  hashBytes: number,
+  beside?: (name: string) => Uint8Array | undefined,
+): ReadonlySet<string> | undefined {
   const text = fromByteArray(index);
   if (!text.startsWith('DIRC') || index.length < HEADER_BYTES) return undefined;
   const view = new DataView(index.buffer, index.byteOffset, index.length);
@@ -28,7 +33,13 @@ export function trackedPaths(index: Uint8Array, hashBytes: number): ReadonlySet<
     for (let path = utf8Text(name); path !== '' && !paths.has(path); path = path.slice(0, Math.max(0, path.lastIndexOf('/'))))
       paths.add(path);
   }
-  return text.startsWith('link', entry) ? undefined : paths;
+  if (!text.startsWith('link', entry)) return paths;
+  // A split index has only the changes to a shared one.
+  // Simplified: a file that was removed since still counts as tracked.
+  const hash = index.subarray(entry + EXTENSION_HEADER_BYTES).subarray(0, hashBytes);
+  const shared = beside?.(`sharedindex.${hexOf(hash)}`);
+  const earlier = shared && readIndex(shared, hashBytes);
+  return earlier && new Set([...earlier, ...paths]);
 }
 
 /** Seven bits in each byte. Returns the number, and the offset after it. */

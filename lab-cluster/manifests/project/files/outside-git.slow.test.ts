@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { filesInMemory } from '../../../clients/rendering/files-in-memory.ts';
 import { GitRepository } from '../../../testing/fixtures/git-repository.ts';
 import { diskFiles } from '../../sources/disk-files.node.ts';
+import { askGit } from '../../sources/git/working-tree.node.ts';
 import { outsideGit } from './outside-git.ts';
 
 const NAMES = [
@@ -14,6 +15,7 @@ const NAMES = [
   'app/out/b.yaml',
   'app/b.yaml',
   'local.yaml',
+  'LOCAL.copy.yaml',
   'app/größe.yaml',
   `${'x'.repeat(140)}/a.yaml`,
   'z/a.yaml',
@@ -25,20 +27,30 @@ const PATTERNS = {
 };
 
 test.each([
-  ['2', 'sha1'],
-  ['4', 'sha1'],
-  ['2', 'sha256'],
-])('agrees with Git for an index of version %s with %s', (version, hash) => {
+  ['--index-version=2', 'sha1', false],
+  ['--index-version=4', 'sha1', false],
+  ['--index-version=2', 'sha256', false],
+  ['--split-index', 'sha1', false],
+  ['--index-version=2', 'sha1', true],
+])('agrees with Git for an index with %s and %s, and core.ignorecase=%s', (flag, hash, ignoresCase) => {
   const repository = new GitRepository('init', `--object-format=${hash}`).write({
     ...PATTERNS,
     ...Object.fromEntries(NAMES.map((name) => [name, ''])),
   });
   repository.git('add', '--force', ...NAMES.slice(-3));
   repository.git('add', '--force', '--intent-to-add', 'out/a.yaml');
-  repository.git('update-index', '--index-version', version);
-  const outside = outsideGit(diskFiles(), {});
+  repository.git('update-index', ...flag.split('='));
+  repository.git('config', 'core.ignorecase', String(ignoresCase));
   const ignored = repository.git('ls-files', '--others', '--ignored', '--exclude-standard').split('\n');
-  expect(NAMES.filter((name) => outside(`${repository.top}/${name}`) === 'ignored').sort()).toEqual(ignored);
+  for (const outside of [outsideGit(diskFiles(), {}), outsideGit(diskFiles(), { askGit })])
+    expect(NAMES.filter((name) => outside(`${repository.top}/${name}`) === 'ignored').sort()).toEqual(ignored);
+});
+
+test('a project in a subfolder follows its repository, unless it is sealed or ignored as a whole', () => {
+  const { top } = new GitRepository().write({ '.gitignore': 'old.yaml\nscratch/', 'app/old.yaml': '', 'scratch/app/old.yaml': '' });
+  const verdict = (folder: string, isSealed?: true) =>
+    outsideGit(diskFiles(), { project: `${top}/${folder}`, isSealed })(`${top}/${folder}/old.yaml`);
+  expect([verdict('app'), verdict('app', true), verdict('scratch/app')]).toEqual(['ignored', undefined, undefined]);
 });
 
 test('ignores nothing in a copy without Git, or with a damaged index', () => {

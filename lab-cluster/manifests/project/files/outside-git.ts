@@ -1,11 +1,11 @@
 // Tells which files of a checkout are not its own: those that Git ignores, and other checkouts inside it.
-// Simplified: the user's global list of ignored names is not read.
+// The CLI asks Git. The editor reads Git's files instead, because a browser has no git, and an untrusted folder may start no program.
 import { cleanPath } from '../../../base/text/clean-path.ts';
 import { isBelow } from '../../../clients/rendering/is-below.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { folderOf, foldersAbove } from '../../validation/warnings/folders.ts';
-import type { ProjectRequest } from '../project-types.ts';
-import { trackedPaths } from './git-index.ts';
+import type { GitCheckout, ProjectRequest } from '../project-types.ts';
+import { readIndex } from './git-index.ts';
 import { cached, MANIFEST_NAME } from './listing.ts';
 import ignore from 'ignore';
 
@@ -14,43 +14,64 @@ const MAX_GLOBSTARS = 4;
 
 export type OutsideGit = (path: string) => 'ignored' | 'checkout' | undefined;
 
-/** `project`: nothing above it is read. `ignoredPaths` take the place of the patterns. */
+/** `ignoredPaths` take the place of Git's answer. A checkout may begin above `project`, unless that is sealed. */
 export function outsideGit(
   files: SourceFiles,
-  { project = '', ignoredPaths }: Pick<ProjectRequest, 'project' | 'ignoredPaths'>,
+  { project = '', isSealed, ignoredPaths, askGit }: Pick<ProjectRequest, 'project' | 'isSealed' | 'ignoredPaths' | 'askGit'>,
 ): OutsideGit {
-  const has = (folder: string, name: string): boolean => files.names(folder || '/')?.includes(name) === true;
+  const checkoutAt = cached((top: string) => askGit?.(top) ?? readCheckout(files, top));
   const topOf: (folder: string) => string | undefined = cached((folder: string) => {
-    if (has(folder, '.git')) return folder;
-    return folder === project || !folder.includes('/') ? undefined : topOf(folderOf(folder));
+    if (has(files, folder, '.git')) return folder;
+    if (folder === project) return isSealed ? undefined : topAboveProject();
+    return folder.includes('/') ? topOf(folderOf(folder)) : undefined;
   });
+  const topAboveProject = (): string | undefined => {
+    // Listing these folders would outdate the editor's results at each change in them.
+    const top = foldersAbove(project).find((each) => (files.text(`${each}/.git/HEAD`) ?? files.text(`${each}/.git`)) !== undefined);
+    // A repository of dotfiles ignores the whole home folder, and has nothing to say about a project in it.
+    return top === undefined || checkoutAt(top).isIgnored(project) ? undefined : top;
+  };
+  const known = ignoredPaths && new Set(ignoredPaths);
+  return cached((path: string) => {
+    const top = isBelow(project, path) || !path.includes('/') ? undefined : topOf(folderOf(path));
+    if (top === undefined || isBelow(path, `${top}/.git`)) return undefined;
+    if (!MANIFEST_NAME.test(path) && has(files, path, '.git') && !checkoutAt(top).isTracked(path)) return 'checkout';
+    const isIgnored = known ? [path, ...foldersAbove(path)].some((each) => known.has(each)) : checkoutAt(top).isIgnored(path);
+    return isIgnored ? 'ignored' : undefined;
+  });
+}
+
+// Simplified: the user's global config and list of ignored names are not read.
+function readCheckout(files: SourceFiles, top: string): GitCheckout {
+  const { own, common } = gitFolders(files, top);
+  const config = files.text(`${common}/config`) ?? '';
+  const ignorecase = /^\s*ignorecase *= *true/im.test(config);
+  const folded = (name: string): string => (ignorecase ? name.toLowerCase() : name);
   const patternsOf = cached((folder: string) => {
-    const local = has(folder, '.git') ? files.text(`${gitFolders(files, folder).common}/info/exclude`) : undefined;
-    const own = has(folder, '.gitignore') ? files.text(`${folder}/.gitignore`) : undefined;
-    const patterns = [local, own].flatMap((text) => text?.split(/\r?\n/) ?? []).filter(isAffordable);
-    return patterns.length === 0 ? undefined : ignore({ ignorecase: false, allowRelativePaths: true }).add(patterns);
+    const local = folder === top ? files.text(`${common}/info/exclude`) : undefined;
+    const listed = has(files, folder, '.gitignore') ? files.text(`${folder}/.gitignore`) : undefined;
+    const patterns = [local, listed].flatMap((text) => text?.split(/\r?\n/) ?? []).filter(isAffordable);
+    return patterns.length === 0 ? undefined : ignore({ ignorecase, allowRelativePaths: true }).add(patterns);
   });
-  const trackedIn = cached((top: string) => {
-    const { own, common } = gitFolders(files, top);
+  const tracked = cached((): ReadonlySet<string> | undefined => {
     const index = files.bytes(`${own}/index`);
-    if (index === undefined) return has(own, 'HEAD') ? new Set() : undefined;
-    return trackedPaths(index, /objectformat *= *sha256/i.test(files.text(`${common}/config`) ?? '') ? 32 : 20);
+    if (index === undefined) return has(files, own, 'HEAD') ? new Set() : undefined;
+    const paths = readIndex(index, /objectformat *= *sha256/i.test(config) ? 32 : 20, (name) => files.bytes(`${own}/${name}`));
+    return paths && new Set([...paths].map(folded));
   });
-  const matchesPattern = (path: string, top: string): boolean => {
+  // With a damaged index, every file may be tracked.
+  const isTracked = (path: string): boolean => tracked()?.has(folded(path.slice(top.length + 1).normalize())) !== false;
+  const matchesPattern = (path: string): boolean => {
     const end = MANIFEST_NAME.test(path) || files.names(path) === undefined ? '' : '/';
     const folders = foldersAbove(path).filter((folder) => isBelow(folder, top));
     const verdicts = folders.map((folder) => patternsOf(folder)?.test(path.slice(folder.length + 1) + end));
     return verdicts.find((each) => each?.ignored || each?.unignored)?.ignored === true;
   };
-  const known = ignoredPaths && new Set(ignoredPaths);
-  return cached((path: string) => {
-    const top = path === project || !path.includes('/') ? undefined : topOf(folderOf(path));
-    if (top === undefined || isBelow(path, `${top}/.git`)) return undefined;
-    const isUntracked = (): boolean => trackedIn(top)?.has(path.slice(top.length + 1).normalize()) === false;
-    if (!MANIFEST_NAME.test(path) && has(path, '.git') && isUntracked()) return 'checkout';
-    const isIgnored = known ? [path, ...foldersAbove(path)].some((each) => known.has(each)) : matchesPattern(path, top) && isUntracked();
-    return isIgnored ? 'ignored' : undefined;
-  });
+  return { isTracked, isIgnored: (path) => matchesPattern(path) && !isTracked(path) };
+}
+
+function has(files: SourceFiles, folder: string, name: string): boolean {
+  return files.names(folder || '/')?.includes(name) === true;
 }
 
 /** A longer pattern can crash the matcher, and each `**` multiplies its time. The files of such a pattern are searched. */

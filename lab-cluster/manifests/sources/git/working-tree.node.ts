@@ -1,5 +1,6 @@
 // What Git knows about today's files. Each kind of question starts one process, when it is first asked.
 import { statSync } from 'node:fs';
+import type { GitCheckout } from '../../project/project-types.ts';
 import { foldersAbove } from '../../validation/warnings/folders.ts';
 import { gitLines, runGit } from './run-git.node.ts';
 
@@ -7,6 +8,26 @@ interface Staged {
   readonly hash: string;
   /** A sparse checkout leaves it out. */
   readonly isSkipped: boolean;
+}
+
+const LIST_IGNORED = ['ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory'] as const;
+
+/** Undefined if git is missing, or refuses the repository, for example because another user owns it. */
+export function askGit(top: string): GitCheckout | undefined {
+  const ignored = ignoredBelow(top);
+  if (ignored === undefined) return undefined;
+  // On macOS, Git and the disk may encode an umlaut differently.
+  const normalised = new Set([...ignored].map((path) => path.normalize()));
+  const tree = new WorkingTree(top);
+  return {
+    isIgnored: (path) => [path, ...foldersAbove(path)].some((each) => normalised.has(each.normalize())),
+    isTracked: (path) => tree.staged(path) !== undefined,
+  };
+}
+
+function ignoredBelow(top: string): ReadonlySet<string> | undefined {
+  const names = gitLines(top, LIST_IGNORED);
+  return names && new Set(names.map((name) => `${top}/${name.replace(/\/$/, '')}`));
 }
 
 /** Paths are absolute. */
@@ -31,8 +52,7 @@ export class WorkingTree {
   }
 
   ignored(): ReadonlySet<string> {
-    const words = ['ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory'] as const;
-    return (this.#ignored ??= new Set(gitLines(this.#top, words)?.map((name) => `${this.#top}/${name.replace(/\/$/, '')}`)));
+    return (this.#ignored ??= ignoredBelow(this.#top) ?? new Set());
   }
 
   /** The files that a sparse checkout leaves out. */
