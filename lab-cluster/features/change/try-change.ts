@@ -108,7 +108,7 @@ async function tryEnvironment(
   );
   const ofFiles = fileEffects(sides, sure, pairs);
   const inFiles = ofFiles.effects.filter((effect) => !(isPartial && oldVersions.excuses(effect, newRelease.objects, sides.next)));
-  const effects = worstFirst([...sure, ...inFiles, ...ofVersions.effects, ...newNeeds(plan, watched.effects, whole)]);
+  const effects = [...sure, ...inFiles, ...ofVersions.effects, ...newNeeds(plan, watched.effects, whole)];
   const isExplained = ofFiles.effects.some(({ fails }) => fails);
   const notJudged = [
     ...watched.notJudged,

@@ -9,7 +9,6 @@ import type { Step } from '../../manifests/project/delivery/step-types.ts';
 import type { Release } from '../../manifests/project/release.ts';
 import type { ChangeRequest, EnvironmentReport, Side } from './change-types.ts';
 import { deletedData } from './effects/data/data-deleted.ts';
-import { movedData } from './effects/data/data-moved.ts';
 import { unmountedData } from './effects/data/data-unmounted.ts';
 import { keptFromFirstStart } from './effects/data/first-start.ts';
 import { unusableData } from './effects/data/old-data.ts';
@@ -18,11 +17,9 @@ import { failedRuns } from './effects/failed-runs.ts';
 import { newFailures } from './effects/failures.ts';
 import { lostReferences } from './effects/lost-references.ts';
 import { newWarnings } from './effects/may-fail.ts';
-import { lostAddresses } from './effects/network/lost-addresses.ts';
 import { lostNetwork } from './effects/network/lost-network.ts';
-import { mixedBackends } from './effects/network/mixed-backends.ts';
-import { movedPorts } from './effects/network/moved-port.ts';
 import { downtime } from './effects/network/unavailable.ts';
+import { updatedServices } from './effects/network/updated-services.ts';
 import { withWorseAnswers } from './effects/network/worse-answers.ts';
 import { unjudgedChanges } from './effects/not-judged.ts';
 import { blockedRollouts } from './effects/pods/blocked-rollout.ts';
@@ -41,7 +38,7 @@ import { hadTrouble, sharedMistakesIn } from './watch/comparison.ts';
 import { evidenceOf } from './watch/evidence.ts';
 import { manifestOf, objectChanges } from './watch/object-changes.ts';
 import type { Finding, Observed } from './watch/observed.ts';
-import { doubtsAbout, effectOf, notJudgedOf, worstFirst } from './watch/reported.ts';
+import { doubtsAbout, effectOf, notJudgedOf } from './watch/reported.ts';
 import { type Answers, answersTo, probesOf } from './watch/requests.ts';
 import { withoutRepeats } from './watch/repeats.ts';
 import { type Restarted, restartPods } from './watch/restart.ts';
@@ -70,11 +67,10 @@ const RULES: readonly ((observed: Observed, restarted: Restarted) => readonly Fi
   brokenFiles,
   keptFromFirstStart,
   downtime,
-  movedPorts,
+  updatedServices,
   oldConfiguration,
   lostInMerge,
   revokedTokens,
-  lostAddresses,
   lostRights,
   repairs,
   newFailures,
@@ -82,11 +78,9 @@ const RULES: readonly ((observed: Observed, restarted: Restarted) => readonly Fi
   newWarnings,
   blockedRollouts,
   unusableData,
-  movedData,
   restrictedPrograms,
   lostReferences,
   lostNetwork,
-  mixedBackends,
   removedObjects,
   alteredObjects,
   unjudgedChanges,
@@ -136,7 +130,7 @@ export class ChangeWatcher {
       each.kind === 'not-judged' ? [] : { finding: each, effect: effectOf(each, each.kind, observed, this.#request) },
     );
     return {
-      effects: worstFirst(told.map(({ effect }) => effect)),
+      effects: told.map(({ effect }) => effect),
       notJudged: [
         ...findings.flatMap((each) => (each.kind === 'not-judged' ? notJudgedOf(each, observed, this.#request) : [])),
         ...doubtsAbout(told.flatMap(({ finding, effect }) => (finding.isUndecided ? effect : []))),

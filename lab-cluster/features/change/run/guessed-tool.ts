@@ -27,11 +27,7 @@ export function withHelm4Rejection(report: EnvironmentReport, step: Step, next: 
     return { ...report, assumptions: [`You use Helm 3, because ${fact}.`, ...report.assumptions] };
   const [line] = objects.flatMap((object) => linesOfName(next, object, []));
   const text = `${fact}, and Helm 3 accepts it. Name your version with --tool helm3 or --tool helm4.`;
-  return {
-    ...report,
-    outcome: report.outcome === 'failed' ? 'failed' : 'not-judged',
-    notJudged: [{ text, objects, place: line && { ...line, side: 'next' } }, ...report.notJudged],
-  };
+  return { ...report, notJudged: [{ text, objects, place: line && { ...line, side: 'next' } }, ...report.notJudged] };
 }
 
 export function withHelm3(environment: TouchedEnvironment): TouchedEnvironment {

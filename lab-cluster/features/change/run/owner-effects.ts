@@ -4,7 +4,7 @@ import { headsOf } from '../../../manifests/project/applications/heads.ts';
 import { ownerName } from '../../../manifests/project/gitops/owner-facts.ts';
 import type { ChangeEffect, ChangeRequest, EnvironmentReport, Side } from '../change-types.ts';
 import type { TouchedEnvironment } from '../touched/touched-types.ts';
-import { verdictOn, worstFirst } from '../watch/reported.ts';
+import { verdictOn } from '../watch/reported.ts';
 import { titlesOf } from '../watch/words.ts';
 
 /** In spite of these, the owner applies its files. */
@@ -37,7 +37,7 @@ export function withOwnerEffects(
   const unblocked = stopped.length === 0 ? [] : [`The other effects show what happens once nothing blocks ${titlesOf(stopped)}.`];
   return {
     ...report,
-    effects: worstFirst(all.map((effect) => (doubtful.includes(effect) ? { ...effect, ...verdictOn(effect, false, false) } : effect))),
+    effects: all.map((effect) => (doubtful.includes(effect) ? { ...effect, ...verdictOn(effect, false, false) } : effect)),
     notJudged: [
       ...report.notJudged,
       ...doubtful.slice(0, 1).map(({ place }) => ({ text, place, objects: doubtful.flatMap(({ object }) => object ?? []) })),

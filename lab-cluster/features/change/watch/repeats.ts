@@ -9,9 +9,6 @@ import { idOf } from './snapshot.ts';
 
 const ALTERS_SETTINGS = ['read-at-start', 'reloader', 'files-updated'];
 
-/** The others, such as the name of a mistake, can come from the run and also from the files. */
-const OF_ONE_RULE: readonly Reason[] = changeReasons.filter((reason) => reason !== 'starts-empty');
-
 /** A reason → the reasons and kinds that say the same about the object, and more. */
 const INCLUDED_IN: Partial<Record<Reason, readonly string[]>> = {
   updated: ALTERS_SETTINGS,
@@ -41,6 +38,7 @@ function repeats({ kind, reason, text, fields = [], fails = false }: Finding, fi
   // A failure without a name adds nothing to one that has a name.
   if (reason === 'broken' && fails && first.fails === true && kind === first.kind) return true;
   if (reason !== first.reason || (fails && first.fails !== true)) return false;
-  if (OF_ONE_RULE.includes(reason)) return text === first.text;
+  // Only a mistake can come from the run and also from the files, in other words.
+  if (changeReasons.some((each) => each === reason)) return text === first.text;
   return fields.length === 0 || !first.fields?.length || deepEqual(first.fields, fields);
 }

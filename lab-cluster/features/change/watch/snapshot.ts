@@ -95,6 +95,10 @@ export function survivesIn(snapshot: Snapshot, object: KubeObject): boolean {
   return namesakeIn(snapshot, object)?.metadata.uid === object.metadata.uid;
 }
 
+export function podsOf(workload: KubeObject, { model: { around } }: Pick<Snapshot, 'model'>): readonly KubeObject[] {
+  return around.ofKind('Pod').filter((pod) => idOf(around.topOwner(pod)) === idOf(workload));
+}
+
 /** The ids of the workloads that keep a pod. Those of Jobs do not count. */
 export function lastingOwners({ model: { around } }: Snapshot, after: Snapshot): ReadonlySet<string> {
   const owners = around.ofKind('Pod').flatMap((pod) => (survivesIn(after, pod) ? around.topOwner(pod) : []));

@@ -1,99 +1,58 @@
-// Finds the programs that no longer see their data, although its claim still exists.
+// Finds the programs that no longer see their data, although it may still exist.
 import type { PersistentVolumeClaim } from '../../../../api/core/persistent-volume-claim/types.ts';
 import { standInTexts } from '../../../../api/shared/object/stand-in.ts';
-import { valueAt } from '../../../../api/shared/schema/field-path.ts';
-import { type ContainerSettings, settingsOf } from '../../../../manifests/application/container-settings.ts';
-import { absolutePath, isPersistent, type Mount, mountAt, mountsOf } from '../../../../manifests/application/hazards/reading/mounts.ts';
+import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
+import { safe } from '../../../../base/text/repair-harm.ts';
+import { isBelow } from '../../../../clients/rendering/is-below.ts';
 import { imageOf } from '../../../../manifests/application/hazards/reading/image-facts.ts';
-import { knownDataFolders } from '../../../../manifests/application/known-data-folders.ts';
-import { containerSuccessors } from '../../../../manifests/application/successors.ts';
-import type { PlacedContainer, Workload } from '../../../../manifests/application/workload.ts';
-import { parseImageReference } from '../../../../components/node/images/image-reference.ts';
+import { isPersistent, type Mount, mountsOf } from '../../../../manifests/application/hazards/reading/mounts.ts';
+import { type Workload, workloadOf } from '../../../../manifests/application/workload.ts';
+import { textsAt } from '../../../../manifests/project/needs/survey.ts';
 import { nameKey, objectNameOf } from '../../../try/trial.ts';
-import { isRepairedInFiles } from '../../watch/comparison.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { idOf, isWell, namesakeIn, type Snapshot, survivesIn } from '../../watch/snapshot.ts';
+import { idOf, isWell, namesakeIn, podsOf, survivesIn, type Version } from '../../watch/snapshot.ts';
 import { titleOf } from '../../watch/words.ts';
 import { reclaimPolicyOf, usersOfClaim } from './data-deleted.ts';
-import { safe } from '../../../../base/text/repair-harm.ts';
+import { dataFoldersOf, type DataPlace, dataPlaceOf, isSamePlace, type PlacedProgram, programsIn, settingsIn } from './programs.ts';
 
-export interface PlacedProgram {
-  readonly workload: Workload;
-  readonly placed: PlacedContainer;
-  readonly snapshot: Snapshot;
-}
-
-interface DataPlace {
-  readonly mount: Mount | undefined;
-  /** For a claim template, that of the first pod. */
-  readonly claim: PersistentVolumeClaim | undefined;
-  /** Within the volume. */
-  readonly folder: string;
+interface Move {
+  /** It has the old data. */
+  readonly claim?: PersistentVolumeClaim;
+  readonly field: Path;
+  /** To follow "without its data". */
+  readonly detail: string;
+  readonly isSure: boolean;
 }
 
 export function unmountedData(observed: Observed): readonly Finding[] {
-  const ofPrograms = programsIn(observed).flatMap(([old, next]) => [...ofProgram(old, next, observed), ...temporaryData(old, observed)]);
+  const ofPrograms = programsIn(observed).flatMap(([old, next]) => [...emptyStarts(old, next, observed), ...temporaryData(old, observed)]);
   return [...ofPrograms, ...unusedClaims(observed)];
 }
 
-/** The two versions of each container that may have written data. */
-export function programsIn(observed: Observed): readonly (readonly [PlacedProgram, PlacedProgram])[] {
-  const { successors, before, after } = observed;
-  const programOf = ({ container }: PlacedContainer): unknown =>
-    parseImageReference(container.image ?? '')
-      ?.repository.split('/')
-      .at(-1);
-  return [...successors].flatMap(([old, next]) => {
-    const earlier = before.rulings.get(idOf(old.object));
-    // A failure of both versions, such as a withdrawn image, may not occur in the user's cluster. A repaired one left no data.
-    const hasNeverRun =
-      earlier?.ruling.state === 'broken' &&
-      earlier.why.cause?.name !== 'image-not-pulled' &&
-      (earlier.ruling.mistake === undefined || isRepairedInFiles(earlier, observed));
-    if (hasNeverRun || old.object.kind.endsWith('Job')) return [];
-    return [...containerSuccessors(old, next)]
-      .filter(([first, second]) => old.object.metadata.name === next.object.metadata.name || programOf(first) === programOf(second))
-      .map(
-        ([first, second]) =>
-          [
-            { workload: old, placed: first, snapshot: before },
-            { workload: next, placed: second, snapshot: after },
-          ] as const,
-      );
-  });
+function emptyStarts(old: PlacedProgram, next: PlacedProgram, observed: Observed): readonly Finding[] {
+  const moves = [leftClaims, leftVolumes, movedMounts].map((rule) => rule(old, next, observed)).find(({ length }) => length > 0) ?? [];
+  const [{ object }, user] = [next.workload, objectNameOf(next.workload.object)];
+  // One for each claim, and a sure one if there is any.
+  const distinct = new Map(moves.toSorted((a, b) => Number(a.isSure) - Number(b.isSure)).map((move) => [move.claim, move]));
+  return [...distinct.values()].map(({ claim, field, detail, isSure }) => ({
+    kind: isSure ? 'data-deleted' : 'may-fail',
+    reason: 'starts-empty',
+    ...(claim ? { object: claim, others: [user] } : { object, fields: [field] }),
+    subjects: [user],
+    text: `${titleOf(object)} ${isSure ? 'starts' : 'may start'} without its data${detail}.`,
+    advice: safe(`Use the same ${claim ? 'claim' : 'volume'} and folder as before, or copy the data first`),
+    fails: isSure,
+    at: { object: user, path: field },
+    timeUs: observed.after.timeUs,
+  }));
 }
 
-export function dataFoldersOf({ workload, placed, snapshot }: PlacedProgram): readonly string[] | undefined {
-  return knownDataFolders(workload, placed, snapshot.model.around);
-}
-
-export function settingsIn({ workload, placed, snapshot }: PlacedProgram): ContainerSettings {
-  return settingsOf(workload, placed, snapshot.model.around);
-}
-
-export function dataPlaceOf({ workload, placed, snapshot }: PlacedProgram, path: string): DataPlace {
-  const mount = mountAt(path, mountsOf(placed, workload));
-  const { namespace, name: owner } = workload.object.metadata;
-  const first = Number(valueAt(workload.object, ['spec', 'ordinals', 'start']) ?? 0);
-  const name = mount?.volume ? mount.volume.persistentVolumeClaim?.claimName : mount && `${mount.mount.name}-${owner}-${first}`;
-  const [claim] = snapshot.model.around.named<PersistentVolumeClaim>({ kind: 'PersistentVolumeClaim', namespace, name: name ?? '' });
-  return {
-    mount,
-    claim,
-    folder: absolutePath(`${mount?.mount.subPath ?? mount?.mount.subPathExpr ?? ''}/${path.slice(mount?.at.length)}`),
-  };
-}
-
-export function isSamePlace(left: DataPlace, right: DataPlace): boolean {
-  return left.claim !== undefined && left.claim.metadata.uid === right.claim?.metadata.uid && left.folder === right.folder;
-}
-
-function ofProgram(old: PlacedProgram, next: PlacedProgram, observed: Observed): readonly Finding[] {
+function leftClaims(old: PlacedProgram, next: PlacedProgram, observed: Observed): readonly Move[] {
   const [known, nextKnown] = [dataFoldersOf(old), dataFoldersOf(next)];
   const isKnown = known !== undefined && nextKnown !== undefined;
   const written = ({ placed, workload }: PlacedProgram): readonly string[] =>
     mountsOf(placed, workload).flatMap((each) => (isPersistent(each) && each.mount.readOnly !== true ? each.at : []));
-  return (isKnown ? known : written(old)).flatMap((path): readonly Finding[] => {
+  return (isKnown ? known : written(old)).flatMap((path) => {
     const was = dataPlaceOf(old, path);
     const { claim } = was;
     if (claim === undefined || isReportedAsDeleted(claim, observed)) return [];
@@ -102,30 +61,59 @@ function ofProgram(old: PlacedProgram, next: PlacedProgram, observed: Observed):
     if (now === undefined || candidates.some((each) => isSamePlace(was, each))) return [];
     // An unknown program may no longer need a folder that has no volume now.
     if (!isKnown && (now.mount === undefined || now.mount.isProjected)) return [];
-    const { object } = next.workload;
     const isSameClaim = now.claim?.metadata.uid === claim.metadata.uid;
     if (isSameClaim && isSamePlace(was, dataPlaceOf(next, path)) && (isOnlyMount(was, old) || isOnlyMount(now, next))) return [];
     const isSure = !mayCopy(old, next, claim, observed) && (isSameClaim ? isKnown : startsEmpty(now, observed));
-    const place = isSameClaim
-      ? `the folder ${now.folder} of the claim instead of ${was.folder}`
-      : now.claim
-        ? titleOf(now.claim) + (now.claim.metadata.namespace === claim.metadata.namespace ? '' : ` in ${now.claim.metadata.namespace}`)
-        : 'no claim';
-    return [
-      {
-        kind: isSure ? 'data-deleted' : 'may-fail',
-        reason: 'starts-empty',
-        object: claim,
-        others: [objectNameOf(object)],
-        subjects: [objectNameOf(object)],
-        text: `${titleOf(object)} ${isSure ? 'starts' : 'may start'} without its data, which stays in the volume of ${titleOf(claim)}. It now uses ${place}.`,
-        advice: safe('Use the same claim and folder as before, or copy the data first'),
-        fails: isSure,
-        at: { object: objectNameOf(object), path: now.mount?.path ?? next.placed.path },
-        timeUs: observed.after.timeUs,
-      },
-    ];
+    const elsewhere = now.claim?.metadata.namespace === claim.metadata.namespace ? '' : ` in ${now.claim?.metadata.namespace}`;
+    const otherClaim = now.claim ? titleOf(now.claim) + elsewhere : 'no claim';
+    const place = isSameClaim ? `the folder ${now.folder} of the claim instead of ${was.folder}` : otherClaim;
+    const detail = `, which stays in the volume of ${titleOf(claim)}. It now uses ${place}`;
+    return { claim, field: now.mount?.path ?? next.placed.path, detail, isSure };
   });
+}
+
+function leftVolumes(old: PlacedProgram, next: PlacedProgram, observed: Observed): readonly Move[] {
+  return writtenMounts(old, observed.previous).flatMap(({ at, volume, mount }) => {
+    const source = mount.readOnly ? undefined : volume?.hostPath ? 'a host path' : volume?.['nfs'] ? 'an NFS share' : undefined;
+    const now = dataPlaceOf(next, at);
+    if (source === undefined || now.mount === undefined || now.claim === undefined || !startsEmpty(now, observed)) return [];
+    const isSure = dataFoldersOf(next)?.some((folder) => isBelow(folder, at)) === true;
+    return { field: now.mount.path, isSure, detail: `: ${at} moves from ${source} to the new ${titleOf(now.claim)}` };
+  });
+}
+
+/** Without the stand-ins of their volumes. */
+function writtenMounts({ workload, placed }: PlacedProgram, version: Version): readonly Mount[] {
+  const written = workloadOf(namesakeIn(version, workload.object) ?? workload.object);
+  const same = written?.containers.find(({ container }) => container.name === placed.container.name);
+  return written && same ? mountsOf(same, written) : [];
+}
+
+function movedMounts(old: PlacedProgram, next: PlacedProgram): readonly Move[] {
+  if (dataFoldersOf(next) !== undefined || old.placed.container.image !== next.placed.container.image) return [];
+  const [mounts, oldMounts] = [mountsOf(next.placed, next.workload), mountsOf(old.placed, old.workload)];
+  const { variables, words, files } = settingsIn(next);
+  const isNew = ({ at }: Mount): boolean =>
+    !oldMounts.some((each) => each.at === at) &&
+    ![...variables.values(), ...words, ...files.values()].some(({ text }) => text.includes(at));
+  return oldMounts.flatMap(({ at, mount }) => {
+    const was = dataPlaceOf(old, at);
+    const moved = mounts.find((each) => isNew(each) && isSamePlace(was, dataPlaceOf(next, each.at)));
+    if (was.claim === undefined || mount.readOnly || !survivesIn(next.snapshot, was.claim)) return [];
+    if (isIdle(mount.name, next)) return { field: next.placed.path, isSure: false, detail: `: it no longer mounts ${titleOf(was.claim)}` };
+    if (moved === undefined) return [];
+    return {
+      field: moved.path,
+      isSure: false,
+      detail: `: ${titleOf(was.claim)} moves from ${at} to ${moved.at}, and no setting names the new folder`,
+    };
+  });
+}
+
+/** The pod still has the volume, so its claim does not show as left behind. */
+function isIdle(volume: string, { workload: { object, spec, containers } }: PlacedProgram): boolean {
+  const names = [...textsAt(spec, 'volumes.*.name'), ...textsAt(object, 'spec.volumeClaimTemplates.*.metadata.name')];
+  return names.includes(volume) && !textsAt(containers, '*.container.volumeMounts.*.name').includes(volume);
 }
 
 /** A script or a file names the mount, so the folder within it is unknown. */
@@ -149,7 +137,7 @@ function mayCopy(old: PlacedProgram, next: PlacedProgram, claim: PersistentVolum
   return usersOfClaim(claim, after).some(isMover);
 }
 
-export function startsEmpty({ claim, mount }: DataPlace, { before, changes }: Observed): boolean {
+function startsEmpty({ claim, mount }: DataPlace, { before, changes }: Observed): boolean {
   if (claim === undefined) return mount === undefined || (mount.volume?.emptyDir ?? mount.volume?.ephemeral) !== undefined;
   const { dataSource, dataSourceRef, storageClassName, volumeName = '' } = claim.spec;
   const isPrepared =
@@ -166,7 +154,7 @@ function temporaryData(old: PlacedProgram, { before, after }: Observed): readonl
   const folder = definition?.data?.setOnce.length ? dataFoldersOf(old)?.[0] : undefined;
   if (folder === undefined || !isWell(before.rulings.get(idOf(object)))) return [];
   const { mount } = dataPlaceOf(old, folder);
-  const isReplaced = around.ofKind('Pod').some((pod) => around.topOwner(pod) === object && !survivesIn(after, pod));
+  const isReplaced = podsOf(object, before).some((pod) => !survivesIn(after, pod));
   if (!isReplaced || (mount !== undefined && mount.volume?.emptyDir === undefined)) return [];
   const text = `${titleOf(object)} loses the data in ${folder} with its old pods, because that folder is on no claim.`;
   return [{ kind: 'may-fail', reason: 'data-not-kept', object, text, advice: safe('Export the data first, if you need it') }];

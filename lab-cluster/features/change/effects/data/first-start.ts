@@ -8,7 +8,7 @@ import { shownName } from '../../../../manifests/project/values/stand-in-values.
 import { objectNameOf } from '../../../try/trial.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { titleOf } from '../../watch/words.ts';
-import { dataFoldersOf, dataPlaceOf, isSamePlace, type PlacedProgram, programsIn, settingsIn } from './data-unmounted.ts';
+import { dataFoldersOf, dataPlaceOf, isSamePlace, type PlacedProgram, programsIn, settingsIn } from './programs.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 
 export function keptFromFirstStart(observed: Observed): readonly Finding[] {

@@ -4,7 +4,7 @@ import { imageOf } from '../../../../manifests/application/hazards/reading/image
 import { isPersistent, mountsOf } from '../../../../manifests/application/hazards/reading/mounts.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { titleOf } from '../../watch/words.ts';
-import { dataPlaceOf, isSamePlace, type PlacedProgram, programsIn } from './data-unmounted.ts';
+import { dataPlaceOf, isSamePlace, type PlacedProgram, programsIn } from './programs.ts';
 
 type Risk = Pick<Finding, 'reason' | 'text' | 'advice' | 'fields'>;
 

@@ -72,18 +72,8 @@ function gapOf({ before: old, after: object, next, fields }: ObjectChange, timeU
     const isWhole = observed.projects.next.applications.every(({ leftOut }) => !leftOut.some(({ type }) => HIDES_PODS.test(type)));
     const fails = isWhole && !observed.next.release.objects.some(mayMakeObjects);
     const text = `${titleOf(object)} loses all its endpoints${fails ? '' : ', unless an operator or a remote chart makes its pods'}: its selector matches no pod of the files.`;
-    const kind = fails ? 'fails-now' : 'may-fail';
-    return [
-      {
-        ...finding,
-        kind,
-        subjects: [objectNameOf(object)],
-        reason: 'selector-matches-nothing',
-        fields: [['spec', 'selector']],
-        text,
-        fails,
-      },
-    ];
+    const [kind, subjects] = [fails ? 'fails-now' : 'may-fail', [objectNameOf(object)]] as const;
+    return [{ ...finding, kind, subjects, reason: 'selector-matches-nothing', fields: [['spec', 'selector']], text, fails }];
   }
   const start = `${titleOf(object)} has no ready pod for a while`;
   const fails = !behind.every(pausesInEveryUpdate);

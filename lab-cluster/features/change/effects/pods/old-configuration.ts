@@ -92,12 +92,8 @@ function oldSecrets({ before, after, changes }: Observed): readonly Finding[] {
   return around.ofKind('Secret').flatMap((secret): readonly Finding[] => {
     const object = hasUnknownValues(secret) ? secret : secretMakerOf(objectNameOf(secret), around);
     const change = object && changes.get(idOf(object));
-    if (
-      object === undefined ||
-      change === undefined ||
-      (object === secret && !deepEqual(valueAt(change.before, ['data']), valueAt(secret, ['data'])))
-    )
-      return [];
+    const hasNewData = object === secret && !deepEqual(valueAt(change?.before, ['data']), valueAt(secret, ['data']));
+    if (object === undefined || change === undefined || hasNewData) return [];
     const fields = change.fields.filter(
       (field) =>
         field.some((step) => VALUE_FIELDS.includes(step)) &&
@@ -108,16 +104,7 @@ function oldSecrets({ before, after, changes }: Observed): readonly Finding[] {
     const users = fields.length === 0 ? [] : lasting.filter((user) => reads(user) && !isReloaded(user, secret));
     if (users.length === 0) return [];
     const text = `${titleOf(object)} changes ${fieldsText(object, change.fields)}. If that gives new values, the pods of ${titlesOf(users)} keep the old ones until they restart.`;
-    return [
-      {
-        kind: 'old-configuration',
-        reason: 'read-at-start',
-        object,
-        fields: change.fields,
-        others: users.map(objectNameOf),
-        text,
-        advice: restartAdvice(users),
-      },
-    ];
+    const [others, advice] = [users.map(objectNameOf), restartAdvice(users)];
+    return [{ kind: 'old-configuration', reason: 'read-at-start', object, fields: change.fields, others, text, advice }];
   });
 }

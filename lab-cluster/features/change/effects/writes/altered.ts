@@ -14,7 +14,7 @@ import { isRepairedInFiles } from '../../watch/comparison.ts';
 import { editedFields, isEdited, isPrunedInRace, type ObjectChange } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { hasRolledOut } from '../../watch/settling.ts';
-import { idOf, isWell, namesakeIn, survivesIn } from '../../watch/snapshot.ts';
+import { idOf, isWell, namesakeIn, podsOf, survivesIn } from '../../watch/snapshot.ts';
 import { changesText, fieldsText, titleOf, toolOf } from '../../watch/words.ts';
 
 const KEEPS_PODS: Readonly<Record<KeepReason, string>> = {
@@ -38,7 +38,7 @@ export function alteredObjects(observed: Observed): readonly Finding[] {
     if (step.type !== 'hook' || step.result === 'failed' || step.result === 'timed out') return [];
     const change = changes.get(idOf(step.after));
     const runs = step.after.kind === 'Job' || step.after.kind === 'Pod';
-    if (change?.isRoutine || (!runs && change !== undefined && !isEdited(change))) return [];
+    if (change !== undefined && (runs ? change.isRoutine : !isEdited(change))) return [];
     const fields = change === undefined ? [] : editedFields(change);
     const edit = fields.length === 0 ? '' : `, with a change in ${fieldsText(step.after, fields)}`;
     const text = `${titleOf(step.after)} ${runs ? 'runs' : 'is created'} as a ${step.event} hook${edit}.`;
@@ -49,13 +49,13 @@ export function alteredObjects(observed: Observed): readonly Finding[] {
 
 function ofObject(change: ObjectChange, around: Neighbours, observed: Observed): readonly Finding[] {
   const { previous, next, before, step, fields, name } = change;
-  const title = titleOf(name);
+  const [title, edited] = [titleOf(name), editedFields(change)];
   if (step?.type === 'not applied' && step.why in SKIPPED) {
     const text = `${toolOf(step)} does not ${previous ? 'apply the change to' : 'create'} ${title}, because ${SKIPPED[step.why]}.`;
     const advice = step.why === 'crds' ? safe('Apply the definition with kubectl before the upgrade') : NO_ADVICE;
     // A Job that has ended keeps no configuration.
     const kind = step.why === 'install hook' && name.kind === 'Job' ? 'changed' : 'old-configuration';
-    return [{ kind, reason: 'not-applied', object: before ?? next, fields: editedFields(change), text, advice }];
+    return [{ kind, reason: 'not-applied', object: before ?? next, fields: edited, text, advice }];
   }
   if (step === undefined && hooksOf(next ?? previous) !== undefined && isEdited(change)) {
     // A hook with a random name has run under another one.
@@ -67,13 +67,11 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
       observed.next.release.placeOf(object, []) === undefined;
     if (observed.steps.some(isRenamed)) return [];
     const text = `The hook ${title} ${next ? (previous ? 'changes' : 'is new') : 'is removed'}, and does not run in this upgrade.`;
-    return [{ kind: 'changed', reason: 'hook', object: next ?? previous, fields: editedFields(change), text }];
+    return [{ kind: 'changed', reason: 'hook', object: next ?? previous, fields: edited, text }];
   }
   if (step === undefined ? previous !== undefined && fields.length === 0 : step.type === 'rejected' && step.isShared) {
-    const edited = editedFields(change);
-    return edited.length === 0
-      ? []
-      : [{ kind: 'changed', reason: 'updated', object: next, fields: edited, text: `${title} changes ${fieldsText(next, edited)}.` }];
+    const text = `${title} changes ${fieldsText(next, edited)}.`;
+    return edited.length === 0 ? [] : [{ kind: 'changed', reason: 'updated', object: next, fields: edited, text }];
   }
   // A Job may have ended and gone by now.
   const object = change.after ?? (step?.type === 'created' ? step.after : undefined);
@@ -82,27 +80,13 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
   if (previous === undefined || before === undefined) {
     if (step === undefined && before !== undefined) return [];
     if (previous !== undefined && namesakeIn(observed.previous, object) === undefined)
-      return [
-        {
-          kind: 'repaired',
-          reason: 'rejected',
-          object,
-          fields: editedFields(change),
-          text: `${title} was not valid before, and is now created.`,
-        },
-      ];
-    return [
-      {
-        kind: 'created',
-        reason: 'new',
-        object,
-        text: `${title} is created${previous !== undefined && name.kind === 'Job' ? ' again, and runs' : ''}.`,
-      },
-    ];
+      return [{ kind: 'repaired', reason: 'rejected', object, fields: edited, text: `${title} was not valid before, and is now created.` }];
+    const again = previous !== undefined && name.kind === 'Job' ? ' again, and runs' : '';
+    return [{ kind: 'created', reason: 'new', object, text: `${title} is created${again}.` }];
   }
   if (before.metadata.uid !== object.metadata.uid) {
     const text = `${title} ${isPrunedInRace(before, observed.steps) ? 'moves to another owner, and can be' : 'is'} deleted and created again${fields.length === 0 ? '' : `, with a change in ${fieldsText(object, fields)}`}.`;
-    return [{ kind: podsOf(before, observed).length > 0 ? 'pods-replaced' : 'changed', reason: 'recreated', object, fields, text }];
+    return [{ kind: podsOf(before, observed.before).length > 0 ? 'pods-replaced' : 'changed', reason: 'recreated', object, fields, text }];
   }
   if (fields.length === 0) return [];
   const effects = step?.type === 'updated' ? effectsOf(step.before, step.after, around) : effectsOf(before, object, around);
@@ -136,47 +120,22 @@ function ofEffect(effect: Effect, object: KubeObject, all: readonly Path[], obse
       const text = `${title} ${hasRolledOut(object) || !isWell(earlier) ? 'replaces' : 'tries to replace'} ${pods}${cause}.`;
       return [{ kind: 'pods-replaced', reason: 'template-changed', object, fields, text }];
     }
-    case 'restartsContainers':
-      return [
-        {
-          kind: 'pods-replaced',
-          reason: 'containers-restarted',
-          object,
-          fields,
-          text: `${title} restarts ${counted(effect.containers.length, 'container')}${cause}.`,
-        },
-      ];
+    case 'restartsContainers': {
+      const text = `${title} restarts ${counted(effect.containers.length, 'container')}${cause}.`;
+      return [{ kind: 'pods-replaced', reason: 'containers-restarted', object, fields, text }];
+    }
     case 'keepsPods': {
       const text = `${title} does not replace ${counted(effect.count, 'pod')}, because ${KEEPS_PODS[effect.reason]}${cause}.`;
       return [{ kind: 'old-configuration', reason: 'no-rollout', object, fields, text }];
     }
     case 'waitsForPod': {
-      const isStuck = podsOf(object, observed).some((pod) => pod.metadata.name === effect.pod && survivesIn(observed.after, pod));
+      const isStuck = podsOf(object, observed.before).some((pod) => pod.metadata.name === effect.pod && survivesIn(observed.after, pod));
       if (!isStuck || hasRolledOut(object) || earlier === undefined || !isRepairedInFiles(earlier, observed)) return [];
       const text = `${title} does not update while its pod ${effect.pod} fails, as it does in the previous version.`;
-      return [
-        {
-          kind: 'old-configuration',
-          reason: 'waits-for-pod',
-          object,
-          text,
-          advice: safe('If that pod fails in your cluster too, delete it after the change'),
-        },
-      ];
+      const advice = safe('If that pod fails in your cluster too, delete it after the change');
+      return [{ kind: 'old-configuration', reason: 'waits-for-pod', object, text, advice }];
     }
     default:
       return [];
   }
-}
-
-/** Those before the change. */
-function podsOf(
-  workload: KubeObject,
-  {
-    before: {
-      model: { around },
-    },
-  }: Observed,
-): readonly KubeObject[] {
-  return around.ofKind('Pod').filter((pod) => idOf(around.topOwner(pod)) === idOf(workload));
 }
