@@ -93,6 +93,14 @@ export interface CarriedRequest {
 
 export type DatabaseProduct = 'MySQL' | 'PostgreSQL' | 'MongoDB' | 'Redis';
 
+/** What a client tells a database. An empty text is a part that it leaves out. */
+export interface DatabaseLogin {
+  readonly product: DatabaseProduct;
+  readonly user: string;
+  readonly password: string;
+  readonly database: string;
+}
+
 /** Why a server gave a bad answer. It has no password, but its names may come from a Secret, so only the judge may show them. */
 export type ServerFault =
   | {

@@ -2,6 +2,7 @@
 // file of their own, and `load-programs.ts` loads it when a cluster first needs it.
 import { deflate } from './compress/deflate.ts';
 import { inflate } from './compress/inflate.ts';
+import { logIn } from './servers/database-login.ts';
 import { describedServer } from './servers/described-server.ts';
 import { servers } from './servers/registry.ts';
 import { isRealOption } from './text/real-options.ts';
@@ -17,6 +18,7 @@ export const programs = {
   inflate,
   isMistypedProgram,
   isRealOption,
+  logIn,
   noteOnProgram,
   noteOnRejection,
   noteOnUnlistedProgram,

@@ -20,6 +20,7 @@ import type { ActionMark } from '../../../lab-cluster/index.ts';
 import { newAction, noteUnsent } from '../../kube/editor-action.ts';
 import { suppliedSentences } from './supplied-text.ts';
 import { announceEnd } from './folder-end.ts';
+import { tryFolder } from './folder-result.ts';
 
 interface Options {
   /** Runs when the cluster is ready. */
@@ -63,7 +64,8 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
     const told = [...added, ...(isAccepted ? newGuesses(app, guesses) : [])].join(' ');
     if (told !== '') void showInformation(told, SHOW_OUTPUT).then((choice) => choice !== undefined && app.showLog());
     // The CodeLenses of a chart or an overlay show how its later changes end.
-    if (isAccepted && !isBare && (isFirst || options.applyAlone === undefined)) announceEnd(app, title, plan);
+    if (isAccepted && !isBare && (isFirst || options.applyAlone === undefined))
+      announceEnd(app, title, plan, () => tryFolder(app, { ...request, namespace: plan.namespace }));
     return isAccepted;
   };
   // New files of a folder follow its namespace, unless that is simply the current one.

@@ -1,5 +1,7 @@
 // Tests the way from a beginner's folder to an answer through its Ingress, or to its mistake.
 import { expect, test } from 'vitest';
+import { triedFiles } from '../../../lab-cluster/features/try/testing.ts';
+import { flowService } from '../../../lab-cluster/manifests/project/needs/testing.ts';
 import type { ToAppPage } from '../../../webview/app-page/protocol.ts';
 import { configMapText, deploymentText, serviceText, together } from '../../test/manifests.ts';
 import { withUser } from '../../test/stand-in/scenario.ts';
@@ -91,6 +93,20 @@ test('a mistake gives one message with its button, and its repair leads to Open 
     await untilEnd(user);
     expect(user.transcript).toContain('[Open My App]');
   }));
+
+test('a mistake that only a login reveals ends the Apply with the words of kubelab try', () => {
+  const client = web('acme/shop:1', '          env: [{ name: DATABASE_URL, value: "postgres://postgres:wrong@db:5432/postgres" }]\n');
+  const server = `${deploymentText('db', 1, 'postgres:16')}          env: [{ name: POSTGRES_PASSWORD, value: right }]\n`;
+  const files = { 'k8s/web.yaml': client, 'k8s/db.yaml': together(server, flowService('db', 'db', 'ports: [{ port: 5432 }]')) };
+  return withUser({ files }, async (user) => {
+    await user.runs('applySource', 'workspace');
+    await untilEnd(user);
+    const { causes } = await triedFiles(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, [text]])));
+    expect(causes).toMatchObject([{ type: 'mistake', text: expect.stringContaining('refused the login') }]);
+    expect(user.transcript.match(/warning: .*/g)).toEqual([expect.stringContaining(`has 1 mistake. ${causes[0]?.text} [Open the Line]`)]);
+    expect(user.transcript).not.toContain('is running');
+  });
+});
 
 test('deleting a folder asks first, and removes only its own objects', () =>
   withUser({ files: { 'k8s/web.yaml': web(), 'other/api.yaml': deploymentText('api', 1) } }, async (user) => {

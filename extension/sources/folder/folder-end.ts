@@ -1,15 +1,17 @@
-// Follows an applied folder, and ends with Open My App, or with one problem and its button.
+// Follows an applied folder, and ends with the result of its files, or with one problem of the cluster and its button.
 import { parseRef, refText } from '../../../lab-cluster/clients/kubectl/resources.ts';
-import type { ProblemRow } from '../../../lab-cluster/index.ts';
+import type { ProblemRow, TryReport } from '../../../lab-cluster/index.ts';
 import type { App } from '../../app.ts';
 import { refOfManifest } from '../../kube/resources.ts';
 import { throttle } from '../../lab/throttle.ts';
-import { showInformation, showWarning } from '../../notifications.ts';
+import { showWarning } from '../../notifications.ts';
 import { vscode } from '../../vscode.ts';
 import { rerun } from '../rerun.ts';
+import { OPEN, showResult } from './folder-result.ts';
 import type { FolderPlan } from './send-plan.ts';
 
-const OPEN = 'Open My App';
+type TryFiles = () => Promise<TryReport | undefined>;
+
 const LOOK_MS = 1000;
 /** In the cluster's time. A program may crash until its database has started, so a problem first waits for the other objects. */
 const PATIENCE_MS = 90_000;
@@ -19,7 +21,7 @@ const STARTING = /^(?:deployments|statefulsets|daemonsets|replicasets|pods|ingre
 const followed = new WeakMap<App, vscode.Disposable>();
 
 /** After a problem it goes on, so that a repair also ends with Open My App. */
-export function announceEnd(app: App, title: string, { objects: names, namespace, entrance }: FolderPlan): void {
+export function announceEnd(app: App, title: string, { objects: names, namespace, entrance }: FolderPlan, tryFiles: TryFiles): void {
   const { lab, verdicts } = app;
   const objects = names.flatMap((each) => refOfManifest(each, namespace) ?? []).map(refText);
   const starting = objects.filter((object) => STARTING.test(object));
@@ -27,6 +29,7 @@ export function announceEnd(app: App, title: string, { objects: names, namespace
   if (starting.length === 0) return;
   const lateMs = lab.nowMs() + PATIENCE_MS;
   let hasWarned = false;
+  const tried = tryFiles();
   const verdictOf = async (object: string) => (await lab.call('why', { object }))?.verdict;
   const open = (): unknown => vscode.commands.executeCommand('kubelab.openApp', undefined, entrance);
   const look = async (): Promise<void> => {
@@ -36,9 +39,11 @@ export function announceEnd(app: App, title: string, { objects: names, namespace
     const canOpen = entrance !== undefined && isUp(await verdictOf(entrance.object));
     if (followed.get(app) !== following) return;
     if (problem === undefined && states.every(isUp)) {
+      // A repair may have changed the files.
+      const report = await (hasWarned ? tryFiles() : tried);
+      if (followed.get(app) !== following) return;
       following.dispose();
-      const condition = states.includes('assumed') ? ', with assumptions (≈)' : '';
-      return void showInformation(`${title} is running${condition}.`, ...(entrance ? [OPEN] : [])).then((answer) => answer && open());
+      return void showResult(app, { title, report, isAssumed: states.includes('assumed'), open: entrance && open });
     }
     if (states.includes(undefined)) return void following.dispose();
     const waiting = starting[states.indexOf('waiting')];

@@ -10,6 +10,7 @@ import { changedWalk } from '../../components/network/worded-walk.ts';
 import { type ClientResponse, exchange } from '../../unix/http/client.ts';
 import { headerOf, type Headers } from '../../unix/http/message.ts';
 import { withoutLogin } from '../../unix/http/url.ts';
+import { loadPrograms } from '../../unix/load-programs.ts';
 import type { Connection } from '../../unix/network.ts';
 import { withDeadline } from '../../unix/sockets/deadline.ts';
 import { askForCertificate } from '../../unix/sockets/tls.ts';
@@ -88,13 +89,14 @@ interface Prepared extends ReturnType<typeof routePacket> {
 function prepare(parts: ClusterParts, order: PacketOrder): Prepared {
   const plan = planOfOrder(parts, order);
   const { planned } = plan;
-  return { plan, ...(planned.ok ? routePacket(clusterNetwork(parts), planned.request, parts.kubectl.sim.rng) : planned) };
+  const network = { ...clusterNetwork(parts), skipsPolicies: order.skipsPolicies === true };
+  return { plan, ...(planned.ok ? routePacket(network, planned.request, parts.kubectl.sim.rng) : planned) };
 }
 
 function* send(parts: ClusterParts, ctx: Context, { plan, walk, delivery }: Prepared): Task<SentRequest> {
   const { packets, kubectl } = parts;
   const { order, planned, detour } = plan;
-  const { count = 1, asksServer = false, ...again } = order;
+  const { count = 1, asksServer = false, login, skipsPolicies: _skips, ...again } = order;
   const scheme =
     plan.scheme ?? (delivery ? schemeAt(delivery.machine, delivery.packet.destination, delivery.packet.destinationPort) : 'http');
   const protocol = planned.ok ? planned.request.protocol : 'tcp';
@@ -104,7 +106,7 @@ function* send(parts: ClusterParts, ctx: Context, { plan, walk, delivery }: Prep
   const recorded = yield* sendRecorded(kubectl.sim, ctx, changedWalk(walk, { sent: again }));
   const watch = new RequestWatch(packets.requests, kubectl.sim.clock, {
     from: planned.ok ? planned.request.from : senderOf(parts, order),
-    origin: 'user',
+    origin: login === undefined ? 'user' : 'assumed',
     service: plan.service,
     host: (delivery && walk.lookup?.queries.at(-1)?.name) ?? walk.lookup?.asked ?? '',
     asked: walk.lookup?.asked,
@@ -117,7 +119,9 @@ function* send(parts: ClusterParts, ctx: Context, { plan, walk, delivery }: Prep
   const { record } = watch;
   invariant(record !== undefined, () => 'an order has no record');
   if (order.browser === 'resource') packets.requests.records.remove(record);
-  const response = asks && delivery ? yield* visit(kubectl.sim, watch, delivery, { ...plan, scheme }) : undefined;
+  const request = (connection: Connection): Task<ClientResponse | undefined> => ask(connection, { ...plan, scheme });
+  const response = asks && delivery ? yield* converse(kubectl.sim, watch, delivery, request) : undefined;
+  if (login && delivery) yield* converse(kubectl.sim, watch, delivery, (connection) => loadPrograms().logIn(connection, login));
   if (!asksServer) record.first.walk = changedWalk(recorded, { connection: record.connection });
   if (faulty !== undefined) {
     watch.end(faulty.failure);
@@ -127,13 +131,13 @@ function* send(parts: ClusterParts, ctx: Context, { plan, walk, delivery }: Prep
   return { walk: record.first.walk, url, record, response };
 }
 
-function* visit(sim: Sim, watch: RequestWatch, delivery: Delivery, plan: OrderPlan): Task<ClientResponse | undefined> {
+function* converse<T>(sim: Sim, watch: RequestWatch, delivery: Delivery, talk: (connection: Connection) => Task<T>): Task<T | undefined> {
   const timers = { after: (ms: number, act: () => void) => sim.clock.after(ms * 1000, false, act) };
   const { address = '', port = 0 } = watch.record?.first.request ?? {};
   const opened = yield* withDeadline(timers, TIMEOUT_MS, openDelivered(delivery, { address, port }, watch));
   if (opened?.ok !== true) return undefined;
   watch.observe(opened.value);
-  const response = yield* withDeadline(timers, TIMEOUT_MS, ask(opened.value, plan));
+  const response = yield* withDeadline(timers, TIMEOUT_MS, talk(opened.value));
   opened.value.close();
   return response;
 }

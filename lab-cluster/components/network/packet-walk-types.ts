@@ -1,5 +1,6 @@
 // The way of a packet through the cluster. Plain data, because the worker sends it to the cluster view.
 import type { SpanId } from '../../base/sim/sim.ts';
+import type { DatabaseLogin } from '../../unix/network.ts';
 import type { Allowance, HopAct, WalkEnd } from './walk-words.ts';
 import type { AddressOwner } from './address-owner.ts';
 
@@ -105,6 +106,10 @@ export interface PacketOrder {
    * A `resource` is a style or image, which is no action of its own.
    */
   readonly browser?: 'page' | 'resource';
+  /** The sender, a pod, logs in to a database as its program is assumed to do. */
+  readonly login?: DatabaseLogin;
+  /** The sender stands for a client that the NetworkPolicies allow. */
+  readonly skipsPolicies?: boolean;
   /** Reading the body stops after this many. */
   readonly maxBytes?: number;
   /** Set by `requestAction`. Without it, as in earlier histories, the packet only opens a connection. */

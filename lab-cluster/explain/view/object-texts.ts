@@ -12,7 +12,8 @@ import type { Workload } from './loop-row.ts';
 import { podRow } from './pod-row.ts';
 import { taskState } from './task-state.ts';
 import { sentence } from '../judge/words.ts';
-import { workloadCounts, isRolledOut } from './workload-counts.ts';
+import { isRolledOut } from '../judge/settled/workload-state.ts';
+import { workloadCounts } from './workload-counts.ts';
 
 export interface ObjectTexts {
   /** The object reports no state of its own. */

@@ -12,8 +12,6 @@ export interface CountedWorkload {
   };
   readonly status?: {
     readonly replicas?: number;
-    readonly observedGeneration?: number;
-    readonly numberMisscheduled?: number;
     readonly readyReplicas?: number;
     readonly updatedReplicas?: number;
     readonly desiredNumberScheduled?: number;
@@ -48,12 +46,4 @@ export function workloadCounts({ kind, spec = {}, status = {} }: CountedWorkload
   if (kind !== 'StatefulSet') return { wanted, ready, total, updated: wanted, toUpdate: wanted };
   const partition = updateStrategy?.rollingUpdate?.partition ?? 0;
   return { wanted, ready, total, updated: updatedReplicas, toUpdate: isManual ? 0 : Math.max(0, wanted - partition) };
-}
-
-/** The controller has seen the newest spec, and has exactly the wanted pods, all ready and of the current template. */
-export function isRolledOut(workload: CountedWorkload & { readonly metadata: { readonly generation?: number | undefined } }): boolean {
-  const { wanted, ready, total, updated } = workloadCounts(workload);
-  const { observedGeneration, numberMisscheduled = 0 } = workload.status ?? {};
-  const isObserved = observedGeneration === workload.metadata.generation;
-  return isObserved && numberMisscheduled === 0 && ready === wanted && total === wanted && updated >= wanted;
 }

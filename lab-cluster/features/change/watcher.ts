@@ -7,6 +7,7 @@ import { workloadSuccessors } from '../../manifests/application/successors.ts';
 import { type Workload, workloadOf } from '../../manifests/application/workload.ts';
 import type { Step } from '../../manifests/project/delivery/step-types.ts';
 import type { Release } from '../../manifests/project/release.ts';
+import { gradeOf } from '../runner/answers.ts';
 import type { ChangeRequest, EnvironmentReport, Side } from './change-types.ts';
 import { deletedData } from './effects/data/data-deleted.ts';
 import { unmountedData } from './effects/data/data-unmounted.ts';
@@ -39,7 +40,7 @@ import { evidenceOf } from './watch/evidence.ts';
 import { manifestOf, objectChanges } from './watch/object-changes.ts';
 import type { Finding, Observed } from './watch/observed.ts';
 import { doubtsAbout, effectOf, notJudgedOf } from './watch/reported.ts';
-import { type Answers, answersTo, probesOf } from './watch/requests.ts';
+import { type Answers, askAdditions, askAgain, askPrevious } from './watch/requests.ts';
 import { withoutRepeats } from './watch/repeats.ts';
 import { type Restarted, restartPods } from './watch/restart.ts';
 import { settle } from './watch/settling.ts';
@@ -98,8 +99,8 @@ export class ChangeWatcher {
     this.#request = request;
     const objects = previous.objectsIn(cluster.parts.application.at());
     const before = snapshotOf(cluster, previous, objects);
-    this.#answers = answersTo(probesOf(before), cluster);
-    const hasFailed = [...this.#answers.values()].some(({ result }) => result?.failure);
+    this.#answers = askPrevious(before, cluster);
+    const hasFailed = [...this.#answers.values()].some((answer) => gradeOf(answer) !== 'good');
     this.#start = { cluster, previous, next, before, asked: hasFailed ? snapshotOf(cluster, previous, objects) : before };
   }
 
@@ -120,11 +121,12 @@ export class ChangeWatcher {
   async finish(steps: readonly Step[]): Promise<Watched> {
     const { progress } = this.#request;
     const observed = await this.#observe(steps, progress);
-    const ask = (): Answers => answersTo(this.#answers.keys(), observed.cluster, observed.successors);
+    const ask = (): Answers => askAgain(this.#answers, observed);
     const after = ask();
-    const untriedRoutes = untriedRoutesOf(observed);
+    const added = askAdditions(after, observed);
+    const untriedRoutes = untriedRoutesOf(observed, [...after.values(), ...added]);
     const restarted = await restartPods(observed, progress);
-    const answers = { before: this.#answers, after, restarted: restarted.rulings.size === 0 ? after : ask() };
+    const answers = { before: this.#answers, after, added, restarted: restarted.rulings.size === 0 ? after : ask() };
     const findings = withoutRepeats([...RULES.flatMap((rule) => rule(observed, restarted)), ...(await randomValues(observed))]);
     const told = withWorseAnswers(observed, answers, findings).flatMap((each) =>
       each.kind === 'not-judged' ? [] : { finding: each, effect: effectOf(each, each.kind, observed, this.#request) },

@@ -12,7 +12,7 @@ import { mayHaveMore } from '../../manifests/project/needs/survey.ts';
 import { projectNotes, namespaceNote } from '../../manifests/project/project-notes.ts';
 import { isNamed } from '../../manifests/project/release.ts';
 import { workloadResult } from '../../explain/judge/settled/results.ts';
-import { workloadState } from '../../explain/judge/settled/workload-state.ts';
+import { stateText, workloadState } from '../../explain/judge/settled/workload-state.ts';
 import { objectsBehind } from '../../explain/judge/uncertainty.ts';
 import { fileCauses, withoutFilledLines } from './file-causes.ts';
 import { type Found, reportedCause } from './finding.ts';
@@ -122,7 +122,7 @@ function workloadResults(trial: Trial, answers: readonly Answer[], causes: reado
     const answer = byKey.get(key);
     // ttlSecondsAfterFinished has removed the Job.
     const last = answer?.object ?? trial.cluster.parts.store.versionsOf(key).findLast(({ value }) => value)?.value ?? object;
-    const state = answer !== undefined && assumes(answer, 'not-run') ? 'not run' : workloadState(last).text;
+    const state = answer !== undefined && assumes(answer, 'not-run') ? 'not run' : stateText(last);
     return [resultOf(objectNameOf(object), state, last, answer)];
   });
   const rejected = trial.rejected.flatMap(({ manifest }) =>
@@ -170,7 +170,7 @@ function assumedIn(
   };
   const stored = answers.filter((answer) => kindKeyOf(answer.object) !== answer.object.kind && assumes(answer, 'only-stored'));
   const notRun = answers.filter(
-    (answer) => workloadOf(answer.object) && (assumes(answer, 'not-run') || workloadState(answer.object).isOff),
+    (answer) => workloadOf(answer.object) && (assumes(answer, 'not-run') || workloadState(answer.object) === 'off'),
   );
   return {
     imageMatches: project

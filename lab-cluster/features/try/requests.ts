@@ -1,44 +1,34 @@
-// Sends one request to each entry of the application: its routes, its open Services, or else all its Services.
-import type { Service } from '../../api/core/service/types.ts';
-import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
-import type { Application } from '../../manifests/application/application.ts';
-import { kindKeyOf } from '../../manifests/application/surroundings.ts';
-import { workloadOf } from '../../manifests/application/workload.ts';
-import type { Cluster } from '../../cluster/cluster-types.ts';
-import { sendOne } from '../../cluster/traffic/outside-sender.ts';
-import { planTraffic, type TrafficPlan } from '../../cluster/traffic/traffic-plan.ts';
-import { answeredResult, failedResult } from '../../explain/judge/settled/results.ts';
-import { objectsBehind, runsStandIn } from '../../explain/judge/uncertainty.ts';
+// Asks the application as the runner does, and gives each failed request its cause and its line.
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import type { LoggedRequest } from '../../components/network/request-log.ts';
+import { ANSWER_CAUSES } from '../../explain/judge/cause-names.ts';
+import { chainOf } from '../../explain/judge/cause.ts';
+import { isOfRedirect } from '../../explain/judge/request/redirects.ts';
+import { objectsBehind } from '../../explain/judge/uncertainty.ts';
 import { hasFinding, type Why } from '../../explain/judge/why-types.ts';
-import { type LoggedRequest, lossText } from '../../components/network/request-log.ts';
-import { steadyUrlText } from '../../unix/http/steady-request.ts';
+import { isIgnored } from '../../manifests/application/mistake-names.ts';
+import { parseUrl } from '../../unix/http/url.ts';
+import { answerText, type Failure, failureIn, gradeOf, isFailure, requestOf } from '../runner/answers.ts';
+import { ask, type EntranceProbe, answersItself, mainProbes, type Probe } from '../runner/probes.ts';
+import type { Answer as Reply } from '../runner/requests.ts';
 import { defineWording, type Found } from './finding.ts';
 import type { Answer } from './run-causes.ts';
 import { linesOfField, linesOfName, nameKey, objectNameOf, type Trial } from './trial.ts';
 import type { RequestResult } from './try-types.ts';
-import { ANSWER_CAUSES } from '../../explain/judge/cause-names.ts';
-import { isIgnored } from '../../manifests/application/mistake-names.ts';
-import { chainOf } from '../../explain/judge/cause.ts';
 
 /** The warnings that explain a failed request. */
 export const ABOUT_REQUESTS = /port|service|selector|protocol|loopback|^ingress-|^broken$/;
-const ANSWER_US = 3_000_000;
 
 const diagnoses = defineWording({
   badAnswer: ({ why }: { why: Why }) => ({ text: why.text, advice: why.next }),
-  requestFailed: (evidence: {
-    result: Pick<RequestResult, 'answer' | 'url'>;
-    why: Why | undefined;
-    last: LoggedRequest | undefined;
-    isMistake: boolean;
-  }) => {
-    const { result, why, last, isMistake } = evidence;
-    const because = why?.because || lossText(last?.loss).replace(/\.$/, '');
-    return {
-      text: `The request to ${result.url} fails (${result.answer})${because === '' ? '' : `: ${because}`}.`,
-      advice: isMistake ? (why?.next ?? '') : '',
-    };
-  },
+  requestFailed: ({ url, reply, failure }: { url: string; reply: Reply; failure: Failure }) => ({
+    text: `The request to ${url} fails (${answerText(reply)}): ${failure.because}.`,
+    advice: failure.certainty === 'proven' ? adviceOf(failure) : '',
+  }),
+  loginFailed: ({ client, failure }: { client: KubeObject; failure: Failure }) => ({
+    text: `${client.kind} ${client.metadata.name} ${failure.certainty === 'proven' ? 'cannot' : 'may be unable to'} use its database: ${failure.because}.`,
+    advice: adviceOf(failure),
+  }),
 });
 
 /** `causes` are those of the failed requests that none of `known` explains. */
@@ -49,42 +39,72 @@ export function sendRequests(
 ): { readonly requests: readonly RequestResult[]; readonly causes: readonly Found[] } {
   const { cluster } = trial;
   const live = cluster.parts.application.at();
-  const causes: Found[] = [];
-  const requests = entriesIn(answers, live).flatMap((answer): readonly RequestResult[] => {
-    const { key, object, why } = answer;
-    const plan = planTraffic(cluster.parts, object, { action: 'start' });
-    const entry = objectNameOf(object);
-    const behind = objectsBehind(object, live);
-    // A stand-in's answer says nothing about the application.
-    if (typeof plan === 'string' || (!hasFinding(why) && !behind.some(isOwnWorkload))) return [];
-    // The cause of a caller that fails on this entry says it all.
-    const callers = answers.filter((each) => chainOf(each.why.cause?.behind).some((cause) => cause.object.uid === object.metadata.uid));
-    const names = new Set(
-      [...behind, ...callers.flatMap((each) => (each.ruling.state === 'broken' ? [each.object] : []))].map((each) =>
-        nameKey(objectNameOf(each)),
-      ),
-    );
-    return plan.urls.map((target, index) => {
-      const url = steadyUrlText(object.kind !== 'Service' && target.host === plan.entry.metadata.name ? { ...target, host: '*' } : target);
-      const sent = send(cluster, key, plan, index);
-      const { status = '', failure = 'timed out' } = sent?.result ?? {};
-      const result = { entry, url, answer: status || failure || 'connected' };
-      const explained = failure === '' ? undefined : badAnswer(trial, sent);
-      if (explained !== undefined && !known.some((each) => isSameProblem(each, explained))) causes.push(explained);
-      if (explained?.type === 'mistake') return { ...result, result: 'broken' };
-      const answered = answeredResult(why, failure);
-      if (answered !== undefined) return { ...result, result: answered };
-      const related = [...known, ...causes].filter(
-        ({ type, name, objects }) => (type !== 'warning' || ABOUT_REQUESTS.test(name)) && objects.some((each) => names.has(nameKey(each))),
-      );
-      if (related.length === 0) {
-        related.push(failedRequest(trial, answer, result, sent));
-        causes.push(...related);
-      }
-      return { ...result, result: related.some(({ type }) => type === 'mistake') ? 'broken' : 'not-judged' };
-    });
-  });
-  return { requests, causes };
+  const whys = new Map(answers.map(({ object, why }) => [object, why]));
+  const isWanted = ({ object }: Probe): boolean => hasFinding(whys.get(object) as Why) || answersItself(object, live);
+  const causes = [...known];
+  const requests = new Map<string, RequestResult>();
+  for (const [probe, reply] of ask(cluster, mainProbes([...whys.keys()], cluster).filter(isWanted))) {
+    if (probe.type === 'call') causes.push(...refusedLogin(trial, probe, reply, causes));
+    else if (requestOf(reply).loss?.type !== 'noController') {
+      const result = { entry: objectNameOf(probe.object), url: urlOf(probe, reply), answer: answerText(reply) };
+      const judged = judge({ trial, answers, probe, reply, why: whys.get(probe.object) as Why, url: result.url }, causes);
+      requests.set(`${nameKey(result.entry)} ${result.url}`, { ...result, result: judged });
+    }
+  }
+  return { requests: [...requests.values()], causes: causes.slice(known.length) };
+}
+
+interface Asked {
+  readonly trial: Trial;
+  readonly answers: readonly Answer[];
+  readonly probe: EntranceProbe;
+  readonly reply: Reply;
+  /** What the judge said about the entrance before the request. */
+  readonly why: Why;
+  readonly url: string;
+}
+
+/** Adds the cause of a failure to `causes`, unless one of them explains it. */
+function judge(asked: Asked, causes: Found[]): RequestResult['result'] {
+  const { trial, probe, reply, why, url } = asked;
+  const grade = gradeOf(reply);
+  if (grade === 'good') return why.verdict === 'works' && !hasFinding(why) ? 'works' : 'assumed';
+  const revealed = badAnswer(trial, requestOf(reply));
+  if (revealed !== undefined && !causes.some((each) => isSameProblem(each, revealed))) causes.push(revealed);
+  if (revealed?.type === 'mistake') return 'broken';
+  const failure = failureIn(trial.cluster, probe, reply);
+  // Only the real program knows its paths and users.
+  if (failure === undefined || (grade === 'unverified' && !hasFinding(why))) return 'assumed';
+  const related = isOfRedirect(failure.cause) ? [] : causesOnItsWay(asked, causes);
+  if (related.length > 0) return related.some(({ type }) => type === 'mistake') ? 'broken' : 'not-judged';
+  const isMistake = failure.certainty === 'proven' && grade === 'failed';
+  const kind = isMistake ? { type: typeOf(trial, probe.object), name: 'broken' } : ({ type: 'limit', name: 'outside-simulation' } as const);
+  causes.push({ ...kind, ...diagnoses.requestFailed({ url, reply, failure }), ...placed(trial, probe, failure) });
+  return kind.type === 'mistake' ? 'broken' : 'not-judged';
+}
+
+/** The cause of a caller that fails on this entrance also explains its request. */
+function causesOnItsWay({ trial, answers, probe: { object } }: Asked, causes: readonly Found[]): readonly Found[] {
+  const failsOnIt = ({ why, ruling }: Answer): boolean =>
+    ruling.state === 'broken' && chainOf(why.cause?.behind).some((cause) => cause.object.uid === object.metadata.uid);
+  const callers = answers.filter(failsOnIt).map((each) => each.object);
+  const names = new Set([...objectsBehind(object, trial.cluster.parts.application.at()), ...callers].map(objectNameOf).map(nameKey));
+  return causes.filter(
+    ({ type, name, objects }) => (type !== 'warning' || ABOUT_REQUESTS.test(name)) && objects.some((each) => names.has(nameKey(each))),
+  );
+}
+
+function refusedLogin(trial: Trial, probe: Probe, reply: Reply, causes: readonly Found[]): readonly Found[] {
+  const failure = isFailure(probe, reply) ? failureIn(trial.cluster, probe, reply) : undefined;
+  if (failure === undefined || failure.certainty === 'unknown') return [];
+  const type = failure.certainty === 'proven' ? typeOf(trial, probe.object) : 'warning';
+  const found: Found = {
+    type,
+    name: 'broken',
+    ...diagnoses.loginFailed({ client: probe.object, failure }),
+    ...placed(trial, probe, failure),
+  };
+  return causes.some((each) => isSameProblem(each, { ...found, type: 'mistake' })) ? [] : [found];
 }
 
 /** The problem of a pod on the request's way that only this request has revealed, such as a refused login. */
@@ -112,61 +132,23 @@ function isSameProblem(known: Found, { type, objects }: Found): boolean {
   return type === 'mistake' && known.type === type && known.objects.some((each) => names.includes(nameKey(each)));
 }
 
-function isOwnWorkload(object: KubeObject): boolean {
-  return workloadOf(object) !== undefined && !runsStandIn(object) && (object as { spec?: { replicas?: number } }).spec?.replicas !== 0;
+function typeOf({ request }: Trial, { metadata }: KubeObject): Found['type'] {
+  return isIgnored('broken', metadata.name, request.ignored) ? 'warning' : 'mistake';
 }
 
-/** No simulated proxy serves a custom route, such as an IngressRoute, so its Services get the requests. */
-function entriesIn(answers: readonly Answer[], live: Application): readonly Answer[] {
-  const ofKind = (...kinds: readonly string[]): readonly Answer[] => answers.filter(({ object }) => kinds.includes(kindKeyOf(object)));
-  const custom = answers.filter(({ object }) => kindKeyOf(object) !== object.kind).flatMap(({ object }) => live.linksOf(object));
-  const routed = new Set(custom.flatMap(({ role, targets }) => (role === 'routes' ? targets.map(keyOf) : [])));
-  const services = ofKind('Service').filter(
-    ({ object, why }) => (object as Service).spec.clusterIP !== 'None' && why.cause?.name !== 'scaled-to-zero',
-  );
-  const open = services.filter(
-    ({ object }) => /^(?:NodePort|LoadBalancer)$/.test((object as Service).spec.type ?? '') || routed.has(keyOf(object)),
-  );
-  const entries = [...ofKind('Ingress', 'HTTPRoute'), ...open];
-  return entries.length > 0 ? entries : services;
+function placed(trial: Trial, { object }: Probe, { place }: Failure): Pick<Found, 'places' | 'objects'> {
+  const places = [...linesOfField(trial, place.object, place.path), ...linesOfField(trial, object, [])];
+  return { places: places.slice(0, 1), objects: [objectNameOf(object)] };
 }
 
-function send(cluster: Cluster, target: string, plan: TrafficPlan, index: number): LoggedRequest | undefined {
-  const { requests } = cluster.parts.packets;
-  const { count } = requests;
-  const isClosed = plan.outside === undefined || (plan.entry.spec.loadBalancerSourceRanges ?? []).length > 0;
-  cluster.act({
-    type: 'action',
-    title: 'a request',
-    verb: 'send a request to',
-    object: target,
-    run(parts, _, answer) {
-      const { sim } = parts.kubectl;
-      sim.spawn(sendOne(sim, parts, isClosed ? { isRehearsal: true } : {}, plan, index));
-      answer(undefined);
-    },
-  });
-  const logged = (): LoggedRequest | undefined => [...requests.after(count)].find(({ service }) => service === keyOf(plan.entry));
-  for (const endUs = cluster.nowUs + ANSWER_US; logged()?.result === undefined && cluster.nowUs < endUs; )
-    cluster.runUntil(cluster.nowUs + 20_000);
-  return logged();
+function adviceOf({ cause: { advice } }: Failure): string {
+  return advice?.forFiles ?? advice?.text ?? '';
 }
 
-function failedRequest(
-  trial: Trial,
-  { key, object }: Answer,
-  result: Pick<RequestResult, 'url' | 'answer'>,
-  sent: LoggedRequest | undefined,
-): Found {
-  let last = sent;
-  while (last?.calls?.length) last = last.calls.at(-1);
-  const why = trial.cluster.why(key);
-  const isMistake = why !== undefined && failedResult(object, why, trial.cluster.parts.application.at()) === 'broken';
-  return {
-    type: isMistake ? 'mistake' : 'limit',
-    name: isMistake ? 'broken' : 'outside-simulation',
-    ...diagnoses.requestFailed({ result, why, last, isMistake }),
-    places: linesOfField(trial, object, []),
-    objects: [objectNameOf(object)],
-  };
+/** A Service goes by its name, and a rule without a host by a star. */
+function urlOf({ object, entrance: { request } }: EntranceProbe, { sent: [{ url }] }: Reply): string {
+  const { scheme = 'http', host = '', target = '/' } = parseUrl(url) ?? {};
+  if (object.kind !== 'Service') return url.replace(host, /^[\d.]+$/.test(host) ? '*' : host);
+  const isUsual = request.port === { http: 80, https: 443 }[scheme];
+  return `${scheme}://${object.metadata.name}${isUsual ? '' : `:${request.port}`}${scheme === 'tcp' ? '' : target}`;
 }

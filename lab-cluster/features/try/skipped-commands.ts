@@ -16,8 +16,6 @@ import { stageOf } from './order.ts';
 import { type Answer, answersOf, runCauses } from './run-causes.ts';
 import { liveObjects, nameKey, objectNameOf, type Trial } from './trial.ts';
 
-/** Each round skips one command of a workload. */
-export const MAX_ROUNDS = 3;
 export const OWN_COMMANDS = ['command', 'args', 'lifecycle', 'startupProbe', 'readinessProbe', 'livenessProbe'];
 
 interface Skip extends PlacedContainer {
@@ -31,8 +29,8 @@ const diagnoses = defineWording({
   },
 });
 
-/** Changes `manifests`, and returns a warning for each command that it has skipped. */
-export async function skipUnjudgedCommands(trial: Trial, api: KubeApi, manifests: unknown[]): Promise<readonly Found[]> {
+/** Changes `manifests`, and returns how many commands it has skipped. */
+export async function skipUnjudgedCommands(trial: Trial, api: KubeApi, manifests: unknown[]): Promise<number> {
   const warnings: Found[] = [];
   for (const { object, skip, warning } of unjudgedCommands(trial)) {
     const index = manifests.findIndex((manifest) => trial.release.isManifestOf(manifest, objectNameOf(object)));
@@ -45,7 +43,8 @@ export async function skipUnjudgedCommands(trial: Trial, api: KubeApi, manifests
     await installStage(trial, api, [changed], stageOf(changed));
     warnings.push(warning);
   }
-  return warnings;
+  trial.skipped.push(...warnings);
+  return warnings.length;
 }
 
 export function unjudgedCommands(trial: Trial): readonly { readonly object: KubeObject; readonly skip: Skip; readonly warning: Found }[] {

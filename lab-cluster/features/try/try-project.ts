@@ -8,15 +8,15 @@ import { isNamed, type Release, releaseOf } from '../../manifests/project/releas
 import { ClusterApi } from '../../cluster/inputs/cluster-api.ts';
 import { ImageCatalogue } from '../../components/node/images/image-catalogue.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
+import { Runner } from '../runner/runner.ts';
 import { installStage } from './install.ts';
 import { defaultClassNeeds, imageNeeds } from './local-needs.ts';
 import { metNeeds } from './met-needs.ts';
 import { stageOf } from './order.ts';
 import { chartRefusals } from './refusals.ts';
 import { reportOf } from './report.ts';
-import { Settler, START_SECONDS } from './settle.ts';
 import { keepingFailedPods, withSubstitutes } from './substitutes.ts';
-import { MAX_ROUNDS, skipUnjudgedCommands } from './skipped-commands.ts';
+import { skipUnjudgedCommands } from './skipped-commands.ts';
 import { clusterFor, prepareCluster } from './trial-cluster.ts';
 import { identityOf, type Trial } from './trial.ts';
 import type { TryRequest, TryResult } from './try-types.ts';
@@ -81,19 +81,12 @@ async function run(trial: Trial, api: ClusterApi, manifests: unknown[]): Promise
     if (stage === 'workloads') cluster.runUntil(cluster.nowUs + 1_000_000);
     await installStage(trial, api, manifests, stage);
   }
-  const settler = new Settler(trial);
-  await settler.untilSettled();
+  const runner = new Runner(cluster, trial.applied, request);
+  await runner.settle();
   if (manifests.some((manifest) => stageOf(manifest) === 'after-start')) {
     await installStage(trial, api, manifests, 'after-start');
-    await settler.untilSettled();
+    await runner.settle();
   }
-  for (let round = 0; round < MAX_ROUNDS; round++) {
-    await settler.wait(START_SECONDS);
-    const skipped = await skipUnjudgedCommands(trial, api, manifests);
-    if (skipped.length === 0) break;
-    trial.skipped.push(...skipped);
-    await settler.untilSettled();
-  }
-  await settler.watch();
-  return settler.hasMetGoal;
+  await runner.watch(() => skipUnjudgedCommands(trial, api, manifests));
+  return runner.hasMetGoal;
 }

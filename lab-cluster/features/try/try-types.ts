@@ -5,25 +5,17 @@ import type { Room } from '../../manifests/project/needs/room.ts';
 import type { Project } from '../../manifests/project/project-types.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import type { Result } from '../../explain/judge/settled/results.ts';
+import type { RunOptions } from '../runner/runner.ts';
 
-export interface TryRequest {
+export interface TryRequest extends RunOptions {
   readonly project: Project;
   /** Without `workers`, the nodes are as many and as large as the application needs. */
   readonly cluster: ClusterOptions;
   readonly ignored: readonly string[];
-  readonly until?: Goal | undefined;
   /** Why dependencies of charts were not downloaded. */
   readonly downloadNotes?: readonly string[];
   /** Turns an absolute path into the one that the user reads. */
   readonly showPath: (path: string) => string;
-  /** The try goes on when the result has resolved. */
-  readonly progress: (text: string) => Promise<unknown> | undefined;
-}
-
-export interface Goal {
-  readonly text: string;
-  readonly limitUs?: number;
-  isMet(cluster: Cluster): boolean;
 }
 
 export type TryResult =

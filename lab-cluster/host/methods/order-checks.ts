@@ -28,4 +28,4 @@ export const orderChecks = {
   browser: optional(matching<'page' | 'resource'>(/^(?:page|resource)$/, 'page or resource')),
   maxBytes: optional(amount),
   asksServer: optional(flag),
-} satisfies ChecksOf<PacketOrder>;
+} satisfies ChecksOf<Omit<PacketOrder, 'login' | 'skipsPolicies'>>;

@@ -43,6 +43,16 @@ export const projectPlan = defineMethod({
   run: (lab, params) => ask(lab, params, (project) => loadFolders().planOf(project, params.images)),
 });
 
+export const projectTry = defineMethod({
+  name: 'projectTry',
+  params: { ...named, images: imageList },
+  async run(lab, params) {
+    // In a browser, this fetches the files of the images, which the try reads later.
+    const { project } = await ask(lab, params, (read) => ({ project: read, images: read.images().definitions() }));
+    return loadFolders().triedProject(project, params.images);
+  },
+});
+
 export const projectPicture = defineMethod({
   name: 'projectPicture',
   params: { ...named, settings: check<PictureSettings>('a map', isMap) },

@@ -42,7 +42,7 @@ export function factsOf(project: Project): ProjectFacts {
   };
 }
 
-export function ignoredBy({ config }: Project, command: 'check' | 'draw'): readonly string[] {
+export function ignoredBy({ config }: Project, command: 'check' | 'draw' | 'try'): readonly string[] {
   return (config.flags?.[command]?.['ignore'] ?? []) as readonly string[];
 }
 

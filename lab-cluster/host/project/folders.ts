@@ -4,7 +4,18 @@ import { keptProject } from './kept-project.ts';
 import { absentNeeds, offeredNeeds } from './offered-needs.ts';
 import { pictureOf } from './picture.ts';
 import { planOf } from './plan.ts';
+import { triedProject } from './tried-project.ts';
 import { versionsOf } from './versions.ts';
 import { lackingNeeds } from './lacking-needs.ts';
 
-export const folders = { keptProject, factsOf, pictureOf, planOf, versionsOf, absentNeeds, offeredNeeds, lackingNeeds } as const;
+export const folders = {
+  keptProject,
+  factsOf,
+  pictureOf,
+  planOf,
+  triedProject,
+  versionsOf,
+  absentNeeds,
+  offeredNeeds,
+  lackingNeeds,
+} as const;

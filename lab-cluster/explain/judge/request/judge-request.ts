@@ -1,10 +1,11 @@
 // Says where a recorded request died, and why.
 import type { LoggedRequest } from '../../../components/network/request-log.ts';
+import type { Phrase } from '../../../pictures/flow-terms.ts';
 import type { RequestCause } from '../../../pictures/request/cause-types.ts';
 import type { Station } from '../../../pictures/request/request-types.ts';
 import type { WhySource } from '../question.ts';
 import { badAnswer } from './bad-answer.ts';
-import { callOf, type FailedCall } from './failed-call.ts';
+import { callOf } from './failed-call.ts';
 import { lostConnection } from './lost-connection.ts';
 import { closingCall, proxyLoop } from './proxy-loop.ts';
 import { type Reason, requestCauseOf } from './reason.ts';
@@ -14,6 +15,8 @@ export interface RequestFailure {
   readonly call: LoggedRequest;
   readonly station: Station;
   readonly cause: RequestCause;
+  /** The sentence of the cause as a clause. */
+  readonly because?: Phrase;
 }
 
 /** `source` has the objects at the time of the request. Undefined if the client got a good answer, or still waits. */
@@ -26,13 +29,13 @@ export function judgeRequest(request: LoggedRequest, source: WhySource): Request
     chain.push(call);
   }
   const closing = closingCall(chain);
-  if (closing !== undefined) return failureAt(closing, proxyLoop(closing));
+  if (closing !== undefined) return failureAt(closing.request, proxyLoop(closing));
   const { loss } = call.request;
-  return failureAt(call, loss === undefined ? badAnswer(call) : lostConnection(call, loss));
+  return failureAt(call.request, loss === undefined ? badAnswer(call) : lostConnection(call, loss));
 }
 
-function failureAt(call: FailedCall, reason: Reason): RequestFailure {
-  return { call: call.request, station: reason.station, cause: requestCauseOf(reason) };
+export function failureAt(call: LoggedRequest, reason: Reason): RequestFailure {
+  return { call, station: reason.station, cause: requestCauseOf(reason), because: reason.because };
 }
 
 function hasFailed({ fault, result }: LoggedRequest): boolean {

@@ -1,26 +1,11 @@
 // Why did a database refuse a client? Finds the variables at both ends that name the user, the password or the database.
 import { type Advice, safe } from '../../../base/text/repair-harm.ts';
 import { imageOf } from '../../../manifests/application/hazards/reading/image-facts.ts';
-import type { DatabaseProduct } from '../../../unix/network.ts';
+import { LOGIN_NAMES, type LoginPart, PRODUCT_NAMES } from '../../../manifests/application/logins.ts';
 import { say, strong } from '../../request-flow/wording.ts';
 import { citePod, citeSetting, observed, unlessSecret, type Variable, variablesOf } from './citations.ts';
 import type { FailedCall } from './failed-call.ts';
 import type { Citation, FaultOf, Reason } from './reason.ts';
-
-type Part = 'user' | 'password' | 'database';
-
-/** The usual names, in clients and in the images of databases. */
-const NAMES: Readonly<Record<Part, RegExp>> = {
-  user: /USER(?:_?NAME)?$/,
-  password: /(?:PASS(?:WORD|WD)?|PWD|_AUTH)$/,
-  database: /(?:DATABASE|DB)(?:_?NAME)?$/,
-};
-const OF_PRODUCT: Readonly<Record<DatabaseProduct, RegExp>> = {
-  MySQL: /MYSQL|MARIA|DB_|DATABASE/,
-  PostgreSQL: /POSTGRES|^PG|DB_|DATABASE/,
-  MongoDB: /MONGO|DB_|DATABASE/,
-  Redis: /REDIS|VALKEY/,
-};
 
 export function refusedByDatabase(call: FailedCall, fault: FaultOf<'login' | 'database'>): Reason {
   const common = { station: 'server', blames: call.author, object: call.sender } as const;
@@ -81,8 +66,8 @@ function clientVariables(call: FailedCall): readonly Variable[] {
 }
 
 function citeNames(call: FailedCall, part: 'user' | 'database', sent: string): NonNullable<Reason['fields']> {
-  const client = clientVariables(call).find(({ name, text }) => NAMES[part].test(name) && text === sent);
-  const server = variablesOf(call, call.receiver).find(({ name }) => NAMES[part].test(name));
+  const client = clientVariables(call).find(({ name, text }) => LOGIN_NAMES[part].test(name) && text === sent);
+  const server = variablesOf(call, call.receiver).find(({ name }) => LOGIN_NAMES[part].test(name));
   const shown = unlessSecret(call, sent);
   return [
     client ? citeSetting(call, client, shown) : (citeUnset(call, part) ?? observed('The client sends', part, shown)),
@@ -93,10 +78,10 @@ function citeNames(call: FailedCall, part: 'user' | 'database', sent: string): N
 }
 
 function citePasswords(call: FailedCall, { product, user, reason }: FaultOf<'login'>): NonNullable<Reason['fields']> {
-  const isPassword = ({ name }: Variable): boolean => NAMES.password.test(name) && !name.includes('EMPTY');
+  const isPassword = ({ name }: Variable): boolean => LOGIN_NAMES.password.test(name) && !name.includes('EMPTY');
   const client = clientVariables(call)
     .filter(isPassword)
-    .find(({ name }) => OF_PRODUCT[product].test(name));
+    .find(({ name }) => PRODUCT_NAMES[product].test(name));
   const isOfUser = ({ name }: Variable): boolean => product !== 'MySQL' || name.includes('ROOT') === (user === 'root');
   const server = variablesOf(call, call.receiver).filter(isPassword).find(isOfUser);
   const sent = reason === 'no password' ? 'none' : '***';
@@ -109,7 +94,7 @@ function citePasswords(call: FailedCall, { product, user, reason }: FaultOf<'log
 }
 
 /** The variable that the program reads, if the manifest leaves it to its default. */
-function citeUnset(call: FailedCall, part: Part): Citation | undefined {
+function citeUnset(call: FailedCall, part: LoginPart): Citation | undefined {
   const { sender, around, author } = call;
   const name = `WORDPRESS_DB_${part === 'database' ? 'NAME' : part.toUpperCase()}`;
   // No other simulated application has a login of its own.

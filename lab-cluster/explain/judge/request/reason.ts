@@ -51,6 +51,8 @@ type ReasonType =
   | 'unreadable-page'
   | 'server-setting'
   | 'proxy-loop'
+  | 'redirect-loop'
+  | 'redirect-to-closed-port'
   | 'program-fault'
   | 'unknown';
 

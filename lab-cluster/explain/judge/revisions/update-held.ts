@@ -4,7 +4,7 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import { type KubeObject, controllerOf } from '../../../api/shared/object/object.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import type { Workload } from '../../view/loop-row.ts';
-import { isRolledOut } from '../../view/workload-counts.ts';
+import { isRolledOut } from '../settled/workload-state.ts';
 import { ownMistakes } from '../mistakes.ts';
 import { allPodsOf } from '../owned-pods.ts';
 import { type Finding, type WhySource, defineQuestion } from '../question.ts';

@@ -4,17 +4,15 @@ import { createApplication } from '../../../manifests/application/application.ts
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { testLines } from '../../../testing/fixtures/line-table.ts';
 import { readObjectLine } from '../../../testing/fixtures/object-line.ts';
-import { flagsOf } from '../../../testing/fixtures/variant-facts.ts';
 import { whyOf } from '../why.ts';
 import { probeKillIn } from './probe-kill.ts';
-import { answeredResult, failedResult, workloadResult } from './results.ts';
+import { workloadResult } from './results.ts';
 import { causeKeyOf, rulingOn } from './ruling.ts';
 import { sharedAssumptions } from './shared-assumptions.ts';
-import { workloadState } from './workload-state.ts';
+import { stateText, workloadState } from './workload-state.ts';
 
 const READY = 'nodeName: n1, status: {phase: Running, conditions: [Ready True]}';
 const CRASHED = 'nodeName: n1, status: {phase: Running, containerStatuses: [{name: main, state: {terminated: {exitCode: 1}}}]}';
-const SERVICE = '+Service s selector: {app: p}';
 const PLAIN = { hasMistake: false, hasWarning: false, hasMadeUpValues: false, needsLargeNode: false };
 
 function judged(line: string, isWhole = true) {
@@ -26,20 +24,19 @@ function judged(line: string, isWhole = true) {
 
 describe('the result and the state of a workload', () =>
   testLines(
-    `+Pod p ${READY} => works: 1/1 ready isUp
-    +Pod p image: acme/shop, ${READY} => assumed: 1/1 ready isUp
-    +Pod p => not-judged: 0/1 ready
-    Pod p: status: {phase: Succeeded} => works: completed isUp
-    Deployment d: spec: {replicas: 0} => assumed: 0/0 ready isUp isOff
-    Job j => not-judged: not completed
-    Job j: status: {conditions: [Failed True]} => not-judged: failed
-    Job j: status: {conditions: [Complete True]} => works: completed isUp
-    Job j: status: {conditions: [Suspended True]} => assumed: suspended isUp isOff
-    CronJob c: spec: {schedule: "@daily", suspend: true}, status: {lastSuccessfulTime: 2026-01-01T00:00:00Z} => works: scheduled isUp`,
+    `+Pod p ${READY} => works: running, 1/1 ready
+    +Pod p image: acme/shop, ${READY} => assumed: running, 1/1 ready
+    +Pod p => not-judged: starting, 0/1 ready
+    Pod p: status: {phase: Succeeded} => works: completed, completed
+    Deployment d: spec: {replicas: 0} => assumed: off, 0/0 ready
+    Job j => not-judged: starting, not completed
+    Job j: status: {conditions: [Failed True]} => not-judged: failed, failed
+    Job j: status: {conditions: [Complete True]} => works: completed, completed
+    Job j: spec: {suspend: true}, status: {conditions: [Suspended True]} => assumed: off, suspended
+    CronJob c: spec: {schedule: "@daily", suspend: true}, status: {lastSuccessfulTime: 2026-01-01T00:00:00Z} => works: scheduled, scheduled`,
     (line) => {
       const { object, why } = judged(line);
-      const state = workloadState(object);
-      return `${workloadResult(object, why, PLAIN)}: ${state.text} ${flagsOf(state)}`.trim();
+      return `${workloadResult(object, why, PLAIN)}: ${workloadState(object)}, ${stateText(object)}`;
     },
   ));
 
@@ -47,20 +44,6 @@ test.each(Object.keys(PLAIN))('a ready pod is not proven to work with %s', (name
   const { object, why } = judged(`+Pod p ${READY}`);
   expect(workloadResult(object, why, { ...PLAIN, [name]: true })).toBe(name === 'hasMistake' ? 'broken' : 'assumed');
 });
-
-describe('the results of a request that gets 200, 404 and 500', () =>
-  testLines(
-    `${SERVICE} | +Pod p ${READY} => works,assumed,not-judged
-    ${SERVICE} | +Pod p image: acme/shop, ${READY} => assumed,assumed,not-judged
-    ${SERVICE} | +Pod p ${CRASHED} => assumed,broken,broken
-    ${SERVICE} | +Pod p image: acme/shop, ${CRASHED} => assumed,not-judged,not-judged
-    ${SERVICE} | +Pod p annotations: {kubelab.example/invented: p} => assumed,not-judged,not-judged
-    ${SERVICE} | +Pod p ${READY} | facts: lost: {s: {sender: n1, verdict: dropped, policyDrop: {podIP: a}}} => assumed,not-judged,not-judged`,
-    (line) => {
-      const { object, why, live } = judged(line);
-      return ['', 'status 404', 'status 500'].map((failure) => answeredResult(why, failure) ?? failedResult(object, why, live));
-    },
-  ));
 
 describe('the ruling if the files are whole, and if they are a part', () =>
   testLines(

@@ -14,7 +14,7 @@ import { followsFromChange, hadTrouble, isFailing } from '../watch/comparison.ts
 import { mayMakeObjects } from '../watch/custom-kinds.ts';
 import { isAltered } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
-import { hasRolledOut } from '../watch/settling.ts';
+import { isDone } from '../../../explain/judge/settled/workload-state.ts';
 import { idOf, isWell, judged, namesakeIn, type Snapshot } from '../watch/snapshot.ts';
 import { shortened, titleOf, titlesOf, toolOf } from '../watch/words.ts';
 import { stopsUnit, withSkipped } from './writes/rejected.ts';
@@ -37,7 +37,7 @@ export function newFailures(observed: Observed, restarted: Snapshot): readonly F
     const later = restarted.rulings.get(idOf(object));
     // A running container keeps the file of its subPath.
     if (later && ruling.mistake?.name === 'sub-path-not-a-key' && !isAltered(changes.get(idOf(object)))) return true;
-    return later !== undefined && isFailing(later) && !hasRolledOut(later.object);
+    return later !== undefined && isFailing(later) && !isDone(later.object);
   };
   const now = newRoots(after, observed).filter(({ root }) => !failsLater(root));
   const failed = new Set(now.map(({ root }) => idOf(root.object)));

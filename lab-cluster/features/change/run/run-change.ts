@@ -9,8 +9,8 @@ import { Installer } from '../../../manifests/project/installer.ts';
 import { roomFor } from '../../../manifests/project/needs/room.ts';
 import { ClusterApi } from '../../../cluster/inputs/cluster-api.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
-import { MAX_ROUNDS, unjudgedCommands } from '../../try/skipped-commands.ts';
-import { Settler, START_SECONDS } from '../../try/settle.ts';
+import { unjudgedCommands } from '../../try/skipped-commands.ts';
+import { Runner } from '../../runner/runner.ts';
 import { withSubstitutes } from '../../try/substitutes.ts';
 import { supplyNeeds } from '../../try/supply.ts';
 import { clusterFor, prepareCluster } from '../../try/trial-cluster.ts';
@@ -114,14 +114,12 @@ async function bindResizedClaims(cluster: Trial['cluster'], api: ClusterApi, { p
 
 /** Returns a sentence for each command that it has skipped. */
 async function settlePrevious(trial: Trial, api: ClusterApi, adapter: Adapter, sides: Sides): Promise<readonly string[]> {
-  const settler = new Settler(trial);
+  const runner = new Runner(trial.cluster, trial.applied, { progress: trial.request.progress });
   const sentences: string[] = [];
-  await settler.untilSettled();
+  await runner.settle();
   await bindResizedClaims(trial.cluster, api, sides);
-  for (let round = 0; round < MAX_ROUNDS; round++) {
-    await settler.wait(START_SECONDS);
+  await runner.watch(async () => {
     const unjudged = unjudgedCommands(trial).filter(({ object }) => ROLLING_KINDS.includes(object.kind));
-    if (unjudged.length === 0) break;
     for (const { object, skip } of unjudged) {
       const { container } = skip;
       const { resourceVersion: _version, ...metadata } = object.metadata;
@@ -132,8 +130,7 @@ async function settlePrevious(trial: Trial, api: ClusterApi, adapter: Adapter, s
       adapter.skip(object, container.name);
       sentences.push(`${titleOf(object)} ran without the command of container ${container.name}, which kubelab cannot judge.`);
     }
-    await settler.untilSettled();
-  }
-  await settler.watch();
+    return unjudged.length;
+  });
   return sentences;
 }

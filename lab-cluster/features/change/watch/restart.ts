@@ -11,7 +11,8 @@ import { keepingFailedPods } from '../../try/substitutes.ts';
 import type { TryRequest } from '../../try/try-types.ts';
 import { isAltered } from './object-changes.ts';
 import type { Observed } from './observed.ts';
-import { hasRolledOut, settle } from './settling.ts';
+import { isDone } from '../../../explain/judge/settled/workload-state.ts';
+import { settle } from './settling.ts';
 import { idOf, judged, namesakeIn, type Snapshot, snapshotOf, survivesIn } from './snapshot.ts';
 
 export interface Restarted extends Snapshot {
@@ -25,7 +26,7 @@ const GOVERNING = /^(?:Namespace|ResourceQuota|LimitRange|Service)$|Policy$|Role
 export async function restartPods(observed: Observed, progress: TryRequest['progress']): Promise<Restarted> {
   const { cluster, next, after } = observed;
   const api = new ClusterApi(cluster);
-  const running = [...after.rulings.values()].map(({ object }) => object).filter((each) => workloadOf(each) && hasRolledOut(each));
+  const running = [...after.rulings.values()].map(({ object }) => object).filter((each) => workloadOf(each) && isDone(each));
   const reached = running.filter(reachedBy(observed));
   const lasting = reached.filter(({ kind }) => kind !== 'Pod' && !kind.endsWith('Job'));
   await deletePodsOf(cluster, api, lasting);

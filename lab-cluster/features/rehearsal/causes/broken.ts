@@ -1,12 +1,13 @@
 // Explains all other symptoms by the answer of `why`, and by the mistake that this answer names.
 import { defineCause } from './cause.ts';
-import { answerAbout, fromAnswer } from './evidence.ts';
+import { answerAbout, fromAnswer, fromFailure } from './evidence.ts';
 import { hasFinding } from '../../../explain/judge/why-types.ts';
 
 export const broken = defineCause({
   name: 'broken',
   verdict: 'finding',
   explain(symptom, run) {
+    if (symptom.type === 'bad-answer') return fromFailure(symptom.failure);
     const suspects = [...(symptom.type === 'loss' ? [symptom.service] : []), ...(symptom.object === undefined ? [] : [symptom.object])];
     for (const object of suspects) {
       const answer = answerAbout(run, object);

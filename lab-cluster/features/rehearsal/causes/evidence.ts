@@ -12,7 +12,8 @@ import { defineWording, type Explanation } from './cause.ts';
 import { type Ruled, rulingOn } from '../../../explain/judge/settled/ruling.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { adviceForFiles } from '../../../explain/judge/short-answer.ts';
-import { safe } from '../../../base/text/repair-harm.ts';
+import type { Failure } from '../../runner/answers.ts';
+import { NO_ADVICE, reworded, safe } from '../../../base/text/repair-harm.ts';
 import type { Why } from '../../../explain/judge/why-types.ts';
 
 const words = defineWording({
@@ -20,6 +21,10 @@ const words = defineWording({
     because: why.because || why.short?.because || why.text,
     advice: why.repair !== undefined && why.repair.forFiles === undefined ? why.repair : safe(adviceForFiles(why)),
   }),
+  failure: ({ failure }: { failure: Failure }) => {
+    const { advice = NO_ADVICE } = failure.cause;
+    return { because: failure.because, advice: reworded(advice, advice.forFiles ?? advice.text) };
+  },
   mistake: ({ mistake }: { mistake: Mistake }) => ({ because: mistake.because, advice: mistake.repair }),
 });
 
@@ -94,4 +99,8 @@ export function fromAnswer(object: KubeObject, { why, ruling: { mistake } }: Rul
 
 export function fromMistake(mistake: Mistake): Explanation {
   return { mistake, object: mistake.object, field: mistake.path, ...words.mistake({ mistake }) };
+}
+
+export function fromFailure(failure: Failure): Explanation {
+  return { object: failure.place.object, field: failure.place.path, ...words.failure({ failure }) };
 }

@@ -6,6 +6,9 @@ import { listed } from '../../../base/text/phrases.ts';
 import { imageOf } from '../../../manifests/application/hazards/reading/image-facts.ts';
 import { kindKeyOf } from '../../../manifests/application/surroundings.ts';
 import { chainOf } from '../../../explain/judge/cause.ts';
+import { objectsBehind } from '../../../explain/judge/uncertainty.ts';
+import { failureIn, isFailure } from '../../runner/answers.ts';
+import { ask, mainProbes, type Probe } from '../../runner/probes.ts';
 import type { Run } from './run.ts';
 import { wantedPods } from './workloads.ts';
 import { hasFinding, type Why } from '../../../explain/judge/why-types.ts';
@@ -23,6 +26,7 @@ const LOOK_SECONDS = 5;
 
 export function inspect(run: Run): void {
   const isStarting = (pod: Pod): boolean => !run.failed.has(run.ownerOf(pod)) && !isPodReady(pod) && pod.status?.phase !== 'Succeeded';
+  run.waitForJobs();
   let found = newFailures(run);
   for (
     let waited = 0;
@@ -37,6 +41,20 @@ export function inspect(run: Run): void {
   for (const { object } of run.workloads.filter((workload) => wantedPods(workload) === 0))
     run.report({ type: 'untried', object, obstacle: { name: 'no-node' } });
   noteAssumptions(run);
+}
+
+/** Sends the runner's requests, and reports the failures that no earlier finding explains. */
+export function askApplication(run: Run, probes: readonly Probe[] = mainProbes(run.objects, run.cluster)): void {
+  const answers = ask(run.cluster, probes);
+  // A request can show the judge a problem, such as a hidden start page.
+  for (const object of newFailures(run)) run.fail(object);
+  for (const [probe, answer] of answers) {
+    const isExplained = objectsBehind(probe.object, run.application).some((each) => run.failed.has(run.keyOf(each)));
+    const failure = isExplained || !isFailure(probe, answer) ? undefined : failureIn(run.cluster, probe, answer);
+    if (failure?.certainty === 'proven') run.report({ type: 'bad-answer', object: probe.object, failure });
+    else if (failure !== undefined && (probe.type === 'entrance' || failure.certainty === 'likely'))
+      run.assumptions.add(`${probe.object.kind} ${probe.object.metadata.name} may fail, which is not proven: ${failure.because}.`);
+  }
 }
 
 /** Leaves out the objects that would only repeat the finding of a failed one. */

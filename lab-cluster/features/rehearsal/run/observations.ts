@@ -165,6 +165,7 @@ function effectOf(symptom: Symptom, { disturbance }: Run): string {
   return {
     rejected: 'cannot be applied',
     'late-namespace': 'is created too late',
+    'bad-answer': 'does not work',
     'not-evicted': 'blocks the drain of its node',
     'data-lost': 'loses its data with its pod',
     'closed-port': 'refuses requests on one of its ports',

@@ -6,7 +6,7 @@ const PLAIN = {
   'operator-pods': 'an operator manages its pods, and the scenarios act only on built-in workloads',
   'no-workload': 'it has no workload whose pods keep running',
   'failed-parts': 'these scenarios leave out the parts that do not start or cannot be judged',
-  'too-slow': 'one step of the scenario takes more than a virtual hour',
+  'too-slow': 'the pods keep changing, so one step of the scenario does not end',
 };
 
 export type Obstacle =

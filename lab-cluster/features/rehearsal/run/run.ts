@@ -12,13 +12,14 @@ import { createCluster } from '../../../cluster/create-cluster.ts';
 import { ClusterApi } from '../../../cluster/inputs/cluster-api.ts';
 import type { StoreObserver } from '../../../cluster/observe/observe-store.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
-import { type ContainerRecord, containerTable, doingAt } from '../../../components/node/runtime/container-table.ts';
+import { isDone, isSettled } from '../../../explain/judge/settled/workload-state.ts';
+import { storeKeyOf, until, untilProgramsRun, untilSettled, type Wait, type WaitEnd, type Watched } from '../../runner/waiting.ts';
 import type { ObjectChange, RehearsalRequest, Variation } from '../rehearsal-types.ts';
 import { Installer } from '../../../manifests/project/installer.ts';
 import type { Release } from '../../../manifests/project/release.ts';
 import type { Size } from '../release/sizing.ts';
 import type { Disturbance, Symptom } from './symptom.ts';
-import { isComplete, isUnschedulable, patienceSeconds } from './workloads.ts';
+import { isUnschedulable } from './workloads.ts';
 
 export interface Setup extends Pick<RehearsalRequest, 'leftOut' | 'needs' | 'choice'> {
   readonly release: Release;
@@ -30,8 +31,6 @@ export interface Setup extends Pick<RehearsalRequest, 'leftOut' | 'needs' | 'cho
   /** The repairs to prove. */
   readonly changes: readonly ObjectChange[];
 }
-
-const MAX_WAIT_US = 3_600_000_000;
 
 export class Run {
   readonly setup: Setup;
@@ -106,8 +105,8 @@ export class Run {
   }
 
   /** `plural/namespace/name` */
-  keyOf({ apiVersion, kind, metadata: { namespace, name } }: KubeObject): string {
-    return [this.store.catalog.kindOf(apiVersion, kind)?.collection, ...(namespace === undefined ? [] : [namespace]), name].join('/');
+  keyOf(object: KubeObject): string {
+    return storeKeyOf(this.cluster, object);
   }
 
   /** The key of the workload that the user wrote. */
@@ -159,33 +158,25 @@ export class Run {
     }
   }
 
-  /** Yields after each second, until the pods have not reached a new state for longer than their settings explain. */
-  *whileProgressing(): Iterable<void> {
-    const { cluster, workloads } = this;
-    const patienceUs = Math.max(0, ...workloads.map((workload) => patienceSeconds(workload, cluster.parts.images))) * 1_000_000;
-    const states = new Set<string>();
-    const endUs = cluster.nowUs + MAX_WAIT_US;
-    for (let changedUs = cluster.nowUs; cluster.nowUs - changedUs <= patienceUs; ) {
-      if (cluster.nowUs > endUs) return this.#giveUp();
-      this.wait(1);
-      yield;
-      const before = states.size;
-      for (const pod of this.store.listAt<Pod>('pods'))
-        if (pod.spec.restartPolicy === 'Always') states.add(`${pod.metadata.uid} ${pod.status?.phase} ${isPodReady(pod)}`);
-      if (states.size > before) changedUs = cluster.nowUs;
-    }
+  /** Yields after each second, for as long as the pods make progress. */
+  whileProgressing(): Iterable<void> {
+    return this.#seconds(until(this.#watched(this.workloads), () => false));
   }
 
   waitForPrograms(): void {
-    const isStarting = (container: ContainerRecord): boolean =>
-      container.config.attempt === 0 && doingAt(container, this.cluster.nowUs)?.doing === 'starting';
-    const { workers } = this.cluster.parts.machines;
-    for (const _ of this.whileProgressing())
-      if (!workers.some((machine) => [...containerTable(machine).containers.values()].some(isStarting))) return;
+    Array.from(this.#seconds(untilProgramsRun(this.#watched(this.workloads))));
   }
 
+  /** A Job, or a pod that runs once, takes part only in the start. */
+  waitForJobs(): void {
+    const jobs = this.objects.flatMap((object) => workloadOf(object) ?? []).filter(({ spec }) => spec.restartPolicy !== 'Always');
+    if (!jobs.every(({ object }) => isSettled(object))) Array.from(this.#seconds(untilSettled(this.#watched(jobs))));
+  }
+
+  /** Its rollout has ended, and its old pods are gone. */
   isComplete(workload: Workload): boolean {
-    return isComplete(workload, () => this.podsOf(workload));
+    const isServing = (pod: Pod): boolean => isPodReady(pod) && pod.metadata.deletionTimestamp === undefined;
+    return isDone(workload.object) && this.podsOf(workload).every((pod) => pod.status?.phase === 'Failed' || isServing(pod));
   }
 
   /** Waits until each workload has all its pods, and reports those that never do. */
@@ -202,6 +193,16 @@ export class Run {
 
   async #uncordon(): Promise<void> {
     for (const node of this.#cordoned.splice(0)) await this.patch(node, { spec: { unschedulable: null } });
+  }
+
+  #watched(workloads: readonly Workload[]): Watched {
+    return { cluster: this.cluster, keys: workloads.map(({ object }) => this.keyOf(object)), stepSeconds: 1 };
+  }
+
+  *#seconds(wait: Wait<WaitEnd>): Iterable<void> {
+    let step = wait.next();
+    for (; step.done !== true; step = wait.next()) yield this.wait(step.value);
+    if (step.value === 'too-slow') this.#giveUp();
   }
 
   #giveUp(): void {

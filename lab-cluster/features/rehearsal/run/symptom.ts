@@ -6,6 +6,7 @@ import type { Path } from '../../../api/shared/schema/field-path.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { Link } from '../../../manifests/application/model-types.ts';
 import type { PlacedContainer, Workload } from '../../../manifests/application/workload.ts';
+import type { Failure } from '../../runner/answers.ts';
 import type { FilePlace } from '../rehearsal-types.ts';
 import type { Obstacle } from './obstacles.ts';
 
@@ -24,6 +25,8 @@ export type Symptom =
       readonly message: string;
       readonly manifest?: unknown;
     }
+  /** At rest, a request to this entrance or a login of this workload has failed. */
+  | { readonly type: 'bad-answer'; readonly object: KubeObject; readonly failure: Failure }
   /** The Namespace comes after `first`, an object in it. */
   | { readonly type: 'late-namespace'; readonly object: KubeObject; readonly first: KubeObject }
   | { readonly type: 'not-evicted'; readonly object: KubeObject; readonly pod: Pod }

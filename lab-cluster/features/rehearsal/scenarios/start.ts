@@ -1,6 +1,7 @@
 // Every run starts the application. This scenario then watches whether it keeps running.
 import { lastingStatuses } from '../../../api/core/pod/readiness.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
+import { askApplication } from '../run/inspect.ts';
 import { underTraffic } from '../run/traffic.ts';
 import { defineScenario } from './scenario.ts';
 
@@ -24,6 +25,7 @@ export const start = defineScenario({
       for (const [workload, count] of before) if (restartsOf(workload) > count && before.delete(workload)) run.fail(workload.object);
     }
     await underTraffic(run, 'none', () => undefined);
+    askApplication(run);
   },
 });
 

@@ -1,7 +1,7 @@
 // Reads the lanes and the figures of one finished run, with the readers of the open boxes.
 import { podRequests } from '../../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { keyOf } from '../../../api/shared/object/object.ts';
+import { keyOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import { podBox } from '../../../cluster/observe/observe-pod.ts';
 import { workloadBox } from '../../../cluster/observe/observe-workload.ts';
 import { workloadSource } from '../../../cluster/observe/workload-source.ts';
@@ -13,11 +13,11 @@ import { type Situation, situationOf } from '../../../explain/boxes/workload/sit
 import { requestsLane } from '../../../explain/boxes/workload/workload-requests.ts';
 import { inWindow, type TimeWindow } from '../../../explain/boxes/workload/workload-source.ts';
 import type { Why } from '../../../explain/judge/why-types.ts';
+import { workloadCounts } from '../../../explain/view/workload-counts.ts';
 import type { Lanes } from '../../../pictures/inside/lane-types.ts';
 import { podLanes } from '../../../pictures/inside/pod/pod-lanes.ts';
 import type { Member } from '../run/census.ts';
 import type { Run } from '../run/run.ts';
-import { outdatedPods } from '../run/settled.ts';
 import type { Counts, Incident } from '../run/workload-log.ts';
 import { failedAtPod, type WhatIfSubject } from '../subject.ts';
 import type { Figures } from './measures.ts';
@@ -150,4 +150,11 @@ function usage({ key, object }: WhatIfSubject, { cluster, census }: Run): Figure
     reservedCpu: requested && (requested['cpu'] ?? 0),
     reservedMemory: requested && (requested['memory'] ?? 0) / 1000,
   };
+}
+
+/** The pods that still have an earlier template. */
+function outdatedPods(object: KubeObject | undefined): number {
+  if (object === undefined || !['Deployment', 'StatefulSet', 'DaemonSet'].includes(object.kind)) return 0;
+  const { total, updated } = workloadCounts(object);
+  return total - updated;
 }

@@ -7,7 +7,7 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import { restartCountOf } from '../../../explain/boxes/workload/job-tries.ts';
 import type { Member, MemberChange } from './census.ts';
-import { isSettled } from './settled.ts';
+import { isSettled } from '../../../explain/judge/settled/workload-state.ts';
 
 export interface Counts {
   readonly atUs: Micros;

@@ -7,6 +7,7 @@ import { defineServer } from '../../tool.ts';
 import { noteWebClient, refusedLogin } from '../database-faults.ts';
 import { optionValue, portNumber } from '../option-values.ts';
 import { bigEndian, numberOf, PacketReader } from './packets.ts';
+import { postgresMessage } from './postgres-client.ts';
 import { runInitialScripts } from './initial-scripts.ts';
 import { type ErrorDetails, SqlError } from './errors.ts';
 import { runStatement, splitStatements, type SqlResult, type SqlSession } from './statement.ts';
@@ -74,7 +75,7 @@ class PostgresSession {
     // As in the official image, connections from the container itself need no password.
     if (password !== undefined && !this.#connection.remote.startsWith('127.')) {
       yield* this.#send('R', bigEndian(3, 4));
-      const answer = yield* this.#message();
+      const answer = yield* postgresMessage(this.#reader);
       const expected = this.#store.users.get(user) ?? (user === owner ? password : undefined);
       if (answer?.body.replace(/\0$/, '') !== expected) {
         carries?.onFault(refusedLogin('PostgreSQL', user, { isKnown, hasPassword: (answer?.body.length ?? 0) > 1 }));
@@ -126,7 +127,7 @@ class PostgresSession {
 
   *#answer(session: SqlSession): Task<void> {
     for (;;) {
-      const message = yield* this.#message();
+      const message = yield* postgresMessage(this.#reader);
       if (message === undefined || message.type === 'X') return;
       if (message.type !== 'Q') {
         // `S` ends a group of messages, of which only the first one gets an error.
@@ -147,13 +148,6 @@ class PostgresSession {
       }
       yield* this.#connection.write(READY);
     }
-  }
-
-  *#message(): Task<{ readonly type: Bytes; readonly body: Bytes } | undefined> {
-    const head = yield* this.#reader.take(5);
-    if (head === undefined) return undefined;
-    const body = yield* this.#reader.take(numberOf(head.slice(1), 'big') - 4);
-    return body === undefined ? undefined : { type: head.charAt(0), body };
   }
 
   *#fail(

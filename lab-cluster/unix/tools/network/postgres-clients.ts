@@ -3,6 +3,7 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { bigEndian, numberOf, PacketReader } from '../../servers/sql/packets.ts';
+import { errorOf, fieldOf, logInToPostgres, postgresMessage } from '../../servers/sql/postgres-client.ts';
 import { postgresVersion } from '../../servers/sql/postgres.ts';
 import { withDeadline } from '../../sockets/deadline.ts';
 import { openConnection, type OpenConnection } from '../../sockets/descriptors.ts';
@@ -147,18 +148,8 @@ class PsqlSession {
   }
 
   /** Returns why the server refuses. */
-  *login({ user, database, password }: Target): Task<Bytes | undefined> {
-    const body = `${bigEndian(196_608, 4)}user\0${user}\0database\0${database}\0\0`;
-    yield* this.#connection.write(bigEndian(body.length + 4, 4) + body);
-    for (;;) {
-      const message = yield* this.#message();
-      if (message === undefined) return 'server closed the connection unexpectedly';
-      if (message.type === 'E') return errorOf(message.body);
-      if (message.type === 'Z') return undefined;
-      if (message.type !== 'R' || numberOf(message.body.slice(0, 4), 'big') !== 3) continue;
-      if (password === '') return 'fe_sendauth: no password supplied';
-      yield* this.#connection.write(`p${bigEndian(password.length + 5, 4)}${password}\0`);
-    }
+  login(target: Target): Task<Bytes | undefined> {
+    return logInToPostgres(this.#connection, this.#reader, target);
   }
 
   /** Reads statements from a file or standard input, which may be a terminal. */
@@ -193,7 +184,7 @@ class PsqlSession {
     let rows: (readonly (Bytes | null)[])[] = [];
     let isOk = true;
     for (;;) {
-      const message = yield* this.#message();
+      const message = yield* postgresMessage(this.#reader);
       if (message === undefined || message.type === 'Z') return isOk && message !== undefined;
       const { type, body } = message;
       if (type === 'T') columns = columnsOf(body);
@@ -216,23 +207,6 @@ class PsqlSession {
       }
     }
   }
-
-  *#message(): Task<{ readonly type: Bytes; readonly body: Bytes } | undefined> {
-    const head = yield* this.#reader.take(5);
-    const body = head === undefined ? undefined : yield* this.#reader.take(numberOf(head.slice(1), 'big') - 4);
-    return head === undefined || body === undefined ? undefined : { type: head.charAt(0), body };
-  }
-}
-
-function errorOf(body: Bytes): Bytes {
-  return fieldOf(body, 'M') ?? '';
-}
-
-function fieldOf(body: Bytes, letter: Bytes): Bytes | undefined {
-  return body
-    .split('\0')
-    .find((field) => field.startsWith(letter))
-    ?.slice(1);
 }
 
 /** The error, the line of the query with a mark below the place, and more about it. */

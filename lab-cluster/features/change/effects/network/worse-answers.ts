@@ -3,33 +3,31 @@ import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { NO_ADVICE, reworded, safe } from '../../../../base/text/repair-harm.ts';
-import { failureOf } from '../../../../cluster/observe/observe-request.ts';
 import { RequestEnds } from '../../../../cluster/observe/requests/request-ends.ts';
-import type { LoggedRequest } from '../../../../components/network/logged-request.ts';
 import { objectsBehind } from '../../../../explain/judge/uncertainty.ts';
-import type { Application } from '../../../../manifests/application/application.ts';
 import { entrancesOf } from '../../../../manifests/application/entrances/entrances-of.ts';
 import { workloadOf } from '../../../../manifests/application/workload.ts';
 import { sentenceText } from '../../../../pictures/sequence/texts.ts';
+import { withoutLogin } from '../../../../unix/http/url.ts';
 import { fieldsBelow } from '../../../forecast/changed-fields.ts';
+import { answerText, type Failure, failureIn, gradeOf, GRADES, isFailure, requestOf } from '../../../runner/answers.ts';
+import type { Probe } from '../../../runner/probes.ts';
+import type { Answer } from '../../../runner/requests.ts';
 import { ABOUT_REQUESTS } from '../../../try/requests.ts';
 import { nameKey, objectNameOf } from '../../../try/trial.ts';
 import { mayMakeObjects } from '../../watch/custom-kinds.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { type Answers, type Probe, rulesIn } from '../../watch/requests.ts';
-import { idOf, namesakeIn } from '../../watch/snapshot.ts';
+import { type Answers, type Asked, rulesIn } from '../../watch/requests.ts';
+import { idOf, isWell, namesakeIn } from '../../watch/snapshot.ts';
 import { titleOf } from '../../watch/words.ts';
 import { isCutOff } from './lost-network.ts';
-
-/** Their simulated side is not the user's: a proxy's namespace, a client's address or password, or a certificate. */
-const DOUBTFUL = ['policy-drop', 'source-range', 'server-setting', 'tls-failed', 'no-controller', 'wrong-class', 'unknown'];
 
 const ABOUT_CALLS = /^(?:policy|route|mount|traffic|reference)-|resolver|dns/;
 
 /** Returns all findings. One that already names the cause gets the request as its evidence. */
 export function withWorseAnswers(
   observed: Observed,
-  { before, after, restarted }: Record<'before' | 'after' | 'restarted', Answers>,
+  { before, after, restarted, added }: Record<'before' | 'after' | 'restarted', Answers> & { readonly added: readonly Asked[] },
   earlier: readonly Finding[],
 ): readonly Finding[] {
   const findings = [...earlier];
@@ -39,77 +37,104 @@ export function withWorseAnswers(
     const isLater = now !== after.get(probe);
     const isCured = !isLater && !isWorse(probe, old, restarted.get(probe) ?? now, observed);
     const when = isLater ? ' after a restart' : isCured ? ' until the pods restart' : '';
-    const evidence = `${probe.title} got ${answerText(old)}, and gets ${answerText(now)}${when}.`;
-    const cause = causeOf(probe, [old, now], observed);
+    const evidence = `${titleOfProbe(probe)} got ${outcomeOf(old)}, and gets ${outcomeOf(now)}${when}.`;
+    const cause = causeOf(probe, old, now, observed);
     const kind = cause.fails ? (isLater ? 'fails-at-restart' : 'fails-now') : 'may-fail';
     const known = findings.find((each) => explains(each, cause, probe, observed));
-    if (known === undefined) findings.push({ ...cause, kind, answers: [evidence], timeUs: now.startUs });
+    if (known === undefined) findings.push({ ...cause, kind, answers: [evidence], timeUs: requestOf(now).startUs });
     else {
       const verdict = known.kind !== 'may-fail' || !cause.fails ? {} : ({ kind, fails: true } as const);
       findings[findings.indexOf(known)] = { ...known, ...verdict, answers: [...(known.answers ?? []), evidence] };
     }
   }
-  return findings;
+  return [...findings, ...added.flatMap((answer) => failedAddition(answer, observed))];
 }
 
-/** A sound server may lack the page, so such an answer can still get worse. */
-function badness({ result, loss }: LoggedRequest): number {
-  return loss === undefined && !result?.failure ? 0 : result?.status.startsWith('4') ? 1 : 2;
+/** A request of a new route or client counts if nothing else on its way is known to fail. */
+function failedAddition(answer: Asked, observed: Observed): readonly Finding[] {
+  const { probe } = answer;
+  const { cluster, after } = observed;
+  const way = objectsBehind(probe.object, after.model).flatMap((each) => after.rulings.get(idOf(each)) ?? []);
+  const failure = way.every(isWell) && isFailure(probe, answer) ? failureIn(cluster, probe, answer) : undefined;
+  if (failure === undefined || failure.certainty === 'unknown') return [];
+  const fails = failure.certainty === 'proven';
+  const answers = [`${titleOfProbe(probe)} gets ${outcomeOf(answer)}.`];
+  const kind = fails ? 'fails-now' : 'may-fail';
+  return [{ ...described(probe, failure, observed), kind, fails, answers, timeUs: requestOf(answer).startUs }];
 }
 
-function isWorse(probe: Probe, old: LoggedRequest, now: LoggedRequest, observed: Observed): boolean {
-  const reachesOther = isRemoved(probe, observed) && badness(old) < 2 && backendOf(old, observed) !== backendOf(now, observed);
-  return reachesOther || badness(now) > badness(old);
+function isWorse(probe: Probe, old: Answer, now: Answer, observed: Observed): boolean {
+  const reachesOther = gradeOf(old) !== 'failed' && goesElsewhere(probe, old, now, observed);
+  return reachesOther || GRADES.indexOf(gradeOf(now)) > GRADES.indexOf(gradeOf(old));
 }
 
-function backendOf(request: LoggedRequest, { cluster }: Observed): string {
+function goesElsewhere(probe: Probe, old: Answer, now: Answer, observed: Observed): boolean {
+  return isRemoved(probe, observed) && backendOf(old, observed) !== backendOf(now, observed);
+}
+
+function backendOf(answer: Answer, { cluster }: Observed): string {
+  const request = requestOf(answer);
   return new RequestEnds(cluster.parts.store, request.startUs).backendOf(request) ?? '';
 }
 
-function isRemoved({ object, entrance }: Probe, { after }: Observed): boolean {
+function isRemoved(probe: Probe, { after }: Observed): boolean {
+  const { object } = probe;
   const now = namesakeIn(after, object);
-  if (entrance === undefined || (now?.kind === 'Service' && valueAt(object, ['spec', 'type']) === 'ClusterIP')) return false;
+  if (probe.type === 'call' || (now?.kind === 'Service' && valueAt(object, ['spec', 'type']) === 'ClusterIP')) return false;
   const remaining = object.kind === 'Service' ? [now ?? []].flat().flatMap(entrancesOf) : after.model.around.index(rulesIn);
-  return !remaining.some(({ label }) => label === entrance.label);
+  return !remaining.some(({ label }) => label === probe.entrance.label);
 }
 
-function answerText({ result, loss }: LoggedRequest): string {
-  return result?.status || (loss ? 'no connection' : result?.failure ? 'no answer' : 'a connection');
+function titleOfProbe(probe: Probe): string {
+  if (probe.type === 'entrance') return `A request to ${probe.entrance.label} of ${titleOf(probe.object)}`;
+  return `A call from ${titleOf(probe.object)} to ${titleOf(probe.service ?? probe.object)}`;
 }
 
-function causeOf(probe: Probe, [old, now]: readonly [LoggedRequest, LoggedRequest], observed: Observed): Omit<Finding, 'kind'> {
-  const { cluster, changes, after, hide } = observed;
-  const { call, object } = probe;
+function outcomeOf(answer: Answer): string {
+  const { result, loss, fault } = requestOf(answer);
+  if (answer.unfollowed?.reason === 'loop') return 'a redirect loop';
+  if (result?.status) return answerText(answer);
+  if (loss !== undefined) return 'no connection';
+  if (fault !== undefined) return 'a refused login';
+  return result?.failure ? 'no answer' : 'a connection';
+}
+
+function causeOf(probe: Probe, old: Answer, now: Asked, observed: Observed): Omit<Finding, 'kind'> {
+  const { cluster, changes, hide } = observed;
+  const { object } = probe;
+  const { loss } = requestOf(now);
   // An operator or a remote chart may make what the request has missed.
   const gainsMaker = [...changes.values()].some(({ previous, next }) => !previous && next && mayMakeObjects(next));
-  const isUnsent = now.loss?.type === 'noTarget' || now.loss?.type === 'noPort';
-  if (isUnsent || (isRemoved(probe, observed) && backendOf(old, observed) !== backendOf(now, observed))) {
+  const isUnsent = now.sent.length === 1 && (loss?.type === 'noTarget' || loss?.type === 'noPort');
+  const changed = fieldsBelow(changes.get(idOf(object))?.fields ?? [], 'spec');
+  if (probe.type === 'entrance' && (isUnsent || goesElsewhere(probe, old, now, observed))) {
     const backend = backendOf(now, observed).replace(/.*\//, '');
-    const text = `${titleOf(object)} no longer serves ${probe.entrance?.label}.${backend && ` Service ${backend} answers there now.`}`;
-    const fields = fieldsBelow(changes.get(idOf(object))?.fields ?? [], 'spec');
-    return { reason: 'route-removed', object, fields, text, fails: !gainsMaker, advice: safe('Keep it until its clients have moved') };
+    const text = `${titleOf(object)} no longer serves ${probe.entrance.label}.${backend && ` Service ${backend} answers there now.`}`;
+    const advice = safe('Keep it until its clients have moved');
+    return { reason: 'route-removed', object, fields: changed, text, fails: !gainsMaker, advice };
   }
-  const { cause, call: failed = now } = failureOf(cluster, now, cluster.whySource(now.startUs)) ?? {};
-  const { type = 'unknown', sentence = [], advice = NO_ADVICE, fix } = cause ?? {};
-  const [blamed, server] = [fix?.place.object, `pods/${failed.pod}`].map((key) => (key ? cluster.objectAt(key, now.startUs) : undefined));
-  // An unknown program may have other pages and ports than its manifest shows.
-  const dependsOnProgram = type === 'no-page' || type === 'path-not-rewritten' || type === 'port-closed';
-  const assumesProgram = (model: Application): boolean => model.assumptionsOf(object).some(({ about }) => about === 'image');
-  const isAssumed = dependsOnProgram && server !== undefined && [observed.before, after].some(({ model }) => assumesProgram(model));
-  const mayBeMade = type === 'selector-mismatch' || type === 'no-pods' ? !observed.next.isWhole : gainsMaker && now.loss !== undefined;
-  const isProven =
-    type === 'policy-drop' ? call !== undefined || admitsNoProxy(object, observed) : type === 'server-setting' && badness(now) === 2;
+  const failure = failureIn(cluster, now.probe, now);
+  if (failure === undefined) {
+    const text = `${titleOf(object)} now redirects to ${withoutLogin(now.unfollowed?.url ?? '')}, where kubelab cannot follow.`;
+    return { reason: 'worse-answer', object, fields: changed, text: hide(text), fails: false };
+  }
+  const { type } = failure.cause;
+  const mayBeMade = type === 'selector-mismatch' || type === 'no-pods' ? !observed.next.isWhole : gainsMaker && loss !== undefined;
+  const isProven = failure.certainty === 'proven' || (type === 'policy-drop' && admitsNoProxy(object, observed));
   // A setting may have outlived the application that it names.
-  const isStillCalled = call === undefined || (call.isCertain && hasSuccessor(call.service, observed));
+  const isStillCalled = probe.type === 'entrance' || (probe.service !== undefined && hasSuccessor(probe.service, observed));
+  return { ...described(probe, failure, observed), fails: isStillCalled && !mayBeMade && isProven, isUndecided: type === 'unknown' };
+}
+
+function described(probe: Probe, { cause, place }: Failure, { changes, hide }: Observed): Omit<Finding, 'kind'> {
+  const { advice = NO_ADVICE } = cause;
   return {
     reason: 'worse-answer',
-    object,
-    text: hide(sentenceText(sentence)),
+    object: probe.object,
+    text: hide(sentenceText(cause.sentence)),
     advice: reworded(advice, hide(advice.forFiles ?? advice.text)),
-    at: fix && blamed && changes.has(idOf(blamed)) ? { object: objectNameOf(blamed), path: fix.place.path } : undefined,
-    fields: call ? [call.path] : [],
-    fails: isStillCalled && !isAssumed && !mayBeMade && (isProven || !DOUBTFUL.includes(type)),
-    isUndecided: type === 'unknown',
+    at: place.path.length > 0 && changes.has(idOf(place.object)) ? { object: objectNameOf(place.object), path: place.path } : undefined,
+    fields: probe.type === 'call' ? [probe.address.setting.path] : [],
   };
 }
 

@@ -13,7 +13,7 @@ import { hooksOf } from '../../../try/order.ts';
 import { isRepairedInFiles } from '../../watch/comparison.ts';
 import { editedFields, isEdited, isPrunedInRace, type ObjectChange } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { hasRolledOut } from '../../watch/settling.ts';
+import { isDone } from '../../../../explain/judge/settled/workload-state.ts';
 import { idOf, isWell, namesakeIn, podsOf, survivesIn } from '../../watch/snapshot.ts';
 import { changesText, fieldsText, titleOf, toolOf } from '../../watch/words.ts';
 
@@ -117,7 +117,7 @@ function ofEffect(effect: Effect, object: KubeObject, all: readonly Path[], obse
     case 'replacesPods': {
       // The user's cluster has another number of nodes.
       const pods = object.kind === 'DaemonSet' || effect.count === undefined ? 'its pod on each node' : counted(effect.count, 'pod');
-      const text = `${title} ${hasRolledOut(object) || !isWell(earlier) ? 'replaces' : 'tries to replace'} ${pods}${cause}.`;
+      const text = `${title} ${isDone(object) || !isWell(earlier) ? 'replaces' : 'tries to replace'} ${pods}${cause}.`;
       return [{ kind: 'pods-replaced', reason: 'template-changed', object, fields, text }];
     }
     case 'restartsContainers': {
@@ -130,7 +130,7 @@ function ofEffect(effect: Effect, object: KubeObject, all: readonly Path[], obse
     }
     case 'waitsForPod': {
       const isStuck = podsOf(object, observed.before).some((pod) => pod.metadata.name === effect.pod && survivesIn(observed.after, pod));
-      if (!isStuck || hasRolledOut(object) || earlier === undefined || !isRepairedInFiles(earlier, observed)) return [];
+      if (!isStuck || isDone(object) || earlier === undefined || !isRepairedInFiles(earlier, observed)) return [];
       const text = `${title} does not update while its pod ${effect.pod} fails, as it does in the previous version.`;
       const advice = safe('If that pod fails in your cluster too, delete it after the change');
       return [{ kind: 'old-configuration', reason: 'waits-for-pod', object, text, advice }];

@@ -48,7 +48,7 @@ export function guarded(run: MilestoneRun, { tiers, except }: StepOf<'guarded'>)
       ),
   );
   const breach = tries.find(({ order }) => wouldConnect(run, order));
-  const moment = breach && answerTo(run, breach.order).moment;
+  const moment = breach && answerTo(run, { ...breach.order, asksServer: true }).moment;
   for (const pod of [near, far]) run.send({ method: 'DELETE', path: run.pathOf(pod) });
   if (breach === undefined) return;
   const guards = run.store.listAt<NetworkPolicy>('networkpolicies').filter((policy) => isGuarding(policy, breach.target));

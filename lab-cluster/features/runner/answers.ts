@@ -1,0 +1,126 @@
+// Judges the answer to a request: how bad it is, why, and whether a real cluster would surely give it too.
+import type { Pod } from '../../api/core/pod/types.ts';
+import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
+import { INVENTED, standInTexts } from '../../api/shared/object/stand-in.ts';
+import type { Path } from '../../api/shared/schema/field-path.ts';
+import type { Cluster } from '../../cluster/cluster-types.ts';
+import { failureOf } from '../../cluster/observe/observe-request.ts';
+import type { LoggedRequest } from '../../components/network/logged-request.ts';
+import { failureAt, type RequestFailure } from '../../explain/judge/request/judge-request.ts';
+import { objectNamed } from '../../explain/judge/request/failed-call.ts';
+import { isOfRedirect, redirectLoop, redirectToClosedPort } from '../../explain/judge/request/redirects.ts';
+import { objectsBehind } from '../../explain/judge/uncertainty.ts';
+import type { Application } from '../../manifests/application/application.ts';
+import type { ClientLogin } from '../../manifests/application/logins.ts';
+import { kindKeyOf } from '../../manifests/application/surroundings.ts';
+import type { RequestCause } from '../../pictures/request/cause-types.ts';
+import { sentenceText } from '../../pictures/sequence/texts.ts';
+import { parseUrl } from '../../unix/http/url.ts';
+import type { Probe } from './probes.ts';
+import type { Answer } from './requests.ts';
+
+/** `unverified`: a status from 400 to 499, which a sound server may give, or a redirect out of the cluster. */
+export const GRADES = ['good', 'unverified', 'failed'] as const;
+
+export interface Failure {
+  readonly cause: RequestCause;
+  /** The cause as a clause without an end. */
+  readonly because: string;
+  /** The field to correct, as far as it is known. */
+  readonly place: { readonly object: KubeObject; readonly path: Path };
+  /** `likely`: it depends on the real program or cluster. `unknown`: the simulation may well be at fault. */
+  readonly certainty: 'proven' | 'likely' | 'unknown';
+}
+
+/** Their simulated side is not the user's: a proxy's namespace, a client's address, a certificate, or the internet. */
+const OF_SIMULATION = ['policy-drop', 'source-range', 'tls-failed', 'no-controller', 'wrong-class', 'outside-host', 'other-resolver'];
+/** An unknown program may have other pages, ports and protocols than its manifest shows. */
+const OF_PROGRAM = ['no-page', 'path-not-rewritten', 'port-closed', 'wrong-protocol'];
+
+export function requestOf({ last }: Answer): LoggedRequest {
+  return last.record.first.request;
+}
+
+export function gradeOf(answer: Answer): (typeof GRADES)[number] {
+  const { result, loss, fault } = requestOf(answer);
+  if (answer.unfollowed !== undefined) return answer.unfollowed.reason === 'loop' ? 'failed' : 'unverified';
+  if (result?.status.startsWith('4')) return 'unverified';
+  const isRefused = fault?.type === 'login' || fault?.type === 'database';
+  return loss !== undefined || result?.failure || isRefused ? 'failed' : 'good';
+}
+
+/** Whether the answer counts against the application by itself. A call without a connection doesn't, as the program may never make it. */
+export function isFailure({ type }: Probe, answer: Answer): boolean {
+  return gradeOf(answer) === 'failed' && (type === 'entrance' || requestOf(answer).fault !== undefined);
+}
+
+/** In a few words, such as `200 OK`, `refused` or `connected`. */
+export function answerText(answer: Answer): string {
+  const { result, fault } = requestOf(answer);
+  if (answer.unfollowed?.reason === 'loop') return 'redirect loop';
+  if (result?.status) return result.status;
+  if (fault?.type === 'login' || fault?.type === 'database') return 'login refused';
+  return result === undefined ? 'timed out' : result.failure || 'connected';
+}
+
+/** Undefined for a good answer, and for a redirect out of the cluster. */
+export function failureIn(cluster: Cluster, probe: Probe, answer: Answer): Failure | undefined {
+  const found = causeOf(cluster, answer);
+  if (found === undefined) return undefined;
+  const { cause, call } = found;
+  const blamed = cause.fix && cluster.objectAt(cause.fix.place.object, call.startUs);
+  const path = probe.type === 'call' ? (probe.login?.path ?? probe.address.setting.path) : [];
+  const place = cause.fix && blamed ? { object: blamed, path: cause.fix.place.path } : { object: probe.object, path };
+  const because = [sentenceText(found.because ?? cause.sentence), ...droppingPolicies(cluster, call)].join(': ');
+  return { cause, because, place, certainty: certaintyOf(probe, answer, found, cluster.parts.application.at()) };
+}
+
+/** The judge's cause of an answer that is not good. */
+export function causeOf(cluster: Cluster, answer: Answer): RequestFailure | undefined {
+  const { sent, last, unfollowed } = answer;
+  const call = requestOf(answer);
+  if (unfollowed?.reason === 'loop') return failureAt(call, redirectLoop(sent.map(({ url }) => url)));
+  if (sent.length > 1 && call.loss?.type === 'noPort') {
+    const route = sent.at(-2)?.record.first.request.choice?.route;
+    return failureAt(call, redirectToClosedPort(last.url, parseUrl(last.url)?.port ?? 0, route?.kind));
+  }
+  return failureOf(cluster, call, cluster.whySource(call.startUs));
+}
+
+/** A clause that names the policies that have dropped a call, if any have. The judge leaves these names to the picture. */
+export function droppingPolicies({ parts }: Cluster, { loss }: LoggedRequest): readonly string[] {
+  if (loss?.type !== 'policy') return [];
+  const pod = parts.store.listAt<Pod>('pods').find(({ status }) => status.podIP === loss.address);
+  const target = pod === undefined ? loss.address : `pod ${keyOf(pod)}`;
+  return [`no ${loss.side} rule of ${loss.policies.join(' or ')} lets it reach port ${loss.port} of ${target}`];
+}
+
+function certaintyOf(probe: Probe, answer: Answer, { cause, call }: RequestFailure, model: Application): Failure['certainty'] {
+  const { type } = cause;
+  if (probe.type === 'call' && probe.login !== undefined && call.fault !== undefined) return certaintyOfLogin(probe.login, type);
+  const [object = probe.object] = model.around.named({ kind: kindKeyOf(probe.object), ...probe.object.metadata });
+  const behind = objectsBehind(object, model);
+  const assumptions = model.assumptionsOf(object);
+  if (type === 'unknown' || behind.some((each) => each.metadata.annotations?.[INVENTED] !== undefined)) return 'unknown';
+  if (isOfRedirect(cause)) {
+    const hasUnknownGateway = behind.some((each) => each.kind === 'Gateway' && standInTexts(each).length > 0);
+    return hasUnknownGateway || assumptions.some(({ name }) => name === 'ignored-setting') ? 'likely' : 'proven';
+  }
+  if (probe.type === 'call' && probe.address.use === 'mention') return 'likely';
+  if (type === 'policy-drop' && isSentBy(call, behind, model)) return 'proven';
+  // The real client may know the password, or have an address that is allowed.
+  if (type === 'server-setting' && gradeOf(answer) === 'unverified') return 'likely';
+  const dependsOnProgram = OF_PROGRAM.includes(type) && assumptions.some(({ about }) => about === 'image');
+  return dependsOnProgram || OF_SIMULATION.includes(type) ? 'likely' : 'proven';
+}
+
+function certaintyOfLogin({ evidence }: ClientLogin, type: string): Failure['certainty'] {
+  if (evidence === 'guessed') return 'unknown';
+  // Many programs create their database.
+  return evidence === 'stated' && type === 'login-refused' ? 'proven' : 'likely';
+}
+
+function isSentBy({ from }: LoggedRequest, workloads: readonly KubeObject[], { around }: Application): boolean {
+  const sender = from.kind === 'pod' ? objectNamed('Pod', from.pod, around) : undefined;
+  return sender !== undefined && workloads.includes(around.topOwner(sender));
+}
