@@ -32,6 +32,15 @@ export function cachePlan([command = '', ...words]: readonly string[], v8Version
   return { name: command === 'run' && !has('--preset') ? 'run' : 'program', savesAfter: startsCluster ? 'success' : 'never', v8Flags: [] };
 }
 
+/** Returns a function that collects savers of caches. They run when this thread exits, if `shouldSave` agrees. */
+export function saveAtExit(shouldSave: (exitCode: number) => boolean): (save: () => void) => void {
+  const savers: (() => void)[] = [];
+  process.once('exit', (exitCode) => {
+    if (shouldSave(exitCode)) for (const save of savers) save();
+  });
+  return (save) => savers.push(save);
+}
+
 /** The user's folder for the caches of a program in a read-only `folder`, as after `sudo npm install --global`. Otherwise undefined. */
 export function userCacheFolder(folder: string, environment: NodeJS.ProcessEnv): string | undefined {
   if (isWritable(folder)) return undefined;

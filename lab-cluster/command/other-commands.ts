@@ -18,19 +18,20 @@ import { runRehearsal } from './rehearsal.ts';
 import { helpRehearsal } from './rehearsal/helper-thread.ts';
 import { startCluster } from './library/library-cluster.ts';
 import { sequenceOfRun } from './run-sequence.ts';
-import { serve } from './serve.ts';
+import { serve, type Signals } from './serve.ts';
 import { runOnServedCluster } from './served-cluster.ts';
 import { runSessionCommand } from './session-commands.ts';
 import { shell } from './shell.ts';
 import { runTry } from './try.ts';
 import type { Output } from '../host/node/terminal-output.ts';
+import { linkToParent, removeLeftovers } from './server-thread/parent-link.ts';
 
 type OtherArguments = Exclude<Arguments, { readonly command: 'help' | 'version' | 'wrong' | 'run' }>;
 
-export const commands = { run: runOtherCommand, helpRehearsal, answerOrders, startCluster, sequenceOfRun };
+export const commands = { run: runOtherCommand, helpRehearsal, answerOrders, startCluster, sequenceOfRun, linkToParent, removeLeftovers };
 
 /** Returns the exit code. */
-async function runOtherCommand(args: OtherArguments, output: Output): Promise<number> {
+async function runOtherCommand(args: OtherArguments, output: Output, signals?: Signals): Promise<number> {
   switch (args.command) {
     case 'shell':
       return shell(args, output);
@@ -70,7 +71,7 @@ async function runOtherCommand(args: OtherArguments, output: Output): Promise<nu
     case 'serve': {
       const mismatch = args.kubeconfig === undefined ? undefined : kubectlMismatch(args.kubeconfig);
       if (mismatch !== undefined) output.err(`${mismatch.severity}: ${mismatch.message}`);
-      return mismatch?.severity === 'error' ? 1 : serve(args, output);
+      return mismatch?.severity === 'error' ? 1 : serve(args, output, signals);
     }
   }
 }

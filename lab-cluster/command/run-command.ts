@@ -5,9 +5,10 @@ import type { Arguments } from './arguments.ts';
 import { referringOutput } from './help-references.ts';
 import { loadOtherCommands } from './load-other-commands.ts';
 import { run } from './run.ts';
+import type { Signals } from './serve.ts';
 
 /** Returns the exit code. */
-export async function runCommand(args: Arguments, plainOutput: Output): Promise<number> {
+export async function runCommand(args: Arguments, plainOutput: Output, signals?: Signals): Promise<number> {
   const output = referringOutput(plainOutput);
   switch (args.command) {
     case 'help':
@@ -23,6 +24,6 @@ export async function runCommand(args: Arguments, plainOutput: Output): Promise<
     case 'run':
       return run(args, output);
     default:
-      return loadOtherCommands().run(args, output);
+      return loadOtherCommands().run(args, output, signals);
   }
 }

@@ -43,6 +43,8 @@ import { podLimitWarnings } from './pod-limit-argument.ts';
 import { clusterStopped, expectedMessage } from '../base/text/internal-error.ts';
 import { refuseForeignData } from './foreign-data.ts';
 import { ServedFaults } from './served-faults.ts';
+import { END_SIGNALS } from '../host/node/end-signals.ts';
+import type { Leftover } from './server-thread/messages.ts';
 
 /** A served cluster logs its inputs only for `kubelab save`. */
 function historyLimits(megabytes = 16): NonNullable<LabExtras['historyLimits']> {
@@ -58,13 +60,15 @@ export async function serve(args: ServeArguments, output: Output, signals: Signa
   };
   // Removes the keys also when something else ends the process, for example a bug.
   process.once('exit', removeTemporary);
+  const { noteLeftover = () => {} } = signals;
+  if (temporary !== undefined) noteLeftover({ type: 'folder', path: temporary });
   let ended = (_how: 0 | Error): void => {};
   const end = new Promise<0 | Error>((resolve) => {
     ended = resolve;
   });
   const stopListening = signals.onEnd(() => ended(0));
   try {
-    const how = await serveIn(dir, args, output, { end, ended });
+    const how = await serveIn(dir, args, output, { end, ended, noteLeftover });
     if (how !== 0) throw how;
     return 0;
   } catch (error) {
@@ -81,10 +85,9 @@ export async function serve(args: ServeArguments, output: Output, signals: Signa
 export interface Signals {
   /** Calls `act` for each signal. The result stops that. */
   onEnd(act: () => void): () => void;
+  /** Names something that must be removed if the server is ended by force. */
+  readonly noteLeftover?: (leftover: Leftover) => void;
 }
-
-/** The system sends SIGHUP when the terminal is closed. */
-const END_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** A second Ctrl-C must not end the process while it saves the cluster or has locked the kubeconfig. */
 export const processSignals: Signals = {
@@ -99,9 +102,10 @@ export const processSignals: Signals = {
 interface Ending {
   readonly end: Promise<0 | Error>;
   readonly ended: (how: 0 | Error) => void;
+  readonly noteLeftover: (leftover: Leftover) => void;
 }
 
-async function serveIn(dir: string, args: ServeArguments, output: Output, { end, ended }: Ending): Promise<0 | Error> {
+async function serveIn(dir: string, args: ServeArguments, output: Output, { end, ended, noteLeftover }: Ending): Promise<0 | Error> {
   const images = args.images === undefined ? [] : readImageFolder(args.images);
   const useStartFiles = await readStartFiles(args, output);
   const complain = (problem: string): void => output.err(`warning: ${problem}`);
@@ -128,7 +132,8 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
         if (args.etcdPort !== undefined)
           etcdPorts = new (loadEtcdPorts())(gateway, args.hasEtcdTls ? certificatesIn(dir, Date.now()) : undefined);
         const serving = await serveHeldDirectory(gateway, options);
-        return args.kubeconfig === undefined ? serving : shareKubeconfig(serving, args.kubeconfig, complain);
+        if (args.kubeconfig === undefined) return serving;
+        return shareKubeconfig(serving, args.kubeconfig, complain, (entries) => noteLeftover({ type: 'kubeconfig', entries }));
       },
       ...(faults.resume && { resume: faults.resume, feature: faults }),
       ...(state === undefined ? {} : { saver: state }),

@@ -15,26 +15,42 @@ import { changeLocked } from './locked-file.ts';
  */
 const served = new Set<string>();
 
+/** What a server has added to a kubeconfig. It is plain data, so that another thread can remove it. */
+export interface KubeconfigEntries {
+  readonly file: string;
+  readonly name: string;
+  readonly access: ClusterAccess;
+  /** The whole file with these entries, and what it should be without them. */
+  readonly written: Uint8Array;
+  readonly afterwards: Uint8Array | 'remove';
+}
+
 /** Adds the server's entries to `file`. Closing the server removes them. `complain` receives the reason if that fails. */
-export async function shareKubeconfig(serving: Serving, file: string, complain: (problem: string) => void): Promise<Serving> {
+export async function shareKubeconfig(
+  serving: Serving,
+  file: string,
+  complain: (problem: string) => void,
+  onAdded?: (entries: KubeconfigEntries) => void,
+): Promise<Serving> {
   const shared = path.resolve(file);
   // With `--data DIR --kubeconfig DIR/kubeconfig`, the requested file is the server's own kubeconfig, which is already complete.
   if (shared === serving.kubeconfig) return serving;
-  const remove = await addTo(shared, accessIn(serving.kubeconfig)).catch(async (error: unknown) => {
+  const entries = await addTo(shared, accessIn(serving.kubeconfig)).catch(async (error: unknown) => {
     await serving.close();
     throw error;
   });
+  onAdded?.(entries);
   return {
     ...serving,
     kubeconfig: shared,
     close: async () => {
-      await remove().catch((error: Error) => complain(`${error.message}; the entries of this cluster are still in it`));
+      await removeEntries(entries).catch((error: Error) => complain(`${error.message}; the entries of this cluster are still in it`));
       await serving.close();
     },
   };
 }
 
-async function addTo(file: string, access: ClusterAccess): Promise<() => Promise<void>> {
+async function addTo(file: string, access: ClusterAccess): Promise<KubeconfigEntries> {
   let name = '';
   let written: Buffer = Buffer.alloc(0);
   let afterwards: Buffer | 'remove' = 'remove';
@@ -49,19 +65,21 @@ async function addTo(file: string, access: ClusterAccess): Promise<() => Promise
     }),
   );
   served.add(access.authority);
-  return async () => {
-    served.delete(access.authority);
-    await changeLocked(file, (present) =>
-      about(file, () => {
-        if (present === undefined) return undefined;
-        if (present.equals(written)) return afterwards;
-        const { text, encode } = editable(present);
-        const rest = removeCluster(text, name, access);
-        if (rest === undefined) return undefined;
-        return afterwards === 'remove' && hasNoEntries(rest) ? 'remove' : encode(rest);
-      }),
-    );
-  };
+  return { file, name, access, written, afterwards };
+}
+
+export async function removeEntries({ file, name, access, written, afterwards }: KubeconfigEntries): Promise<void> {
+  served.delete(access.authority);
+  await changeLocked(file, (present) =>
+    about(file, () => {
+      if (present === undefined) return undefined;
+      if (present.equals(written)) return afterwards === 'remove' ? afterwards : Buffer.from(afterwards);
+      const { text, encode } = editable(present);
+      const rest = removeCluster(text, name, access);
+      if (rest === undefined) return undefined;
+      return afterwards === 'remove' && hasNoEntries(rest) ? 'remove' : encode(rest);
+    }),
+  );
 }
 
 function editable(bytes: Buffer): { readonly text: string; readonly encode: (changed: string) => Buffer } {
