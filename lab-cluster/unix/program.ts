@@ -148,6 +148,7 @@ export interface System {
   /** False in a history from before that correction of the simulator. */
   isCorrected(
     name:
+      | 'BoundedSizes'
       | 'CheckedNginxConfiguration'
       | 'NginxResolversAndValues'
       | 'UnknownSiblingPorts'

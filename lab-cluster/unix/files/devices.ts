@@ -6,6 +6,10 @@ import type { FilesUser } from './files-user.ts';
 
 const DEFAULT_READ = 65_536;
 
+const BYTES_PER_STEP: Readonly<Record<string, number>> = { zero: 65_536, full: 65_536, random: 1024, urandom: 1024 };
+/** So short reads stay free. */
+const STEPS_AT_ONCE = 256;
+
 const writeNothing = function* (bytes: Bytes): Task<Attempt<number>> {
   return { ok: true, value: bytes.length };
 };
@@ -42,14 +46,38 @@ export function openDevice(device: Bytes, rng: Rng, user: FilesUser): Attempt<Op
   return terminal === undefined ? { ok: false, error: 'ENXIO' } : { ok: true, value: terminal };
 }
 
+/** Random bytes, at most as many as one read returns. */
+export function drawBytes(rng: Rng, maxBytes: number): Bytes {
+  const codes: number[] = [];
+  for (let i = 0; i < Math.min(maxBytes, DEFAULT_READ); i++) codes.push(rng.below(256));
+  return String.fromCharCode.apply(undefined, codes);
+}
+
 function randomDevice(rng: Rng): OpenFile {
   return {
     isTerminal: false,
     *read(maxBytes = DEFAULT_READ) {
-      const codes: number[] = [];
-      for (let i = 0; i < Math.min(maxBytes, DEFAULT_READ); i++) codes.push(rng.below(256));
-      return String.fromCharCode.apply(undefined, codes);
+      return drawBytes(rng, maxBytes);
     },
     write: writeNothing,
+  };
+}
+
+/** These never end and never wait, so a reader must pay with CPU time. Otherwise it could keep everything else from running. */
+export function withReadingCost(device: Bytes, file: OpenFile, work: (steps: number) => Task<void> | undefined): OpenFile {
+  const bytesPerStep = BYTES_PER_STEP[device];
+  if (bytesPerStep === undefined) return file;
+  let owedSteps = 0;
+  return {
+    ...file,
+    *read(maxBytes) {
+      const bytes = yield* file.read(maxBytes);
+      owedSteps += 1 + Math.floor(bytes.length / bytesPerStep);
+      if (owedSteps < STEPS_AT_ONCE) return bytes;
+      const steps = owedSteps;
+      owedSteps = 0;
+      yield* work(steps) ?? [];
+      return bytes;
+    },
   };
 }

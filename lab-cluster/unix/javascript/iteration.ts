@@ -5,6 +5,8 @@ import { JsArray, JsBuffer, JsCollection, type Value } from './values.ts';
 
 export function* itemsOf(realm: Realm, value: Value): Task<Value[]> {
   if (value instanceof JsArray) return [...value.items];
+  if (typeof value === 'string') realm.checkItems(value.length);
+  if (value instanceof JsBuffer) realm.checkItems(value.bytes.length);
   if (typeof value === 'string') return Array.from(value);
   if (value instanceof JsBuffer) return Array.from(value.bytes, (byte) => byte.charCodeAt(0));
   if (value instanceof JsCollection) {

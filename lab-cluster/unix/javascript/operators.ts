@@ -2,7 +2,8 @@
 import { className, isError } from './inspect.ts';
 import { getProperty, keyOf } from './properties.ts';
 import type { Realm } from './realm.ts';
-import { JsArray, JsBuffer, JsDate, JsFunction, JsObject, JsPattern, type Value } from './values.ts';
+import { JsArray, JsBuffer, JsDate, JsFunction, JsObject, JsPattern, NotSimulated, type Value } from './values.ts';
+import { bitsOf, isHugeProduct, MAX_NUMBER_BITS } from '../size-limits.ts';
 
 type Primitive = Exclude<Value, JsObject>;
 
@@ -124,9 +125,16 @@ const NUMBERS: Readonly<Record<string, (a: number, b: number) => number | boolea
 
 const MAX_BITS = 100_000n;
 
+function isHugeResult(operator: string, a: bigint, b: bigint): boolean {
+  if (operator === '*') return isHugeProduct(a, b);
+  if (operator === '>>') return -b > MAX_NUMBER_BITS;
+  return operator === '**' && b * BigInt(bitsOf(a)) > MAX_NUMBER_BITS;
+}
+
 function ofBigInts(realm: Realm, operator: string, a: bigint, b: bigint): Value {
   if (b === 0n && (operator === '/' || operator === '%')) throw realm.error('RangeError', 'Division by zero');
   if ((operator === '**' || operator === '<<') && b > MAX_BITS) throw realm.error('RangeError', 'Maximum BigInt size exceeded');
+  if (isHugeResult(operator, a, b) && realm.hasSizeLimits) throw new NotSimulated('numbers with more than a million bits');
   const results: Readonly<Record<string, () => Value>> = {
     '+': () => a + b,
     '-': () => a - b,

@@ -51,9 +51,13 @@ export function setProperty(realm: Realm, object: Value, key: string, value: Val
     if (accessor.set !== undefined) realm.callNow(accessor.set, object, [value]);
     return;
   }
-  if (object instanceof JsArray && /^\d+$/.test(key)) object.items[Number(key)] = value;
-  else if (object instanceof JsArray && key === 'length') object.items.length = Number(value);
-  else object.properties.set(key, value);
+  if (object instanceof JsArray && /^\d+$/.test(key)) {
+    realm.checkItems(Number(key));
+    object.items[Number(key)] = value;
+  } else if (object instanceof JsArray && key === 'length') {
+    realm.checkItems(Number(value));
+    object.items.length = Number(value);
+  } else object.properties.set(key, value);
 }
 
 /** The names that `for … in` and `Object.keys` give. */

@@ -4,6 +4,7 @@ import { Signal as Wakeup } from '../../base/sim/task.ts';
 import type { Process } from '../program.ts';
 import type { Statement } from './syntax.ts';
 import { isTask, JsArray, JsFunction, JsObject, type JsPromise, NotSimulated, type Scope, Thrown, type Value } from './values.ts';
+import { hasSizeLimits, MAX_ITEMS, outOfMemory } from '../size-limits.ts';
 
 export type RunBody = (realm: Realm, body: readonly Statement[], scope: Scope) => Task<Value>;
 
@@ -86,8 +87,16 @@ export class Realm {
     if (bytes < MEGABYTE) return;
     this.#held += bytes;
     const { limitBytes } = this.process.system.memory;
-    // The kernel ends the process for this error.
-    if (OWN_MEMORY + this.#held > limitBytes) throw new RangeError('out of memory');
+    if (OWN_MEMORY + this.#held > limitBytes) throw outOfMemory();
+  }
+
+  get hasSizeLimits(): boolean {
+    return hasSizeLimits(this.process.system);
+  }
+
+  /** Call this before you create a collection, or go through one in a single step. It ends the program if that is too large. */
+  checkItems(count: number): void {
+    if (count > MAX_ITEMS && this.hasSizeLimits) throw new NotSimulated('more than 10 million items');
   }
 
   get memoryBytes(): number {
@@ -99,6 +108,7 @@ export class Realm {
   }
 
   array(items: Value[]): JsArray {
+    this.checkItems(items.length);
     return new JsArray(this.prototypes.Array, items);
   }
 

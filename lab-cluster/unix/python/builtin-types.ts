@@ -7,7 +7,8 @@ import { itemsOf } from './iteration.ts';
 import { argument, type Call } from './methods/methods.ts';
 import { truthOf } from './operators.ts';
 import { decode, repr, special, textOf } from './text.ts';
-import { Builtin, Dict, Instance, PyBytes, PyClass, PySet, Slice, Tuple, type Value } from './values.ts';
+import { Builtin, Dict, Instance, PyBytes, PyClass, PySet, Range, Slice, Tuple, type Value } from './values.ts';
+import { MAX_ITEMS } from '../size-limits.ts';
 
 type Maker = (call: Call) => Value | Task<Value>;
 
@@ -75,6 +76,8 @@ function* toDict({ run, given: [value], named }: Call): Task<Value> {
 }
 
 const toItems = function* ({ run, given: [value] }: Call): Task<Value[]> {
+  // A container that has no room for the numbers runs out of memory before it reaches our limit.
+  if (value instanceof Range && value.length > MAX_ITEMS && run.hasSizeLimits) run.hold(value.length * 40);
   const items = value === undefined ? [] : yield* itemsOf(run, value);
   run.hold(56 + items.length * 8);
   return items;

@@ -266,6 +266,7 @@ function* evaluateComprehension(run: Interpreter, node: Of<'comprehension'>, out
       const name = key && (yield* evaluate(run, key, outer));
       const item = yield* evaluate(run, value, outer);
       run.hold(makes === 'list' ? 40 : 100);
+      run.checkItems(items.length + dict.entries.size + 1);
       if (name === undefined) items.push(item);
       else callCarefully(() => dict.set(name, item));
     });

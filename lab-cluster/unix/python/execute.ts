@@ -197,6 +197,7 @@ function* change(run: Interpreter, { target, operator, value: node, at }: Of<'ch
   frame.mark = undefined;
   if (operator === '+' && Array.isArray(before) && (Array.isArray(value) || value instanceof Tuple)) {
     const items = Array.isArray(value) ? value : value.items;
+    run.checkItems(before.length + items.length);
     for (const item of [...items]) before.push(item);
     run.hold(items.length * 8);
     return;

@@ -35,12 +35,17 @@ export class FileObject extends Instance {
 
   /** Up to `size` bytes, or all. */
   *read(size = Number.POSITIVE_INFINITY): Task<Value> {
-    while (this.#received.length < size && (yield* this.#receive()));
+    while (this.#received.length < size && (yield* this.#receive()) !== '');
     return this.#take(size);
   }
 
   *readLine(): Task<Value> {
-    while (!this.#received.includes('\n') && (yield* this.#receive()));
+    // Only the new part is searched, because searching a long line again and again would take quadratic time.
+    let part = this.#received;
+    while (!part.includes('\n')) {
+      part = yield* this.#receive();
+      if (part === '') break;
+    }
     const end = this.#received.indexOf('\n');
     return this.#take(end < 0 ? this.#received.length : end + 1);
   }
@@ -76,15 +81,16 @@ export class FileObject extends Instance {
     this.#hasEnded = false;
   }
 
-  *#receive(): Task<boolean> {
+  /** Returns the bytes that have arrived, which are empty at the end. */
+  *#receive(): Task<Bytes> {
     if (!this.mayRead) raise('OSError', 'not readable');
     if (this.isClosed) raise('ValueError', 'I/O operation on closed file.');
-    if (this.#hasEnded) return false;
+    if (this.#hasEnded) return '';
     const bytes = yield* this.file.read();
     this.#hasEnded = bytes === '';
     this.#received += this.skipsMark ? bytes.replace(/^\xef\xbb\xbf/, '') : bytes;
     this.skipsMark = false;
-    return bytes !== '';
+    return bytes;
   }
 
   #take(size: number): Value {

@@ -28,6 +28,7 @@ import {
   Unhashable,
   type Value,
 } from './values.ts';
+import { hasSizeLimits, MAX_ITEMS, outOfMemory } from '../size-limits.ts';
 
 /** A function or module that runs. */
 export interface Frame {
@@ -139,8 +140,15 @@ export class Interpreter implements Runtime {
     this.#allocated += bytes;
     if (bytes < MEGABYTE) return;
     const { limitBytes, usedBytes } = this.process.system.memory;
-    // The kernel ends the process for this error.
-    if (usedBytes + bytes > limitBytes) throw new RangeError('out of memory');
+    if (usedBytes + bytes > limitBytes) throw outOfMemory();
+  }
+
+  get hasSizeLimits(): boolean {
+    return hasSizeLimits(this.process.system);
+  }
+
+  checkItems(count: number): void {
+    if (count > MAX_ITEMS && this.hasSizeLimits) throw new NotSimulated('more than 10 million items');
   }
 
   /** Simplified: a text counts again for each variable and item that holds it, but not more than was ever created. */

@@ -16,7 +16,7 @@ export function getItem(run: Runtime, object: Value, index: Value): Value {
     checkOperationIsUnreal('[]', object);
     return raise('TypeError', `'${object.type.name}' object is not subscriptable`);
   }
-  if (index instanceof Slice) return sliceOf(object, index);
+  if (index instanceof Slice) return sliceOf(run, object, index);
   if (typeof object === 'string') return object[positionOf(index, object.length, 'string')] ?? '';
   if (Array.isArray(object)) return object[positionOf(index, object.length, 'list')] ?? null;
   if (object instanceof Tuple) return object.items[positionOf(index, object.items.length, 'tuple')] ?? null;
@@ -56,9 +56,10 @@ function positions({ parts: [from = null, to = null, by = null] }: Slice, length
   return { start: place(from, step < 0 ? length - 1 : 0), stop: place(to, step < 0 ? -1 : length), step };
 }
 
-function sliceOf(object: Value, slice: Slice): Value {
-  if (typeof object === 'string') return partOfText(object, slice);
-  if (object instanceof PyBytes) return new PyBytes(partOfText(object.data, slice), object.isMutable);
+function sliceOf(run: Runtime, object: Value, slice: Slice): Value {
+  if (object instanceof Range) run.checkItems(object.length);
+  if (typeof object === 'string') return partOfText(run, object, slice);
+  if (object instanceof PyBytes) return new PyBytes(partOfText(run, object.data, slice), object.isMutable);
   const items =
     object instanceof Range ? Array.from({ length: object.length }, (_, index) => object.start + BigInt(index) * object.step) : object;
   if (Array.isArray(items)) return partOf(items, slice);
@@ -66,9 +67,11 @@ function sliceOf(object: Value, slice: Slice): Value {
   return raise('TypeError', `'${typeName(object)}' object is not subscriptable`);
 }
 
-function partOfText(text: string, slice: Slice): string {
+function partOfText(run: Runtime, text: string, slice: Slice): string {
   const { start, stop, step } = positions(slice, text.length);
-  return step === 1 ? text.slice(start, Math.max(start, stop)) : partOf(text.split(''), slice).join('');
+  if (step === 1) return text.slice(start, Math.max(start, stop));
+  run.checkItems(text.length);
+  return partOf(text.split(''), slice).join('');
 }
 
 function partOf<T>(items: readonly T[], slice: Slice): T[] {

@@ -72,12 +72,13 @@ function overObject(run: Interpreter, value: Instance): PyIterator {
 export function* itemsOf(run: Interpreter, value: Value): Task<Value[]> {
   if (Array.isArray(value)) return [...value];
   if (value instanceof Tuple) return [...value.items];
+  if (value instanceof Range) run.checkItems(value.length);
   const iterator = iterate(run, value);
   const items: Value[] = [];
   for (;;) {
     const step = yield* advance(iterator);
     if (step === END) return items;
-    items.push(step);
+    run.checkItems(items.push(step));
     run.hold(32);
     if (items.length % 64 === 0) yield* run.work(8);
   }

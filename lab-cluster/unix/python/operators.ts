@@ -5,6 +5,7 @@ import { checkOperationIsUnreal } from './missing-parts.ts';
 import { type Runtime, special } from './text.ts';
 import type { Comparison } from './syntax.ts';
 import { Dict, Instance, keyOf, PyBytes, PySet, Range, Tuple, type Value } from './values.ts';
+import { bitsOf, isHugeProduct, MAX_NUMBER_BITS } from '../size-limits.ts';
 
 const SPECIAL: Readonly<Record<string, string>> = {
   '+': 'add',
@@ -21,9 +22,8 @@ const SPECIAL: Readonly<Record<string, string>> = {
   '<<': 'lshift',
   '>>': 'rshift',
 };
-/** Larger numbers would keep JavaScript busy for too long. */
-const MAX_BITS = 1_000_000;
-const MAX_ITEMS = 20_000_000;
+/** Repeated items share their values, so there can be more of them than of other items. */
+const MAX_REPEATED_ITEMS = 20_000_000;
 const ITEM_BYTES = 8;
 
 export function truthOf(run: Runtime, value: Value): boolean {
@@ -52,8 +52,9 @@ export function binary(run: Runtime, operator: string, left: Value, right: Value
   const numbers = toNumbers(left, right);
   if (numbers !== undefined) {
     const [a, b] = numbers;
-    if (typeof a === 'bigint' && typeof b === 'bigint') return ofWholes(operator, a, b);
-    return ofFloats(operator, Number(a), Number(b));
+    if (typeof a !== 'bigint' || typeof b !== 'bigint') return ofFloats(operator, Number(a), Number(b));
+    if (isHugeResult(operator, a, b) && run.hasSizeLimits) throw tooManyBits();
+    return ofWholes(operator, a, b);
   }
   const made = ofCollections(run, operator, left, right) ?? ofObjects(run, operator, left, right);
   if (made !== undefined) return made;
@@ -70,8 +71,14 @@ function toNumbers(left: Value, right: Value): readonly [bigint | number, bigint
   return areNumbers ? [a, b] : undefined;
 }
 
-function bitsOf(value: bigint): number {
-  return value.toString(16).length * 4;
+export function tooManyBits(): NotSimulated {
+  return new NotSimulated('numbers with more than a million bits');
+}
+
+function isHugeResult(operator: string, a: bigint, b: bigint): boolean {
+  if (operator === '*') return isHugeProduct(a, b);
+  if (operator === '>>') return -b > MAX_NUMBER_BITS;
+  return operator === '**' && a < -1n && b * BigInt(bitsOf(-a)) > MAX_NUMBER_BITS;
 }
 
 function ofWholes(operator: string, a: bigint, b: bigint): Value {
@@ -96,7 +103,7 @@ function ofWholes(operator: string, a: bigint, b: bigint): Value {
       return ((a % b) + b) % b;
     case '**':
       if (b < 0n) return Number(a) ** Number(b);
-      if (a > 1n && b * BigInt(bitsOf(a)) > MAX_BITS) throw new NotSimulated('numbers with more than a million bits');
+      if (a > 1n && b * BigInt(bitsOf(a)) > MAX_NUMBER_BITS) throw tooManyBits();
       return a ** b;
     case '&':
       return a & b;
@@ -105,7 +112,7 @@ function ofWholes(operator: string, a: bigint, b: bigint): Value {
     case '^':
       return a ^ b;
     case '<<':
-      if (b > MAX_BITS) throw new NotSimulated('numbers with more than a million bits');
+      if (b > MAX_NUMBER_BITS) throw tooManyBits();
       return a << b;
     case '>>':
       return a >> b;
@@ -149,9 +156,13 @@ function ofCollections(run: Runtime, operator: string, left: Value, right: Value
     }
     if (Array.isArray(left) && Array.isArray(right)) {
       run.hold((left.length + right.length) * ITEM_BYTES);
+      run.checkItems(left.length + right.length);
       return [...left, ...right];
     }
-    if (left instanceof Tuple && right instanceof Tuple) return new Tuple([...left.items, ...right.items]);
+    if (left instanceof Tuple && right instanceof Tuple) {
+      run.checkItems(left.items.length + right.items.length);
+      return new Tuple([...left.items, ...right.items]);
+    }
     if (left instanceof PyBytes && right instanceof PyBytes) {
       run.hold(left.data.length + right.data.length);
       return new PyBytes(left.data + right.data, left.isMutable);
@@ -173,9 +184,9 @@ function repeat(run: Runtime, value: Value, times: number): Value | undefined {
   const items = Array.isArray(value) ? value : value instanceof Tuple ? value.items : undefined;
   if (items === undefined) return undefined;
   run.hold(items.length * count * ITEM_BYTES);
-  if (items.length * count > MAX_ITEMS) throw new NotSimulated(`lists of ${items.length * count} items`);
+  if (items.length * count > MAX_REPEATED_ITEMS) throw new NotSimulated(`lists of ${items.length * count} items`);
   const made: Value[] = [];
-  for (let i = 0; i < count; i++) for (const item of items) made.push(item);
+  for (let i = 0; i < count && items.length > 0; i++) for (const item of items) made.push(item);
   return Array.isArray(value) ? made : new Tuple(made);
 }
 

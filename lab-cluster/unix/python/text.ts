@@ -27,6 +27,9 @@ export interface Runtime {
   identity(value: PyObject): number;
   /** Says that a new value takes memory. */
   hold(bytes: number): void;
+  readonly hasSizeLimits: boolean;
+  /** Call this before you create a collection, or go through one in a single step. It ends the program if that is too large. */
+  checkItems(count: number): void;
 }
 
 const MAX_DEPTH = 50;
@@ -84,6 +87,7 @@ export function repr(run: Runtime, value: Value, depth = 0): string {
     const inner = value.items.size === 0 ? '' : `{${items(value.items.values())}}`;
     return value.isFrozen ? `frozenset(${inner})` : inner === '' ? 'set()' : inner;
   }
+  if (value instanceof PyBytes) run.checkItems(value.data.length);
   if (value instanceof PyBytes) return value.isMutable ? `bytearray(b${quoted(value.data, true)})` : `b${quoted(value.data, true)}`;
   return reprOfObject(run, value);
 }

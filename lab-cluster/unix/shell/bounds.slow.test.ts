@@ -10,10 +10,6 @@ test('a value that grows without end stops the shell', () => {
   expect(run('printf %1000000s $(seq 200)').exitCode).toBe(2);
 });
 
-test('braces with too many words stay as they are', () => {
-  expect(run('echo {1..9999}{1..9999}', 'bash').stdout).toBe('{1..9999}{1..9999}\n');
-});
-
 test('a function that calls itself without end is an error', () => {
   expect(run('f() { f; }; f')).toMatchObject({ stderr: 'sh: too many nested commands (600)\n', exitCode: 2 });
   expect(run('f() { eval f; }; f').exitCode).toBe(2);

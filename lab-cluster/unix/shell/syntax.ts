@@ -158,6 +158,8 @@ export interface Word {
   readonly literal: Bytes | undefined;
   /** `name=value` as an argument of `export` and similar builtins: it stays one field. */
   readonly isAssignment: boolean;
+  /** It is the first word of a brace expansion that was cut short at our limit. */
+  readonly hasTooManyWords?: boolean;
 }
 
 /** Quoted parts are neither split into fields nor used as patterns. */

@@ -1,6 +1,6 @@
 // The kernel of a container: its processes, and what they share.
 import type { Sim, Task, Timer } from '../../base/sim/sim.ts';
-import { openDevice } from '../files/devices.ts';
+import { openDevice, withReadingCost } from '../files/devices.ts';
 import { FileMemory } from '../files/file-memory.ts';
 import type { Attempt } from '../files/files.ts';
 import type { Mount } from '../files/mounts.ts';
@@ -25,6 +25,7 @@ import { NEVER, type ProcessHost, RunningProcess } from './running-process.ts';
 import { createControlGroup, createSys } from './sysfs.ts';
 import type { ShownProcess } from './proc-process.ts';
 import type { Unsimulated } from '../unsimulated.ts';
+import { hasSizeLimits } from '../size-limits.ts';
 
 export interface SystemOptions {
   readonly hostname: Bytes;
@@ -253,7 +254,9 @@ export class ContainerSystem implements System, ProcessHost {
   }
 
   openDevice(device: Bytes, user: FilesUser): Attempt<OpenFile> {
-    return openDevice(device, this.sim.rng, user);
+    const opened = openDevice(device, this.sim.rng, user);
+    if (!opened.ok || !hasSizeLimits(this)) return opened;
+    return { ok: true, value: withReadingCost(device, opened.value, (steps) => this.current?.work(steps)) };
   }
 
   /** Starts a process from outside. The container ends with the first one. */

@@ -12,6 +12,7 @@ import { type GapNotes, noteAfter, wholePath } from './gap-notes.ts';
 import type { ShownProcess } from './proc-process.ts';
 import { codeOfSignal, endsByDefault } from './signals.ts';
 import { keepFact, type Limit, recordError, recordLimit, type Unsimulated } from '../unsimulated.ts';
+import { hasSizeLimits, isEngineLimit, outOfMemory } from '../size-limits.ts';
 
 /** What a process needs of its container's kernel. */
 export interface ProcessHost extends FileHost {
@@ -417,7 +418,7 @@ export class RunningProcess implements Process, ShownProcess {
       this.#host.current = before;
       if (step === undefined) return;
       if (step instanceof Error) {
-        task = reportFailure(this, step);
+        task = step instanceof RangeError ? reportEngineLimit(this) : reportFailure(this, step);
         value = undefined;
         continue;
       }
@@ -438,6 +439,7 @@ export class RunningProcess implements Process, ShownProcess {
     } catch (error) {
       // JavaScript's engine throws it for a text of more than 512 MB, and for too many nested calls.
       if (!(error instanceof RangeError)) return error instanceof Error ? error : new Error(String(error));
+      if (isEngineLimit(error) && hasSizeLimits(this.system)) return error;
       this.memoryBytes = Number.POSITIVE_INFINITY;
       this.#host.memoryChanged();
       return undefined;
@@ -549,4 +551,10 @@ class ChildHandle implements Child {
 function sleepUs(ms: number): Micros {
   const allowedMs = Number.isNaN(ms) ? 1_000 : Math.min(ms, MAX_SLEEP_MS);
   return Math.max(1, Math.round(allowedMs * 1000));
+}
+
+/** Simplified: the process is killed for its memory, although a real one might have had enough. */
+function* reportEngineLimit(process: RunningProcess): Task<number> {
+  yield* process.notSimulated('values that are this large or this deeply nested, so it ends the program as if it were out of memory');
+  throw outOfMemory();
 }

@@ -2,6 +2,7 @@
 import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../program.ts';
 import type { ToolIo } from './tool-io.ts';
+import { checkWidth, hasSizeLimits } from '../size-limits.ts';
 
 export interface DumpRange {
   readonly skip: number;
@@ -20,6 +21,7 @@ export function* dumpRows(
   print: (row: Bytes, offset: number) => void,
 ): Task<number> {
   const { skip, width, foldsRepeats } = range;
+  checkWidth(io.process.system, width);
   let [buffer, offset, toSkip, left] = ['', skip, skip, range.limit];
   let last: Bytes | undefined;
   let isFolding = false;
@@ -45,6 +47,8 @@ export function* dumpRows(
       let at = 0;
       for (; at + width <= buffer.length; at += width) printRow(buffer.slice(at, at + width));
       buffer = buffer.slice(at);
+      // Printing a byte takes far longer than reading it.
+      if (hasSizeLimits(io.process.system)) yield* io.process.work((at >> 16) * 1024);
     }
   }
   if (buffer !== '') printRow(buffer);

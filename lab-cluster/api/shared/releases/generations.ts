@@ -80,6 +80,8 @@ export const CORRECTIONS = {
   VariablesInExecProbes: { since: 7 },
   /** Before, pg_isready ignored surplus arguments, and failed with an empty host or port. */
   PgIsReadyArguments: { since: 7 },
+  /** Before, a program could ask for values of any size in one step, and died without a message at a limit of the engine. */
+  BoundedSizes: { since: 7 },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 export const NEWEST_GENERATION = Math.max(...Object.values(CORRECTIONS).map(({ since }) => since));

@@ -138,6 +138,7 @@ function callbackMethods(realm: Realm): Readonly<Record<string, Call>> {
 
 export function* arrayFrom(realm: Realm, [source, callback]: readonly Value[]): Task<Value> {
   const length = source instanceof JsArray || typeof source !== 'object' || source === null ? undefined : source.properties.get('length');
+  realm.checkItems(Number(length ?? 0));
   const items: Value[] = length === undefined ? yield* itemsOf(realm, source) : new Array(Math.min(1e7, Number(length))).fill(undefined);
   if (callback === undefined) return realm.array(items);
   const made: Value[] = [];

@@ -83,6 +83,7 @@ export function addGlobals(realm: Realm): void {
       const [length] = given;
       if (given.length !== 1 || typeof length !== 'number') return realm.array([...given]);
       realm.hold(length * 8);
+      realm.checkItems(length);
       return realm.array(new Array<Value>(Math.min(length, 5e7)).fill(undefined));
     },
   });
@@ -441,6 +442,7 @@ function addBuffer(realm: Realm): void {
     methods: {
       [TO_STRING]: (self, [encoding]) => {
         const bytes = self instanceof JsBuffer ? self.bytes : '';
+        if (encoding === 'hex') realm.checkItems(bytes.length);
         if (encoding === 'hex') return Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
         return encoding === 'base64' ? base64OfLatin(bytes) : decode(bytes);
       },

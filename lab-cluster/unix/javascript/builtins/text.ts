@@ -4,6 +4,7 @@ import { toText } from '../operators.ts';
 import type { Realm } from '../realm.ts';
 import { JsFunction, JsPattern, type Value } from '../values.ts';
 import { createPattern } from './pattern.ts';
+import { MAX_ITEMS } from '../../size-limits.ts';
 
 type Method = (realm: Realm, self: string, given: readonly Value[]) => Value | Task<Value>;
 
@@ -83,7 +84,8 @@ export const textMethods: Readonly<Record<string, Method>> = {
   replaceAll: (realm, self, given) => replace(realm, self, given, true),
   search: (realm, self, [search]) => self.search(patternOf(realm, search)),
   split: (realm, self, [by, most]) => {
-    const parts = by === undefined ? [self] : self.split(by instanceof JsPattern ? by.pattern : toText(realm, by));
+    const limit = realm.hasSizeLimits ? MAX_ITEMS + 1 : undefined;
+    const parts = by === undefined ? [self] : self.split(by instanceof JsPattern ? by.pattern : toText(realm, by), limit);
     return realm.array(most === undefined ? parts : parts.slice(0, Number(most)));
   },
   ...Object.fromEntries(['toString', 'valueOf'].map((name): [string, Method] => [name, (_, self) => self])),

@@ -26,7 +26,10 @@ export const bytesMethods: Methods = {
     checkEncoding(argument(call, 0, 'encoding'), bytes(self).data);
     return decode(bytes(self));
   },
-  hex: (_, self) => bytes(self).data.replace(/[^]/g, (character) => character.charCodeAt(0).toString(16).padStart(2, '0')),
+  hex({ run }, self) {
+    run.checkItems(bytes(self).data.length);
+    return bytes(self).data.replace(/[^]/g, (character) => character.charCodeAt(0).toString(16).padStart(2, '0'));
+  },
   extend({ run, given: [other = null] }, self) {
     run.hold(bytes(other).data.length);
     bytes(self).data += bytes(other).data;

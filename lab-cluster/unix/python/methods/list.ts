@@ -19,7 +19,7 @@ function positionOf({ run, given }: Call, self: Value, what: string): number {
 
 export const listMethods: Methods = {
   append({ run, given }, self) {
-    items(self).push(given[0] ?? null);
+    run.checkItems(items(self).push(given[0] ?? null));
     run.hold(8);
     return null;
   },
@@ -33,6 +33,7 @@ export const listMethods: Methods = {
   *extend({ run, given }, self) {
     const added = yield* itemsOf(run, given[0] ?? null);
     run.hold(added.length * 8);
+    run.checkItems(items(self).length + added.length);
     for (const item of added) items(self).push(item);
     return null;
   },
@@ -59,10 +60,16 @@ export const listMethods: Methods = {
   *sort(call, self) {
     const list = items(self);
     const sorted = yield* sortBy(call, list);
-    list.splice(0, list.length, ...sorted);
+    replaceItems(list, sorted);
     return null;
   },
 };
+
+/** A spread would overflow the stack for a long list. */
+export function replaceItems(list: Value[], values: readonly Value[]): void {
+  list.length = 0;
+  for (const value of values) list.push(value);
+}
 
 /** Sorts as the arguments `key` and `reverse` say. */
 export function* sortBy(call: Call, values: readonly Value[]): Task<Value[]> {

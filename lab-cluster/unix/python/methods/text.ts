@@ -9,6 +9,7 @@ import { checkEncoding } from '../missing-parts.ts';
 import { truthOf } from '../operators.ts';
 import { Dict, Instance, PyBytes, Tuple, type Value, plain } from '../values.ts';
 import { argument, type Call, type Methods, numberArgument, textArgument } from './methods.ts';
+import { MAX_ITEMS } from '../../size-limits.ts';
 
 const text = (value: Value): string => plain(value);
 const letters = (characters: string): string => characters.replace(/[\\\]^-]/g, '\\$&');
@@ -34,6 +35,13 @@ function strip(call: Call, self: Value, ends: 'both' | 'start' | 'end'): string 
   return ends === 'start' ? start : start.replace(new RegExp(`${set}$`, 'u'), '');
 }
 
+/** Stops at the limit, because the parts of a long text need many times its memory. */
+function partsOf({ run }: Call, whole: string, separator: string | RegExp): string[] {
+  const parts = whole.split(separator, run.hasSizeLimits ? MAX_ITEMS + 1 : undefined);
+  run.checkItems(parts.length);
+  return parts;
+}
+
 function split(call: Call, self: Value, isFromEnd: boolean): Value[] {
   const separator = argument(call, 0, 'sep') ?? null;
   const most = numberArgument(call, 1, 'maxsplit', -1);
@@ -41,7 +49,7 @@ function split(call: Call, self: Value, isFromEnd: boolean): Value[] {
   const isBlank = separator === null;
   const whole = isBlank ? text(self).trim() : text(self);
   if (isBlank && whole === '') return [];
-  const parts = isBlank ? whole.split(/\s+/) : whole.split(text(separator));
+  const parts = partsOf(call, whole, isBlank ? /\s+/ : text(separator));
   call.run.hold(whole.length + parts.length * 56);
   if (most < 0 || parts.length <= most + 1) return parts;
   if (isFromEnd) return [parts.slice(0, parts.length - most).join(isBlank ? ' ' : text(separator)), ...parts.slice(parts.length - most)];
@@ -84,7 +92,7 @@ export const textMethods: Methods = {
     const fill = textOr(call, ' ');
     return fill.repeat(Math.floor(missing / 2)) + text(self) + fill.repeat(Math.ceil(missing / 2));
   },
-  count: (call, self) => BigInt(text(self).split(textArgument(call, 0)).length - 1),
+  count: (call, self) => BigInt(partsOf(call, text(self), textArgument(call, 0)).length - 1),
   encode(call, self) {
     checkEncoding(argument(call, 0, 'encoding'), text(self));
     return new PyBytes(toBytes(text(self)));
@@ -124,7 +132,7 @@ export const textMethods: Methods = {
   },
   replace(call, self) {
     const [from, to, most] = [textArgument(call, 0), textArgument(call, 1), numberArgument(call, 2, 'count', -1)];
-    const parts = text(self).split(from);
+    const parts = partsOf(call, text(self), from);
     const made = most < 0 || parts.length <= most + 1 ? parts.join(to) : [...parts.slice(0, most), parts.slice(most).join(from)].join(to);
     call.run.hold(made.length);
     return made;
@@ -136,6 +144,7 @@ export const textMethods: Methods = {
   rstrip: (call, self) => strip(call, self, 'end'),
   split: (call, self) => split(call, self, false),
   splitlines(call, self) {
+    if (text(self).length > MAX_ITEMS) partsOf(call, text(self), '\n');
     const lines = [...(text(self).match(/[^\n]*\n|[^\n]+/g) ?? [])];
     return truthOf(call.run, argument(call, 0, 'keepends') ?? false) ? lines : lines.map((line) => line.replace(/\r?\n$/, ''));
   },

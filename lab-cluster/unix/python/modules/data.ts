@@ -2,7 +2,7 @@
 import type { Task } from '../../../base/sim/sim.ts';
 import { base64OfLatin, latinOfBase64 } from '../../../base/text/base64.ts';
 import { toText } from '../../bytes.ts';
-import { createException, exceptions, PyError, raise, typeName } from '../errors.ts';
+import { createException, exceptions, NotSimulated, PyError, raise, typeName } from '../errors.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { itemsOf } from '../iteration.ts';
 import { argument, type Call, numberArgument } from '../methods/methods.ts';
@@ -10,6 +10,7 @@ import { defineModule, type Functions } from '../native.ts';
 import { truthOf } from '../operators.ts';
 import { floatText } from '../text.ts';
 import { Dict, type Module, PyBytes, PyClass, Tuple, type Value, plain } from '../values.ts';
+import { replaceItems } from '../methods/list.ts';
 
 interface Style {
   readonly indent: string;
@@ -161,6 +162,8 @@ export function jsonModule(run: Interpreter): Module {
   );
 }
 
+const LONG_LIST = 10_000;
+
 export function randomModule(run: Interpreter): Module {
   const below = (count: number): number => run.process.system.rng.below(count);
   const fraction = (): number => below(2 ** 30) / 2 ** 30;
@@ -168,7 +171,15 @@ export function randomModule(run: Interpreter): Module {
     items.length === 0 ? raise('IndexError', 'Cannot choose from an empty sequence') : (items[below(items.length)] ?? null);
   const shuffled = (items: readonly Value[]): Value[] => {
     const left = [...items];
-    return items.map(() => left.splice(below(left.length), 1)[0] ?? null);
+    // Taking an item out of the middle is slow in a long list, so the last item fills the gap there.
+    const fillsGaps = items.length > LONG_LIST && run.hasSizeLimits;
+    return items.map(() => {
+      const at = below(left.length);
+      const item = left[at] ?? null;
+      if (fillsGaps) left[at] = left.at(-1) ?? null;
+      left.splice(fillsGaps ? -1 : at, 1);
+      return item;
+    });
   };
   return defineModule(run, 'random', {
     *choice(call) {
@@ -176,7 +187,9 @@ export function randomModule(run: Interpreter): Module {
     },
     *choices(call) {
       const items = yield* itemsOf(run, call.given[0] ?? null);
-      return Array.from({ length: numberArgument(call, 9, 'k', 1) }, () => pick(items));
+      const length = numberArgument(call, 9, 'k', 1);
+      run.checkItems(length);
+      return Array.from({ length }, () => pick(items));
     },
     gauss: (call) =>
       numberArgument(call, 0, 'mu', 0) +
@@ -196,13 +209,14 @@ export function randomModule(run: Interpreter): Module {
       return null;
     },
     shuffle({ given: [list = null] }) {
-      if (Array.isArray(list)) list.splice(0, list.length, ...shuffled(list));
+      if (Array.isArray(list)) replaceItems(list, shuffled(list));
       return null;
     },
     uniform: (call) => numberArgument(call, 0, 'a') + fraction() * (numberArgument(call, 1, 'b') - numberArgument(call, 0, 'a')),
   });
 }
 
+const MAX_FACTORIAL = 5000;
 const REAL = ['acos', 'asin', 'atan', 'atan2', 'cos', 'exp', 'log10', 'log2', 'sin', 'sqrt', 'tan', 'hypot'] as const;
 
 export function mathModule(run: Interpreter): Module {
@@ -220,8 +234,10 @@ export function mathModule(run: Interpreter): Module {
       ...Object.fromEntries(real),
       ceil: (call) => BigInt(Math.ceil(numberArgument(call, 0, 'x'))),
       factorial(call) {
+        const last = numberArgument(call, 0, 'x');
+        if (last > MAX_FACTORIAL && run.hasSizeLimits) throw new NotSimulated(`factorials of numbers above ${MAX_FACTORIAL}`);
         let result = 1n;
-        for (let i = 2n; i <= BigInt(Math.min(5000, numberArgument(call, 0, 'x'))); i++) result *= i;
+        for (let i = 2n; i <= BigInt(Math.min(MAX_FACTORIAL, last)); i++) result *= i;
         return result;
       },
       floor: (call) => BigInt(Math.floor(numberArgument(call, 0, 'x'))),

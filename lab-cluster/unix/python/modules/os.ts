@@ -4,12 +4,15 @@ import { toBytes, toText } from '../../bytes.ts';
 import type { FileFacts } from '../../files/files.ts';
 import type { Signal } from '../../program.ts';
 import { SIGNALS } from '../signal-numbers.ts';
-import { createException, objectClass, PyError, raise } from '../errors.ts';
+import { createException, NotSimulated, objectClass, PyError, raise } from '../errors.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { argument, type Call, numberArgument, textArgument } from '../methods/methods.ts';
 import { checked, defineModule, type Functions } from '../native.ts';
 import { truthOf } from '../operators.ts';
-import { Dict, Instance, type Module, PyClass, Tuple, type Value, plain } from '../values.ts';
+import { Dict, Instance, type Module, PyBytes, PyClass, Tuple, type Value, plain } from '../values.ts';
+import { drawBytes } from '../../files/devices.ts';
+
+const MAX_RANDOM_BYTES = 256 * 1024 * 1024;
 
 function facts({ run, given, named }: Call): FileFacts | undefined {
   const found = run.process.files.facts(toBytes(textArgument({ given, named }, 0, 'path')));
@@ -162,17 +165,31 @@ const functions: Functions = {
       machine: 'x86_64',
     }),
   urandom(call) {
-    const { rng } = call.run.process.system;
-    return run256(call, numberArgument(call, 0, 'size'), () => rng.below(256));
+    const size = numberArgument(call, 0, 'size');
+    return call.run.hasSizeLimits ? randomBytes(call.run, size) : randomBytesAtOnce(call.run, size);
   },
   walk: (call) => [...walk(call.run, textArgument(call, 0, 'top'))],
 };
 
-function run256({ run }: Call, size: number, next: () => number): Value {
+function* randomBytes(run: Interpreter, size: number): Task<Value> {
+  if (size < 0) raise('ValueError', 'negative argument not allowed');
   run.hold(size);
-  const text = Array.from({ length: size }, () => String.fromCharCode(next())).join('');
+  if (size > MAX_RANDOM_BYTES) throw new NotSimulated('more than 256 MiB of random bytes at once');
+  let data = '';
+  while (data.length < size) {
+    const part = drawBytes(run.process.system.rng, size - data.length);
+    data += part;
+    yield* run.work(part.length >> 10);
+  }
+  return new PyBytes(data);
+}
+
+/** For the histories from before the correction BoundedSizes. */
+function randomBytesAtOnce(run: Interpreter, size: number): Value {
+  run.hold(size);
+  const bytes = Array.from({ length: size }, () => BigInt(run.process.system.rng.below(256)));
   const make = run.builtins.get('bytes');
-  return make instanceof PyClass ? run.callNow(make, [Array.from(text).map((character) => BigInt(character.charCodeAt(0)))]) : null;
+  return make instanceof PyClass ? run.callNow(make, [bytes]) : null;
 }
 
 function record(name: string, fields: Readonly<Record<string, Value>>): Instance {

@@ -1,7 +1,7 @@
 // Computes the expressions of SQL for a row, or for the rows of a group.
 import type { Bytes } from '../../program.ts';
 import { noColumn, SqlError, unsupported } from './errors.ts';
-import { aggregate, isAggregate, scalarFunctions, typeOfCall } from './functions.ts';
+import { aggregate, isAggregate, MAX_REPEATS, scalarFunctions, typeOfCall } from './functions.ts';
 import type { Expression, SelectQuery } from './syntax.ts';
 import { BOOL, compareValues, type Dialect, INT, isTrue, numberFrom, TEXT, textOf, type Value, type ValueType } from './values.ts';
 
@@ -30,6 +30,7 @@ export interface Scope {
   readonly where?: Bytes;
   /** `version()`, `now()`, `@@hostname` … */
   valueOf(name: Bytes): Bytes | undefined;
+  readonly hasSizeLimits: boolean;
   runQuery(query: SelectQuery, outer: Scope): RowSet;
 }
 
@@ -112,7 +113,12 @@ function call(expression: Extract<Expression, { op: 'call' }>, scope: Scope): Va
     return aggregate(name, values, isDistinct);
   }
   const run = Object.hasOwn(scalarFunctions, name) ? scalarFunctions[name] : undefined;
-  if (run !== undefined) return run(args.map((each) => evaluate(each, scope)));
+  if (run !== undefined) {
+    const values = args.map((each) => evaluate(each, scope));
+    const isTooLong = name === 'repeat' && Number(values[1]) > MAX_REPEATS;
+    if (isTooLong && scope.hasSizeLimits) throw unsupported(scope.dialect, `call of repeat: the limit is ${MAX_REPEATS} times`);
+    return run(values);
+  }
   const value = args.length === 0 ? scope.valueOf(name) : undefined;
   if (value === undefined) throw unsupported(scope.dialect, `function: ${name}`);
   return value;

@@ -6,6 +6,8 @@ import { compareValues, type Dialect, INT, isTrue, numberFrom, TEXT, type Value,
 
 type ScalarFunction = (args: readonly Value[]) => Value;
 
+export const MAX_REPEATS = 10_000;
+
 /** Most functions give NULL if an argument is NULL. */
 function strict(run: (...texts: readonly Bytes[]) => Value): ScalarFunction {
   return (args) => (args.includes(null) ? null : run(...args.map(String)));
@@ -53,7 +55,7 @@ export const scalarFunctions: Readonly<Record<Bytes, ScalarFunction>> = {
   mod: numeric((a = 0, b = 1) => a % b),
   nullif: ([a = null, b = null]) => (compareValues(a, b) === 0 ? null : a),
   power: numeric((a = 0, b = 1) => a ** b),
-  repeat: strict((text = '', count) => text.repeat(Math.min(10_000, Math.max(0, Number(count))))),
+  repeat: strict((text = '', count) => text.repeat(Math.min(MAX_REPEATS, Math.max(0, Number(count))))),
   replace: strict((text = '', old = '', by = '') => (old === '' ? text : text.replaceAll(old, by))),
   reverse: strict((text = '') => text.split('').reverse().join('')),
   right: strict((text = '', count) => text.slice(-Number(count))),

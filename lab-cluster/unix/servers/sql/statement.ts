@@ -123,6 +123,7 @@ function sourcesOf(session: SqlSession): QuerySources {
   const { dialect, store } = session;
   return {
     dialect,
+    hasSizeLimits: store.hasSizeLimits,
     valueOf: (name) => valueIn(session, name),
     table(source: TableSource) {
       const name = source.database === undefined ? source.table : `${source.database}.${source.table}`.toLowerCase();
@@ -174,6 +175,7 @@ function scopeOf(session: SqlSession): Scope {
   const sources = sourcesOf(session);
   return {
     dialect: session.dialect,
+    hasSizeLimits: sources.hasSizeLimits,
     fields: [],
     row: [],
     valueOf: (name) => valueIn(session, name),

@@ -2,6 +2,7 @@
 import type { Bytes, Process } from '../../program.ts';
 import { noDatabase } from './errors.ts';
 import type { Dialect, Value, ValueType } from './values.ts';
+import { hasSizeLimits } from '../../size-limits.ts';
 
 export interface Column {
   readonly name: Bytes;
@@ -63,6 +64,10 @@ export class TableStore {
     this.isNew = !saved.ok;
     this.#databases = new Map(first.map((name) => [name, new Map<Bytes, Table>()]));
     if (saved.ok) this.#read(saved.value);
+  }
+
+  get hasSizeLimits(): boolean {
+    return hasSizeLimits(this.#process.system);
   }
 
   get names(): readonly Bytes[] {

@@ -12,7 +12,7 @@ export interface Conversion {
 }
 
 /** More would only fill the memory. */
-const MAX_WIDTH = 1 << 20;
+export const MAX_WIDTH = 1 << 20;
 
 export function formatText({ flags, width, precision }: Conversion, text: Bytes): Bytes {
   return format({ flags: flags.replace('0', ''), width, precision, letter: 's' }, text, 0);

@@ -5,6 +5,9 @@ import type { Builtin, Shell } from '../shell.ts';
 import { echo, plainEcho } from './echo.ts';
 import { type BashTimes, printf } from './printf.ts';
 import { test } from './test.ts';
+import { hasSizeLimits } from '../../size-limits.ts';
+import { recordLimit } from '../../unsimulated.ts';
+import { ShellError } from '../errors.ts';
 
 export const printBuiltins: Readonly<Record<string, Builtin>> = {
   echo: { run: (shell, argv) => print(shell, shell.isDash ? plainEcho(argv) : echo(argv)) },
@@ -66,7 +69,8 @@ function* runPrintf(shell: Shell, argv: readonly Bytes[]): Task<number> {
     yield* complain(shell, 'usage: printf FORMAT [ARGUMENT...]');
     return 2;
   }
-  const { output, errors, status } = printf(format, args, shell.dialect === 'bash' ? bashTimes(shell) : undefined);
+  const { output, errors, status, limit } = printf(format, args, shell.dialect === 'bash' ? bashTimes(shell) : undefined);
+  if (limit !== undefined && hasSizeLimits(shell.process.system)) throw new ShellError(recordLimit(shell.process, limit), 1);
   for (const error of errors) yield* complain(shell, error);
   if (hasVariable) shell.variables.set(argv[2] ?? '', output);
   else if (output !== '') return (yield* print(shell, output)) || status;

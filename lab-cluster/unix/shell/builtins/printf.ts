@@ -4,12 +4,14 @@ import { formatTime } from '../../tools/shared/time-text.ts';
 import { checkLength } from '../errors.ts';
 import { quote } from '../expand/edit.ts';
 import { decodeUntilStop } from './echo.ts';
-import { type Conversion, formatFloat, formatInteger, formatText } from './format.ts';
+import { type Conversion, formatFloat, formatInteger, formatText, MAX_WIDTH } from './format.ts';
 
 export interface Printed {
   readonly output: Bytes;
   readonly errors: readonly Bytes[];
   readonly status: number;
+  /** What the format asks for beyond our limits. The output is then cut short. */
+  readonly limit: string | undefined;
 }
 
 /** What bash needs for `%q` and `%(format)T`, which other shells do not have. */
@@ -33,6 +35,7 @@ class Printer {
   #next = 0;
   #output = '';
   #isStopped = false;
+  #limit: string | undefined;
 
   constructor(args: readonly Bytes[], bash: BashTimes | undefined) {
     this.#args = args;
@@ -45,7 +48,7 @@ class Printer {
       before = this.#next;
       if (!this.#printOnce(format)) break;
     } while (!this.#isStopped && this.#next > before && this.#next < this.#args.length);
-    return { output: this.#output, errors: this.#errors, status: this.#errors.length > 0 ? 1 : 0 };
+    return { output: this.#output, errors: this.#errors, status: this.#errors.length > 0 ? 1 : 0, limit: this.#limit };
   }
 
   /** Returns false if the format is invalid. */
@@ -113,7 +116,9 @@ class Printer {
 
   #convert(conversion: Conversion): boolean {
     checkLength(this.#output.length);
-    const { letter } = conversion;
+    const { letter, width, precision = 0 } = conversion;
+    const padding = 'sqcb'.includes(letter) ? width : Math.max(width, precision);
+    if (padding > MAX_WIDTH) this.#limit = `a field of more than ${MAX_WIDTH} characters`;
     if (letter === '' || (letter === 'q' && this.#bash === undefined)) return false;
     if ('diouxX'.includes(letter)) this.#output += formatInteger(conversion, this.#integer(letter));
     else if ('eEfFgG'.includes(letter)) this.#output += formatFloat(conversion, this.#float());

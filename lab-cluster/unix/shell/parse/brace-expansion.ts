@@ -1,24 +1,31 @@
 // Expands braces as bash does: `a{b,c}` and `{1..3}`. This works on the text of a word, before anything else in it is expanded.
 import type { Bytes } from '../../program.ts';
 
-const MAX_WORDS = 100_000;
+export const MAX_WORDS = 100_000;
 
-/** The words that a word stands for. It remains alone if it has no braces to expand. */
-export function expandBraces(text: Bytes): readonly Bytes[] {
+/** The words that a word stands for. It remains alone if it has no braces to expand. `onLimit` is called if words are missing. */
+export function expandBraces(text: Bytes, onLimit: () => void): readonly Bytes[] {
   for (let open = nextOf(text, 0, '{'); open >= 0; open = nextOf(text, open + 1, '{')) {
     if (text[open - 1] === '$') continue;
-    const found = readBraces(text, open);
+    const found = readBraces(text, open, onLimit);
     if (found === undefined) continue;
     const before = text.slice(0, open);
-    const after = expandBraces(text.slice(found.end));
+    const after = expandBraces(text.slice(found.end), onLimit);
     // More words would fill the memory, so the braces stay as they are.
-    if (found.choices.length * after.length > MAX_WORDS) return [text];
+    if (found.choices.length * after.length > MAX_WORDS) {
+      onLimit();
+      return [text];
+    }
     return found.choices.flatMap((choice) => after.map((rest) => before + choice + rest));
   }
   return [text];
 }
 
-function readBraces(text: Bytes, open: number): { readonly choices: readonly Bytes[]; readonly end: number } | undefined {
+function readBraces(
+  text: Bytes,
+  open: number,
+  onLimit: () => void,
+): { readonly choices: readonly Bytes[]; readonly end: number } | undefined {
   const pieces: Bytes[] = [];
   let start = open + 1;
   let depth = 0;
@@ -30,8 +37,8 @@ function readBraces(text: Bytes, open: number): { readonly choices: readonly Byt
       start = at + 1;
     } else if (character === '}' && depth-- === 0) {
       const last = text.slice(start, at);
-      if (pieces.length > 0) return { choices: [...pieces, last].flatMap(expandBraces), end: at + 1 };
-      const range = readRange(last);
+      if (pieces.length > 0) return { choices: [...pieces, last].flatMap((piece) => expandBraces(piece, onLimit)), end: at + 1 };
+      const range = readRange(last, onLimit);
       return range && { choices: range, end: at + 1 };
     }
   }
@@ -39,11 +46,12 @@ function readBraces(text: Bytes, open: number): { readonly choices: readonly Byt
 }
 
 /** `1..5`, `05..1..2` or `a..e`. */
-function readRange(text: Bytes): readonly Bytes[] | undefined {
+function readRange(text: Bytes, onLimit: () => void): readonly Bytes[] | undefined {
   const numbers = /^(-?\d+)\.\.(-?\d+)(?:\.\.(-?\d+))?$/.exec(text);
   if (numbers !== null) {
     const [, from = '', to = '', step] = numbers;
     const width = [from, to].some((number) => /^-?0\d/.test(number)) ? Math.max(from.length, to.length) : 0;
+    if (countOf(Number(from), Number(to), Number(step ?? 1)) > MAX_WORDS) onLimit();
     return series(Number(from), Number(to), Number(step ?? 1)).map((number) => pad(number, width));
   }
   const letters = /^([a-zA-Z])\.\.([a-zA-Z])(?:\.\.(-?\d+))?$/.exec(text);
@@ -52,9 +60,13 @@ function readRange(text: Bytes): readonly Bytes[] | undefined {
   return series(from.charCodeAt(0), to.charCodeAt(0), Number(step ?? 1)).map((code) => String.fromCharCode(code));
 }
 
+function countOf(from: number, to: number, step: number): number {
+  return Math.floor(Math.abs(to - from) / (Math.abs(step) || 1)) + 1;
+}
+
 function series(from: number, to: number, step: number): readonly number[] {
   const size = Math.abs(step) || 1;
-  const count = Math.min(MAX_WORDS, Math.floor(Math.abs(to - from) / size) + 1);
+  const count = Math.min(MAX_WORDS, countOf(from, to, step));
   return Array.from({ length: count }, (_, index) => (from <= to ? from + index * size : from - index * size));
 }
 

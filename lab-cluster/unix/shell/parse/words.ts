@@ -25,8 +25,10 @@ export function readWord(source: Source, word: ParsedWord, quoting: Quoting = 'n
 /** The words that a word in a command stands for: more than one if it has braces and the shell is bash. */
 export function readFields(source: Source, word: ParsedWord): readonly Word[] {
   if (source.dialect === 'sh' || !word.text.includes('{') || word.parts === undefined) return [readWord(source, word)];
-  const texts = expandBraces(word.text);
-  return texts[0] === word.text ? [readWord(source, word)] : texts.flatMap((text) => readWordText(source, text, word.pos));
+  let hasTooManyWords = false;
+  const texts = expandBraces(word.text, () => (hasTooManyWords = true));
+  const words = texts[0] === word.text ? [readWord(source, word)] : texts.flatMap((text) => readWordText(source, text, word.pos));
+  return words.map((each, index) => (hasTooManyWords && index === 0 ? { ...each, hasTooManyWords } : each));
 }
 
 /** Reads a part of a word that the parser does not see as a word. */

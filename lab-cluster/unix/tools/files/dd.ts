@@ -8,6 +8,7 @@ import { defineTool } from '../../tool.ts';
 import { readBytes } from '../shared/open-input.ts';
 import { PLAIN_ARGUMENTS } from '../shared/plain-arguments.ts';
 import { gnuSize, humanSize } from '../shared/sizes.ts';
+import { hasSizeLimits } from '../../size-limits.ts';
 
 const UNITS: Readonly<Record<string, number>> = {
   '': 1,
@@ -22,7 +23,9 @@ const UNITS: Readonly<Record<string, number>> = {
   GB: 1e9,
   G: 1024 ** 3,
 };
-const MAX_BLOCK = 64 * 1024 * 1024;
+/** Simplified: a larger block counts as memory, but only this much of it is copied. That is already too much for a file. */
+const MAX_BLOCK = 257 * 1024 * 1024;
+const EARLIER_MAX_BLOCK = 64 * 1024 * 1024;
 const NAMES = ['if', 'of', 'bs', 'ibs', 'obs', 'count', 'skip', 'seek', 'conv', 'iflag', 'oflag', 'status'];
 
 export const dd = defineTool({
@@ -39,7 +42,8 @@ export const dd = defineTool({
         return value;
       };
       const flags = new Set(['conv', 'iflag', 'oflag'].flatMap((name) => settings.get(name)?.split(',') ?? []));
-      const blockBytes = Math.min(MAX_BLOCK, number('bs', number('ibs', 512)));
+      const maxBlock = hasSizeLimits(io.process.system) ? MAX_BLOCK : EARLIER_MAX_BLOCK;
+      const blockBytes = Math.min(maxBlock, number('bs', number('ibs', 512)));
       if (blockBytes === 0) throw new ToolFailure('number 0 is not in 1..9223372036854775807 range');
       yield* io.process.useMemory(number('bs', number('ibs', 512)));
       const inBytes = flags.has('count_bytes');

@@ -5,6 +5,7 @@ import { parseSize } from '../../text/numbers.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';
 import { textTool } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';
+import { checkWidth } from '../../size-limits.ts';
 
 export const split = defineTool({
   names: ['split'],
@@ -18,6 +19,7 @@ export const split = defineTool({
     *run(io, options) {
       const [path = '-', prefix = 'x'] = options.operands;
       const suffixLength = Number(options.value('a') ?? 2);
+      checkWidth(io.process.system, suffixLength);
       const bytes = options.value('b');
       const lines = parseSize(options.value('l') ?? '1000', io.isGnu);
       const input = io.open(path);

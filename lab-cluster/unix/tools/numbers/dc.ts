@@ -13,13 +13,13 @@ import {
   negate,
   parseDecimal,
   power,
-  printDecimal,
   remainder,
   squareRoot,
   subtract,
   toInteger,
   whole,
 } from './bc/decimal.ts';
+import { checkModularPower, checkOperation, checkRoot, checkScale, printChecked } from './bc/size-checks.ts';
 
 const run = textTool({
   options: { letters: 'e:f:x', long: { expression: 'e', file: 'f' } },
@@ -103,6 +103,7 @@ class DcRun {
     const operate = operators[word];
     if (operate !== undefined) {
       const [b, a] = [this.#popNumber(), this.#popNumber()];
+      checkOperation(this.#io.process.system, word, a, b);
       const result = operate(a, b, this.#scale);
       if (result === undefined) throw new ToolFailure('divide by zero');
       this.#stack.push(result);
@@ -148,6 +149,7 @@ class DcRun {
         break;
       case 'k':
         this.#scale = toInteger(this.#popNumber());
+        checkScale(this.#io.process.system, this.#scale);
         break;
       case 'i':
         this.#inputBase = toInteger(this.#popNumber());
@@ -168,7 +170,9 @@ class DcRun {
 
   #calculate(word: string): void {
     if (word === 'v') {
-      const root = squareRoot(this.#popNumber(), this.#scale);
+      const value = this.#popNumber();
+      checkRoot(this.#io.process.system, value);
+      const root = squareRoot(value, this.#scale);
       if (root === undefined) throw new ToolFailure('negative number');
       this.#stack.push(root);
     } else if (word === '~') {
@@ -179,6 +183,7 @@ class DcRun {
     } else if (word === '|') {
       const [modulus, exponent, base] = [this.#popNumber(), this.#popNumber(), this.#popNumber()];
       if (modulus.units === 0n) throw new ToolFailure('divide by zero');
+      checkModularPower(this.#io.process.system, exponent, modulus);
       this.#stack.push(whole(modularPower(base.units, exponent.units, modulus.units)));
     } else throw new ToolFailure(`bad token at '${word}'`);
   }
@@ -215,7 +220,7 @@ class DcRun {
   }
 
   #text(value: Decimal | Bytes): Bytes {
-    return typeof value === 'string' ? value : printDecimal(value, this.#outputBase);
+    return typeof value === 'string' ? value : printChecked(this.#io.process.system, value, this.#outputBase);
   }
 }
 

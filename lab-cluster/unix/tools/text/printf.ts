@@ -1,6 +1,7 @@
 // printf: formats its arguments.
 import { printf as formatAll } from '../../shell/builtins/printf.ts';
 import { defineTool } from '../../tool.ts';
+import { hasSizeLimits } from '../../size-limits.ts';
 
 export const printf = defineTool({
   names: ['printf'],
@@ -10,7 +11,11 @@ export const printf = defineTool({
       yield* process.complain('Usage: printf FORMAT [ARG]...\n');
       return 1;
     }
-    const { output, errors, status } = formatAll(format, args);
+    const { output, errors, status, limit } = formatAll(format, args);
+    if (limit !== undefined && hasSizeLimits(process.system)) {
+      yield* process.notSimulated(limit, 'printf: ');
+      return 1;
+    }
     for (const error of errors) yield* process.complain(`printf: ${error}\n`);
     yield* process.print(output);
     return status;

@@ -7,6 +7,7 @@ import type { Options } from '../../text/options.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';
 import { textTool, type ToolIo } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';
+import { checkLines } from '../../size-limits.ts';
 
 interface Amount {
   readonly unit: 'lines' | 'bytes';
@@ -102,6 +103,7 @@ function* printLast(io: ToolIo, file: OpenFile, { unit, count }: Amount): Task<v
   for (; ; at++) {
     const line = yield* lines.next();
     if (line === undefined) break;
+    checkLines(io.process.system, kept.length);
     if (count > 0) kept[at % count] = lines.hadSeparator ? `${line}\n` : line;
   }
   const start = Math.max(0, at - count);

@@ -12,6 +12,7 @@ import { formatTime } from '../../shared/time-text.ts';
 import { type ComparedTexts, compareTexts, type Comparison } from './compared-texts.ts';
 import { contextDiff, normalDiff, sideBySide } from './gnu-formats.ts';
 import { unifiedDiff } from './unified.ts';
+import { checkWidth } from '../../../size-limits.ts';
 
 const run = textTool({
   options: {
@@ -152,7 +153,11 @@ class Differ {
   #format(texts: ComparedTexts): Bytes {
     const options = this.#options;
     const comparison = this.#comparison;
-    if (options.has('y')) return sideBySide(texts, parseCount(options.value('W') ?? '130', 1), options.has('='));
+    if (options.has('y')) {
+      const width = parseCount(options.value('W') ?? '130', 1);
+      checkWidth(this.#io.process.system, width);
+      return sideBySide(texts, width, options.has('='));
+    }
     if (this.#isUnified) return unifiedDiff(texts, comparison.context);
     return this.#hasContext ? contextDiff(texts, comparison.context) : normalDiff(texts);
   }

@@ -11,13 +11,14 @@ export type PerlProgram = readonly PerlStatement[];
 
 type Value = Bytes | number;
 type Expression = () => Value;
+type Limiter = (count: number) => number;
 
 const TOKEN = /\s*(?:(\d+(?:\.\d+)?)|'((?:[^'\\]|\\.)*)'|"((?:[^"\\$@]|\\.)*)"|(\*\*|[-+*/%().,;]|[a-z]+))/y;
 const STATEMENTS = ['print', 'say', 'sleep', 'exit'];
 const MAX_DIGITS = 20_000;
 
 /** From the operators that bind least to those that bind most. */
-const OPERATORS: readonly Readonly<Record<string, (left: Value, right: Value) => Value>>[] = [
+const OPERATORS: readonly Readonly<Record<string, (left: Value, right: Value, limited: Limiter) => Value>>[] = [
   {
     '+': (left, right) => Number(left) + Number(right),
     '-': (left, right) => Number(left) - Number(right),
@@ -27,13 +28,13 @@ const OPERATORS: readonly Readonly<Record<string, (left: Value, right: Value) =>
     '*': (left, right) => Number(left) * Number(right),
     '/': (left, right) => Number(left) / Number(right),
     '%': (left, right) => Number(left) % Number(right),
-    x: (left, right) => String(left).repeat(Math.min(MAX_DIGITS, Math.max(0, Number(right)))),
+    x: (left, right, limited) => String(left).repeat(limited(Math.max(0, Number(right)))),
   },
   { '**': (left, right) => Number(left) ** Number(right) },
 ];
 
-/** Undefined: the program has something else. */
-export function parsePerl(text: Bytes): PerlProgram | undefined {
+/** Undefined: the program has something else. `onLimit` is called when the running program asks for too long a text or number. */
+export function parsePerl(text: Bytes, onLimit: (limit: string) => void = () => {}): PerlProgram | undefined {
   const tokens: Token[] = [];
   TOKEN.lastIndex = 0;
   const source = text.trimEnd();
@@ -45,7 +46,11 @@ export function parsePerl(text: Bytes): PerlProgram | undefined {
     else if (word !== undefined) tokens.push({ word });
     else return undefined;
   }
-  return new Parser(tokens).program();
+  const limited: Limiter = (count) => {
+    if (count > MAX_DIGITS) onLimit(`more than ${MAX_DIGITS} repetitions or digits`);
+    return Math.min(MAX_DIGITS, count);
+  };
+  return new Parser(tokens, limited).program();
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
@@ -54,9 +59,11 @@ type Token = { readonly value: Value; readonly word?: undefined } | { readonly w
 
 class Parser {
   readonly #tokens: readonly Token[];
+  readonly #limited: Limiter;
   #at = 0;
 
-  constructor(tokens: readonly Token[]) {
+  constructor(tokens: readonly Token[], limited: Limiter) {
+    this.#limited = limited;
     this.#tokens = tokens;
   }
 
@@ -87,7 +94,7 @@ class Parser {
       if (act === undefined) break;
       this.#at++;
       const [before, right] = [left, this.#expression(level + 1)];
-      left = right && (() => act(before(), right()));
+      left = right && (() => act(before(), right(), this.#limited));
     }
     return left;
   }
@@ -98,7 +105,7 @@ class Parser {
     if (token.word === undefined) return () => token.value;
     if (token.word === 'bpi' && this.#takes('(')) {
       const digits = this.#expression(0);
-      return digits !== undefined && this.#takes(')') ? () => piDigits(Math.min(MAX_DIGITS, Number(digits()))) : undefined;
+      return digits !== undefined && this.#takes(')') ? () => piDigits(this.#limited(Number(digits()))) : undefined;
     }
     if (token.word !== '(') return undefined;
     const inner = this.#expression(0);

@@ -2,13 +2,17 @@
 import { defineTool } from '../../../tool.ts';
 import type { Bytes } from '../../../program.ts';
 import { type PerlProgram, parsePerl } from './parse.ts';
+import { refuseSize } from '../../../size-limits.ts';
 
 /** The program after -e or -E, with the letters before it: `-wle`. Undefined if the lab does not understand it. */
-function programIn(argv: readonly Bytes[]): { readonly program: PerlProgram; readonly addsLineEnds: boolean } | undefined {
+function programIn(
+  argv: readonly Bytes[],
+  onLimit?: (limit: string) => void,
+): { readonly program: PerlProgram; readonly addsLineEnds: boolean } | undefined {
   const at = argv.findIndex((word) => /^-[a-zA-Z]*[eE]$/.test(word));
   const text = argv[at + 1];
   if (at < 1 || text === undefined || argv.slice(1, at).some((word) => !/^-(?:[wl]+|M.*)$/.test(word))) return undefined;
-  const program = parsePerl(text);
+  const program = parsePerl(text, onLimit);
   const addsLineEnds = argv.slice(1, at + 1).some((word) => !word.startsWith('-M') && word.includes('l'));
   return program === undefined ? undefined : { program, addsLineEnds };
 }
@@ -29,7 +33,7 @@ export const perl = defineTool({
       yield* process.complain(`Can't open perl script "${file}": No such file or directory\n`);
       return 2;
     }
-    const found = programIn(process.argv);
+    const found = programIn(process.argv, (limit) => refuseSize(process.system, limit));
     if (found === undefined) {
       yield* process.notSimulated({ only: "short programs such as `perl -le 'print 2 ** 10'`" }, 'perl: ');
       return 1;

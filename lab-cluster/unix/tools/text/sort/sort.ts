@@ -6,6 +6,7 @@ import { textTool } from '../../../text/tool-io.ts';
 import { defineTool } from '../../../tool.ts';
 import { compareWith } from './compare.ts';
 import { createKeyReader, parseKey } from './key.ts';
+import { checkLines } from '../../../size-limits.ts';
 
 const run = textTool({
   options: {
@@ -47,7 +48,8 @@ const run = textTool({
     const lines: { readonly line: Bytes; readonly keys: readonly Bytes[] }[] = [];
     for (const path of options.operands.length === 0 ? ['-'] : options.operands) {
       const reader = io.lines(io.openOrFail(path), newline);
-      for (let line = yield* reader.next(); line !== undefined; line = yield* reader.next()) lines.push({ line, keys: readKeys(line) });
+      for (let line = yield* reader.next(); line !== undefined; line = yield* reader.next())
+        checkLines(io.process.system, lines.push({ line, keys: readKeys(line) }));
     }
     yield* io.process.work(lines.length * Math.ceil(Math.log2(lines.length + 1)));
     const comparators = keys.map((key) => compareWith(key.flags));
