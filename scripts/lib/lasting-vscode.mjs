@@ -10,7 +10,7 @@ import { browserFlags, openWorkbench } from './workbench.mjs';
 import { copySamples } from './workspace.mjs';
 
 /**
- * Calls `act` with `{ folder, home, storage, openWindow, quit, install, uninstall }`. A second window gets another folder, as on a desktop.
+ * Calls `act` with `{ folder, otherFolder, home, storage, openWindow, quit, install, uninstall }`. A second window gets the other folder.
  * VS Code has a home folder of its own, so projects can have their default place. A failure writes `screenshot`.
  */
 export async function withLastingVscode(screenshot, act) {
@@ -21,8 +21,7 @@ export async function withLastingVscode(screenshot, act) {
   const [folder, otherFolder] = [copySamples(profile.folder), path.join(profile.folder, 'other')];
   for (const each of [otherFolder, home]) mkdirSync(each);
   let server, context, port;
-  const openWindow = async () => {
-    const wanted = context === undefined ? folder : otherFolder;
+  const openWindow = async (wanted = context === undefined ? folder : otherFolder) => {
     server ??= await startCodeServer(profile, { port, home });
     port = new URL(server.url).port;
     context ??= await openChromiumProfile(path.join(profile.folder, 'browser'), browserFlags);
@@ -41,7 +40,7 @@ export async function withLastingVscode(screenshot, act) {
   const install = () => installVsix(profile, vsixFile);
   try {
     await install();
-    await act({ folder, home, storage, openWindow, quit, install, uninstall: () => uninstallExtension(profile, id) });
+    await act({ folder, otherFolder, home, storage, openWindow, quit, install, uninstall: () => uninstallExtension(profile, id) });
   } catch (error) {
     const page = context?.pages().at(-1);
     if (page !== undefined) await shootWindow(page, screenshot);

@@ -9,10 +9,11 @@ import { draft } from '../drive/project.ts';
 import { runCommand, until } from '../drive/workbench-actions.ts';
 
 interface Vscode {
+  readonly otherFolder: string;
   readonly home: string;
   /** The extension's global storage. */
   readonly storage: string;
-  readonly openWindow: () => Promise<Page>;
+  readonly openWindow: (folder?: string) => Promise<Page>;
   readonly quit: () => Promise<void>;
   readonly install: () => Promise<void>;
   readonly uninstall: () => Promise<void>;
@@ -32,7 +33,8 @@ export async function outlastUninstall(vscode: Vscode, shoot: (page: Page) => un
   await vscode.quit();
   await vscode.install();
 
-  const page = await vscode.openWindow();
+  // The first workspace still has its own storage, and would go on without having to find the project.
+  const page = await vscode.openWindow(vscode.otherFolder);
   const frame = await openMilestone(page, 'cafe-deployment');
   await untilText(frame, folder);
   // The new cluster starts with the learner's files applied.
