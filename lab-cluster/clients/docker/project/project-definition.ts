@@ -11,7 +11,7 @@ import { packageScript } from './package-script.ts';
 import { portEvidence } from './port-evidence.ts';
 import { lenientBuild } from './lenient-build.ts';
 import type { ProjectOrder } from './project-order.ts';
-import { whatRuns } from './what-runs.ts';
+import { placeholderFailure, whatRuns } from './what-runs.ts';
 
 /** Common bases that set no user. */
 const ROOT_BASES =
@@ -39,8 +39,10 @@ export function buildProjectImage(order: ProjectOrder): ImageDefinition | undefi
     ...portEvidence(stage, command, order, script),
   };
   if (runs !== 'placeholder') return { ...built, ...userOf(built, stage), project };
+  const failure = placeholderFailure(built, stage, order);
   return {
     ...unlistedImage(order.repository),
+    ...(failure && { conditions: [failure] }),
     ...userOf(built, stage),
     // Simplified: every user may write to the working folder.
     ...(built.workingDir !== undefined && { workingDir: built.workingDir, files: { [`${built.workingDir}/`]: '' } }),

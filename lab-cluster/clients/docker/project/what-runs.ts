@@ -1,16 +1,18 @@
 // Decides whether the simulation can run the program of a project's image so well that a failure is the user's mistake.
 import { mayBeCreated } from '../../../components/node/images/built/built-image.ts';
+import type { StartCondition } from '../../../components/node/images/conditions/condition-types.ts';
 import { cleanPath } from '../../../components/node/images/conditions/start-paths.ts';
 import type { ImageDefinition, ProjectImage } from '../../../components/node/images/image-definition.ts';
 import { commonPrograms, imageFiles } from '../../../components/node/runtime/image-files.ts';
 import { scriptOf } from '../../../components/node/runtime/understood.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import { Volume } from '../../../unix/files/volume.ts';
-import { folderOfStage, type Stage } from '../build/stage.ts';
+import { filesOfStage, folderOfStage, type Stage } from '../build/stage.ts';
 import { planStart } from '../containers/start-plan.ts';
 import { variablesOf } from '../image-configuration.ts';
 import type { ProjectOrder } from './project-order.ts';
 import { runsWell } from './short-run.ts';
+import { startFailureOf } from './unstartable-script.ts';
 
 const CONFIGURATION = /^\/(?:etc\/(?:nginx|mysql|postgresql|redis|rabbitmq)|usr\/local\/(?:etc|apache2\/conf)|docker-entrypoint)/;
 /** The simulation lacks modules, other protocols, the hosts of the internet, and certificates that a build makes. */
@@ -45,13 +47,34 @@ function hasKnownConfiguration({ files }: ImageDefinition, { recipe, base }: Sta
 }
 
 /** The start script has Windows line ends, or the command names a Python file that the image does not have. */
-function surelyFails({ files }: ImageDefinition, stage: Stage, argv: readonly string[], { context }: ProjectOrder): boolean {
-  const name = scriptOf(argv) ?? argv[0] ?? '';
-  const path = cleanPath(name.startsWith('/') ? name : `${folderOfStage(stage)}/${name}`);
-  if (mayBeCreated(stage.recipe.unknowns, path)) return false;
-  const text = files[path];
-  if (text !== undefined) return name === argv[0] && /^#!\S+\r\n/.test(text);
+function surelyFails(image: ImageDefinition, stage: Stage, argv: readonly string[], { context }: ProjectOrder): boolean {
+  const script = startScript(image, stage, argv);
+  if (script === undefined) return false;
+  const { path, text, isExecuted } = script;
+  if (text !== undefined) return isExecuted && /^#!\S+\r\n/.test(text);
   // With such a file anywhere in the context, the guess of the context may be wrong.
   const others = [...context.contents.keys(), ...context.unread].filter((each) => each.endsWith('.py'));
   return path.endsWith('.py') && others.length > 0 && !others.some((each) => each.endsWith(path.slice(path.lastIndexOf('/'))));
+}
+
+/** Why the placeholder of an image exits, as the real program would before it runs any code. */
+export function placeholderFailure(image: ImageDefinition, stage: Stage, { use }: ProjectOrder): StartCondition | undefined {
+  const { argv } = planStart(image, {});
+  const [shell, flag, line = ''] = argv;
+  const words = shell === '/bin/sh' && flag === '-c' && /^[\w ./=-]+$/.test(line) ? line.replace(/^exec /, '').split(' ') : argv;
+  const script = use.hasOwnCommand ? undefined : startScript(image, stage, words);
+  if (script === undefined) return undefined;
+  const bytes = filesOfStage(stage).readFile(toBytes(script.path));
+  return bytes.ok ? startFailureOf(script.path, bytes.value, script.isExecuted) : undefined;
+}
+
+/** Undefined if a step of the build may have written or changed the file. */
+function startScript(
+  { files }: ImageDefinition,
+  stage: Stage,
+  argv: readonly string[],
+): { readonly path: string; readonly text: string | undefined; readonly isExecuted: boolean } | undefined {
+  const name = scriptOf(argv) ?? argv[0] ?? '';
+  const path = cleanPath(name.startsWith('/') ? name : `${folderOfStage(stage)}/${name}`);
+  return mayBeCreated(stage.recipe.unknowns, path) ? undefined : { path, text: files[path], isExecuted: name === argv[0] };
 }

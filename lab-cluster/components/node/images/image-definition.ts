@@ -137,6 +137,8 @@ export interface ProjectImage {
   readonly isNameGuessed?: true;
   /** `server`: that of its base. `command`: that of the Dockerfile. `unbuilt`: a placeholder that knows nothing of the Dockerfile. */
   readonly runs: 'server' | 'command' | 'placeholder' | 'unbuilt';
+  /** The Dockerfile and the copied Python files, if they are in UTF-16. From the top of the project. */
+  readonly utf16Files?: readonly string[];
   /** ENTRYPOINT and CMD. */
   readonly command: readonly string[];
   /** The script of package.json that `command` runs. Only warnings use it. */

@@ -1,8 +1,10 @@
 // Finds the Dockerfiles of the images that manifests name, and builds them when a caller needs their definitions.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { isUtf16 } from '../../../base/text/file-text.ts';
 import { printable } from '../../../base/text/printable.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import { unlistedImage } from '../../../components/node/images/unlisted-image.ts';
+import type { ContextFiles } from '../../../clients/docker/project/project-order.ts';
 import { loadProjectBuilder } from '../../../clients/docker/load-project-builder.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { relativePath } from '../../sources/places.ts';
@@ -51,21 +53,30 @@ export function projectImages({ root, files, paths, objects, corrections = {} }:
 
 function definitionOf(match: Match, repository: Repository): ImageDefinition {
   const { used, dockerfile, context, target, args = {}, isDoubtful, isExact } = match;
-  const origin = { name: used.reference.full, dockerfile: printable(relativePath(repository.root, dockerfile)) };
+  const files = isDoubtful ? undefined : contextFiles(dockerfile, context, repository);
+  const shown = (path: string): string => printable(relativePath(repository.root, path));
+  const utf16Files = files === undefined ? [] : filesInUtf16(match, files, repository).map(shown);
+  const origin = { name: used.reference.full, dockerfile: shown(dockerfile), ...(utf16Files.length > 0 && { utf16Files }) };
   const unbuilt: ImageDefinition = {
     ...unlistedImage(used.reference.repository),
     project: { ...origin, runs: 'unbuilt', command: [], ports: [], otherPorts: [], hasFixedPorts: false },
   };
-  if (isDoubtful) return unbuilt;
+  if (files === undefined) return unbuilt;
   const order = {
     origin: isExact === true ? origin : { ...origin, isNameGuessed: true as const },
     repository: used.reference.repository,
     text: repository.text(dockerfile),
     ignoreText: repository.text(`${dockerfile}.dockerignore`) || repository.text(`${context}/.dockerignore`),
-    context: contextFiles(dockerfile, context, repository),
+    context: files,
     target,
     args,
     use: used,
   };
   return loadProjectBuilder()(order) ?? unbuilt;
+}
+
+/** kubelab decodes such files, but Docker and Python do not. */
+function filesInUtf16({ dockerfile, context }: Match, { contents }: ContextFiles, { files }: Repository): readonly string[] {
+  const python = [...contents].flatMap(([path, bytes]) => (path.endsWith('.py') && isUtf16(bytes) ? context + path : []));
+  return isUtf16(files.bytes(dockerfile) ?? '') ? [dockerfile, ...python] : python;
 }
