@@ -8,6 +8,7 @@ import type { changeReasons } from '../../manifests/application/change-names.ts'
 import type { CauseName } from '../../manifests/application/mistake-names.ts';
 import type { ObjectName } from '../../manifests/application/model-types.ts';
 import type { ProjectRequest } from '../../manifests/project/project-types.ts';
+import type { MadeUpValue } from '../../manifests/project/values/made-up-uses.ts';
 import type { Download } from '../../unix/download-types.ts';
 import type { FileLine, TryRequest } from '../try/try-types.ts';
 
@@ -152,4 +153,6 @@ export interface NotJudged {
   readonly text: string;
   readonly objects: readonly ObjectName[];
   readonly place?: SideLine | undefined;
+  /** The objects fail only through this value, which kubelab has made up. */
+  readonly madeUp?: MadeUpValue;
 }

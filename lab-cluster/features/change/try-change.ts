@@ -13,8 +13,9 @@ import { needsToTry } from '../try/try-project.ts';
 import type { ChangeReport, ChangeRequest, ChangeResult, EnvironmentReport, NotJudged, Side } from './change-types.ts';
 import { withChartNotes } from './charts/chart-effects.ts';
 import { withRemoteCharts } from './remote/downloads.ts';
-import { fileEffects, isReadable, restsOnMadeUpValue, skipsOtherTemplates } from './run/file-effects.ts';
+import { fileEffects, isReadable, skipsOtherTemplates } from './run/file-effects.ts';
 import { withArgoForHooks, withHelm3, withHelm4Rejection } from './run/guessed-tool.ts';
+import { withoutMadeUpEffects } from './run/made-up-effects.ts';
 import { newNeeds, type Sides } from './run/needs.ts';
 import { OldVersions } from './run/old-versions.ts';
 import { withOwnerEffects } from './run/owner-effects.ts';
@@ -98,25 +99,19 @@ async function tryEnvironment(
     return typeof report === 'string' ? report : withHelm4Rejection(report, watched, next);
   }
   const ofVersions = oldVersions.remarks(newRelease.objects, sides.next);
-  const madeUp = watched.effects.filter((effect) => restsOnMadeUpValue(effect, next));
+  const real = withoutMadeUpEffects(watched.effects, plan);
   // Only a part of a version that does not render has run, so its failures say nothing.
   const isPartial = oldRelease.parts.some(
     ({ source, isUnreadable }) => isUnreadable && 'rendered' in source && applied.some((pair) => pair.before?.parts.includes(source)),
   );
-  const sure = watched.effects.filter(
-    (effect) => !madeUp.includes(effect) && !(isPartial && effect.kind === 'repaired' && effect.fields.length === 0),
-  );
-  const ofFiles = fileEffects(sides, sure, pairs);
+  const sure = real.effects.filter((effect) => !(isPartial && effect.kind === 'repaired' && effect.fields.length === 0));
+  const ofFiles = fileEffects(sides, watched.effects, pairs);
   const inFiles = ofFiles.effects.filter((effect) => !(isPartial && oldVersions.excuses(effect, newRelease.objects, sides.next)));
   const effects = [...sure, ...inFiles, ...ofVersions.effects, ...newNeeds(plan, watched.effects, whole)];
   const isExplained = ofFiles.effects.some(({ fails }) => fails);
   const notJudged = [
     ...watched.notJudged,
-    ...madeUp.map(({ text, object, place }) => ({
-      text: `${text} kubelab has only a made-up value there.`,
-      objects: [object ?? []].flat(),
-      place,
-    })),
+    ...real.notJudged,
     ...(isExplained ? [] : unread).map((pair) => ({
       text: `${pair.after?.name} was not tried, because a part of it cannot be read or rendered. kubelab check says why.`,
       objects: [],
@@ -133,7 +128,7 @@ async function tryEnvironment(
     notRun: watched.notRun,
     untriedRoutes: watched.untriedRoutes,
     workloads: watched.workloads,
-    assumptions: [...watched.assumptions, ...ofVersions.assumptions, ...(isPartial ? [PARTIAL] : [])],
+    assumptions: [...watched.assumptions, ...real.assumptions, ...ofVersions.assumptions, ...(isPartial ? [PARTIAL] : [])],
   };
 }
 

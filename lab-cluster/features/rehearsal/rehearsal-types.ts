@@ -1,4 +1,5 @@
 // What a caller asks of a rehearsal, and the report that it gets. The report is plain data.
+import type { MadeUpValue } from '../../manifests/project/values/made-up-uses.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import type { Timing } from '../../base/sim/timing.ts';
@@ -144,6 +145,8 @@ export interface Remark {
   readonly field: Path;
   /** Undefined if no file has the object. */
   readonly place?: FilePlace | undefined;
+  /** It is not judged, because kubelab has made up this value. */
+  readonly madeUp?: MadeUpValue | undefined;
   /** It comes from the report of the change, so `because` has whole sentences. A finding then repeats an effect. */
   readonly isOfChange?: true | undefined;
 }

@@ -160,8 +160,19 @@ function resultsOf(
   release: Release,
   repairs: ReadonlyMap<string, Types.ProvenRepair>,
 ): Omit<Types.Report, 'assumptions' | 'variations' | 'kubernetes'> {
-  const remarkOf = ({ cause, scenarios: names, what, because, advice, object, field, place, isOfChange }: Reported): Types.Remark => {
-    const remark = { cause, scenarios: names, what, because, advice, object, field };
+  const remarkOf = ({
+    cause,
+    scenarios: names,
+    what,
+    because,
+    advice,
+    object,
+    field,
+    place,
+    isOfChange,
+    madeUp,
+  }: Reported): Types.Remark => {
+    const remark = { cause, scenarios: names, what, because, advice, object, field, ...(madeUp && { madeUp }) };
     return isOfChange ? { ...remark, place, isOfChange } : { ...remark, place: place ?? (object && release.placeOf(object, field)) };
   };
   const findingOf = (seen: Reported): Types.Finding => ({ ...remarkOf(seen), repair: repairs.get(seen.key), instant: seen.instant });

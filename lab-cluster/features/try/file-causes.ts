@@ -2,23 +2,25 @@
 import { NEEDS_IPV6 } from '../../api/core/service/ip-families.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { ObjectName } from '../../manifests/application/model-types.ts';
+import { imageOf } from '../../manifests/application/hazards/reading/image-facts.ts';
+import { workloadOf } from '../../manifests/application/workload.ts';
 import { hasPlaceholder } from '../../manifests/application/placeholders.ts';
 import { isSops } from '../../manifests/application/sops.ts';
-import { grouped } from '../../manifests/application/surroundings.ts';
-import { wordsOf } from '../../manifests/application/wording.ts';
-import type { FilePlace, LeftOut } from '../../manifests/project/project-types.ts';
+import { createStandInTest } from '../../manifests/project/gap-problems.ts';
+import type { FilePlace } from '../../manifests/project/project-types.ts';
 import { explainRefusal, type FileProblem, problemsOfPart, type RefusedFile, refusalText } from '../../manifests/project/refused-file.ts';
 import { isNamed, type ReleasePart } from '../../manifests/project/release.ts';
-import { fileText } from '../../manifests/sources/places.ts';
-import { lineAt } from '../../manifests/validation/picture/excerpt.ts';
 import { defineWording, type Found } from './finding.ts';
 import { objectNameOf, type Rejection, type Trial, type Written } from './trial.ts';
 
 const diagnoses = defineWording({
   fileProblem: ({ problem }: { problem: FileProblem }) => ({ text: problem.sentence }),
   explained: ({ refused }: { refused: RefusedFile }) => ({ text: refusalText(refused) }),
-  madeUpValue: ({ cause, gap }: { cause: Found; gap: LeftOut }) => ({
-    text: `${wordsOf(cause.text)} kubelab has only a made-up value for ${gap.name}.`,
+  utf16: ({ isDockerfile }: { isDockerfile: boolean }) => ({
+    text: isDockerfile
+      ? 'docker build fails, because this Dockerfile is in UTF-16.'
+      : 'This file is in UTF-16, so Python fails when it runs or imports it.',
+    advice: 'Save it as UTF-8',
   }),
   encrypted: () => ({ text: 'SOPS has encrypted this manifest, so it was not applied.' }),
   rejected: ({ object, refused }: { object: ObjectName | undefined; refused: RefusedFile }) => ({
@@ -32,11 +34,28 @@ export function fileCauses(trial: Trial): readonly Found[] {
   return withRefusals(ofParts, rejections);
 }
 
+/** A Python file gets only a warning, because the program may never load it. */
+export function encodingCauses({ request: { project, showPath }, model }: Written): readonly Found[] {
+  const containers = model.around.objects.flatMap((object) => workloadOf(object)?.containers ?? []);
+  const images = new Set(containers.flatMap(({ container }) => imageOf(container, model.around).traits?.project ?? []));
+  return [...images].flatMap(({ dockerfile, utf16Files = [] }) =>
+    utf16Files.map((path): Found => {
+      const isDockerfile = path === dockerfile;
+      const [type, name] = isDockerfile ? (['mistake', 'broken'] as const) : (['warning', 'doubtful'] as const);
+      const places = [{ file: showPath(`${project.root}/${path}`), line: 1 }];
+      return { type, name, identity: path, ...diagnoses.utf16({ isDockerfile }), places, objects: [] };
+    }),
+  );
+}
+
 export function errorsIn(written: Written, part: ReleasePart): readonly Found[] {
   const { request, release, model } = written;
   const { definitions } = request.project;
   const problems = problemsOfPart(part.source, definitions, { ignored: request.ignored, images: model.around.images });
-  const causes = problems.filter(isWorthReporting).map((problem) => problemCause(written, problem));
+  const isOfStandIn = createStandInTest(part.source.leftOut ?? []);
+  const causes = problems
+    .filter((problem) => isWorthReporting(problem) && !isOfStandIn(problem))
+    .map((problem) => problemCause(written, problem));
   const refused = part.isUnreadable ? explainRefusal({ part }, release, definitions) : undefined;
   const [first] = refused?.problems ?? [];
   if (refused === undefined || first === undefined) return causes;
@@ -82,25 +101,6 @@ function identityOfProblem({ rule, code, subject, original, path, start, marked 
   // Such a mark does not show the cause.
   if (rule === undefined || rule === 'render-error' || rule === 'invalid-file') return [rule, code, path, start];
   return [rule, code, subject, original ?? marked];
-}
-
-/** A cause on the line of a placeholder, or of a value that a chart requires, may come from what was filled in. */
-export function withoutFilledLines(written: Written, causes: readonly Found[]): readonly Found[] {
-  const filled = filledLinesOf(written);
-  return causes.flatMap((cause): readonly Found[] => {
-    const [gap] = cause.places.flatMap(({ file, line }) => filled.get(`${file}:${line}`) ?? []);
-    if (gap === undefined) return [cause];
-    if (cause.type === 'warning' || cause.objects.length === 0) return [];
-    return [{ ...cause, type: 'limit', ...diagnoses.madeUpValue({ cause, gap }), advice: undefined }];
-  });
-}
-
-/** By `FILE:LINE`. */
-export function filledLinesOf({ request: { project, showPath } }: Written): ReadonlyMap<string, readonly LeftOut[]> {
-  const gaps = project.applications.flatMap(({ leftOut }) => leftOut).filter(({ type }) => type === 'placeholder' || type === 'value');
-  return grouped(gaps, ({ place }) =>
-    place === undefined ? [] : [`${showPath(place.path)}:${lineAt(fileText(project.files, place), place.start)}`],
-  );
 }
 
 function rejectionCause(written: Written, rejection: Rejection): Found {

@@ -1,4 +1,5 @@
 // What a try has found, as a typed cause. Its sentence and its advice are derived from the evidence alone.
+import type { Path } from '../../api/shared/schema/field-path.ts';
 import { type Causes, causesOf, type Derived, type Wording, wordsOf } from '../../manifests/application/wording.ts';
 import type { TryCause } from './try-types.ts';
 
@@ -7,6 +8,8 @@ type Words = Pick<TryCause, 'text' | 'advice'>;
 export interface Found extends Omit<TryCause, keyof Words> {
   readonly text: Derived<string>;
   readonly advice?: Derived<string> | undefined;
+  /** The field on the first of its lines, if it is known. */
+  readonly field?: Path | undefined;
   /** The title of the first repair that the editor offers. */
   readonly quickFix?: string | undefined;
   /** The facts that identify it. The report shows causes with equal ones as one. Default: its lines and objects. */
@@ -17,6 +20,14 @@ export function defineWording<T extends Wording<Words>>(wording: T): Causes<Word
   return causesOf<Words, T>(wording);
 }
 
-export function reportedCause({ type, name, text, advice, places, objects }: Found): TryCause {
-  return { type, name, text: wordsOf(text), advice: advice === undefined ? '' : wordsOf(advice), places, objects };
+export function reportedCause({ type, name, text, advice, places, objects, madeUp }: Found): TryCause {
+  return {
+    type,
+    name,
+    text: wordsOf(text),
+    advice: advice === undefined ? '' : wordsOf(advice),
+    places,
+    objects,
+    ...(madeUp && { madeUp }),
+  };
 }

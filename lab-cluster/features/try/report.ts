@@ -14,8 +14,9 @@ import { isNamed } from '../../manifests/project/release.ts';
 import { workloadResult } from '../../explain/judge/settled/results.ts';
 import { stateText, workloadState } from '../../explain/judge/settled/workload-state.ts';
 import { objectsBehind } from '../../explain/judge/uncertainty.ts';
-import { fileCauses, withoutFilledLines } from './file-causes.ts';
+import { encodingCauses, fileCauses } from './file-causes.ts';
 import { type Found, reportedCause } from './finding.ts';
+import { withoutMadeUpFailures } from './made-up-causes.ts';
 import { orderCauses, stageOf } from './order.ts';
 import { sendRequests } from './requests.ts';
 import { type Answer, answersOf, runCauses } from './run-causes.ts';
@@ -40,7 +41,12 @@ export function reportOf(trial: Trial, given: Pick<TryReport, 'room' | 'until'>)
   const { project, ignored } = trial.request;
   const answers = answersOf(trial);
   const ofOrder = orderCauses(trial).filter(({ name, objects }) => !isIgnored(name, objects[0]?.name, ignored));
-  const known = [...withoutFilledLines(trial, runCauses(trial, answers, fileCauses(trial))), ...trial.skipped, ...ofOrder];
+  const known = [
+    ...withoutMadeUpFailures(trial, runCauses(trial, answers, fileCauses(trial))),
+    ...trial.skipped,
+    ...ofOrder,
+    ...encodingCauses(trial),
+  ];
   const { requests, causes: ofRequests } = sendRequests(trial, answers, known);
   const causes = mergedCauses([...known, ...ofRequests]).toSorted((a, b) => Number(a.name === 'doubtful') - Number(b.name === 'doubtful'));
   const workloads = workloadResults(trial, answers, causes);

@@ -144,7 +144,7 @@ function causeOf(trial: Trial, answer: Answer): Omit<Found, 'objects'> {
     0,
     1,
   );
-  const limit = { type: 'limit', name: 'outside-simulation', places } as const;
+  const limit = { type: 'limit', name: 'outside-simulation', places, field: place?.path } as const;
   if (why.cause?.name === 'name-too-long' && hasLongGuessedName(trial, object)) {
     return { ...limit, identity: why.cause.name, ...diagnoses.longGuessedName({ object }) };
   }
@@ -153,7 +153,7 @@ function causeOf(trial: Trial, answer: Answer): Omit<Found, 'objects'> {
   const identity = causeKeyOf(answer);
   return type === 'limit'
     ? { ...limit, text, identity }
-    : { type, name: mistake?.name ?? 'broken', text, identity, ...diagnoses.repairable({ why }), places };
+    : { type, name: mistake?.name ?? 'broken', text, identity, ...diagnoses.repairable({ why }), places, field: place?.path };
 }
 
 /** Whether the name begins with that of a chart's folder, which is longer than the chart's own name. */
@@ -178,6 +178,7 @@ function predictedCause(written: Written, mistake: Mistake, broken: ReadonlySet<
     name,
     identity: sharedCauseKey(mistake),
     ...diagnoses.predicted({ object, isSure, mistake }),
+    field: path,
     places: linesOfField(written, object, path),
     objects: [objectNameOf(object)],
   };
@@ -194,6 +195,7 @@ function doubtfulNeeds(written: Written): readonly Found[] {
           name,
           identity: nameKey(need),
           ...diagnoses.doubtfulService({ object, need }),
+          field: path,
           places: linesOfField(written, object, path),
           objects: [objectNameOf(object)],
         }),

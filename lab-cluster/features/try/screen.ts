@@ -173,12 +173,12 @@ function resultItems(rows: readonly ResultRow[], width: number, success: string)
   });
 }
 
-function causeItem({ type, name, text, advice, places, objects }: TryCause, width: number): Item {
+function causeItem({ type, name, text, advice, places, objects, madeUp }: TryCause, width: number): Item {
   const where = fitted(
     places.map(({ file, line }) => `${file}:${line}`),
     width - name.length - 4,
   );
-  const others = objects.slice(name === 'invalid' ? 0 : 1).map(titleOf);
+  const others = madeUp === undefined ? objects.slice(name === 'invalid' ? 0 : 1).map(titleOf) : [];
   const bodies = [
     ...(where === '' ? [] : [[piece(where, 'strong'), piece(type === 'limit' ? '' : `  [${name}]`, 'faint')]]),
     [piece(text)],

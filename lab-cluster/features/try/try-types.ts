@@ -3,6 +3,7 @@ import type { SpanId } from '../../base/sim/sim.ts';
 import type { ObjectName } from '../../manifests/application/model-types.ts';
 import type { Room } from '../../manifests/project/needs/room.ts';
 import type { Project } from '../../manifests/project/project-types.ts';
+import type { MadeUpValue } from '../../manifests/project/values/made-up-uses.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import type { Result } from '../../explain/judge/settled/results.ts';
 import type { RunOptions } from '../runner/runner.ts';
@@ -74,6 +75,8 @@ export interface TryCause {
   readonly places: readonly FileLine[];
   /** The first is the one that `text` names, except in a cause with the name `invalid`. */
   readonly objects: readonly ObjectName[];
+  /** For a limit: the objects fail only through this value, which kubelab has made up. */
+  readonly madeUp?: MadeUpValue;
 }
 
 export interface FileLine {

@@ -242,6 +242,8 @@ export interface RenderedPart extends PartFacts {
   readonly files: SourceFiles;
   readonly release?: string | undefined;
   readonly set?: readonly string[] | undefined;
+  /** For a chart: neither the user nor the files name the namespace of its release. */
+  readonly isNamespaceAssumed?: boolean;
   /** The file that was added because it has the values that the chart requires. */
   readonly guessedValues?: string | undefined;
   /** Their objects are among its documents. */
@@ -275,6 +277,8 @@ export interface LeftOut {
   readonly place: Place | undefined;
   /** Whole sentences for the user. */
   readonly text: string;
+  /** For a value or a placeholder: the text that kubelab has made up. It may be a private default, so no report shows it. */
+  readonly standIn?: string;
   /** In the words of helm or kustomize. */
   readonly message?: string;
   /** What `check` makes of it. Absent if the files are right as they are. */

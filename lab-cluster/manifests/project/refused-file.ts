@@ -68,7 +68,7 @@ export function explainRefusal(refusal: Refusal, release: Release, definitions: 
 export function refusalText({ problems: [problem], original }: RefusedFile): string {
   if (problem === undefined) return original.includes('provided port is not in the valid range') ? `${NODE_PORTS}.` : original;
   const { sentence } = problem;
-  if (sentence.includes(original.replace(/…$/, ''))) return sentence;
+  if (sentence.includes(original.replace(/\u2026$/, ''))) return sentence;
   return `${sentence.replace(/[^.?)]$/, '$&.')} Original error: ${original}`;
 }
 

@@ -28,8 +28,8 @@ function effectFields(effect: ChangeEffect): object {
   return { kind, reason, ...objects, fields, ...words, place: place && placeFields(place), fails, isAccepted, acceptWith };
 }
 
-function notJudgedFields({ text, objects, place }: NotJudged): object {
-  return { text, objects: objects.map(nameFields), place: place && placeFields(place) };
+function notJudgedFields({ text, objects, place, madeUp }: NotJudged): object {
+  return { text, objects: objects.map(nameFields), place: place && placeFields(place), madeUp };
 }
 
 function nameFields({ kind, namespace, name }: ObjectName): object {

@@ -7,7 +7,7 @@ import { type ChartPart, isChart } from '../../../manifests/project/installer.ts
 import type { Part } from '../../../manifests/project/project-types.ts';
 import type { Release } from '../../../manifests/project/release.ts';
 import { relativePath } from '../../../manifests/sources/places.ts';
-import { errorsIn, filledLinesOf, withoutFilledLines } from '../../try/file-causes.ts';
+import { encodingCauses, errorsIn } from '../../try/file-causes.ts';
 import { type Found, reportedCause } from '../../try/finding.ts';
 import { orderCauses } from '../../try/order.ts';
 import { linesOfField, nameKey, type Written } from '../../try/trial.ts';
@@ -43,10 +43,6 @@ export function skipsOtherTemplates({ before, after }: ApplicationPair): boolean
   return old !== undefined && next !== undefined && (skipsMore(old, next) || skipsMore(next, old));
 }
 
-export function restsOnMadeUpValue({ fails, place, reason }: ChangeEffect, next: Written): boolean {
-  return fails && reason !== 'immutable-field' && place?.side === 'next' && filledLinesOf(next).has(`${place.file}:${place.line}`);
-}
-
 /** `observed`: the effects of the run, whose rejections have the checker's sentence and line already. */
 export function fileEffects(
   sides: Sides,
@@ -70,7 +66,7 @@ export function fileEffects(
     const kind = side === 'previous' ? 'repaired' : isHarm ? 'fails-now' : 'may-fail';
     const words = hide(text)
       .replaceAll(/\s+/g, ' ')
-      .replace(/[^.?…]$/, '$&.');
+      .replace(/[^.?\u2026]$/, '$&.');
     const isWanted = side === 'next' && [kind, name].some((each) => isIgnored(each, object?.name, sides.next.request.ignored));
     return {
       kind,
@@ -117,7 +113,7 @@ function causesIn(written: Written, unchanged: ReadonlySet<Part>, known?: Readon
   const ofParts = written.release.parts.flatMap((part) => {
     const { source, isUnreadable = false } = part;
     if (unchanged.has(source) && !isUnreadable) return [];
-    return withoutFilledLines(written, errorsIn(written, part)).map((found) => {
+    return errorsIn(written, part).map((found) => {
       const facts = [found.identity].flat().filter((fact) => typeof fact === 'string' && !/^(?:[a-z]:)?\//i.test(fact));
       const key = JSON.stringify([found.name, facts]);
       const isFatal = isUnreadable && found.type === 'mistake' && !known?.has(key);
@@ -128,5 +124,6 @@ function causesIn(written: Written, unchanged: ReadonlySet<Part>, known?: Readon
   const ofProject = orderCauses(written)
     .filter(({ name }) => !OF_FIRST_INSTALL.includes(name))
     .map((found) => [[found.name, ...found.objects.map(nameKey)].join(), { ...found, isFatal: false }] as const);
-  return [...ofParts.toReversed(), ...ofProject];
+  const ofImages = encodingCauses(written).map((found) => [String(found.identity), { ...found, isFatal: false }] as const);
+  return [...ofParts.toReversed(), ...ofProject, ...ofImages];
 }

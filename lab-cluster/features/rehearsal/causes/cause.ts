@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
+import type { MadeUpValue } from '../../../manifests/project/values/made-up-uses.ts';
 import type { FilePlace } from '../rehearsal-types.ts';
 import type { Run } from '../run/run.ts';
 import type { Loss, Symptom } from '../run/symptom.ts';
@@ -31,6 +32,8 @@ export interface Explanation {
   readonly advice?: Derived<Advice> | undefined;
   /** The editor's warning about the same field. */
   readonly mistake?: Mistake;
+  /** It is not judged, because kubelab has made up this value. */
+  readonly madeUp?: MadeUpValue;
   /** The loss lasts until the scenario ends it. */
   readonly isOpenEnded?: boolean;
 }

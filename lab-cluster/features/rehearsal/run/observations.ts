@@ -3,6 +3,8 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { invariant } from '../../../base/sim/invariant.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { Cause, Explanation } from '../causes/cause.ts';
+import { excuseFor } from '../causes/made-up-value.ts';
+import { outsideSimulation } from '../causes/outside-simulation.ts';
 import { causes } from '../causes/registry.ts';
 import type { Remark } from '../rehearsal-types.ts';
 import { repairs } from '../repairs/registry.ts';
@@ -103,7 +105,10 @@ export class Observations {
     const { object = symptom.object, field = [], facts = [], isOpenEnded = false } = explanation;
     const detail = symptom.type === 'rejected' && object === undefined ? symptom.message : isOpenEnded;
     const place = 'place' in symptom ? symptom.place : explanation.place;
-    const key = [cause, object?.kind, object ? run.keyOf(object) : `${place?.path}:${place?.line}`, ...field, ...facts, detail].join(' ');
+    // One line asks for a made-up value, however many objects need it.
+    const key =
+      explanation.madeUp?.name ??
+      [cause, object?.kind, object ? run.keyOf(object) : `${place?.path}:${place?.line}`, ...field, ...facts, detail].join(' ');
     const known = this.#entries.get(key);
     if (known !== undefined) return known;
     const [because, advice] = [wordsOf(explanation.because), explanation.advice && wordsOf(explanation.advice).text];
@@ -136,6 +141,7 @@ export class Observations {
       what: `${name} ${verdict === 'not-judged' ? 'is not judged' : effectOf(symptom, run)}`,
       because: reason.replace(/\.$/, '') + (isRace ? RACE : ''),
       advice: advice?.replace(/\.$/, '') || undefined,
+      madeUp: explanation.madeUp,
       plan: planFor(cause, { symptom, explanation, run }),
     };
     const entry = { first, fromUs: timeUs, toUs: timeUs, longestUs: 0 };
@@ -147,7 +153,9 @@ export class Observations {
 function explain(symptom: Symptom, run: Run): readonly [Cause, Explanation] {
   for (const cause of causes) {
     const explanation = cause.explain(symptom, run);
-    if (explanation !== undefined) return [cause, explanation];
+    if (explanation === undefined) continue;
+    const excuse = excuseFor(cause, explanation, symptom, run);
+    return excuse === undefined ? [cause, explanation] : [outsideSimulation, excuse];
   }
   invariant(false, () => `no cause explains the symptom ${symptom.type}`);
 }

@@ -95,7 +95,9 @@ async function start(setup: Setup, scenario: Scenario, variation: Variation): Pr
   // Without a readiness probe, a pod is ready before its program has started.
   run.waitForPrograms();
   // Without all objects, a whole link would look broken. If the user accepts the rejection, the rest must work without that object.
-  if (observations.all.every(({ cause, isIgnored }) => cause !== 'rejected' || isIgnored)) inspect(run);
+  const isMissing = ({ cause, symptom, madeUp }: Observation): boolean =>
+    cause === 'rejected' || (symptom === 'rejected' && madeUp !== undefined);
+  if (observations.all.every((each) => !isMissing(each) || each.isIgnored)) inspect(run);
   else leaveOutFollowers(run);
   await underTraffic(run, 'none', () => undefined);
   if (scenario.startsWithPrevious) reportGaps(run);

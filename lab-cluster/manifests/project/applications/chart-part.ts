@@ -12,7 +12,7 @@ import type { ChartSource, MissingValue, RenderedSource } from '../../sources/so
 import { leftOut, leftOutDependency } from '../left-out.ts';
 import type { Installation, LeftOut, RenderedPart } from '../project-types.ts';
 import { fillsIn } from '../values/placeholders.ts';
-import { standInValue } from '../values/stand-in-values.ts';
+import { markedStandIn, standInValue } from '../values/stand-in-values.ts';
 import { standInsOf } from './parts.ts';
 import { nameIn, type Reading } from './reading.ts';
 import { environmentRank } from './variants.ts';
@@ -42,6 +42,7 @@ export function chartPart(reading: Reading, given: Installation): RenderedPart {
     release,
     set,
     namespace,
+    isNamespaceAssumed: (namespace ?? reading.request.namespace ?? reading.config.namespace) === undefined,
     guessedValues: guess?.installation.source.valueFiles.at(-1),
     leftOut: [...missing.map(leftOutDependency), ...gaps],
     renderedWith: (changes) =>
@@ -113,9 +114,9 @@ function completed(reading: Reading, installation: Installation, first: Rendered
       // Later renderings have stand-ins, beside which a similar key would look misspelt.
       if (tried.has(key) || !isGivenElsewhere(reading, installation, first, value)) continue;
       tried.add(key);
-      const name = /image/i.test(key) ? imageName(installation, value.path) : key;
-      changes.push([value.path, value.isCollection ? {} : standInValue(value.path, name)]);
-      gaps.push(leftOut('value', key, value.place, 'unchecked'));
+      const standIn = /image/i.test(key) ? standInValue(value.path, imageName(installation, value.path)) : markedStandIn(value.path);
+      changes.push([value.path, value.isCollection ? {} : standIn]);
+      gaps.push({ ...leftOut('value', key, value.place, 'unchecked'), standIn: String(standIn) });
     }
     const excused =
       changes.length > 0 ? [] : rendered.rendering.failures.filter((failure) => isExcused(installation, rendered, failure, tried));

@@ -103,6 +103,6 @@ export function standInsOf(fills: readonly Fill[], placeOf: (fill: Fill) => Plac
   return fills.flatMap((fill) =>
     fill.placeholder === undefined
       ? []
-      : [leftOut('placeholder', fill.placeholder, placeOf(fill), fill.isRejected ? 'unchecked' : undefined)],
+      : [{ ...leftOut('placeholder', fill.placeholder, placeOf(fill), fill.isRejected ? 'unchecked' : undefined), standIn: fill.text }],
   );
 }

@@ -35,6 +35,7 @@ const FREE_TEXT =
 /** Custom kinds have templates of their own in many other fields. */
 const OF_CUSTOM_KINDS =
   /^metadata\.|^spec\.url$|(?:hostnames?|hosts?|dnsNames|replicas|instances|port|secretName|Refs?(?:\.\d+)?\.name)(?:\.\d+)?$/;
+const OF_ENVSUBST = /^\$(?:\{[A-Za-z_]\w*\}|[A-Z_][A-Z\d_]*)$/;
 const MAX_PLACEHOLDERS = 2000;
 
 export function mayHavePlaceholder(text: string): boolean {
@@ -54,9 +55,12 @@ export function fillsIn(text: string, variables: Variables): readonly Fill[] {
     found.map((each) => ({ ...each, text: 'x'.repeat(each.name.length) })),
   );
   const tree = parseYaml(masked);
-  const standIns = found.flatMap(({ start, end, name, value }) => {
+  const open = found.flatMap(({ start, end, name, value }) => {
     const spot = value === undefined ? spotOf(tree, masked, start, end) : undefined;
-    if (spot === undefined || !needsStandIn(tree, spot, name, isFlux)) return [];
+    return spot === undefined ? [] : [{ start, end, name, spot }];
+  });
+  const standIns = open.flatMap(({ start, end, name, spot }) => {
+    if (!needsStandIn(tree, spot, name, isFlux)) return [];
     const fallback = /^\$\{\w+:?[-=]([^$]*)\}$/.exec(name)?.[1];
     // A default, or a word without brackets, may be a real password.
     const isPrivate = spot.path[0] === 'data' && !/^(?:<|[$#{]\{)/.test(name);
@@ -64,7 +68,12 @@ export function fillsIn(text: string, variables: Variables): readonly Fill[] {
     return [{ start, end, text: fallback ?? standInAt(spot, name), placeholder, spot }];
   });
   if (standIns.length === 0) return known;
-  const sorted = (fills: readonly Fill[]): readonly Fill[] => [...known, ...fills].sort((a, b) => a.start - b.start);
+  // The envsubst that this document needs also fills its variables and arguments. Any text is valid there, so they stay as written.
+  const needsEnvsubst = !isFlux && standIns.some(({ start, end }) => OF_ENVSUBST.test(text.slice(start, end)));
+  const kept = open
+    .filter(({ name, spot }) => needsEnvsubst && OF_ENVSUBST.test(name) && isSetting(spot))
+    .map(({ start, end, name }) => ({ start, end, text: name, placeholder: name }));
+  const sorted = (fills: readonly Fill[]): readonly Fill[] => [...known, ...kept, ...fills].sort((a, b) => a.start - b.start);
   const invalid = invalidFields(filledText(text, sorted(standIns)));
   const rejected = isFlux ? [] : invalidFields(filledText(text, known));
   return sorted(
@@ -154,6 +163,11 @@ function needsStandIn(tree: YamlDocument, { path, before, after, isPlain }: Spot
   if (/^[A-Z]/.test(name) && before.includes(':')) return /_|TAG|VERSION|PLACEHOLDER/.test(name);
   if (isFlux || isBuiltIn(tree)) return true;
   return OF_CUSTOM_KINDS.test(field) && (path[0] === 'metadata' || !/^(?:\{\{|\$\()/.test(name));
+}
+
+/** The value of a variable, or an argument. A text with spaces is a script, which has variables of its own. */
+function isSetting({ path, before, after }: Spot): boolean {
+  return /\.(?:env\.\d+\.value|(?:command|args)\.\d+)$/.test(path.join('.')) && !/\s/.test(before + after);
 }
 
 function standInAt({ path, before, after }: Spot, name: string): string {

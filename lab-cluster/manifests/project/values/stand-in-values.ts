@@ -33,13 +33,18 @@ const BY_PATH: readonly (readonly [RegExp, string | number | boolean])[] = [
   [/(?:password|token|key|secret)$/, PASSWORD],
 ];
 
+/** A chart puts its values into names. `userhome-name` would look like an object of the user, and `userhome-unset-name` does not. */
+export function markedStandIn(path: FieldPath): string | number | boolean {
+  return standInValue(path, path.join('.'), 'unset-');
+}
+
 /** For a whole field. `name` is the placeholder, or what else names the value. */
-export function standInValue(path: FieldPath, name: string): string | number | boolean {
+export function standInValue(path: FieldPath, name: string, mark = ''): string | number | boolean {
   const key = path
     .filter((step) => typeof step === 'string')
     .join('.')
     .toLowerCase();
-  const word = wordOf(name);
+  const word = mark + wordOf(name);
   if (/(?:labels|selector)\./.test(key)) return word;
   if (key.startsWith('data.')) return base64OfLatin(key.includes('.docker') ? '{}' : PASSWORD);
   if (key.includes('dockerconfig') && !key.endsWith('name')) return '{}';

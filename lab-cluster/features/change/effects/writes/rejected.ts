@@ -74,7 +74,7 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
   const shown = object.kind === 'Secret' ? `${fieldsText(object, fields) || 'its content'} ${fault}.` : observed.hide(message);
   const refused = explainRefusal({ manifest: object, field, message: shown }, observed.next.release, observed.projects.next.definitions);
   const [problem] = refused.problems;
-  const because = observed.hide(refusalText(refused)).replace(/[^.?…]$/, '$&.');
+  const because = observed.hide(refusalText(refused)).replace(/[^.?\u2026]$/, '$&.');
   const { previous, before } = observed.changes.get(idOf(object)) ?? {};
   if (previous !== undefined && before === undefined && namesakeIn(observed.previous, previous) === undefined)
     return {

@@ -1,0 +1,45 @@
+// Takes out the effects that rest on a value that kubelab has made up, and asks for that value instead.
+import type { ObjectName } from '../../../manifests/application/model-types.ts';
+import { grouped } from '../../../manifests/application/surroundings.ts';
+import type { MadeUpValue } from '../../../manifests/project/values/made-up-uses.ts';
+import { requestFor } from '../../../manifests/project/values/made-up.ts';
+import { isOnLine, madeUpValuesOf, unjudgedText } from '../../try/made-up-causes.ts';
+import { objectNameOf } from '../../try/trial.ts';
+import type { ChangeEffect, EnvironmentReport, NotJudged } from '../change-types.ts';
+import type { Sides } from './needs.ts';
+
+export function withoutMadeUpEffects(
+  all: readonly ChangeEffect[],
+  sides: Sides,
+): Pick<EnvironmentReport, 'effects' | 'notJudged' | 'assumptions'> {
+  const judged = all.map((effect) => ({ effect, value: valueBehind(effect, sides) }));
+  const effects = judged.flatMap(({ effect, value }) => (value === undefined ? [effect] : []));
+  const failures = grouped(judged, ({ effect, value }) => (value === undefined || effect.kind === 'may-fail' ? [] : [value.name]));
+  const notJudged = [...failures.values()].map((same): NotJudged => {
+    const [{ effect, value }] = same as [{ effect: ChangeEffect; value: MadeUpValue }];
+    const objects = same.flatMap(({ effect: { object, subjects = [] } }) => [object ?? [], subjects].flat());
+    return { text: `${unjudgedText(value, objects)} ${requestFor(value).advice}.`, objects, place: effect.place, madeUp: value };
+  });
+  const inNames = effects.flatMap(({ object }) => (object && madeUpValuesOf(sides.next).inNameOf(object)) ?? []);
+  const assumptions = inNames
+    .filter(({ name }) => !failures.has(name))
+    .map((value) => `${requestFor(value).lack}, so your objects have other names. ${requestFor(value).advice}.`);
+  return { effects, notJudged, assumptions: [...new Set(assumptions)] };
+}
+
+function valueBehind({ kind, reason, object, place, fails }: ChangeEffect, sides: Sides): MadeUpValue | undefined {
+  const { next } = sides;
+  if (object === undefined) return undefined;
+  if (!next.release.objects.some((each) => next.release.isManifestOf(each, object))) return valueBehindRemoval(object, sides);
+  // An immutable field has changed in the files, whatever the value is.
+  if ((!fails && kind !== 'may-fail') || reason === 'immutable-field') return undefined;
+  const isAt = isOnLine(next, place?.side === 'next' ? place : undefined);
+  return madeUpValuesOf(next).behind({ name: reason, object, isRejection: kind === 'rejected', isAt });
+}
+
+/** With the real value, the object that seems to be gone may be one of the new version. */
+function valueBehindRemoval(object: ObjectName, { previous, next }: Sides): MadeUpValue | undefined {
+  const successors = next.release.objects.filter(({ kind }) => kind === object.kind).map(objectNameOf);
+  const ofPrevious = successors.map((successor) => madeUpValuesOf(previous).behindName(successor, object));
+  return madeUpValuesOf(next).behindName(object) ?? ofPrevious.find(Boolean);
+}

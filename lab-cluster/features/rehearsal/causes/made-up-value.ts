@@ -1,0 +1,26 @@
+// Another cause holds only through a value that kubelab has made up, such as that of a placeholder.
+import { safe } from '../../../base/text/repair-harm.ts';
+import type { MadeUpValue } from '../../../manifests/project/values/made-up-uses.ts';
+import { madeUpIn, requestFor } from '../../../manifests/project/values/made-up.ts';
+import type { Run } from '../run/run.ts';
+import type { Symptom } from '../run/symptom.ts';
+import { identityOf } from '../run/workloads.ts';
+import { type Cause, defineWording, type Explanation } from './cause.ts';
+
+const words = defineWording({
+  madeUp: ({ value }: { value: MadeUpValue }) => ({ because: requestFor(value).lack, advice: safe(requestFor(value).advice) }),
+});
+
+/** What to report in place of a finding. Undefined if the finding holds with any value. */
+export function excuseFor({ name, verdict }: Cause, explanation: Explanation, symptom: Symptom, run: Run): Explanation | undefined {
+  const { object = symptom.object, field = [], mistake } = explanation;
+  if (verdict !== 'finding' || object === undefined) return undefined;
+  const { release } = run.setup;
+  const value = madeUpIn(release, { release: run.store.release, images: run.cluster.parts.images }).behind({
+    name: mistake?.name ?? name,
+    object: identityOf(object),
+    isRejection: symptom.type === 'rejected',
+    isAt: (each, path) => each.kind === object.kind && each.name === object.metadata.name && path.join() === field.join(),
+  });
+  return value && { object, field, madeUp: value, ...words.madeUp({ value }) };
+}
