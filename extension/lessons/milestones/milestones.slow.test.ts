@@ -135,3 +135,12 @@ test('a check does not pass the milestone if a file changes while it runs', () =
     await checks(user);
     expect(pageOf(user).state.current).toBe(1);
   }));
+
+test('the result of a check leads to the line of a refused file', () =>
+  withUser(options, async (user) => {
+    await opens(user, 'lesson/run');
+    await writes(user, 'site.yaml', `# My site\n\`\`\`yaml\n${siteText('mine')}`);
+    await checks(user);
+    await presses(user, { type: 'milestone', act: 'showLine', requirement: statuses(user)?.indexOf('failed') ?? -1 }, 1);
+    expect([user.editor.document.uri.path, user.editor.selection.start.line]).toEqual([expect.stringMatching(/site\.yaml$/), 1]);
+  }));

@@ -6,6 +6,7 @@ import type { MadeUpValue } from '../../manifests/project/values/made-up-uses.ts
 import { madeUpIn, type MadeUpValues, requestFor } from '../../manifests/project/values/made-up.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import { defineWording, type Found } from './finding.ts';
+import { ABOUT_REQUESTS } from './requests.ts';
 import { linesOfName, type Written } from './trial.ts';
 import type { FileLine } from './try-types.ts';
 
@@ -16,10 +17,10 @@ const diagnoses = defineWording({
   }),
 });
 
-/** A warning about a made-up value says nothing, so it is dropped. */
+/** A warning about a made-up value says nothing, so it is dropped. One that would explain a failed request must still do that. */
 export function withoutMadeUpFailures(written: Written, causes: readonly Found[]): readonly Found[] {
   const judged = causes.map((cause) => ({ cause, value: valueBehind(written, cause) }));
-  const failures = grouped(judged, ({ cause, value }) => (value === undefined || cause.type === 'warning' ? [] : [value.name]));
+  const failures = grouped(judged, ({ cause, value }) => (value !== undefined && mayFail(cause) ? [value.name] : []));
   const requests = [...failures.values()].map((same): Found => {
     const [{ cause, value }] = same as [{ cause: Found; value: MadeUpValue }];
     const objects = same.flatMap((each) => each.cause.objects);
@@ -46,6 +47,10 @@ export function unjudgedText(value: MadeUpValue, objects: readonly ObjectName[])
 
 export function isOnLine(written: Written, place: FileLine | undefined): (object: ObjectName, path: Path) => boolean {
   return (object, path) => linesOfName(written, object, path).some(({ file, line }) => file === place?.file && line === place.line);
+}
+
+function mayFail({ type, name }: Found): boolean {
+  return type !== 'warning' || ABOUT_REQUESTS.test(name);
 }
 
 function valueBehind(written: Written, { name, objects: [object], places: [place], field }: Found): MadeUpValue | undefined {

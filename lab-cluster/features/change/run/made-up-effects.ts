@@ -21,9 +21,10 @@ export function withoutMadeUpEffects(
     return { text: `${unjudgedText(value, objects)} ${requestFor(value).advice}.`, objects, place: effect.place, madeUp: value };
   });
   const inNames = effects.flatMap(({ object }) => (object && madeUpValuesOf(sides.next).inNameOf(object)) ?? []);
-  const assumptions = inNames
+  const inWarnings = judged.flatMap(({ value }) => value ?? []);
+  const assumptions = [...inNames, ...inWarnings]
     .filter(({ name }) => !failures.has(name))
-    .map((value) => `${requestFor(value).lack}, so your objects have other names. ${requestFor(value).advice}.`);
+    .map((value) => `${requestFor(value).lack}, so your objects may differ. ${requestFor(value).advice}.`);
   return { effects, notJudged, assumptions: [...new Set(assumptions)] };
 }
 

@@ -73,12 +73,12 @@ test.each<readonly [string, Texts, readonly string[], readonly string[]]>([
     [],
     ['template: shop, a.yaml:4, unchecked'],
   ],
-  ['a required value', chart(required), ['site'], [`value: site, ${TEMPLATE}:4, unchecked`]],
-  ['an empty value', chart('{{ .Values.site }}', 'a: 1\nsite: ""'), ['site'], ['value: site, web/values.yaml:2, unchecked']],
+  ['a required value', chart(required), ['unset-site'], [`value: site, ${TEMPLATE}:4, unchecked`]],
+  ['an empty value', chart('{{ .Values.site }}', 'a: 1\nsite: ""'), ['unset-site'], ['value: site, web/values.yaml:2, unchecked']],
   [
     'a value that a pipeline sets',
     { ...chart('{{ .Values.site }}'), 'go.sh': 'helm install --set site=a' },
-    ['site'],
+    ['unset-site'],
     [`value: site, ${TEMPLATE}:4, unchecked`],
   ],
   [
@@ -95,7 +95,7 @@ test.each<readonly [string, Texts, readonly string[], readonly string[]]>([
   [
     'a value that a parameter of Argo CD sets',
     { ...chart('{{ .Values.site }}'), 'argo.yaml': 'apps:\n- apiVersion: argoproj.io/v1alpha1\n  parameters: [{name: site}]' },
-    ['site'],
+    ['unset-site'],
     [`value: site, ${TEMPLATE}:4, unchecked`],
   ],
   [
