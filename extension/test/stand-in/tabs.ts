@@ -38,7 +38,9 @@ export interface TabGroup {
   readonly isActive: boolean;
 }
 
-export type Placement = Pick<api.TextDocumentShowOptions, 'preserveFocus' | 'preview'> & { readonly viewColumn?: number | undefined };
+export type Placement = Pick<api.TextDocumentShowOptions, 'preserveFocus' | 'preview' | 'selection'> & {
+  readonly viewColumn?: number | undefined;
+};
 
 export class Tabs {
   readonly changes = new EventEmitter<{ readonly opened: readonly Tab[] }>();
@@ -190,6 +192,8 @@ export class Tabs {
       };
       return created;
     });
+    const { selection } = placement;
+    if (selection !== undefined && tab.editor !== undefined) tab.editor.selection = new Selection(selection.start, selection.end);
     const name = input instanceof TabInputText ? document.uri.toString(true) : label;
     this.#screen.show(`editor in column ${tab.group.viewColumn}: ${name}${flags({ preview, 'without focus': placement.preserveFocus })}`);
     return tab;

@@ -58,7 +58,7 @@ test.each<readonly [string, Texts, readonly string[], readonly string[]]>([
   [
     'a default of a missing dependency',
     chart('{{ .Values.cache.auth.user }}', '', needs('cache')),
-    ['cache-auth-user'],
+    ['unset-cache-auth-user'],
     [noCache, `value: cache.auth.user, ${TEMPLATE}:4, unchecked`],
   ],
   [
