@@ -3,7 +3,7 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { StoreObserver } from './observe-store.ts';
 import { secretTextsOf } from '../../explain/judge/secret-texts.ts';
-import { dataEntriesOf } from '../../api/core/pod/variables.ts';
+import { dataEntriesOf } from '../../api/core/pod/variables/variables.ts';
 
 /** All of its namespace, and every version of those that it uses: a container keeps a value after its Secret has changed or gone. */
 export function secretsAround(store: StoreObserver, subject: KubeObject | undefined, stored: readonly KubeObject[]): readonly KubeObject[] {

@@ -25,7 +25,7 @@ import { skippedNodes } from './skipped-nodes.ts';
 import { changedMounts } from './stale-content.ts';
 import { backgroundNotes } from './wording/background.ts';
 import { autoscalerOf } from './workload-unscaled.ts';
-import { dataEntriesOf } from '../../api/core/pod/variables.ts';
+import { dataEntriesOf } from '../../api/core/pod/variables/variables.ts';
 
 type Note = Diagnosed | false | undefined;
 

@@ -9,7 +9,7 @@ import {
   type ResolvedVariables,
   resolveVariables,
   variableEntriesOf,
-} from '../../api/core/pod/variables.ts';
+} from '../../api/core/pod/variables/variables.ts';
 
 export interface ConfigKeys extends Pick<SourceRead, 'kind' | 'name'> {
   readonly keys: readonly string[];

@@ -1,5 +1,10 @@
 // Collects what a container is told: its variables, its command line and the files from ConfigMaps and Secrets, each with its origin.
-import { type DataObjectReference, resolveVariables, type VariableEntry, variableEntriesOf } from '../../api/core/pod/variables.ts';
+import {
+  type DataObjectReference,
+  resolveVariables,
+  type VariableEntry,
+  variableEntriesOf,
+} from '../../api/core/pod/variables/variables.ts';
 import type { VolumeMount } from '../../api/core/pod/spec/container.ts';
 import type { KeyToPath, Volume } from '../../api/core/pod/spec/volume.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';

@@ -6,7 +6,7 @@ import { fileSourcesOf } from './container-settings.ts';
 import { kindsNamedAt, namePathsOf } from './links/known-kinds/name-fields.ts';
 import { kindKeyOf, type Surroundings } from './surroundings.ts';
 import { type Workload, workloadOf } from './workload.ts';
-import { dataEntriesOf } from '../../api/core/pod/variables.ts';
+import { dataEntriesOf } from '../../api/core/pod/variables/variables.ts';
 
 /** A ConfigMap or Secret that a pod reads. */
 export interface DataReference {

@@ -7,7 +7,7 @@ import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { ContainerConfig, ContainerResources, CriImage, CriMount, CriUser } from '../runtime/cri.ts';
 import { containerSecurity } from './container-security.ts';
 import { probedPorts } from './container-probes.ts';
-import { referenceExpander } from '../../../api/core/pod/expansion.ts';
+import { referenceExpander } from '../../../api/core/pod/variables/expansion.ts';
 import type { StartFailure } from './pass-facts.ts';
 import type { StartAction } from './pod-actions.ts';
 import type { Editable } from '../../../api/shared/object/writable.ts';

@@ -11,7 +11,7 @@ import type { ProbePlan } from '../runtime/run-types.ts';
 import type { ProbeVerdict } from './pass-facts.ts';
 import type { RuntimeClient } from './runtime-client.ts';
 import { addSample } from '../samples.ts';
-import { expandProbeCommand } from '../../../api/core/pod/variables.ts';
+import { expandProbeCommand } from '../../../api/core/pod/variables/variables.ts';
 import { isCorrected } from '../../../api/shared/releases/generations.ts';
 
 export interface ProbeHooks {

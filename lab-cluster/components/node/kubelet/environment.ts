@@ -6,7 +6,7 @@ import { goQuote } from '../../../api/shared/errors/field-errors.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
-import { type DataEntry, type PodEntry, resolveVariables, variableEntriesOf } from '../../../api/core/pod/variables.ts';
+import { type DataEntry, type PodEntry, resolveVariables, variableEntriesOf } from '../../../api/core/pod/variables/variables.ts';
 import type { SourceRead } from '../pod-records.ts';
 import { variableFromFile } from './env-files.ts';
 import { addSource, type ObjectReader, textData } from './object-reader.ts';

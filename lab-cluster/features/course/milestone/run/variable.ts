@@ -12,7 +12,7 @@ import {
   type DataObjectReference,
   resolveVariables,
   variableEntriesOf,
-} from '../../../../api/core/pod/variables.ts';
+} from '../../../../api/core/pod/variables/variables.ts';
 import { dataOf } from '../../../../manifests/application/object-data.ts';
 
 interface Origin {

@@ -11,7 +11,7 @@ import { grouped, isInNamespace, type Surroundings } from '../../surroundings.ts
 import { wordsOf } from '../../wording.ts';
 import { kindsWithPods, workloadOf } from '../../workload.ts';
 import type { Hazard } from '../reading/pod-rule.ts';
-import { dataEntriesOf } from '../../../../api/core/pod/variables.ts';
+import { dataEntriesOf } from '../../../../api/core/pod/variables/variables.ts';
 
 /** Longer values are files. */
 const MAX_VALUE_LENGTH = 2_000;

@@ -1,5 +1,5 @@
 // pg_isready never logs in, so its probe passes with any user and any database, even one whose variable was not replaced.
-import { expandProbeCommand } from '../../../../api/core/pod/variables.ts';
+import { expandProbeCommand } from '../../../../api/core/pod/variables/variables.ts';
 import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import { type FlagSyntax, scanFlags } from '../../../../base/text/flags.ts';
 import { baseName, type CommandLine, scriptOf } from '../reading/command-lines.ts';

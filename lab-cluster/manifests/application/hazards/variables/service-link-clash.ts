@@ -10,7 +10,7 @@ import type { PlacedContainer } from '../../workload.ts';
 import { commandLinesOf } from '../reading/command-lines.ts';
 import { imageOf } from '../reading/image-facts.ts';
 import { forContainers } from '../reading/pod-rule.ts';
-import { referencesIn } from '../../../../api/core/pod/expansion.ts';
+import { referencesIn } from '../../../../api/core/pod/variables/expansion.ts';
 
 /** Programs that read such a variable, by the end of their image's name. */
 const READERS: readonly (readonly [RegExp, readonly string[]])[] = [

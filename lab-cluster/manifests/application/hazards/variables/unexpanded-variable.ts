@@ -9,8 +9,8 @@ import { defineRule } from '../../rule.ts';
 import type { PlacedContainer } from '../../workload.ts';
 import { type CommandLine, commandLinesOf, effectOf, PROBES } from '../reading/command-lines.ts';
 import { forContainers, type Hazard } from '../reading/pod-rule.ts';
-import { referencesIn } from '../../../../api/core/pod/expansion.ts';
-import { expandProbeCommand } from '../../../../api/core/pod/variables.ts';
+import { referencesIn } from '../../../../api/core/pod/variables/expansion.ts';
+import { expandProbeCommand } from '../../../../api/core/pod/variables/variables.ts';
 import { isWorkingPgIsReady } from './pg-isready-probe.ts';
 
 const NAME = 'variable-not-expanded';

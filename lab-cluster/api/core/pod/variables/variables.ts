@@ -1,8 +1,8 @@
 // Where the variables of a container come from, and which one wins. The kubelet and everything that explains a container use these rules.
 // Models makeEnvironmentVariables of pkg/kubelet/kubelet_pods.go.
-import type { Path } from '../../shared/schema/field-path.ts';
+import type { Path } from '../../../shared/schema/field-path.ts';
 import { referenceExpander } from './expansion.ts';
-import type { Container, EnvFromSource, EnvVar, EnvVarSource, FileKeySelector } from './spec/container.ts';
+import type { Container, EnvFromSource, EnvVar, EnvVarSource, FileKeySelector } from '../spec/container.ts';
 
 /** The ConfigMap or Secret that an entry names. */
 export interface DataObjectReference {

@@ -1,6 +1,6 @@
 // Tests which value a container's variable gets, and what the command of an exec probe becomes.
 import { expect, test } from 'vitest';
-import type { Container } from './spec/container.ts';
+import type { Container } from '../spec/container.ts';
 import { type DataEntry, expandProbeCommand, resolveVariables, variableEntriesOf } from './variables.ts';
 
 type Settings = Pick<Container, 'env' | 'envFrom'>;
