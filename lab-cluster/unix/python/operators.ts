@@ -71,7 +71,7 @@ function toNumbers(left: Value, right: Value): readonly [bigint | number, bigint
   return areNumbers ? [a, b] : undefined;
 }
 
-export function tooManyBits(): NotSimulated {
+function tooManyBits(): NotSimulated {
   return new NotSimulated('numbers with more than a million bits');
 }
 
