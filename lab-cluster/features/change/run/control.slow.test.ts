@@ -58,3 +58,14 @@ test('data that any upgrade deletes is still reported', async () => {
   const { lines } = await triedChange(helm(cache + settings('a')), helm(cache + settings('b')));
   expect(lines).toContain('!data-deleted claim-recreated cache');
 });
+
+test('the control leaves no hook behind that would block the change', async () => {
+  const kept = hook().replace('pre-upgrade', '$&, helm.sh/hook-delete-policy: hook-failed');
+  expect((await triedChange(helm(kept + settings('a')), helm(kept + settings('b')))).outcome).toBe('passed');
+});
+
+test('an edit of a chart that runs, and changes no object, has no effects', async () => {
+  const chart = `{{ $_ := lookup "v1" "Secret" "default" "none" }}\n${hook()}${settings('a')}`;
+  const { lines, environments } = await triedChange({ ...helm(chart), 'values.yaml': 'unused: 1' }, { 'values.yaml': 'unused: 2' });
+  expect([lines, environments.length]).toEqual([[], 1]);
+});

@@ -54,7 +54,10 @@ export async function deliverUnit(run: UnitRun, old: Installed | undefined): Pro
 /** Also for a tool that would wait for a difference: any later change makes it write all these objects. */
 export async function reapplyUnit(run: UnitRun, items: readonly Item[]): Promise<void> {
   run.inventory = inventoryOf(items);
-  await runWaves(run, workOf(run, 'upgrade', items, items), { why: 'removed' });
+  // A hook that nothing deletes would be in the way of the next upgrade.
+  const stays = ({ options: { hook } }: Item): boolean => hook?.deletes.every((when) => when === 'failed') === true;
+  const repeatable = items.filter((item) => !stays(item));
+  await runWaves(run, workOf(run, 'upgrade', repeatable, repeatable), { why: 'removed' });
 }
 
 /** For a unit whose tool does not run. */
