@@ -1,14 +1,15 @@
 // Takes milestones of the café in the built page in Chromium: with a mistake, its moment, the hints, a visit, reloads and the zip.
 import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
-import { expect, test } from 'vitest';
+import type { Browser } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
 import { courseLesson } from '../../lab-cluster/testing/course/course.ts';
-import type { PageTab } from '../test/page/driver.ts';
-import { answer, downloaded, message, runCommand, upload } from '../test/page/file-steps.ts';
+import { newProfile, PageTab } from '../test/page/driver.ts';
+import { answer, downloaded, message, ready, runCommand, upload } from '../test/page/file-steps.ts';
 import { needsPage, usePage } from '../test/page/page-tests.ts';
 import { audit, untilFocused } from '../test/page/window.ts';
 
-const { openPage } = usePage();
+const { openPage, profile, site } = usePage();
 const options = { ...needsPage, timeout: 600_000 };
 const viewport = { width: 1280, height: 720 };
 
@@ -99,10 +100,15 @@ test('a copy of the progress takes the café to another browser', options, async
   await sees(first, 'A copy of your progress includes them');
   await write(first, 'k8s/web.yaml', '# My café');
   const { text } = await downloaded(first, () => runCommand(first, 'Export Course Progress'));
-  const second = await openPage('#/lesson/cafe-pod', { viewport });
-  await sees(second, 'Task 1 of');
+  await first.page.close();
+  const other = await newProfile((await profile()).browser() as Browser);
+  onTestFinished(() => other.close());
+  const { url } = await site();
+  const second = await ready(PageTab.open(other, `${url}#playground`));
   await upload(second, { 'progress.json': text }, () => runCommand(second, 'Import Course Progress'));
   await message(second, 'The files of your project cafe are here too').waitFor();
+  await second.page.goto(`${url}#/lesson/cafe-pod`);
+  await sees(second, 'Task 1 of');
   await second.openFile('k8s/web.yaml');
   await expect.poll(() => second.editorText()).toBe('# My café');
 });
