@@ -54,6 +54,12 @@ export const host: Host = {
   diskFolder: (uri) => (uri.scheme === 'file' ? new DiskFolder(uri.fsPath) : undefined),
   keptFolder,
   ownProject,
+  showFolder(folder) {
+    const uri = vscode.Uri.file(folder);
+    if (vscode.workspace.getWorkspaceFolder(uri) !== undefined) return vscode.commands.executeCommand('revealInExplorer', uri);
+    // Adding the folder to this workspace would restart the extension.
+    return vscode.commands.executeCommand('vscode.openFolder', uri, { forceNewWindow: true });
+  },
   hasSavedCluster: (folder) => files.exists(path.join(folder, 'state.jsonl')),
   startWorker(file, { name, data, onMessage, onEnd }) {
     const worker = new Worker(file, { name, resourceLimits, workerData: data });

@@ -255,6 +255,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
         'host/node/ports/local-port.ts',
         'host/node/https/host-header.ts',
         'host/node/disk/directory-lock.ts',
+        'host/node/disk/error-code.ts',
       ),
       ...lab('host/browser/cluster-database.ts', 'host/browser/web-lock.ts', 'host/worker-start.ts', 'features/links', 'base/release.ts'),
       ...lab('features/paths', 'features/hand-in', 'host/browser/indexed-database.ts'),

@@ -15,7 +15,7 @@ import { MilestoneCheck } from './milestone-check.ts';
 import type { ProjectFolder } from './project-folder.ts';
 import { NO_NOTES } from './project-notes.ts';
 import { solutionDifference } from './solution-difference.ts';
-import { openFolder, takeAlong } from './take-along.ts';
+import { takeAlong } from './take-along.ts';
 
 interface MilestoneParts {
   readonly services: CourseServices;
@@ -129,7 +129,7 @@ export class RunningMilestone implements vscode.Disposable {
         return this.#open(file, { preserveFocus: false, line });
       }
       case 'openFolder':
-        return openFolder(folder);
+        return host.showFolder?.(folder.files.folder);
       case 'create':
         return this.#open(await createPath(folder, action.path), { preserveFocus: false });
       case 'rename':

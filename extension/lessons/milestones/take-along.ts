@@ -12,21 +12,14 @@ export async function takeAlong(folder: ProjectFolder, { name, solved }: LessonP
   const content = new Map(await folder.bytes());
   const hasReadme = [...content.keys()].some((path) => path.toLowerCase() === README.toLowerCase());
   const readme = solved[README] ?? generalReadme(name);
-  if (host.ownProject !== undefined) {
+  if (host.showFolder !== undefined) {
     if (!hasReadme) await folder.files.write({ [README]: readme });
-    await openFolder(folder);
+    await host.showFolder(folder.files.folder);
     return '';
   }
   if (!hasReadme) content.set(README, new TextEncoder().encode(readme));
   const place = await saveZip(name, content);
   return place === undefined ? '' : `A copy of your project is in ${place}. To run it on a real cluster, start with its ${README}.`;
-}
-
-/** The milestone keeps this window. Adding the folder to its workspace would restart the extension. */
-export async function openFolder({ files }: ProjectFolder): Promise<void> {
-  const uri = host.uriOf(files.folder);
-  if (vscode.workspace.getWorkspaceFolder(uri) !== undefined) await vscode.commands.executeCommand('revealInExplorer', uri);
-  else await vscode.commands.executeCommand('vscode.openFolder', uri, { forceNewWindow: true });
 }
 
 async function saveZip(name: string, content: ReadonlyMap<string, Uint8Array>): Promise<string | undefined> {
