@@ -7,6 +7,7 @@ import type { Reason } from '../change-types.ts';
 import type { Finding } from './observed.ts';
 import { idOf } from './snapshot.ts';
 
+const OF_EACH_CONTAINER: readonly Reason[] = ['starts-empty', 'user-changed'];
 const ALTERS_SETTINGS = ['read-at-start', 'reloader', 'files-updated'];
 
 /** A reason → the reasons and kinds that say the same about the object, and more. */
@@ -34,11 +35,11 @@ function idsOf({ object, subjects = [], at }: Finding): readonly string[] {
   return [...(object ? [idOf(object)] : []), ...subjects.map(nameKey), ...(at ? [nameKey(at.object)] : [])];
 }
 
-function repeats({ kind, reason, text, fields = [], fails = false }: Finding, first: Finding): boolean {
+function repeats({ kind, reason, fields = [], fails = false }: Finding, first: Finding): boolean {
   // A failure without a name adds nothing to one that has a name.
   if (reason === 'broken' && fails && first.fails === true && kind === first.kind) return true;
   if (reason !== first.reason || (fails && first.fails !== true)) return false;
-  // Only a mistake can come from the run and also from the files, in other words.
-  if (changeReasons.some((each) => each === reason)) return text === first.text;
+  // The run and the files can both show a mistake, and two containers can share a claim.
+  if (changeReasons.some((each) => each === reason) && !OF_EACH_CONTAINER.includes(reason)) return false;
   return fields.length === 0 || !first.fields?.length || deepEqual(first.fields, fields);
 }
