@@ -67,8 +67,10 @@ export function explainRefusal(refusal: Refusal, release: Release, definitions: 
 /** It names neither the place nor the object, which each screen shows in its own way. */
 export function refusalText({ problems: [problem], original }: RefusedFile): string {
   if (problem === undefined) return original.includes('provided port is not in the valid range') ? `${NODE_PORTS}.` : original;
-  const { sentence } = problem;
-  if (sentence.includes(original.replace(/\u2026$/, ''))) return sentence;
+  const { sentence, explanation, message } = problem;
+  // Without an explanation, the validator may only quote the same error.
+  const isRepeat = explanation === undefined && shortKustomizeError(message).includes(original.replace(/\u2026$/, ''));
+  if (original === '' || isRepeat) return sentence;
   return `${sentence.replace(/[^.?)]$/, '$&.')} Original error: ${original}`;
 }
 
