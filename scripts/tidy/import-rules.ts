@@ -192,7 +192,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/features/hand-in/class/zip-entries.ts': { ours: [], packages: ['@zip.js/zip.js'] },
   'lab-cluster/features/review': feature('features/computer', 'features/course', 'features/exam', 'features/hand-in'),
   'lab-cluster/features/paths': feature('features/course', 'features/exam'),
-  'lab-cluster/features/rehearsal': feature('features/change', 'features/try/supply.ts', 'features/runner'),
+  'lab-cluster/features/rehearsal': feature('features/change', 'features/runner'),
   'lab-cluster/features/small-cluster': feature('features/computer'),
   'lab-cluster/features/forecast': feature(),
   'lab-cluster/features/change': feature('features/try', 'features/runner', 'features/forecast'),

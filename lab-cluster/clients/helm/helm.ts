@@ -5,7 +5,7 @@ import { previewChart } from './preview-chart.ts';
 import { diffRelease, installOrUpgrade, listReleases, uninstallRelease } from './release/from-files.ts';
 import { objectProblem, withOwner } from './release/objects.ts';
 import { addRevision, deleteRevisions, renderRevision } from './release/revisions.ts';
-import { checkOwner, checkRelease, writeObject } from './release/single-steps.ts';
+import { checkOwner, checkRelease } from './release/single-steps.ts';
 import { patchOf } from './release/write-objects.ts';
 import { createTextRenderer } from './render-text.ts';
 import { missingArchives } from './repository/remote/missing-archives.ts';
@@ -22,7 +22,6 @@ export const helm = {
   installOrUpgrade,
   checkRelease,
   checkOwner,
-  writeObject,
   renderRevision,
   addRevision,
   deleteRevisions,

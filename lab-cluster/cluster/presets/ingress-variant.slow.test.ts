@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { stepCommand } from '../../base/text/remedy.ts';
 import { readObjects } from '../../clients/kubectl/read-objects.ts';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
-import { supplyNeeds } from '../../features/try/supply.ts';
+import { supplyNeeds } from '../../features/runner/supply.ts';
 import type { ClusterOptions } from '../../index.ts';
 import { needsOf } from '../../manifests/project/needs/needs.ts';
 import { flowIngress, flowService, flowWorkload } from '../../manifests/project/needs/testing.ts';

@@ -8,6 +8,7 @@ import { type Workload, workloadOf } from '../../manifests/application/workload.
 import type { Step } from '../../manifests/project/delivery/step-types.ts';
 import type { Release } from '../../manifests/project/release.ts';
 import { gradeOf } from '../runner/answers.ts';
+import type { Runner } from '../runner/runner.ts';
 import type { ChangeRequest, EnvironmentReport, Side } from './change-types.ts';
 import { deletedData } from './effects/data/data-deleted.ts';
 import { unmountedData } from './effects/data/data-unmounted.ts';
@@ -43,12 +44,12 @@ import { doubtsAbout, effectOf, notJudgedOf } from './watch/reported.ts';
 import { type Answers, askAdditions, askAgain, askPrevious } from './watch/requests.ts';
 import { withoutRepeats } from './watch/repeats.ts';
 import { type Restarted, restartPods } from './watch/restart.ts';
-import { settle } from './watch/settling.ts';
 import { idOf, judged, namesakeIn, type Snapshot, snapshotOf, Version } from './watch/snapshot.ts';
 import { untriedRoutesOf } from './watch/untried-routes.ts';
 
-interface WatchRequest extends Pick<ChangeRequest, 'accepted' | 'showPath' | 'progress'>, Readonly<Record<Side, Release>> {
+interface WatchRequest extends Pick<ChangeRequest, 'accepted' | 'showPath'>, Readonly<Record<Side, Release>> {
   readonly cluster: Cluster;
+  readonly runner: Runner;
   readonly projects: Observed['projects'];
   /** What a second apply of the previous version has written. */
   readonly control: readonly Step[];
@@ -119,13 +120,12 @@ export class ChangeWatcher {
 
   /** Lets the cluster settle, and then restarts pods. So call it last. */
   async finish(steps: readonly Step[]): Promise<Watched> {
-    const { progress } = this.#request;
-    const observed = await this.#observe(steps, progress);
+    const observed = await this.#observe(steps);
     const ask = (): Answers => askAgain(this.#answers, observed);
     const after = ask();
     const added = askAdditions(after, observed);
     const untriedRoutes = untriedRoutesOf(observed, [...after.values(), ...added]);
-    const restarted = await restartPods(observed, progress);
+    const restarted = await restartPods(observed, this.#request.runner);
     const answers = { before: this.#answers, after, added, restarted: restarted.rulings.size === 0 ? after : ask() };
     const findings = withoutRepeats([...RULES.flatMap((rule) => rule(observed, restarted)), ...(await randomValues(observed))]);
     const told = withWorseAnswers(observed, answers, findings).flatMap((each) =>
@@ -143,14 +143,14 @@ export class ChangeWatcher {
     };
   }
 
-  async #observe(steps: readonly Step[], progress: ChangeRequest['progress']): Promise<Observed> {
+  async #observe(steps: readonly Step[]): Promise<Observed> {
     const { cluster, previous, next, before } = this.#start;
     const written = steps.flatMap((step) => ('after' in step ? (manifestOf(step) ?? []) : []));
     const objects = (): readonly KubeObject[] => next.objectsIn(cluster.parts.application.at(), written);
     const isUntouched = (object: KubeObject): boolean => namesakeIn(before, object) === object;
     // An untouched workload that failed may recover.
     const moving = objects().filter((each) => !isUntouched(each) || before.rulings.get(idOf(each))?.ruling.state !== 'well');
-    await settle(cluster, moving, progress);
+    await this.#request.runner.run({ objects: moving });
     const known = { ...this.#start, steps, after: snapshotOf(cluster, next, objects()) };
     const stored = [before, known.after].flatMap(({ model }) => model.around.ofKind('Secret'));
     const hide = hidingValuesOf([...previous.manifests, ...next.manifests, ...steps.flatMap((step) => manifestOf(step) ?? []), ...stored]);

@@ -72,7 +72,7 @@ export function failureIn(cluster: Cluster, probe: Probe, answer: Answer): Failu
   const path = probe.type === 'call' ? (probe.login?.path ?? probe.address.setting.path) : [];
   const place = cause.fix && blamed ? { object: blamed, path: cause.fix.place.path } : { object: probe.object, path };
   const because = [sentenceText(found.because ?? cause.sentence), ...droppingPolicies(cluster, call)].join(': ');
-  return { cause, because, place, certainty: certaintyOf(probe, answer, found, cluster.parts.application.at()) };
+  return { cause, because, place, certainty: certaintyOf(probe, answer, found, cluster.parts.application.at(call.startUs)) };
 }
 
 /** The judge's cause of an answer that is not good. */

@@ -42,12 +42,16 @@ export interface CallProbe {
 }
 
 const MAX_RULES = 8;
+/** A program can make calls after its answer. They must not meet what the caller does next. */
+const AFTERMATH_US = 1_000_000;
 
 /** Calls come after the requests of visitors, because a program may set up its database for its first visitor. */
 export function ask<P extends Probe>(cluster: Cluster, probes: readonly P[]): ReadonlyMap<P, Answer> {
   const ordersOf = (type: Probe['type']): ReadonlyMap<P, PacketOrder> =>
     new Map(probes.filter((probe) => probe.type === type).map((probe) => [probe, probe.order]));
-  return new Map([...answersTo(cluster, ordersOf('entrance')), ...answersTo(cluster, ordersOf('call'))]);
+  const answers = new Map([...answersTo(cluster, ordersOf('entrance')), ...answersTo(cluster, ordersOf('call'))]);
+  if (answers.size > 0) cluster.runUntil(cluster.nowUs + AFTERMATH_US);
+  return answers;
 }
 
 /** The requests of visitors: to the routes and open Services, or else to all Services. Then each login to a database. */

@@ -1,8 +1,14 @@
-// Runs the cluster of a try through the waits of `waiting.ts`, reports its progress, and notices when the user's goal is met.
+// Runs an application in a cluster of its own: installs it, waits for it, reports the progress, and notices when the user's goal is met.
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { counted } from '../../base/text/phrases.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
+import { ClusterApi } from '../../cluster/inputs/cluster-api.ts';
 import { isDown } from '../../explain/judge/settled/workload-state.ts';
-import { untilJudged, untilSettled, untilStarted, type Wait, type Watched, workloadsOf } from './waiting.ts';
+import type { Step } from '../../manifests/project/delivery/step-types.ts';
+import type { Release } from '../../manifests/project/release.ts';
+import { TrialInstaller } from './install.ts';
+import { withSubstitutes } from './substitutes.ts';
+import { storeKeyOf, untilJudged, untilSettled, untilStarted, type Watched, workloadsOf } from './waiting.ts';
 
 export interface RunOptions {
   /** The run goes on when the result has resolved. */
@@ -24,55 +30,84 @@ const MAX_ROUNDS = 3;
 export class Runner {
   /** The goal has held at some instant. */
   hasMetGoal = false;
+  /** The application's objects as the API server has returned them, by `plural/namespace/name`. */
+  readonly applied = new Map<string, KubeObject>();
+  readonly api: ClusterApi;
+  readonly installer: TrialInstaller;
   readonly #cluster: Cluster;
-  readonly #applied: ReadonlyMap<string, KubeObject>;
   readonly #options: RunOptions;
-  readonly #startUs: number;
+  #startUs = 0;
 
-  /** `applied` has the objects to wait for, by `plural/namespace/name`. The caller may add more. */
-  constructor(cluster: Cluster, applied: ReadonlyMap<string, KubeObject>, options: RunOptions) {
+  /** Create it when the cluster has started, and before it gets stand-ins. */
+  constructor(cluster: Cluster, options: RunOptions) {
     this.#cluster = cluster;
-    this.#applied = applied;
     this.#options = options;
-    this.#startUs = cluster.nowUs;
+    this.api = new ClusterApi(cluster);
+    this.installer = new TrialInstaller(cluster, this.api, {
+      get dateMs() {
+        return cluster.dateMs;
+      },
+      get nowUs() {
+        return cluster.nowUs;
+      },
+      runUntil: (us) => this.#runUntil(us),
+    });
   }
 
-  /** Runs until no controller has anything left to do, or until the pods have stopped making progress. */
-  settle(): Promise<void> {
-    return this.#pass(untilSettled(this.#watched));
+  /** Installs as much of the release as the cluster accepts. `adapt` gives a manifest its stand-ins. */
+  async install(release: Release, adapt: (manifest: KubeObject) => unknown): Promise<readonly Step[]> {
+    this.#startUs = this.#cluster.nowUs;
+    await this.#options.progress(`applying ${counted(release.objects.length, 'object')}`);
+    const steps = await this.installer.install(release, { adapt, onFailure: 'go on' });
+    // Without its rules, a webhook's configuration has no effect to judge.
+    for (const step of steps) if ('after' in step && !step.after.kind.endsWith('WebhookConfiguration')) this.add(step.after);
+    await this.applyRollouts(release, adapt);
+    return steps;
+  }
+
+  /** Applies a Deployment for each Argo Rollout. */
+  async applyRollouts({ objects, namespace }: Release, adapt: (manifest: KubeObject) => unknown): Promise<void> {
+    const deployments = objects.flatMap((each) => withSubstitutes([each]).slice(1)) as readonly KubeObject[];
+    for (const { after } of await this.installer.apply(deployments.map(adapt), { source: '', namespace })) if (after) this.add(after);
+  }
+
+  add(stored: KubeObject): void {
+    this.applied.set(storeKeyOf(this.#cluster, stored), stored);
   }
 
   /**
-   * Runs a settled application until each workload can be judged, and then waits for the goal.
+   * Runs until the workloads have settled and each one can be judged. Default: those that it has installed.
    * `skipCommands` restarts the workloads whose commands the simulation cannot judge, and returns how many there were.
    */
-  async watch(skipCommands?: () => Promise<number>): Promise<void> {
-    for (let round = 0; round < MAX_ROUNDS; round++) {
-      await this.#pass(untilStarted(this.#watched));
-      if (!(await skipCommands?.())) break;
-      await this.settle();
+  async run({ objects, skipCommands }: { objects?: readonly KubeObject[]; skipCommands?: () => Promise<number> } = {}): Promise<void> {
+    const keys = objects?.map((each) => storeKeyOf(this.#cluster, each)) ?? [...this.applied.keys()];
+    const watched = { cluster: this.#cluster, keys, stepSeconds: STEP_SECONDS };
+    for (let round = 0; ; round++) {
+      await this.#pass(watched, untilSettled(watched));
+      await this.#pass(watched, untilStarted(watched));
+      if (round === MAX_ROUNDS || !(await skipCommands?.())) break;
     }
-    await this.#pass(untilJudged(this.#watched));
+    await this.#pass(watched, untilJudged(watched));
     const { until } = this.#options;
     const endUs = this.#startUs + (until?.limitUs ?? GOAL_LIMIT_US);
-    while (until !== undefined && !this.hasMetGoal && this.#cluster.nowUs <= endUs) await this.#step();
+    while (until !== undefined && !this.hasMetGoal && this.#cluster.nowUs <= endUs) await this.#pass(watched, [STEP_SECONDS]);
   }
 
-  get #watched(): Watched {
-    return { cluster: this.#cluster, keys: [...this.#applied.keys()], stepSeconds: STEP_SECONDS };
-  }
-
-  async #pass(wait: Wait<unknown>): Promise<void> {
-    for (const seconds of wait) for (let passed = 0; passed < seconds; passed += STEP_SECONDS) await this.#step();
-  }
-
-  async #step(): Promise<void> {
+  async #pass(watched: Watched, wait: Iterable<number>): Promise<void> {
     const cluster = this.#cluster;
-    const { progress, until } = this.#options;
-    const workloads = workloadsOf(this.#watched);
-    const up = workloads.filter(({ object }) => !isDown(object));
-    await progress(`running: ${up.length} of ${workloads.length} up after ${Math.floor((cluster.nowUs - this.#startUs) / 1_000_000)} s`);
-    const endUs = cluster.nowUs + STEP_SECONDS * 1_000_000;
+    for (const seconds of wait)
+      for (let passed = 0; passed < seconds; passed += STEP_SECONDS) {
+        const workloads = workloadsOf(watched);
+        const up = workloads.filter(({ object }) => !isDown(object));
+        const age = Math.floor((cluster.nowUs - this.#startUs) / 1_000_000);
+        await this.#options.progress(`running: ${up.length} of ${workloads.length} up after ${age} s`);
+        this.#runUntil(cluster.nowUs + STEP_SECONDS * 1_000_000);
+      }
+  }
+
+  #runUntil(endUs: number): void {
+    const cluster = this.#cluster;
+    const { until } = this.#options;
     // A condition may hold only for one revision.
     for (let seen = -1; until !== undefined && !this.hasMetGoal && (cluster.nextUs() ?? Infinity) <= endUs; cluster.step()) {
       if (seen !== cluster.revision) this.hasMetGoal = until.isMet(cluster);

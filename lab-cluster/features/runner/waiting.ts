@@ -25,7 +25,7 @@ export type Wait<Result = void> = Generator<number, Result>;
 export type WaitEnd = 'reached' | 'stalled' | 'too-slow';
 
 /** Without a readiness probe, a pod is ready before its program has crashed. Load balancers need as long. */
-export const START_SECONDS = 25;
+const START_SECONDS = 25;
 /** Enough for a pull, a disk, and the first restarts of a pod that waits for another. */
 const BASE_PATIENCE_SECONDS = 120;
 /** A Job shows no progress while it works, or while its script retries. */

@@ -34,8 +34,8 @@ test('warns of files that only kubectl create can install', async () => {
     'map.yaml': [settings('big', 300_000)],
   });
   expect(linesOf(report)).toEqual([
-    expect.stringMatching(/^warning map.yaml:3 ConfigMap big makes kubectl apply fail.*262144 bytes/),
     'warning job.yaml:2 Job seed- makes kubectl apply fail: it has generateName instead of a name.',
+    expect.stringMatching(/^warning map.yaml:3 ConfigMap big makes kubectl apply fail.*262144 bytes/),
   ]);
   expect(report).toMatchObject({ outcome: 'passed', workloads: [{ state: 'completed' }] });
 });

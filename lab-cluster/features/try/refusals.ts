@@ -1,9 +1,7 @@
 // Reports what helm or kubectl would not install, although the API server accepts each object.
 import type { KubeObject, ObjectMeta } from '../../api/shared/object/object.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
-import type { Outcome } from '../../clients/kubectl/apply.ts';
 import { isAccepted } from '../../manifests/project/accepted.ts';
-import { refusalOf } from '../../manifests/project/delivery/refusal.ts';
 import { type Installer, isChart } from '../../manifests/project/installer.ts';
 import { isClusterWide } from '../../manifests/project/needs/definition-needs.ts';
 import { isNamed, type ReleasePart } from '../../manifests/project/release.ts';
@@ -71,10 +69,9 @@ export function toolRefusal(
   written: Written,
   { source, path, manifests }: ReleasePart,
   object: { readonly written: KubeObject; readonly stored: KubeObject },
-  outcome: Outcome,
+  { message, field }: { readonly message: string; readonly field: Path },
 ): readonly Found[] {
   const { release, request } = written;
-  const { message, field } = refusalOf(outcome);
   const { kind, metadata } = object.written;
   const asWritten = manifests.find((each) => identityOf(each, release) === identityOf(object.written, release));
   const place = metadata.name ? release.placeOf(objectNameOf(object.written), field) : release.placeOfUnnamed(path, asWritten);

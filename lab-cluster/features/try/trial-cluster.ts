@@ -5,7 +5,7 @@ import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { ClusterApi } from '../../cluster/inputs/cluster-api.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
-import { supplyNeeds } from './supply.ts';
+import { supplyNeeds } from '../runner/supply.ts';
 import type { Trial } from './trial.ts';
 import type { TryRequest } from './try-types.ts';
 

@@ -135,6 +135,7 @@ test('runs the hooks of an installation in their order, and installs no webhook'
   const rules = '[{ apiGroups: ["*"], apiVersions: ["*"], operations: [CREATE], resources: [pods] }]';
   const server = 'clientConfig: { service: { name: web, namespace: default } }, sideEffects: None, admissionReviewVersions: [v1]';
   const report = await triedFiles({
+    '.kubelab/config.yaml': ['tool: helm4 --wait'],
     'Chart.yaml': ['apiVersion: v2\nname: app\nversion: 1.0.0'],
     'templates/web.yaml': [
       workload('web', { container: 'readinessProbe: { tcpSocket: { port: 80 }, initialDelaySeconds: 120 }' }),

@@ -2,7 +2,7 @@
 import { withStandIns } from '../../manifests/project/needs/stand-ins.ts';
 import { stageOf } from './order.ts';
 import { screenLines } from './screen.ts';
-import { missingNeeds, supplyNeeds } from './supply.ts';
+import { missingNeeds, supplyNeeds } from '../runner/supply.ts';
 import { needsToTry, tryProject } from './try-project.ts';
 import { readWithDependencies } from './with-dependencies.ts';
 import { needsAlone } from './local-needs.ts';

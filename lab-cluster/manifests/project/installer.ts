@@ -31,7 +31,7 @@ export class Installer {
   }
 
   /** Installs the old version as its tools have left it. No rejection, hook or wait stops anything. */
-  establish(release: Release, options: DeliverOptions = {}): Promise<readonly Step[]> {
+  establish(release: Pick<Release, 'parts' | 'namespace' | 'objects'>, options: DeliverOptions = {}): Promise<readonly Step[]> {
     return this.#deliverer.deliver(release, options, { isLenient: true });
   }
 
@@ -60,7 +60,7 @@ export class Installer {
     return loadHelm().installOrUpgrade(this.#helmApi, files, rendered.request);
   }
 
-  /** Why helm cannot store the release. This and the next two are the steps of `installChart`, for a caller with its own order. */
+  /** Why helm cannot store the release. This and the next are the checks of `installChart`, for a caller that goes on after them. */
   async releaseProblem({ rendered: { request, chart } }: ChartPart): Promise<string | undefined> {
     return chart && (await loadHelm().checkRelease(this.#helmApi, request, chart.content())).error;
   }
@@ -69,13 +69,6 @@ export class Installer {
   async isForeign({ rendered: { request } }: ChartPart, manifest: unknown): Promise<boolean> {
     const target = await resolveTarget(this.#mapper, manifest, { source: '', namespace: request.namespace });
     return typeof target !== 'string' && target.name !== '' && !(await loadHelm().checkOwner(this.#helmApi, request, target)).ok;
-  }
-
-  async writeOfChart({ rendered: { request } }: ChartPart, manifest: unknown, options: ApplyOptions): Promise<Outcome> {
-    const target = await resolveTarget(this.#mapper, manifest, options);
-    if (typeof target === 'string') return { ok: false, change: 'failed', lines: [target] };
-    const { outcomes, error = '' } = await loadHelm().writeObject(this.#helmApi, request, target, options);
-    return outcomes[0] ?? { ok: false, change: 'failed', lines: [error] };
   }
 }
 

@@ -1,15 +1,14 @@
-// The steps of an installation one by one, for a chart that is already rendered. `kubelab try` goes on where helm would stop.
+// The checks of an installation one by one, for a chart that is already rendered. `kubelab try` goes on where helm would stop.
 import { fail } from '../../kubectl/cli/errors.ts';
 import { valueAt } from '../../kubectl/values.ts';
 import { perform } from './from-files.ts';
 import { checkName } from './install.ts';
-import { adoptable, buildObject, type ReleaseObject, withOwner } from './objects.ts';
+import { adoptable, type ReleaseObject } from './objects.ts';
 import { problemOf } from './release-client.ts';
 import type { ReleaseApi, ReleaseName, ReleaseResult } from './release-requests.ts';
 import { surelyFits } from './release-secret.ts';
 import type { Release, ReleaseContent } from './release-types.ts';
 import { createRelease, EXISTS } from './storage.ts';
-import { createObjects } from './write-objects.ts';
 
 /** Checks the name and the size of a release, and stores nothing. */
 export function checkRelease(api: ReleaseApi, { name, namespace }: ReleaseName, content: ReleaseContent): Promise<ReleaseResult> {
@@ -28,17 +27,6 @@ export function checkRelease(api: ReleaseApi, { name, namespace }: ReleaseName, 
 export function checkOwner(api: ReleaseApi, owner: ReleaseName, object: ReleaseObject): Promise<ReleaseResult> {
   return perform(api, owner, function* (client) {
     if (isOwned(object)) yield* adoptable(client, [object], owner, {});
-    return undefined;
-  });
-}
-
-/** It takes an existing object over, so call `checkOwner` first. */
-export function writeObject(api: ReleaseApi, owner: ReleaseName, object: ReleaseObject, { dryRun = false }): Promise<ReleaseResult> {
-  return perform(api, owner, function* (client) {
-    const built = buildObject(object.manifest, [object.resource], owner.namespace, { validates: true });
-    if (typeof built === 'string') return fail(built);
-    const options = { isServerSide: true, forcesConflicts: true, isDryRun: dryRun };
-    yield* createObjects(client, [isOwned(built) ? withOwner(built, owner) : built], options);
     return undefined;
   });
 }

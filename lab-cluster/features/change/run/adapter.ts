@@ -6,13 +6,12 @@ import type { Release } from '../../../api/shared/releases/release.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
 import { applyEdit } from '../../../manifests/application/apply-edit.ts';
 import type { FieldEdit } from '../../../manifests/application/model-types.ts';
-import { type PlacedContainer, workloadOf } from '../../../manifests/application/workload.ts';
+import { workloadOf } from '../../../manifests/application/workload.ts';
 import { withStandIns } from '../../../manifests/project/needs/stand-ins.ts';
-import { itemsAt } from '../../../manifests/project/release.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { changedFields } from '../../forecast/changed-fields.ts';
-import { OWN_COMMANDS, skippingEdits } from '../../try/skipped-commands.ts';
-import { assuming, keepingFailedPods, withSubstitutes } from '../../try/substitutes.ts';
+import { containerOf, OWN_COMMANDS, withoutCommand } from '../../runner/restart.ts';
+import { assuming, keepingFailedPods, withSubstitutes } from '../../runner/substitutes.ts';
 import { objectNameOf } from '../../try/trial.ts';
 import type { NotJudged, Side } from '../change-types.ts';
 import { hasPinned, immutableFields, pinnedFields } from '../watch/fixed-fields.ts';
@@ -39,21 +38,14 @@ export class Adapter {
   readonly #release: Release;
   readonly #oldVersions: OldVersions;
   readonly #standIns: Readonly<Record<Side, ReturnType<typeof withStandIns>>>;
-  /** The simulated cluster's own add-ons must keep working. */
-  readonly #taken: ReadonlySet<string>;
   readonly #skipped: { readonly object: KubeObject; readonly container: string }[] = [];
 
-  /** The cluster has no stand-ins yet. */
   constructor(sides: Sides, oldVersions: OldVersions, cluster: Cluster) {
     const standIns = (side: Side): ReturnType<typeof withStandIns> => withStandIns(sides[side].needs, sides[side].release.namespace);
-    const { objects } = cluster.parts.application.at().around;
     this.#sides = sides;
     this.#release = cluster.parts.store.release;
     this.#oldVersions = oldVersions;
     this.#standIns = { previous: standIns('previous'), next: standIns('next') };
-    this.#taken = new Set(
-      objects.filter(({ kind, metadata }) => metadata.namespace === 'kube-system' || kind.startsWith('ClusterRole')).map(idOf),
-    );
   }
 
   /** The new version also runs without this command. */
@@ -68,17 +60,13 @@ export class Adapter {
   /** Undefined leaves the object out. */
   adapt(side: Side, written: KubeObject): unknown {
     const manifest = this.#oldVersions.convert(written, side);
-    if (this.#oldVersions.isLeftOut(manifest) || manifest.kind === 'APIService' || this.#taken.has(idOf(manifest))) return undefined;
-    if (manifest.kind.endsWith('WebhookConfiguration')) {
-      const webhooks = itemsAt(manifest, ['webhooks']).map((hook) => ({ ...(hook as object), rules: [] }));
-      return { ...manifest, metadata: assuming(manifest, 'kubelab does not call its webhooks'), webhooks };
-    }
+    if (this.#oldVersions.isLeftOut(manifest)) return undefined;
     const [old, next] = SIDES.map((each) => namesakeIn(this.#sides[each], manifest));
     const isSame = (path: readonly string[]): boolean => changedFields(valueAt(old, path), valueAt(next, path)).length === 0;
     const standIns = this.#standIns[valueAt(old, ['spec']) !== undefined && isSame(['spec']) ? 'previous' : side];
     const supplied = standIns(withSubstitutes([manifest])[0] as KubeObject);
     const adapted = side === 'next' && old && next ? this.#withSameVerdict(supplied, old, next) : supplied;
-    if (side === 'previous' || old === undefined || next === undefined || workloadOf(next) === undefined) return keepingFailedPods(adapted);
+    if (side === 'previous' || old === undefined || next === undefined || workloadOf(next) === undefined) return adapted;
     const result = this.#skipped
       .filter(({ object }) => idOf(object) === idOf(manifest))
       .reduce((rest, { container }) => without(rest, container), adapted);
@@ -131,13 +119,6 @@ export class Adapter {
   }
 }
 
-function containerOf(object: KubeObject | undefined, name: string): PlacedContainer | undefined {
-  return object && workloadOf(object)?.containers.find(({ container }) => container.name === name);
-}
-
 export function without(object: KubeObject, container: string): KubeObject {
-  const placed = containerOf(object, container);
-  const copy = cloneValue({ ...object, metadata: assuming(object, 'kubelab skips a command that it cannot judge') });
-  for (const edit of placed === undefined ? [] : skippingEdits(placed)) applyEdit(copy, edit);
-  return copy;
+  return withoutCommand({ ...object, metadata: assuming(object, 'kubelab skips a command that it cannot judge') }, container);
 }

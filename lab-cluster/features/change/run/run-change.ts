@@ -3,22 +3,18 @@ import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-
 import { SELECTED_NODE } from '../../../api/core/persistent-volume/binding.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { objectPath, type Resource, resourceByKind } from '../../../clients/kubectl/resources.ts';
 import type { Step } from '../../../manifests/project/delivery/step-types.ts';
-import { Installer } from '../../../manifests/project/installer.ts';
 import { roomFor } from '../../../manifests/project/needs/room.ts';
-import { ClusterApi } from '../../../cluster/inputs/cluster-api.ts';
+import type { ClusterApi } from '../../../cluster/inputs/cluster-api.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import { unjudgedCommands } from '../../try/skipped-commands.ts';
+import { restartAs, ROLLING_KINDS } from '../../runner/restart.ts';
 import { Runner } from '../../runner/runner.ts';
-import { withSubstitutes } from '../../try/substitutes.ts';
-import { supplyNeeds } from '../../try/supply.ts';
+import { supplyNeeds } from '../../runner/supply.ts';
 import { clusterFor, prepareCluster } from '../../try/trial-cluster.ts';
 import type { Trial } from '../../try/trial.ts';
-import type { ChangeRequest, Side } from '../change-types.ts';
-import { deletePodsOf } from '../watch/restart.ts';
-import { ROLLING_KINDS, settle } from '../watch/settling.ts';
-import { namesakeIn, storeKeyOf, Version } from '../watch/snapshot.ts';
+import type { ChangeRequest } from '../change-types.ts';
+import { namesakeIn } from '../watch/snapshot.ts';
 import { titleOf } from '../watch/words.ts';
 import { ChangeWatcher, type Watched } from '../watcher.ts';
 import { Adapter, without } from './adapter.ts';
@@ -37,6 +33,7 @@ export interface Plan extends Sides {
 }
 
 const MAX_WAIT_MS = 180_000;
+const BINDING_US = 30_000_000;
 
 /** A text says why the files cannot be tried. A step is a rejection that only Helm 4 makes. */
 export async function runChange(plan: Plan, request: ChangeRequest): Promise<Watched | Step | string> {
@@ -53,46 +50,34 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   const started = await clusterFor(next.request, { images, needs, room });
   if (typeof started === 'string') return started;
   const { cluster } = started;
-  const [adapter, api] = [new Adapter(plan, plan.oldVersions, cluster), new ClusterApi(cluster)];
-  const installer = new Installer(api, cluster);
-  const applyRollouts = async (side: Side): Promise<void> => {
-    const { objects, namespace } = plan[side].release;
-    const deployments = objects.flatMap((each) => withSubstitutes([each]).slice(1)) as readonly KubeObject[];
-    await installer.apply(
-      deployments.map((each) => adapter.adapt(side, each)),
-      { source: '', namespace },
-    );
-  };
+  const adapter = new Adapter(plan, plan.oldVersions, cluster);
+  const runner = new Runner(cluster, { progress: request.progress });
+  const { api, installer } = runner;
   await prepareCluster({ cluster, needs });
   await request.progress('starting the previous version');
-  const established = await installer.establish(previous.release, { adapt: (manifest) => adapter.adapt('previous', manifest) });
+  const established = await runner.install(previous.release, (manifest) => adapter.adapt('previous', manifest));
   const strict = established.find(needsHelm3);
   if (strict !== undefined) return strict;
-  await applyRollouts('previous');
-  const applied = new Version(previous.release, cluster).objectsIn(cluster.parts.application.at());
-  const trial = {
-    ...previous,
-    cluster,
-    applied: new Map(applied.map((each) => [storeKeyOf(cluster, each), each])),
-    rejected: [],
-    skipped: [],
-  };
-  const skipped = await settlePrevious(trial, api, adapter, plan);
+  const skipped: string[] = [];
+  await runner.run({
+    skipCommands: () =>
+      skipCommands({ ...previous, cluster, applied: runner.applied, rejected: [], skipped: [] }, runner, adapter, skipped),
+  });
+  await bindResizedClaims(cluster, api, plan);
   const control = await applyControl(installer, (manifest) => plan.isBystander(manifest) || adapter.skipsCommandOf(manifest));
-  if (control.length > 0)
-    await settle(cluster, new Version(previous.release, cluster).objectsIn(cluster.parts.application.at()), request.progress);
+  if (control.length > 0) await runner.run();
   const projects = { previous: previous.request.project, next: next.request.project };
-  const watcher = new ChangeWatcher({ ...request, cluster, projects, control, previous: previous.release, next: next.release });
+  const watcher = new ChangeWatcher({ ...request, cluster, runner, projects, control, previous: previous.release, next: next.release });
   await request.progress('applying the change');
   if (plan.rebuilt.length > 0) watcher.replaceImages(plan.rebuilt);
   await retireStandIns(api, plan);
   const adapt = (manifest: KubeObject): unknown => (plan.isBystander(manifest) ? undefined : adapter.adapt('next', manifest));
   const late = lateNeeds(plan);
   const excuses = (live: KubeObject): boolean => late.length > 0 || watcher.excuses(live);
-  const steps = await installer.deliver(next.release, { adapt, excuses, maxWaitMs: MAX_WAIT_MS });
+  const steps = await installer.upgrade(next.release, { adapt, excuses, maxWaitMs: MAX_WAIT_MS });
   const newlyStrict = steps.find(needsHelm3);
   if (newlyStrict !== undefined) return newlyStrict;
-  await applyRollouts('next');
+  await runner.applyRollouts(next.release, (manifest) => adapter.adapt('next', manifest));
   await deleteOwnedStandIns(api, plan, steps);
   await supplyNeeds(api, late, cluster);
   const watched = await watcher.finish(steps.map((step) => ({ ...step, manifest: plan.oldVersions.convert(step.manifest, 'next') })));
@@ -109,28 +94,18 @@ async function bindResizedClaims(cluster: Trial['cluster'], api: ClusterApi, { p
     if (spec.volumeName || metadata.annotations?.[SELECTED_NODE] !== undefined || to === undefined || from === to) continue;
     const path = `/api/v1/namespaces/${metadata.namespace}/persistentvolumeclaims/${metadata.name}`;
     await api.request({ method: 'PATCH', path, headers: { 'content-type': 'application/merge-patch+json' }, body });
+    cluster.runToIdle(BINDING_US);
   }
 }
 
-/** Returns a sentence for each command that it has skipped. */
-async function settlePrevious(trial: Trial, api: ClusterApi, adapter: Adapter, sides: Sides): Promise<readonly string[]> {
-  const runner = new Runner(trial.cluster, trial.applied, { progress: trial.request.progress });
-  const sentences: string[] = [];
-  await runner.settle();
-  await bindResizedClaims(trial.cluster, api, sides);
-  await runner.watch(async () => {
-    const unjudged = unjudgedCommands(trial).filter(({ object }) => ROLLING_KINDS.includes(object.kind));
-    for (const { object, skip } of unjudged) {
-      const { container } = skip;
-      const { resourceVersion: _version, ...metadata } = object.metadata;
-      const path = objectPath(resourceByKind(object.apiVersion, object.kind) as Resource, metadata.namespace, metadata.name);
-      const body = JSON.stringify(without({ ...object, metadata } as KubeObject, container.name));
-      await api.request({ method: 'PUT', path, headers: { 'content-type': 'application/json' }, body });
-      await deletePodsOf(trial.cluster, api, [object]);
-      adapter.skip(object, container.name);
-      sentences.push(`${titleOf(object)} ran without the command of container ${container.name}, which kubelab cannot judge.`);
-    }
-    return unjudged.length;
-  });
-  return sentences;
+/** Adds a sentence for each command that it has skipped, and returns their number. */
+async function skipCommands(trial: Trial, { api }: Runner, adapter: Adapter, sentences: string[]): Promise<number> {
+  const unjudged = unjudgedCommands(trial).filter(({ object }) => ROLLING_KINDS.includes(object.kind));
+  for (const { object, skip } of unjudged) {
+    const { name } = skip.container;
+    await restartAs(trial.cluster, api, without(object, name));
+    adapter.skip(object, name);
+    sentences.push(`${titleOf(object)} ran without the command of container ${name}, which kubelab cannot judge.`);
+  }
+  return unjudged.length;
 }

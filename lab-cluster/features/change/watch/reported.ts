@@ -7,7 +7,8 @@ import { fieldsInManifest } from '../../forecast/changed-fields.ts';
 import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { type ChangeEffect, type ChangeRequest, type EffectKind, effectTitles, type NotJudged } from '../change-types.ts';
 import type { Finding, Observed } from './observed.ts';
-import { idOf, storeKeyOf } from './snapshot.ts';
+import { storeKeyOf } from '../../runner/waiting.ts';
+import { idOf } from './snapshot.ts';
 import { byWeight, fieldName, titlesOf } from './words.ts';
 
 type Reader = Pick<ChangeRequest, 'accepted' | 'showPath'>;

@@ -3,16 +3,14 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import type { KubeApi } from '../../../clients/kubectl/kube-api.ts';
-import type { Cluster } from '../../../cluster/cluster-types.ts';
-import { ClusterApi } from '../../../cluster/inputs/cluster-api.ts';
 import type { Ruled } from '../../../explain/judge/settled/ruling.ts';
 import { objectsBehind } from '../../../explain/judge/uncertainty.ts';
-import { keepingFailedPods } from '../../try/substitutes.ts';
-import type { TryRequest } from '../../try/try-types.ts';
+import { deletePodsOf } from '../../runner/restart.ts';
+import type { Runner } from '../../runner/runner.ts';
+import { keepingFailedPods } from '../../runner/substitutes.ts';
 import { isAltered } from './object-changes.ts';
 import type { Observed } from './observed.ts';
 import { isDone } from '../../../explain/judge/settled/workload-state.ts';
-import { settle } from './settling.ts';
 import { idOf, judged, namesakeIn, type Snapshot, snapshotOf, survivesIn } from './snapshot.ts';
 
 export interface Restarted extends Snapshot {
@@ -23,9 +21,9 @@ export interface Restarted extends Snapshot {
 /** These decide about new pods that have no link to them. */
 const GOVERNING = /^(?:Namespace|ResourceQuota|LimitRange|Service)$|Policy$|Role$|Binding$|Class$/;
 
-export async function restartPods(observed: Observed, progress: TryRequest['progress']): Promise<Restarted> {
+export async function restartPods(observed: Observed, runner: Runner): Promise<Restarted> {
   const { cluster, next, after } = observed;
-  const api = new ClusterApi(cluster);
+  const { api } = runner;
   const running = [...after.rulings.values()].map(({ object }) => object).filter((each) => workloadOf(each) && isDone(each));
   const reached = running.filter(reachedBy(observed));
   const lasting = reached.filter(({ kind }) => kind !== 'Pod' && !kind.endsWith('Job'));
@@ -35,17 +33,8 @@ export async function restartPods(observed: Observed, progress: TryRequest['prog
     const job = await runOnce(api, cronJob);
     if (job !== undefined) jobs.set(idOf(cronJob), job);
   }
-  if (lasting.length + jobs.size > 0) await settle(cluster, [...lasting, ...jobs.values()], progress);
+  if (lasting.length + jobs.size > 0) await runner.run({ objects: [...lasting, ...jobs.values()] });
   return { ...snapshotOf(cluster, next, lasting), jobs: new Map([...jobs].map(([id, job]) => [id, judged(cluster, next, job)])) };
-}
-
-export async function deletePodsOf(cluster: Cluster, api: KubeApi, workloads: readonly KubeObject[]): Promise<void> {
-  const { around } = cluster.parts.application.at();
-  const owners = new Set(workloads.map(idOf));
-  for (const { metadata } of around.ofKind('Pod').filter((pod) => owners.has(idOf(around.topOwner(pod))))) {
-    const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`;
-    await api.request({ method: 'DELETE', path, query: { gracePeriodSeconds: '1' } });
-  }
 }
 
 /** A workload beyond the reach of the change would restart as it did before. */

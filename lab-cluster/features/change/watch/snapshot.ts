@@ -7,8 +7,9 @@ import { mayHaveMore } from '../../../manifests/project/needs/survey.ts';
 import type { Release } from '../../../manifests/project/release.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { type InstalledFiles, type Ruled, rulingOn } from '../../../explain/judge/settled/ruling.ts';
+import { storeKeyOf } from '../../runner/waiting.ts';
 import { hooksOf } from '../../try/order.ts';
-import { withSubstitutes } from '../../try/substitutes.ts';
+import { withSubstitutes } from '../../runner/substitutes.ts';
 import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { mayMakeObjects } from './custom-kinds.ts';
 
@@ -75,10 +76,6 @@ export function isWell(ruled: Ruled | undefined): boolean {
 
 export function idOf(object: KubeObject): string {
   return nameKey(objectNameOf(object));
-}
-
-export function storeKeyOf({ parts }: Cluster, { apiVersion, kind, metadata: { namespace, name } }: KubeObject): string {
-  return [parts.store.catalog.kindOf(apiVersion, kind)?.collection, namespace ?? [], name].flat().join('/');
 }
 
 /** An object that only finalizers hold counts as deleted. */

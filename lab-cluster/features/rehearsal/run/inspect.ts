@@ -45,6 +45,7 @@ export function inspect(run: Run): void {
 
 /** Sends the runner's requests, and reports the failures that no earlier finding explains. */
 export function askApplication(run: Run, probes: readonly Probe[] = mainProbes(run.objects, run.cluster)): void {
+  if (probes.length === 0) return;
   const answers = ask(run.cluster, probes);
   // A request can show the judge a problem, such as a hidden start page.
   for (const object of newFailures(run)) run.fail(object);

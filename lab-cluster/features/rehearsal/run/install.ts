@@ -7,7 +7,7 @@ import { deliveryOf } from '../../../manifests/project/delivery/detect.ts';
 import type { DeliverOptions, Step } from '../../../manifests/project/delivery/step-types.ts';
 import { refusalOf } from '../../../manifests/project/delivery/refusal.ts';
 import { withStandIns } from '../../../manifests/project/needs/stand-ins.ts';
-import { isNamed, isNamespace, type Release } from '../../../manifests/project/release.ts';
+import { isNamed, type Release } from '../../../manifests/project/release.ts';
 import { isAccessory } from './custom-kinds.ts';
 import type { Run } from './run.ts';
 import { needsOfRun } from './stand-ins.ts';
@@ -20,21 +20,22 @@ export async function install(run: Run): Promise<void> {
   const idOf = ({ apiVersion, kind, metadata }: KubeObject): string =>
     [apiVersion, kind, metadata.namespace || release.namespace, metadata.name].join();
   const last = new Map(plain.map((manifest) => [idOf(manifest), manifest]));
-  // A late Namespace has its own finding. Its labels, such as those of Pod Security, must still count for all its pods.
   // The installer sends only the last manifest of an object, but kubectl sends each, and an immutable field may differ.
-  for (const manifest of [...plain.filter(isNamespace), ...plain.filter((each) => last.get(idOf(each)) !== each)])
+  for (const manifest of plain.filter((each) => last.get(idOf(each)) !== each))
     await applyOne(run, options.adapt(manifest), release.namespace);
   const onStep = (step: Step): void => {
     options.onStep(step);
     reportFailure(run, step);
   };
   // The run itself finds out why an object is not ready. A hook must be judged before its tool deletes it.
-  await run.installer.deliver(release, { ...options, onStep, excuses: (live) => run.applied.has(run.keyOf(live)) });
+  await run.installer.install(release, { ...options, onStep, onFailure: 'stop', excuses: (live) => run.applied.has(run.keyOf(live)) });
+  for (const { kind, metadata } of release.objects.filter((object) => run.installer.isTaken(object)))
+    run.assumptions.add(`${kind} ${metadata.name} was not applied, because the simulated cluster needs its own object of that name.`);
   await addRepairs(run);
 }
 
 export async function installPrevious(run: Run, previous: Release): Promise<void> {
-  for (const { type, object } of await run.installer.establish(previous, optionsFor(run, previous)))
+  for (const { type, object } of await run.installer.install(previous, { ...optionsFor(run, previous), onFailure: 'go on' }))
     if (type === 'rejected' && object !== undefined)
       run.assumptions.add(
         `The previous version of ${object.kind} ${object.name} was rejected, so the runs under traffic began without it.`,
@@ -44,7 +45,7 @@ export async function installPrevious(run: Run, previous: Release): Promise<void
 /** The report of the change has the rejections and the failed hooks. */
 export async function installUpgrade(run: Run): Promise<void> {
   const { release } = run.setup;
-  await run.installer.deliver(release, { ...optionsFor(run, release), excuses: () => true });
+  await run.installer.upgrade(release, { ...optionsFor(run, release), excuses: () => true });
   await addRepairs(run);
 }
 

@@ -15,7 +15,7 @@ import type { ImageDefinition } from '../../../components/node/images/image-defi
 import { isDone, isSettled } from '../../../explain/judge/settled/workload-state.ts';
 import { storeKeyOf, until, untilProgramsRun, untilSettled, type Wait, type WaitEnd, type Watched } from '../../runner/waiting.ts';
 import type { ObjectChange, RehearsalRequest, Variation } from '../rehearsal-types.ts';
-import { Installer } from '../../../manifests/project/installer.ts';
+import { TrialInstaller } from '../../runner/install.ts';
 import type { Release } from '../../../manifests/project/release.ts';
 import type { Size } from '../release/sizing.ts';
 import type { Disturbance, Symptom } from './symptom.ts';
@@ -39,8 +39,6 @@ export class Run {
   readonly cluster: Cluster;
   readonly store: StoreObserver;
   readonly api: ClusterApi;
-  /** It remembers what each tool has applied. */
-  readonly installer: Installer;
   /** In an upgrade: the workloads as they ran before. */
   previous: readonly Workload[] = [];
   /** The keys of the objects that an upgrade has deleted, also if it has created them again. */
@@ -56,6 +54,7 @@ export class Run {
   readonly report: (symptom: Symptom) => void;
   /** Called after each virtual second. */
   onSecond: (() => void) | undefined;
+  #installer: TrialInstaller | undefined;
   #cordoned: KubeObject[] = [];
   #pods: { readonly revision: number; readonly byOwner: ReadonlyMap<string, readonly Pod[]> } | undefined;
   readonly #owners = new Map<string | undefined, string>();
@@ -68,8 +67,12 @@ export class Run {
     this.cluster = createCluster(this.options);
     this.store = this.cluster.parts.store;
     this.api = new ClusterApi(this.cluster);
+  }
+
+  /** It remembers what each tool has applied. Its first use comes after the cluster's start, and before the stand-ins. */
+  get installer(): TrialInstaller {
     const { cluster } = this;
-    this.installer = new Installer(this.api, {
+    return (this.#installer ??= new TrialInstaller(cluster, this.api, {
       get dateMs() {
         return cluster.dateMs;
       },
@@ -82,7 +85,7 @@ export class Run {
         // The tool would wait in vain for a pod that only the scenario keeps from its node.
         if (this.#cordoned.length > 0 && this.store.listAt<Pod>('pods').some(isUnschedulable)) await this.#uncordon();
       },
-    });
+    }));
   }
 
   get application(): Application {

@@ -1,14 +1,12 @@
 // Gives the cluster of a run the same stand-ins as `kubelab try`, and notes them as assumptions.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { applyManifests } from '../../../clients/kubectl/apply.ts';
-import { RestMapper } from '../../../clients/kubectl/resources.ts';
 import { correctedNeeds } from '../../../manifests/project/config/corrected-needs.ts';
 import { assumptionText } from '../../../manifests/project/needs/need-text.ts';
 import type { Need } from '../../../manifests/project/needs/need-types.ts';
 import { needsOf } from '../../../manifests/project/needs/needs.ts';
 import { isNamed, isNamespace, type Release } from '../../../manifests/project/release.ts';
-import { missingNeeds, supplyNeeds } from '../../try/supply.ts';
+import { missingNeeds, supplyNeeds } from '../../runner/supply.ts';
 import type { Run } from './run.ts';
 
 const knownNeeds = new WeakMap<Release, readonly Need[]>();
@@ -35,7 +33,7 @@ export function needsOfRun({ setup: { release, previous, leftOut = [], needs: co
 export async function installStandIns(run: Run): Promise<void> {
   const { release, previous } = run.setup;
   const own = [...[previous, release].flatMap(namespacesOf), ...plainDefinitions(run)];
-  if (own.length > 0) await applyManifests(run.api, new RestMapper(run.api), own, { source: 'stand-ins', namespace: release.namespace });
+  await run.installer.apply(own, { source: 'stand-ins', namespace: release.namespace });
   const needs = await missingNeeds(run.api, needsOfRun(run));
   for (const need of needs) run.assumptions.add(`${assumptionText(need)}.`);
   if (needs.some(({ standIn }) => standIn.addOn?.endsWith('Controller')))

@@ -30,7 +30,7 @@ export class Version {
   readonly holders = new Map<string, Batch>();
   readonly #clusterKinds: Set<string | undefined>;
 
-  constructor({ parts, namespace, objects }: Release, earlier: Version | undefined) {
+  constructor({ parts, namespace, objects }: Pick<Release, 'parts' | 'namespace' | 'objects'>, earlier: Version | undefined) {
     this.namespace = namespace;
     const own = objects.filter((each) => valueAt(each, ['spec', 'scope']) === 'Cluster').map(definedBy);
     this.#clusterKinds = new Set([...own, ...(earlier === undefined ? [] : earlier.#clusterKinds)]);

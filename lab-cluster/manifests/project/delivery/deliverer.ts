@@ -23,7 +23,11 @@ export class Deliverer {
     this.#writer = writer;
   }
 
-  async deliver(release: Release, options: DeliverOptions, { isLenient }: Pick<Round, 'isLenient'>): Promise<readonly Step[]> {
+  async deliver(
+    release: Pick<Release, 'parts' | 'namespace' | 'objects'>,
+    options: DeliverOptions,
+    { isLenient }: Pick<Round, 'isLenient'>,
+  ): Promise<readonly Step[]> {
     const { number = 0, owners = new Map<string, Unit>(), oldRejections = new Set<string>() } = this.#last ?? {};
     const version = new Version(release, this.#last?.version);
     const earlier = new Map(

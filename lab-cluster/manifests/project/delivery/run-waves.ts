@@ -96,7 +96,7 @@ async function awaitDeletions(run: UnitRun, deleted: ReadonlyMap<Item, ApplyTarg
 async function awaitReady(run: UnitRun, objects: readonly Stored[]): Promise<void> {
   const { clock } = run.writer;
   const goal = run.rules.waitsForJobs ? 'jobs' : 'ready';
-  const endMs = clock.nowUs / 1000 + run.timeoutMs;
+  const endMs = clock.nowUs / 1000 + run.readyTimeoutMs;
   for (const each of objects) {
     const { item, before } = each;
     // The old version counts as running, so what was not ready in it stops nothing.

@@ -29,6 +29,7 @@ export interface Round {
 }
 
 export const MAX_LENIENT_WAIT_MS = 60_000;
+const MAX_LENIENT_READY_MS = 300_000;
 
 export class UnitRun {
   readonly round: Round;
@@ -53,6 +54,11 @@ export class UnitRun {
   get timeoutMs(): number {
     const { options, isLenient } = this.round;
     return Math.min(this.rules.timeoutMs, options.maxWaitMs ?? Infinity, isLenient ? MAX_LENIENT_WAIT_MS : Infinity);
+  }
+
+  /** The wait for ready objects. A lenient run waits only before hooks, which may need the application. */
+  get readyTimeoutMs(): number {
+    return this.round.isLenient ? Math.min(this.rules.timeoutMs, MAX_LENIENT_READY_MS) : this.timeoutMs;
   }
 
   /** Without an item, the step is about the whole unit. */

@@ -10,7 +10,7 @@ import { withCertificates } from './invented-values.ts';
 import { assumptionText, needTitle } from './need-text.ts';
 import type { Need, StandInManifest } from './need-types.ts';
 
-/** Without the add-ons and the changes of nodes, which `features/try/supply.ts` adds. */
+/** Without the add-ons and the changes of nodes, which `features/runner/supply.ts` adds. */
 export function standInManifests(needs: readonly Need[]): readonly StandInManifest[] {
   return needs.flatMap((need) => (need.standIn.manifests ?? []).map((manifest) => marked(cloneValue(manifest), [need])));
 }

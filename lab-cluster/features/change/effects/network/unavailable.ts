@@ -12,7 +12,8 @@ import { nameKey, objectNameOf } from '../../../try/trial.ts';
 import { mayMakeObjects } from '../../watch/custom-kinds.ts';
 import { isPrunedInRace, type ObjectChange } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { idOf, isWell, storeKeyOf, survivesIn } from '../../watch/snapshot.ts';
+import { storeKeyOf } from '../../../runner/waiting.ts';
+import { idOf, isWell, survivesIn } from '../../watch/snapshot.ts';
 import { titleOf, titlesOf } from '../../watch/words.ts';
 import { NO_ADVICE, safe } from '../../../../base/text/repair-harm.ts';
 

@@ -9,7 +9,7 @@ import type { Workload } from '../../../../manifests/application/workload.ts';
 import { fieldsBelow } from '../../../forecast/changed-fields.ts';
 import { objectNameOf } from '../../../try/trial.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { ROLLING_KINDS } from '../../watch/settling.ts';
+import { ROLLING_KINDS } from '../../../runner/restart.ts';
 import { idOf, isWell } from '../../watch/snapshot.ts';
 import { titleOf, titlesOf } from '../../watch/words.ts';
 
