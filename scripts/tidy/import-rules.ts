@@ -107,6 +107,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'clients/kubectl/values.ts',
       'pictures',
     ),
+    types: lab('unix/network.ts'),
     packages: ['yaml', 'unbash'],
   },
   // The cluster view and `kubelab draw` share it.

@@ -42,7 +42,10 @@ export class TrialInstaller extends Installer {
     const options = this.#runnable(given);
     const plain = release.parts.filter(({ source }) => deliveryOf(source).tool === 'kubectl');
     const parts = plain.map((part) => ({ ...part, manifests: part.manifests.filter(isPrerequisite) }));
-    await new Installer(this.#api, this.#clock).establish({ ...release, parts }, { adapt: options.adapt });
+    await new Installer(this.#api, this.#clock).establish(
+      { parts, namespace: release.namespace, objects: release.objects },
+      { adapt: options.adapt },
+    );
     await this.#clock.runUntil(this.#clock.nowUs + PREPARATION_US);
     return onFailure === 'go on' ? this.establish(release, options) : this.deliver(release, options);
   }

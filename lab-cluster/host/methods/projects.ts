@@ -49,7 +49,9 @@ export const projectTry = defineMethod({
   async run(lab, params) {
     // In a browser, this fetches the files of the images, which the try reads later.
     const { project } = await ask(lab, params, (read) => ({ project: read, images: read.images().definitions() }));
-    return loadFolders().triedProject(project, params.images);
+    // The worker answers other questions between the steps.
+    const pause = (): Promise<void> => new Promise((resolve) => lab.platform.after(0, resolve));
+    return loadFolders().triedProject(project, params.images, pause);
   },
 });
 

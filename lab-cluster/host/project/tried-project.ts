@@ -14,10 +14,12 @@ export interface TriedProject {
 const COLUMNS = 120;
 
 /** It runs in a cluster of its own. Undefined if the files cannot be tried, for example because they ask for too many pods. */
-export async function triedProject(project: Project, images: readonly ImageDefinition[]): Promise<TriedProject | undefined> {
+export async function triedProject(
+  project: Project,
+  images: readonly ImageDefinition[],
+  progress: () => Promise<void>,
+): Promise<TriedProject | undefined> {
   const { tryProject, screenLines } = loadTry();
-  // The worker answers other questions between the steps.
-  const progress = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
   const result = await tryProject({ project, cluster: { images }, ignored: ignoredBy(project, 'try'), showPath: (path) => path, progress });
   if (result.type === 'refused') return undefined;
   const screen = screenLines(result.report, { columns: COLUMNS, showsAll: false });

@@ -30,7 +30,7 @@ export function* buildObjects(client: ReleaseClient, manifest = '', { validates 
   return built.filter((one) => typeof one !== 'string');
 }
 
-export function buildObject(
+function buildObject(
   object: JsonMap,
   resources: readonly Resource[],
   defaultNamespace: string,

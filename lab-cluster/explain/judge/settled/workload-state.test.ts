@@ -9,7 +9,8 @@ const condition = (type: string, status: string): object => ({ conditions: [{ ty
 const partition = (from: number): object => ({ updateStrategy: { rollingUpdate: { partition: from } } });
 
 function workload(kind: string, spec: object, status: object): KubeObject {
-  return { apiVersion: 'v1', kind, metadata: { name: 'w', generation: 2 }, spec: { replicas: 2, ...spec }, status } as KubeObject;
+  const metadata = { name: 'w', generation: 2, uid: 'w', resourceVersion: '1', creationTimestamp: '' };
+  return { apiVersion: 'v1', kind, metadata, spec: { replicas: 2, ...spec }, status } as KubeObject;
 }
 
 test.each<[string, string, WorkloadState, object, object]>([

@@ -15,7 +15,6 @@ import { clusterFor, prepareCluster } from '../../try/trial-cluster.ts';
 import type { Trial } from '../../try/trial.ts';
 import type { ChangeRequest } from '../change-types.ts';
 import { namesakeIn } from '../watch/snapshot.ts';
-import { titleOf } from '../watch/words.ts';
 import { ChangeWatcher, type Watched } from '../watcher.ts';
 import { Adapter, without } from './adapter.ts';
 import { applyControl } from './control.ts';
@@ -58,11 +57,8 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   const established = await runner.install(previous.release, (manifest) => adapter.adapt('previous', manifest));
   const strict = established.find(needsHelm3);
   if (strict !== undefined) return strict;
-  const skipped: string[] = [];
-  await runner.run({
-    skipCommands: () =>
-      skipCommands({ ...previous, cluster, applied: runner.applied, rejected: [], skipped: [] }, runner, adapter, skipped),
-  });
+  const trial = { ...previous, cluster, applied: runner.applied, rejected: [], skipped: [] };
+  await runner.run({ skipCommands: () => skipCommands(trial, runner, adapter) });
   await bindResizedClaims(cluster, api, plan);
   const control = await applyControl(installer, (manifest) => plan.isBystander(manifest) || adapter.skipsCommandOf(manifest));
   if (control.length > 0) await runner.run();
@@ -82,7 +78,7 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   await supplyNeeds(api, late, cluster);
   const watched = await watcher.finish(steps.map((step) => ({ ...step, manifest: plan.oldVersions.convert(step.manifest, 'next') })));
   request.onRun?.(cluster, started.options);
-  return { ...watched, notJudged: [...watched.notJudged, ...adapter.unjudged()], assumptions: [...watched.assumptions, ...skipped] };
+  return { ...watched, notJudged: [...watched.notJudged, ...adapter.unjudged()] };
 }
 
 /** Only a bound claim can grow. In the user's cluster, a CronJob or a remote chart has used it long ago. */
@@ -98,14 +94,13 @@ async function bindResizedClaims(cluster: Trial['cluster'], api: ClusterApi, { p
   }
 }
 
-/** Adds a sentence for each command that it has skipped, and returns their number. */
-async function skipCommands(trial: Trial, { api }: Runner, adapter: Adapter, sentences: string[]): Promise<number> {
+/** Returns how many commands it has skipped. */
+async function skipCommands(trial: Trial, { api }: Runner, adapter: Adapter): Promise<number> {
   const unjudged = unjudgedCommands(trial).filter(({ object }) => ROLLING_KINDS.includes(object.kind));
   for (const { object, skip } of unjudged) {
     const { name } = skip.container;
     await restartAs(trial.cluster, api, without(object, name));
     adapter.skip(object, name);
-    sentences.push(`${titleOf(object)} ran without the command of container ${name}, which kubelab cannot judge.`);
   }
   return unjudged.length;
 }

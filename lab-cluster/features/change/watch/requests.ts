@@ -32,7 +32,8 @@ export type Answers = ReadonlyMap<Probe, Asked>;
 
 export function askPrevious({ rulings, model }: Snapshot, cluster: Cluster): Answers {
   const probes = [...rulings.values()].flatMap(({ object }): readonly Probe[] => [...entranceProbes(object), ...callProbes(object, model)]);
-  return new Map([...ask(cluster, probes)].map(([probe, answer]) => [probe, { ...answer, probe }]));
+  const sendable = probes.filter((probe) => probe.type === 'call' || laterVisit(probe, model) !== undefined);
+  return new Map([...ask(cluster, sendable)].map(([probe, answer]) => [probe, { ...answer, probe }]));
 }
 
 /** It leaves out the requests that no client would send any more. */
