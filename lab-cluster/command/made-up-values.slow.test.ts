@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { flowService, flowWorkload } from '../manifests/project/needs/testing.ts';
 import { parseArguments } from './arguments.ts';
 import { runCommand } from './run-command.ts';
 
@@ -75,6 +76,15 @@ const REQUIRED = '{{ required "Give a name" .Values.name }}';
 const OWN_NAMESPACE = `---\napiVersion: v1\nkind: Namespace\nmetadata:\n  name: ${RELEASE}\n`;
 const SETTINGS = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: settings }\n---\n';
 
+const LOGIN = [
+  flowWorkload('api', {
+    image: 'acme/api:1',
+    container: 'env: [{ name: DATABASE_URL, value: "postgres://postgres:first123@db/postgres" }]',
+  }),
+  flowWorkload('db', { image: 'postgres:16', container: `env: [{ name: POSTGRES_PASSWORD, value: ${REQUIRED} }]` }),
+  flowService('db', 'db', 'ports: [{ port: 5432 }]'),
+].join('\n---\n');
+
 /** In the previous version, the application is new. */
 const commands: Readonly<Record<string, (files: Files) => readonly string[]>> = {
   try: (files) => ['try', folderWith(files)],
@@ -88,6 +98,7 @@ describe.each(Object.entries(commands))('kubelab %s', (command, wordsFor) => {
     ['a label', plain(web({ label: '${LABEL}' }) + service()), 'Set LABEL under `variables`'],
     ['a selector', plain(web({ selected: '${LABEL}' }) + service()), 'Set LABEL under `variables`'],
     ['a port', plain(web() + service({ port: '${PORT}' })), 'Set PORT under `variables`'],
+    ["a database's password", chart(LOGIN), '--set name=VALUE'],
     ["a chart's required value", chart(web().replaceAll('app: "web"', `app: ${REQUIRED}`) + service()), '--set name=VALUE'],
     ["a release's namespace", chart(web({ namespace: RELEASE }) + service({ namespace: 'shop' })), 'namespace with -n'],
   ])('asks once for %s that it has made up, and does not fail', async (_name, files, request) => {

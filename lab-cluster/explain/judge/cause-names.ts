@@ -87,5 +87,7 @@ export const usualOrigins = {
   unexplained: 'gap',
 } as const satisfies Readonly<Record<string, CauseOrigin>>;
 
+/** A database has turned its client away. */
+export const LOGIN_CAUSES: readonly string[] = ['login-refused', 'unknown-database'];
 /** Only the answer to a request shows these. */
 export const ANSWER_CAUSES = ['login-refused', 'unknown-database', 'mount-hides-page', 'empty-volume'] as const;

@@ -4,6 +4,7 @@ import { STANDS_IN_FOR } from '../../api/shared/object/stand-in.ts';
 import type { Application } from '../../manifests/application/application.ts';
 import { baseName, startLineOf } from '../../manifests/application/hazards/reading/command-lines.ts';
 import { imageOf } from '../../manifests/application/hazards/reading/image-facts.ts';
+import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import { type PlacedContainer, workloadOf } from '../../manifests/application/workload.ts';
 import { type Cause, chainOf } from './cause.ts';
 import { needsSpecialNode } from './kubernetes-messages.ts';
@@ -49,13 +50,6 @@ function reachesOut(placed: PlacedContainer, live: Application): boolean {
 function isOutside(host: string, { around }: Application): boolean {
   const name = host.slice(host.lastIndexOf('.') + 1);
   return !['svc', 'cluster', 'local'].includes(name) && around.named({ kind: 'Namespace', name }).length === 0;
-}
-
-/** The object, and all that a request to it can pass or depends on. */
-export function objectsBehind(first: KubeObject, live: Application): readonly KubeObject[] {
-  const found = new Set([first]);
-  for (const object of found) for (const { targets } of live.linksOf(object)) for (const target of targets) found.add(target);
-  return [...found];
 }
 
 /** A real cluster may have shared storage, special nodes and other controllers. */

@@ -121,6 +121,8 @@ export interface ChangeEffect {
   readonly others: readonly ObjectName[];
   /** The objects whose verdict it bears on, if that is not just `object`. The finished report omits this. */
   readonly subjects?: readonly ObjectName[] | undefined;
+  /** A database has refused a login. The final report lacks this field too. */
+  readonly isLogin?: boolean | undefined;
   /** One or two short sentences that name the object. They need no heading. */
   readonly text: string;
   /** A sentence for each request that gets a worse answer. `text` ends with the first two. */

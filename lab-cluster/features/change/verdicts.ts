@@ -37,7 +37,7 @@ export function withVerdicts(report: EnvironmentReport): EnvironmentReport {
     isCertain(effect) || !isOverruled(effect.kind, claimOf(effect).subjects, effect.fails ? byStrong : byAll);
   return {
     ...report,
-    effects: report.effects.filter(isShown).map(({ subjects: _subjects, ...effect }) => effect),
+    effects: report.effects.filter(isShown).map(({ subjects: _subjects, isLogin: _isLogin, ...effect }) => effect),
     notJudged: report.notJudged.filter(({ objects }) => !isOverruled('not-judged', objects, byStrong)),
     workloads: report.workloads.map(({ object }) => ({ object, verdict: byAll(object) })),
   };

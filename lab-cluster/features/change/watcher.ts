@@ -22,7 +22,7 @@ import { newWarnings } from './effects/may-fail.ts';
 import { lostNetwork } from './effects/network/lost-network.ts';
 import { downtime } from './effects/network/unavailable.ts';
 import { updatedServices } from './effects/network/updated-services.ts';
-import { withWorseAnswers } from './effects/network/worse-answers.ts';
+import { sharedFailures, withWorseAnswers } from './effects/network/worse-answers.ts';
 import { unjudgedChanges } from './effects/not-judged.ts';
 import { blockedRollouts } from './effects/pods/blocked-rollout.ts';
 import { brokenFiles } from './effects/pods/broken-files.ts';
@@ -137,7 +137,7 @@ export class ChangeWatcher {
         ...findings.flatMap((each) => (each.kind === 'not-judged' ? notJudgedOf(each, observed, this.#request) : [])),
         ...doubtsAbout(told.flatMap(({ finding, effect }) => (finding.isUndecided ? effect : []))),
       ],
-      shared: sharedMistakesIn(observed),
+      shared: [...sharedMistakesIn(observed), ...sharedFailures(observed, this.#answers, after)],
       untriedRoutes,
       ...evidenceOf(observed),
     };

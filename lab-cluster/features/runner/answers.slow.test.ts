@@ -51,6 +51,11 @@ describe('redirects', () => {
     expect(await tried(gateway)).toMatchObject({ outcome: 'failed', causes: [{ text: expect.stringMatching(cause) }] });
   });
 
+  test('the same route passes on a Gateway that the files lack, whose listeners are unknown', async () => {
+    const { outcome, requests } = await tried(gateway.filter((document) => !document.includes('kind: Gateway')));
+    expect([outcome, requests.map(({ result }) => result)]).toEqual(['passed', ['assumed']]);
+  });
+
   test('an Ingress that redirects in a loop fails', async () => {
     const files = redirected('http://shop.example.com/');
     expect((await changed(files)).lines).toContain('!fails-now worse-answer shop');
@@ -104,7 +109,7 @@ describe('logins', () => {
     [
       'MongoDB',
       application(
-        { MONGO_URL: 'mongodb://admin:«first123|other456»@db:27017/shop' },
+        { MONGO_URL: 'mongodb://admin:«first123|other456»@db:27017/shop?authSource=admin' },
         'mongo:7',
         27_017,
         variables({ MONGO_INITDB_ROOT_USERNAME: 'admin', MONGO_INITDB_ROOT_PASSWORD: 'first123' }),
@@ -122,6 +127,16 @@ describe('logins', () => {
   test('a change fails if it adds a client with a wrong password', async () => {
     const [client = '', ...server] = postgres('postgres://postgres:other456@db/postgres');
     expect((await changed([...server, `«|${client}»`])).lines).toContain('!fails-now worse-answer api');
+  });
+
+  test('a change names a wrong password that both versions have', async () => {
+    const files = postgres('postgres://postgres:other456@db/postgres').map((text) => text.replace('acme/api:1', 'acme/api:«1|2»'));
+    expect((await changed(files)).environments).toMatchObject([{ shared: ['Deployment api cannot use its database'] }]);
+  });
+
+  test('a missing user is only a warning if a Job may create it', async () => {
+    const files = [...postgres('postgres://app:other456@db/postgres'), flowWorkload('setup', { kind: 'Job', image: 'acme/setup:1' })];
+    expect((await tried(files)).causes).toMatchObject([{ type: 'warning', text: expect.stringContaining('no user') }]);
   });
 
   test('a database that does not exist is only a warning, because the program may create it', async () => {

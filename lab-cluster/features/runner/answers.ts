@@ -1,7 +1,7 @@
 // Judges the answer to a request: how bad it is, why, and whether a real cluster would surely give it too.
 import type { Pod } from '../../api/core/pod/types.ts';
 import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
-import { INVENTED, standInTexts } from '../../api/shared/object/stand-in.ts';
+import { INVENTED } from '../../api/shared/object/stand-in.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { failureOf } from '../../cluster/observe/observe-request.ts';
@@ -9,13 +9,14 @@ import type { LoggedRequest } from '../../components/network/logged-request.ts';
 import { failureAt, type RequestFailure } from '../../explain/judge/request/judge-request.ts';
 import { objectNamed } from '../../explain/judge/request/failed-call.ts';
 import { isOfRedirect, redirectLoop, redirectToClosedPort } from '../../explain/judge/request/redirects.ts';
-import { objectsBehind } from '../../explain/judge/uncertainty.ts';
+import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import type { Application } from '../../manifests/application/application.ts';
 import type { ClientLogin } from '../../manifests/application/logins.ts';
 import { kindKeyOf } from '../../manifests/application/surroundings.ts';
 import type { RequestCause } from '../../pictures/request/cause-types.ts';
 import { sentenceText } from '../../pictures/sequence/texts.ts';
 import { parseUrl } from '../../unix/http/url.ts';
+import type { ServerFault } from '../../unix/network.ts';
 import type { Probe } from './probes.ts';
 import type { Answer } from './requests.ts';
 
@@ -56,8 +57,9 @@ export function isFailure({ type }: Probe, answer: Answer): boolean {
 
 /** In a few words, such as `200 OK`, `refused` or `connected`. */
 export function answerText(answer: Answer): string {
-  const { result, fault } = requestOf(answer);
+  const { result, loss, fault } = requestOf(answer);
   if (answer.unfollowed?.reason === 'loop') return 'redirect loop';
+  if (loss?.type === 'noPort') return 'refused';
   if (result?.status) return result.status;
   if (fault?.type === 'login' || fault?.type === 'database') return 'login refused';
   return result === undefined ? 'timed out' : result.failure || 'connected';
@@ -97,15 +99,13 @@ export function droppingPolicies({ parts }: Cluster, { loss }: LoggedRequest): r
 
 function certaintyOf(probe: Probe, answer: Answer, { cause, call }: RequestFailure, model: Application): Failure['certainty'] {
   const { type } = cause;
-  if (probe.type === 'call' && probe.login !== undefined && call.fault !== undefined) return certaintyOfLogin(probe.login, type);
+  if (probe.type === 'call' && probe.login !== undefined && call.fault !== undefined)
+    return certaintyOfLogin(probe.login, call.fault, model);
   const [object = probe.object] = model.around.named({ kind: kindKeyOf(probe.object), ...probe.object.metadata });
   const behind = objectsBehind(object, model);
   const assumptions = model.assumptionsOf(object);
   if (type === 'unknown' || behind.some((each) => each.metadata.annotations?.[INVENTED] !== undefined)) return 'unknown';
-  if (isOfRedirect(cause)) {
-    const hasUnknownGateway = behind.some((each) => each.kind === 'Gateway' && standInTexts(each).length > 0);
-    return hasUnknownGateway || assumptions.some(({ name }) => name === 'ignored-setting') ? 'likely' : 'proven';
-  }
+  if (isOfRedirect(cause)) return assumptions.some(({ name }) => name === 'ignored-setting') ? 'likely' : 'proven';
   if (probe.type === 'call' && probe.address.use === 'mention') return 'likely';
   if (type === 'policy-drop' && isSentBy(call, behind, model)) return 'proven';
   // The real client may know the password, or have an address that is allowed.
@@ -114,10 +114,12 @@ function certaintyOf(probe: Probe, answer: Answer, { cause, call }: RequestFailu
   return dependsOnProgram || OF_SIMULATION.includes(type) ? 'likely' : 'proven';
 }
 
-function certaintyOfLogin({ evidence }: ClientLogin, type: string): Failure['certainty'] {
+function certaintyOfLogin({ evidence }: ClientLogin, fault: ServerFault, { around }: Application): Failure['certainty'] {
   if (evidence === 'guessed') return 'unknown';
-  // Many programs create their database.
-  return evidence === 'stated' && type === 'login-refused' ? 'proven' : 'likely';
+  // Many programs create their database, and a Job or an init container may create a user.
+  if (evidence === 'likely' || fault.type !== 'login') return 'likely';
+  const setsUp = ({ spec }: Pod): boolean => spec.restartPolicy !== 'Always' || Boolean(spec.initContainers?.length);
+  return fault.reason === 'unknown user' && around.ofKind<Pod>('Pod').some(setsUp) ? 'likely' : 'proven';
 }
 
 function isSentBy({ from }: LoggedRequest, workloads: readonly KubeObject[], { around }: Application): boolean {

@@ -1,9 +1,11 @@
 // Sends requests to an application, and follows their redirects as a browser does.
 import type { Service } from '../../api/core/service/types.ts';
+import { standInTexts } from '../../api/shared/object/stand-in.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { orderAction, type SentRequest } from '../../cluster/inputs/request-action.ts';
 import { withTarget } from '../../cluster/observe/requests/order-target.ts';
 import type { PacketOrder } from '../../components/network/packet-walk-types.ts';
+import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import { headerOf } from '../../unix/http/message.ts';
 import { parseUrl, resolveLocation, type Url } from '../../unix/http/url.ts';
 
@@ -42,7 +44,7 @@ export function answersTo<Key>(cluster: Cluster, orders: ReadonlyMap<Key, Packet
   return answers;
 }
 
-/** Sends one request for a caller that runs the cluster itself. It follows no redirect. */
+/** Sends one request for a caller that runs the cluster itself. It follows no redirect, but `nextStep` can. */
 export function send(cluster: Cluster, order: PacketOrder, onAnswer: (sent: SentRequest) => void): void {
   cluster.act(orderAction(order), onAnswer);
 }
@@ -56,7 +58,7 @@ function sendAll<Key>(cluster: Cluster, orders: ReadonlyMap<Key, PacketOrder>): 
 }
 
 /** Undefined if the last answer is no redirect. Simplified: the client keeps no cookies. */
-function nextStep(cluster: Cluster, order: PacketOrder, { sent, last }: Answer): PacketOrder | Answer['unfollowed'] {
+export function nextStep(cluster: Cluster, order: PacketOrder, { sent, last }: Answer): PacketOrder | Answer['unfollowed'] {
   const { status = 0, headers = [] } = last.response ?? {};
   const location = headerOf(headers, 'location');
   const from = parseUrl(last.url);
@@ -84,10 +86,18 @@ function targetOf(cluster: Cluster, order: PacketOrder, from: Url, to: Url): Pac
   const { entrance, service, toPod, port } = withTarget(cluster.parts, order, from);
   const object = { ...(entrance && { entrance }), ...(service && { service }), ...(toPod && { toPod }) };
   if (to.port === from.port) return { ...object, ...(port && { port }) };
+  if (entrance !== undefined && hasUnknownGateway(cluster, entrance)) return undefined;
   const spec = (cluster.objectAt(`services/${service}`) as Service | undefined)?.spec;
   const hasPort = spec?.ports?.some((each) => each.port === to.port) === true;
   // Something in front of an internal Service or a node port may serve other ports.
   return entrance !== undefined || hasPort || spec?.type === 'LoadBalancer' ? { ...object, port: to.port } : undefined;
+}
+
+/** A stand-in lacks the other listeners of the user's Gateway. */
+function hasUnknownGateway(cluster: Cluster, entrance: string): boolean {
+  const route = cluster.objectAt(entrance);
+  const behind = route === undefined ? [] : objectsBehind(route, cluster.parts.application.at());
+  return behind.some((each) => each.kind === 'Gateway' && standInTexts(each).length > 0);
 }
 
 function isSameUrl(a: Url | undefined, b: Url): boolean {

@@ -22,3 +22,11 @@ test('shows copies of one error as one cause, and keeps other errors apart', asy
   });
   expect(causes.map(({ places }) => places.map(({ file }) => file))).toEqual([['a.yaml', 'b.yaml'], ['c.yaml']]);
 });
+
+test("keeps a Secret's value out of the parser's error", async () => {
+  const report = await triedFiles({
+    'login.yaml': ['apiVersion: v1\nkind: Secret\nmetadata: { name: a }\nstringData:\n  password: *Hunter2Secret'],
+  });
+  expect(report.outcome).toBe('failed');
+  expect(JSON.stringify(report)).not.toContain('Hunter2Secret');
+});

@@ -10,11 +10,16 @@ export interface Found extends Omit<TryCause, keyof Words> {
   readonly advice?: Derived<string> | undefined;
   /** The field on the first of its lines, if it is known. */
   readonly field?: Path | undefined;
+  /** A database has refused a login. */
+  readonly isLogin?: boolean;
   /** The title of the first repair that the editor offers. */
   readonly quickFix?: string | undefined;
   /** The facts that identify it. The report shows causes with equal ones as one. Default: its lines and objects. */
   readonly identity?: string | readonly (string | number | undefined)[] | undefined;
 }
+
+/** The warnings that explain a failed request. */
+export const ABOUT_REQUESTS = /port|service|selector|protocol|loopback|^ingress-|^broken$/;
 
 export function defineWording<T extends Wording<Words>>(wording: T): Causes<Words, T> {
   return causesOf<Words, T>(wording);

@@ -5,8 +5,7 @@ import type { ObjectName } from '../../manifests/application/model-types.ts';
 import type { MadeUpValue } from '../../manifests/project/values/made-up-uses.ts';
 import { madeUpIn, type MadeUpValues, requestFor } from '../../manifests/project/values/made-up.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
-import { defineWording, type Found } from './finding.ts';
-import { ABOUT_REQUESTS } from './requests.ts';
+import { ABOUT_REQUESTS, defineWording, type Found } from './finding.ts';
 import { linesOfName, type Written } from './trial.ts';
 import type { FileLine } from './try-types.ts';
 
@@ -31,6 +30,7 @@ export function withoutMadeUpFailures(written: Written, causes: readonly Found[]
       places: cause.places,
       objects,
       madeUp: value,
+      identity: value.name,
     };
   });
   return [...judged.flatMap(({ cause, value }) => (value === undefined ? [cause] : [])), ...requests];
@@ -53,10 +53,10 @@ function mayFail({ type, name }: Found): boolean {
   return type !== 'warning' || ABOUT_REQUESTS.test(name);
 }
 
-function valueBehind(written: Written, { name, objects: [object], places: [place], field }: Found): MadeUpValue | undefined {
+function valueBehind(written: Written, { name, objects: [object], places: [place], field, isLogin }: Found): MadeUpValue | undefined {
   if (object === undefined) return undefined;
   const isAtLine = isOnLine(written, place);
   // In the flow style of YAML, one line has many fields.
   const isAt = (each: ObjectName, path: Path): boolean => (field === undefined || field.join() === path.join()) && isAtLine(each, path);
-  return madeUpValuesOf(written).behind({ name, object, isRejection: name === 'invalid' || name === 'rejected', isAt });
+  return madeUpValuesOf(written).behind({ name, object, isRejection: name === 'invalid' || name === 'rejected', isLogin, isAt });
 }

@@ -13,7 +13,7 @@ import { projectNotes, namespaceNote } from '../../manifests/project/project-not
 import { isNamed } from '../../manifests/project/release.ts';
 import { workloadResult } from '../../explain/judge/settled/results.ts';
 import { stateText, workloadState } from '../../explain/judge/settled/workload-state.ts';
-import { objectsBehind } from '../../explain/judge/uncertainty.ts';
+import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import { encodingCauses, fileCauses } from './file-causes.ts';
 import { type Found, reportedCause } from './finding.ts';
 import { withoutMadeUpFailures } from './made-up-causes.ts';

@@ -1,23 +1,21 @@
 // Asks the application as the runner does, and gives each failed request its cause and its line.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { LoggedRequest } from '../../components/network/request-log.ts';
-import { ANSWER_CAUSES } from '../../explain/judge/cause-names.ts';
+import { ANSWER_CAUSES, LOGIN_CAUSES } from '../../explain/judge/cause-names.ts';
 import { chainOf } from '../../explain/judge/cause.ts';
 import { isOfRedirect } from '../../explain/judge/request/redirects.ts';
-import { objectsBehind } from '../../explain/judge/uncertainty.ts';
+import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import { hasFinding, type Why } from '../../explain/judge/why-types.ts';
 import { isIgnored } from '../../manifests/application/mistake-names.ts';
 import { parseUrl } from '../../unix/http/url.ts';
 import { answerText, type Failure, failureIn, gradeOf, isFailure, requestOf } from '../runner/answers.ts';
 import { ask, type EntranceProbe, answersItself, mainProbes, type Probe } from '../runner/probes.ts';
 import type { Answer as Reply } from '../runner/requests.ts';
-import { defineWording, type Found } from './finding.ts';
+import { ABOUT_REQUESTS, defineWording, type Found } from './finding.ts';
+import { withoutMadeUpFailures } from './made-up-causes.ts';
 import type { Answer } from './run-causes.ts';
 import { linesOfField, linesOfName, nameKey, objectNameOf, type Trial } from './trial.ts';
 import type { RequestResult } from './try-types.ts';
-
-/** The warnings that explain a failed request. */
-export const ABOUT_REQUESTS = /port|service|selector|protocol|loopback|^ingress-|^broken$/;
 
 const diagnoses = defineWording({
   badAnswer: ({ why }: { why: Why }) => ({ text: why.text, advice: why.next }),
@@ -69,7 +67,7 @@ function judge(asked: Asked, causes: Found[]): RequestResult['result'] {
   const { trial, probe, reply, why, url } = asked;
   const grade = gradeOf(reply);
   if (grade === 'good') return why.verdict === 'works' && !hasFinding(why) ? 'works' : 'assumed';
-  const revealed = badAnswer(trial, requestOf(reply));
+  const [revealed] = withoutMadeUpFailures(trial, [badAnswer(trial, requestOf(reply)) ?? []].flat());
   if (revealed !== undefined && !causes.some((each) => isSameProblem(each, revealed))) causes.push(revealed);
   if (revealed?.type === 'mistake') return 'broken';
   const failure = failureIn(trial.cluster, probe, reply);
@@ -104,7 +102,9 @@ function refusedLogin(trial: Trial, probe: Probe, reply: Reply, causes: readonly
     ...diagnoses.loginFailed({ client: probe.object, failure }),
     ...placed(trial, probe, failure),
   };
-  return causes.some((each) => isSameProblem(each, { ...found, type: 'mistake' })) ? [] : [found];
+  return causes.some((each) => isSameProblem(each, { ...found, type: 'mistake' }))
+    ? []
+    : withoutMadeUpFailures(trial, [{ ...found, isLogin: true }]);
 }
 
 /** The problem of a pod on the request's way that only this request has revealed, such as a refused login. */
@@ -123,6 +123,7 @@ function badAnswer(trial: Trial, sent: LoggedRequest | undefined): Found | undef
     ...diagnoses.badAnswer({ why: own?.cause?.name === cause ? own : why }),
     places: linesOfName(trial, workload, why.place.path),
     objects: [workload],
+    isLogin: LOGIN_CAUSES.includes(cause),
   };
 }
 

@@ -1,7 +1,7 @@
 // Starts a workload again without a command that the simulation cannot judge, so that the rest of the application is still tried.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { isDown } from '../../explain/judge/settled/workload-state.ts';
-import { objectsBehind } from '../../explain/judge/uncertainty.ts';
+import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import { sentence } from '../../explain/judge/words.ts';
 import { imageOf } from '../../manifests/application/hazards/reading/image-facts.ts';
 import type { PlacedContainer } from '../../manifests/application/workload.ts';

@@ -15,6 +15,7 @@ const SERVERS = {
   mongo: ['mongo:7', 'MONGO_INITDB_ROOT_USERNAME=admin MONGO_INITDB_ROOT_PASSWORD=pw'],
   'postgres with a password file': ['postgres:16', 'POSTGRES_PASSWORD_FILE=/run/pw'],
   'postgres with a made-up password': ['postgres:16', 'POSTGRES_PASSWORD=secret'],
+  'postgres with a placeholder': ['postgres:16', 'POSTGRES_PASSWORD=${PASSWORD}'],
   nginx: ['nginx:1.27', ''],
 } as const;
 const MADE_UP = flowManifest('Secret', 'made-up, annotations: { kubelab.example/invented: x }', 'data: { pw: eA== }');
@@ -64,6 +65,14 @@ test.each<[keyof typeof SERVERS, string, string]>([
   ['redis', 'APP_REDIS_HOST=db APP_PASSWORD=x DB_PASSWORD=y', 'likely :/'],
   ['redis', 'REDIS_HOST=db REDIS_PASSWORD_FILE=/run/pw', 'guessed :/'],
   ['mongo', 'MONGO_URL=mongodb://db:27017/orders', 'stated :/orders'],
+  ['mongo', 'MONGO_URL=mongodb://admin:pw@db/orders', 'stated admin@orders:pw/orders'],
+  ['mongo', 'MONGO_URL=mongodb://admin:pw@db/orders?authSource=admin', 'stated admin:pw/orders'],
+  ['mongo', 'MONGO_URL=mongodb://admin:pw@db', 'stated admin:pw/'],
+  ['postgres', "DSN=host=db;user=ann;password='x'", 'stated ann:x/postgres'],
+  ['postgres', 'DB_HOST=db DB_USER=ann DB_PASSWORD=<DB_PASSWORD>', 'none'],
+  ['postgres', 'DB_HOST=db DB_USER=ann DB_PASSWORD=vault:secret/data/db#password', 'none'],
+  ['postgres with a placeholder', 'DB_HOST=db DB_USER=ann DB_PASSWORD=x', 'none'],
+  ['redis', 'REDIS_URL=redis://db CACHE_PASSWORD=x', 'likely :/'],
   ['nginx', 'API_URL=http://ann:x@db', 'none'],
 ])('a client of %s with %s has the login "%s"', (server, settings, login) => {
   expect(loginOf(server, settings)).toBe(login);

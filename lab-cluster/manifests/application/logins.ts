@@ -5,6 +5,7 @@ import type { DatabaseLogin, DatabaseProduct } from '../../unix/network.ts';
 import { type Address, addressesOf } from './addresses.ts';
 import { type ContainerSettings, type Setting, settingsOf } from './container-settings.ts';
 import { imageOf } from './hazards/reading/image-facts.ts';
+import { hasTemplateMark } from './placeholders.ts';
 import type { Surroundings } from './surroundings.ts';
 import type { Workload } from './workload.ts';
 
@@ -43,8 +44,8 @@ const SERVERS: readonly (readonly [DatabaseProduct, RegExp])[] = [
 /** The keys in a connection string, or in the query of a URL. */
 const KEYS: Readonly<Record<LoginPart, string>> = { user: 'user(?: ?id|name)?|uid', password: 'password|pwd', database: 'database|dbname' };
 const ADDRESS_ENDING = /_?(?:HOSTS?|HOSTNAME|ADDR|ADDRESS|SERVERS?|ENDPOINT|URL|URI)$/;
-/** Something else fills in `${NAME}`, `$(NAME)` or `{{ name }}`. */
-const UNRESOLVED = /\$[({]|\{\{|^\$\w+$/;
+/** A pipeline or a secret store fills in `${NAME}`, `$(NAME)`, `__NAME__` or `vault:path`. */
+const UNRESOLVED = /\$[({]|^\$\w+$|^(?:__\w+__|%\w+%)$|^(?:vault:|ref\+|ENC[[(]|<path:|(?:op|sm|ssm):\/\/)/;
 const START_SCRIPTS = '/docker-entrypoint-initdb.d';
 const MANAGES_ACCOUNTS = /\b(?:CREATE|ALTER)\s+(?:USER|ROLE|DATABASE)\b|\bcreate(?:User|db)\b|^\s*(?:user|aclfile)\s/im;
 
@@ -71,17 +72,31 @@ export function loginAt(client: Workload, address: Address, servers: readonly Wo
   const [user, password, name] = [read('user'), read('password'), read('database')];
   const texts = [user, password, name].flatMap((each) => each?.text ?? []);
   const isMadeUp = (setting: Setting): boolean => isInvented(setting) && texts.includes(setting.text);
-  if (texts.some((text) => UNRESOLVED.test(text)) || [...settings.variables.values()].some(isMadeUp)) return undefined;
-  if ([...database.settings.variables.values()].some(isInvented)) return undefined;
+  if (texts.some(isUnresolved) || [...settings.variables.values()].some(isMadeUp)) return undefined;
+  const isUnknown = ([name, setting]: readonly [string, Setting]): boolean =>
+    isInvented(setting) || (isUnresolved(setting.text) && Object.values(LOGIN_NAMES).some((pattern) => pattern.test(name)));
+  if ([...database.settings.variables].some(isUnknown)) return undefined;
   const login = {
     product,
-    user: user?.text ?? usualUser(database, password?.text),
+    user: user === undefined ? usualUser(database, password?.text) : user.text + authDatabaseOf(address),
     password: password?.text ?? '',
     // PostgreSQL would take the name of the user, but the program may name a database in its code.
     database: name?.text ?? (product === 'PostgreSQL' ? 'postgres' : ''),
   };
   const evidence = hasUnreadAccounts(database) ? 'guessed' : evidenceOf({ user, password }, address, settings, product);
   return { login, evidence, path: password?.path ?? address.setting.path };
+}
+
+function isUnresolved(text: string): boolean {
+  return UNRESOLVED.test(text) || hasTemplateMark(text);
+}
+
+/** MongoDB looks for a user in the database of the URL, unless `authSource` names another. It writes such a user as `name@database`. */
+function authDatabaseOf(address: Address): string {
+  const { text } = address.setting;
+  if (!/^mongodb:\/\/[^/]*@/.test(text)) return '';
+  const source = /[?&]authSource=([^&]*)/i.exec(text)?.[1] ?? inAddress(address, 'database')?.text ?? 'admin';
+  return source === 'admin' ? '' : `@${source}`;
 }
 
 function isSame(a: Setting, b: Setting): boolean {
@@ -100,7 +115,8 @@ function databasesIn(server: Workload, around: Surroundings): readonly Database[
 function inAddress({ setting: { text, path } }: Address, part: LoginPart): Credential | undefined {
   const [, user, password, database] = /:\/\/(?:([^:@/\s]*)(?::([^/\s]*))?@)?[^@/?\s]*(?:\/([^/?;\s]*))?/.exec(text) ?? [];
   const inUrl = { user, password, database }[part];
-  const written = inUrl || new RegExp(String.raw`(?:^|[?&;\s])(?:${KEYS[part]})=([^&;\s]*)`, 'i').exec(text)?.[1];
+  const afterKey = new RegExp(String.raw`(?:^|[?&;\s])(?:${KEYS[part]}) *= *(?:'([^']*)'|"([^"]*)"|([^&;\s]*))`, 'i').exec(text);
+  const written = inUrl || afterKey?.slice(1).find(Boolean);
   if (!written) return undefined;
   return { text: text.includes('://') ? withoutEscapes(written) : written, path, isStated: true };
 }
@@ -154,20 +170,19 @@ function usualUser({ product, settings: { variables } }: Database, password: str
 function evidenceOf(
   { user, password }: Readonly<Record<'user' | 'password', Credential | undefined>>,
   { scheme, setting, use }: Address,
-  { files, unknownMounts, hasAllVariables, variables }: ContainerSettings,
+  { files, unknownMounts, hasAllVariables, variables, words }: ContainerSettings,
   product: DatabaseProduct,
 ): ClientLogin['evidence'] {
   // Simplified: Redis has only its default user.
   if (product === 'Redis' && user !== undefined && user.text !== 'default') return 'guessed';
   const hasUser = product === 'Redis' || user?.isStated === true;
   if (password !== undefined) return password.isStated && hasUser && use !== 'mention' ? 'stated' : 'likely';
-  const hasOtherSecret = [...variables.keys()].some(
-    (name) => /PASS|PWD|AUTH/i.test(name) && PRODUCT_NAMES[product].test(name.toUpperCase()),
-  );
-  if (hasOtherSecret || files.size > 0 || !hasAllVariables) return 'guessed';
+  const mayGivePassword = [...variables.keys(), ...words.map(({ text }) => text)].filter((name) => /PASS|PWD|AUTH/i.test(name));
+  if (mayGivePassword.some((name) => PRODUCT_NAMES[product].test(name.toUpperCase())) || files.size > 0 || !hasAllVariables)
+    return 'guessed';
   // Programs take such a URL as it is. JDBC, and a plain host, leave the password to other settings.
   const isWholeUrl = scheme !== undefined && !setting.text.startsWith('jdbc:') && (product === 'Redis' || product === 'MongoDB');
-  if (isWholeUrl && unknownMounts.length === 0) return 'stated';
+  if (isWholeUrl && unknownMounts.length + mayGivePassword.length === 0) return 'stated';
   return isWholeUrl || product === 'Redis' ? 'likely' : 'guessed';
 }
 

@@ -1,4 +1,5 @@
 // Explains a file that a parser, a tool or the API server has refused: first the validator's line and fix, then the original error.
+import { UNREAD_VALUE } from '../../base/text/quoted-input.ts';
 import { checkManifest } from '../../api/check-manifest.ts';
 import { type Path, printPath, valueAt } from '../../api/shared/schema/field-path.ts';
 import type { Release as Kubernetes } from '../../api/shared/releases/release.ts';
@@ -65,7 +66,12 @@ export function explainRefusal(refusal: Refusal, release: Release, definitions: 
 }
 
 /** It names neither the place nor the object, which each screen shows in its own way. */
-export function refusalText({ problems: [problem], original }: RefusedFile): string {
+export function refusalText(refused: RefusedFile): string {
+  // The parser quotes a value that it cannot read, which may be a password.
+  return wholeText(refused).replace(UNREAD_VALUE, '***');
+}
+
+function wholeText({ problems: [problem], original }: RefusedFile): string {
   if (problem === undefined) return original.includes('provided port is not in the valid range') ? `${NODE_PORTS}.` : original;
   const { sentence, explanation, message } = problem;
   // Without an explanation, the validator may only quote the same error.

@@ -41,12 +41,15 @@ export function refusedByDatabase(call: FailedCall, fault: FaultOf<'login' | 'da
     detail,
     fields,
     because: say`${product} ${strong('refused the login')}: ${detail}`,
-    advice: correction(
-      call,
-      fields,
-      isUnknown ? 'Give the client the name of a user that the database has' : 'Give the client the password of the database',
-    ),
+    advice: correction(call, fields, isUnknown ? userAdvice(fault) : 'Give the client the password of the database'),
   };
+}
+
+function userAdvice({ product, user }: FaultOf<'login'>): string {
+  const isOutsideAdmin = product === 'MongoDB' && user.includes('@');
+  return isOutsideAdmin
+    ? 'If this is the root user, add authSource=admin to the URL'
+    : 'Give the client the name of a user that the database has';
 }
 
 function correction({ receiver, source }: FailedCall, [client, server]: NonNullable<Reason['fields']>, general: string): Advice {

@@ -7,7 +7,7 @@ import { textsAt } from '../../../manifests/project/needs/survey.ts';
 import { type RootCause, rootCauses } from '../../../cluster/observe/root-causes.ts';
 import { causeKeyOf, type Ruled } from '../../../explain/judge/settled/ruling.ts';
 import { adviceForFiles } from '../../../explain/judge/short-answer.ts';
-import { objectsBehind } from '../../../explain/judge/uncertainty.ts';
+import { objectsBehind } from '../../../manifests/application/links/objects-behind.ts';
 import { hooksOf } from '../../try/order.ts';
 import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { followsFromChange, hadTrouble, isFailing } from '../watch/comparison.ts';

@@ -95,8 +95,10 @@ function headlineOf({ environments, outcome, from }: Comparison): Pick<Summary, 
   const notRun = environments.flatMap((each) => each.notRun);
   const untried = environments.flatMap((each) => each.untriedRoutes);
   const assumptions = new Set(environments.flatMap((each) => each.assumptions));
+  const shared = new Set(environments.flatMap((each) => each.shared));
   const gaps = [
     ...(notRun.length > 0 ? [`${titlesOf(notRun)} did not run here`] : []),
+    ...(notRun.length === 0 && shared.size > 0 && outcome === 'passed' ? [`both versions have ${counted(shared.size, 'mistake')}`] : []),
     ...(untried.length > 0 && outcome !== 'failed' ? [`kubelab could not try all routes of ${titlesOf(untried)}`] : []),
     ...(assumptions.size > 0 && outcome !== 'failed' ? [`the result rests on ${counted(assumptions.size, 'assumption')}`] : []),
   ];

@@ -28,14 +28,14 @@ export function withoutMadeUpEffects(
   return { effects, notJudged, assumptions: [...new Set(assumptions)] };
 }
 
-function valueBehind({ kind, reason, object, place, fails }: ChangeEffect, sides: Sides): MadeUpValue | undefined {
+function valueBehind({ kind, reason, object, place, fails, isLogin }: ChangeEffect, sides: Sides): MadeUpValue | undefined {
   const { next } = sides;
   if (object === undefined) return undefined;
   if (!next.release.objects.some((each) => next.release.isManifestOf(each, object))) return valueBehindRemoval(object, sides);
   // An immutable field has changed in the files, whatever the value is.
   if ((!fails && kind !== 'may-fail') || reason === 'immutable-field') return undefined;
   const isAt = isOnLine(next, place?.side === 'next' ? place : undefined);
-  return madeUpValuesOf(next).behind({ name: reason, object, isRejection: kind === 'rejected', isAt });
+  return madeUpValuesOf(next).behind({ name: reason, object, isRejection: kind === 'rejected', isLogin, isAt });
 }
 
 /** With the real value, the object that seems to be gone may be one of the new version. */

@@ -4,7 +4,7 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import type { ObservedName } from '../../../explain/judge/cause-names.ts';
 import type { Ruled } from '../../../explain/judge/settled/ruling.ts';
-import { objectsBehind } from '../../../explain/judge/uncertainty.ts';
+import { objectsBehind } from '../../../manifests/application/links/objects-behind.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { repositoryOf } from '../../../manifests/application/successors.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';

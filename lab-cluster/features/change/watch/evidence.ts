@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { sharedAssumptions } from '../../../explain/judge/settled/shared-assumptions.ts';
 import { isDown } from '../../../explain/judge/settled/workload-state.ts';
-import { objectsBehind } from '../../../explain/judge/uncertainty.ts';
+import { objectsBehind } from '../../../manifests/application/links/objects-behind.ts';
 import type { WhyAssumption } from '../../../explain/judge/why-types.ts';
 import type { AssumptionName } from '../../../manifests/application/model-types.ts';
 import { kindsWithPods } from '../../../manifests/application/workload.ts';
@@ -37,7 +37,7 @@ export function evidenceOf(observed: Observed): Pick<EnvironmentReport, 'notRun'
     notRun: workloads.filter(ranInNeither).map(({ name }) => name),
     workloads: workloads.map((change) => ({ object: change.name, verdict: verdictOf(change) })),
     assumptions: [
-      ...(unknown.length > 0 ? [`kubelab does not know all images of ${titlesOf(unknown)}, and assumes that they work.`] : []),
+      ...(unknown.length > 0 ? [`kubelab can't run some images of ${titlesOf(unknown)}, and assumes that they work.`] : []),
       ...assumed.flatMap(({ name, objects, summary }) => (UNKNOWN_IMAGE.includes(name) ? [] : `${titlesOf(objects)}: ${hide(summary)}`)),
       ...(hasWebhooks ? ['Webhooks accept the change.'] : []),
     ],

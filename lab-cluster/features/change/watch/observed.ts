@@ -38,6 +38,8 @@ export interface Finding {
   readonly others?: readonly ObjectName[];
   /** The objects whose verdict it bears on. Default: `object`. */
   readonly subjects?: readonly ObjectName[];
+  /** A database has refused a login. */
+  readonly isLogin?: boolean;
   readonly text: string;
   /** A sentence for each request that shows it. */
   readonly answers?: readonly string[];

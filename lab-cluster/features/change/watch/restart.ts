@@ -4,7 +4,7 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import type { KubeApi } from '../../../clients/kubectl/kube-api.ts';
 import type { Ruled } from '../../../explain/judge/settled/ruling.ts';
-import { objectsBehind } from '../../../explain/judge/uncertainty.ts';
+import { objectsBehind } from '../../../manifests/application/links/objects-behind.ts';
 import { deletePodsOf } from '../../runner/restart.ts';
 import type { Runner } from '../../runner/runner.ts';
 import { keepingFailedPods } from '../../runner/substitutes.ts';

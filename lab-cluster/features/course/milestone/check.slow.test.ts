@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { createCluster } from '../../../cluster/create-cluster.ts';
 import { replay } from '../../../cluster/time/replay.ts';
 import { inputIn } from '../../../cluster/time/session-format.ts';
+import { flowIngress, flowManifest } from '../../../manifests/project/needs/testing.ts';
 import { cafeFiles, cafeMilestone } from '../../../testing/course/cafe.ts';
 import { lessonOf, problemsIn } from '../../../testing/course/course.ts';
 import { triedFiles } from '../../try/testing.ts';
@@ -99,5 +100,24 @@ test.each([
   const { requirements } = checkMilestone(cafeMilestone(6), { ...solved, [file]: text.replace(from, to) });
   expect(requirements.filter(({ status }) => status !== 'untried')).toMatchObject([
     { milestone: 6, goal: 0, status: 'failed', place: { file, line }, text: expect.stringContaining(original) },
+  ]);
+});
+
+test('the customers of a rush follow the redirect to HTTPS, and find the broken site behind it', () => {
+  const controller =
+    'https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/cloud/deploy.yaml';
+  const prepare = `kubectl apply -f ${controller}; kubectl -n ingress-nginx rollout status deployment ingress-nginx-controller`;
+  const rehearsal = { prepare, tiers: ofTeacher.rehearsal.tiers, entrance: 'http://shop.example.com', customer: { visit: '/absent' } };
+  const files = {
+    'site.yaml': site(1),
+    'service.yaml': flowManifest('Service', 'site', 'spec: { selector: { a: b }, ports: [{ port: 80 }] }'),
+    'ingress.yaml': flowIngress(
+      'shop, annotations: { nginx.ingress.kubernetes.io/force-ssl-redirect: "true" }',
+      'site',
+      'ingressClassName: nginx',
+    ),
+  };
+  expect(checkMilestone(lessonOf({ ...ofTeacher, rehearsal }), files).figures?.yours.phases).toEqual([
+    { title: 'Rush', served: 0, lost: 8 },
   ]);
 });

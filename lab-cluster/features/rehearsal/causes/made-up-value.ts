@@ -1,5 +1,6 @@
 // Another cause holds only through a value that kubelab has made up, such as that of a placeholder.
 import { safe } from '../../../base/text/repair-harm.ts';
+import { LOGIN_CAUSES } from '../../../explain/judge/cause-names.ts';
 import type { MadeUpValue } from '../../../manifests/project/values/made-up-uses.ts';
 import { madeUpIn, requestFor } from '../../../manifests/project/values/made-up.ts';
 import type { Run } from '../run/run.ts';
@@ -16,10 +17,12 @@ export function excuseFor({ name, verdict }: Cause, explanation: Explanation, sy
   const { object = symptom.object, field = [], mistake } = explanation;
   if (verdict !== 'finding' || object === undefined) return undefined;
   const { release } = run.setup;
+  const cause = symptom.type === 'bad-answer' ? symptom.failure.cause.type : run.cluster.why(run.keyOf(object))?.cause?.name;
   const value = madeUpIn(release, { release: run.store.release, images: run.cluster.parts.images }).behind({
     name: mistake?.name ?? name,
     object: identityOf(object),
     isRejection: symptom.type === 'rejected',
+    isLogin: LOGIN_CAUSES.includes(cause ?? ''),
     isAt: (each, path) => each.kind === object.kind && each.name === object.metadata.name && path.join() === field.join(),
   });
   return value && { object, field, madeUp: value, ...words.madeUp({ value }) };

@@ -6,7 +6,7 @@ import { listed } from '../../../base/text/phrases.ts';
 import { imageOf } from '../../../manifests/application/hazards/reading/image-facts.ts';
 import { kindKeyOf } from '../../../manifests/application/surroundings.ts';
 import { chainOf } from '../../../explain/judge/cause.ts';
-import { objectsBehind } from '../../../explain/judge/uncertainty.ts';
+import { objectsBehind } from '../../../manifests/application/links/objects-behind.ts';
 import { failureIn, isFailure } from '../../runner/answers.ts';
 import { ask, mainProbes, type Probe } from '../../runner/probes.ts';
 import type { Run } from './run.ts';

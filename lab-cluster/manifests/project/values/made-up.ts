@@ -5,6 +5,7 @@ import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
 import { type Application, createApplication } from '../../application/application.ts';
+import { objectsBehind } from '../../application/links/objects-behind.ts';
 import { objectOfManifest } from '../../application/manifest-object.ts';
 import type { Mistake, ObjectName } from '../../application/model-types.ts';
 import type { ApplicationInput } from '../../application/surroundings.ts';
@@ -18,6 +19,8 @@ export interface Failure {
   readonly object: ObjectName | undefined;
   /** The API server or the tool has refused the object. */
   readonly isRejection: boolean;
+  /** A database behind the object has refused a login. */
+  readonly isLogin?: boolean | undefined;
   /** Whether it blames this field. */
   readonly isAt: (object: ObjectName, path: Path) => boolean;
 }
@@ -33,6 +36,8 @@ type Context = Pick<ApplicationInput, 'images'> & { readonly release: NonNullabl
 
 /** Each costs a model of all files. */
 const MAX_CANDIDATES = 40;
+
+const OF_LOGINS = /pass|pwd|user|auth|database|db_?name|_db\b|ur[li]\b|dsn|connection/i;
 
 const known = new WeakMap<Release, MadeUpValues>();
 
@@ -67,6 +72,7 @@ class MadeUpValues {
   behind(failure: Failure): MadeUpValue | undefined {
     if (this.#uses.length === 0) return undefined;
     if (failure.isRejection) return this.#behindRejection(failure);
+    if (failure.isLogin) return this.#behindLogin(failure);
     const troubles = this.#files.troubles.filter(({ object, path }) => failure.isAt(nameOf(object), path));
     const named = troubles.filter(({ mistake }) => mistake?.name === failure.name);
     const meant = named.length > 0 ? named : troubles.filter(({ mistake }) => mistake === undefined || failure.name === 'broken');
@@ -109,6 +115,16 @@ class MadeUpValues {
   /** A field that the object leaves out, such as its namespace, has no line that a failure could blame. */
   #useAt({ isAt }: Failure): Use | undefined {
     return this.#uses.find(({ manifest, path }) => valueAt(manifest, path) !== undefined && isAt(nameOf(manifest), path));
+  }
+
+  /** Either end may have the value: the client, the database, or the settings of one of them. */
+  #behindLogin({ object }: Failure): MadeUpValue | undefined {
+    const behind = object === undefined ? [] : this.#files.linkedFrom(object);
+    const isOfLogin = ({ manifest, path, value }: Use): boolean => {
+      const variable = path.at(-1) === 'value' ? valueAt(manifest, [...path.slice(0, -1), 'name']) : path.at(-1);
+      return value.type !== 'namespace' && [String(variable), value.name].some((name) => OF_LOGINS.test(name));
+    };
+    return this.#uses.find((use) => isOfLogin(use) && behind.some((each) => this.#release.isManifestOf(use.manifest, nameOf(each))))?.value;
   }
 
   #behindRejection(failure: Failure): MadeUpValue | undefined {
@@ -172,6 +188,11 @@ class Files {
   get faults(): number {
     const weights = this.troubles.map(({ mistake }) => (mistake?.outcome === 'can-hang' ? 0.01 : 1));
     return weights.reduce((sum, weight) => sum + weight, 0) + this.objects.filter((each) => each === undefined).length;
+  }
+
+  /** The object, and all that it needs or calls. */
+  linkedFrom(name: ObjectName): readonly KubeObject[] {
+    return this.#model.around.named(name).flatMap((object) => objectsBehind(object, this.#model));
   }
 
   troublesOf(object: KubeObject): readonly Trouble[] {

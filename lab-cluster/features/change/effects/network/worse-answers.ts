@@ -3,8 +3,9 @@ import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { NO_ADVICE, reworded, safe } from '../../../../base/text/repair-harm.ts';
+import { LOGIN_CAUSES } from '../../../../explain/judge/cause-names.ts';
 import { RequestEnds } from '../../../../cluster/observe/requests/request-ends.ts';
-import { objectsBehind } from '../../../../explain/judge/uncertainty.ts';
+import { objectsBehind } from '../../../../manifests/application/links/objects-behind.ts';
 import { entrancesOf } from '../../../../manifests/application/entrances/entrances-of.ts';
 import { workloadOf } from '../../../../manifests/application/workload.ts';
 import { sentenceText } from '../../../../pictures/sequence/texts.ts';
@@ -13,7 +14,7 @@ import { fieldsBelow } from '../../../forecast/changed-fields.ts';
 import { answerText, type Failure, failureIn, gradeOf, GRADES, isFailure, requestOf } from '../../../runner/answers.ts';
 import type { Probe } from '../../../runner/probes.ts';
 import type { Answer } from '../../../runner/requests.ts';
-import { ABOUT_REQUESTS } from '../../../try/requests.ts';
+import { ABOUT_REQUESTS } from '../../../try/finding.ts';
 import { nameKey, objectNameOf } from '../../../try/trial.ts';
 import { mayMakeObjects } from '../../watch/custom-kinds.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
@@ -50,12 +51,27 @@ export function withWorseAnswers(
   return [...findings, ...added.flatMap((answer) => failedAddition(answer, observed))];
 }
 
-/** A request of a new route or client counts if nothing else on its way is known to fail. */
+/** A clause for each request that fails in both versions, although the judge finds nothing wrong on its way. */
+export function sharedFailures(observed: Observed, before: Answers, after: Answers): readonly string[] {
+  return [...after].flatMap(([old, now]) => {
+    const hasFailed = gradeOf(before.get(old) ?? now) === 'failed';
+    if (!hasFailed || ownFailure(now, observed)?.certainty !== 'proven') return [];
+    return `${titleOf(old.object)} ${old.type === 'call' ? 'cannot use its database' : `gets ${outcomeOf(now)}`}`;
+  });
+}
+
+/** Undefined if something else on the request's way is known to fail. */
+function ownFailure(answer: Asked, { cluster, after }: Observed): Failure | undefined {
+  const { probe } = answer;
+  if (!isFailure(probe, answer)) return undefined;
+  const way = objectsBehind(namesakeIn(after, probe.object) ?? probe.object, after.model);
+  return way.flatMap((each) => after.rulings.get(idOf(each)) ?? []).every(isWell) ? failureIn(cluster, probe, answer) : undefined;
+}
+
+/** A request of a new route or client has no earlier answer to compare with. */
 function failedAddition(answer: Asked, observed: Observed): readonly Finding[] {
   const { probe } = answer;
-  const { cluster, after } = observed;
-  const way = objectsBehind(probe.object, after.model).flatMap((each) => after.rulings.get(idOf(each)) ?? []);
-  const failure = way.every(isWell) && isFailure(probe, answer) ? failureIn(cluster, probe, answer) : undefined;
+  const failure = ownFailure(answer, observed);
   if (failure === undefined || failure.certainty === 'unknown') return [];
   const fails = failure.certainty === 'proven';
   const answers = [`${titleOfProbe(probe)} gets ${outcomeOf(answer)}.`];
@@ -131,6 +147,7 @@ function described(probe: Probe, { cause, place }: Failure, { changes, hide }: O
   return {
     reason: 'worse-answer',
     object: probe.object,
+    isLogin: LOGIN_CAUSES.includes(cause.type),
     text: hide(sentenceText(cause.sentence)),
     advice: reworded(advice, hide(advice.forFiles ?? advice.text)),
     at: place.path.length > 0 && changes.has(idOf(place.object)) ? { object: objectNameOf(place.object), path: place.path } : undefined,

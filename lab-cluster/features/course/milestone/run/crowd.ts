@@ -4,8 +4,9 @@ import type { Pod } from '../../../../api/core/pod/types.ts';
 import type { PacketOrder } from '../../../../components/network/packet-walk-types.ts';
 import type { Loss } from '../../../rehearsal/run/symptom.ts';
 import { servicesOf } from '../../../rehearsal/run/traffic.ts';
+import { nextStep, send } from '../../../runner/requests.ts';
 import type { Visit } from '../requirement.ts';
-import { type Answered, isServed, orderFor, sendOrder, whyLost } from './customers.ts';
+import { type Answered, isServed, orderFor, whyLost, withMoment } from './customers.ts';
 import { type Member, type MilestoneRun, TICKS_PER_SECOND } from './milestone-run.ts';
 import { FOLLOW_SECONDS, listens } from './ports.ts';
 import { Unmet } from './unmet.ts';
@@ -24,6 +25,7 @@ export class Crowd {
   /** The pods that have got requests, by their uids, with the last time at which they were ready. */
   readonly #serving = new Map<string | undefined, { readonly member: Member; readonly pod: Pod; readonly readyUs: number }>();
   readonly #lost: Answered[] = [];
+  readonly #redirected: (readonly [PacketOrder, Answered])[] = [];
   #sent = 0;
   #waiting = 0;
   #ticks = 0;
@@ -38,6 +40,7 @@ export class Crowd {
   }
 
   tick(): void {
+    this.#followRedirects();
     const isCounted = this.#run.tally !== undefined;
     const expectsOutage = this.#watched.length === 0 && this.#ticks < FIRST_SECONDS * TICKS_PER_SECOND;
     const seconds = expectsOutage ? 1 : SECONDS_APART[isCounted ? 'counted' : 'other'];
@@ -54,24 +57,38 @@ export class Crowd {
   }
 
   send(count: number): void {
-    const { tally } = this.#run;
     this.#sent += count;
     this.#waiting += count;
-    for (let left = count; left > 0; left--)
-      sendOrder(this.#run, this.#order, (answered) => {
-        this.#waiting--;
-        if (tally !== undefined) tally[isServed(answered) ? 'served' : 'lost']++;
-        if (!isServed(answered)) this.#lost.push(answered);
-      });
+    for (let left = count; left > 0; left--) this.#ask(this.#order, undefined);
+    this.#followRedirects();
   }
 
   /** Waits for the last answers. Returns why requests were lost, or could have been. */
   finish(): Unmet | undefined {
-    while (this.#waiting > 0) this.#run.wait(1);
+    for (; this.#waiting > 0; this.#run.wait(1)) this.#followRedirects();
     const [first] = this.#lost;
     if (first === undefined) return this.#weakness;
     const cause = this.#weakness?.message ?? whyLost(this.#run, first);
     return new Unmet(`${this.#lost.length} of ${this.#sent} requests failed. ${cause}`, { moment: first.moment });
+  }
+
+  /** A customer follows the redirects of proxies, such as that to HTTPS, and leaves after the application's first answer. */
+  #ask(order: PacketOrder, earlier: Answered | undefined): void {
+    const { cluster, tally } = this.#run;
+    send(cluster, order, (last) => {
+      const answered = withMoment(this.#run, { last, sent: earlier === undefined ? [last] : [...earlier.sent, last] });
+      const { choice, calls } = last.record.first.request;
+      const next = choice !== undefined && calls === undefined ? nextStep(cluster, order, answered) : undefined;
+      if (next !== undefined && !('reason' in next)) return void this.#redirected.push([next, answered]);
+      const ended = { ...answered, ...(next && { unfollowed: next }) };
+      this.#waiting--;
+      if (tally !== undefined) tally[isServed(ended) ? 'served' : 'lost']++;
+      if (!isServed(ended)) this.#lost.push(ended);
+    });
+  }
+
+  #followRedirects(): void {
+    for (const [order, earlier] of this.#redirected.splice(0)) this.#ask(order, earlier);
   }
 
   #possibleLoss(): Loss | undefined {

@@ -12,7 +12,7 @@ import { parseUrl } from '../../../../unix/http/url.ts';
 import { askApplication } from '../../../rehearsal/run/inspect.ts';
 import { causeOf, droppingPolicies, requestOf } from '../../../runner/answers.ts';
 import { loginProbes } from '../../../runner/probes.ts';
-import { type Answer, answersTo, send } from '../../../runner/requests.ts';
+import { type Answer, answersTo } from '../../../runner/requests.ts';
 import type { Visit } from '../requirement.ts';
 import type { Moment } from '../result-types.ts';
 import type { MilestoneRun } from './milestone-run.ts';
@@ -39,18 +39,13 @@ export function orderFor(run: MilestoneRun, { at = run.plan.entrance ?? '', path
     : { ...request, url: at + path };
 }
 
-/** For a crowd, whose customers leave after the first answer. */
-export function sendOrder(run: MilestoneRun, order: PacketOrder, onAnswer: (answered: Answered) => void): void {
-  send(run.cluster, order, (last) => onAnswer(withMoment(run, { last, sent: [last] })));
-}
-
 export function answerTo(run: MilestoneRun, order: PacketOrder): Answered {
   const answer = answersTo(run.cluster, new Map([[order, order]])).get(order);
   invariant(answer !== undefined, () => 'a request of a check has not ended');
   return withMoment(run, answer);
 }
 
-function withMoment({ cluster }: MilestoneRun, answer: Answer): Answered {
+export function withMoment({ cluster }: MilestoneRun, answer: Answer): Answered {
   return { ...answer, moment: { type: 'request', timeUs: cluster.nowUs, startUs: requestOf(answer).startUs } };
 }
 
