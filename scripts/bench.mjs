@@ -97,7 +97,7 @@ Measures this version of kubelab, and prints a table.
   --site FOLDER   also measure an older web app in the parts home and lessons. FOLDER is its dist/page
   --quick         smaller sizes and shorter times
   --before FILE   also measure another version, in the parts scale, nodes, containers, idle, day, presets, run, hidden, paint, view, data, sizes,
-                  releases, rehearsal, traffic, keystroke, waits, starts and get-started.
+                  releases, rehearsal, change, traffic, keystroke, waits, starts and get-started.
                   FILE is dist/serve/kubelab.cjs in its checkout, after npm run build -- --sizes`;
 
 if (process.argv.includes('--help') || process.argv.includes('-h')) {
@@ -148,7 +148,7 @@ const parts = {
   warnings: () => measureWarnings(),
   check: () => measureCheck({ quick, other }),
   installed: () => measureInstalled({ quick, other }),
-  change: () => measureChange({ quick }),
+  change: () => measureChange({ quick, before: before && path.resolve(before) }),
   typing: () => measureChartTyping({ say }),
   // These need a browser and VS Code, so they are loaded only when they run.
   paint: async () => (await import('./bench/first-paint.mjs')).measureFirstPaint({ quick, say, other }),
