@@ -22,7 +22,7 @@ test('.ci/run always runs all written cases', () => {
 
 test('each usual window of npm run e2e belongs to exactly one part', () => {
   const table = /^const usualParts = \{$[^]*?^\};$/m.exec(readSource('scripts/e2e.mjs').text)?.[0] ?? '';
-  const usual = table.match(/(?<=^ {2})\w+(?=:)/gm) ?? [];
+  const usual = table.match(/(?<=^ {2})\w+(?=[:,])/gm) ?? [];
   const inParts = argumentsOf('e2e.mjs', PARTS).flatMap((words) => words.at(-1)?.split(',') ?? []);
   expect(inParts.toSorted()).toEqual(usual.toSorted());
 });
