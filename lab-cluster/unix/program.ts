@@ -158,6 +158,7 @@ export interface System {
       | 'DdNamesFileLimit'
       | 'DotsInIngressPaths'
       | 'PgIsReadyArguments'
+      | 'ConditionalColumns'
       | 'SentinelPort'
       | 'UnsimulatedPackages',
   ): boolean;

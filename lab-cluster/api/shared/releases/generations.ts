@@ -82,6 +82,8 @@ export const CORRECTIONS = {
   PgIsReadyArguments: { since: 7 },
   /** Before, a program could ask for values of any size in one step, and died without a message at a limit of the engine. */
   BoundedSizes: { since: 7 },
+  /** Before, PostgreSQL gave a syntax error for ADD COLUMN IF NOT EXISTS and DROP COLUMN IF EXISTS. */
+  ConditionalColumns: { since: 7 },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 export const NEWEST_GENERATION = Math.max(...Object.values(CORRECTIONS).map(({ since }) => since));

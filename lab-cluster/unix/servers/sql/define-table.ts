@@ -125,18 +125,28 @@ function parseReference(cursor: Cursor, target: Table, name: Bytes, columns: rea
   target.references = [...target.references, { name, columns, table, to }];
 }
 
-/** `fill` gives the value that an added column gets in the rows that exist. */
-export function alterTable(cursor: Cursor, name: Bytes, table: Table, fill: (column: Column) => Value): Bytes | undefined {
+interface Alteration {
+  /** Gives the value that an added column gets in the rows that exist. */
+  readonly fill: (column: Column) => Value;
+  /** A column may come with IF EXISTS or IF NOT EXISTS. */
+  readonly takesConditions: boolean;
+}
+
+export function alterTable(cursor: Cursor, name: Bytes, table: Table, { fill, takesConditions }: Alteration): Bytes | undefined {
+  const hasNextColumn = (): boolean => columnIndex(table, cursor.peek().text) >= 0;
   let renamed: Bytes | undefined;
   cursor.list(() => {
     if (cursor.accept('add')) {
       cursor.accept('column');
       if (TABLE_RULES.some((word) => cursor.isNext(word))) return parseRule(cursor, name, table);
+      const isPresent = takesConditions && cursor.accept('if', 'not', 'exists') && hasNextColumn();
+      if (isPresent) return parseColumn(cursor, name, { ...table, columns: [] });
       parseColumn(cursor, name, table);
       const column = table.columns.at(-1);
       if (column !== undefined) table.rows = table.rows.map((row) => [...row, fill(column)]);
     } else if (cursor.accept('drop')) {
       cursor.accept('column');
+      if (takesConditions && cursor.accept('if', 'exists') && !hasNextColumn()) return void cursor.name();
       const index = existing(cursor, table, name);
       table.columns = table.columns.filter((_, at) => at !== index);
       table.rows = table.rows.map((row) => row.filter((_, at) => at !== index));

@@ -198,3 +198,16 @@ test('databases end the connection of a web client', () => {
   expect(mysql('curl -sS localhost:3306').stderr).toBe('curl: (1) Received HTTP/0.9 when not allowed\n');
   expect(postgres('curl -sS localhost:5432').stderr).toBe('curl: (52) Empty reply from server\n');
 });
+
+test('PostgreSQL adds a column only if it is missing, and drops one only if it exists', () => {
+  const add = "ALTER TABLE items ADD COLUMN IF NOT EXISTS name text NOT NULL DEFAULT 'tea'";
+  const statements = [
+    'CREATE TABLE items (id int)',
+    'INSERT INTO items VALUES (1)',
+    add,
+    add,
+    'ALTER TABLE items DROP COLUMN IF EXISTS old',
+  ];
+  const script = `psql -q ${statements.map((each) => `-c "${each}"`).join(' ')} >/dev/null; psql -tAc "SELECT * FROM items"`;
+  expect(postgres(script)).toMatchObject({ stdout: '1|tea\n', stderr: '' });
+});

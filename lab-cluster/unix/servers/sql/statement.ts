@@ -236,7 +236,8 @@ function createTable(cursor: Cursor, session: SqlSession): SqlResult {
 function changeTable(cursor: Cursor, session: SqlSession): SqlResult {
   cursor.accept('if', 'exists');
   const { name, table, tables } = tableNamed(cursor, session);
-  const renamed = alterTable(cursor, name, table, (column) => defaultOf(column, scopeOf(session)));
+  const takesConditions = cursor.dialect === 'postgres' && session.store.hasConditionalColumns;
+  const renamed = alterTable(cursor, name, table, { fill: (column) => defaultOf(column, scopeOf(session)), takesConditions });
   if (renamed !== undefined) {
     tables.delete(name);
     tables.set(renamed, table);

@@ -66,6 +66,10 @@ export class TableStore {
     if (saved.ok) this.#read(saved.value);
   }
 
+  get hasConditionalColumns(): boolean {
+    return this.#process.system.isCorrected('ConditionalColumns');
+  }
+
   get hasSizeLimits(): boolean {
     return hasSizeLimits(this.#process.system);
   }
