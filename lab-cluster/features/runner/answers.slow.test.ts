@@ -139,6 +139,16 @@ describe('logins', () => {
     expect((await tried(files)).causes).toMatchObject([{ type: 'warning', text: expect.stringContaining('no user') }]);
   });
 
+  test('Redis without a password accepts a client that has one', async () => {
+    expect((await tried(application({ REDIS_HOST: 'db', REDIS_PASSWORD: 'unused' }, 'redis:7', 6379, ''))).causes).toEqual([]);
+  });
+
+  test('a change warns if Redis gets a password, and the address in an argument has none', async () => {
+    const [, ...server] = application({}, 'redis:7', 6379, 'args: [«|--requirepass, first123»]');
+    const client = flowWorkload('api', { image: 'acme/api:1', container: 'args: [serve, "--cache-server=tcp://db:6379"]' });
+    expect((await changed([client, ...server])).lines).toContain('may-fail worse-answer api');
+  });
+
   test('a database that does not exist is only a warning, because the program may create it', async () => {
     const files = postgres('postgres://postgres:first123@db/orders');
     expect(await tried(files)).toMatchObject({ outcome: 'passed', causes: [{ type: 'warning', text: expect.stringContaining('orders') }] });

@@ -4,7 +4,7 @@ import { counted } from '../../base/text/phrases.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { ClusterApi } from '../../cluster/inputs/cluster-api.ts';
 import { isDown } from '../../explain/judge/settled/workload-state.ts';
-import type { Step } from '../../manifests/project/delivery/step-types.ts';
+import type { DeliverOptions, Step } from '../../manifests/project/delivery/step-types.ts';
 import type { Release } from '../../manifests/project/release.ts';
 import { TrialInstaller } from './install.ts';
 import { withSubstitutes } from './substitutes.ts';
@@ -55,13 +55,16 @@ export class Runner {
   }
 
   /** Installs as much of the release as the cluster accepts. `adapt` gives a manifest its stand-ins. */
-  async install(release: Release, adapt: (manifest: KubeObject) => unknown): Promise<readonly Step[]> {
+  async install(
+    release: Release,
+    options: Pick<DeliverOptions, 'keepsHooks'> & { readonly adapt: (manifest: KubeObject) => unknown },
+  ): Promise<readonly Step[]> {
     this.#startUs = this.#cluster.nowUs;
     await this.#options.progress(`applying ${counted(release.objects.length, 'object')}`);
-    const steps = await this.installer.install(release, { adapt, onFailure: 'go on' });
+    const steps = await this.installer.install(release, { ...options, onFailure: 'go on' });
     // Without its rules, a webhook's configuration has no effect to judge.
     for (const step of steps) if ('after' in step && !step.after.kind.endsWith('WebhookConfiguration')) this.add(step.after);
-    await this.applyRollouts(release, adapt);
+    await this.applyRollouts(release, options.adapt);
     return steps;
   }
 

@@ -55,3 +55,10 @@ test('passes the same objects where their tool accepts them', async () => {
   });
   expect(report).toMatchObject({ outcome: 'passed', causes: [], objects: 9 });
 });
+
+test('judges a hook that helm would delete', async () => {
+  const marks = 'annotations: { helm.sh/hook: pre-install, helm.sh/hook-delete-policy: "hook-succeeded,hook-failed" }';
+  const hook = workload(`seed, ${marks}`, { kind: 'Job', image: 'busybox', spec: 'backoffLimit: 0,', container: 'command: ["false"]' });
+  const report = await triedFiles({ ...CHART, 'shop/templates/hook.yaml': [hook] });
+  expect(report).toMatchObject({ outcome: 'failed', causes: [{ text: expect.stringContaining('Job seed has failed') }] });
+});

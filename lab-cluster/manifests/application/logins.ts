@@ -65,7 +65,9 @@ export function loginAt(client: Workload, address: Address, servers: readonly Wo
     addressesOf(client, each, around).some(({ setting }) => isSame(setting, address.setting)),
   );
   const [database] = servers.flatMap((server) => databasesIn(server, around));
-  if (placed === undefined || database === undefined || address.place.in !== 'variable') return undefined;
+  // A command such as psql makes its own call.
+  const isSetting = address.place.in === 'variable' || (address.place.in === 'command' && address.use === 'setting');
+  if (placed === undefined || database === undefined || !isSetting) return undefined;
   const settings = settingsOf(client, placed, around);
   const { product } = database;
   const read = (part: LoginPart): Credential | undefined => inAddress(address, part) ?? inVariables(settings, address, part, product);
@@ -169,13 +171,14 @@ function usualUser({ product, settings: { variables } }: Database, password: str
 
 function evidenceOf(
   { user, password }: Readonly<Record<'user' | 'password', Credential | undefined>>,
-  { scheme, setting, use }: Address,
+  { scheme, setting, use, place }: Address,
   { files, unknownMounts, hasAllVariables, variables, words }: ContainerSettings,
   product: DatabaseProduct,
 ): ClientLogin['evidence'] {
   // Simplified: Redis has only its default user.
   if (product === 'Redis' && user !== undefined && user.text !== 'default') return 'guessed';
   const hasUser = product === 'Redis' || user?.isStated === true;
+  if (place.in === 'command' && password?.isStated !== true) return 'guessed';
   if (password !== undefined) return password.isStated && hasUser && use !== 'mention' ? 'stated' : 'likely';
   const mayGivePassword = [...variables.keys(), ...words.map(({ text }) => text)].filter((name) => /PASS|PWD|AUTH/i.test(name));
   if (mayGivePassword.some((name) => PRODUCT_NAMES[product].test(name.toUpperCase())) || files.size > 0 || !hasAllVariables)

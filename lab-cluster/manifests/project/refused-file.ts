@@ -50,7 +50,9 @@ export function explainRefusal(refusal: Refusal, release: Release, definitions: 
   if ('part' in refusal) {
     const { source, errors = [] } = refusal.part;
     const problems = unreadableProblems(source, definitions);
-    return { place: problems[0], problems, original: shortError(errors[0] ?? '') };
+    // The tool stops at one of several broken templates, which need not be the first.
+    const isOfOneFile = problems.every(({ path }) => path === problems[0]?.path);
+    return { place: problems[0], problems, original: isOfOneFile ? shortError(errors[0] ?? '') : '' };
   }
   const { manifest, field, message } = refusal;
   const part = release.parts.findLast(({ manifests }) => manifests.some((each) => isSame(each, manifest, release.namespace)));

@@ -1,7 +1,7 @@
 // Logs in to a database as a client library would, and hangs up. The server itself reports a refusal to the connection's observers.
 import type { Task } from '../../base/sim/sim.ts';
 import type { Connection, DatabaseLogin } from '../network.ts';
-import { encodeReply, RespReader } from './redis/protocol.ts';
+import { encodeReply, type Reply, RespReader } from './redis/protocol.ts';
 import { MysqlClient, MysqlError } from './sql/mysql-client.ts';
 import { PacketReader } from './sql/packets.ts';
 import { logInToPostgres } from './sql/postgres-client.ts';
@@ -14,9 +14,9 @@ export function* logIn(connection: Connection, login: DatabaseLogin): Task<void>
       return yield* logInToMysql(connection, login);
     case 'MongoDB':
       // Only a command that reads data needs a login.
-      return yield* command(connection, [login.user, login.password, login.database || 'test', 'db.getCollectionNames()']);
+      return void (yield* command(connection, [login.user, login.password, login.database || 'test', 'db.getCollectionNames()']));
     case 'Redis':
-      return yield* command(connection, login.password === '' ? ['PING'] : ['AUTH', login.password]);
+      return yield* logInToRedis(connection, login);
   }
 }
 
@@ -28,7 +28,14 @@ function* logInToMysql(connection: Connection, { user, password, database }: Dat
   }
 }
 
-function* command(connection: Connection, words: readonly string[]): Task<void> {
+/** Simplified: a server without a password accepts any client, although some clients stop when their password is not needed. */
+function* logInToRedis(connection: Connection, { password }: DatabaseLogin): Task<void> {
+  const reply = yield* command(connection, ['PING']);
+  const isRefused = typeof reply === 'object' && 'error' in reply;
+  if (isRefused && password !== '') yield* command(connection, ['AUTH', password]);
+}
+
+function* command(connection: Connection, words: readonly string[]): Task<Reply> {
   yield* connection.write(encodeReply(words));
-  yield* new RespReader(connection).reply();
+  return (yield* new RespReader(connection).reply())?.reply;
 }

@@ -33,7 +33,7 @@ test.each([60, 80, 140])('fits one screen of %d columns, and keeps the worst eff
 
 test.each([
   [[], 'This change could not be judged'],
-  [['created'], 'No harm found, but'],
+  [['created'], 'A part of this change could not be judged'],
   [['random-value'], 'There are effects to review, and'],
 ] as const)('the verdict on a partly judged change follows its effects: %j', (kinds, verdict) => {
   const report = comparisonOf({ effects: kinds.map((kind) => effectOf(kind, 'web')) });

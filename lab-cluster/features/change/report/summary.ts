@@ -110,7 +110,7 @@ function headlineOf({ environments, outcome, from }: Comparison): Pick<Summary, 
   if (outcome === 'failed') return headline(outcome, 'This change does harm');
   if (outcome === 'not-judged' && effects.length === 0) return headline(outcome, 'This change could not be judged');
   if (outcome === 'not-judged')
-    return headline(outcome, `${isRisky ? 'There are effects to review, and' : 'No harm found, but'} not everything could be judged`);
+    return headline(outcome, `${isRisky ? 'There are effects to review, and a' : 'A'} part of this change could not be judged`);
   if (isRisky) return headline('risky', 'Passed, with effects to review');
   if (gaps.length > 0) return headline('unproven', 'Passed, but not proven');
   if (from.type === 'revision' && from.isSame) return headline('harmless', SAME_SIDES);

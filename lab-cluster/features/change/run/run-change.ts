@@ -54,7 +54,7 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   const { api, installer } = runner;
   await prepareCluster({ cluster, needs });
   await request.progress('starting the previous version');
-  const established = await runner.install(previous.release, (manifest) => adapter.adapt('previous', manifest));
+  const established = await runner.install(previous.release, { adapt: (manifest) => adapter.adapt('previous', manifest) });
   const strict = established.find(needsHelm3);
   if (strict !== undefined) return strict;
   const trial = { ...previous, cluster, applied: runner.applied, rejected: [], skipped: [] };

@@ -21,6 +21,8 @@ export interface DeliverOptions {
    * to blame, and the tool goes on. Default: false.
    */
   readonly excuses?: (live: KubeObject) => boolean;
+  /** Hooks stay after they have ended, whatever their policy says, so that they can be judged later. */
+  readonly keepsHooks?: boolean;
   /** Shortens each wait. Default: the tool's own timeout. */
   readonly maxWaitMs?: number;
   /** Decides the random values of charts. `establish` and `deliver` draw different ones from the same seed. */

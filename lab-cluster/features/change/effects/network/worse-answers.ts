@@ -111,7 +111,7 @@ function outcomeOf(answer: Answer): string {
   if (answer.unfollowed?.reason === 'loop') return 'a redirect loop';
   if (result?.status) return answerText(answer);
   if (loss !== undefined) return 'no connection';
-  if (fault !== undefined) return 'a refused login';
+  if (fault !== undefined) return 'its login refused';
   return result?.failure ? 'no answer' : 'a connection';
 }
 
