@@ -45,6 +45,21 @@ test.each([
   [python('1 >> -10**9'), BITS],
   [python('x = 3\nwhile True: x *= x'), BITS],
   [python('pow(3, 10**300, 1 << 900000)'), 'a modulus of more than'],
+  [python('x = 1\nfor i in range(100): x <<= 900000'), BITS],
+  [python('("x" * 10**8).translate({})'), ITEMS],
+  [python('("x" * 10**8).swapcase()'), ITEMS],
+  [python('("x " * 10**7).title()'), ITEMS],
+  [python('import base64; base64.b64encode(bytes(10**8))'), 'Base64 for more than'],
+  [python('import base64; base64.b64decode("A" * 10**8)'), 'Base64 for more than'],
+  [node('Buffer.alloc(1e8).toString("base64")'), 'Base64 for more than'],
+  [node('Buffer.from("A".repeat(1e8), "base64")'), 'Base64 for more than'],
+  [node('let x = 1n; for (let i = 0; i < 100; i++) x <<= 100000n'), BITS],
+  [node('Array(1e4).fill(Array(1e5).fill(0)).flat()'), ITEMS],
+  [node('[].concat(...Array(1e4).fill(Array(1e5).fill(0)))'), ITEMS],
+  [node('const a = Array(1e4).fill(0); Array(1e5).fill(0).flatMap(() => a)'), ITEMS],
+  [node('"x".repeat(1e8).match(/x/g)'), ITEMS],
+  [node('Object.keys("x".repeat(1e8))'), ITEMS],
+  [`awk 'BEGIN { s = "x "; for (i = 0; i < 25; i++) s = s s; split(s, parts) }'`, 'more than 2 million parts'],
   [node('Buffer.alloc(1e9)'), ENGINE],
   [node('"x".repeat(1e9)'), ENGINE],
   [node('"x".padStart(1e10)'), ENGINE],
@@ -117,6 +132,10 @@ test.each([
   [python(`print([] * ${HUGE})`), '[]'],
   [python('import random; print(len(set(random.sample(range(300000), 5))))'), '5'],
   [python('items = [1, 0] * 100000; items.sort(); print(items[0], items[-1])'), '0 1'],
+  [python('print(len((" " * 10**6 + "x ").rstrip()), len(("x" + "ab" * 10**6 + "xa").strip("ab")))'), '1000001 2000002'],
+  [python('import os; print(os.path.dirname("x" * 10**6 + "//y")[-2:])'), 'xx'],
+  [node('console.log(require("path").dirname("x".repeat(1e6) + "/y").length)'), '1000000'],
+  [`text=$(${python('print("\\n" * 10**6 + "x")')}); echo \${#text}`, '1000001'],
   [`shuf -i 1-${HUGE} -n 3 | wc -l`, '3'],
   ['dd if=/dev/zero of=big bs=100M count=1 status=none; stat -c %s big', '104857600'],
 ])('%s has the right result', (script, output) => {
@@ -134,4 +153,12 @@ test.each([python('list(range(10**8))'), python('bytes(10**9)'), node('new Array
 test('a history of an earlier generation keeps its results', () => {
   const script = `printf %${LARGE}s x | wc -c; ${python('bytes(10**9)')}`;
   expect(run(script, { isCorrected: (name) => name !== 'BoundedSizes' })).toMatchObject({ stdout: '1048576\n', exitCode: 137 });
+});
+
+test.each([
+  python('items = [1, 0] * 500000; items.sort()'),
+  python('import random; random.shuffle([0] * 200000)'),
+  'shuf -n 1 -e {1..99999} {1..99999}',
+])('%s is still killed in a history of an earlier generation', (script) => {
+  expect(run(script, { isCorrected: (name) => name !== 'BoundedSizes' }).exitCode).toBe(137);
 });

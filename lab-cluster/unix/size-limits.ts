@@ -7,6 +7,7 @@ import { limitError } from './unsimulated.ts';
 export const MAX_ITEMS = 10_000_000;
 /** Multiplying or printing larger numbers would keep JavaScript busy for too long. */
 export const MAX_NUMBER_BITS = 1_000_000;
+export const MAX_BASE64_BYTES = 32 * 1024 * 1024;
 
 /** Tools such as sort keep much more than the text of each line. */
 export const MAX_LINES = 2_000_000;
@@ -51,4 +52,9 @@ export function bitsOf(value: bigint): number {
 export function isHugeProduct(a: bigint, b: bigint): boolean {
   const isShort = (value: bigint): boolean => BigInt.asIntN(64, value) === value;
   return !isShort(a) && !isShort(b) && bitsOf(a) + bitsOf(b) > MAX_NUMBER_BITS;
+}
+
+/** Whether a shift to the left would give more than `MAX_NUMBER_BITS`. */
+export function isHugeShift(value: bigint, places: bigint): boolean {
+  return places > 0n && value !== 0n && BigInt(bitsOf(value)) + places > MAX_NUMBER_BITS;
 }

@@ -2,6 +2,7 @@
 import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes } from '../program.ts';
 import { BLOCK_BYTES, paddingOf, readExtended, readHeader, type TarEntry } from './tar-header.ts';
+import { withoutTrailing } from '../text/without-trailing.ts';
 
 export type TarStep = { readonly kind: 'entry'; readonly entry: TarEntry } | { readonly kind: 'end' | 'empty' | 'short' | 'damaged' };
 
@@ -43,8 +44,8 @@ export class TarReader {
       const text = yield* this.content(header.sizeBytes);
       if (text === undefined) return { kind: 'short' };
       if (header.kind === 'extended') fields = readExtended(text);
-      if (header.kind === 'name') longName = text.replace(/\0+$/, '');
-      if (header.kind === 'target') longTarget = text.replace(/\0+$/, '');
+      if (header.kind === 'name') longName = withoutTrailing(text, '\0');
+      if (header.kind === 'target') longTarget = withoutTrailing(text, '\0');
     }
   }
 

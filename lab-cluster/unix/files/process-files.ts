@@ -136,7 +136,7 @@ export class ProcessFiles implements Files {
   }
 
   makeFolder(path: Bytes, mode = 0o777): Attempt<void> {
-    return this.#make('mkdir', path.replace(/(?<=.)\/+$/, ''), { type: 'folder' }, mode & ~this.#user.umask);
+    return this.#make('mkdir', path.replace(/(?<=.)(?<!.\/)\/+$/, ''), { type: 'folder' }, mode & ~this.#user.umask);
   }
 
   makePipe(path: Bytes, mode = 0o666): Attempt<void> {

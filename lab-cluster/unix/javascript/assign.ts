@@ -32,7 +32,7 @@ export function* assignTo(realm: Realm, target: Expression, value: Value, scope:
   for (const { kind, key: node, value: part } of target.properties) {
     if (part === undefined) continue;
     if (kind === 'spread') {
-      const rest = keysOf(value).filter((key) => !taken.has(key));
+      const rest = keysOf(realm, value).filter((key) => !taken.has(key));
       yield* assignTo(
         realm,
         part,

@@ -272,7 +272,7 @@ function* addMembers(realm: Realm, object: JsObject, members: readonly Property[
   for (const { kind, key: node, value: part } of members) {
     if (kind === 'spread' && part !== undefined) {
       const source = yield* evaluate(realm, part, scope);
-      for (const key of keysOf(source)) object.properties.set(key, getProperty(realm, source, key));
+      for (const key of keysOf(realm, source)) object.properties.set(key, getProperty(realm, source, key));
       continue;
     }
     const key = keyOf(yield* evaluate(realm, node, scope));

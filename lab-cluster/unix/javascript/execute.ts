@@ -187,7 +187,7 @@ function* runFor(realm: Realm, node: Of<'for'>, outer: Scope): Task<Jump> {
 function* runEach(realm: Realm, node: Of<'each'>, outer: Scope): Task<Jump> {
   const { how, target, over, body } = node;
   const value = yield* evaluate(realm, node.items, outer);
-  const items: readonly Value[] = over === 'in' ? keysOf(value) : yield* itemsOf(realm, value);
+  const items: readonly Value[] = over === 'in' ? keysOf(realm, value) : yield* itemsOf(realm, value);
   for (const item of items) {
     const scope = new Scope(outer);
     yield* assignTo(realm, target, item, scope, how === undefined ? { evaluate } : { evaluate, declares: how });

@@ -3,7 +3,7 @@ import { className, isError } from './inspect.ts';
 import { getProperty, keyOf } from './properties.ts';
 import type { Realm } from './realm.ts';
 import { JsArray, JsBuffer, JsDate, JsFunction, JsObject, JsPattern, NotSimulated, type Value } from './values.ts';
-import { bitsOf, isHugeProduct, MAX_NUMBER_BITS } from '../size-limits.ts';
+import { bitsOf, isHugeProduct, MAX_NUMBER_BITS, isHugeShift } from '../size-limits.ts';
 
 type Primitive = Exclude<Value, JsObject>;
 
@@ -127,7 +127,8 @@ const MAX_BITS = 100_000n;
 
 function isHugeResult(operator: string, a: bigint, b: bigint): boolean {
   if (operator === '*') return isHugeProduct(a, b);
-  if (operator === '>>') return -b > MAX_NUMBER_BITS;
+  if (operator === '<<') return isHugeShift(a, b);
+  if (operator === '>>') return isHugeShift(a, -b);
   return operator === '**' && b * BigInt(bitsOf(a)) > MAX_NUMBER_BITS;
 }
 

@@ -61,7 +61,8 @@ export function setProperty(realm: Realm, object: Value, key: string, value: Val
 }
 
 /** The names that `for … in` and `Object.keys` give. */
-export function keysOf(object: Value): string[] {
+export function keysOf(realm: Realm, object: Value): string[] {
+  if (typeof object === 'string') realm.checkItems(object.length);
   if (typeof object === 'string') return Array.from(object, (_, index) => String(index));
   if (!(object instanceof JsObject)) return [];
   const own = [...object.properties.keys(), ...(object.accessors?.keys() ?? [])].filter(

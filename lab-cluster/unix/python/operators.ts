@@ -5,7 +5,7 @@ import { checkOperationIsUnreal } from './missing-parts.ts';
 import { type Runtime, special } from './text.ts';
 import type { Comparison } from './syntax.ts';
 import { Dict, Instance, keyOf, PyBytes, PySet, Range, Tuple, type Value } from './values.ts';
-import { bitsOf, isHugeProduct, MAX_NUMBER_BITS } from '../size-limits.ts';
+import { bitsOf, isHugeProduct, MAX_NUMBER_BITS, isHugeShift } from '../size-limits.ts';
 
 const SPECIAL: Readonly<Record<string, string>> = {
   '+': 'add',
@@ -77,7 +77,8 @@ function tooManyBits(): NotSimulated {
 
 function isHugeResult(operator: string, a: bigint, b: bigint): boolean {
   if (operator === '*') return isHugeProduct(a, b);
-  if (operator === '>>') return -b > MAX_NUMBER_BITS;
+  if (operator === '<<') return isHugeShift(a, b);
+  if (operator === '>>') return isHugeShift(a, -b);
   return operator === '**' && a < -1n && b * BigInt(bitsOf(-a)) > MAX_NUMBER_BITS;
 }
 

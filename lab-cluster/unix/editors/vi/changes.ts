@@ -4,6 +4,7 @@ import type { Editor } from './editor.ts';
 import { notSimulated, refuse } from './failure.ts';
 import { blanksBetween, indentsYaml, shiftedWidth, withIndent, yamlIndent } from './indent.ts';
 import { clipOf, lineCells, linesOf, mapRegion, type Region, splitAtBlock } from './region.ts';
+import { withoutTrailing } from '../../text/without-trailing.ts';
 
 export function yankRegion(ed: Editor, region: Region, register: string): void {
   const clip = clipOf(ed, region);
@@ -32,7 +33,7 @@ export function shiftRegion(ed: Editor, region: Region, shifts: number): void {
   const shiftBlock = (line: string): string => {
     const [before, , rest] = splitAtBlock(ed, line, { left: region.left ?? 0 });
     if (lineCells(ed, line) < (region.left ?? 0)) return line;
-    const kept = shifts > 0 && !ed.options.expandtab ? before.replace(/[ \t]+$/, '') : before;
+    const kept = shifts > 0 && !ed.options.expandtab ? withoutTrailing(before, ' \t') : before;
     const wanted = Math.max(lineCells(ed, before), lineCells(ed, before + indentOf(rest)) + shifts * ed.shiftWidth);
     const blanks =
       shifts > 0 ? blanksBetween(ed, lineCells(ed, kept), wanted) : splitAtBlock(ed, before + rest, { left: wanted })[0].slice(kept.length);

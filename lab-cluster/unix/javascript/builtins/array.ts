@@ -35,8 +35,21 @@ const search =
       return answer;
     })();
 
-function flatten(items: readonly Value[], depth: number): Value[] {
-  return items.flatMap((item) => (item instanceof JsArray && depth > 0 ? flatten(item.items, depth - 1) : [item]));
+function flatten(realm: Realm, list: readonly Value[], maxDepth: number): Value[] {
+  // One long array can be in the list many times.
+  let visited = 0;
+  const flat = (items: readonly Value[], depth: number): Value[] => {
+    visited += items.length;
+    realm.checkItems(visited);
+    return items.flatMap((item) => (item instanceof JsArray && depth > 0 ? flat(item.items, depth - 1) : [item]));
+  };
+  return flat(list, maxDepth);
+}
+
+function joined(realm: Realm, values: readonly Value[]): Value[] {
+  const lists = values.map((value) => (value instanceof JsArray ? value.items : [value]));
+  realm.checkItems(lists.reduce((count, { length }) => count + length, 0));
+  return lists.flat();
 }
 
 function* sort(realm: Realm, self: Value, [callback]: readonly Value[]): Task<Value> {
@@ -59,13 +72,13 @@ function plainMethods(realm: Realm): Readonly<Record<string, Call>> {
   const list = (self: Value): Value[] => listOf(realm, self);
   return {
     at: (self, [index]) => list(self).at(Number(index)),
-    concat: (self, given) => realm.array([...list(self), ...given.flatMap((value) => (value instanceof JsArray ? value.items : [value]))]),
+    concat: (self, given) => realm.array([...list(self), ...joined(realm, given)]),
     entries: (self) => realm.array(list(self).map((item, index) => realm.array([index, item]))),
     fill(self, [value, from, to]) {
       list(self).fill(value, from === undefined ? 0 : Number(from), to === undefined ? undefined : Number(to));
       return self;
     },
-    flat: (self, [depth]) => realm.array(flatten(list(self), depth === undefined ? 1 : Number(depth))),
+    flat: (self, [depth]) => realm.array(flatten(realm, list(self), depth === undefined ? 1 : Number(depth))),
     includes: (self, [item]) => list(self).includes(item),
     indexOf: (self, [item]) => list(self).indexOf(item),
     join: (self, [by]) =>
@@ -111,7 +124,7 @@ function callbackMethods(realm: Realm): Readonly<Record<string, Call>> {
     findIndex: search(realm, -1, (isMatch, _, index) => (isMatch ? index : undefined)),
     *flatMap(self, given) {
       const made: Value[] = [];
-      yield* forEach(realm, self, given, (result) => void made.push(...(result instanceof JsArray ? result.items : [result])));
+      yield* forEach(realm, self, given, (result) => realm.checkItems(made.push(...(result instanceof JsArray ? result.items : [result]))));
       return realm.array(made);
     },
     *forEach(self, given) {

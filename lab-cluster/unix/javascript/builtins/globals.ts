@@ -27,6 +27,8 @@ import { arrayFrom, arrayMethods } from './array.ts';
 import { parseJson, stringify } from './json.ts';
 import { createPattern } from './pattern.ts';
 import { runPattern, textMethods } from './text.ts';
+import { MAX_BASE64_BYTES } from '../../size-limits.ts';
+import { NotSimulated } from '../values.ts';
 
 type Calls = Readonly<Record<string, Call>>;
 
@@ -139,17 +141,18 @@ function addPatterns(realm: Realm): void {
 }
 
 function addObject(realm: Realm): void {
-  const entries = (value: Value): JsArray[] => keysOf(value).map((key) => realm.array([key, getProperty(realm, value, key)]));
+  const entries = (value: Value): JsArray[] => keysOf(realm, value).map((key) => realm.array([key, getProperty(realm, value, key)]));
   defineType(realm, 'Object', {
     construct: ([value]) => (value instanceof JsObject ? value : realm.object()),
     methods: {
-      [HAS_OWN]: (self, [key]) => keysOf(self).includes(toText(realm, key)),
+      [HAS_OWN]: (self, [key]) => keysOf(realm, self).includes(toText(realm, key)),
       [TO_STRING]: (self) =>
         self instanceof JsObject && self.prototype !== undefined && className(self) !== 'Object' ? undefined : '[object Object]',
     },
     statics: {
       assign(_, [target, ...sources]) {
-        for (const source of sources) for (const key of keysOf(source)) setProperty(realm, target, key, getProperty(realm, source, key));
+        for (const source of sources)
+          for (const key of keysOf(realm, source)) setProperty(realm, target, key, getProperty(realm, source, key));
         return target;
       },
       create: (_, [prototype]) => new JsObject(prototype instanceof JsObject ? prototype : undefined),
@@ -165,8 +168,8 @@ function addObject(realm: Realm): void {
         return made;
       },
       getPrototypeOf: (_, [value]) => (value instanceof JsObject ? (value.prototype ?? null) : null),
-      keys: (_, [value]) => realm.array(keysOf(value)),
-      values: (_, [value]) => realm.array(keysOf(value).map((key) => getProperty(realm, value, key))),
+      keys: (_, [value]) => realm.array(keysOf(realm, value)),
+      values: (_, [value]) => realm.array(keysOf(realm, value).map((key) => getProperty(realm, value, key))),
     },
   });
 }
@@ -444,7 +447,7 @@ function addBuffer(realm: Realm): void {
         const bytes = self instanceof JsBuffer ? self.bytes : '';
         if (encoding === 'hex') realm.checkItems(bytes.length);
         if (encoding === 'hex') return Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
-        return encoding === 'base64' ? base64OfLatin(bytes) : decode(bytes);
+        return encoding === 'base64' ? base64OfLatin(checkBase64(realm, bytes)) : decode(bytes);
       },
     },
     statics: {
@@ -459,9 +462,14 @@ function addBuffer(realm: Realm): void {
       from(_, [source, encoding]) {
         if (source instanceof JsArray) return make(String.fromCharCode(...source.items.map(Number)));
         const text = toText(realm, source);
-        return make(encoding === 'base64' ? latinOfBase64(text) : toBytes(text));
+        return make(encoding === 'base64' ? latinOfBase64(checkBase64(realm, text)) : toBytes(text));
       },
       isBuffer: (_, [value]) => value instanceof JsBuffer,
     },
   });
+}
+
+function checkBase64(realm: Realm, input: string): string {
+  if (input.length > MAX_BASE64_BYTES && realm.hasSizeLimits) throw new NotSimulated('Base64 for more than 32 MiB at once');
+  return input;
 }

@@ -34,7 +34,7 @@ function toPlain(realm: Realm, value: Value, replacer: Value, around: readonly J
   if (value instanceof JsArray)
     return value.items.map((item, index) => toPlain(realm, change(String(index), item), replacer, inside) ?? null);
   const wanted = replacer instanceof JsArray ? replacer.items.map(String) : undefined;
-  const keys = keysOf(value).filter((key) => wanted?.includes(key) !== false);
+  const keys = keysOf(realm, value).filter((key) => wanted?.includes(key) !== false);
   // The order of a Map's entries stays, unlike that of an object with whole numbers as keys.
   return new Map(keys.map((key) => [key, toPlain(realm, change(key, getProperty(realm, value, key)), replacer, inside)]));
 }

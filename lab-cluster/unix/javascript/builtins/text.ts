@@ -28,6 +28,14 @@ function patternOf(realm: Realm, value: Value, flags = ''): RegExp {
   return value instanceof JsPattern ? value.pattern : createPattern(realm, toText(realm, value), flags).pattern;
 }
 
+/** Counts the matches in a long text before they are collected. Returns the pattern. */
+function checkMatches(realm: Realm, text: string, pattern: RegExp): RegExp {
+  if (!pattern.global || text.length <= MAX_ITEMS || !realm.hasSizeLimits) return pattern;
+  const matches = text.matchAll(pattern);
+  for (let count = 1; matches.next().done !== true; count++) realm.checkItems(count);
+  return pattern;
+}
+
 function found(realm: Realm, match: RegExpMatchArray | null): Value {
   if (match === null) return null;
   const made = realm.array([...match]);
@@ -65,7 +73,7 @@ export const textMethods: Readonly<Record<string, Method>> = {
   ...Object.fromEntries(PLAIN.map((name) => [name, plainMethod(name)])),
   ...Object.fromEntries([['localeCompare', compare]]),
   match(realm, self, [search]) {
-    const pattern = patternOf(realm, search);
+    const pattern = checkMatches(realm, self, patternOf(realm, search));
     return pattern.global
       ? self.match(pattern) === null
         ? null
@@ -73,7 +81,7 @@ export const textMethods: Readonly<Record<string, Method>> = {
       : found(realm, self.match(pattern));
   },
   matchAll: (realm, self, [search]) =>
-    realm.array(Array.from(self.matchAll(patternOf(realm, search, 'g')), (match) => found(realm, match))),
+    realm.array(Array.from(self.matchAll(checkMatches(realm, self, patternOf(realm, search, 'g'))), (match) => found(realm, match))),
   repeat(realm, self, [count]) {
     const times = Number(count);
     if (!(times >= 0)) throw realm.error('RangeError', `Invalid count value: ${times}`);

@@ -28,7 +28,7 @@ function bytesOf(realm: Realm, value: Value): string {
 }
 
 function headersFrom(realm: Realm, value: Value): (readonly [string, string])[] {
-  return keysOf(value).map((key) => [toBytes(key), toBytes(toText(realm, getProperty(realm, value, key)))]);
+  return keysOf(realm, value).map((key) => [toBytes(key), toBytes(toText(realm, getProperty(realm, value, key)))]);
 }
 
 export function httpModule(realm: Realm): JsObject {

@@ -159,7 +159,7 @@ export function pathModule(realm: Realm): JsObject {
       toText(realm, text)
         .replace(/^.*\//, '')
         .replace(new RegExp(`${typeof end === 'string' ? end.replace(/\W/g, '\\$&') : '$^'}$`), ''),
-    dirname: (_, [text]) => toText(realm, text).replace(/\/?[^/]*$/, '') || (toText(realm, text).startsWith('/') ? '/' : '.'),
+    dirname: (_, [text]) => toText(realm, text).replace(/(?:\/|^)[^/]*$/, '') || (toText(realm, text).startsWith('/') ? '/' : '.'),
     extname: (_, [text]) => /[^/](\.[^./]*)$/.exec(toText(realm, text))?.[1] ?? '',
     join: (_, given) =>
       normal(

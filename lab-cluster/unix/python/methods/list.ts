@@ -60,13 +60,14 @@ export const listMethods: Methods = {
   *sort(call, self) {
     const list = items(self);
     const sorted = yield* sortBy(call, list);
-    replaceItems(list, sorted);
+    replaceItems(call.run, list, sorted);
     return null;
   },
 };
 
-/** A spread would overflow the stack for a long list. */
-export function replaceItems(list: Value[], values: readonly Value[]): void {
+/** A spread overflows the stack for a long list. That killed the process in earlier generations, and their histories must replay. */
+export function replaceItems(run: Call['run'], list: Value[], values: readonly Value[]): void {
+  if (!run.hasSizeLimits) return void list.splice(0, list.length, ...values);
   list.length = 0;
   for (const value of values) list.push(value);
 }

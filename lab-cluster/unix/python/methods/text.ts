@@ -29,10 +29,17 @@ function follow(run: Interpreter, value: Value, path: string): Value {
 
 function strip(call: Call, self: Value, ends: 'both' | 'start' | 'end'): string {
   const given = argument(call, 0, 'chars');
-  const set = typeof given === 'string' ? `[${letters(given)}]+` : '\\s+';
+  const set = typeof given === 'string' ? `[${letters(given)}]` : '\\s';
   if (given === '') return text(self);
-  const start = ends === 'end' ? text(self) : text(self).replace(new RegExp(`^${set}`, 'u'), '');
-  return ends === 'start' ? start : start.replace(new RegExp(`${set}$`, 'u'), '');
+  const start = ends === 'end' ? text(self) : text(self).replace(new RegExp(`^${set}+`, 'u'), '');
+  // Without the lookbehind, the search would start again at each character of a long run, which takes quadratic time.
+  return ends === 'start' ? start : start.replace(new RegExp(`(?<!${set})${set}+$`, 'u'), '');
+}
+
+/** For a method that handles each character on its own. */
+function boundedText({ run }: Call, self: Value): string {
+  run.checkItems(text(self).length);
+  return text(self);
 }
 
 /** Stops at the limit, because the parts of a long text need many times its memory. */
@@ -150,18 +157,19 @@ export const textMethods: Methods = {
   },
   startswith: (call, self) => affixes(call).some((start) => text(self).startsWith(start)),
   strip: (call, self) => strip(call, self, 'both'),
-  swapcase: (_, self) =>
-    text(self).replace(/\p{L}/gu, (letter) => (letter === letter.toUpperCase() ? letter.toLowerCase() : letter.toUpperCase())),
-  title: (_, self) => text(self).replace(/\p{L}+/gu, (word) => word.slice(0, 1).toUpperCase() + word.slice(1).toLowerCase()),
-  translate: ({ given: [table = null] }, self) =>
-    table instanceof Dict
-      ? Array.from(text(self))
-          .map((character) => {
-            const other = table.get(BigInt(character.codePointAt(0) ?? 0));
-            return other === undefined ? character : typeof other === 'bigint' ? String.fromCodePoint(Number(other)) : plain(other);
-          })
-          .join('')
-      : self,
+  swapcase: (call, self) =>
+    boundedText(call, self).replace(/\p{L}/gu, (letter) => (letter === letter.toUpperCase() ? letter.toLowerCase() : letter.toUpperCase())),
+  title: (call, self) =>
+    boundedText(call, self).replace(/\p{L}+/gu, (word) => word.slice(0, 1).toUpperCase() + word.slice(1).toLowerCase()),
+  translate(call, self) {
+    const [table] = call.given;
+    if (!(table instanceof Dict)) return self;
+    return Array.from(boundedText(call, self), (character) => {
+      const other = table.get(BigInt(character.codePointAt(0) ?? 0));
+      if (other === undefined) return character;
+      return typeof other === 'bigint' ? String.fromCodePoint(Number(other)) : plain(other);
+    }).join('');
+  },
   upper: (_, self) => text(self).toUpperCase(),
   zfill(call, self) {
     const [, sign = '', digits = ''] = /^([-+]?)(.*)$/s.exec(text(self)) ?? [];

@@ -11,6 +11,7 @@ import { truthOf } from '../operators.ts';
 import { floatText } from '../text.ts';
 import { Dict, type Module, PyBytes, PyClass, Tuple, type Value, plain } from '../values.ts';
 import { replaceItems } from '../methods/list.ts';
+import { MAX_BASE64_BYTES } from '../../size-limits.ts';
 
 interface Style {
   readonly indent: string;
@@ -209,7 +210,7 @@ export function randomModule(run: Interpreter): Module {
       return null;
     },
     shuffle({ given: [list = null] }) {
-      if (Array.isArray(list)) replaceItems(list, shuffled(list));
+      if (Array.isArray(list)) replaceItems(run, list, shuffled(list));
       return null;
     },
     uniform: (call) => numberArgument(call, 0, 'a') + fraction() * (numberArgument(call, 1, 'b') - numberArgument(call, 0, 'a')),
@@ -255,11 +256,15 @@ export function mathModule(run: Interpreter): Module {
 }
 
 export function base64Module(run: Interpreter): Module {
+  const checked = (input: string): string => {
+    if (input.length > MAX_BASE64_BYTES && run.hasSizeLimits) throw new NotSimulated('Base64 for more than 32 MiB at once');
+    return input;
+  };
   return defineModule(run, 'base64', {
-    b64decode: ({ given: [text = null] }) => new PyBytes(latinOfBase64(text instanceof PyBytes ? text.data : plain(text))),
+    b64decode: ({ given: [text = null] }) => new PyBytes(latinOfBase64(checked(text instanceof PyBytes ? text.data : plain(text)))),
     b64encode: ({ given: [data = null] }) =>
       data instanceof PyBytes
-        ? new PyBytes(base64OfLatin(data.data))
+        ? new PyBytes(base64OfLatin(checked(data.data)))
         : raise('TypeError', `a bytes-like object is required, not '${typeName(data)}'`),
   });
 }

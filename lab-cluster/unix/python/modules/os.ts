@@ -42,7 +42,7 @@ const pathFunctions: Functions = {
   abspath: (call) =>
     normal(textArgument(call, 0).startsWith('/') ? textArgument(call, 0) : `${toText(call.run.process.folder)}/${textArgument(call, 0)}`),
   basename: (call) => fileName(textArgument(call, 0)),
-  dirname: (call) => textArgument(call, 0).replace(/\/*[^/]*$/, '') || (textArgument(call, 0).startsWith('/') ? '/' : ''),
+  dirname: (call) => textArgument(call, 0).replace(/(?:(?<!\/)\/+|^)[^/]*$/, '') || (textArgument(call, 0).startsWith('/') ? '/' : ''),
   exists: (call) => facts(call) !== undefined,
   getsize: (call) => BigInt(checked(call.run.process.files.facts(toBytes(textArgument(call, 0))), textArgument(call, 0)).sizeBytes),
   isdir: (call) => facts(call)?.type === 'folder',

@@ -11,6 +11,7 @@ import { runLines } from './script.ts';
 import { groupOptions, waitFor } from './foreground.ts';
 import { addJob, forgetSeenJobs, reportSignal } from './jobs.ts';
 import { restoreSignal, runToEnd } from './traps.ts';
+import { withoutTrailing } from '../../text/without-trailing.ts';
 
 /** Runs `act` in a copy of this shell. */
 export function fork(shell: Shell, act: (copy: Shell) => Task<number>, options?: StartOptions): Child {
@@ -72,7 +73,7 @@ export function* runInBackground(shell: Shell, { command, source }: Background):
 export function* substitute(shell: Shell, script: Script): Task<Bytes> {
   if (shell.dialect === 'bash') {
     const content = yield* readNamedFile(shell, script);
-    if (content !== undefined) return content.replace(/\n+$/, '');
+    if (content !== undefined) return withoutTrailing(content, '\n');
   }
   const { reader, writer } = shell.process.system.createPipe();
   const act = (copy: Shell): Task<number> => {
@@ -82,7 +83,7 @@ export function* substitute(shell: Shell, script: Script): Task<Bytes> {
   const child = fork(shell, act, { descriptors: new Map([[1, writer]]) });
   const output = yield* readAll(shell.process, reader);
   shell.substituted = yield* child.wait();
-  return output.replaceAll('\0', '').replace(/\n+$/, '');
+  return withoutTrailing(output.replaceAll('\0', ''), '\n');
 }
 
 /** In `k logs $(k get …)`, the second `k` is no part of the alias, so it is replaced too. An alias that substitutes itself is not. */

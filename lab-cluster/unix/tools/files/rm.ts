@@ -21,7 +21,7 @@ export const rm = defineTool({
       let exitCode = 0;
       for (const operand of operands) {
         // A slash at the end does not lead through a link.
-        const path = operand.replace(/(?<=.)\/+$/, '');
+        const path = operand.replace(/(?<=.)(?<!.\/)\/+$/, '');
         if (['.', '..'].includes(baseName(path))) {
           yield* io.complain(io.isGnu ? dotMessage(path, isRecursive) : `can't remove '.' or '..'`);
           exitCode = 1;

@@ -104,7 +104,7 @@ function* read(io: ToolIo, archive: Bytes, options: Options, isList: boolean): T
     keepsOwner: !options.has('o') && io.process.uid === 0,
     keepsExisting: options.has('k'),
     stripped: Number(options.value('S') ?? 0),
-    wanted: options.operands.map((name) => name.replace(/(?<=.)\/+$/, '')),
+    wanted: options.operands.map((name) => name.replace(/(?<=.)(?<!.\/)\/+$/, '')),
     excluded: options.values('X'),
   });
 }

@@ -114,7 +114,7 @@ class Packer {
 
   /** Archives contain no absolute paths, and none that lead upwards. */
   *#nameInArchive(path: Bytes): Task<Bytes> {
-    const relative = path.replace(/(?<=.)\/+$/, '').replace(/^(?:.*\/)?\.\.(?:\/|$)|^\/+/, '');
+    const relative = path.replace(/(?<=.)(?<!.\/)\/+$/, '').replace(/^(?:.*\/)?\.\.(?:\/|$)|^\/+/, '');
     const removed = path.slice(0, path.length - relative.length);
     if (/^\/|\.\./.test(removed) && !this.#hasWarned) {
       this.#hasWarned = true;

@@ -20,5 +20,5 @@ export function folderName(path: Bytes): Bytes {
 }
 
 function withoutSlashes(path: Bytes): Bytes {
-  return path.replace(/(?<=.)\/+$/, '');
+  return path.replace(/(?<=.)(?<!.\/)\/+$/, '');
 }

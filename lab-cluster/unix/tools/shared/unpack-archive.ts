@@ -96,7 +96,7 @@ function* openArchive(io: ToolIo, input: OpenFile): Task<() => Task<Bytes>> {
 }
 
 function isWanted(name: Bytes, { wanted, excluded }: UnpackRequest, found: Set<Bytes>): boolean {
-  const plain = name.replace(/(?<=.)\/+$/, '');
+  const plain = name.replace(/(?<=.)(?<!.\/)\/+$/, '');
   if (excluded.some((pattern) => matches(compilePattern(pattern), plain))) return false;
   if (wanted.length === 0) return true;
   const match = wanted.find((path) => plain === path || plain.startsWith(`${path}/`) || matches(compilePattern(path), plain));

@@ -7,7 +7,7 @@ import type { Options } from '../../text/options.ts';
 import { ToolFailure, UsageFailure } from '../../text/tool-failure.ts';
 import { textTool, type ToolIo } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';
-import { checkLines } from '../../size-limits.ts';
+import { checkLines, hasSizeLimits } from '../../size-limits.ts';
 
 type Lines = Pick<readonly Bytes[], 'length' | 'at'>;
 
@@ -52,10 +52,15 @@ function numbersIn(range: Bytes): Lines {
 
 function* readLines(io: ToolIo, options: Options): Task<Lines> {
   const { operands } = options;
-  if (options.has('e')) return operands;
+  const lines: Bytes[] = [];
+  if (options.has('e')) {
+    if (hasSizeLimits(io.process.system)) return operands;
+    // With very many operands, this overflows the stack. The histories of earlier generations must replay that.
+    lines.push(...operands);
+    return lines;
+  }
   if (operands.length > 1) throw new UsageFailure('');
   const reader = io.lines(io.openOrFail(operands[0] ?? '-'), options.has('z') ? '\0' : '\n');
-  const lines: Bytes[] = [];
   for (let line = yield* reader.next(); line !== undefined; line = yield* reader.next()) checkLines(io.process.system, lines.push(line));
   return lines;
 }

@@ -13,18 +13,19 @@ export function awkRegex(pattern: Bytes): Regex {
   );
 }
 
-/** Splits a record or text. A space stands for any blanks, and one other character for itself. */
-export function splitFields(text: Bytes, separator: Bytes | Regex): readonly Bytes[] {
+/** Splits a record or text. A space stands for any blanks, and one other character for itself. It may stop after `most` fields. */
+export function splitFields(text: Bytes, separator: Bytes | Regex, most = 2 ** 32 - 2): readonly Bytes[] {
   if (text === '') return [];
-  if (typeof separator !== 'string') return splitByRegex(text, separator);
+  if (typeof separator !== 'string') return splitByRegex(text, separator, most);
+  if (separator === ' ' && text.length > most) return text.split(/[ \t\n]+/, most + 1).filter((field) => field !== '');
   if (separator === ' ') return text.match(/[^ \t\n]+/g) ?? [];
-  return separator.length < 2 ? text.split(separator) : splitByRegex(text, awkRegex(separator));
+  return separator.length < 2 ? text.split(separator, most) : splitByRegex(text, awkRegex(separator), most);
 }
 
-function splitByRegex(text: Bytes, regex: Regex): readonly Bytes[] {
+function splitByRegex(text: Bytes, regex: Regex, most: number): readonly Bytes[] {
   const fields: Bytes[] = [];
   let start = 0;
-  for (let at = 0; at <= text.length; ) {
+  for (let at = 0; at <= text.length && fields.length < most; ) {
     const found = regex.find(text, at);
     if (found === undefined) break;
     if (found.end === found.start) {

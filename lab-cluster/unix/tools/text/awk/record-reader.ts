@@ -3,6 +3,7 @@ import type { Task } from '../../../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../../../program.ts';
 import type { ToolIo } from '../../../text/tool-io.ts';
 import { awkRegex } from './patterns.ts';
+import { withoutTrailing } from '../../../text/without-trailing.ts';
 
 export class RecordReader {
   readonly #io: ToolIo;
@@ -36,7 +37,7 @@ export class RecordReader {
     }
     const rest = this.#buffer.slice(this.#at);
     this.#at = this.#buffer.length;
-    return rest === '' ? undefined : separator === '' ? rest.replace(/\n+$/, '') : rest;
+    return rest === '' ? undefined : separator === '' ? withoutTrailing(rest, '\n') : rest;
   }
 
   #find(separator: Bytes): { readonly start: number; readonly end: number } | undefined {
