@@ -2,7 +2,7 @@
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { Attempt } from '../../lab-cluster/features/paths/course-types.ts';
 import { attemptProblem } from '../../lab-cluster/features/paths/saved-attempt.ts';
-import { type ExportedProject, projectData, readProject } from '../lessons/milestones/exported-project.ts';
+import { type ImportedProject, projectData, readProject } from '../lessons/milestones/exported-project.ts';
 import { parsedJson, progressData, type Records, readProgress } from '../lessons/saved-progress.ts';
 import { type AttemptDetails, type DetailedAttempt, isDetails } from './attempt-store.ts';
 
@@ -12,7 +12,7 @@ export interface ProgressFile {
   readonly records: Records;
   readonly path: string | undefined;
   readonly attempts: readonly DetailedAttempt[];
-  readonly projects: readonly ExportedProject[];
+  readonly projects: readonly ImportedProject[];
 }
 
 export function progressFileText({ records, path, attempts, projects }: ProgressFile): string {
@@ -41,9 +41,9 @@ export function readProgressFile(text: string, platform = 'linux'): ProgressFile
   return typeof projects === 'string' ? projects : { records, path, attempts, projects };
 }
 
-function readProjects(listed: unknown, platform: string): readonly ExportedProject[] | string {
+function readProjects(listed: unknown, platform: string): readonly ImportedProject[] | string {
   if (!Array.isArray(listed) || listed.length > MAX_PROJECTS) return `"projects" must be a list of at most ${MAX_PROJECTS}`;
-  const projects: ExportedProject[] = [];
+  const projects: ImportedProject[] = [];
   for (const [index, each] of listed.entries()) {
     const project = readProject(each, platform);
     if (typeof project === 'string') return `projects[${index}]${project}`;

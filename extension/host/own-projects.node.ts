@@ -9,6 +9,7 @@ import path from 'node:path';
 import { DirectoryHeld, holdDirectory } from '../../lab-cluster/host/node/disk/directory-lock.ts';
 import { reasonOf } from '../../lab-cluster/host/node/disk/error-code.ts';
 import type { OwnProject, StoredProject } from './host-types.ts';
+import { movedMarker } from './moved-marker.ts';
 
 const NOTES = '.kubelab';
 const LOCK_TIMEOUT_MS = 60_000;
@@ -36,8 +37,11 @@ async function createOrMove(root: string, project: StoredProject): Promise<OwnPr
   const key = known === undefined ? project.key : 'unused';
   const notes = path.join(root, NOTES, `${key}-${name}`);
   if (needsMove(project)) {
-    await move(project, folder, notes);
-    return { ...(known ?? { folder, notes }), movedTo: folder };
+    const digest = await copyProject(project, folder, notes);
+    const original = await removeOriginal(project.stored, digest).catch(() => undefined);
+    // What was saved meanwhile becomes a second copy. If that fails, the next call tries again.
+    const second = original === 'changed' ? await createOrMove(root, project).catch(() => undefined) : undefined;
+    return second ?? { ...(known ?? { folder, notes }), movedTo: folder };
   }
   await mkdir(folder);
   await mkdir(notes);
@@ -60,30 +64,47 @@ async function freeName(root: string, name: string): Promise<string> {
 }
 
 function needsMove({ stored }: StoredProject): boolean {
-  return existsSync(stored) && !existsSync(`${stored}.moved`);
+  return existsSync(stored) && !existsSync(movedMarker(stored));
 }
 
-/** The copy gets its final names only when it is verified, so a crash leaves no half project. */
-async function move({ stored, name }: StoredProject, folder: string, notes: string): Promise<void> {
+/** The copy gets its final names only when it is verified, so a crash leaves no half project. Returns the digest of what it copied. */
+async function copyProject({ stored, name }: StoredProject, folder: string, notes: string): Promise<string> {
   const copy = path.join(path.dirname(notes), 'moving');
   try {
     await rm(copy, { recursive: true, force: true });
     await cp(stored, copy, { recursive: true, verbatimSymlinks: true, preserveTimestamps: true });
-    if ((await digestOf(copy)) !== (await digestOf(stored))) throw new Error('the copy differs from the original');
+    const digest = await digestOf(copy);
+    if (digest !== (await digestOf(stored))) throw new Error('the copy differs from the original');
     await mkdir(path.join(copy, name), { recursive: true });
     await rename(path.join(copy, name), folder);
-    await rename(copy, notes);
+    await rename(copy, notes).catch(async (error: unknown) => {
+      // Without its notes, the folder would only take the name away from the next try.
+      await rename(folder, path.join(copy, name));
+      throw error;
+    });
+    return digest;
   } finally {
     await rm(copy, { recursive: true, force: true });
   }
-  await removeOriginal(stored).catch(() => undefined);
 }
 
-/** Windows cannot delete a file that is open. The marker then stays, so that the leftovers are not moved again. */
-async function removeOriginal(stored: string): Promise<void> {
-  await writeFile(`${stored}.moved`, '');
-  await rm(stored, { recursive: true, maxRetries: 3 });
-  await rm(`${stored}.moved`);
+/** Another window may still save a file. So the original is first renamed out of its reach, and goes back if it has changed. */
+async function removeOriginal(stored: string, digest: string): Promise<'changed' | 'unchanged'> {
+  const aside = `${stored}.${randomUUID()}`;
+  try {
+    await rename(stored, aside);
+  } catch {
+    // Windows cannot rename a folder that has an open file. The marker keeps it from being moved again.
+    if ((await digestOf(stored)) !== digest) return 'changed';
+    await writeFile(movedMarker(stored), '');
+    return 'unchanged';
+  }
+  if ((await digestOf(aside).catch(() => undefined)) !== digest) {
+    await rename(aside, stored);
+    return 'changed';
+  }
+  await rm(aside, { recursive: true, maxRetries: 3 });
+  return 'unchanged';
 }
 
 /** A hash of all names, contents and links below the folder. */

@@ -69,3 +69,18 @@ test.skipIf(process.platform === 'win32')('a copy that fails halfway keeps the o
   await expect(open()).rejects.toThrow('z-pipe');
   expect([read('stored/cafe/web.yaml'), readdirSync(at('own'), { recursive: true })]).toEqual(['mine', ['.kubelab']]);
 });
+
+test('a move whose notes cannot get their name leaves the name of the folder free for the next try', async () => {
+  const { at, open } = diskWith(stored);
+  await expect(open('too long'.repeat(40))).rejects.toThrow();
+  expect((await open()).folder).toBe(at('own/cafe'));
+});
+
+test('a file that another window saves after the copy was verified is not lost', async () => {
+  const { at, open, read } = diskWith(stored);
+  const opened = open();
+  while (!existsSync(at('own/cafe'))) await new Promise((resolve) => setImmediate(resolve));
+  writeFileSync(at('stored/cafe/web.yaml'), 'saved late');
+  expect(await opened).toMatchObject({ folder: at('own/cafe'), movedTo: at('own/cafe-2') });
+  expect([read('own/cafe-2/web.yaml'), readdirSync(at(''))]).toEqual(['saved late', ['own']]);
+});

@@ -4,7 +4,10 @@ import { EXTENSION_ID } from '../extension-id.ts';
 export const lessonYaml = 'kubelab-lesson-yaml';
 const lessonShell = 'kubelab-lesson-shell';
 
-/** The folder of `lessonsFolder`, in the storage that VS Code names after the extension. */
+/**
+ * The folder of `lessonsFolder`, in the storage that VS Code names after the extension.
+ * A project's own folder keeps plain YAML, because other YAML extensions and the learner's settings ignore our language.
+ */
 const files = `**/${EXTENSION_ID}/course/**`;
 /** The file of Get Started. */
 const sample = `**/${EXTENSION_ID}/samples/first-app.yaml`;

@@ -10,7 +10,7 @@ import type { App } from '../app.ts';
 import { hasPath } from '../host/places.ts';
 import { isOfCourse } from '../lessons/folder-paths.ts';
 import { EditorFolder } from '../terminal/editor-folder.ts';
-import { contentProblem, folded, nameProblem } from '../terminal/file-names.ts';
+import { createNameCheck } from '../terminal/file-names.ts';
 import { FolderReader } from '../terminal/folder-reader.ts';
 import { vscode } from '../vscode.ts';
 import type { LinkScreen, Work } from './link-support.ts';
@@ -129,21 +129,4 @@ export function allowedFiles(files: Link['files']): Link['files'] {
   const check = createNameCheck();
   const listed = Object.entries(files).slice(0, LINK_LIMITS.files);
   return Object.fromEntries(listed.filter(([path, text]) => isLinkPath(path) && check(path, text) === undefined));
-}
-
-function createNameCheck(): (path: string, text: string) => string | undefined {
-  /** The paths of folders end with a slash. */
-  const spellings = new Map<string, string>();
-  return (path, text) => {
-    const names = path.split('/');
-    for (const [index, name] of names.entries()) {
-      const own = names.slice(0, index + 1).join('/');
-      const spelling = own === path ? own : `${own}/`;
-      const other = spellings.get(folded(own)) ?? spelling;
-      const problem = other === spelling ? nameProblem(name, 'win32') : `some file systems treat ${spelling} as ${other}`;
-      if (problem !== undefined) return problem;
-      spellings.set(folded(own), spelling);
-    }
-    return contentProblem(path, text);
-  };
 }

@@ -37,3 +37,21 @@ export function portableName(name: string): string {
   const plain = name.replace(/[^\p{L}\p{N}._-]|\.$/gu, '_');
   return nameProblem(plain, 'win32') === undefined ? plain : `_${plain}`;
 }
+
+/** The check says why a file cannot join those that it has seen, on a disk that ignores case. Windows has the strictest names. */
+export function createNameCheck(platform = 'win32'): (path: string, text: string) => string | undefined {
+  /** The paths of folders end with a slash. */
+  const spellings = new Map<string, string>();
+  return (path, text) => {
+    const names = path.split('/');
+    for (const [index, name] of names.entries()) {
+      const own = names.slice(0, index + 1).join('/');
+      const spelling = own === path ? own : `${own}/`;
+      const other = spellings.get(folded(own)) ?? spelling;
+      const problem = other === spelling ? nameProblem(name, platform) : `some file systems treat ${spelling} as ${other}`;
+      if (problem !== undefined) return problem;
+      spellings.set(folded(own), spelling);
+    }
+    return contentProblem(path, text);
+  };
+}

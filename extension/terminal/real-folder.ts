@@ -59,6 +59,17 @@ export class PathCheck {
     }
   }
 
+  /** Throws an error only for a link. Other obstacles may be files that the caller is about to delete. */
+  async refuseLinks(path: string): Promise<void> {
+    let above = '';
+    for (const name of path.split('/')) {
+      const facts = await this.#folder.facts(above + name);
+      if (facts?.type === 'link') throw new Error(`${name} is a symbolic link`);
+      if (facts?.type !== 'folder') return;
+      above += `${name}/`;
+    }
+  }
+
   /** HFS+ lists an umlaut as two characters. */
   async #isListed(folder: string, name: string): Promise<boolean> {
     if (this.#listings.get(folder)?.has(name) === true) return true;

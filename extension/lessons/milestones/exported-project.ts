@@ -2,7 +2,7 @@
 import { base64Of, isBase64, latinOfBase64 } from '../../../lab-cluster/base/text/base64.ts';
 import { toByteArray } from '../../../lab-cluster/base/text/byte-text.ts';
 import { isMap } from '../../../lab-cluster/clients/kubectl/values.ts';
-import { contentProblem, nameProblem } from '../../terminal/file-names.ts';
+import { contentProblem, createNameCheck, nameProblem } from '../../terminal/file-names.ts';
 import { isStage, type Stage } from './project-notes.ts';
 
 export interface ExportedProject extends Stage {
@@ -11,12 +11,17 @@ export interface ExportedProject extends Stage {
   readonly files: ReadonlyMap<string, Uint8Array>;
 }
 
+export interface ImportedProject extends ExportedProject {
+  /** The paths of the files that this computer cannot have. */
+  readonly skipped?: readonly string[];
+}
+
 export function projectData({ files, ...project }: ExportedProject): object {
   return { ...project, files: Object.fromEntries([...files].map(([path, bytes]) => [path, base64Of(bytes)])) };
 }
 
 /** Returns the project, or what is wrong with it. The file may be a stranger's, and its names become real paths on `platform`. */
-export function readProject(data: unknown, platform: string): ExportedProject | string {
+export function readProject(data: unknown, platform: string): ImportedProject | string {
   if (!isMap(data)) return ' must be a map';
   const { key, name, files } = data;
   if (typeof key !== 'string' || !/^[\da-f]{8}$/.test(key)) return '.key must have 8 hexadecimal digits';
@@ -25,13 +30,16 @@ export function readProject(data: unknown, platform: string): ExportedProject | 
   if (!isStage(data)) return '.begun and .passed must be whole numbers from 0';
   if (!isMap(files)) return '.files must be a map';
   const content = new Map<string, Uint8Array>();
+  const skipped: string[] = [];
+  const check = createNameCheck(platform);
   for (const [path, encoded] of Object.entries(files)) {
     const field = `.files[${JSON.stringify(path)}]`;
     if (typeof encoded !== 'string' || !isBase64(encoded)) return `${field} must be in Base64`;
     const text = latinOfBase64(encoded);
-    const problem = path.split('/').flatMap((each) => nameProblem(each, platform) ?? [])[0] ?? contentProblem(path, text);
+    const problem = path.split('/').flatMap((each) => nameProblem(each, 'linux') ?? [])[0] ?? contentProblem(path, text);
     if (problem !== undefined) return `${field} is not allowed: ${problem}`;
-    content.set(path, toByteArray(text));
+    if (platform === 'linux' || check(path, text) === undefined) content.set(path, toByteArray(text));
+    else skipped.push(path);
   }
-  return { key, name, begun: data.begun, passed: data.passed, files: content };
+  return { key, name, begun: data.begun, passed: data.passed, files: content, skipped };
 }

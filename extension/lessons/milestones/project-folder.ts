@@ -106,7 +106,7 @@ export class ProjectFolder {
     if (copy === undefined || !content?.size) throw new Error('That copy is gone. Your files stay as they are.');
     const hasCopy = await this.keepCopy('you restored a copy');
     await this.#removeAllBut([...content.keys()]);
-    // A link in the learner's folder could lead to files that no copy has.
+    // On this disk, a name could also stand for a file that no copy has.
     const check = new PathCheck(host.folder(this.files.folder));
     for (const path of content.keys()) await check.allowAnyName(path);
     await writeBytes(host.uriOf(this.files.folder), content);
@@ -148,6 +148,9 @@ export class ProjectFolder {
 
   /** A folder stays if it still has something that no copy has, such as a Git repository. */
   async #removeAllBut(kept: readonly string[]): Promise<void> {
+    // The kept files are written next, and a link would stop that when the others are already gone.
+    const check = new PathCheck(host.folder(this.files.folder));
+    for (const path of kept) await check.refuseLinks(path);
     for (const path of (await this.paths()).toReversed()) {
       const place = host.path.join(this.files.folder, path.replace(/\/$/, ''));
       const isUnwanted = path.endsWith('/') ? (await host.files.list(place)).length === 0 : !kept.includes(path);

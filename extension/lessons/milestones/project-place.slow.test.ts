@@ -1,5 +1,5 @@
 // Tests that a project outlasts an update, an uninstall and a move to another computer.
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { RunningPage } from '../../../webview/lesson/protocol.ts';
@@ -11,6 +11,9 @@ import { withUser } from '../../test/stand-in/scenario.ts';
 import type { User } from '../../test/stand-in/user.ts';
 import { isOfCourse } from '../folder-paths.ts';
 import { progressData } from '../saved-progress.ts';
+import { readProject } from './exported-project.ts';
+import { ProjectFolder } from './project-folder.ts';
+import { importProject } from './project-transfer.ts';
 
 const options = { course: { ...smallCourse, ...smallProject }, hasCluster: false };
 const sample = path.join(import.meta.dirname, '../../../lab-cluster/testing/testdata/saved-by-0.27.0/project-folder.json');
@@ -33,7 +36,7 @@ async function opensMilestone(user: User): Promise<RunningPage['milestone']> {
   return (user.app.course.load().page as RunningPage).milestone;
 }
 
-test('the project of 0.27.0 moves when a window opens, and opens whole after an uninstall', () =>
+test('the project of 0.27.0 moves when the extension is activated, and opens whole after an uninstall', () =>
   withUser(options, async (user) => {
     await updatesFromRelease(user);
     expect(user.transcript).toContain('Your project site has moved to ~/projects/site.');
@@ -102,3 +105,41 @@ test.each([
   const projects = [{ key: '40e370b1', name: 'site', begun: 1, passed: 0, files: {}, ...change }];
   expect(readProgressFile(JSON.stringify({ ...progressData(new Map()), projects }))).toContain(`projects[0]${problem}`);
 });
+
+test('the leftovers of a moved project are not offered when its new folder fails', () =>
+  withUser({ ...options, settings: { 'kubelab.projectsFolder': 'my-projects' } }, async (user) => {
+    write(user, 'global-storage/course/40e370b1.moved', '');
+    await updatesFromRelease(user);
+    await opensMilestone(user);
+    expect(user.app.course.load().page).toMatchObject({ problems: [expect.stringContaining('Your project cannot be saved')] });
+  }));
+
+test.skipIf(process.platform === 'win32')('a link in the way of a restored copy is found before any file is deleted', () =>
+  withUser(options, async (user) => {
+    await updatesFromRelease(user);
+    write(user, 'projects/site/new.yaml', '# New');
+    symlinkSync('new.yaml', user.installation.path('projects/site/notes.txt'));
+    const folder = await ProjectFolder.named(user.app.extension, { key: '40e370b1', name: 'site' });
+    await expect(folder.restore(1)).rejects.toThrow('notes.txt is a symbolic link');
+    expect(read(user, 'projects/site/new.yaml')).toBe('# New');
+  }),
+);
+
+const files = { 'App.yaml': '', 'app.yaml': '', 'pods-12:30.txt': '' };
+const unportable = { key: '40e370b1', name: 'site', begun: 1, passed: 0, files };
+
+test.each([
+  ['win32', ['app.yaml', 'pods-12:30.txt']],
+  ['darwin', ['app.yaml']],
+  ['linux', []],
+])('an import on %s skips %j', (platform, skipped) => {
+  expect(readProject(unportable, platform)).toMatchObject({ skipped });
+});
+
+test('an import names the files that it skips, and writes the others', () =>
+  withUser(options, async (user) => {
+    const project = readProject(unportable, 'win32');
+    if (typeof project === 'string') throw new Error(project);
+    expect(await importProject(user.app.extension, project)).toContain('Kubelab skipped app.yaml, pods-12:30.txt, because');
+    expect(read(user, 'projects/site/App.yaml')).toBe('');
+  }));

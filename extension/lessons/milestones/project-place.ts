@@ -2,6 +2,7 @@
 import { host } from '#host';
 import type * as api from 'vscode';
 import type { OwnProject, StoredProject } from '../../host/host-types.ts';
+import { movedMarker } from '../../host/moved-marker.ts';
 import { projectStorage } from '../../host/places.ts';
 import { textOf } from '../../lab/errors.ts';
 import { showInformation, showWarning } from '../../notifications.ts';
@@ -34,7 +35,7 @@ export async function placeOf(extension: api.ExtensionContext, project: ProjectN
     own = await host.ownProject(projectsFolder(), { ...project, stored });
   } catch (error) {
     const problem = `because ${textOf(error).replace(/\.$/, '')}. Repair that, or choose another folder in the setting ${SETTING}.`;
-    if (!(await host.files.exists(stored))) throw new Error(`Your project cannot be saved in ${shownRoot()}, ${problem}`, { cause: error });
+    if (!(await awaitsMove(stored))) throw new Error(`Your project cannot be saved in ${shownRoot()}, ${problem}`, { cause: error });
     void showWarning(`Your project could not be moved to ${shownRoot()}, ${problem} Until then, uninstalling Kubelab would delete it.`);
     return storedPlace;
   }
@@ -51,17 +52,24 @@ export async function storedProjects(extension: api.ExtensionContext): Promise<r
   const course = lessonsFolder(projectStorage(extension));
   const projects: ProjectName[] = [];
   for (const { name: key, type } of (await host.files.exists(course)) ? await host.files.list(course) : []) {
+    // A folder with a longer name is an original that was set aside after its move.
+    const isProject = type === 'folder' && !key.includes('.') && (await awaitsMove(host.path.join(course, key)));
     // Another window may move or remove the folder meanwhile.
-    const entries = type === 'folder' ? await host.files.list(host.path.join(course, key)).catch(() => []) : [];
+    const entries = isProject ? await host.files.list(host.path.join(course, key)).catch(() => []) : [];
     const notes = entries.find(({ name }) => name.endsWith(NOTES_SUFFIX));
     if (notes !== undefined) projects.push({ key, name: notes.name.slice(0, -NOTES_SUFFIX.length) });
   }
   return projects;
 }
 
-/** Runs when a window opens, because the learner may uninstall the extension without opening a milestone again. */
+/** Runs when the extension is activated, because the learner may uninstall the extension without opening a milestone again. */
 export async function moveStoredProjects(extension: api.ExtensionContext): Promise<void> {
   for (const project of await storedProjects(extension)) await placeOf(extension, project);
+}
+
+/** Work in the leftovers of a move would never be moved. */
+async function awaitsMove(stored: string): Promise<boolean> {
+  return (await host.files.exists(stored)) && !(await host.files.exists(movedMarker(stored)));
 }
 
 function movedText(name: string, { folder, movedTo }: OwnProject): string {

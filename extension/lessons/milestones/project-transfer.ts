@@ -1,7 +1,7 @@
 // Puts projects into a copy of the learner's progress, and takes them out again.
 import { host } from '#host';
 import type * as vscode from 'vscode';
-import type { ExportedProject } from './exported-project.ts';
+import type { ExportedProject, ImportedProject } from './exported-project.ts';
 import { ProjectFolder } from './project-folder.ts';
 import { storedProjects } from './project-place.ts';
 
@@ -16,8 +16,15 @@ export async function exportProjects(extension: vscode.ExtensionContext): Promis
   return projects;
 }
 
-/** Resolves to a sentence that says where the files are now. */
-export async function importProject(extension: vscode.ExtensionContext, project: ExportedProject): Promise<string> {
+/** Resolves to sentences that say where the files are now, and which were skipped. */
+export async function importProject(extension: vscode.ExtensionContext, project: ImportedProject): Promise<string> {
+  const { skipped = [] } = project;
+  const place = await importFiles(extension, project);
+  if (skipped.length === 0) return place;
+  return `${place} Kubelab skipped ${skipped.join(', ')}, because this computer doesn't allow such a name, or takes it for that of another file.`;
+}
+
+async function importFiles(extension: vscode.ExtensionContext, project: ExportedProject): Promise<string> {
   const folder = await ProjectFolder.named(extension, project);
   if ((await folder.import(project)) === 'as a copy')
     return `Your project ${project.name} keeps its files. To use the imported ones, click Restore under “Your files” in a milestone.`;

@@ -5,6 +5,7 @@ import { HAND_IN_LIMITS } from '../../../lab-cluster/features/hand-in/class/file
 import type { HomeContext } from '../frame/context.ts';
 import { icon } from '../frame/icons.ts';
 import { goalMark } from './goal-mark.ts';
+import { hiddenFiles } from './hidden-files.ts';
 
 /** The form is drawn anew whenever the host collects the work again. */
 let typedName: string | undefined;
@@ -34,7 +35,7 @@ export function handInPage({ state: { handIn }, send }: HomeContext, subject: st
 /** Hidden files are named outside the fold, because a learner may have forgotten a password in one. */
 function heldFiles(files: readonly string[]): TemplateResult | typeof nothing {
   if (files.length === 0) return nothing;
-  const hidden = files.filter((path) => /(?:^|\/)\.[^/]*$/.test(path));
+  const hidden = hiddenFiles(files);
   const caution = `Your teacher can also read ${hidden.join(', ')}, so make sure that no real password is in there.`;
   return html`<details class="smaller"><summary>It holds ${files.length} of your files</summary>
       <ul>${files.map((path) => html`<li>${path}</li>`)}</ul></details>
