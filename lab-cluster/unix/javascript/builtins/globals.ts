@@ -21,6 +21,7 @@ import {
   JsPattern,
   JsPromise,
   Thrown,
+  NotSimulated,
   type Value,
 } from '../values.ts';
 import { arrayFrom, arrayMethods } from './array.ts';
@@ -28,7 +29,6 @@ import { parseJson, stringify } from './json.ts';
 import { createPattern } from './pattern.ts';
 import { runPattern, textMethods } from './text.ts';
 import { MAX_BASE64_BYTES } from '../../size-limits.ts';
-import { NotSimulated } from '../values.ts';
 
 type Calls = Readonly<Record<string, Call>>;
 
