@@ -1,16 +1,16 @@
 // Follows an applied folder, and ends with the result of its files, or with one problem of the cluster and its button.
 import { parseRef, refText } from '../../../lab-cluster/clients/kubectl/resources.ts';
-import type { ProblemRow, TryReport } from '../../../lab-cluster/index.ts';
+import type { ProblemRow } from '../../../lab-cluster/index.ts';
 import type { App } from '../../app.ts';
 import { refOfManifest } from '../../kube/resources.ts';
 import { throttle } from '../../lab/throttle.ts';
 import { showWarning } from '../../notifications.ts';
 import { vscode } from '../../vscode.ts';
 import { rerun } from '../rerun.ts';
-import { OPEN, showResult } from './folder-result.ts';
+import { type FolderResult, logResult, OPEN, showResult } from './folder-result.ts';
 import type { FolderPlan } from './send-plan.ts';
 
-type TryFiles = () => Promise<TryReport | undefined>;
+type TryFiles = () => Promise<FolderResult>;
 
 const LOOK_MS = 1000;
 /** In the cluster's time. A program may crash until its database has started, so a problem first waits for the other objects. */
@@ -40,10 +40,10 @@ export function announceEnd(app: App, title: string, { objects: names, namespace
     if (followed.get(app) !== following) return;
     if (problem === undefined && states.every(isUp)) {
       // A repair may have changed the files.
-      const report = await (hasWarned ? tryFiles() : tried);
+      const result = await (hasWarned ? tryFiles() : tried);
       if (followed.get(app) !== following) return;
       following.dispose();
-      return void showResult(app, { title, report, isAssumed: states.includes('assumed'), open: entrance && open });
+      return void showResult(app, { ...result, title, isAssumed: states.includes('assumed'), open: entrance && open });
     }
     if (states.includes(undefined)) return void following.dispose();
     const waiting = starting[states.indexOf('waiting')];
@@ -53,6 +53,7 @@ export function announceEnd(app: App, title: string, { objects: names, namespace
     hasWarned = true;
     status.dispose();
     void warn(object, problem, canOpen ? open : undefined);
+    logResult(app, title, await tried);
   };
   // A call fails only if the cluster has ended.
   const lookAgain = rerun(look, () => undefined);

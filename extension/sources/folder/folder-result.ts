@@ -8,39 +8,45 @@ import { textOf } from '../../lab/errors.ts';
 import { readUserImages } from '../../lab/user-images.ts';
 import { showInformation, showWarning } from '../../notifications.ts';
 import { showLine } from '../../views/show-line.ts';
-import { folderTitle } from '../file-names.ts';
 import { unsavedTexts } from '../uris.ts';
 
 export const OPEN = 'Open My App';
 const OPEN_LINE = 'Open the Line';
 const SHOW_OUTPUT = 'Show Output';
 
-interface RunningFolder {
-  readonly title: string;
-  /** Undefined if its files could not be tried. */
+export interface FolderResult {
+  /** Undefined if the files could not be tried. */
   readonly report: TryReport | undefined;
+  /** For the output channel. */
+  readonly lines: readonly string[];
+}
+
+interface RunningFolder extends FolderResult {
+  readonly title: string;
   /** The user's cluster runs a part of it only with assumptions. */
   readonly isAssumed: boolean;
   /** Undefined if it has no address to open. */
   readonly open: (() => unknown) | undefined;
 }
 
-/** The output channel gets the whole result. */
-export async function tryFolder(app: App, request: ProjectRequest): Promise<TryReport | undefined> {
-  const heading = `# kubelab try: ${folderTitle(request)}`;
+export async function tryFolder(app: App, request: ProjectRequest): Promise<FolderResult> {
   try {
     const { images } = await readUserImages();
     const tried = await app.projects.call('projectTry', { request, images, unsaved: unsavedTexts() });
-    app.log('', heading, ...(tried?.lines ?? ['The files could not be tried. Run kubelab try in the terminal to see why.']));
-    return tried?.report;
+    return tried ?? { report: undefined, lines: ['The files could not be tried. Run kubelab try in the terminal to see why.'] };
   } catch (error) {
-    app.log('', heading, `The files could not be tried: ${textOf(error)}`);
-    return undefined;
+    return { report: undefined, lines: [`The files could not be tried: ${textOf(error)}`] };
   }
 }
 
+export function logResult(app: App, title: string, { lines }: FolderResult): void {
+  app.log('', `# kubelab try: ${title}`, ...lines);
+}
+
 /** For a folder whose objects are all up in the user's cluster. Its requests and logins can still fail. */
-export async function showResult(app: App, { title, report, isAssumed, open }: RunningFolder): Promise<unknown> {
+export async function showResult(app: App, folder: RunningFolder): Promise<unknown> {
+  const { title, report, isAssumed, open } = folder;
+  logResult(app, title, folder);
   const mistakes = report?.causes.filter(({ type }) => type === 'mistake') ?? [];
   const cause = mistakes[0] ?? report?.causes.find(({ type }) => type === 'limit');
   const [place] = cause?.places ?? [];

@@ -124,7 +124,7 @@ test.each<[string, string, Texts, readonly string[], (readonly string[])?]>([
     'values from a Secret',
     release({ valuesFrom: [{ kind: 'Secret', name: 'v' }], postRenderers: [{}] }),
     chart,
-    ['ops/one-site'],
+    ['ops/one-unset-site'],
     ['plugin: the post-renderer of one, entry/a.yaml:15', 'value: site, chart/templates/a.yaml:4, unchecked'],
   ],
   ['a remote HelmRelease', release({}, { sourceRef: { kind: 'HelmRepository' } }), {}, [], ['remote chart: chart, entry/a.yaml:10']],
