@@ -7,7 +7,7 @@ import { loadRehearsal } from '../../index.ts';
 import { readImageFolder } from '../image-folder.ts';
 import { type NamedRequest, requestOf } from '../project-request.ts';
 import type { ThreadData } from '../rehearsal/helper-thread.ts';
-import { type Reads, recordedFiles } from '../rehearsal/recorded-files.ts';
+import { type Reads, recordedFiles, recordedGit } from '../rehearsal/recorded-files.ts';
 import { type Versions, versionsOf } from './versions.ts';
 
 interface Rehearsed extends Pick<NamedRequest, 'shown'> {
@@ -15,16 +15,20 @@ interface Rehearsed extends Pick<NamedRequest, 'shown'> {
   readonly data: ThreadData;
 }
 
+/** A thread can be given only plain data. */
+const NO_FUNCTIONS = { commandLine: undefined, askGit: undefined, isTracked: undefined };
+
 /** Throws an error with a sentence for the user. */
 export function readRehearsed(args: RehearsalArguments): Rehearsed {
   const versions = args.from.length === 0 ? undefined : versionsOf(args);
   const { request, files, shown } = versions === undefined ? requestOf(args) : { ...versions.next, shown: versions.shown };
   const [reads, oldReads]: [Reads, Reads] = [new Map(), new Map()];
   const previous = versions && {
-    request: { ...versions.previous.request, paths: oldPaths(versions) },
+    request: { ...versions.previous.request, paths: oldPaths(versions), ...recordedGit(oldReads, versions.previous.request) },
     files: recordedFiles(oldReads, versions.previous.files),
   };
-  const named = { ...request, from: previous?.request.paths ?? [], images: args.images === undefined ? [] : readImageFolder(args.images) };
+  const images = args.images === undefined ? [] : readImageFolder(args.images);
+  const named = { ...request, from: previous?.request.paths ?? [], images, ...recordedGit(reads, request) };
   const application = loadRehearsal().readApplication(named, recordedFiles(reads, files), previous);
   // The remarks must also cover the files that only other environments read.
   if (versions?.from.type === 'revision') loadChange().touchedBy(versions.previous, versions.next);
@@ -38,9 +42,9 @@ export function readRehearsed(args: RehearsalArguments): Rehearsed {
     },
     shown,
     data: {
-      named: { ...named, commandLine: undefined },
+      named: { ...named, ...NO_FUNCTIONS },
       reads,
-      previous: previous && { request: { ...previous.request, commandLine: undefined }, reads: oldReads },
+      previous: previous && { request: { ...previous.request, ...NO_FUNCTIONS }, reads: oldReads },
       ignored: args.ignored,
     },
   };

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import type { RehearsalArguments } from '../../features/cluster-commands/rehearsal-arguments.ts';
 import { ordersOf } from '../../features/rehearsal/rounds.ts';
 import type { RunOrder } from '../../features/rehearsal/run/play.ts';
 import { restart } from '../../features/rehearsal/scenarios/restart.ts';
@@ -9,19 +10,17 @@ import { variationsFrom } from '../../features/rehearsal/variations.ts';
 import { loadRehearsal } from '../../index.ts';
 import { requireFreshBuild } from '../../testing/fresh-build.ts';
 import { needs } from '../../testing/skip.ts';
-import { requestOf } from '../project-request.ts';
-import type { ThreadData } from './helper-thread.ts';
-import { recordedFiles } from './recorded-files.ts';
+import { parseArguments } from '../arguments.ts';
+import { readRehearsed } from '../change/rehearsed-versions.ts';
 import { Threads } from './threads.ts';
 
 const SCRIPT = 'dist/serve/thread.cjs';
 
 test('another thread gets the same result', needs({ 'a build': existsSync(SCRIPT) }), async () => {
   requireFreshBuild(SCRIPT, 'npm run build');
-  const { readApplication, playerFor } = loadRehearsal();
-  const { request, files } = requestOf({ files: ['walkthroughs/samples/charts/greeter'], namespace: 'shop', chart: undefined });
-  const data: ThreadData = { named: { ...request, from: [], commandLine: undefined }, reads: new Map(), ignored: ['no-prestop'] };
-  const application = readApplication({ ...request, from: [] }, recordedFiles(data.reads, files));
+  const { playerFor } = loadRehearsal();
+  const args = parseArguments(['test', 'walkthroughs/samples/charts/greeter', '-n', 'shop', '--ignore', 'no-prestop']);
+  const { application, data } = readRehearsed(args as RehearsalArguments);
   const [order] = ordersOf([restart], variationsFrom(1), { round: 0, changes: [] }) as [RunOrder];
   const own = await playerFor({ ...application, ignored: data.ignored })?.(order);
   const threads = new Threads(path.resolve(SCRIPT), () => undefined);
