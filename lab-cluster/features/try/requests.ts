@@ -151,5 +151,7 @@ function urlOf({ object, entrance: { request } }: EntranceProbe, { sent: [{ url 
   const { scheme = 'http', host = '', target = '/' } = parseUrl(url) ?? {};
   if (object.kind !== 'Service') return url.replace(host, /^[\d.]+$/.test(host) ? '*' : host);
   const isUsual = request.port === { http: 80, https: 443 }[scheme];
-  return `${scheme}://${object.metadata.name}${isUsual ? '' : `:${request.port}`}${scheme === 'tcp' ? '' : target}`;
+  const port = isUsual ? '' : `:${request.port}`;
+  const path = scheme === 'tcp' ? '' : target;
+  return `${scheme}://${object.metadata.name}${port}${path}`;
 }

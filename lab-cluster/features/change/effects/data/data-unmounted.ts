@@ -72,9 +72,14 @@ function leftClaims(old: PlacedProgram, next: PlacedProgram, observed: Observed)
   });
 }
 
+function outsideStorageOf(volume: Mount['volume']): string | undefined {
+  if (volume?.hostPath) return 'a host path';
+  return volume?.['nfs'] ? 'an NFS share' : undefined;
+}
+
 function leftVolumes(old: PlacedProgram, next: PlacedProgram, observed: Observed): readonly Move[] {
   return writtenMounts(old, observed.previous).flatMap(({ at, volume, mount }) => {
-    const source = mount.readOnly ? undefined : volume?.hostPath ? 'a host path' : volume?.['nfs'] ? 'an NFS share' : undefined;
+    const source = mount.readOnly ? undefined : outsideStorageOf(volume);
     const now = dataPlaceOf(next, at);
     if (source === undefined || now.mount === undefined || now.claim === undefined || !startsEmpty(now, observed)) return [];
     const isSure = dataFoldersOf(next)?.some((folder) => isBelow(folder, at)) === true;
