@@ -160,6 +160,12 @@ describe('logins', () => {
   });
 });
 
+test('try and the start of a rehearsal both fail if the server behind an Ingress answers 500', async () => {
+  const files = [...site('location / { return 500; }'), flowService('web'), flowIngress('shop', 'web')];
+  expect((await tried(files)).outcome).toBe('failed');
+  expect((await reportOf(files.join('\n---\n'), { only: ['start'] })).outcome).toBe('failed');
+});
+
 test('a change fails if it resumes a Job that fails after two minutes', async () => {
   const container = 'command: [sh, -c, "sleep 120; exit 1"]';
   const job = flowWorkload('migrate', { kind: 'Job', image: 'busybox:1.36', spec: 'suspend: «true|false», backoffLimit: 0,', container });

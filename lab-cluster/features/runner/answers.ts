@@ -17,11 +17,15 @@ import type { RequestCause } from '../../pictures/request/cause-types.ts';
 import { sentenceText } from '../../pictures/sequence/texts.ts';
 import { parseUrl } from '../../unix/http/url.ts';
 import type { ServerFault } from '../../unix/network.ts';
-import type { Probe } from './probes.ts';
+import type { CallProbe, EntranceProbe, Probe } from './probes.ts';
 import type { Answer } from './requests.ts';
 
 /** `unverified`: a status from 400 to 499, which a sound server may give, or a redirect out of the cluster. */
 export const GRADES = ['good', 'unverified', 'failed'] as const;
+type Grade = (typeof GRADES)[number];
+
+/** Where a request entered the application, or the workload that made the call. */
+type Sender = Pick<EntranceProbe, 'type' | 'object'> | CallProbe;
 
 export interface Failure {
   readonly cause: RequestCause;
@@ -42,7 +46,7 @@ export function requestOf({ last }: Answer): LoggedRequest {
   return last.record.first.request;
 }
 
-export function gradeOf(answer: Answer): (typeof GRADES)[number] {
+export function gradeOf(answer: Answer): Grade {
   const { result, loss, fault } = requestOf(answer);
   if (answer.unfollowed !== undefined) return answer.unfollowed.reason === 'loop' ? 'failed' : 'unverified';
   if (result?.status.startsWith('4')) return 'unverified';
@@ -68,13 +72,22 @@ export function answerText(answer: Answer): string {
 /** Undefined for a good answer, and for a redirect out of the cluster. */
 export function failureIn(cluster: Cluster, probe: Probe, answer: Answer): Failure | undefined {
   const found = causeOf(cluster, answer);
-  if (found === undefined) return undefined;
+  return found && judged(cluster, probe, found, gradeOf(answer));
+}
+
+/** The same for a request of steady traffic that has failed at this Service. */
+export function failureOfTraffic(cluster: Cluster, service: KubeObject, request: LoggedRequest): Failure | undefined {
+  const found = failureOf(cluster, request, cluster.whySource(request.startUs));
+  return found && judged(cluster, { type: 'entrance', object: service }, found, 'failed');
+}
+
+function judged(cluster: Cluster, probe: Sender, found: RequestFailure, grade: Grade): Failure {
   const { cause, call } = found;
   const blamed = cause.fix && cluster.objectAt(cause.fix.place.object, call.startUs);
   const path = probe.type === 'call' ? (probe.login?.path ?? probe.address.setting.path) : [];
   const place = cause.fix && blamed ? { object: blamed, path: cause.fix.place.path } : { object: probe.object, path };
   const because = [sentenceText(found.because ?? cause.sentence), ...droppingPolicies(cluster, call)].join(': ');
-  return { cause, because, place, certainty: certaintyOf(probe, answer, found, cluster.parts.application.at(call.startUs)) };
+  return { cause, because, place, certainty: certaintyOf(probe, grade, found, cluster.parts.application.at(call.startUs)) };
 }
 
 /** The judge's cause of an answer that is not good. */
@@ -97,7 +110,7 @@ export function droppingPolicies({ parts }: Cluster, { loss }: LoggedRequest): r
   return [`no ${loss.side} rule of ${loss.policies.join(' or ')} lets it reach port ${loss.port} of ${target}`];
 }
 
-function certaintyOf(probe: Probe, answer: Answer, { cause, call }: RequestFailure, model: Application): Failure['certainty'] {
+function certaintyOf(probe: Sender, grade: Grade, { cause, call }: RequestFailure, model: Application): Failure['certainty'] {
   const { type } = cause;
   if (probe.type === 'call' && probe.login !== undefined && call.fault !== undefined)
     return certaintyOfLogin(probe.login, call.fault, model);
@@ -109,7 +122,7 @@ function certaintyOf(probe: Probe, answer: Answer, { cause, call }: RequestFailu
   if (probe.type === 'call' && probe.address.use === 'mention') return 'likely';
   if (type === 'policy-drop' && isSentBy(call, behind, model)) return 'proven';
   // The real client may know the password, or have an address that is allowed.
-  if (type === 'server-setting' && gradeOf(answer) === 'unverified') return 'likely';
+  if (type === 'server-setting' && grade === 'unverified') return 'likely';
   const dependsOnProgram = OF_PROGRAM.includes(type) && assumptions.some(({ about }) => about === 'image');
   return dependsOnProgram || OF_SIMULATION.includes(type) ? 'likely' : 'proven';
 }

@@ -1,5 +1,8 @@
-// Explains all other symptoms by the answer of `why`, and by the mistake that this answer names.
-import { defineCause } from './cause.ts';
+// Explains all other symptoms by the answer of `why` and the mistake that it names, or else by the cause of the failed request.
+import { failureOfTraffic } from '../../runner/answers.ts';
+import type { Run } from '../run/run.ts';
+import type { Symptom } from '../run/symptom.ts';
+import { defineCause, type Explanation } from './cause.ts';
 import { answerAbout, fromAnswer, fromFailure } from './evidence.ts';
 import { hasFinding } from '../../../explain/judge/why-types.ts';
 
@@ -19,6 +22,13 @@ export const broken = defineCause({
       const isPassing = symptom.type === 'loss' && symptom.fate !== 'no-pods' && run.disturbance !== 'none';
       if (mistake !== undefined || !isPassing) return fromAnswer(object, answer);
     }
-    return undefined;
+    return fromRequest(symptom, run);
   },
 });
+
+/** Undisturbed traffic counts like the request of `try`, so its failure is a finding if the judge can prove its cause. */
+function fromRequest(symptom: Symptom, { cluster, disturbance }: Run): Explanation | undefined {
+  if (symptom.type !== 'loss' || symptom.request === undefined || disturbance !== 'none') return undefined;
+  const failure = failureOfTraffic(cluster, symptom.service, symptom.request);
+  return failure?.certainty === 'proven' ? fromFailure(failure) : undefined;
+}

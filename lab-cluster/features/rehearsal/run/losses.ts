@@ -123,6 +123,7 @@ export class LossReader {
       pod,
       port: neighbour ?? Number(port),
       failure,
+      request: first,
     };
   }
 

@@ -4,6 +4,7 @@ import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
+import type { LoggedRequest } from '../../../components/network/logged-request.ts';
 import type { Link } from '../../../manifests/application/model-types.ts';
 import type { PlacedContainer, Workload } from '../../../manifests/application/workload.ts';
 import type { Failure } from '../../runner/answers.ts';
@@ -78,6 +79,7 @@ export interface Loss {
   readonly port: number;
   /** `refused`, `status 503`. */
   readonly failure: string;
+  readonly request?: LoggedRequest;
   /** No request has failed, because ending pods still answered while the Service had no ready one. */
   readonly isRace?: true;
 }
