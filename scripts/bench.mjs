@@ -33,6 +33,7 @@ import { measureRehearsal } from './bench/rehearsal.mjs';
 import { measureSavedWrites } from './bench/saved-writes.mjs';
 import { measureSizes } from './bench/sizes.mjs';
 import { measureTime } from './bench/time.mjs';
+import { measureProblemReport } from './bench/problem-report.mjs';
 import { measureProject } from './bench/project.mjs';
 import { measureWarnings } from './bench/warnings.mjs';
 import { mustRun } from './lib/exec.mjs';
@@ -60,6 +61,7 @@ Measures this version of kubelab, and prints a table.
                   etcd        three members beside one: CPU time, and writes per second
                   custom      custom resources beside built-in ones, and a cluster with 200 definitions
                   links       the model of an application: 10,000 objects beside 1,000
+                  why         kubelab why of a namespace: 200 workloads beside 20
                   milestones  the check of each milestone of the café, beside kubelab try of the same folder
                   rehearsal   kubelab test with all scenarios, for 0, 1 and 10 workloads or for --application FILE
                   hand-ins    kubelab grade of 30 hand-ins, and without --quick of 300
@@ -130,6 +132,7 @@ const parts = {
   etcd: () => measureEtcd({ quick, say }),
   custom: () => measureCustom({ quick, say }),
   links: () => measureLinks({ quick, say }),
+  why: () => measureProblemReport(),
   milestones: async () => (await import('./bench/milestones.mjs')).measureMilestones({ quick, say }),
   rehearsal: () => measureRehearsal({ quick, say, before, application }),
   'hand-ins': () => measureHandIns({ quick, say }),

@@ -1,5 +1,6 @@
 // Keeps the problems and assumptions of the running cluster for the tree, the CodeLenses and the list of problems.
 import { type AssumptionRow, type ProblemRow, type Verdicts, brokenStates } from '../../lab-cluster/index.ts';
+import { countedProblems } from '../../lab-cluster/pictures/counted-problems.ts';
 import { Emitter, type Subscription } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import type { Health } from './summary.ts';
@@ -91,7 +92,7 @@ export class ClusterVerdicts implements VerdictSource {
   #take(verdicts: Verdicts): void {
     this.#received = verdicts;
     const lasting = this.hidesCauses ? [] : verdicts.problems.filter(({ isNew }) => !isNew);
-    this.#problems = lasting.filter(({ follows }) => follows === undefined);
+    this.#problems = countedProblems(lasting);
     this.#assumptions = new Map(verdicts.assumptions.map((row) => [row.object, row]));
     this.#byObject = new Map();
     for (const row of lasting) this.#byObject.set(row.object, [...this.problemsOf(row.object), row]);

@@ -1,4 +1,5 @@
 // The interface of a simulated cluster: functions that run it, apply inputs and read its state. cluster.ts creates one.
+import type { ProblemReport } from './observe/problem-report.ts';
 import type { GateSwitches } from '../api/shared/releases/release.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import type { ApiRequest, ApiResponse, StreamFrame } from '../api/shared/requests/request.ts';
@@ -301,6 +302,8 @@ export interface Cluster {
   whySource(timeUs?: Micros): WhySource;
   /** The broken and the assumed objects at an instant (default: now). `settled`: the keys of problems that are known to have lasted. */
   verdicts(timeUs?: Micros, settled?: ReadonlySet<string>): Verdicts;
+  /** The root causes of what is broken now, in the cluster or in one namespace. Undefined while a drill hides the causes. */
+  problemReport(namespace?: string): ProblemReport | undefined;
   /** Makes the diagram of the Application picture, and keeps the looks of workloads. */
   readonly diagrams: DiagramObserver;
   /** The root span of the newest episode. 0 if there is none. */

@@ -31,6 +31,7 @@ import { storyOf } from './observe/observe-story.ts';
 import { OwnWork } from './observe/own-work.ts';
 import { withRefusals } from './observe/refusals.ts';
 import { verdictsAt } from './observe/observe-verdicts.ts';
+import { type ProblemReport, problemReport } from './observe/problem-report.ts';
 import { explain } from './observe/observe-why.ts';
 import { ADMIN, type KubectlProcess, actionOf, describeRequest, objectOf } from './inputs/kubectl-process.ts';
 import { PictureMaker, type WatchedControllers } from './observe/collect-picture.ts';
@@ -365,6 +366,10 @@ export class RunningCluster implements Cluster {
 
   verdicts(timeUs?: Micros, settled?: ReadonlySet<string>): Verdicts {
     return verdictsAt(this.#whyParts, timeUs, settled);
+  }
+
+  problemReport(namespace?: string): ProblemReport | undefined {
+    return problemReport(this.#whyParts, namespace);
   }
 
   get #whyParts(): WhyParts {

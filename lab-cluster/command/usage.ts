@@ -25,7 +25,7 @@ Run a cluster:
   replay FILE          run a session file again, and print its hash
   etcd snapshot …      inspect an etcd snapshot, or restore a cluster from it
 Work with the cluster of "kubelab serve":
-  why KIND/NAME        explain why an object is not as you want it
+  why [KIND/NAME]      list what is broken, or explain the state of one object
   flow [ID|list]       print what your latest action caused, step by step
   packet KIND/NAME     send a packet to a Service or pod, and print its path
   traffic ACTION       send steady requests to a Service, Ingress or route

@@ -67,6 +67,11 @@ describe('kubelab why', () => {
     expect((await kubelabWhy(['node/node-1'])).out).toMatch(/Node node-1 has \d+ active pods?\./);
   });
 
+  test('lists the root causes without an object', async () => {
+    const { code, out } = await kubelabWhy([]);
+    expect([code, out.match(/(?<=^✗ )\S+ \S+/gm)?.toSorted()]).toEqual([0, ['Pod crash', 'Service shop']]);
+  });
+
   test('looks in the namespace of the context, unless the command names another', async () => {
     const file = kubeconfigWith(readFileSync(lab.kubeconfig, 'utf8').replace('  context:\n', '  context:\n    namespace: kube-system\n'));
     expect(await kubelabWhy(['serviceaccount/coredns'], file)).toMatchObject({ code: 0 });
@@ -84,7 +89,6 @@ describe('kubelab why', () => {
 
   test('rejects words that name no object, and suggests a similar name', async () => {
     const refusals: readonly (readonly [string, ...string[]])[] = [
-      ['name an object as KIND/NAME'],
       ['"pod" is not an object: write KIND/NAME, for example pod/web', 'pod', 'web'],
       ['name one object, not also "pod/b"', 'pod/a', 'pod/b'],
       ['is not an object', 'pod/'],

@@ -10,6 +10,7 @@ export const LAB_PATH = '/kubelab/v1/';
 /** The lab methods that the command `kubelab` calls over HTTPS. */
 export const SERVED_METHODS = [
   'why',
+  'problemReport',
   'chooseFlow',
   'box',
   'packet',

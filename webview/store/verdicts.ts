@@ -1,5 +1,6 @@
 // What the view shows of problems and of assumptions. A drill hides the problems, because the learner must find them.
 import type { AssumptionRow, ProblemRow } from '../../lab-cluster/index.ts';
+import { countedProblems } from '../../lab-cluster/pictures/counted-problems.ts';
 import type { Answer } from './answer.ts';
 import { sentence } from './format.ts';
 import type { Picture } from './picture.ts';
@@ -14,7 +15,7 @@ export function shownProblems({ picture, lesson }: Shown): readonly ProblemRow[]
 }
 
 export function lastingProblems({ problems = [] }: Picture): readonly ProblemRow[] {
-  return problems.filter(({ isNew, follows }) => !isNew && follows === undefined);
+  return countedProblems(problems);
 }
 
 /** A word joiner keeps the asterisks of a user's text, such as a path pattern, from marking anything. */

@@ -20,10 +20,17 @@ const KEEP_US = 15_000_000;
 
 const rowsOfModel = new WeakMap<Application, { readonly rows: JudgedRows; readonly atUs: Micros; readonly outages: string }>();
 
-export function verdictsAt(parts: WhyParts, timeUs?: Micros, settled: ReadonlySet<string> = new Set()): Verdicts {
-  const model = parts.application.at(timeUs);
+export function verdictsAt(parts: WhyParts, timeUs?: Micros, settled?: ReadonlySet<string>): Verdicts {
   // An assumption of "why?" may name a mistake, too.
-  if (parts.faults.hidesCauses) return { problems: [], assumptions: verdictRows(model, parts.store.catalogAt(timeUs)).assumptions };
+  if (parts.faults.hidesCauses)
+    return { problems: [], assumptions: verdictRows(parts.application.at(timeUs), parts.store.catalogAt(timeUs)).assumptions };
+  const { findings: _findings, ...verdicts } = judgedRowsAt(parts, timeUs, settled);
+  return verdicts;
+}
+
+/** The verdicts with the answers behind them, which have whole objects and must not leave the cluster. */
+export function judgedRowsAt(parts: WhyParts, timeUs?: Micros, settled: ReadonlySet<string> = new Set()): JudgedRows {
+  const model = parts.application.at(timeUs);
   const source = createWhySource(parts, timeUs);
   const [kept, atUs] = [rowsOfModel.get(model), timeUs ?? parts.kernel.nowUs];
   // A process or a machine can fail without a change of any object.
@@ -57,8 +64,7 @@ export function verdictsAt(parts: WhyParts, timeUs?: Micros, settled: ReadonlySe
     const follows = row.note && leaders.get(row.object);
     return { ...row, isNew: young.has(row) || !shown.has(follows ?? row.object), ...(follows !== undefined && { follows }) };
   });
-  const { findings: _findings, ...verdicts } = rows;
-  return { ...verdicts, problems };
+  return { ...rows, problems };
 }
 
 /** For each object that only repeats a problem, the object with the root cause. */

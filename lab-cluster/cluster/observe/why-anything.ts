@@ -1,5 +1,6 @@
 // Answers "why?" for an object, for etcd or for one of its members. The lab method and the simulated shell share it.
 import type { Pod } from '../../api/core/pod/types.ts';
+import { listed } from '../../base/text/phrases.ts';
 import { inCluster } from '../../base/text/repair-harm.ts';
 import { repairOf } from '../../explain/judge/wording/shared.ts';
 import type { Why } from '../../explain/judge/why.ts';
@@ -7,6 +8,7 @@ import type { Cluster } from '../cluster-types.ts';
 import { whyEtcd, whyMember, withEtcdProblem } from './why-etcd.ts';
 import { whyRejected } from './why-rejected.ts';
 import { componentTroubles } from './component-troubles.ts';
+import type { ProblemReport } from './problem-report.ts';
 import { whyDeleted } from './why-deleted.ts';
 
 /** The same for every object. The answers about etcd stay, because they replace the logs of its members. */
@@ -37,7 +39,16 @@ export function whyAnything(cluster: Cluster, subject: string): Why | undefined 
     return cluster.faults.hidesCauses ? undefined : whyDeleted(cluster.parts.kernel, subject.slice('deleted:'.length));
   const answer = cluster.why(subject);
   if (answer !== undefined && cluster.faults.hidesCauses) return HIDDEN;
-  return answer && withServerProblem(cluster, withEtcdProblem(cluster.parts, answer));
+  if (answer === undefined) return undefined;
+  const [plural, name] = subject.split('/');
+  const own = plural === 'namespaces' ? withProblemsInside(answer, cluster.problemReport(name)) : answer;
+  return withServerProblem(cluster, withEtcdProblem(cluster.parts, own));
+}
+
+/** A namespace itself works while its objects are broken, but the user who asks about it wants to hear of them. */
+function withProblemsInside(why: Why, report: ProblemReport | undefined): Why {
+  const states = (report?.problems ?? []).map(({ object, state }) => `${object.kind} ${object.name} ${state}`);
+  return states.length === 0 ? why : { ...why, steps: [`${listed([...new Set(states)])}.`, ...why.steps] };
 }
 
 /** Such a member has the reason in the log of its container. */

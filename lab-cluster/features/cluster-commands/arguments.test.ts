@@ -16,6 +16,7 @@ test.each([
   ['why pod/web', { command: 'why', object: 'pod/web' }],
   ['why -n shop pod/web --context=lab', { command: 'why', object: 'pod/web', namespace: 'shop', context: 'lab' }],
   ['why pod/web --namespace shop --kubeconfig=a=b', { command: 'why', object: 'pod/web', namespace: 'shop', kubeconfig: 'a=b' }],
+  ['why -n shop --format json', { command: 'why', namespace: 'shop', format: 'json' }],
   ['why etcd', { command: 'why', object: 'etcd' }],
   ['why etcd-12', { command: 'why', object: 'etcd-12' }],
   ['packet svc/web', { command: 'packet', object: 'svc/web' }],
@@ -52,7 +53,9 @@ test.each([
 const ACTIONS = 'off, on, unplug, plug-in, fill-disk, free-disk, reset-kubelet';
 
 test.each([
-  ['why', 'name an object as KIND/NAME, for example pod/web'],
+  ['why --picture a.svg', 'name an object as KIND/NAME, for example pod/web'],
+  ['why --format yaml', '--format takes text or json, not "yaml"'],
+  ['why pod/a --format json --picture a.svg', 'use either --picture or --format json'],
   ['why deploy shop', '"deploy" is not an object: write KIND/NAME, for example deploy/shop'],
   ['why etcd-x', '"etcd-x" is not an object: write KIND/NAME, for example etcd-x/web'],
   ['why pod/a pod/b', 'name one object, not also "pod/b"'],

@@ -10,8 +10,7 @@ interface ClusterArguments {
   readonly context: string | undefined;
 }
 
-export interface WhyArguments extends ClusterArguments {
-  readonly command: 'why';
+interface ObjectArguments extends ClusterArguments {
   /** `pod/web`, or `pod/shop/web`. */
   readonly object: string;
   /** Undefined: that of the context. */
@@ -20,7 +19,14 @@ export interface WhyArguments extends ClusterArguments {
   readonly picture?: string;
 }
 
-export interface PacketArguments extends Omit<WhyArguments, 'command'> {
+export interface WhyArguments extends Omit<ObjectArguments, 'object'> {
+  readonly command: 'why';
+  /** Without one, the command lists the root causes in `namespace`, or else in the whole cluster. */
+  readonly object?: string;
+  readonly format?: 'json';
+}
+
+export interface PacketArguments extends ObjectArguments {
   readonly command: 'packet';
   /** `pod/web` or `node/node-1`. Undefined: a client outside the cluster. */
   readonly from: string | undefined;
@@ -101,7 +107,7 @@ export const MACHINE_ACTIONS: ReadonlyMap<string, MachineChange> = new Map([
 const CLUSTER_FLAGS = ['--kubeconfig', '--context'];
 
 const COMMANDS = {
-  why: { flags: ['--picture', '--namespace', '-n'], parse: whyArguments },
+  why: { flags: ['--format', '--picture', '--namespace', '-n'], parse: whyArguments },
   flow: { flags: ['--format', '--sequence', '--picture'], parse: flowArguments },
   packet: { flags: ['--from', '--port', '--host', '--path', '--count', '--picture', '--namespace', '-n'], parse: packetArguments },
   traffic: { flags: ['--rate', '--path', '--port', '--namespace', '-n'], parse: trafficArguments },
@@ -125,14 +131,28 @@ export function parseClusterCommand(command: ClusterCommand['command'], args: re
   return typeof line === 'string' ? line : parse(line.words, line.values);
 }
 
-function whyArguments([object, ...others]: readonly string[], values: Values): WhyArguments | string {
+function whyArguments(words: readonly string[], values: Values): WhyArguments | string {
+  const format = values.get('--format') ?? 'text';
+  if (format !== 'text' && format !== 'json') return `--format takes text or json, not "${format}"`;
+  if (format === 'json' && values.has('--picture')) return 'use either --picture or --format json';
+  const output = format === 'json' && ({ format } as const);
+  if (words.length === 0 && !values.has('--picture'))
+    return { command: 'why', namespace: namespaceIn(values), ...output, ...clusterArguments(values) };
+  const target = objectArguments(words, values);
+  return typeof target === 'string' ? target : { command: 'why', ...target, ...output };
+}
+
+function objectArguments([object, ...others]: readonly string[], values: Values): ObjectArguments | string {
   if (object === undefined) return 'name an object as KIND/NAME, for example pod/web';
   if (!object.includes('/') && !/^etcd(-\d+)?$/.test(object))
     return `"${object}" is not an object: write KIND/NAME, for example ${object}/${others[0] ?? 'web'}`;
   if (others.length > 0) return `name one object, not also "${others[0]}"`;
-  const namespace = values.get('--namespace') ?? values.get('-n');
   const picture = values.get('--picture');
-  return { command: 'why', object, namespace, ...(picture !== undefined && { picture }), ...clusterArguments(values) };
+  return { object, namespace: namespaceIn(values), ...(picture !== undefined && { picture }), ...clusterArguments(values) };
+}
+
+function namespaceIn(values: Values): string | undefined {
+  return values.get('--namespace') ?? values.get('-n');
 }
 
 function flowArguments([word, other]: readonly string[], values: Values): FlowArguments | string {
@@ -162,7 +182,7 @@ function flowArguments([word, other]: readonly string[], values: Values): FlowAr
 function packetArguments(words: readonly string[], values: Values): PacketArguments | string {
   const [word = ''] = words;
   if (words.length === 1 && !word.includes('/')) return `"${word}" is neither an object nor a URL: write service/NAME or http://${word}`;
-  const target = whyArguments(words, values);
+  const target = objectArguments(words, values);
   if (typeof target === 'string') return target;
   const port = numberFlag(values, '--port', 65_535);
   if (typeof port === 'string') return port;
@@ -177,7 +197,7 @@ function packetArguments(words: readonly string[], values: Values): PacketArgume
   if (isUrl && (port ?? host ?? path) !== undefined) return 'a URL has its own host, port and path: leave out those flags';
   const asked = { ...(host && { host }), ...(path && { path }), ...(count && { count }) };
   return (
-    otherFormat(values.get('--picture')) ?? { ...target, ...asked, command: 'packet', from: from === 'outside' ? undefined : from, port }
+    otherFormat(values.get('--picture')) ?? { command: 'packet', ...target, ...asked, from: from === 'outside' ? undefined : from, port }
   );
 }
 
@@ -191,7 +211,7 @@ function trafficArguments([word = 'list', ...objects]: readonly string[], values
   if (action === undefined) return `the word after "traffic" is start, stop or list, not "${word}"`;
   if (action === 'list' && objects.length > 0) return `list takes no object: leave out "${objects[0]}"`;
   if (action === 'start' && objects.length === 0) return 'name the target as KIND/NAME, for example service/web';
-  const target = objects.length === 0 ? undefined : whyArguments(objects, values);
+  const target = objects.length === 0 ? undefined : objectArguments(objects, values);
   if (typeof target === 'string') return target;
   const extra = ['--rate', '--path', '--port'].find((flag) => action !== 'start' && values.has(flag));
   if (extra !== undefined) return `only start takes ${extra}`;

@@ -6,7 +6,7 @@ import { actorText, elapsedText, sentenceText } from '../../pictures/sequence/te
 import type { ActionRow } from '../../explain/view/picture-types.ts';
 import type { FlowArguments } from './arguments.ts';
 import { pathPicture, withPathPicture } from './path-picture.ts';
-import { type Asking, call, type Printed } from './questions.ts';
+import { type Asking, call, jsonLines, type Printed } from './questions.ts';
 
 const NO_ACTION = 'nothing has been done in this cluster yet. Try it with: kubectl create deployment web --image=nginx';
 const PAUSED_READ = 'your latest read has no flow, because the cluster was paused';
@@ -78,10 +78,6 @@ function withJoinedSessions(actions: readonly ActionRow[]): readonly ActionRow[]
     if (session !== undefined) return [{ ...row, title: `${session.title} (ID ${session.root}): ${row.title}` }];
     return joined.includes(row) && row.kind !== 'packet' ? [] : [row];
   });
-}
-
-function jsonLines(value: object): readonly string[] {
-  return JSON.stringify(value, undefined, 2).split('\n');
 }
 
 function actionJson({ root, kind, title, startUs, times = 1 }: ActionRow): object {

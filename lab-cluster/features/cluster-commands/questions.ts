@@ -6,6 +6,7 @@ import type { ComponentOutcome } from '../../cluster/faults/components.ts';
 import type { MachineChange } from '../../cluster/faults/switches.ts';
 import type { ChosenFlow, FlowChoice } from '../../cluster/observe/choose-flow.ts';
 import type { CompleteWalk } from '../../cluster/observe/observe-request.ts';
+import type { ProblemReport } from '../../cluster/observe/problem-report.ts';
 import type { PacketOrder } from '../../components/network/packet-walk-types.ts';
 import type { TrafficOrder, TrafficOutcome, TrafficRow } from '../../cluster/traffic/traffic-types.ts';
 import type { Why } from '../../explain/judge/why.ts';
@@ -16,6 +17,7 @@ import type { Box } from '../../pictures/inside/box.ts';
 /** The lab methods that the commands call. */
 interface Methods {
   readonly why: { readonly params: { readonly object: string }; readonly result: Why | undefined };
+  readonly problemReport: { readonly params: { readonly namespace?: string }; readonly result: ProblemReport | undefined };
   readonly box: { readonly params: { readonly address: BoxAddress }; readonly result: Box | undefined };
   readonly chooseFlow: { readonly params: FlowChoice; readonly result: ChosenFlow };
   readonly packet: { readonly params: PacketOrder; readonly result: CompleteWalk };
@@ -61,6 +63,10 @@ export function* read(path: string): Asking<Page> {
 
 export function* call<M extends keyof Methods>(method: M, params: Methods[M]['params']): Asking<Methods[M]['result']> {
   return (yield { method, params } as MethodCall) as Methods[M]['result'];
+}
+
+export function jsonLines(value: object): readonly string[] {
+  return JSON.stringify(value, undefined, 2).split('\n');
 }
 
 export function messageIn(text: string, code: number): string {

@@ -3,19 +3,22 @@
 const CLUSTER_FLAGS = `  --kubeconfig FILE  the kubeconfig of the cluster (default: the files of KUBECONFIG, or ~/.kube/config)
   --context NAME     context in the kubeconfig (default: the current one)`;
 
-const WHY_USAGE = `kubelab why KIND/NAME [--picture FILE] [--namespace NAME] [--kubeconfig FILE] [--context NAME]
+const WHY_USAGE = `kubelab why [KIND/NAME] [--format text|json] [--picture FILE] [--namespace NAME] [--kubeconfig FILE] [--context NAME]
 
-Says in one sentence why an object is not as you want it, then the facts behind it and what you can do. The cluster must run on
-this computer: start it with "kubelab serve". The command only reads. For manifests without a cluster, use "kubelab run FILE".
+Says in one sentence why an object is not as you want it, then the facts behind it and what you can do. Without an object, it
+lists the root causes of what is broken in the cluster or in one namespace, worst first. The cluster must run on this
+computer: start it with "kubelab serve". The command only reads. For manifests without a cluster, use "kubelab run FILE".
 
   KIND/NAME          for example pod/web, deploy/web, service/web, pvc/data, node/node-1, namespace/shop
                      etcd says whether its members have a quorum and a leader; etcd/etcd-1 shows one member and its log
+  --format FORMAT    text (default) or json
   --picture FILE     also draws the inside of a pod, a workload or a node, in SVG. With this flag, KIND/NAME can also
                      be a controller, such as controller/replicaset or controller/scheduler
-  --namespace NAME   namespace of the object, also -n (default: that of the context). KIND/NAMESPACE/NAME works too
+  --namespace NAME   namespace of the object, also -n (default: that of the context). KIND/NAMESPACE/NAME works too.
+                     Without an object, only the problems of this namespace are listed (default: all namespaces)
 ${CLUSTER_FLAGS}
 
-Exits with 0 if the object exists, otherwise with 1.`;
+Exits with 1 if the object or the namespace does not exist, and otherwise with 0.`;
 
 const FLOW_USAGE = `kubelab flow [ID|list] [--all] [--format text|json] [--sequence FILE] [--picture FILE] [--kubeconfig FILE] [--context NAME]
 

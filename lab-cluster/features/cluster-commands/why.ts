@@ -1,26 +1,30 @@
-// `kubelab why`: says why an object is in its state.
+// `kubelab why`: says why an object is in its state, or lists the root causes in a namespace or the whole cluster.
 import type { WhyArguments } from './arguments.ts';
-import { type Asking, call, type Printed } from './questions.ts';
-import { customResourceOf, keyOf, mustExist, targetOf } from './targets.ts';
-import { whyLines } from './why-lines.ts';
+import { type Asking, call, jsonLines, type Printed } from './questions.ts';
+import { customResourceOf, keyOf, mustExist, type Target, targetOf } from './targets.ts';
+import { problemLines } from './problem-lines.ts';
+import { answerJson, reportJson } from './why-json.ts';
+import { commandLines, whyLines } from './why-lines.ts';
 import type { BoxAddress } from '../../pictures/inside/box-types.ts';
 import { boxOfController, boxOfObject } from '../../pictures/inside/box-address.ts';
 import { boxFile } from '../../pictures/inside/box-file.ts';
 import { sentenceText } from '../../pictures/sequence/texts.ts';
-import { namespaceRemedy, stepCommand } from '../../base/text/remedy.ts';
+import { namespaceRemedy } from '../../base/text/remedy.ts';
 import type { Why } from '../../explain/judge/why.ts';
 
 const NO_INSIDE = '--picture draws a pod, a workload, a node or a controller, for example pod/web or controller/replicaset';
+const HIDDEN = 'A drill hides the causes until it ends.';
 
 export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
-  const { picture } = args;
-  const controller = boxOfController(args.object);
+  const { object: word, picture, format } = args;
+  if (word === undefined) return yield* listProblems(args);
+  const controller = boxOfController(word);
   if (picture !== undefined && controller !== undefined) return yield* withPicture(controller, picture);
-  const isEtcd = /^etcd([/-]|$)/.test(args.object);
+  const isEtcd = /^etcd([/-]|$)/.test(word);
   if (isEtcd && picture !== undefined) throw new Error(NO_INSIDE);
-  if (isEtcd) return yield* whyEtcd(args.object.replace(/^etcd-/, 'etcd/etcd-'));
-  const custom = yield* customResourceOf(args.object);
-  const target = targetOf(args.object, namespace, custom);
+  if (isEtcd) return yield* whyEtcd(word.replace(/^etcd-/, 'etcd/etcd-'), format);
+  const custom = yield* customResourceOf(word);
+  const target = targetOf(word, namespace, custom);
   const collection = custom === undefined ? target.resource.plural : `${custom.plural}.${custom.group}`;
   const object = `${collection}/${keyOf(target)}`;
   const answer = yield* call('why', { object });
@@ -28,22 +32,49 @@ export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
     if (answer === undefined) yield* mustExist(target);
   } catch (error) {
     if (!String(error).includes('not found')) throw error;
-    const [space = '', name] = keyOf(target).split('/');
-    const isHomeless = name !== undefined && (yield* call('why', { object: `namespaces/${space}` })) === undefined;
-    const remedy = isHomeless ? namespaceRemedy(space) : undefined;
-    if (remedy !== undefined) throw new Error([`namespaces "${space}" not found`, ...remedyLines({ remedy })].join('\n'), { cause: error });
-    const reason = yield* call('why', { object: `rejected:${object}` });
-    const address = boxOfObject(object);
-    // A deleted pod still has its records.
-    if (picture !== undefined && reason === undefined && address !== undefined && (yield* call('box', { address })) !== undefined)
-      return yield* withPicture(address, picture);
-    const end = reason ?? (yield* call('why', { object: `deleted:${object}` }));
-    throw end === undefined ? error : new Error(`${target.resource.kind} ${target.name} does not exist. ${end.text}`);
+    return yield* whyMissing({ target, object, error }, picture);
   }
   const rejected = yield* call('why', { object: `rejected:${object}` });
-  const lines = answer === undefined ? [`${args.object} has no known problem.`] : [...whyLines(answer), ...remedyLines(answer)];
-  const all = [...lines, ...(rejected === undefined ? [] : whyLines(rejected))];
-  return picture === undefined ? { lines: all, exitCode: 0 } : yield* withPicture(boxOfObject(object), picture, all);
+  const report = collection === 'namespaces' ? yield* call('problemReport', { namespace: target.name }) : undefined;
+  if (format === 'json') {
+    const facts = { ...(answer && answerJson(answer)), rejectedWrite: rejected?.text, ...(report && reportJson(report)) };
+    return { lines: jsonLines(facts), exitCode: 0 };
+  }
+  const lines = [
+    ...(answer === undefined ? [`${word} has no known problem.`] : [...whyLines(answer), ...remedyLines(answer)]),
+    ...(rejected === undefined ? [] : whyLines(rejected)),
+    ...(report === undefined ? [] : ['', ...problemLines(report, target.name)]),
+  ];
+  return picture === undefined ? { lines, exitCode: 0 } : yield* withPicture(boxOfObject(object), picture, lines);
+}
+
+function* listProblems({ namespace, format }: WhyArguments): Asking<Printed> {
+  if (namespace !== undefined) yield* mustExist(targetOf(`namespace/${namespace}`, ''));
+  const report = yield* call('problemReport', namespace === undefined ? {} : { namespace });
+  if (report === undefined) return { lines: format === 'json' ? jsonLines({ hidden: true }) : [HIDDEN], exitCode: 0 };
+  return { lines: format === 'json' ? jsonLines(reportJson(report)) : problemLines(report, namespace), exitCode: 0 };
+}
+
+interface Missing {
+  readonly target: Target;
+  /** `plural/namespace/name` or `plural/name`. */
+  readonly object: string;
+  readonly error: unknown;
+}
+
+/** Throws an error that says what became of the object, unless a picture of it can still be drawn. */
+function* whyMissing({ target, object, error }: Missing, picture: string | undefined): Asking<Printed> {
+  const { namespace } = target;
+  const lacksNamespace = namespace !== undefined && (yield* call('why', { object: `namespaces/${namespace}` })) === undefined;
+  const remedy = lacksNamespace ? namespaceRemedy(namespace) : undefined;
+  if (remedy !== undefined) throw new Error([`namespaces "${namespace}" not found`, ...remedyLines({ remedy })].join('\n'), { cause: error });
+  const reason = yield* call('why', { object: `rejected:${object}` });
+  const address = boxOfObject(object);
+  // A deleted pod still has its records.
+  if (picture !== undefined && reason === undefined && address !== undefined && (yield* call('box', { address })) !== undefined)
+    return yield* withPicture(address, picture);
+  const end = reason ?? (yield* call('why', { object: `deleted:${object}` }));
+  throw end === undefined ? error : new Error(`${target.resource.kind} ${target.name} does not exist. ${end.text}`);
 }
 
 /** Without `lines`, it prints the sentence of the box. */
@@ -63,16 +94,11 @@ function remedyLines({ remedy, repair }: Pick<Why, 'remedy' | 'repair'>): readon
   const act = remedy.steps[0]?.do;
   // For these acts, the advice has already quoted the command. For a fault, it has named the act.
   if (repair?.command !== undefined && (act === 'resume' || act === 'uncordon' || act === 'patch' || act === 'delete')) return [];
-  const warning = remedy.warning === undefined ? [] : [`    ${remedy.warning}`];
-  return [
-    ...(act === 'end-fault' ? [] : [`  → ${remedy.label}:`]),
-    ...warning,
-    ...remedy.steps.map((step) => `      ${stepCommand(step)}`),
-  ];
+  return [...(act === 'end-fault' ? [] : [`  → ${remedy.label}:`]), ...commandLines(remedy)];
 }
 
-function* whyEtcd(object: string): Asking<Printed> {
+function* whyEtcd(object: string, format: WhyArguments['format']): Asking<Printed> {
   const answer = yield* call('why', { object });
   if (answer === undefined) throw new Error(`etcd has no member "${object.slice('etcd/'.length)}". "kubelab why etcd" lists its members`);
-  return { lines: whyLines(answer), exitCode: 0 };
+  return { lines: format === 'json' ? jsonLines(answerJson(answer)) : whyLines(answer), exitCode: 0 };
 }

@@ -67,6 +67,7 @@ import { kill } from './kill.ts';
 import { packet } from './packet.ts';
 import { pause } from './pause.ts';
 import { picture } from './picture.ts';
+import { problemReport } from './problem-report.ts';
 import { openService } from './open-service.ts';
 import { reachServices } from './reach-services.ts';
 import {
@@ -264,6 +265,7 @@ export const methods = [
   etcdValue,
   explain,
   why,
+  problemReport,
   lessonWork,
   openWork,
   reviewWork,

@@ -191,6 +191,8 @@ function* answer(link: ComputerLink, question: Question): Task<unknown> {
   switch (question.method) {
     case 'why':
       return whyAnything(cluster, question.params.object);
+    case 'problemReport':
+      return cluster.problemReport(question.params.namespace);
     case 'box':
       return boxOf(cluster, question.params.address);
     case 'chooseFlow':

@@ -1,0 +1,90 @@
+// Tests the list of root causes through `kubelab why`, in a cluster with several independent problems.
+import { beforeAll, describe, expect, test } from 'vitest';
+import { ScriptRunner } from '../../features/computer/script-runner.ts';
+import { countedProblems } from '../../pictures/counted-problems.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+
+const BROKEN = `
+kubectl create namespace billing
+kubectl create deployment typo --image=httpd:2.44
+kubectl create deployment site -n billing --image=nginx:1.27
+kubectl create deployment books -n billing --image=postgres:16
+kubectl expose deployment books -n billing --port 5432
+kubectl create deployment mailer -n billing --image=ghcr.io/acme/mailer:3
+sleep 120`;
+
+function started(script: string): { readonly runner: ScriptRunner; readonly cluster: ReturnType<typeof bootedCluster> } {
+  const cluster = bootedCluster();
+  const runner = new ScriptRunner(cluster);
+  expect(runner.run(script)).toMatchObject({ exitCode: 0, stderr: '' });
+  return { cluster, runner };
+}
+
+const problemsIn = (output: string): readonly string[] => output.match(/(?<=^✗ )\S+ \S+/gm) ?? [];
+
+describe('with two independent problems', () => {
+  let lab: ReturnType<typeof started>;
+  beforeAll(() => void (lab = started(BROKEN)));
+
+  test('each cause is listed once, and the one that breaks more objects comes first', () => {
+    const { stdout, exitCode } = lab.runner.run('kubelab why');
+    expect([problemsIn(stdout), exitCode]).toEqual([['Deployment billing/books', 'Deployment typo'], 0]);
+    expect(stdout).toContain('This also affects Service billing/books.');
+    expect(stdout).toContain('Only assumed to work: Deployment billing/mailer.');
+  });
+
+  test('it has as many problems as the screens count', () => {
+    expect(lab.runner.run('kubelab why').stdout).toContain(`found ${countedProblems(lab.cluster.verdicts().problems).length} problems`);
+  });
+
+  test.each(['namespace/billing', '-n billing'])('why %s lists only the problems of that namespace', (words) => {
+    expect(problemsIn(lab.runner.run(`kubelab why ${words}`).stdout)).toEqual(['Deployment books']);
+  });
+
+  test('JSON has the same facts', () => {
+    const books = { namespace: 'billing', name: 'books' };
+    expect(JSON.parse(lab.runner.run('kubelab why -n billing --format json').stdout)).toMatchObject({
+      problems: [
+        {
+          object: { kind: 'Deployment', ...books },
+          cause: { name: 'start-condition', container: 'postgres' },
+          affects: [{ kind: 'Service', ...books }],
+          advice: expect.stringContaining('POSTGRES_PASSWORD'),
+        },
+      ],
+      waiting: [],
+      assumed: [{ name: 'mailer' }],
+    });
+  });
+
+  test('JSON about one object names its verdict and the faulty field', () => {
+    expect(JSON.parse(lab.runner.run('kubelab why deployment/typo --format json').stdout)).toMatchObject({
+      verdict: 'broken',
+      cause: { name: 'image-not-pulled' },
+      place: { object: { kind: 'Deployment', name: 'typo' }, field: ['spec', 'template', 'spec', 'containers', 0, 'image'] },
+    });
+  });
+
+  test('a namespace that does not exist is an error, and not a list without problems', () => {
+    expect(lab.runner.run('kubelab why -n biling')).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('Did you mean billing?') });
+  });
+});
+
+test('an object that was just created is listed as not working yet', () => {
+  const { runner } = started('kubectl create service clusterip lonely --tcp 80');
+  expect(runner.run('kubelab why').stdout).toBe('kubelab found no broken object in this cluster.\nNot working yet: Service lonely.\n');
+});
+
+test('a stopped component is named although no object is broken', () => {
+  const { runner } = started('kubelab component kube-scheduler stop');
+  expect(runner.run('kubelab why').stdout).toContain('Not running: kube-scheduler.');
+});
+
+test('a lost node comes first, and is the cause for the namespace of its pod', () => {
+  const pinned = `--overrides='{"spec":{"nodeName":"node-1"}}'`;
+  const { runner } = started(`${BROKEN}\nkubectl run pinned -n billing --image=nginx:1.27 ${pinned}\nsleep 20`);
+  const { stdout } = runner.run('kubelab machine node-1 off >/dev/null; sleep 90; kubelab why -n billing');
+  expect(problemsIn(stdout)[0]).toBe('Node node-1');
+  expect(stdout).toMatch(/This also affects .*Pod pinned/);
+  expect(stdout).not.toContain('Not running');
+});

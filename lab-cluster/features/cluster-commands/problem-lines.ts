@@ -1,0 +1,41 @@
+// Formats the list of root causes for the terminal.
+import { counted, listed } from '../../base/text/phrases.ts';
+import { stepCommand } from '../../base/text/remedy.ts';
+import type { ProblemReport, RootProblem } from '../../cluster/observe/problem-report.ts';
+import type { ObjectIdentity } from '../../explain/judge/cause.ts';
+import { commandLines } from './why-lines.ts';
+
+const MAX_NAMES = 8;
+
+/** `namespace` is the one that the user has asked about. */
+export function problemLines({ problems, down, waiting, assumed }: ProblemReport, namespace?: string): readonly string[] {
+  const names = (objects: readonly ObjectIdentity[]): string => titlesOf(objects, namespace);
+  const notes = [
+    ...(down.length === 0 ? [] : [`Not running: ${listed(down, MAX_NAMES)}. So the state of some objects may be out of date.`]),
+    ...(waiting.length === 0 ? [] : [`Not working yet: ${names(waiting)}.`]),
+    ...(assumed.length === 0 ? [] : [`Only assumed to work: ${names(assumed)}.`]),
+  ];
+  const place = namespace === undefined ? 'this cluster' : `namespace ${namespace}`;
+  if (problems.length === 0) return [`kubelab found no broken object in ${place}.`, ...notes];
+  const sections = [...problems.map((problem) => linesOf(problem, namespace)), ...(notes.length === 0 ? [] : [notes])];
+  return [`kubelab found ${counted(problems.length, 'problem')} in ${place}.`, ...sections.flatMap((lines) => ['', ...lines])];
+}
+
+function linesOf(problem: RootProblem, namespace: string | undefined): readonly string[] {
+  const { object, text, affected } = problem;
+  const others = affected.length === 0 ? [] : [`  This also affects ${titlesOf(affected, namespace)}.`];
+  return [`✗ ${titlesOf([object], namespace)} ${text}`, ...others, ...adviceLines(problem)];
+}
+
+/** The commands of a remedy follow the advice, unless it quotes them already. */
+function adviceLines({ repair, remedy }: RootProblem): readonly string[] {
+  const advice = repair === '' ? [] : [`  → ${repair}`];
+  if (remedy === undefined || remedy.steps.every((step) => repair.includes(stepCommand(step)))) return advice;
+  return [...(repair === `${remedy.label}.` ? [] : advice), `  → ${remedy.label}:`, ...commandLines(remedy)];
+}
+
+/** An object of another namespace is named with it. */
+function titlesOf(objects: readonly ObjectIdentity[], asked = 'default'): string {
+  const titles = objects.map(({ kind, namespace = asked, name }) => `${kind} ${namespace === asked ? name : `${namespace}/${name}`}`);
+  return listed(titles, MAX_NAMES);
+}

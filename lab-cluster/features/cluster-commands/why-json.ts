@@ -1,0 +1,53 @@
+// The JSON of `kubelab why`. Scripts rely on these fields, so each is named here.
+import { type Remedy, stepCommand } from '../../base/text/remedy.ts';
+import type { ProblemReport, RootProblem } from '../../cluster/observe/problem-report.ts';
+import type { Cause } from '../../explain/judge/cause.ts';
+import type { Why } from '../../explain/judge/why.ts';
+import type { ObjectName } from '../../manifests/application/model-types.ts';
+
+export function reportJson({ problems, down, waiting, assumed }: ProblemReport): object {
+  return { problems: problems.map(problemJson), down, waiting: waiting.map(objectJson), assumed: assumed.map(objectJson) };
+}
+
+export function answerJson({ verdict, text, cause, place, steps, assumed, next, remedy }: Why): object {
+  return {
+    verdict,
+    sentence: text,
+    cause: cause && causeJson(cause),
+    place: place && placeJson(place),
+    facts: steps,
+    assumptions: assumed,
+    advice: next,
+    commands: commandsOf(remedy),
+  };
+}
+
+function problemJson({ object, text, mistake, cause, place, affected, repair, remedy }: RootProblem): object {
+  return {
+    object: objectJson(object),
+    sentence: `${object.kind} ${object.name} ${text}`,
+    cause: causeJson(cause ?? { name: 'mistake', origin: 'manifest', object, field: [], evidence: [] }, cause ? undefined : mistake),
+    place: placeJson(place),
+    affects: affected.map(objectJson),
+    advice: repair,
+    commands: commandsOf(remedy),
+  };
+}
+
+/** `warning` is the name under which `kubelab check` reports the same mistake. */
+function causeJson(cause: Cause, warning: string | undefined = cause.mistake?.name): object {
+  const { name, origin, object, container, evidence, behind } = cause;
+  return { name, origin, warning, observedAt: objectJson(object), container, evidence, behind: behind && causeJson(behind) };
+}
+
+function placeJson({ object, path }: NonNullable<Why['place']>): object {
+  return { object: objectJson(object), field: path };
+}
+
+function objectJson({ kind, namespace, name }: ObjectName): object {
+  return { kind, namespace, name };
+}
+
+function commandsOf(remedy: Remedy | undefined): readonly string[] {
+  return remedy?.steps.map(stepCommand) ?? [];
+}
