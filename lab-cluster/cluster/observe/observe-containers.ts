@@ -47,15 +47,14 @@ export function containersOf(kernel: Kernel, pod: Pod, untilUs: Micros): readonl
   return statusesOf(pod).flatMap(({ name, containerID, lastState }) => {
     const found = locate(kernel, pod, containerID);
     if (found === undefined) return untilUs < kernel.nowUs ? removedContainer(runOf(kernel, pod, containerID)) : [];
-    const { config, isProcess, state } = found.record;
+    const { isProcess, state } = found.record;
     // A restarted container may not have come as far yet.
     const runs = [found, locate(kernel, pod, lastState?.terminated?.containerID)];
     const facts = runs.flatMap((run) => (run && containerTable(run.machine).logs.get(run.record.id)?.unsimulated) ?? []);
     const limits = facts.flatMap((fact) => (fact.type === 'feature' ? [toText(fact.text)] : []));
     const isPlaceholder = runsPlaceholder(found.record, facts);
     const recent = isProcess && state === 'running' ? printed(kernel, pod, found, untilUs - RECENT_US, untilUs) : [];
-    const env = new Map(config.env.map((variable) => [variable.name, variable.value]));
-    return [{ name, isPlaceholder, limits, recentLines: recent, env }];
+    return [{ name, isPlaceholder, limits, recentLines: recent, env: variablesOf(found.record) }];
   });
 }
 
@@ -64,8 +63,12 @@ function removedContainer(run: RunRecord | undefined): readonly RunningContainer
   if (run === undefined) return [];
   const { name, container, unsimulated = [] } = run;
   const limits = unsimulated.flatMap((fact) => (fact.type === 'feature' ? [toText(fact.text)] : []));
-  const env = new Map(container.config.env.map((variable) => [variable.name, variable.value]));
-  return [{ name, isPlaceholder: runsPlaceholder(container, unsimulated), limits, recentLines: [], env }];
+  return [{ name, isPlaceholder: runsPlaceholder(container, unsimulated), limits, recentLines: [], env: variablesOf(container) }];
+}
+
+/** Each Service of the namespace adds several variables, and an answer reads only a few. So no map is built. */
+function variablesOf({ config }: Pick<ContainerRecord, 'config'>): RunningContainer['env'] {
+  return { get: (name) => config.env.findLast((variable) => variable.name === name)?.value };
 }
 
 function runOf(kernel: Kernel, { metadata }: Pod, containerId: string | undefined): RunRecord | undefined {

@@ -21,17 +21,9 @@ const KEEP_US = 15_000_000;
 const rowsOfModel = new WeakMap<Application, { readonly rows: JudgedRows; readonly atUs: Micros; readonly outages: string }>();
 
 export function verdictsAt(parts: WhyParts, timeUs?: Micros, settled?: ReadonlySet<string>): Verdicts {
-  // An assumption of "why?" may name a mistake, too.
-  if (parts.faults.hidesCauses)
-    return { problems: [], assumptions: verdictRows(parts.application.at(timeUs), parts.store.catalogAt(timeUs)).assumptions };
-  const { findings: _findings, ...verdicts } = judgedRowsAt(parts, timeUs, settled);
-  return verdicts;
-}
-
-/** The verdicts with the answers behind them, which have whole objects and must not leave the cluster. */
-export function judgedRowsAt(parts: WhyParts, timeUs?: Micros, settled: ReadonlySet<string> = new Set()): JudgedRows {
   const model = parts.application.at(timeUs);
-  const source = createWhySource(parts, timeUs);
+  // An assumption of "why?" may name a mistake, too.
+  if (parts.faults.hidesCauses) return { problems: [], assumptions: verdictRows(model, parts.store.catalogAt(timeUs)).assumptions };
   const [kept, atUs] = [rowsOfModel.get(model), timeUs ?? parts.kernel.nowUs];
   // A process or a machine can fail without a change of any object.
   const outages = String([
@@ -39,9 +31,21 @@ export function judgedRowsAt(parts: WhyParts, timeUs?: Micros, settled: Readonly
     ...parts.faults.causes(timeUs).map(({ id }) => id),
   ]);
   const isKept = kept?.outages === outages && Math.abs(atUs - kept.atUs) < KEEP_US;
-  const rows = isKept ? kept.rows : verdictRows(model, parts.store.catalogAt(timeUs), source);
+  const rows = isKept ? kept.rows : verdictRows(model, parts.store.catalogAt(timeUs), createWhySource(parts, timeUs));
   // Without a change of any object, a program can recover, and a wait can become a failure.
   if (!isKept && rows.findings.every(({ why }) => why.cause?.name === 'mistake')) rowsOfModel.set(model, { rows, atUs, outages });
+  const { findings: _findings, ...verdicts } = rows;
+  return { ...verdicts, problems: markedProblems(rows, parts, timeUs, settled) };
+}
+
+/** Marks each problem that has just appeared, and each that only follows from another one. */
+export function markedProblems(
+  rows: JudgedRows,
+  parts: WhyParts,
+  timeUs?: Micros,
+  settled: ReadonlySet<string> = new Set(),
+): readonly ProblemRow[] {
+  const atUs = timeUs ?? parts.kernel.nowUs;
   const earlierUs = Math.max(0, atUs - SETTLE_US);
   const earlier = createWhySource(parts, earlierUs);
   const hasLasted = (row: ProblemRow): boolean => {
@@ -59,12 +63,11 @@ export function judgedRowsAt(parts: WhyParts, timeUs?: Micros, settled: Readonly
   };
   const young = new Set(rows.problems.filter((row) => !settled.has(problemKey(row)) && !hasLasted(row)));
   const shown = new Set(rows.problems.flatMap((row) => (young.has(row) ? [] : [row.object])));
-  const leaders = leadersOf(rows, model);
-  const problems = rows.problems.map((row) => {
+  const leaders = leadersOf(rows, parts.application.at(timeUs));
+  return rows.problems.map((row) => {
     const follows = row.note && leaders.get(row.object);
     return { ...row, isNew: young.has(row) || !shown.has(follows ?? row.object), ...(follows !== undefined && { follows }) };
   });
-  return { ...rows, problems };
 }
 
 /** For each object that only repeats a problem, the object with the root cause. */

@@ -4,11 +4,12 @@ import { type ObjectIdentity, objectIdentityOf } from '../../explain/judge/cause
 import type { Why } from '../../explain/judge/why-types.ts';
 import { sentence } from '../../explain/judge/words.ts';
 import type { ProblemRow } from '../../explain/view/picture-types.ts';
+import { verdictRows } from '../../explain/view/verdict-rows.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import { countedProblems } from '../../pictures/counted-problems.ts';
 import { componentsOf } from '../faults/switches.ts';
-import { judgedRowsAt } from './observe-verdicts.ts';
-import type { WhyParts } from './why-source.ts';
+import { markedProblems } from './observe-verdicts.ts';
+import { createWhySource, type WhyParts } from './why-source.ts';
 
 export interface ProblemReport {
   /** The root causes, worst first. */
@@ -21,7 +22,7 @@ export interface ProblemReport {
   readonly assumed: readonly ObjectIdentity[];
 }
 
-export interface RootProblem extends Pick<ProblemRow, 'mistake' | 'cause' | 'state' | 'repair' | 'remedy'> {
+export interface RootProblem extends Pick<ProblemRow, 'mistake' | 'cause' | 'repair' | 'remedy'> {
   readonly object: ObjectIdentity;
   /** The state and its cause, as the rest of a sentence that begins with the object's name. */
   readonly text: string;
@@ -34,19 +35,21 @@ export interface RootProblem extends Pick<ProblemRow, 'mistake' | 'cause' | 'sta
 /** With a namespace, it also has the causes outside it that break one of its objects. Undefined while a drill hides the causes. */
 export function problemReport(parts: WhyParts, namespace?: string): ProblemReport | undefined {
   if (parts.faults.hidesCauses) return undefined;
-  const rows = judgedRowsAt(parts);
   const identityOf = (key: string): ObjectIdentity => objectIdentityOf(parts.store.objectAt(key, undefined) as KubeObject);
-  const isInside = (object: ObjectIdentity): boolean => namespace === undefined || object.namespace === namespace;
+  const isInside = (object: Pick<ObjectIdentity, 'namespace'>): boolean => namespace === undefined || object.namespace === namespace;
   // Every cluster has stand-ins in kube-system, which say nothing about the user's objects.
   const isWanted = (object: ObjectIdentity): boolean => namespace !== undefined || object.namespace !== 'kube-system';
 
-  const broken = new Set(rows.problems.filter(({ isNew }) => !isNew).map(({ object }) => object));
+  // The screens skip objects of a large cluster to stay quick. Here the user has asked, and waits for a whole answer.
+  const rows = verdictRows(parts.application.at(), parts.store.catalog, createWhySource(parts), ({ metadata }) => isInside(metadata));
+  const problems = markedProblems(rows, parts);
+  const broken = new Set(problems.filter(({ isNew }) => !isNew).map(({ object }) => object));
   const unready = rows.findings.filter(({ why }) => why.verdict === 'waiting' || why.verdict === 'broken').map(({ key }) => key);
-  const waiting = new Set([...unready, ...rows.problems.map(({ object }) => object)].filter((key) => !broken.has(key)));
+  const waiting = new Set([...unready, ...problems.map(({ object }) => object)].filter((key) => !broken.has(key)));
   const assumed = rows.assumptions.map(({ object }) => object).filter((key) => !broken.has(key) && !waiting.has(key));
   const stopped = componentsOf(parts.kernel).filter(({ up, machine }) => !up && !broken.has(`nodes/${machine.name}`));
   return {
-    problems: rootProblems(rows.problems, identityOf).filter(({ object, affected }) => [object, ...affected].some(isInside)),
+    problems: rootProblems(problems, identityOf).filter(({ object, affected }) => [object, ...affected].some(isInside)),
     down: stopped.map(({ name }) => name),
     waiting: [...waiting].map(identityOf).filter(isInside),
     assumed: assumed.map(identityOf).filter(isInside).filter(isWanted),
@@ -66,7 +69,6 @@ function rootProblems(rows: readonly ProblemRow[], identityOf: (key: string) => 
       object: identityOf(object),
       mistake,
       cause,
-      state,
       text: sentence(`${state}: ${because}`),
       repair,
       ...(remedy && { remedy }),

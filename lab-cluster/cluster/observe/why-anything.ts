@@ -8,7 +8,6 @@ import type { Cluster } from '../cluster-types.ts';
 import { whyEtcd, whyMember, withEtcdProblem } from './why-etcd.ts';
 import { whyRejected } from './why-rejected.ts';
 import { componentTroubles } from './component-troubles.ts';
-import type { ProblemReport } from './problem-report.ts';
 import { whyDeleted } from './why-deleted.ts';
 
 /** The same for every object. The answers about etcd stay, because they replace the logs of its members. */
@@ -40,14 +39,15 @@ export function whyAnything(cluster: Cluster, subject: string): Why | undefined 
   const answer = cluster.why(subject);
   if (answer !== undefined && cluster.faults.hidesCauses) return HIDDEN;
   if (answer === undefined) return undefined;
-  const [plural, name] = subject.split('/');
-  const own = plural === 'namespaces' ? withProblemsInside(answer, cluster.problemReport(name)) : answer;
+  const [plural, name = ''] = subject.split('/');
+  const own = plural === 'namespaces' ? withProblemsInside(answer, name, cluster) : answer;
   return withServerProblem(cluster, withEtcdProblem(cluster.parts, own));
 }
 
 /** A namespace itself works while its objects are broken, but the user who asks about it wants to hear of them. */
-function withProblemsInside(why: Why, report: ProblemReport | undefined): Why {
-  const states = (report?.problems ?? []).map(({ object, state }) => `${object.kind} ${object.name} ${state}`);
+function withProblemsInside(why: Why, namespace: string, cluster: Cluster): Why {
+  const inside = cluster.verdicts().problems.filter(({ object, isNew }) => !isNew && object.includes(`/${namespace}/`));
+  const states = inside.map(({ title, state }) => `${title} ${state}`);
   return states.length === 0 ? why : { ...why, steps: [`${listed([...new Set(states)])}.`, ...why.steps] };
 }
 

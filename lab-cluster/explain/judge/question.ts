@@ -178,7 +178,7 @@ export interface RunningContainer {
   readonly limits: readonly string[];
   /** What its processes printed in the last minutes. */
   readonly recentLines: readonly string[];
-  readonly env: ReadonlyMap<string, string>;
+  readonly env: Pick<ReadonlyMap<string, string>, 'get'>;
 }
 
 export interface OpenPorts {

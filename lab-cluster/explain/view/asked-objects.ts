@@ -16,10 +16,14 @@ const WORKLOADS: ReadonlySet<string> = new Set(kindsWithPods);
 /** Every cluster has many of these, and their status reports no failure. */
 const INERT: ReadonlySet<string> = new Set(['FlowSchema', 'PriorityLevelConfiguration']);
 
-/** `skipped`: in a large cluster, the objects that would get a tick without an answer. The screens mark them as assumed, and say why. */
+/**
+ * `skipped`: in a large cluster, the objects that would get a tick without an answer. The screens mark them as assumed, and say why.
+ * The objects that `isWanted` accepts are asked about however many they are.
+ */
 export function askedObjects(
   written: readonly KubeObject[],
   application: Application,
+  isWanted: (object: KubeObject) => boolean = () => false,
 ): Readonly<Record<'asked' | 'skipped', ReadonlySet<KubeObject>>> {
   const { around } = application;
   const [failing, waiting] = [new Set(written.filter(reportsFailure)), new Set<KubeObject>()];
@@ -48,7 +52,8 @@ export function askedObjects(
   const first = (objects: readonly KubeObject[], count: number): readonly KubeObject[] =>
     objects.filter(({ kind }) => kind !== 'Node').slice(0, count);
   const rest = [...others].filter((each) => !failing.has(each));
-  const asked = new Set([...around.ofKind('Node'), ...first([...failing], most * FAILING_FACTOR), ...first(rest, most)]);
+  const wanted = [...failing, ...rest].filter(isWanted);
+  const asked = new Set([...around.ofKind('Node'), ...first([...failing], most * FAILING_FACTOR), ...first(rest, most), ...wanted]);
   return {
     asked,
     skipped: new Set([...failing, ...rest].filter((each) => !asked.has(each) && 'status' in each && each.kind !== 'Namespace')),
