@@ -11,7 +11,7 @@ import type { ActionCommand } from '../lab-cluster/base/text/object-actions.ts';
 import type { ChangedField } from '../lab-cluster/pictures/inside/what-if/change-types.ts';
 
 /** What the extension does with the changed field of a What if. `find` only asks for the name of its file. */
-export type FileDeed = 'find' | 'write' | 'copy';
+export type FileOperation = 'find' | 'write' | 'copy';
 
 /** Methods of the lab that the view may call. The extension passes the calls on. */
 export type ViewMethod =
@@ -37,7 +37,7 @@ export type ViewMethod =
   | 'flows'
   | 'explain'
   | 'box'
-  | 'poke'
+  | 'cardAction'
   | 'whatIfFields'
   | 'beginWhatIf'
   | 'continueWhatIf'
@@ -162,7 +162,7 @@ export type FromView =
   | { readonly type: 'readBoxScript'; readonly id: number }
   /** Asks for the file and line of a field, as `api.yaml:34`. It is answered like a call. */
   | { readonly type: 'findLine'; readonly id: number; readonly place: ManifestPlace }
-  | { readonly type: 'changeFile'; readonly id: number; readonly change: ChangedField; readonly deed: FileDeed }
+  | { readonly type: 'changeFile'; readonly id: number; readonly change: ChangedField; readonly operation: FileOperation }
   /** Actions that only the editor can do. `object` is `plural/namespace/name`. */
   | { readonly type: 'openYaml'; readonly object: string; readonly timeUs?: number }
   /** Runs a command of the extension on an object. */

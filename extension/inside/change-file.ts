@@ -1,6 +1,6 @@
 // Writes the changed field of a What if to the manifest of its object, or copies it. It never saves or applies anything.
 import type { ChangedField } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
-import type { FileDeed } from '../../webview/protocol.ts';
+import type { FileOperation } from '../../webview/protocol.ts';
 import type { App } from '../app.ts';
 import { vscode } from '../vscode.ts';
 import { findInFiles } from './show-field.ts';
@@ -13,12 +13,12 @@ interface PlannedEdit {
 }
 
 /** `find` returns the name of the file that can take the change, or nothing. The others return what they have done, as a sentence. */
-export async function changeFile(app: App, change: ChangedField, deed: FileDeed): Promise<string> {
-  const planned = deed === 'copy' ? undefined : await planEdit(app, change);
-  if (deed === 'find') return planned?.name ?? '';
+export async function changeFile(app: App, change: ChangedField, operation: FileOperation): Promise<string> {
+  const planned = operation === 'copy' ? undefined : await planEdit(app, change);
+  if (operation === 'find') return planned?.name ?? '';
   if (planned === undefined) {
     await vscode.env.clipboard.writeText(await app.reader.call('fieldFragment', { change }));
-    return deed === 'copy' ? 'Copied as YAML.' : 'The file has changed, so the field was copied as YAML.';
+    return operation === 'copy' ? 'Copied as YAML.' : 'The file has changed, so the field was copied as YAML.';
   }
   const { document, name, range, text } = planned;
   if (range.isEmpty && text === '') return `${name} has this value already.`;

@@ -3,7 +3,7 @@ import { counted } from '../../lab-cluster/base/text/phrases.ts';
 import type { StepId } from '../views/walkthrough.ts';
 
 /** The labels of the buttons. */
-export const DEEDS = {
+export const OPERATIONS = {
   apply: 'Apply the Sample',
   replay: 'Play the Replay',
   openPage: 'Open the Page',
@@ -19,7 +19,7 @@ export const DEEDS = {
   openCourse: 'Open the Course',
 } as const;
 
-export type Deed = keyof typeof DEEDS;
+export type Operation = keyof typeof OPERATIONS;
 
 export interface TourFacts {
   /** Undefined while the sample is not in the cluster. */
@@ -31,12 +31,12 @@ export interface TourFacts {
   /** The node that this step has switched off. */
   readonly failed: { readonly node: string; readonly hasPods: boolean } | undefined;
   /** What the user has done in this step, with its buttons or without them. */
-  readonly deeds: ReadonlySet<Deed>;
+  readonly operations: ReadonlySet<Operation>;
 }
 
 export interface Guidance {
   readonly text: readonly string[];
-  readonly deed?: Deed;
+  readonly operation?: Operation;
   readonly isDone?: boolean;
 }
 
@@ -46,8 +46,8 @@ export function guidanceOf(step: StepId, facts: TourFacts): Guidance {
   const { pods } = facts;
   if (step === 'open') return COURSE;
   if (step === 'typo') return typo(facts);
-  if (facts.isPaused) return { text: ['The cluster is paused, so nothing in it can change.'], deed: 'resume' };
-  if (pods === undefined) return step === 'sample' ? FIRST : { text: ['This step needs the sample in the cluster.'], deed: 'apply' };
+  if (facts.isPaused) return { text: ['The cluster is paused, so nothing in it can change.'], operation: 'resume' };
+  if (pods === undefined) return step === 'sample' ? FIRST : { text: ['This step needs the sample in the cluster.'], operation: 'apply' };
   return { sample, replay, request, forecast, inside, failure }[step]({ ...facts, pods });
 }
 
@@ -56,7 +56,7 @@ const FIRST: Guidance = {
     '**first-app.yaml** is a manifest. It asks Kubernetes for three web servers behind one address.',
     'Send it to the simulated cluster. In your own files, click **Apply** above the text.',
   ],
-  deed: 'apply',
+  operation: 'apply',
 };
 
 const COURSE: Guidance = {
@@ -64,7 +64,7 @@ const COURSE: Guidance = {
     'The course teaches one idea at a time, with tasks that the cluster checks. The first lesson takes three minutes.',
     'Later, **Apply Folder** in a folder’s menu runs your own project.',
   ],
-  deed: 'openCourse',
+  operation: 'openCourse',
 };
 
 function readyText({ pods: { ready, wanted } }: RunningFacts): string {
@@ -82,64 +82,71 @@ function sample(facts: RunningFacts): Guidance {
   };
 }
 
-function replay({ deeds }: TourFacts): Guidance {
+function replay({ operations }: TourFacts): Guidance {
   return {
     text: [
       'Follow your manifest from kubectl through the API server and the scheduler to the pods.',
       'Step with the arrows below the diagram, and click **Why?** for the cause of a step.',
     ],
-    deed: 'replay',
-    isDone: deeds.has('replay'),
+    operation: 'replay',
+    isDone: operations.has('replay'),
   };
 }
 
-function request({ deeds }: TourFacts): Guidance {
-  const isDone = deeds.has('openPage');
+function request({ operations }: TourFacts): Guidance {
+  const isDone = operations.has('openPage');
   const text = isDone
     ? 'The tab **App: web** shows the answer, and names the pod that gave it. Reload the page, and another pod may answer.'
     : 'The Service **web** gives your pods one address. Visit it as a browser would.';
-  return { text: [text], deed: 'openPage', isDone };
+  return { text: [text], operation: 'openPage', isDone };
 }
 
-function typo({ hasError, deeds }: TourFacts): Guidance {
-  if (hasError) return { text: ['The error is underlined. Show its quick fix, then click the first entry in the list.'], deed: 'showFix' };
-  if (deeds.has('makeTypo'))
+function typo({ hasError, operations }: TourFacts): Guidance {
+  if (hasError)
+    return { text: ['The error is underlined. Show its quick fix, then click the first entry in the list.'], operation: 'showFix' };
+  if (operations.has('makeTypo'))
     return { text: ['The file is valid again. On any underline, **Ctrl+.** (**⌘.** on a Mac) shows the quick fixes.'], isDone: true };
-  return { text: ['The editor checks a manifest as you type. Misspell `replicas` in the file, or use this button.'], deed: 'makeTypo' };
+  return {
+    text: ['The editor checks a manifest as you type. Misspell `replicas` in the file, or use this button.'],
+    operation: 'makeTypo',
+  };
 }
 
 function forecast(facts: RunningFacts): Guidance {
-  const { written, pods, deeds } = facts;
+  const { written, pods, operations } = facts;
   if (written !== undefined && written !== pods.wanted)
     return {
       text: ['Read the line above `apiVersion`. **Apply** now says what it will do. The cluster has not changed yet.'],
-      deed: 'applyEdit',
+      operation: 'applyEdit',
     };
-  if (deeds.has('applyEdit'))
+  if (operations.has('applyEdit'))
     return { text: [`${readyText(facts)} You name the result, and Kubernetes finds the steps.`], isDone: isUp(facts) };
-  return { text: ['`replicas` is the number of pods. Type another number in the file, or use this button.'], deed: 'edit' };
+  return { text: ['`replicas` is the number of pods. Type another number in the file, or use this button.'], operation: 'edit' };
 }
 
-function inside({ deeds }: TourFacts): Guidance {
-  const isDone = deeds.has('lookInside');
+function inside({ operations }: TourFacts): Guidance {
+  const isDone = operations.has('lookInside');
   const text = isDone
     ? 'The cluster view now shows one pod, with its container and its history. Click a part to have it explained.'
     : 'A pod has containers, processes and ports. You can open any pod, node or controller.';
-  return { text: [text], deed: 'lookInside', isDone };
+  return { text: [text], operation: 'lookInside', isDone };
 }
 
 function failure(facts: RunningFacts): Guidance {
-  const { failed, deeds } = facts;
+  const { failed, operations } = facts;
   if (failed === undefined)
-    return deeds.has('switchOff')
+    return operations.has('switchOff')
       ? { text: [`The node is on again. ${readyText(facts)}`], isDone: isUp(facts) }
-      : { text: ['Pods run on machines called nodes. What happens to your application if one fails?'], deed: 'switchOff' };
+      : { text: ['Pods run on machines called nodes. What happens to your application if one fails?'], operation: 'switchOff' };
   const { node, hasPods } = failed;
   if (!hasPods && isUp(facts))
-    return { text: [`Kubernetes has replaced the lost pods on other nodes, without your help. ${readyText(facts)}`], deed: 'switchOn' };
-  if (deeds.has('skip')) return { text: [`The other nodes have not taken over all pods of **${node}** yet.`], deed: 'switchOn' };
+    return {
+      text: [`Kubernetes has replaced the lost pods on other nodes, without your help. ${readyText(facts)}`],
+      operation: 'switchOn',
+    };
+  if (operations.has('skip')) return { text: [`The other nodes have not taken over all pods of **${node}** yet.`], operation: 'switchOn' };
   return {
     text: [`**${node}** is off. Kubernetes notices that within a minute, and waits five more before it replaces the pods.`],
-    deed: 'skip',
+    operation: 'skip',
   };
 }

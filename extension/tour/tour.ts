@@ -13,7 +13,7 @@ import { prepareApply } from '../project/stand-in-offers.ts';
 import { tourPageType } from '../views/registry.ts';
 import { type StepId, stepKey, tourSteps } from '../views/walkthrough.ts';
 import { vscode } from '../vscode.ts';
-import { type Deed, DEEDS, type Guidance, guidanceOf } from './guidance.ts';
+import { type Operation, OPERATIONS, type Guidance, guidanceOf } from './guidance.ts';
 import { Sample } from './sample.ts';
 import { hasReplayedKey, skipFirstWait } from '../commands/apply-run.ts';
 
@@ -45,7 +45,7 @@ export function tourOf(app: App): Tour {
 class Tour {
   readonly #app: App;
   readonly #panel: PagePanel<TourPage, FromTour>;
-  readonly #deeds = new Set<Deed>();
+  readonly #operations = new Set<Operation>();
   #progress: Progress;
   /** Both exist while the guide is open. */
   #sample: Sample | undefined;
@@ -134,22 +134,22 @@ class Tour {
       return this.#update();
     }
     // An earlier click may be waiting for the paused cluster.
-    if (message.label === DEEDS.resume) return void this.#act(message.label);
+    if (message.label === OPERATIONS.resume) return void this.#act(message.label);
     void this.#queue(() => this.#act(message.label));
   }
 
   async #act(label: string): Promise<void> {
     const sample = this.#sample;
-    const deed = sample && this.#guidance(sample).deed;
-    if (sample === undefined || deed === undefined || DEEDS[deed] !== label) return;
-    await this.#carryOut(deed, sample);
+    const operation = sample && this.#guidance(sample).operation;
+    if (sample === undefined || operation === undefined || OPERATIONS[operation] !== label) return;
+    await this.#carryOut(operation, sample);
     // These two count when the file or the cluster shows them.
-    if (deed !== 'makeTypo' && deed !== 'applyEdit') this.#deeds.add(deed);
+    if (operation !== 'makeTypo' && operation !== 'applyEdit') this.#operations.add(operation);
   }
 
-  async #carryOut(deed: Deed, sample: Sample): Promise<unknown> {
+  async #carryOut(operation: Operation, sample: Sample): Promise<unknown> {
     const { clusterView, lab } = this.#app;
-    switch (deed) {
+    switch (operation) {
       case 'apply':
         return sample.apply().then(() => skipFirstWait(this.#app));
       case 'applyEdit':
@@ -221,7 +221,7 @@ class Tour {
     await this.#cleanUp();
     this.#showPicture(step);
     await this.#sample?.show();
-    this.#deeds.clear();
+    this.#operations.clear();
     this.#earlierReplicas = undefined;
     this.#save({ step });
   }
@@ -246,7 +246,7 @@ class Tour {
     // A lesson or a link has its own cluster and layout.
     if (ownerOf(this.#app.keeper.running) === 'user') await Promise.all([this.#cleanUp(), this.#app.tourRoom.giveBack()]);
     this.#sample = undefined;
-    this.#deeds.clear();
+    this.#operations.clear();
     this.#save({ step: 'sample', done: [], fault: undefined });
   }
 
@@ -257,28 +257,28 @@ class Tour {
       hasError: sample.error !== undefined,
       isPaused: this.#app.lab.isRunning && this.#app.lab.state?.paused === true,
       failed: fault && { node: fault.node, hasPods: sample.pods.some(({ spec }) => spec?.nodeName === fault.node) },
-      deeds: this.#deeds,
+      operations: this.#operations,
     });
   }
 
-  #noteDeeds({ error, facts: { pods } }: Sample): void {
+  #noteOperations({ error, facts: { pods } }: Sample): void {
     this.#earlierReplicas ??= pods?.wanted;
-    if (pods?.wanted !== this.#earlierReplicas) this.#deeds.add('applyEdit');
-    if (error !== undefined) this.#deeds.add('makeTypo');
-    if (this.#progress.fault !== undefined) this.#deeds.add('switchOff');
+    if (pods?.wanted !== this.#earlierReplicas) this.#operations.add('applyEdit');
+    if (error !== undefined) this.#operations.add('makeTypo');
+    if (this.#progress.fault !== undefined) this.#operations.add('switchOff');
   }
 
   #update(): void {
     if (this.#sample === undefined || !this.#panel.hasLoaded) return;
-    this.#noteDeeds(this.#sample);
+    this.#noteOperations(this.#sample);
     const { step, done } = this.#progress;
-    const { text, deed, isDone = false } = this.#guidance(this.#sample);
+    const { text, operation, isDone = false } = this.#guidance(this.#sample);
     if (isDone && !done.includes(step)) {
       this.#save({ done: [...done, step] });
       void vscode.commands.executeCommand('setContext', stepKey(step), true);
     }
     const steps = tourSteps.map(({ id, title }) => ({ title, isDone: this.#progress.done.includes(id) }));
-    const page = { steps, current: tourSteps.findIndex(({ id }) => id === step), text, action: deed && DEEDS[deed], isDone };
+    const page = { steps, current: tourSteps.findIndex(({ id }) => id === step), text, action: operation && OPERATIONS[operation], isDone };
     if (JSON.stringify(page) !== this.#posted) this.#panel.post(page);
     this.#posted = JSON.stringify(page);
   }

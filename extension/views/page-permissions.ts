@@ -30,7 +30,7 @@ export const allowedMethods: ReadonlySet<string> = new Set<ViewMethod>([
   'continueWhatIf',
   'cancelWhatIf',
   'box',
-  'poke',
+  'cardAction',
   'packet',
   'failedRequest',
   'etcdKeys',

@@ -28,9 +28,9 @@ export class SharedSelection implements vscode.Disposable {
         this.#markManifest(ref);
       }),
       clusterView.onBoxWish((wish) => void this.#followBox(wish).catch((error: unknown) => showError(textOf(error)))),
-      clusterView.onFileWish(({ change, deed, answer }) => {
-        const done = import('../inside/change-file.ts').then(({ changeFile }) => changeFile(app, change, deed));
-        done.then(answer, (error: unknown) => answer(deed === 'find' ? '' : textOf(error)));
+      clusterView.onFileWish(({ change, operation, answer }) => {
+        const done = import('../inside/change-file.ts').then(({ changeFile }) => changeFile(app, change, operation));
+        done.then(answer, (error: unknown) => answer(operation === 'find' ? '' : textOf(error)));
       }),
       explorer.onSelected((ref) => {
         this.#markManifest(undefined);

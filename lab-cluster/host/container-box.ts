@@ -57,7 +57,7 @@ function pointOf(run: ContainerRun | undefined): Point {
     badge: 'runtime',
     sentence: [before, { strong }, '.'],
     note,
-    pokes: [],
+    cardActions: [],
   });
   if (run === undefined)
     return point(

@@ -10,7 +10,7 @@ const CHANGING = `${DESTRUCTIVE}|Add|Allow|Apply|Change|Correct|Create|Edit|Give
 const EXCEPTIONS: readonly (readonly [files: RegExp, verbs: string | undefined, reason: string])[] = [
   [/^lab-cluster\/(api|unix|clients|base\/text\/commands|features\/computer)\//, undefined, 'They print the words of the real programs.'],
   [/^lab-cluster\/components\//, undefined, 'Their imperatives are the words of Kubernetes, or what a component has decided to do.'],
-  [/\/(source-lenses|object-actions|workload-pokes|notices\/machinery)\.ts$/, undefined, 'They say what a button or a controller does.'],
+  [/\/(source-lenses|object-actions|workload-actions|notices\/machinery)\.ts$/, undefined, 'They say what a button or a controller does.'],
   [/^lab-cluster\/base\/text\/immutable-field/, undefined, 'Its table of Advice shares parts of sentences.'],
   [
     /^lab-cluster\/manifests\/(validation|sources|project)\//,
@@ -76,7 +76,7 @@ test.each([
   ['const note = `It is full. Raise ${name}.`', 1],
   ["safe('Delete the claim')", 1],
   ["harmful('deletes-data', 'Delete the claim, and apply it again')", 0],
-  ["const poke = { label: 'Scale past a quota' }", 0],
+  ["const cardAction = { label: 'Scale past a quota' }", 0],
 ])('in a new folder, %s has %i findings', (code, count) => {
   expect(bareAdvice('lab-cluster/features/new/words.ts', code)).toHaveLength(count);
 });

@@ -16,7 +16,7 @@ export function componentAnswer(view: ViewData, name: string, explanation: Expla
   const { components, etcd } = view.picture;
   const { kind, title, node } = placeOf(name);
   const row = actingRow(components, name === 'etcd' && etcd.length === 1 ? (etcd[0]?.name ?? name) : name);
-  const plain = explanation?.tellings?.plain ?? '';
+  const plain = explanation?.roleTexts?.plain ?? '';
   const role = firstSentence(plain);
   const [fault] = faultsAt(view.picture, row?.name ?? name);
   const isBroken = row !== undefined && processCause(row) !== undefined;
@@ -53,9 +53,9 @@ function withBoldName(role: string, title: string): string {
   return `${role.slice(0, at)}**${role.slice(at, at + name.length)}**${role.slice(at + name.length)}`;
 }
 
-function analogyCells({ telling }: ViewData, explanation: Explanation | undefined): readonly Cell[] {
-  const analogy = telling !== 'plain' && explanation?.tellings?.[telling] !== undefined ? telling : 'port';
-  const text = explanation?.tellings?.[analogy];
+function analogyCells({ analogy: chosen }: ViewData, explanation: Explanation | undefined): readonly Cell[] {
+  const analogy = chosen !== 'plain' && explanation?.roleTexts?.[chosen] !== undefined ? chosen : 'port';
+  const text = explanation?.roleTexts?.[analogy];
   return text === undefined ? [] : [{ title: `Analogy: ${analogyLabels[analogy].toLowerCase()}`, value: [firstSentence(text)] }];
 }
 

@@ -6,7 +6,7 @@ import { hexagonSvg } from '../../lab-cluster/pictures/paint/marks.ts';
 import { PARTS } from '../../lab-cluster/pictures/part-table.ts';
 import { sentenceText } from '../../lab-cluster/pictures/sequence/texts.ts';
 import { shortNamesIn } from '../elements/short-name.ts';
-import type { Answer, CardEvidence, Cell, Deed } from '../store/answer.ts';
+import type { Answer, CardEvidence, Cell, Operation } from '../store/answer.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import { factCells } from './fact-cells.ts';
@@ -16,7 +16,7 @@ export function evidenceOf(answer: Answer): CardEvidence {
   return answer.evidence ?? { cells: factCells(answer) };
 }
 
-export function evidencePart(evidence: CardEvidence, act: (deed: Deed) => void) {
+export function evidencePart(evidence: CardEvidence, act: (operation: Operation) => void) {
   if ('cells' in evidence) {
     // A card with room for one cell keeps the advice, the next deadline, or what failed.
     const kept =
@@ -42,7 +42,11 @@ export function hexagon(badge: NonNullable<Answer['badge']>): unknown {
   return unsafeHTML(hexagonSvg(badge, badge === 'power' || badge === 'bolt' ? 'bad' : PARTS[badge].role));
 }
 
-function cell({ title, value, count, mark, badge, time, button }: Cell, classes: string, act: (deed: Deed) => void): TemplateResult {
+function cell(
+  { title, value, count, mark, badge, time, button }: Cell,
+  classes: string,
+  act: (operation: Operation) => void,
+): TemplateResult {
   const sign = button ? icon(button.icon, 'size-14') : badge ? hexagon(badge) : markSign(mark);
   const name =
     sign === nothing && time === undefined ? html`<span class="quiet">${shortNamesIn(title)}</span>` : html`<b>${shortNamesIn(title)}</b>`;
@@ -53,7 +57,7 @@ function cell({ title, value, count, mark, badge, time, button }: Cell, classes:
     <span class="cell-value ${isBrief ? 'brief' : ''}">${count === undefined ? nothing : html`<b class="count">${count}</b> `}${phrase(value)}</span>`;
   return button === undefined
     ? html`<div class=${classes}>${content}</div>`
-    : html`<button class=${classes} @click=${() => act(button.deed)}>${content}</button>`;
+    : html`<button class=${classes} @click=${() => act(button.operation)}>${content}</button>`;
 }
 
 /** A narrow card has no columns, so each cell names its own. */

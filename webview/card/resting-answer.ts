@@ -105,11 +105,17 @@ function replayCells(view: ViewData): readonly Cell[] {
   if (flow === undefined || last === undefined || last.number === 1) {
     const isNew = lesson === undefined && !picture.loops.some(isOwn) && shownTab(view) === 'cluster';
     return isNew
-      ? [{ title: 'Open the sample', value: ['Apply it and follow the request'], button: { icon: 'file', deed: { run: 'openSample' } } }]
+      ? [
+          {
+            title: 'Open the sample',
+            value: ['Apply it and follow the request'],
+            button: { icon: 'file', operation: { run: 'openSample' } },
+          },
+        ]
       : [];
   }
   const value = [`Follow its ${last.number} steps`];
-  return [{ title: replayLabel(flow), value, button: { icon: 'run', deed: { replay: flow.root } } }];
+  return [{ title: replayLabel(flow), value, button: { icon: 'run', operation: { replay: flow.root } } }];
 }
 
 /** A request to the Service would pass the Ingress by. */
@@ -119,8 +125,12 @@ function entranceCells(view: ViewData): readonly Cell[] | undefined {
   const [title, command] = trafficTo?.includes(object)
     ? (['Stop traffic', 'stopTraffic'] as const)
     : (['Send traffic', 'sendTraffic'] as const);
-  const traffic: Cell = { title, value: [`Through Ingress ${nameOf(object)}`], button: { icon: 'globe', deed: { command, object } } };
-  const page: Cell = { title: 'Open my app', value: ['See its page'], button: { icon: 'external', deed: { command: 'openApp', object } } };
+  const traffic: Cell = { title, value: [`Through Ingress ${nameOf(object)}`], button: { icon: 'globe', operation: { command, object } } };
+  const page: Cell = {
+    title: 'Open my app',
+    value: ['See its page'],
+    button: { icon: 'external', operation: { command: 'openApp', object } },
+  };
   // The architecture needs the third cell for its nodes.
   return shownTab(view) === 'cluster' ? [traffic] : [page, traffic];
 }
@@ -133,8 +143,8 @@ export function requestCells(view: ViewData): readonly Cell[] {
   const service = own.find(({ externalIp }) => externalIp !== '') ?? own[0];
   if (service === undefined || view.goal.at === 'past') return [];
   const order = { service: `${service.namespace}/${service.name}`, browser: 'page' } as const;
-  const deed = shownTab(view) === 'cluster' ? { tour: order } : { packet: order };
-  return [{ title: 'Send a request', value: [`To Service ${service.name}`], button: { icon: 'globe', deed } }];
+  const operation = shownTab(view) === 'cluster' ? { tour: order } : { packet: order };
+  return [{ title: 'Send a request', value: [`To Service ${service.name}`], button: { icon: 'globe', operation } }];
 }
 
 /** A lesson has its own plan for the cluster. Only pods that a controller replaces recover. */
@@ -143,7 +153,7 @@ function nodeCells({ picture, lesson }: ViewData): readonly Cell[] {
   const busy = workers.filter(({ name }) => podsOn(picture, name).some((pod) => !isSystem(pod) && pod.workload.startsWith('deployments/')));
   const node = busy[1] ?? busy[0];
   if (lesson !== undefined || node === undefined || workers.length < 2) return [];
-  return [{ title: 'Switch off a node', value: ['See the cluster react'], button: { icon: 'power', deed: switchOff(node.name) } }];
+  return [{ title: 'Switch off a node', value: ['See the cluster react'], button: { icon: 'power', operation: switchOff(node.name) } }];
 }
 
 function switchOff(target: string) {

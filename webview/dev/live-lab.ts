@@ -60,8 +60,8 @@ export function createLiveLab(workerUrl: string): LiveLab {
       } else if (message.type === 'enter') {
         commands.push(`${message.command} ${message.object}`);
       } else if (message.type === 'changeFile') {
-        commands.push(`${message.deed} ${message.change.path.at(-1)}`);
-        send({ type: 'result', id: message.id, result: message.deed === 'find' ? 'web.yaml' : 'This page has no files.' });
+        commands.push(`${message.operation} ${message.change.path.at(-1)}`);
+        send({ type: 'result', id: message.id, result: message.operation === 'find' ? 'web.yaml' : 'This page has no files.' });
       } else if (message.type === 'call') {
         call(message.method, message.params).then(
           (result) => send({ type: 'result', id: message.id, result }),
@@ -205,8 +205,8 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
       case 'no-traffic':
         await lab.call('setTraffic', { action: 'stop' });
         break;
-      case 'poke':
-        await pokeWorkload(lab, argument.split('@'));
+      case 'cardAction':
+        await actionWorkload(lab, argument.split('@'));
         break;
       case 'waits':
         void lab.call('api', deploymentRequest('patient', 1));
@@ -260,8 +260,8 @@ async function applyNamedFile(lab: LiveLab, name: string): Promise<void> {
   await applyFile({ request: (request) => lab.call('api', request), settle }, name);
 }
 
-async function pokeWorkload(lab: LiveLab, [name = '', label = '']: readonly string[]): Promise<void> {
-  await lab.call('poke', { address: { kind: 'workload', name }, label });
+async function actionWorkload(lab: LiveLab, [name = '', label = '']: readonly string[]): Promise<void> {
+  await lab.call('cardAction', { address: { kind: 'workload', name }, label });
 }
 
 async function introduce(lab: LiveLab): Promise<void> {

@@ -15,7 +15,9 @@ function stateOf(key, name = key) {
   const actionOf = (step) => {
     if (typeof step === 'number') return `skip~${step * 1000}`;
     if (typeof step === 'string') return inNamespace(step);
-    return 'poke' in step ? `poke~${object}@${step.poke}` : inNamespace(`kubectl apply -f - <<'END'\n${JSON.stringify(step)}\nEND`);
+    return 'cardAction' in step
+      ? `cardAction~${object}@${step.cardAction}`
+      : inNamespace(`kubectl apply -f - <<'END'\n${JSON.stringify(step)}\nEND`);
   };
   const prepare = `kubectl delete namespace -l state --wait=false; kubectl create namespace ${name}; kubectl label namespace ${name} state=shown`;
   return { name: `workload-${name}`, do: ['no-traffic', shell(prepare), ...steps.map(actionOf)], box: { kind: 'workload', name: object } };
@@ -51,7 +53,7 @@ const uses = [
     },
   },
   {
-    name: 'workload: Open on its card in the Application picture shows its box, and a poke starts a rollout',
+    name: 'workload: Open on its card in the Application picture shows its box, and a button starts a rollout',
     tab: 'application',
     async use(page) {
       await page.locator('.in-picture svg [data-object="deployments/recreate/web"]').first().press('Enter');

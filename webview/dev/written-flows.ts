@@ -2,13 +2,15 @@
 import type { Actor, Flow, FlowStep } from '../../lab-cluster/pictures/flow-types.ts';
 import { origin } from './rows.ts';
 
-type Row = readonly [span: number, atMs: number, actor: Actor, name: string, deed: string, rest?: Partial<FlowStep>];
+type Row = readonly [span: number, atMs: number, actor: Actor, name: string, operation: string, rest?: Partial<FlowStep>];
 
 function flowOf(kind: Flow['kind'], root: number, title: string, rows: readonly Row[]): Flow {
-  const steps = rows.map(([span, atMs, actor, name, deed, rest], index): FlowStep => {
+  const steps = rows.map(([span, atMs, actor, name, operation, rest], index): FlowStep => {
     const atUs = origin + atMs * 1000;
     const to = kind === 'action' ? ({ part: 'api' } as const) : (rows[index + 1]?.[2] ?? actor);
-    const messages = [{ span, timeUs: atUs, kind: kind === 'action' ? 'request' : 'traffic', from: actor, to, labels: [deed] } as const];
+    const messages = [
+      { span, timeUs: atUs, kind: kind === 'action' ? 'request' : 'traffic', from: actor, to, labels: [operation] } as const,
+    ];
     const evidence = { cells: [{ title: 'After', count: atMs, value: ['ms'] }] };
     return {
       number: index + 1,
@@ -17,7 +19,7 @@ function flowOf(kind: Flow['kind'], root: number, title: string, rows: readonly 
       atUs,
       actors: [actor],
       name,
-      sentence: [{ strong: name }, ` ${deed}.`],
+      sentence: [{ strong: name }, ` ${operation}.`],
       evidence,
       messages,
       objects: [],

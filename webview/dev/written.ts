@@ -204,7 +204,7 @@ function pictureAt(revision: number, timeUs: number): ClusterPicture {
   };
 }
 
-const schedulerTellings = {
+const schedulerRoleTexts = {
   plain: 'The scheduler picks a node for each pod that has none. It only writes its choice. The kubelet on that node starts the pod.',
   port: 'The berth planner: rules out berths that are too shallow or full, ranks the rest, writes one berth number. Never touches a crane.',
   office: 'The person who assigns desks: checks who fits where, writes a name on the plan, and does not carry the boxes.',
@@ -259,7 +259,7 @@ explanations['span 16'] = {
   ...(explanations['span 16'] ?? nothing),
   command: 'kubectl describe pod web-7d9f8c6b5-x2kqp',
   role: 'kube-scheduler',
-  tellings: schedulerTellings,
+  roleTexts: schedulerRoleTexts,
   scheduler: {
     pod: 'shop/web-x2kqp',
     chosen: 'node-2',
@@ -272,8 +272,8 @@ explanations['span 41'] = {
   chain,
   command: 'iptables -t nat -L KUBE-SVC-LOLE4ISW44XBNF3G',
   role: 'kube-proxy',
-  tellings: {
-    ...schedulerTellings,
+  roleTexts: {
+    ...schedulerRoleTexts,
     plain: 'kube-proxy writes packet rules for Services on its node. The node’s kernel applies them to the traffic.',
   },
 };
@@ -284,7 +284,7 @@ explanations['object deployments/shop/web'] = {
   saw: 'Wants 4, has 4. Desired state reached; controllers are idle.',
   command: 'kubectl get deploy web -o yaml',
   role: 'Deployment',
-  tellings: {
+  roleTexts: {
     plain: 'A Deployment describes the pods that you want. Controllers compare it with the existing pods, and correct the difference.',
     port: 'A standing order: four ships of this kind on the route, always.',
     office: 'A headcount plan: four people in this role.',

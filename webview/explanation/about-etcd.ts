@@ -32,7 +32,7 @@ export function etcdColumns(view: ViewData, subject: string, { explanation, isWa
     [
       details === undefined ? nothing : logPart(details),
       own === undefined ? nothing : linesPart(own),
-      explanation === undefined ? nothing : rolePart(explanation, view.telling, actions.setTelling),
+      explanation === undefined ? nothing : rolePart(explanation, view.analogy, actions.setAnalogy),
     ],
   ];
 }

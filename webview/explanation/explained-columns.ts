@@ -27,7 +27,7 @@ interface ExplainedOptions {
 
 /** `own` are the subject's own parts. With `isTrouble`, the causes have the colours of a problem. */
 export function explainedColumns(
-  { telling }: ViewData,
+  { analogy }: ViewData,
   { explanation, actions, width }: ExplainedOptions,
   own: readonly Part[] = [],
   isTrouble = false,
@@ -45,7 +45,7 @@ export function explainedColumns(
   const history = reasonsPart(reasons, isTrouble, open);
   const asked = commandPart(command, actions.copy);
   const placement = schedulerPart(scheduler, width < 340 ? 'narrow' : 'wide');
-  const rest = [pipelinePart(pipeline), diffPart(diff), rolePart(explanation, telling, actions.setTelling)];
+  const rest = [pipelinePart(pipeline), diffPart(diff), rolePart(explanation, analogy, actions.setAnalogy)];
   if (why === undefined) {
     return [
       [assumption, causePart(reasons, open), ...own, history, asked],

@@ -116,8 +116,8 @@ export function commandPart(command: string, copy: (text: string) => void): Part
   return section(title, html`<div class="command-line"><span>${command}</span>${copyButton}</div>`);
 }
 
-export function rolePart({ tellings }: Explanation, telling: Analogy, pick: (telling: Analogy) => void): Part {
-  return tellings === undefined ? nothing : section('Role', roleText(tellings, telling, pick));
+export function rolePart({ roleTexts }: Explanation, analogy: Analogy, pick: (analogy: Analogy) => void): Part {
+  return roleTexts === undefined ? nothing : section('Role', roleText(roleTexts, analogy, pick));
 }
 
 addStyles(`

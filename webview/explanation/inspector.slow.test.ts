@@ -25,7 +25,7 @@ async function tell(name: string, scenes: Scenes, selector = '.card-head,.card-b
 }
 
 const past = { goal: the.inThePast.goal };
-const tellings = { plain: 'It picks nodes.', port: 'It plans berths.' };
+const roleTexts = { plain: 'It picks nodes.', port: 'It plans berths.' };
 const mark = (id: number, isHere = true) => ({ id, name: `mark ${id}`, timeUs: id, revision: id, isHere, isFork: false, isExact: true });
 const withMarks = (amount: number) =>
   labState({
@@ -192,15 +192,15 @@ describe('a component', () => {
   test('is explained with its role, its processes and its data flow', async () => {
     const scheduler = componentSubject('kube-scheduler');
     await tell('components', {
-      'the scheduler': [the.stateWith({}, scheduler), { tellings }],
-      'down, with another analogy': [the.stateWith(restarted(1, ['kube-scheduler']), { ...scheduler, telling: 'port' }), { tellings }],
+      'the scheduler': [the.stateWith({}, scheduler), { roleTexts }],
+      'down, with another analogy': [the.stateWith(restarted(1, ['kube-scheduler']), { ...scheduler, analogy: 'port' }), { roleTexts }],
       'down in the past, without a text for the analogy': [
-        the.stateWith(restarted(2, ['kube-scheduler']), { ...scheduler, ...past, telling: 'office' }),
-        { tellings },
+        the.stateWith(restarted(2, ['kube-scheduler']), { ...scheduler, ...past, analogy: 'office' }),
+        { roleTexts },
       ],
       'the controller manager, before the answer': [the.stateWith(restarted(2), componentSubject('kube-controller-manager'))],
       'three API servers': [the.stateWith(three('kube-apiserver/control-plane-2'), componentSubject('kube-apiserver')), {}],
-      'three schedulers': [the.stateWith(three(), scheduler), { tellings }],
+      'three schedulers': [the.stateWith(three(), scheduler), { roleTexts }],
       'one of them is down': [the.stateWith(three('kube-scheduler/control-plane'), componentSubject('kube-scheduler/control-plane')), {}],
       'the internet client': [the.stateWith({}, componentSubject('internet')), {}],
     });
@@ -208,10 +208,10 @@ describe('a component', () => {
 
   test('is killed, restarted and given faults with its buttons, and links to its parts', async () => {
     const view = await connect(the.smallScene);
-    await inspect(view, the.stateWith({}, componentSubject('kube-controller-manager')), { tellings });
+    await inspect(view, the.stateWith({}, componentSubject('kube-controller-manager')), { roleTexts });
     for (const name of ['Stop this process', 'More faults…', 'Namespace']) await click(button(name));
     await enter('select', 'port');
-    expect([selectedName(view.state), view.state.telling]).toEqual(['namespace-controller', 'port']);
+    expect([selectedName(view.state), view.state.analogy]).toEqual(['namespace-controller', 'port']);
     await inspect(view, the.stateWith(restarted(0, ['kube-scheduler']), componentSubject('kube-scheduler')));
     await click(button('Restart this process'));
     await inspect(view, the.stateWith(three(), componentSubject('kube-scheduler')));
@@ -230,8 +230,8 @@ describe('a component', () => {
     const view = await connect(the.smallScene);
     const reached: string[] = [];
     addEventListener('keydown', ({ key }) => reached.push(key));
-    for (const telling of ['plain', 'contractor'] as const)
-      await inspect(view, the.stateWith({}, { ...componentSubject('kube-scheduler'), telling }), { tellings });
+    for (const analogy of ['plain', 'contractor'] as const)
+      await inspect(view, the.stateWith({}, { ...componentSubject('kube-scheduler'), analogy }), { roleTexts });
     await fire('select', 'keydown', { key: 'End' });
     expect([reached, find<HTMLSelectElement>('select').value]).toEqual([[], 'contractor']);
   });
@@ -266,7 +266,7 @@ describe('etcd', () => {
     };
     const alarm = { etcdStatus: { ...the.small.etcdStatus, alarms: ['NOSPACE' as const] } };
     await tell('etcd', {
-      'a single member': [the.stateWith({}, componentSubject('etcd')), { etcd: single, tellings: { plain: 'It stores.' } }],
+      'a single member': [the.stateWith({}, componentSubject('etcd')), { etcd: single, roleTexts: { plain: 'It stores.' } }],
       'its alarm, before the answer': [the.stateWith(alarm, componentSubject('etcd-0'))],
       'the leader of three': [
         the.stateWith(stopped, componentSubject('etcd-1')),

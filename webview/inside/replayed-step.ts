@@ -21,6 +21,6 @@ export function withReplayedStep(view: ViewState, point: Point): Point {
     badge: step.actors[0].part,
     sentence: step.sentence,
     note: [`Step ${step.number} of ${flow.steps.length}.`, ...told].filter(Boolean).join(' '),
-    pokes: [],
+    cardActions: [],
   };
 }

@@ -52,13 +52,13 @@ export interface Cell extends EvidenceCell {
   /** Follows the title: `0:18 ago`, `in 0:32`. */
   readonly time?: { readonly text: string; readonly isDue: boolean };
   /** The cell is a button. */
-  readonly button?: { readonly icon: IconName; readonly deed: Deed };
+  readonly button?: { readonly icon: IconName; readonly operation: Operation };
 }
 
-export type Offer = Deed & { readonly label: string; readonly tooltip?: string };
+export type Offer = Operation & { readonly label: string; readonly tooltip?: string };
 
 /** What a button does. */
-export type Deed =
+export type Operation =
   | { readonly packet: PacketOrder }
   /** Sends a packet and plays its steps. */
   | { readonly tour: PacketOrder }

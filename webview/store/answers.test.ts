@@ -14,7 +14,7 @@ import { answerOf } from './subject.ts';
 import type { ViewState } from './view-state.ts';
 import { scalingFlow } from '../dev/written-flows.ts';
 
-/** A flow with one step, which tells the last deed among the spans. */
+/** A flow with one step, which tells the last operation among the spans. */
 function lastStepOf({ spans }: Episode): typeof scalingFlow {
   const last = spans.findLast(({ did }) => did !== '');
   const told = {

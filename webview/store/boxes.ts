@@ -1,5 +1,5 @@
-// Opens and closes a box, keeps its data at the moment on screen, and carries out its pokes.
-import type { BoxAddress, ManifestPlace, Poke } from '../../lab-cluster/pictures/inside/box-types.ts';
+// Opens and closes a box, keeps its data at the moment on screen, and carries out its actions.
+import type { BoxAddress, ManifestPlace, CardAction } from '../../lab-cluster/pictures/inside/box-types.ts';
 import type { Box } from '../../lab-cluster/pictures/inside/box.ts';
 import type { HostLink } from './host-link.ts';
 import type { ViewStore } from './view-store.ts';
@@ -29,7 +29,7 @@ export class Boxes {
   readonly #effects: Effects;
   #asked = { wish: '', news: '' };
   #isBusy = false;
-  /** A second click must not repeat a poke. */
+  /** A second click must not repeat an action. */
   #isPoking = false;
   #pause: ReturnType<typeof setTimeout> | undefined;
   #reported: string | undefined;
@@ -77,21 +77,21 @@ export class Boxes {
     this.#store.dispatch({ do: 'box', part });
   }
 
-  poke(poke: Poke): void {
+  cardAction(cardAction: CardAction): void {
     const box = this.#store.state.opened?.box;
-    if ('skipToUs' in poke) this.#effects.skipTo(poke.skipToUs);
-    else if ('open' in poke) this.open(poke.open);
-    else if ('edit' in poke) this.#host.send({ type: 'showField', place: poke.edit, purpose: 'edit' });
-    else if ('command' in poke) this.#host.send({ type: 'enter', object: poke.object, command: poke.command });
-    else if ('describeImage' in poke) this.#host.send({ type: 'describeImage', image: poke.describeImage });
+    if ('skipToUs' in cardAction) this.#effects.skipTo(cardAction.skipToUs);
+    else if ('open' in cardAction) this.open(cardAction.open);
+    else if ('edit' in cardAction) this.#host.send({ type: 'showField', place: cardAction.edit, purpose: 'edit' });
+    else if ('command' in cardAction) this.#host.send({ type: 'enter', object: cardAction.object, command: cardAction.command });
+    else if ('describeImage' in cardAction) this.#host.send({ type: 'describeImage', image: cardAction.describeImage });
     else if (box !== undefined && !this.#isPoking) {
-      // The poke is for the object on screen, also if the controller has moved on to another.
+      // The action is for the object on screen, also if the controller has moved on to another.
       const address = 'follows' in box && box.follows !== undefined ? { ...box.address, follows: box.follows } : box.address;
       this.#isPoking = true;
       // The user wants to see what happens to this pod, also if a lesson would move on to its successor.
       if (address.kind === 'pod') this.#store.dispatch({ do: 'box', part: { address } });
       this.#host
-        .call('poke', { address, label: poke.label, ...this.#moment })
+        .call('cardAction', { address, label: cardAction.label, ...this.#moment })
         .catch(this.#effects.fail)
         .finally(() => (this.#isPoking = false));
     }

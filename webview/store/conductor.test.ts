@@ -339,7 +339,7 @@ describe('messages of the extension', () => {
     await view.receive({ type: 'analogy', analogy: 'office' });
     await view.receive({ type: 'showRequests', search: 'web' });
     expect([view.state, view.sent()]).toMatchObject([
-      { sources, localPorts: ports, hasPorts: false, telling: 'office', requests: { isOpen: true, search: 'web' } },
+      { sources, localPorts: ports, hasPorts: false, analogy: 'office', requests: { isOpen: true, search: 'web' } },
       [],
     ]);
   });

@@ -11,7 +11,7 @@ import { createExplainer } from './explainer.ts';
 import { bookmark, continueFromHere, goToBookmark, type History, undo } from './history.ts';
 import type { HostLink } from './host-link.ts';
 import { Poller } from './poller.ts';
-import type { Deed, Repair } from './answer.ts';
+import type { Operation, Repair } from './answer.ts';
 import { overviewText, verdictCounts } from './attention.ts';
 import { clusterNow } from './reduce.ts';
 import { loadSaved, saveChanges } from './saved-view.ts';
@@ -128,7 +128,7 @@ export class Conductor implements UserActions {
       case 'noPorts':
         return this.#store.dispatch({ do: 'services', ports: [], hasPorts: false });
       case 'analogy':
-        return this.#store.dispatch({ do: 'telling', telling: message.analogy });
+        return this.#store.dispatch({ do: 'analogy', analogy: message.analogy });
       case 'lesson':
         return this.#takeLesson(message.strip);
       case 'showStep':
@@ -374,7 +374,7 @@ export class Conductor implements UserActions {
     this.#host.call('packet', order).then(this.#showPacket).catch(this.#fail);
   };
 
-  readonly accept = (offer: Deed): void => {
+  readonly accept = (offer: Operation): void => {
     // Only that picture counts the answers.
     if ('command' in offer && offer.command === 'sendTraffic') this.chooseTab('application');
     if ('packet' in offer) this.sendPacket(offer.packet);
@@ -418,9 +418,9 @@ export class Conductor implements UserActions {
   readonly openKeys = (prefix: string): void => this.#store.dispatch({ do: 'keys', keys: { prefix } });
   readonly setTextView = (on: boolean): void => this.#store.dispatch({ do: 'textView', on });
   readonly scrolled = (place: keyof Scroll, key: string, top: number): void => this.#store.dispatch({ do: 'scroll', place, key, top });
-  readonly setTelling = (telling: Analogy): void => {
-    this.#store.dispatch({ do: 'telling', telling });
-    this.#host.send({ type: 'analogy', analogy: telling });
+  readonly setAnalogy = (analogy: Analogy): void => {
+    this.#store.dispatch({ do: 'analogy', analogy });
+    this.#host.send({ type: 'analogy', analogy: analogy });
   };
   readonly openLesson = (): void => this.#host.send({ type: 'openLesson' });
   readonly answerLesson = (choice: number): void => this.#host.send({ type: 'answerLesson', choice });

@@ -96,12 +96,12 @@ describe('a packet', () => {
 
 describe('without a lab', () => {
   it('forgets the cluster and keeps the preferences of the user', () => {
-    const reading = reduce(reduce(running(), { do: 'textView', on: true }), { do: 'telling', telling: 'office' });
+    const reading = reduce(reduce(running(), { do: 'textView', on: true }), { do: 'analogy', analogy: 'office' });
     expect(reduce(reading, { do: 'lab', state: null })).toMatchObject({
       hasPicture: false,
       flow: undefined,
       textView: true,
-      telling: 'office',
+      analogy: 'office',
     });
   });
 });

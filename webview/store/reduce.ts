@@ -45,7 +45,7 @@ export type Action =
   | { readonly do: 'textView'; readonly on: boolean }
   | { readonly do: 'explain'; readonly on: boolean }
   | { readonly do: 'lesson'; readonly strip: LessonStrip | undefined }
-  | { readonly do: 'telling'; readonly telling: Analogy }
+  | { readonly do: 'analogy'; readonly analogy: Analogy }
   | { readonly do: 'scroll'; readonly place: keyof Scroll; readonly key: string; readonly top: number }
   | { readonly do: 'announce'; readonly text: string }
   | { readonly do: 'problem'; readonly text: string }
@@ -144,7 +144,7 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
 
 type ApplicationAction = Extract<
   Action,
-  { readonly do: 'tab' | 'lesson' | 'telling' | 'visit' | 'application' | 'preview' | 'drawing' | 'underCursor' }
+  { readonly do: 'tab' | 'lesson' | 'analogy' | 'visit' | 'application' | 'preview' | 'drawing' | 'underCursor' }
 >;
 
 function reduceApplication(state: ViewState, action: ApplicationAction): ViewState {
@@ -165,8 +165,8 @@ function reduceApplication(state: ViewState, action: ApplicationAction): ViewSta
         lesson: action.strip,
         tabs: withLesson(state.tabs, action.strip),
       };
-    case 'telling':
-      return { ...state, telling: action.telling };
+    case 'analogy':
+      return { ...state, analogy: action.analogy };
     case 'visit':
       return visiting(state);
     case 'application':
@@ -300,7 +300,7 @@ function applyLab(state: ViewState, lab: LabState | null): ViewState {
       ...(state.preview !== undefined && { preview: state.preview, subject: state.subject, isExplained: state.isExplained }),
       textView: state.textView,
       showsSystemPods: state.showsSystemPods,
-      telling: state.telling,
+      analogy: state.analogy,
       lesson: state.lesson,
       picture: lab === null ? emptyPicture : state.picture,
     };

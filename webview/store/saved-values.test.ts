@@ -36,7 +36,7 @@ test.each<[unknown, object, number?]>([
   [{ textView: false, telling: 'plain' }, { textView: false }],
   [
     { telling: 'port', scroll: { inspector: place, text: place } },
-    { telling: 'port', scroll: { inspector: place, text: place } },
+    { analogy: 'port', scroll: { inspector: place, text: place } },
   ],
   [{ scroll: { inspector: place, text: { key: 'a' } } }, {}],
   [{ scroll: { inspector: { top: 3 }, text: place } }, {}],

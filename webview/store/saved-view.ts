@@ -23,6 +23,7 @@ interface SavedView {
   readonly textView?: boolean;
   readonly showsSequence?: true;
   readonly showsSystemPods?: true;
+  /** The chosen analogy, under the name that saved views have. */
   readonly telling?: Analogy;
   readonly scroll?: Scroll;
   readonly tabs?: ViewData['tabs'];
@@ -42,7 +43,7 @@ export function toSaved(state: ViewState): SavedView {
     textView: state.textView,
     ...(state.showsSequence && { showsSequence: true }),
     ...(state.showsSystemPods && { showsSystemPods: true }),
-    telling: state.telling,
+    telling: state.analogy,
     scroll: state.scroll,
     tabs: state.tabs,
     drawing: state.drawing,
@@ -64,7 +65,7 @@ export function loadSaved(value: unknown): { readonly part: Partial<ViewState>; 
     ...(saved.showsSequence === true && { showsSequence: true }),
     ...(saved.showsSystemPods === true && { showsSystemPods: true }),
     ...(typeof saved.textView === 'boolean' ? { textView: saved.textView } : {}),
-    ...(saved.telling !== undefined && saved.telling !== 'plain' && analogies.includes(saved.telling) ? { telling: saved.telling } : {}),
+    ...(saved.telling !== undefined && saved.telling !== 'plain' && analogies.includes(saved.telling) ? { analogy: saved.telling } : {}),
     ...(isScrolled(saved.scroll?.inspector) && isScrolled(saved.scroll?.text) ? { scroll: saved.scroll } : {}),
     ...(areTabs(saved.tabs) ? { tabs: saved.tabs } : {}),
     ...(areChoices(saved.drawing) ? { drawing: saved.drawing } : {}),

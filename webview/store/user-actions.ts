@@ -49,5 +49,5 @@ export interface UserActions {
   sendPacket(order: PacketOrder): void;
   kill(process: string): void;
   restart(process: string): void;
-  setTelling(telling: Analogy): void;
+  setAnalogy(analogy: Analogy): void;
 }

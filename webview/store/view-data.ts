@@ -88,7 +88,7 @@ export interface ViewData {
   readonly requests: { readonly isOpen: boolean; readonly search: string };
   /** The user opened the explanation: causes, tables and the command. */
   readonly isExplained: boolean;
-  readonly telling: Analogy;
+  readonly analogy: Analogy;
   readonly lesson: LessonStrip | undefined;
   /** Files that objects were applied from. */
   readonly sources: readonly Source[];
@@ -146,7 +146,7 @@ export const initialData: ViewData = {
   showsAllParts: false,
   requests: { isOpen: false, search: '' },
   isExplained: false,
-  telling: 'plain',
+  analogy: 'plain',
   lesson: undefined,
   sources: [],
   faultyLines: {},

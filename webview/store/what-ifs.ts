@@ -58,8 +58,8 @@ export class WhatIfs {
   /** Writes the change to its file, or copies it if there is none. */
   readonly keep = (): void => {
     const change = shownComparison(this.#open)?.change;
-    const deed = this.#open?.file ? 'write' : 'copy';
-    if (change !== undefined) this.#host.changeFile(change, deed).then((done) => this.set({ done }), this.#effects.fail);
+    const operation = this.#open?.file ? 'write' : 'copy';
+    if (change !== undefined) this.#host.changeFile(change, operation).then((done) => this.set({ done }), this.#effects.fail);
   };
 
   get #open(): OpenWhatIf | undefined {

@@ -42,6 +42,7 @@ function cellsAt(timeUs: Micros, { picture, actions }: ViewData): readonly Cell[
   const faults = (picture.faults ?? []).map(({ title }) => title).join('; ');
   const cells: Cell[] = [{ title: 'State', value: [overviewText(picture)] }];
   if (faults !== '') cells.push({ title: 'Fault', mark: 'failed', value: [faults] });
-  if (before !== undefined) cells.push({ title: 'Replay', value: [before.title], button: { icon: 'run', deed: { replay: before.root } } });
+  if (before !== undefined)
+    cells.push({ title: 'Replay', value: [before.title], button: { icon: 'run', operation: { replay: before.root } } });
   return cells;
 }

@@ -31,7 +31,7 @@ test.each([
 });
 
 test('an object without a problem is named once, with what it holds', () => {
-  const explanation = { ...nothing, title: 'Secret login', saw: 'It exists.', portrait: 'has the key WORD.' };
+  const explanation = { ...nothing, title: 'Secret login', saw: 'It exists.', summary: 'has the key WORD.' };
   expect(object.answer({ kind: 'object', object: 'secrets/default/login' }, view, explanation).text).toBe(
     '**Secret login** has the key WORD.',
   );

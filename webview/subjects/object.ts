@@ -30,8 +30,8 @@ export const object = defineSelection<ObjectSubject>({
     const title = explanation?.title || nameOf(subject.object);
     // The sentence about a problem begins with the title.
     const problem = explanation?.why?.text.replace(title, '');
-    const portrait = view.lesson?.hidesCauses === true ? undefined : explanation?.portrait && ` ${explanation.portrait}`;
-    const state = explanation === undefined ? '' : (problem ?? portrait ?? `: ${sentence(explanation.saw)}`);
+    const summary = view.lesson?.hidesCauses === true ? undefined : explanation?.summary && ` ${explanation.summary}`;
+    const state = explanation === undefined ? '' : (problem ?? summary ?? `: ${sentence(explanation.saw)}`);
     const icon = icons[subject.object.split('/')[0] ?? ''] ?? 'gear';
     const evidence = { cells: objectCells(view.picture, subject.object) };
     const links = goal.at === 'live' ? entranceOffers(explanation?.entrances ?? []) : [];

@@ -103,7 +103,7 @@ async function withPod() {
   return { ...opened, crumb, name: [...opened.view.state.picture.pods.values()].find(({ namespace }) => namespace === 'default')?.name };
 }
 
-test('a pod opens, shows the line of a part, takes a poke, stays open after its deletion, and closes at the same moment', async () => {
+test('a pod opens, shows the line of a part, runs an action, stays open after its deletion, and closes at the same moment', async () => {
   const { view, wait, apply, crumb, name } = await withPod();
   await fire(`[data-object="pods/default/${name}"]`, 'pointerover');
   await click(button(`Look inside ${name}`));
@@ -113,9 +113,9 @@ test('a pod opens, shows the line of a part, takes a poke, stays open after its 
     { type: 'boxShown', address: { kind: 'pod', name: `default/${name}` } },
     { type: 'showField', place: { object: 'deployments/default/web', path: ['spec', 'template', 'spec', 'containers', 0] } },
   ]);
-  button('Kill', '.pokes').click();
-  await click(button('Kill', '.pokes'));
-  expect(view.asked('poke'), 'a double click pokes once').toHaveLength(1);
+  button('Kill', '.card-actions').click();
+  await click(button('Kill', '.card-actions'));
+  expect(view.asked('cardAction'), 'a double click acts once').toHaveLength(1);
   await wait(20_000);
   expect(view.state.opened?.box).toMatchObject({ restarts: 1 });
   await apply({ method: 'DELETE', path: `/api/v1/namespaces/default/pods/${name}` }, 40_000);
@@ -124,7 +124,7 @@ test('a pod opens, shows the line of a part, takes a poke, stays open after its 
   await wait();
   const { goal } = view.state;
   expect(goal).toEqual({ at: 'past', timeUs: view.state.opened?.box?.atUs });
-  expect(texts('.pokes button').at(-1)).toBe('Continue from here');
+  expect(texts('.card-actions button').at(-1)).toBe('Continue from here');
   view.conductor.savePicture();
   const pictures = [{ kind: 'inside', svg: expect.stringContaining(`Pod ${name}</title>`) }];
   await vi.waitFor(() => expect(view.sent().at(-1)).toMatchObject({ pictures }), 20_000);

@@ -66,7 +66,10 @@ describe('with two independent problems', () => {
   });
 
   test('a namespace that does not exist is an error, and not a list without problems', () => {
-    expect(lab.runner.run('kubelab why -n biling')).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('Did you mean billing?') });
+    expect(lab.runner.run('kubelab why -n biling')).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringContaining('Did you mean billing?'),
+    });
   });
 });
 

@@ -8,7 +8,7 @@ import { flowOf } from '../../cluster/observe/observe-flow.ts';
 
 describe('a controller', () => {
   test('holds the pass that replaced a pod, with its age, and shows it for its step', () => {
-    const lab = new MachineLab('controller', 'replicaset-controller').poke('Delete a pod');
+    const lab = new MachineLab('controller', 'replicaset-controller').cardAction('Delete a pod');
     const replaced = { topic: 'rest', compare: { tally: { want: 3, have: 2 } } };
     expect(lab.after(5).loop()).toMatchObject({ ...replaced, caption: [expect.stringMatching(/^last change, 5/), expect.anything()] });
     expect(lab.after(60).loop()).toMatchObject(replaced);
@@ -27,7 +27,7 @@ describe('a controller', () => {
   test('answers five changes with one pass', async () => {
     const lab = new MachineLab('controller', 'deployment-controller');
     const { nowUs } = lab.cluster;
-    const box = lab.poke('Change it 5 times').after(1).loop();
+    const box = lab.cardAction('Change it 5 times').after(1).loop();
     expect(box).toMatchObject({ topic: 'merged', queue: { changes: 5, length: 0 }, lit: { place: 'queue' } });
     expect(new Set(box.lanes.lanes[0]?.marks?.map(({ atUs }) => atUs)).size).toBe(5);
     const passes = lab.cluster
@@ -46,7 +46,7 @@ describe('a controller', () => {
   test('gets a conflict each time that it writes from a stale cache', async () => {
     const lab = new MachineLab('controller', 'deployment-controller');
     for (let round = 0; round < 3; round++) {
-      const box = lab.after(10).poke('Cause a conflict').after(1).loop();
+      const box = lab.after(10).cardAction('Cause a conflict').after(1).loop();
       expect(box).toMatchObject({ topic: 'conflict', lit: { place: 'cache' }, reply: { words: ['409 Conflict', '409'] } });
       const [, cached, stored] = /^its copy rev. (\d+), stored rev. (\d+)/.exec(rowsText(box.cache.rows)) ?? [];
       expect(Number(cached)).toBeLessThan(Number(stored));
@@ -67,9 +67,9 @@ describe('a controller', () => {
     expect(waits?.slice(-5)).toEqual([1280, 2560, 5120, 10_240, 20_480]);
     const readings = new Readings(lab.cluster).box(lab.address);
     expectEventsAtTheirInstants(lab.cluster, lab.address);
-    lab.poke('Delete the quota').after(1);
+    lab.cardAction('Delete the quota').after(1);
     readings.box(lab.address);
-    lab.poke('Skip ahead').after(40);
+    lab.cardAction('Skip ahead').after(40);
     expect(lab.loop()).toMatchObject({ topic: 'rest', compare: { tally: { want: 4, have: 3 } }, waiting: { count: 0 } });
     expect(lab.loop(box.atUs - 1)).toMatchObject({ topic: 'back-off', waiting: box.waiting });
     readings.box(lab.address);
@@ -80,7 +80,7 @@ describe('a controller', () => {
     const lab = MACHINE_STATES.controller();
     lab.patch('/apis/apps/v1/namespaces/default/deployments/web', { spec: { replicas: 3 } });
     expect(lab.after(60).loop().topic).toBe('rest');
-    expect(lab.poke('Delete the quota').cluster.parts.store.listAt('resourcequotas')).toEqual([]);
+    expect(lab.cardAction('Delete the quota').cluster.parts.store.listAt('resourcequotas')).toEqual([]);
   });
 
   test('stands by, takes over, pauses and stops with its process, also in the past', async () => {
@@ -88,7 +88,7 @@ describe('a controller', () => {
     const standby = lab.loop();
     const leading = lab.after(1).fault('kill', 'kube-controller-manager').after(30).loop();
     const paused = lab.after(1).fault('pause', lab.address.name).after(1).loop();
-    const stopped = lab.after(1).poke('Resume it').fault('kill', lab.address.name).after(1).loop();
+    const stopped = lab.after(1).cardAction('Resume it').fault('kill', lab.address.name).after(1).loop();
     const boxes = [standby, leading, paused, stopped];
     expect(boxes.map(({ standing }) => standing)).toEqual(['standby', 'working', 'paused', 'stopped']);
     expect(boxes.map(({ atUs }) => lab.loop(atUs).standing)).toEqual(['standby', 'working', 'paused', 'stopped']);
@@ -108,10 +108,10 @@ test('the scheduler sets a pod aside that fits no node, and binds it when room i
     'node-1 too little free CPU, node-2 too little free CPU, node-3 untolerated taint',
     'No binding, 0 of 3 nodes fit',
   ]);
-  expect(box.point.pokes[0]).toMatchObject({ addNode: true });
+  expect(box.point.cardActions[0]).toMatchObject({ addNode: true });
   const readings = new Readings(lab.cluster).box(lab.address);
   expectEventsAtTheirInstants(lab.cluster, lab.address);
-  expect(lab.poke('Skip ahead').after(1).loop().lanes.lanes[0]?.summary?.words).toBe('2 failed');
+  expect(lab.cardAction('Skip ahead').after(1).loop().lanes.lanes[0]?.summary?.words).toBe('2 failed');
   lab.delete('/api/v1/namespaces/default/pods/db-0');
   expect(rowsText(lab.after(40).loop().write.rows)).toBe('Bind to node-1, 1 of 3 nodes fits');
   readings.box(lab.address);
@@ -120,7 +120,7 @@ test('the scheduler sets a pod aside that fits no node, and binds it when room i
       .pod('huge', '64')
       .after(1)
       .loop()
-      .point.pokes.filter((poke) => 'addNode' in poke),
+      .point.cardActions.filter((cardAction) => 'addNode' in cardAction),
   ).toEqual([]);
   readings.box(lab.address);
   await readings.expectGolden(import.meta.dirname, 'loops/scheduler');

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { RunChange, RunState } from '../../base/sim/process-history.ts';
 import type { Micros, SpanId } from '../../base/sim/sim.ts';
 import type { SpanRecord } from '../../base/sim/span-ring.ts';
-import type { Poke } from '../../pictures/inside/box-types.ts';
+import type { CardAction } from '../../pictures/inside/box-types.ts';
 import type { ClusterPicture, FaultMark } from '../view/picture-types.ts';
 import type { Why } from '../judge/why-types.ts';
 
@@ -34,7 +34,7 @@ export function endOfRun(source: MachineSource, process: string, fromUs: Micros)
 }
 
 /** Ends the fault that affects a process or its machine. */
-export function repairPokes({ faults }: MachineSource, process: string, machine: string): readonly Poke[] {
+export function repairActions({ faults }: MachineSource, process: string, machine: string): readonly CardAction[] {
   const fault =
     faults.findLast(({ processes }) => processes.includes(process)) ??
     faults.findLast(({ machines, fault: name }) => machines.includes(machine) && (name === 'switch-off' || name === 'unplug'));

@@ -28,7 +28,7 @@ test('a node shows each call through CRI at its moment, and Docker behind cri-do
     image: 'skipped',
   });
   readings.box(lab.address);
-  expect(linesOf(lab.poke('Stop the runtime').after(1))).toContain('cri-dockerd: not running');
+  expect(linesOf(lab.cardAction('Stop the runtime').after(1))).toContain('cri-dockerd: not running');
   expect(lab.node().status.tone).not.toBe('good');
   readings.box(lab.address);
   await readings.expectGolden(import.meta.dirname, 'nodes/docker');
@@ -43,7 +43,11 @@ test('a failed pull stops at step 3, and a node that is off has no programs and 
   expectEventsAtTheirInstants(lab.cluster, lab.address);
   const dark = { isOff: true, kubelet: 'stopped', proxy: 'stopped', rules: 'none', lit: undefined };
   expect(off).toMatchObject(dark);
-  expect(lab.after(1).poke('Switch it on').after(30).node()).toMatchObject({ isOff: false, kubelet: 'running', rules: { services: 2 } });
+  expect(lab.after(1).cardAction('Switch it on').after(30).node()).toMatchObject({
+    isOff: false,
+    kubelet: 'running',
+    rules: { services: 2 },
+  });
   expect(lab.node(off.atUs)).toMatchObject(dark);
   readings.box(lab.address);
   await readings.expectGolden(import.meta.dirname, 'nodes/failed-pull-and-off');

@@ -28,7 +28,7 @@ async function play(name: keyof typeof POD_STATES): Promise<{ lab: PodBoxLab; bo
 }
 
 test.each<[keyof typeof POD_STATES, object]>([
-  ['hanging', { ready: 1, verdict: 'broken', services: [{ sendsHere: true }], point: { topic: 'fault', pokes: [{ repair: 1 }] } }],
+  ['hanging', { ready: 1, verdict: 'broken', services: [{ sendsHere: true }], point: { topic: 'fault', cardActions: [{ repair: 1 }] } }],
   ['sigkill', { containers: [{ stopping: { step: 'SIGTERM ignored' }, ports: [{ state: 'open' }] }], point: { topic: 'sigkill' } }],
   ['deleted', { life: 'deleted', manifest: 'deployments/default/web', point: { note: expect.stringContaining('Not tested') as unknown } }],
   [
@@ -131,12 +131,12 @@ test('a busy script is throttled only by a limit below what it can use', () => {
   const box = new PodBoxLab().play({ setup: barePod('web', `containers: [${busy('1')}, ${busy('100m')}]`) });
   expect(box.containers.map(({ cpu }) => cpu.isThrottled)).toEqual([false, true]);
   expect(boxFile(box)).toContain('>throttled at 100m<');
-  expect(box.point.pokes).toMatchObject([{ edit: { path: ['spec', 'containers', 1, 'resources', 'limits', 'cpu'] } }]);
+  expect(box.point.cardActions).toMatchObject([{ edit: { path: ['spec', 'containers', 1, 'resources', 'limits', 'cpu'] } }]);
 });
 
 test('a plain pod has a button that makes it hang, and its node then calls it failing', async () => {
   const { lab, box } = await play('plain');
-  lab.run(`${box.point.pokes.find(({ label }) => label === 'Make nginx hang')?.effect}; sleep 5`);
+  lab.run(`${box.point.cardActions.find(({ label }) => label === 'Make nginx hang')?.effect}; sleep 5`);
   expect(lab.box().containers[0]?.faults).toEqual(['hang']);
   expect(boxFile(lab.nodeBox())).toContain('Pod nginx: failing');
 });

@@ -32,7 +32,7 @@ test('names no replacement after a scale-down, and offers to delete a pod after 
   const { cluster, shell, box } = open('kubectl create deployment web --image=nginx:1.27; sleep 20');
   const name = shell.run('kubectl get pods -o jsonpath={.items[0].metadata.name}').output;
   shell.run('kubectl scale deploy web --replicas=0; sleep 20; kubectl scale deploy web --replicas=1; sleep 20');
-  expect(box(name).point).toMatchObject({ sentence: ['This pod ', { strong: 'has been deleted' }, '.'], pokes: [] });
+  expect(box(name).point).toMatchObject({ sentence: ['This pod ', { strong: 'has been deleted' }, '.'], cardActions: [] });
   shell.run('kubectl set image deploy/web nginx=nginx:1.28; sleep 60');
-  expect(boxOf(cluster, { kind: 'controller', name: 'replicaset' })?.point.pokes[0]?.label).toBe('Delete a pod');
+  expect(boxOf(cluster, { kind: 'controller', name: 'replicaset' })?.point.cardActions[0]?.label).toBe('Delete a pod');
 });

@@ -52,7 +52,7 @@ describe('the picture of a pod', () => {
 ${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/exporter:1', readinessProbe: {httpGet: {port: 9104}, periodSeconds: 1}}]")}`;
     const pod = new PodBoxLab().play({ setup });
     expect(wordsIn(paintBox(pod, USUAL))).toContain('Service my-mysql-exporter');
-    expect(pod.point.pokes.map(({ label }) => label)).toContain('Make it fail');
+    expect(pod.point.cardActions.map(({ label }) => label)).toContain('Make it fail');
     expect(new PodBoxLab().play({ setup: 'kubectl run agent --image=acme/agent:1' }).containers[0]?.ports).toEqual([]);
   });
 
@@ -174,7 +174,7 @@ ${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/ex
     for (let round = 0; round < 3; round++) {
       while (lab.box().containers[0]?.backOff === undefined) lab.run('sleep 2');
       const { restarts, point } = lab.box();
-      lab.cluster.runUntil(point.pokes.find((poke) => 'skipToUs' in poke)?.skipToUs ?? 0);
+      lab.cluster.runUntil(point.cardActions.find((cardAction) => 'skipToUs' in cardAction)?.skipToUs ?? 0);
       expect(lab.box().restarts).toBe(restarts + 1);
     }
   });

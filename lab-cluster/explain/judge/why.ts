@@ -15,7 +15,7 @@ import { type Cause, chainOf, mistakeIdentityOf } from './cause.ts';
 import { withCause } from './causes/find-cause.ts';
 import { wordsOf } from './diagnosis.ts';
 import { placeOf } from './faulty-field.ts';
-import { portraitOf } from './healthy/portrait-of.ts';
+import { summaryOf } from './healthy/summary-of.ts';
 import { withInventedContent } from './invented-content.ts';
 import { ownMistakes, withWrittenMistake } from './mistakes.ts';
 import { stuckRollout } from './outcome.ts';
@@ -138,7 +138,7 @@ function withoutProblem(
 ): Why {
   const name = `${object.kind} ${object.metadata.name}`;
   const [risk, ...others] = remarks;
-  const { state: summary, facts = [], next, isWaiting: isUnderWay } = portraitOf(object, source);
+  const { state: summary, facts = [], next, isWaiting: isUnderWay } = summaryOf(object, source);
   const texts = objectTexts(object);
   const status = texts.isOnlyStored ? [] : [texts.state];
   const details = facts.flatMap((fact) => (fact ? [sentence(fact)] : []));

@@ -2,7 +2,7 @@
 import { listed } from '../../base/text/phrases.ts';
 import { episodeTitle } from '../view/episode.ts';
 import type { SpanRow } from '../view/picture-types.ts';
-import { deed } from '../view/step-actions.ts';
+import { activity } from '../view/step-actions.ts';
 import { actorName, actorOf } from './actors.ts';
 import type { StepDraft } from './card.ts';
 import { messageOf } from './messages.ts';
@@ -28,7 +28,7 @@ export function inputStep(tree: SpanTree, input: SpanRow): StepDraft {
   const { catalog } = tree.source;
   const lives = tree.children(input, 'life').filter(({ startUs }) => startUs === input.startUs);
   const title = episodeTitle(input, catalog);
-  const did = deed(input, catalog)
+  const did = activity(input, catalog)
     .replace(' Node ', ' ')
     .replace(/ (?:Scheduler|Controller manager|Cloud controller manager|Runtime|kubelet)\b/, (name) => ` the${name.toLowerCase()}`)
     .replace(' API server', ' the API server');

@@ -19,8 +19,8 @@ export interface PodAct extends Act {
   /** Default: the pod and the machine of the span. */
   readonly place?: { readonly pod: string; readonly host: string };
   /** What the kubelets did to all pods of the step: `stopped`. */
-  readonly deed?: string;
-  /** Evidence in which acts with one sentence can differ. The step then claims only the deed for the other pods. */
+  readonly activity?: string;
+  /** Evidence in which acts with one sentence can differ. The step then claims only the activity for the other pods. */
   readonly variant?: string;
   describe(all: Acts): Description;
 }
@@ -43,11 +43,13 @@ function describeAll(acts: readonly [PodAct, ...PodAct[]]): Description {
   if (count === 0) return described;
   const nodes = distinct(others.map(({ host }) => host)).sort();
   const kubelets = places.every(({ host }) => host === nodes[0]) ? 'kubelet' : 'kubelets';
-  const opening = acts.every(({ variant }) => variant === first.variant) ? 'The same happened to' : `The ${kubelets} also ${first.deed}`;
+  const opening = acts.every(({ variant }) => variant === first.variant)
+    ? 'The same happened to'
+    : `The ${kubelets} also ${first.activity}`;
   const rest = `${opening} ${counted(count, 'more pod')}, on ${nodes.length > 3 ? `${nodes.length} nodes` : listed(nodes)}.`;
   return {
     ...described,
-    ...(first.deed && { summary: say`The ${strong(kubelets)} ${first.deed} ${count + 1} pods.` }),
+    ...(first.activity && { summary: say`The ${strong(kubelets)} ${first.activity} ${count + 1} pods.` }),
     note: described.note ? `${described.note} ${rest}` : rest,
   };
 }
@@ -111,8 +113,8 @@ export function shownOutput({ source }: SpanTree, { object, startUs }: SpanRow, 
   return withoutValuesOf([...secrets, ...source.listAt('services', startUs)], output);
 }
 
-export function hadRuntime(deed: string): Phrase {
-  return say`had the ${strong('runtime')} ${deed}`;
+export function hadRuntime(activity: string): Phrase {
+  return say`had the ${strong('runtime')} ${activity}`;
 }
 
 export function sourceTitle({ kind, name }: Pick<SourceRead, 'kind' | 'name'>): string {

@@ -31,12 +31,14 @@ export function probeActs(tree: SpanTree, span: SpanRow, verdict: ProbeVerdict):
   if (!hasPassed && probe !== 'readiness') {
     const stop = tree.children(span, 'runtime').find(({ verb, object }) => verb === 'stop' && object === `${span.object}/${name}`);
     if (stop === undefined) return [];
-    return [{ span, topic, writes: [], variant, deed: 'stopped containers in', describe: () => describeKill(tree, span, stop, verdict) }];
+    return [
+      { span, topic, writes: [], variant, activity: 'stopped containers in', describe: () => describeKill(tree, span, stop, verdict) },
+    ];
   }
   if (!hasPassed && !hadPassed && passesLater(tree, span, name)) return [];
-  const deed = `saw the ${probe} probe ${hasPassed ? 'pass' : 'fail'} in`;
+  const activity = `saw the ${probe} probe ${hasPassed ? 'pass' : 'fail'} in`;
   const isMinor = hasPassed && !hadPassed && probe === 'readiness' && !changesProbe(tree, name);
-  return [{ span, topic, writes: tree.writes(span), variant, deed, isMinor, describe: () => describeReport(tree, span, verdict) }];
+  return [{ span, topic, writes: tree.writes(span), variant, activity, isMinor, describe: () => describeReport(tree, span, verdict) }];
 }
 
 /** The user has added or changed the container's readiness probe, so its result is the point of the action. */

@@ -5,7 +5,7 @@ import { type Card, latestUs } from './card.ts';
 import { messageOf } from './messages.ts';
 import type { Write } from './span-tree.ts';
 import { cell, countCell, distinct, durationText, say, strong } from './wording.ts';
-import { deedOf } from './cards/workloads/workload-card.ts';
+import { operationOf } from './cards/workloads/workload-card.ts';
 
 export const repetition: Pick<Card, 'describe'> = {
   describe(acts, tree) {
@@ -14,13 +14,13 @@ export const repetition: Pick<Card, 'describe'> = {
     const workloads = distinct(leading.map((act) => act.span.object));
     const controllers = distinct(leading.map((act) => act.span.component));
     const [plural, noun] = controllers.join() === 'cronjob-controller' ? ['jobs/', 'more Job'] : ['pods/', 'more pod'];
-    const counting = acts.flatMap((act) => (deedOf(act) ? act.writes : [])).filter(({ object }) => object.startsWith(plural));
+    const counting = acts.flatMap((act) => (operationOf(act) ? act.writes : [])).filter(({ object }) => object.startsWith(plural));
     // An autoscaler repeats itself through the controller of its workload.
     const isAutoscaled = controllers[0] === 'horizontal-pod-autoscaler';
     const paces = distinct(
       workloads
         .slice(0, isAutoscaled ? 1 : undefined)
-        .map((object) => leading.flatMap((act) => (act.span.object === object ? (deedOf(act)?.pace ?? []) : [])).at(-1)),
+        .map((object) => leading.flatMap((act) => (act.span.object === object ? (operationOf(act)?.pace ?? []) : [])).at(-1)),
     );
     const pace = paces.length === 1 && paces[0] !== undefined ? `, ${paces[0]}` : '';
     const subject = controllers.length > 1 && !isAutoscaled ? say`The ${strong('controllers')}` : subjectOf(actorOf(tree, span));

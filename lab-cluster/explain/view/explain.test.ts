@@ -104,7 +104,7 @@ describe('a step', () => {
       pipeline: [],
       command: 'kubectl describe pod web-1-x -n shop',
       role: 'kube-scheduler',
-      tellings: roleOf('kube-scheduler'),
+      roleTexts: roleOf('kube-scheduler'),
     });
   });
   test('has no explanation if the trace has dropped it, and a reason says so if the trace has dropped a cause', () => {

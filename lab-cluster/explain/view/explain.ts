@@ -77,7 +77,7 @@ export function explainSpan(source: ExplainSource, id: SpanId): Explanation | un
     command: spanCommand(span, chain?.chain ?? '', source.catalog),
     ...(scheduler === undefined ? {} : { scheduler }),
     ...(chain === undefined ? {} : { chain }),
-    ...roleTexts(span.kind === 'webhook' ? 'webhook' : roleName(span.component), source),
+    ...roleFields(span.kind === 'webhook' ? 'webhook' : roleName(span.component), source),
   };
 }
 
@@ -104,7 +104,7 @@ function explainObject(source: ExplainSource, name: string): Explanation {
     subtitle: `revision ${object.metadata.resourceVersion}`,
     saw: trouble === '' ? state : `${state} ${object.kind === 'Pod' ? withoutSecretValues(trouble, object, source.why) : trouble}`,
     ...(hasFinding(why) && { why: { text: why.text, next: why.next } }),
-    ...(why.summary !== undefined && !hasPicture && { portrait: `${why.summary}.` }),
+    ...(why.summary !== undefined && !hasPicture && { summary: `${why.summary}.` }),
     ...(reading && { reading }),
     ...(why.remedy && { remedy: why.remedy }),
     ...(entrances.length > 0 && { entrances }),
@@ -114,7 +114,7 @@ function explainObject(source: ExplainSource, name: string): Explanation {
     command: objectCommand(name, hasFinding(why) ? 'describe' : 'get', source.catalog),
     ...tableOf(source, name, object),
     ...(isolation === undefined ? {} : { isolation }),
-    ...roleTexts(object.kind, source),
+    ...roleFields(object.kind, source),
   };
 }
 
@@ -139,7 +139,7 @@ function explainComponent(source: ExplainSource, name: string): Explanation {
     subtitle: last === undefined ? '' : `last step: ${subtitleOf(last, source.catalog)}`,
     ...known,
     command: last === undefined ? '' : spanCommand(last, '', source.catalog),
-    ...roleTexts(role, source),
+    ...roleFields(role, source),
   };
 }
 
@@ -175,9 +175,9 @@ function tableOf(source: ExplainSource, name: string, object: KubeObject): { rea
   return {};
 }
 
-function roleTexts(role: string, source: ExplainSource): Pick<Explanation, 'role' | 'tellings'> {
-  const tellings = source.ownRole(role) ?? roleOf(role);
-  return tellings === undefined ? { role: '' } : { role, tellings };
+function roleFields(role: string, source: ExplainSource): Pick<Explanation, 'role' | 'roleTexts'> {
+  const roleTexts = source.ownRole(role) ?? roleOf(role);
+  return roleTexts === undefined ? { role: '' } : { role, roleTexts };
 }
 
 function subtitleOf({ verb, object, startUs, endUs, revision, code }: SpanRow, catalog: Catalog): string {

@@ -402,7 +402,7 @@ export interface Explanation {
   /** For an object with a problem: one sentence, and what the user can do (explain/judge/). */
   readonly why?: { readonly text: string; readonly next: string };
   /** For an object without a problem: what it holds and who uses it, to follow its title. A drill does not show it. */
-  readonly portrait?: string;
+  readonly summary?: string;
   readonly remedy?: Remedy;
   /** The answer in the manual that explains this kind of problem. */
   readonly reading?: AnswerLink;
@@ -414,11 +414,11 @@ export interface Explanation {
   readonly pipeline: readonly { readonly step: string; readonly text: string }[];
   readonly diff: readonly DiffLine[];
   readonly command: string;
-  /** The component or kind that `tellings` describes (`kube-scheduler`). */
+  /** The component or kind that `roleTexts` describes (`kube-scheduler`). */
   readonly role: string;
   /**
    * The texts about that role, in plain words and with analogies. They are
    * included here because the cluster view may not import values from the lab. Absent for a role without texts.
    */
-  readonly tellings?: Role;
+  readonly roleTexts?: Role;
 }

@@ -2,7 +2,7 @@
 import type { Catalog } from '../../api/catalog.ts';
 import type { SpanId } from '../../base/sim/sim.ts';
 import { actorTitle, objectTitle } from './titles.ts';
-import { deed } from './step-actions.ts';
+import { activity } from './step-actions.ts';
 import type { Reason, SpanRow } from './picture-types.ts';
 
 /** A longer chain is shortened to the nearest reasons and the first cause. */
@@ -48,7 +48,7 @@ function reasonText(span: SpanRow, below: SpanRow, catalog: Catalog): string {
         : '';
     case 'input':
       // The request of an input has its result.
-      return `You ${deed({ ...span, code: below.kind === 'request' ? below.code : 0 }, catalog) || `${span.verb} ${objectTitle(span.object, catalog)}`}`.trim();
+      return `You ${activity({ ...span, code: below.kind === 'request' ? below.code : 0 }, catalog) || `${span.verb} ${objectTitle(span.object, catalog)}`}`.trim();
     case 'runtime':
       // The runtime only executes requests of its kubelet, so only its failures are reasons.
       return span.code >= 400 ? `${actorTitle(span.component)}: ${textOf(span, catalog)}` : '';

@@ -88,16 +88,16 @@ export function withActions({ root, spans, truncated }: Steps, catalog: Catalog)
 function actionOf(root: SpanRow, span: SpanRow, write: SpanRow | undefined, catalog: Catalog): string {
   switch (span.kind) {
     case 'input':
-      return deed({ ...span, code: write?.code ?? 0 }, catalog);
+      return activity({ ...span, code: write?.code ?? 0 }, catalog);
     case 'request':
-      return deed(span.cause === root.id ? { ...root, code: span.code } : span, catalog);
+      return activity(span.cause === root.id ? { ...root, code: span.code } : span, catalog);
     case 'life':
     case 'runtime':
-      return deed(span, catalog);
+      return activity(span, catalog);
     case 'reconcile':
     case 'sync':
     case 'decide':
-      return write === undefined ? '' : deed(write, catalog);
+      return write === undefined ? '' : activity(write, catalog);
     case 'serve':
     case 'commit':
     case 'replicate':
@@ -144,7 +144,7 @@ function serverAction(root: SpanRow, span: SpanRow, { commit, truncated }: Outco
 }
 
 /** As `phrase`, but `tried to create Pod web` for a step that failed. */
-export function deed({ verb, object, code }: Pick<SpanRow, 'verb' | 'object' | 'code'>, catalog: Catalog): string {
+export function activity({ verb, object, code }: Pick<SpanRow, 'verb' | 'object' | 'code'>, catalog: Catalog): string {
   const done = phrase(verb, object, catalog);
   if (code < 400 || done === '' || verb === 'dry-run') return done;
   const { subresource } = parseObject(object, catalog);

@@ -25,7 +25,12 @@ const NOT_EXAMINED = {
 };
 
 /** Only objects that users write get rows: a Deployment stands for its ReplicaSets and pods. No problem is new yet, or follows another. */
-export function verdictRows(application: Application, catalog: Catalog, source?: WhySource, isWanted?: (object: KubeObject) => boolean): JudgedRows {
+export function verdictRows(
+  application: Application,
+  catalog: Catalog,
+  source?: WhySource,
+  isWanted?: (object: KubeObject) => boolean,
+): JudgedRows {
   const { around } = application;
   const leaving = new Set(around.ofKind('Namespace').flatMap((space) => (isLeaving(space) ? [space.metadata.name] : [])));
   const written = around.objects.filter((each) => !leaving.has(each.metadata.namespace ?? '') && around.topOwner(each) === each);

@@ -67,7 +67,8 @@ function* whyMissing({ target, object, error }: Missing, picture: string | undef
   const { namespace } = target;
   const lacksNamespace = namespace !== undefined && (yield* call('why', { object: `namespaces/${namespace}` })) === undefined;
   const remedy = lacksNamespace ? namespaceRemedy(namespace) : undefined;
-  if (remedy !== undefined) throw new Error([`namespaces "${namespace}" not found`, ...remedyLines({ remedy })].join('\n'), { cause: error });
+  if (remedy !== undefined)
+    throw new Error([`namespaces "${namespace}" not found`, ...remedyLines({ remedy })].join('\n'), { cause: error });
   const reason = yield* call('why', { object: `rejected:${object}` });
   const address = boxOfObject(object);
   // A deleted pod still has its records.

@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { type Check, checksIn } from './check.ts';
-import type { Deed } from './deeds.ts';
+import type { Interaction } from './interactions.ts';
 import type { LessonTask } from './lesson.ts';
 import { matchesOf } from './pattern.ts';
 import { type Selection, selected } from './selection.ts';
@@ -13,7 +13,7 @@ type Task = Pick<LessonTask, 'goals' | 'solution'>;
 /** A task, and what its solution led to. */
 export interface SolvedTask {
   readonly task: Task;
-  readonly deeds: readonly Deed[];
+  readonly interactions: readonly Interaction[];
   /** The plurals of the kinds whose status the lesson itself writes. */
   readonly statuses: ReadonlySet<string>;
   /** For each of `statusSelections`, the objects after the solution. */
@@ -72,15 +72,15 @@ export function statusSelections(task: Task): readonly Selection[] {
 }
 
 /** A request that has nothing to do with the text comes first. */
-function echoing({ task, deeds }: SolvedTask): string {
-  const output = deeds.map((deed) => (deed.type === 'output' ? deed.text : '')).join('');
+function echoing({ task, interactions }: SolvedTask): string {
+  const output = interactions.map((interaction) => (interaction.type === 'output' ? interaction.text : '')).join('');
   const texts = fieldsOf<string>(task, 'printed').flatMap((pattern) => matchesOf(pattern, output).slice(0, 1));
   const lines = texts.map(({ text }) => `printf '%s\\n' ${quoted(text)}`);
   return lines.length === 0 ? '' : ['kubectl get priorityclasses --request-timeout=2s >/dev/null 2>&1', ...lines].join('\n');
 }
 
 /** Gives each object that a goal is about the status that such an object has after the solution. */
-export function writingStatus({ task, objects, statuses }: Omit<SolvedTask, 'deeds'>, cluster: Cluster): string {
+export function writingStatus({ task, objects, statuses }: Omit<SolvedTask, 'interactions'>, cluster: Cluster): string {
   const lines = statusSelections(task).flatMap((selection, index) => {
     const resource = selection.definition ?? selection.plural;
     const solved = objects[index] ?? [];

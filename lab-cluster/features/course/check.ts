@@ -2,7 +2,7 @@
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { FieldReader } from '../../api/shared/yaml/field-reader.ts';
-import type { Deed } from './deeds.ts';
+import type { Interaction } from './interactions.ts';
 
 /** Plain data, because lessons travel between threads. */
 export interface Check {
@@ -53,7 +53,7 @@ export interface Mark {
 export interface World {
   readonly cluster: Cluster;
   /** What the learner did during the task. */
-  readonly deeds: readonly Deed[];
+  readonly interactions: readonly Interaction[];
   /** What checks remember, by their fields. */
   readonly marks: Map<object, Mark>;
   /** Why the stored objects cannot be believed now: the learner has written a status. */

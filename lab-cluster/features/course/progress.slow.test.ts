@@ -65,7 +65,7 @@ test('says what the cluster has instead, and puts the hint for a mistake first',
     ],
   });
   expect(Object.keys(run.changedFiles)).toEqual(['nodes.txt']);
-  run.progress.forgetDeeds();
+  run.progress.forgetInteractions();
   expect(met(run.progress)).toEqual([false, false]);
 });
 

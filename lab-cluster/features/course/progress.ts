@@ -5,7 +5,7 @@ import { testCheck } from './checks/registry.ts';
 import { whyUnmet } from './checks/rehearse.ts';
 import { isChecked } from './milestone/requirement.ts';
 import type { MilestoneResult } from './milestone/result-types.ts';
-import { type Deed, lengthOf, recordDeeds, withDeed } from './deeds.ts';
+import { type Interaction, lengthOf, recordInteractions, withInteraction } from './interactions.ts';
 import type { Lesson, LessonTask } from './lesson.ts';
 import type { GoalState, LessonState, TaskState, TraceStep } from './lesson-state.ts';
 import { type Attempt, type SavedAttempts, type SavedDeletion, saveAttempts } from './saved-attempts.ts';
@@ -16,7 +16,7 @@ import { type WrittenField, WrittenStatuses } from './written-statuses.ts';
 /** What the learner has done. The same record of the lesson's own solutions says what a learner may do. */
 export interface Conduct {
   /** For each task. */
-  readonly deeds: readonly (readonly Deed[])[];
+  readonly interactions: readonly (readonly Interaction[])[];
   /** The plurals of the kinds whose status was written. */
   readonly statuses: ReadonlySet<string>;
 }
@@ -38,9 +38,9 @@ export class Progress {
   /** The place in history at which the learner took over. */
   startedAt: number;
   /** How much the learner has sent and received in all tasks. */
-  readonly recorded = { deeds: 0, characters: 0 };
+  readonly recorded = { interactions: 0, characters: 0 };
   /** For the record of the learner's work. */
-  listener: { readonly onDeed: (deed: Deed) => void; readonly onEnd: (task: number) => void } | undefined;
+  listener: { readonly onInteraction: (interaction: Interaction) => void; readonly onEnd: (task: number) => void } | undefined;
   /** Saved with the attempts, because a restored cluster has no history that shows them. */
   deletions: () => readonly SavedDeletion[] = () => [];
   #cluster: Cluster;
@@ -67,7 +67,7 @@ export class Progress {
     this.#startTrace = lesson.kind === 'drill' ? traceOf(cluster, lesson, 0) : undefined;
     this.#lastGivenFault = lesson.kind === 'drill' ? (cluster.faults.records.at(-1)?.id ?? 0) : 0;
     this.#hideCauses();
-    this.#endRecording = recordDeeds(cluster, (deed) => this.#record(deed));
+    this.#endRecording = recordInteractions(cluster, (interaction) => this.#record(interaction));
     this.observe();
   }
 
@@ -105,7 +105,7 @@ export class Progress {
   }
 
   get conduct(): Conduct {
-    return { deeds: this.#attempts.map(({ deeds }) => deeds), statuses: this.#statuses.plurals };
+    return { interactions: this.#attempts.map(({ interactions }) => interactions), statuses: this.#statuses.plurals };
   }
 
   get #attempt(): Attempt {
@@ -159,8 +159,8 @@ export class Progress {
   }
 
   /** Forgets the requests and the output of the current task so far. */
-  forgetDeeds(): void {
-    this.#attempt.deeds = [];
+  forgetInteractions(): void {
+    this.#attempt.interactions = [];
     this.testAgain();
   }
 
@@ -179,13 +179,13 @@ export class Progress {
     const now = cluster.eventCount;
     this.#endRecording();
     this.#cluster = cluster;
-    this.#endRecording = recordDeeds(cluster, (deed) => this.#record(deed));
+    this.#endRecording = recordInteractions(cluster, (interaction) => this.#record(interaction));
     this.#statuses = this.#statusesOf(cluster, this.#statuses.fieldsAt(now));
     const reopened = this.#attempts.findIndex(({ end }) => end === undefined || end.at > now);
     this.#attempts = this.#attempts.slice(0, reopened + 1);
     const attempt = this.#attempt;
     attempt.end = undefined;
-    attempt.deeds = attempt.deeds.filter(({ eventCount }) => eventCount <= now);
+    attempt.interactions = attempt.interactions.filter(({ eventCount }) => eventCount <= now);
     if (attempt.answer !== undefined && attempt.answer.at > now) attempt.answer = undefined;
     for (const [fields, { eventCount }] of attempt.marks) if (eventCount > now) attempt.marks.delete(fields);
     this.#hideCauses();
@@ -237,10 +237,10 @@ export class Progress {
   /** Returns whether the task is done. */
   #test({ goals, hints }: LessonTask, doubt: string | undefined): boolean {
     const [attempt, solved, { current }] = [this.#attempt, this.#solved, this];
-    const { deeds, marks } = attempt;
+    const { interactions, marks } = attempt;
     const forHints: World = {
       cluster: this.#cluster,
-      deeds,
+      interactions,
       marks,
       doubt: undefined,
       isEarned: undefined,
@@ -249,7 +249,7 @@ export class Progress {
     const world: World = {
       ...forHints,
       doubt,
-      isEarned: solved && ((pattern) => isEarned(pattern, deeds, () => solved().deeds[current] ?? [])),
+      isEarned: solved && ((pattern) => isEarned(pattern, interactions, () => solved().interactions[current] ?? [])),
       test: (check) => testCheck(check, world),
     };
     attempt.goals = goals.map(({ check }) => {
@@ -278,11 +278,11 @@ export class Progress {
   }
 
   /** The cluster may be in the middle of an event, so the test comes later. */
-  #record(deed: Deed): void {
-    this.listener?.onDeed(deed);
-    this.recorded.deeds++;
-    this.recorded.characters += lengthOf(deed);
-    this.#attempt.deeds = withDeed(this.#attempt.deeds, deed);
+  #record(interaction: Interaction): void {
+    this.listener?.onInteraction(interaction);
+    this.recorded.interactions++;
+    this.recorded.characters += lengthOf(interaction);
+    this.#attempt.interactions = withInteraction(this.#attempt.interactions, interaction);
     this.#tested.revision = -1;
   }
 
@@ -297,5 +297,5 @@ export class Progress {
 }
 
 function newAttempt(): Attempt {
-  return { marks: new Map(), deeds: [], goals: [], hints: [], answer: undefined, end: undefined };
+  return { marks: new Map(), interactions: [], goals: [], hints: [], answer: undefined, end: undefined };
 }

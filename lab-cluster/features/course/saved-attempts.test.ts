@@ -11,7 +11,7 @@ function lessonWith(goal: string, pods: readonly string[]) {
 
 const first = lessonWith('pods', ['a', 'b']);
 const marks = new Map([[first.tasks[0]?.hints[1]?.when?.fields as object, { eventCount: 0, text: 'seen' } as Mark]]);
-const saved = saveAttempts(first, [{ marks, deeds: [], goals: [], hints: [0, 1, 2, 3], answer: undefined, end: undefined }], []);
+const saved = saveAttempts(first, [{ marks, interactions: [], goals: [], hints: [0, 1, 2, 3], answer: undefined, end: undefined }], []);
 
 test.each([
   ['a b', [0, 1, 2, 3]],
@@ -34,7 +34,7 @@ const running = lessonOf([seen('a')], [seen('b'), seen('c')]);
 const met = { isMet: true, found: '', isLost: false };
 const attempts = running.tasks.map(({ goals }, task) => ({
   marks: new Map(goals.map(({ check }) => [check.fields as object, { eventCount: 0, timeUs: 0, text: 'seen' }])),
-  deeds: [],
+  interactions: [],
   goals: goals.map(() => met),
   hints: [],
   answer: undefined,

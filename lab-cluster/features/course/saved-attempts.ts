@@ -1,7 +1,7 @@
 // Converts the learner's attempts at the tasks of a lesson to JSON values and back, so that a lesson continues in a restored cluster.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { Mark } from './check.ts';
-import type { Deed } from './deeds.ts';
+import type { Interaction } from './interactions.ts';
 import type { Lesson } from './lesson.ts';
 import type { GoalState, TraceStep } from './lesson-state.ts';
 import type { WrittenField } from './written-statuses.ts';
@@ -9,7 +9,7 @@ import type { WrittenField } from './written-statuses.ts';
 /** What is known of a task that has begun. Each `at` is the cluster's number of events. */
 export interface Attempt {
   readonly marks: Map<object, Mark>;
-  deeds: readonly Deed[];
+  interactions: readonly Interaction[];
   goals: readonly GoalState[];
   hints: readonly number[];
   answer: { readonly choice: number; readonly at: number; readonly output: string } | undefined;
@@ -19,11 +19,17 @@ export interface Attempt {
 export interface SavedAttempts {
   /** The checks of the lesson's goals and hints, as JSON. */
   readonly goals: string;
-  /** A mark names its check by the position in `objectsIn` of the task's goals and hints. */
-  readonly attempts: readonly (Omit<Attempt, 'marks'> & { readonly marks: readonly (readonly [number, Mark])[] })[];
+  readonly attempts: readonly SavedAttempt[];
   /** The statuses that the learner wrote and that are still stored. */
   readonly writtenFields?: readonly WrittenField[];
   readonly deletions?: readonly SavedDeletion[];
+}
+
+interface SavedAttempt extends Omit<Attempt, 'marks' | 'interactions'> {
+  /** A mark names its check by the position in `objectsIn` of the task's goals and hints. */
+  readonly marks: readonly (readonly [number, Mark])[];
+  /** The interactions, under the name that saved files have. */
+  readonly deeds: readonly Interaction[];
 }
 
 /** An object that the learner has deleted, and that is still gone. */
@@ -44,11 +50,11 @@ export function saveAttempts(lesson: Lesson, attempts: readonly Attempt[], writt
   return {
     goals: identityOf(checks),
     writtenFields: written.flatMap((each) => (each.end === undefined ? [{ ...each, at: 0 }] : [])),
-    attempts: attempts.map(({ marks, deeds, goals, hints, answer, end }, task) => {
+    attempts: attempts.map(({ marks, interactions, goals, hints, answer, end }, task) => {
       const objects = objectsIn(checks[task]);
       return {
         marks: [...marks].map(([fields, mark]) => [objects.indexOf(fields), { ...mark, eventCount: 0 }] as const),
-        deeds: end === undefined ? deeds.map((deed) => ({ ...deed, eventCount: 0 })) : [],
+        deeds: end === undefined ? interactions.map((interaction) => ({ ...interaction, eventCount: 0 })) : [],
         goals,
         hints,
         answer: answer && { ...answer, at: 0 },
@@ -69,7 +75,7 @@ export function loadAttempts(lesson: Lesson, saved: SavedAttempts): Attempt[] | 
   const hasMoved = (goals: string, task: number): boolean =>
     goals !== '[]' && goals !== is[task] && is.some((other, index) => other === goals && was[index] !== goals);
   if (is.length < was.length || was.some(hasMoved)) return undefined;
-  return saved.attempts.map((attempt, task) => {
+  return saved.attempts.map(({ deeds: interactions, ...attempt }, task) => {
     const [goals = [], hints = []] = present[task] ?? [];
     const [oldGoals = [], oldHints = []] = before[task] ?? [];
     const [goalPlaces, hintPlaces] = [placesIn(goals, oldGoals), placesIn(hints, oldHints)];
@@ -81,6 +87,7 @@ export function loadAttempts(lesson: Lesson, saved: SavedAttempts): Attempt[] | 
     const added: GoalState = { isMet: attempt.end?.status === 'done', found: '', isLost: false };
     return {
       ...attempt,
+      interactions,
       goals: goals.map((_, index) => attempt.goals[goalPlaces.indexOf(index)] ?? added),
       hints: attempt.hints.map((index) => hintPlaces[index] ?? -1).filter((place) => place >= 0),
       marks: new Map(attempt.marks.map(([position, mark]) => [objects[position] ?? {}, mark])),

@@ -31,15 +31,15 @@ export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number
     return why !== undefined && hasFinding(why) ? why.text.replace(/\.$/, '') : undefined;
   };
   // A rollout ends by deleting an old pod, but the new pods explain its result.
-  const isTelling = (object: KubeObject): boolean =>
+  const isRelevant = (object: KubeObject): boolean =>
     kind === 'drill' ? problemOf(object) !== undefined : object.metadata.deletionTimestamp === undefined;
-  const object = newestFirst.find(isTelling) ?? newestFirst[0];
+  const object = newestFirst.find(isRelevant) ?? newestFirst[0];
   const { trace } = cluster.parts.kernel;
   const { catalog } = cluster.parts.store;
   const write = object && newestWrite(trace, catalog, object);
   if (object === undefined || write === undefined) return [];
   const stepsOf = (last: SpanRow) => stepsTo(last, trace, catalog, ({ startUs }) => (startUs < readyUs ? 'The lesson' : 'You'));
-  if (kind !== 'drill') return firstOfRequest(stepsOf(write), newestFirst.filter(isTelling), trace, catalog, stepsOf);
+  if (kind !== 'drill') return firstOfRequest(stepsOf(write), newestFirst.filter(isRelevant), trace, catalog, stepsOf);
   // The learner did not make the starting state of a drill.
   const steps = stepsTo(write, trace, catalog, () => 'A colleague');
   const problem = problemOf(object);
@@ -81,7 +81,7 @@ function stepsTo(write: SpanRow, trace: TraceReader, catalog: Catalog, userOf: (
     if (row.kind === 'request') request = row;
     const text = textOf(row, catalog, userOf(row), steps.length === 0 ? { request } : undefined);
     if (text === '' || readsAlike(text, steps[0]?.text)) continue;
-    // A component that reports on its own deed takes no second step.
+    // A component that reports on its own activity takes no second step.
     if (steps.length === 1 && row.component === reporter) steps.pop();
     reporter = row.did === '' ? row.component : undefined;
     steps.unshift({ text, span: row.id });
@@ -105,6 +105,6 @@ function textOf(
   if (last !== undefined && report !== '') return `${actorTitle(component)}: ${report}`;
   // The goal was met by the write, before its step could end and say what it did.
   const request = last?.request;
-  const deed = request === undefined ? '' : phrase(request.verb, request.object, catalog);
-  return deed && `${actorTitle(component)} ${deed}`;
+  const activity = request === undefined ? '' : phrase(request.verb, request.object, catalog);
+  return activity && `${actorTitle(component)} ${activity}`;
 }

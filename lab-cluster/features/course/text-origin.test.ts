@@ -1,16 +1,21 @@
-// Tests which texts in the terminal count as answers of the cluster, on lists of deeds.
+// Tests which texts in the terminal count as answers of the cluster, on lists of interactions.
 import { expect, test } from 'vitest';
-import type { Deed } from './deeds.ts';
+import type { Interaction } from './interactions.ts';
 import { isEarned } from './text-origin.ts';
 
-const shown = (text: string): Deed => ({ type: 'output', text, eventCount: 1 });
+const shown = (text: string): Interaction => ({ type: 'output', text, eventCount: 1 });
 
 /** `request`: verb, resource and perhaps a body. The output goes to the terminal, unless `more` says what the terminal shows. */
-function command(line: string, request: string, text: string, more: { readonly isError?: true; readonly shows?: string } = {}): Deed[] {
+function command(
+  line: string,
+  request: string,
+  text: string,
+  more: { readonly isError?: true; readonly shows?: string } = {},
+): Interaction[] {
   const [program = '', ...words] = line.split(' ');
   const [verb = '', resource = '', body = ''] = request.split(' ');
   const answer = { type: 'answer', program, command: `${words.join(' ')}\n`, isError: false, eventCount: 1 } as const;
-  const sent: Deed[] = request === '' ? [] : [{ type: 'request', verb, resource, name: '', code: 200, body, eventCount: 1 }];
+  const sent: Interaction[] = request === '' ? [] : [{ type: 'request', verb, resource, name: '', code: 200, body, eventCount: 1 }];
   return [{ ...answer, text: '' }, ...sent, { ...answer, isError: more.isError ?? false, text }, shown(more.shows ?? text)];
 }
 
@@ -19,7 +24,7 @@ const SEND = command('kubectl apply -f a', 'create configmaps Running', 'created
 const SECRET = command('kubectl get secret a', 'get secrets', 'UnVubmluZw==', { shows: 'Running' });
 const EXEC = command('kubectl exec web -- cat state', 'get pods/exec', 'Running\n');
 
-test.each<[string, boolean, Deed[], Deed[]]>([
+test.each<[string, boolean, Interaction[], Interaction[]]>([
   ['an answer of the cluster', true, GET, GET],
   ['an echo', false, [shown('Running')], GET],
   ['an echo, if the solution does not show the text', true, [shown('Running')], SEND],
@@ -41,8 +46,8 @@ test.each<[string, boolean, Deed[], Deed[]]>([
   ['a decoded text after the same request as in the solution', true, SECRET, SECRET],
   ['a decoded text without that request', false, [...SEND, shown('Running')], SECRET],
   ['an echo, if the solution has no request either', true, [shown('Running')], [shown('Running')]],
-])('%s counts: %s', (_, counts, deeds, solution) => {
-  expect(isEarned('Running', deeds, () => solution)).toBe(counts);
+])('%s counts: %s', (_, counts, interactions, solution) => {
+  expect(isEarned('Running', interactions, () => solution)).toBe(counts);
 });
 
 test.each([
@@ -51,8 +56,8 @@ test.each([
   ['services', 'web: 10.1.2.3', false],
 ])('the words of an answer about %s count in the layout "%s": %s', (resource, shows, counts) => {
   const solution = command('kubectl get pods', 'list pods', 'web: 10.1.2.3');
-  const deeds = command('kubectl get -o json', `list ${resource}`, '{"ip":"10.1.2.3","name":"web"}', { shows });
-  expect(isEarned('\\w+: 10\\.1\\.', deeds, () => solution)).toBe(counts);
+  const interactions = command('kubectl get -o json', `list ${resource}`, '{"ip":"10.1.2.3","name":"web"}', { shows });
+  expect(isEarned('\\w+: 10\\.1\\.', interactions, () => solution)).toBe(counts);
 });
 
 test('does not run the solution for an answer of the cluster', () => {

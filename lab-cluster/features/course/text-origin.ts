@@ -1,5 +1,5 @@
 // Decides where a text in the learner's terminal has come from, and whether that is as good as in the lesson's own solution.
-import type { Deed } from './deeds.ts';
+import type { Interaction } from './interactions.ts';
 import { isMatch, matchesOf } from './pattern.ts';
 
 /**
@@ -12,7 +12,7 @@ interface Origin {
   readonly request: string;
 }
 
-type AnswerDeed = Extract<Deed, { readonly type: 'answer' }>;
+type AnswerInteraction = Extract<Interaction, { readonly type: 'answer' }>;
 
 /** With these, the caller decides what the program prints. */
 const TEMPLATE = /jsonpath|template|custom-columns/;
@@ -22,19 +22,19 @@ const FILTER = /\b(?:e?grep|awk)\b(?:'[^'{]*'|"[^"{]*"|[^|;&\n'"])*|\s[!=]?=\s+(
 /** An address or a version is one word. */
 const WORD = /[\p{L}\d]+(?:\.\d+)*/gu;
 
-export function isShown(pattern: string, deeds: readonly Deed[]): boolean {
-  return isMatch(pattern, shownIn(deeds));
+export function isShown(pattern: string, interactions: readonly Interaction[]): boolean {
+  return isMatch(pattern, shownIn(interactions));
 }
 
-/** Whether a text that the terminal has shown counts. `solved` returns the deeds of the lesson's own solution, which takes long. */
-export function isEarned(pattern: string, deeds: readonly Deed[], solved: () => readonly Deed[]): boolean {
-  const own = originsOf(pattern, deeds);
+/** Whether a text that the terminal has shown counts. `solved` returns the interactions of the lesson's own solution, which takes long. */
+export function isEarned(pattern: string, interactions: readonly Interaction[], solved: () => readonly Interaction[]): boolean {
+  const own = originsOf(pattern, interactions);
   if (own.some(({ from }) => from === 'cluster')) return true;
   const reference = solved();
   if (!isShown(pattern, reference)) return true;
   const wanted = originsOf(pattern, reference);
-  const requests = new Set(['', ...requestsOf(deeds)]);
-  if (wanted.some(({ request }) => resourceOf(request) !== '') && isRearranged(pattern, deeds, reference)) return true;
+  const requests = new Set(['', ...requestsOf(interactions)]);
+  if (wanted.some(({ request }) => resourceOf(request) !== '') && isRearranged(pattern, interactions, reference)) return true;
   return wanted.some(({ from, request }) => {
     // The solution makes the text itself, for example with a script or with `base64 -d`.
     if (from === 'learner') return requests.has(request);
@@ -44,8 +44,8 @@ export function isEarned(pattern: string, deeds: readonly Deed[], solved: () => 
 }
 
 /** Whether the text has the words of kubectl's answers about the solution's kinds, in any layout: that of jq, awk or a variable. */
-function isRearranged(pattern: string, deeds: readonly Deed[], reference: readonly Deed[]): boolean {
-  const answers = answersAbout(new Set(requestsOf(reference).map(resourceOf)), deeds);
+function isRearranged(pattern: string, interactions: readonly Interaction[], reference: readonly Interaction[]): boolean {
+  const answers = answersAbout(new Set(requestsOf(reference).map(resourceOf)), interactions);
   const known = new Set(answers.flatMap(({ text, command }) => wordsOf(`${text} ${command}`)));
   const reported = new Set(
     answers.flatMap((answer) => {
@@ -53,20 +53,20 @@ function isRearranged(pattern: string, deeds: readonly Deed[], reference: readon
       return wordsOf(answer.text).filter((word) => !typed.has(word));
     }),
   );
-  const backed = shownIn(deeds).replaceAll(WORD, (word) => (known.has(word) ? word : ''));
+  const backed = shownIn(interactions).replaceAll(WORD, (word) => (known.has(word) ? word : ''));
   return matchesOf(pattern, backed).some(({ text }) => wordsOf(text).some((word) => reported.has(word) || isStartOf(word, reported)));
 }
 
 /** One command can read several kinds: `describe` ends with the events. `api-resources` reads none, and follows the command before. */
-function answersAbout(resources: ReadonlySet<string>, deeds: readonly Deed[]): readonly AnswerDeed[] {
-  const requests = requestsOf(deeds);
+function answersAbout(resources: ReadonlySet<string>, interactions: readonly Interaction[]): readonly AnswerInteraction[] {
+  const requests = requestsOf(interactions);
   let [command, isNew, isAbout] = ['', false, false];
-  return deeds.filter((deed, index): deed is AnswerDeed => {
-    if (deed.type === 'request') [isNew, isAbout] = [false, (isAbout && !isNew) || resources.has(deed.resource)];
-    if (deed.type !== 'answer') return false;
+  return interactions.filter((interaction, index): interaction is AnswerInteraction => {
+    if (interaction.type === 'request') [isNew, isAbout] = [false, (isAbout && !isNew) || resources.has(interaction.resource)];
+    if (interaction.type !== 'answer') return false;
     // Each command begins with an empty answer.
-    if (deed.command !== command && deed.text === '') isNew = true;
-    ({ command } = deed);
+    if (interaction.command !== command && interaction.text === '') isNew = true;
+    ({ command } = interaction);
     return isAbout && resourceOf(requests[index] ?? '') !== '';
   });
 }
@@ -85,14 +85,14 @@ function resourceOf(request: string): string {
   return /^(?:read|write) (.*)/.exec(request)?.[1] ?? '';
 }
 
-function shownIn(deeds: readonly Deed[]): string {
-  return deeds.map((deed) => (deed.type === 'output' ? deed.text : '')).join('');
+function shownIn(interactions: readonly Interaction[]): string {
+  return interactions.map((interaction) => (interaction.type === 'output' ? interaction.text : '')).join('');
 }
 
-function originsOf(pattern: string, deeds: readonly Deed[]): readonly Origin[] {
-  const requests = requestsOf(deeds);
-  const calls = new Map<string, { readonly answer: AnswerDeed; readonly index: number; text: string }>();
-  for (const [index, answer] of deeds.entries()) {
+function originsOf(pattern: string, interactions: readonly Interaction[]): readonly Origin[] {
+  const requests = requestsOf(interactions);
+  const calls = new Map<string, { readonly answer: AnswerInteraction; readonly index: number; text: string }>();
+  for (const [index, answer] of interactions.entries()) {
     if (answer.type !== 'answer' || answer.text === '') continue;
     const key = `${answer.program} ${answer.isError} ${answer.command}`;
     calls.set(key, { answer, index, text: (calls.get(key)?.text ?? '') + answer.text });
@@ -101,7 +101,7 @@ function originsOf(pattern: string, deeds: readonly Deed[]): readonly Origin[] {
   const ends: number[] = [];
   let all = '';
   for (const { text } of calls.values()) ends.push((all += text.endsWith('\n') ? text : `${text}\n`).length);
-  const [list, sent] = [[...calls.values()], deeds.map(sentText)];
+  const [list, sent] = [[...calls.values()], interactions.map(sentText)];
   const found = matchesOf(pattern, all).flatMap(({ start, text }): Origin[] => {
     const { answer, index = 0 } = list[ends.findIndex((end) => start < end)] ?? {};
     const words = text.match(/[\p{L}\d]+/gu) ?? [];
@@ -109,34 +109,39 @@ function originsOf(pattern: string, deeds: readonly Deed[]): readonly Origin[] {
     if (answer === undefined || isIn(dictated(answer))) return [];
     return [{ from: sent.slice(0, index + 1).some(isIn) ? 'repeated' : 'cluster', request: requests[index] ?? '' }];
   });
-  return found.length > 0 ? found : [{ from: 'learner', request: requests[firstShown(pattern, deeds)] ?? '' }];
+  return found.length > 0 ? found : [{ from: 'learner', request: requests[firstShown(pattern, interactions)] ?? '' }];
 }
 
-/** For each deed, the last request up to it. */
-function requestsOf(deeds: readonly Deed[]): readonly string[] {
+/** For each interaction, the last request up to it. */
+function requestsOf(interactions: readonly Interaction[]): readonly string[] {
   let last = '';
-  return deeds.map((deed) => {
-    if (deed.type === 'request') last = `${['get', 'list', 'watch'].includes(deed.verb) ? 'read' : 'write'} ${deed.resource}`;
-    if (deed.type === 'answer' && deed.program !== 'kubectl') last = deed.program;
-    else if (deed.type === 'answer' && REMOTE_COMMAND.test(deed.command)) last = 'exec';
+  return interactions.map((interaction) => {
+    if (interaction.type === 'request')
+      last = `${['get', 'list', 'watch'].includes(interaction.verb) ? 'read' : 'write'} ${interaction.resource}`;
+    if (interaction.type === 'answer' && interaction.program !== 'kubectl') last = interaction.program;
+    else if (interaction.type === 'answer' && REMOTE_COMMAND.test(interaction.command)) last = 'exec';
     return last;
   });
 }
 
-/** The index of the deed with which the terminal has the text. */
-function firstShown(pattern: string, deeds: readonly Deed[]): number {
-  const texts = deeds.map((deed) => (deed.type === 'output' ? deed.text : ''));
+/** The index of the interaction with which the terminal has the text. */
+function firstShown(pattern: string, interactions: readonly Interaction[]): number {
+  const texts = interactions.map((interaction) => (interaction.type === 'output' ? interaction.text : ''));
   const [{ start = 0, text = '' } = {}] = matchesOf(pattern, texts.join(''));
   let length = 0;
   return texts.findIndex((each) => (length += each.length) >= start + text.length);
 }
 
 /** The part of a command that can come back as its output. Error messages quote any argument. */
-function dictated({ program, command, isError }: AnswerDeed): string {
+function dictated({ program, command, isError }: AnswerInteraction): string {
   const isRemote = program === 'kubectl' ? REMOTE_COMMAND.test(command) : !['kubelab', 'etcdctl', 'etcdutl'].includes(program);
   return isError || isRemote || TEMPLATE.test(command) ? command.replaceAll(FILTER, '') : '';
 }
 
-function sentText(deed: Deed): string {
-  return deed.type === 'answer' ? deed.command.replaceAll(FILTER, '') : deed.type === 'request' ? (deed.body ?? '') : '';
+function sentText(interaction: Interaction): string {
+  return interaction.type === 'answer'
+    ? interaction.command.replaceAll(FILTER, '')
+    : interaction.type === 'request'
+      ? (interaction.body ?? '')
+      : '';
 }

@@ -44,8 +44,13 @@ function solveAll(lesson: Lesson): readonly SolvedTask[] {
   const { progress } = run;
   return lesson.tasks.map((task, index) => {
     if (progress.current === index) run.solve();
-    const { deeds, statuses } = progress.conduct;
-    return { task, deeds: deeds[index] ?? [], statuses, objects: statusSelections(task).map((each) => selected(progress.cluster, each)) };
+    const { interactions, statuses } = progress.conduct;
+    return {
+      task,
+      interactions: interactions[index] ?? [],
+      statuses,
+      objects: statusSelections(task).map((each) => selected(progress.cluster, each)),
+    };
   });
 }
 
@@ -54,7 +59,7 @@ function reaches(run: LessonRun, index: number): boolean {
   while (run.progress.current < index) {
     if (run.solve() !== undefined) return false;
     // A solution can go on after its task is done. Those requests are real, and no success of a cheat.
-    if (run.progress.current === index) run.progress.forgetDeeds();
+    if (run.progress.current === index) run.progress.forgetInteractions();
   }
   if (run.progress.current === index) run.answerRightly();
   return run.progress.current === index;

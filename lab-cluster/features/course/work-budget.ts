@@ -9,7 +9,7 @@ const TIMES_THE_SOLUTION = 3;
 const BUDGETS = 3;
 /** An event is one step. This is what other work costs. */
 const WRITE_STEPS = 4;
-const DEED_STEPS = 10;
+const INTERACTION_STEPS = 10;
 const PODS_PER_STEP = 20;
 const CHARACTERS_PER_STEP = 200;
 /** A last resort against steps that are far slower than usual, as with texts of many megabytes. A usual one takes 0.1 ms. */
@@ -62,13 +62,13 @@ export class WorkBudget {
   /** Call this before each event of the cluster or of the learner's computer. Returns false if the script or the wait must end. */
   step(): boolean {
     const { eventCount, nowUs, revision, parts } = this.#progress.cluster;
-    const { deeds, characters } = this.#progress.recorded;
+    const { interactions, characters } = this.#progress.recorded;
     const seen = this.#seen;
-    this.#seen = { eventCount, nowUs, revision, deeds, characters };
+    this.#seen = { eventCount, nowUs, revision, interactions, characters };
     this.#freeEvents += (nowUs - seen.nowUs) * this.#freeEventsPerUs;
     if (eventCount > seen.eventCount && this.#freeEvents >= 1) this.#freeEvents--;
     else this.#spent++;
-    this.#spent += (deeds - seen.deeds) * DEED_STEPS + (characters - seen.characters) / CHARACTERS_PER_STEP;
+    this.#spent += (interactions - seen.interactions) * INTERACTION_STEPS + (characters - seen.characters) / CHARACTERS_PER_STEP;
     // Controllers and goals look at all pods after a write.
     if (revision !== seen.revision) this.#spent += WRITE_STEPS + parts.store.listAt('pods').length / PODS_PER_STEP;
     this.#cpuLimitMs += CPU_MS.perStep;

@@ -9,7 +9,7 @@ import { changeControlPlane } from './change-control-plane.ts';
 import { changeMachine } from './change-machine.ts';
 import { changeWorkers } from './change-workers.ts';
 import { box } from './box.ts';
-import { poke } from './poke.ts';
+import { cardAction } from './card-action.ts';
 import { chooseFlow } from './choose-flow.ts';
 import { closeSession } from './close-session.ts';
 import { objectsAround } from './objects-around.ts';
@@ -245,7 +245,7 @@ export const methods = [
   actions,
   chooseFlow,
   box,
-  poke,
+  cardAction,
   whatIfFields,
   beginWhatIf,
   continueWhatIf,

@@ -1,4 +1,4 @@
-// What all open boxes share: their address, the point that the card makes, and the pokes. Plain data.
+// What all open boxes share: their address, the point that the card makes, and the actions. Plain data.
 import type { PartKind, Phrase } from '../flow-terms.ts';
 import type { Icon } from '../paint/icons.ts';
 
@@ -39,7 +39,7 @@ export interface TrafficWish {
 }
 
 /** Each is an ordinary action. Objects are named `plural/namespace/name`. */
-export type PokeDeed =
+export type CardCommand =
   /** Applied at once, without a question. */
   | { readonly fault: string; readonly target: string }
   | { readonly repair: number }
@@ -59,11 +59,11 @@ export type PokeDeed =
   | { readonly addNode: true }
   | { readonly open: BoxAddress };
 
-export type Poke = PokeDeed & {
+export type CardAction = CardCommand & {
   readonly label: string;
   /** All that it does and leaves behind, unless the label says it. */
   readonly effect?: string;
-  /** In place of that of its deed. */
+  /** In place of that of its operation. */
   readonly icon?: 'undo' | 'plus' | 'run' | 'pause';
 };
 
@@ -77,7 +77,7 @@ export interface Point {
   readonly sentence: Phrase;
   readonly note: string;
   /** At most two, the more important first. In the past, the view keeps only those that change nothing. */
-  readonly pokes: readonly Poke[];
+  readonly cardActions: readonly CardAction[];
 }
 
 /** The data of each kind of box extends this. */

@@ -31,12 +31,14 @@ export function boxOutline(cluster: Cluster, address: BoxAddress, atUs?: number)
   }
 }
 
-function cardParts({ sentence, pokes, ...rest }: Point): readonly Part[] {
-  const buttons = pokes.map(({ label, ...deed }, index): Part => {
+function cardParts({ sentence, cardActions, ...rest }: Point): readonly Part[] {
+  const buttons = cardActions.map(({ label, ...operation }, index): Part => {
     // The command of a fault repeats its fields, and a series of requests differs only in a counter.
     const shortened =
-      'requests' in deed ? { ...deed, requests: deed.requests.slice(-2).map(({ method, body }) => ({ method, body })) } : deed;
-    return [`card button ${label}`, { place: index + 1, ...('fault' in deed ? without(deed, ['effect']) : shortened) }];
+      'requests' in operation
+        ? { ...operation, requests: operation.requests.slice(-2).map(({ method, body }) => ({ method, body })) }
+        : operation;
+    return [`card button ${label}`, { place: index + 1, ...('fault' in operation ? without(operation, ['effect']) : shortened) }];
   });
   return [['card', { words: phraseText(sentence), ...rest }], ...buttons];
 }

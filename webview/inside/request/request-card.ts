@@ -17,7 +17,7 @@ import { pictureOf } from '../../store/subject.ts';
 import type { ViewState } from '../../store/view-state.ts';
 import { insideOffer } from '../../subjects/packet.ts';
 import { addStyles } from '../../theme/styles.ts';
-import { pokeButton } from '../box-card.ts';
+import { actionButton } from '../box-card.ts';
 import { causeAt, noteOf, offersOf, sentenceOf } from './card-content.ts';
 
 const signs: Readonly<Record<Station, Icon>> = {
@@ -71,14 +71,14 @@ export class RequestCard extends ViewElement {
     const isCrowded = shape === 'short' && fields !== undefined && width < 800;
     const buttons = offers
       .slice(0, isCrowded ? 1 : undefined)
-      .map((offer) => pokeButton(offer.label, offer.icon, () => conductor.accept(offer), offer.tooltip));
+      .map((offer) => actionButton(offer.label, offer.icon, () => conductor.accept(offer), offer.tooltip));
     return html`<section class="card request-card ${shape} tone-${tone}" aria-label="Card" data-number=${step.number}>
       <div class="card-head"><span class="card-sign">${unsafeHTML(hexagonSvg(signs[step.place?.station ?? 'service'], tone))}</span>
         <p class="card-sentence" aria-live="polite" title=${plainText(sentence)}>${phrase(sentence)}${step.caveat ? html` <span class="card-caveat">${step.caveat}</span>` : nothing}</p>
         <span class="card-buttons"><button class="link why-button" aria-expanded=${view.isExplained}
           title="${view.isExplained ? 'Close' : 'Open'} the explanation (W)" @click=${conductor.why}>Why?</button></span></div>
       ${shape === 'short' ? nothing : fields}
-      <div class="request-foot">${(shape === 'short' && fields) || html`<p class="card-note" title=${note}>${phrase([note])}</p>`}<div class="pokes">${buttons}</div></div>
+      <div class="request-foot">${(shape === 'short' && fields) || html`<p class="card-note" title=${note}>${phrase([note])}</p>`}<div class="card-actions">${buttons}</div></div>
     </section>`;
   }
 
@@ -110,8 +110,8 @@ kl-request-card{display:block;height:100%}
 .card.request-card.tone-bad{--rim:var(--kl-badRim);--tone:var(--kl-badText);--mark:var(--kl-bad)}
 .card.request-card.tone-warn{--rim:var(--kl-warnRim);--tone:var(--kl-warnText);--mark:var(--kl-warn)}
 .request-foot{display:flex;align-items:center;gap:2px 8px;flex:none}
-.request-foot .pokes{flex:none;max-width:100%;margin-left:auto}
-.request-foot .pokes .bar-button{max-width:max(190px,45vw)}
+.request-foot .card-actions{flex:none;max-width:100%;margin-left:auto}
+.request-foot .card-actions .bar-button{max-width:max(190px,45vw)}
 .request-foot .card-note{color:var(--fg);overflow-wrap:anywhere}
 .card.request-card:is(.tone-bad,.tone-warn) .request-foot .card-note{display:block}
 [data-fit~=tall] .request-foot{flex-wrap:wrap}

@@ -43,7 +43,7 @@ export class FieldCard extends ViewElement {
       <div class="what-if-foot">
         <p class="card-note ${state?.stage === 'refused' ? 'what-if-refusal' : ''}" role="status">${this.#note()}</p>
         ${isRunning ? html`<progress aria-label="Progress" .value=${state.share}></progress>` : nothing}
-        <div class="pokes"><button class="bar-button filled" @click=${this.#cancel}>${icon('close', 'size-12')}Cancel</button>
+        <div class="card-actions"><button class="bar-button filled" @click=${this.#cancel}>${icon('close', 'size-12')}Cancel</button>
           <button class="bar-button filled primary" aria-disabled=${isRunning} @click=${() => this.#run(this.whatIf.field)}>${icon('run', 'size-12')}Run again</button></div>
       </div></section>`;
   }

@@ -15,7 +15,7 @@ import { memo } from '../../store/memo.ts';
 import type { OpenWhatIf } from '../../store/opened-box.ts';
 import { icon } from '../../theme/icons.ts';
 import { drawingMeasure } from '../../theme/measure.ts';
-import { pokeButton } from '../box-card.ts';
+import { actionButton } from '../box-card.ts';
 import { paintedSvg } from '../box-picture.ts';
 import { backButton } from '../breadcrumb.ts';
 import './shared-axis.ts';
@@ -101,7 +101,7 @@ export class ResultPanel {
           @click=${() => whatIfs.set({ showsDetails: !showsDetails })}>Why?</button></div>
       <div class="what-if-foot">${isChecking ? html`<progress aria-label="Progress" .value=${state.share}></progress>` : nothing}
         <p class="card-note" role="status">${done ?? price}</p>
-        <div class="pokes">${pokeButton(isChecking ? 'Cancel' : 'Try another', isChecking ? 'close' : 'fork', whatIfs.back)}
+        <div class="card-actions">${actionButton(isChecking ? 'Cancel' : 'Try another', isChecking ? 'close' : 'fork', whatIfs.back)}
           ${file === undefined || isUnchanged ? nothing : keep}</div></div></section>`;
   }
 }

@@ -30,7 +30,7 @@ kl-what-if-axis{display:block}
 .what-if-foot .card-note.what-if-refusal{color:var(--kl-badText)}
 .what-if-foot progress{width:110px;height:10px;accent-color:var(--kl-decide)}
 .what-if-foot [aria-disabled=true]{opacity:.5;cursor:default}
-.side .what-if-foot,.side .what-if-foot .pokes{flex-wrap:wrap;justify-content:flex-start;gap:8px}
+.side .what-if-foot,.side .what-if-foot .card-actions{flex-wrap:wrap;justify-content:flex-start;gap:8px}
 .card.what-if-card.side[data-fit~=snug] .card-note{font-size:11px;line-height:14px}
 .what-if-paper{outline-offset:-2px}
 .what-if-paper [data-part^="limit/"]{cursor:pointer}

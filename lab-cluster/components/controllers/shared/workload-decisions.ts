@@ -66,11 +66,11 @@ export function passOutcome(outcomes: readonly DecisionOutcome[]): DecisionOutco
 
 /** `otherwise` is the decision of a pass whose acts have none. */
 export function passWords(acts: readonly Words[], saw: string, otherwise: string): Words {
-  const deeds = acts.filter(({ did }) => did !== undefined);
-  const [only] = deeds;
+  const activities = acts.filter(({ did }) => did !== undefined);
+  const [only] = activities;
   return {
-    ...(deeds.length > 1
-      ? { did: listed(deeds.map(({ did = '', because }) => (because === undefined ? did : `${did}, because ${because}`))) }
+    ...(activities.length > 1
+      ? { did: listed(activities.map(({ did = '', because }) => (because === undefined ? did : `${did}, because ${because}`))) }
       : { did: only?.did, because: only?.because }),
     saw,
     decided: listed(acts.flatMap(({ decided }) => decided ?? [])) || otherwise,

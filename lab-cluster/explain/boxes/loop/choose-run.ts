@@ -5,7 +5,7 @@ import type { LoopStanding } from '../../../pictures/inside/loop/loop-types.ts';
 import type { QueueRecords, Turn } from '../../../components/client/queue-records.ts';
 import { endOfRun } from '../machine-source.ts';
 import type { LoopSource } from './loop-source.ts';
-import { beginOf, isFailure, mostTelling, waitAt } from './turns.ts';
+import { beginOf, isFailure, mostRelevant, waitAt } from './turns.ts';
 
 export interface LoopRun {
   readonly component: string;
@@ -76,7 +76,7 @@ function namedTurns(queue: QueueRecords): readonly Turn[] {
 function busiest(queues: readonly QueueRecords[], follows: string | undefined, atUs: Micros): string | undefined {
   const workloads = queues.filter(({ component }) => WORKLOAD_CONTROLLERS.includes(component));
   const usual = workloads.length > 0 ? workloads : queues;
-  const newest = mostTelling(
+  const newest = mostRelevant(
     usual.flatMap((queue) => queue.turns()),
     atUs,
   );

@@ -3,24 +3,24 @@ import { periodText } from '../../../pictures/inside/amounts.ts';
 import { wordsOf } from '../../../base/sim/decision.ts';
 import { upperFirst } from '../../../base/text/phrases.ts';
 import type { Phrase } from '../../../pictures/flow-types.ts';
-import type { Point, Poke } from '../../../pictures/inside/box-types.ts';
+import type { Point, CardAction } from '../../../pictures/inside/box-types.ts';
 import { podPlaced, podsPreempted } from '../../../components/scheduler/decisions.ts';
 import { brief, kindOf, nameOf, say, strong } from '../../request-flow/wording.ts';
-import { repairPokes } from '../machine-source.ts';
+import { repairActions } from '../machine-source.ts';
 import { SCHEDULER } from './choose-run.ts';
-import { pausePoke, provokingPokes, waitingPokes } from './loop-pokes.ts';
+import { pauseAction, provokingActions, waitingActions } from './loop-actions.ts';
 import type { Scheduling } from './loop-source.ts';
 import { needsRoom } from './scheduler-stations.ts';
 import { hasChanged, isUnfinished, type Story } from './story.ts';
 
-type Saying = readonly [tone: Point['tone'], sentence: Phrase, note: string, pokes: readonly Poke[]];
+type Saying = readonly [tone: Point['tone'], sentence: Phrase, note: string, cardActions: readonly CardAction[]];
 
 const JUST_NOW_US = 1_000_000;
 
 export function loopPoint(story: Story, scheduling: Scheduling | undefined): Point {
   const isScheduler = story.run.component === SCHEDULER;
-  const [tone, sentence, note, pokes] = sayingOf(story, isScheduler ? 'scheduler' : 'controller', scheduling);
-  return { tone, badge: isScheduler ? 'scheduler' : 'controllers', sentence, note, pokes };
+  const [tone, sentence, note, cardActions] = sayingOf(story, isScheduler ? 'scheduler' : 'controller', scheduling);
+  return { tone, badge: isScheduler ? 'scheduler' : 'controllers', sentence, note, cardActions };
 }
 
 function sayingOf(story: Story, who: string, scheduling: Scheduling | undefined): Saying {
@@ -35,7 +35,7 @@ function sayingOf(story: Story, who: string, scheduling: Scheduling | undefined)
         'plain',
         say`The ${who} ${strong(who === 'scheduler' ? 'waits for a pod' : 'waits for a change')}.`,
         name === '' ? 'It has had nothing to do since it started.' : `It has no recent pass for ${name}.`,
-        [pausePoke(story)],
+        [pauseAction(story)],
       ];
     case 'queued':
       return ['plain', say`${name} ${strong('waits in the queue')}.`, 'The queue holds each name only once.', []];
@@ -50,14 +50,14 @@ function sayingOf(story: Story, who: string, scheduling: Scheduling | undefined)
         'waiting',
         say`Its copy of ${nameOf(shown?.conflict?.write.object ?? name)} was ${strong('stale')}, so its write got a ${strong('conflict')}.`,
         'This is routine. The next pass reads a newer copy.',
-        provokingPokes(story),
+        provokingActions(story),
       ];
     case 'merged':
       return [
         'plain',
         say`${strong(`${shown?.changes} changes`)} became ${strong('one pass')} for ${name}.`,
         'The queue holds each name only once.',
-        provokingPokes(story),
+        provokingActions(story),
       ];
     case 'rest':
       return resting(story, who);
@@ -65,20 +65,20 @@ function sayingOf(story: Story, who: string, scheduling: Scheduling | undefined)
 }
 
 function notWorking({ source, run: { standing, process, machine, leader } }: Story, who: string): Saying {
-  const pokes = repairPokes(source, process, machine);
+  const cardActions = repairActions(source, process, machine);
   const takeover = leader && `The instance on ${leader} does the work.`;
   const lost = takeover ?? 'Its cache and queue are gone. It lists everything again when it starts.';
   switch (standing) {
     case 'off':
-      return ['bad', say`The ${who} does not run, because ${strong(`${machine} is off`)}.`, lost, pokes];
+      return ['bad', say`The ${who} does not run, because ${strong(`${machine} is off`)}.`, lost, cardActions];
     case 'stopped':
-      return ['bad', say`The ${who} ${strong('is not running')}.`, lost, pokes];
+      return ['bad', say`The ${who} ${strong('is not running')}.`, lost, cardActions];
     case 'paused':
       return [
         'waiting',
         say`The ${who} ${strong('is paused')}, so its copy grows stale.`,
         takeover ?? 'Changes wait, and arrive together when it resumes.',
-        pokes,
+        cardActions,
       ];
     case 'standby':
       return [
@@ -108,7 +108,7 @@ function retrying(story: Story, who: string): Saying {
     : `The pass for ${name} failed.`;
   const fact = quota ? undefined : (refusal?.fact ?? refusal?.status.message ?? shown?.span.end.retryReason);
   const note = fact === undefined ? 'The wait doubles with each failure, up to a limit.' : upperFirst(brief(fact, 120));
-  return ['waiting', say`${cause} The ${who} ${strong('keeps trying')}.`, note, waitingPokes(story)];
+  return ['waiting', say`${cause} The ${who} ${strong('keeps trying')}.`, note, waitingActions(story)];
 }
 
 function unschedulable(story: Story, scheduling: Scheduling | undefined): Saying {
@@ -130,19 +130,19 @@ function unschedulable(story: Story, scheduling: Scheduling | undefined): Saying
     'waiting',
     say`No node fits, so the pod ${strong('waits until the cluster changes')}.`,
     `${isFull ? 'A new node or freed room' : 'A change that may help'} wakes it. Otherwise: about 5 minutes.`,
-    [...(isFull ? [{ label: 'Add a node', addNode: true as const }] : edit), ...waitingPokes(story)],
+    [...(isFull ? [{ label: 'Add a node', addNode: true as const }] : edit), ...waitingActions(story)],
   ];
 }
 
 function resting(story: Story, who: string): Saying {
   const { source, shown, recent, name, wait } = story;
-  const pokes = provokingPokes(story);
+  const cardActions = provokingActions(story);
   if (shown === undefined)
-    return ['plain', say`The ${who} ${strong('waits for a change')}.`, 'Its last pass is no longer in the trace.', pokes];
+    return ['plain', say`The ${who} ${strong('waits for a change')}.`, 'Its last pass is no longer in the trace.', cardActions];
   const placed = podPlaced.factsOf(shown.decision);
   const { decided, saw, did } = wordsOf(shown.decision);
-  if (placed) return ['plain', say`The scheduler ${strong(`chose ${placed.node}`)} for ${name}.`, `${decided}.`, pokes];
-  if (who === 'scheduler') return ['plain', say`${name} ${strong('has left the queue')}.`, 'The scheduler did not place it.', pokes];
+  if (placed) return ['plain', say`The scheduler ${strong(`chose ${placed.node}`)} for ${name}.`, `${decided}.`, cardActions];
+  if (who === 'scheduler') return ['plain', say`${name} ${strong('has left the queue')}.`, 'The scheduler did not place it.', cardActions];
   const next = wait
     ? `It looks again in ${periodText(wait.dueUs - source.atUs)}, or at the next change.`
     : 'It looks again at the next change.';
@@ -151,14 +151,14 @@ function resting(story: Story, who: string): Saying {
       'waiting',
       say`The controller ${strong('is not finished')} with ${name}.`,
       decided ? `Its decision: ${decided}.` : (saw ?? next),
-      pokes,
+      cardActions,
     ];
-  if (!hasChanged(shown)) return ['plain', say`The controller has ${strong('nothing left to do')} for ${name}.`, next, pokes];
+  if (!hasChanged(shown)) return ['plain', say`The controller has ${strong('nothing left to do')} for ${name}.`, next, cardActions];
   const last = recent.at(-1) ?? shown;
   const ageUs = source.atUs - shown.span.endUs;
   const age = ageUs < JUST_NOW_US ? '' : `That was ${periodText(ageUs)} ago. `;
   const pending = wordsOf(last.decision).decided;
   const unfinished = pending ? `Its decision now: ${pending}.` : `It is not finished with ${name}.`;
   const since = isUnfinished(last) ? unfinished : next;
-  return [isUnfinished(last) ? 'waiting' : 'plain', say`The controller ${strong(did ?? `updated ${name}`)}.`, age + since, pokes];
+  return [isUnfinished(last) ? 'waiting' : 'plain', say`The controller ${strong(did ?? `updated ${name}`)}.`, age + since, cardActions];
 }

@@ -7,7 +7,7 @@ import { MAX_LEAD_US } from '../machine-source.ts';
 import type { LoopRun } from './choose-run.ts';
 import type { LoopSource } from './loop-source.ts';
 import { decisionOf, eventsOf, type Pass, passOf, storedUsOf } from './pass.ts';
-import { BURST_GAP_US, burstAround, hasLeft, isFailure, isQueued, mostTelling, waitAt } from './turns.ts';
+import { BURST_GAP_US, burstAround, hasLeft, isFailure, isQueued, mostRelevant, waitAt } from './turns.ts';
 import { outcomeOf } from '../../../base/sim/decision.ts';
 
 export interface Story {
@@ -42,7 +42,7 @@ const MIN_MERGED = 3;
 
 export function storyOf(source: LoopSource, run: LoopRun, { follows, pass }: StoryWish): Story {
   const { atUs } = source;
-  const chosen = mostTelling(follows === undefined ? run.turns : run.turns.filter(({ object }) => object === follows), atUs);
+  const chosen = mostRelevant(follows === undefined ? run.turns : run.turns.filter(({ object }) => object === follows), atUs);
   const turns = run.turns.filter(({ key, object }) => key === chosen?.key && object === chosen.object);
   const taken = turns.filter((turn) => turn.pass > 0 && hasLeft(turn, atUs));
   const recent = taken

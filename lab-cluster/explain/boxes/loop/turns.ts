@@ -29,7 +29,7 @@ export function isFailure(wait: QueueWait | undefined): wait is QueueWait & { re
 }
 
 /** The newest change or failure. The user's objects come before those of the system, and heartbeats come last. */
-export function mostTelling(turns: readonly Turn[], atUs: Micros): Turn | undefined {
+export function mostRelevant(turns: readonly Turn[], atUs: Micros): Turn | undefined {
   const begun = turns.filter((turn) => beginOf(turn) <= atUs).sort((one, other) => beginOf(one) - beginOf(other));
   const changed = begun.filter((turn) => turn.cause % 2 === 0 && (turn.queuedUs ?? Infinity) <= atUs);
   const newest = changed.findLast(({ object, key }) => !/(?:^|\/)kube-system\//.test(object ?? key)) ?? changed.at(-1) ?? begun.at(-1);

@@ -21,7 +21,7 @@ export function writeWords({
     const key = `${write.span.verb} ${plural} ${subresource}`;
     groups.set(key, [...(groups.get(key) ?? []), write]);
   }
-  const deeds = [...groups.values()].map((writes): readonly string[] => {
+  const activities = [...groups.values()].map((writes): readonly string[] => {
     const [{ span, object } = main] = writes;
     const { subresource } = parseObject(span.object, catalog);
     const kind = kindOf(object, catalog);
@@ -32,17 +32,17 @@ export function writeWords({
     const objects = writes.map((write, index) => (verb === 'create' ? `${write.object}${index}` : write.object));
     return new Set(objects).size > 1 ? [`${verb} ${titleOfAll(objects, catalog)}`] : [`${verb} 1 ${kind}`, `${verb} ${kind}`];
   });
-  const rows = deeds.map((words): StationRow => ({ words: words.map(upperFirst), isStrong: true }));
+  const rows = activities.map((words): StationRow => ({ words: words.map(upperFirst), isStrong: true }));
   const { code, refusal } = main;
   if (shown.failed === undefined) {
     const isAnswered = shown.writes.every((write) => write.code !== undefined);
     const reply = code === undefined ? undefined : { words: `${code} ${code === 201 ? 'Created' : code === 202 ? 'Accepted' : 'OK'}` };
-    return { rows: [...rows, { words: isAnswered ? 'accepted' : 'not answered yet', tone: 'idle' }], request: deeds[0], reply };
+    return { rows: [...rows, { words: isAnswered ? 'accepted' : 'not answered yet', tone: 'idle' }], request: activities[0], reply };
   }
   // A conflict or a missing object is routine for a controller.
   const tone = code === 409 || code === 404 ? 'warn' : 'bad';
   const words = code === 0 ? 'no answer' : [`${code} ${refusal?.status.reason ?? ''}`.trim(), String(code)];
-  return { rows: rows.toSpliced(1, 0, { words: failureWords(main), tone }), request: deeds[0], reply: { words, tone } };
+  return { rows: rows.toSpliced(1, 0, { words: failureWords(main), tone }), request: activities[0], reply: { words, tone } };
 }
 
 function failureWords({ code, refusal }: Write): Words {

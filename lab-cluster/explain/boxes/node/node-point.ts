@@ -4,7 +4,7 @@ import type { PartKind, Phrase } from '../../../pictures/flow-types.ts';
 import type { Point } from '../../../pictures/inside/box-types.ts';
 import type { NodeBox } from '../../../pictures/inside/node/node-types.ts';
 import { nameOf, say, strong } from '../../request-flow/wording.ts';
-import { repairPokes } from '../machine-source.ts';
+import { repairActions } from '../machine-source.ts';
 import { type NodeSource, processesOf } from './node-source.ts';
 import type { RuntimeCall } from './runtime-calls.ts';
 import { counted } from '../../../base/text/phrases.ts';
@@ -19,7 +19,7 @@ export function outagePoint(source: NodeSource, box: Facts): Point | undefined {
     badge,
     sentence,
     note,
-    pokes: repairPokes(source, processes[badge], name),
+    cardActions: repairActions(source, processes[badge], name),
   });
   const is = (state: string): Phrase => strong(state === 'paused' ? 'is paused' : 'is not running');
   if (box.isOff)
@@ -53,18 +53,24 @@ export function rulesPoint({ rules }: Facts, service: string): Point {
   const sentence = rule
     ? say`On this node, the rules for ${strong(`Service ${nameOf(service)}`)} lead to ${counted(rule.endpoints, 'ready endpoint')}.`
     : say`${strong('kube-proxy')} keeps the rules for all Services on this node.`;
-  return { tone: 'plain', badge: 'proxy', sentence, note: 'kube-proxy only writes the rules. The kernel forwards the packets.', pokes: [] };
+  return {
+    tone: 'plain',
+    badge: 'proxy',
+    sentence,
+    note: 'kube-proxy only writes the rules. The kernel forwards the packets.',
+    cardActions: [],
+  };
 }
 
 export function buildPoint(source: NodeSource, { pods: [pod], steps, lit, runtime }: Facts, latest: RuntimeCall | undefined): Point {
   const stop = { label: 'Stop the runtime', fault: 'kill', target: processesOf(source).runtime };
-  const plain = (sentence: Phrase, note: string): Point => ({ tone: 'plain', badge: 'kubelet', sentence, note, pokes: [stop] });
+  const plain = (sentence: Phrase, note: string): Point => ({ tone: 'plain', badge: 'kubelet', sentence, note, cardActions: [stop] });
   const ofNode = source.why(`nodes/${source.name}`);
-  if (ofNode?.verdict === 'broken') return { ...plain([ofNode.text], ofNode.next), tone: 'bad', pokes: [] };
+  if (ofNode?.verdict === 'broken') return { ...plain([ofNode.text], ofNode.next), tone: 'bad', cardActions: [] };
   if (pod === undefined)
     return plain(say`The ${strong('kubelet')} waits for a pod.`, 'The scheduler counts requests against this capacity, not use.');
   const name = nameOf(pod.name);
-  const pokes = [{ label: 'Open the pod', open: { kind: 'pod', name: pod.key } } as const];
+  const cardActions = [{ label: 'Open the pod', open: { kind: 'pod', name: pod.key } } as const];
   const why = source.why(`pods/${pod.key}`);
   if (latest && lit && steps[lit] === 'failed') {
     const { saw, decided } = wordsOf(latest.span.end);
@@ -74,7 +80,7 @@ export function buildPoint(source: NodeSource, { pods: [pod], steps, lit, runtim
       badge: 'runtime',
       sentence,
       note: source.masked(pod.key, `${saw ?? decided ?? 'The runtime ended during the call'}.`),
-      pokes,
+      cardActions,
     };
   }
   if (latest && latest.endUs > source.atUs)
@@ -89,7 +95,7 @@ export function buildPoint(source: NodeSource, { pods: [pod], steps, lit, runtim
       badge: 'pod',
       sentence,
       note: `The cause: ${source.masked(pod.key, why.short?.headline ?? why.because)}.`,
-      pokes,
+      cardActions,
     };
   }
   if (runtime.product === 'docker')

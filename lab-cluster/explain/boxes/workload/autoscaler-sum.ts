@@ -13,7 +13,7 @@ import { amountText, periodText } from '../../../pictures/inside/amounts.ts';
 import type { Words } from '../../../pictures/inside/lane-types.ts';
 import type { Term } from '../../../pictures/inside/workload/workload-types.ts';
 import { SECOND_US } from '../pod/pod-facts.ts';
-import type { Telling } from './situation.ts';
+import type { Message } from './situation.ts';
 
 /** The metric that asks for the most pods. Its numbers are percentages of the request, or else thousandths. */
 export interface Gauge {
@@ -83,7 +83,7 @@ function limitWords({ rule, value }: ScaleLimit): Words {
   return rule === 'rate' ? ['limit for one step', 'step limit'] : rule;
 }
 
-export function sumSentence(gauge: Gauge, record: AutoscalerRecord | undefined): Telling['sentence'] {
+export function sumSentence(gauge: Gauge, record: AutoscalerRecord | undefined): Message['sentence'] {
   if (record === undefined) return ['There is ', { strong: 'no reading' }, ' of the autoscaler for this moment.'];
   const { finding, current, usage } = record;
   if (finding.type === 'out-of-bounds')

@@ -8,7 +8,7 @@ import type { Lane, LaneBar, LaneMoment } from '../../../pictures/inside/lane-ty
 import type { AutoscalerBody } from '../../../pictures/inside/workload/workload-types.ts';
 import { workloadCounts } from '../../view/workload-counts.ts';
 import { SECOND_US } from '../pod/pod-facts.ts';
-import { skipPoke } from '../pod/point/situation.ts';
+import { skipAction } from '../pod/point/situation.ts';
 import { type Gauge, gaugeOf, sumSentence, termsOf } from './autoscaler-sum.ts';
 import { withMoments } from './incident.ts';
 import { podChart } from './pod-chart.ts';
@@ -56,14 +56,14 @@ export function readAutoscaler(situation: Situation, scaling: Scaling): Reading 
         : countsStatus(situation),
     body: bodyOf(situation, scaling, gauge, record),
     lanes: lanesOf(situation, scaling, gauge, waits),
-    telling: {
+    message: {
       sentence: sumSentence(gauge, record),
       note: load ? `Assumed: each of ${load.perSecond} requests a second costs ${load.cpuMs} ms of CPU.` : ruleOf(autoscaler, record),
       explainsFinding: record?.finding.type === 'measured',
     },
-    pokes: [
+    cardActions: [
       ...(isAtMaximum ? [stop, more] : [more, stop]),
-      skipPoke(Math.max(source.nowUs + PASS_US, open && !load ? open.fromUs + waitUs : 0)),
+      skipAction(Math.max(source.nowUs + PASS_US, open && !load ? open.fromUs + waitUs : 0)),
     ],
   };
 }

@@ -9,12 +9,12 @@ import { periodText } from '../../../pictures/inside/amounts.ts';
 import type { LaneBar, LaneMark } from '../../../pictures/inside/lane-types.ts';
 import type { Column, ColumnBase, FieldChange, Member } from '../../../pictures/inside/workload/workload-types.ts';
 import { SECOND_US } from '../pod/pod-facts.ts';
-import { skipPoke } from '../pod/point/situation.ts';
+import { skipAction } from '../pod/point/situation.ts';
 import { type CronRun, cronRuns, nextCronRuns } from './cron-runs.ts';
 import { actionMoments, withMoments } from './incident.ts';
-import type { Reading, Situation, Telling } from './situation.ts';
+import type { Reading, Situation, Message } from './situation.ts';
 import { changedFields } from './template-fields.ts';
-import { suspensionPoke } from './workload-pokes.ts';
+import { suspensionAction } from './workload-actions.ts';
 import { type Lifetime, versionAt } from './workload-source.ts';
 
 const LATE_US = 3 * SECOND_US;
@@ -27,7 +27,7 @@ const NEVER: Column = {
   details: [],
   urgency: Number.MAX_SAFE_INTEGER,
 };
-const NEW_TEMPLATE: Telling = {
+const NEW_TEMPLATE: Message = {
   sentence: ['The new template applies ', { strong: 'from the next run' }, '.'],
   note: 'Jobs that exist keep the old one.',
 };
@@ -74,8 +74,8 @@ export function readCronJob(situation: Situation<CronJob>): Reading {
           : `It keeps at most ${successfulJobsHistoryLimit} complete and ${counted(failedJobsHistoryLimit, 'failed Job')}`,
     },
     lanes: lanesOf(withLatestRuns(situation)),
-    telling: fields.length > 0 && !suspend ? NEW_TEMPLATE : tellingOf(situation, runs),
-    pokes: suspend ? [suspensionPoke(situation, 'Resume')] : [skipPoke(next?.dueUs), suspensionPoke(situation, 'Suspend')],
+    message: fields.length > 0 && !suspend ? NEW_TEMPLATE : messageOf(situation, runs),
+    cardActions: suspend ? [suspensionAction(situation, 'Resume')] : [skipAction(next?.dueUs), suspensionAction(situation, 'Suspend')],
   };
 }
 
@@ -237,7 +237,7 @@ function lanesOf(situation: Situation<CronJob>): Reading['lanes'] {
   };
 }
 
-function tellingOf({ workload: { spec, status } }: Situation<CronJob>, runs: readonly CronRun[]): Telling {
+function messageOf({ workload: { spec, status } }: Situation<CronJob>, runs: readonly CronRun[]): Message {
   const note = POLICIES[spec.concurrencyPolicy ?? 'Allow'];
   const active = status.active?.length ?? 0;
   if (spec.suspend) return { sentence: ['The CronJob is ', { strong: 'suspended' }, '.'], note: 'Jobs that have started go on.' };

@@ -12,8 +12,8 @@ import { SECOND_US } from '../pod/pod-facts.ts';
 import { incidentOf } from './incident.ts';
 import { chartLane, MAX_PLACE_LANES, placeLane, trafficLanes } from './pod-lanes.ts';
 import { countsStatus, isUpdating, updateFields } from './rollout-words.ts';
-import type { Reading, Situation, Telling } from './situation.ts';
-import { deletionPoke, restartPoke, undoPoke } from './workload-pokes.ts';
+import type { Reading, Situation, Message } from './situation.ts';
+import { deletionAction, restartAction, undoAction } from './workload-actions.ts';
 
 export function readDaemonSet(situation: Situation<DaemonSet>): Reading {
   const { source, workload, pods, lives, requests } = situation;
@@ -52,15 +52,17 @@ export function readDaemonSet(situation: Situation<DaemonSet>): Reading {
     status: countsStatus(situation),
     body: { form: 'columns', columns, fields: updateFields(situation), caption: 'The nodes decide the number of pods' },
     lanes: { ...incident, lanes: [...lanes, ...(requests.length > 0 ? trafficLanes(situation, incident) : [])] },
-    telling: tellingOf(situation, nodes.filter((node) => fitOf(node).starts).length, nodes.length),
-    pokes: hasUpdate ? updatePokes(situation) : [{ label: 'Add a node', addNode: true }, deletionPoke(situation), restartPoke(situation)],
+    message: messageOf(situation, nodes.filter((node) => fitOf(node).starts).length, nodes.length),
+    cardActions: hasUpdate
+      ? updateActions(situation)
+      : [{ label: 'Add a node', addNode: true }, deletionAction(situation), restartAction(situation)],
   };
 }
 
 /** With OnDelete, a deletion is the next step. */
-function updatePokes(situation: Situation<DaemonSet>): Reading['pokes'] {
-  const pokes = [undoPoke(situation), deletionPoke(situation)];
-  return strategyHold(situation.workload) === 'on-delete' && situation.why?.verdict !== 'broken' ? pokes.reverse() : pokes;
+function updateActions(situation: Situation<DaemonSet>): Reading['cardActions'] {
+  const cardActions = [undoAction(situation), deletionAction(situation)];
+  return strategyHold(situation.workload) === 'on-delete' && situation.why?.verdict !== 'broken' ? cardActions.reverse() : cardActions;
 }
 
 function nodeState({ spec, status }: KubeNode): Said {
@@ -79,7 +81,7 @@ function obstacleWords({ spec: { template } }: DaemonSet, { metadata }: KubeNode
   return [...forms(label).map((key) => `node lacks the label ${key}=${value}`), 'nodeSelector does not match'];
 }
 
-function tellingOf(situation: Situation<DaemonSet>, fitting: number, nodes: number): Telling {
+function messageOf(situation: Situation<DaemonSet>, fitting: number, nodes: number): Message {
   const { workload } = situation;
   if (isUpdating(situation) && strategyHold(workload) === undefined) {
     const surge = maxSurge(workload, fitting);

@@ -8,16 +8,16 @@ import { isOfRevision } from '../../judge/revisions/pod-revision.ts';
 import { boundsOf } from './pod-chart.ts';
 import { minReadySecondsOf, phaseAt } from './pod-lives.ts';
 import { isRolling, isUpdating, lossNote } from './rollout-words.ts';
-import { isCounted, type Situation, type Telling } from './situation.ts';
+import { isCounted, type Situation, type Message } from './situation.ts';
 import { templateDifferences } from './template-fields.ts';
 import { specVersions, type TimeWindow } from './workload-source.ts';
 
-export function deploymentTelling(situation: Situation<Deployment>, window: TimeWindow): Telling {
-  const telling = rolloutTelling(situation) ?? restTelling(situation, window);
-  return { ...telling, note: lossNote(situation, window) ?? telling.note };
+export function deploymentMessage(situation: Situation<Deployment>, window: TimeWindow): Message {
+  const message = rolloutMessage(situation) ?? restMessage(situation, window);
+  return { ...message, note: lossNote(situation, window) ?? message.note };
 }
 
-function rolloutTelling(situation: Situation<Deployment>): Telling | undefined {
+function rolloutMessage(situation: Situation<Deployment>): Message | undefined {
   const { workload, pods, revisions } = situation;
   const { paused, strategy, template } = workload.spec;
   if (paused) return { sentence: ['The rollout is ', { strong: 'paused' }, '.'], note: 'It still scales, but a new template has to wait.' };
@@ -67,7 +67,7 @@ function shrinkNote({ source, workload }: Situation<Deployment>): string | undef
   return `The update also set replicas from ${replicasOf(before)} to ${replicasOf(after)}.`;
 }
 
-function restTelling({ workload, pods, revisions, lives, source }: Situation<Deployment>, { fromUs }: TimeWindow): Telling {
+function restMessage({ workload, pods, revisions, lives, source }: Situation<Deployment>, { fromUs }: TimeWindow): Message {
   const wanted = replicasOf(workload);
   const [newest] = revisions;
   const ready = pods.filter(({ phase }) => phase === 'ready' || phase === 'warming').length;

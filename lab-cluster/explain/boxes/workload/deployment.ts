@@ -7,14 +7,14 @@ import type { SetCard } from '../../../pictures/inside/workload/workload-types.t
 import { isOfRevision } from '../../judge/revisions/pod-revision.ts';
 import { conditionOf } from '../../view/loop-row.ts';
 import { SECOND_US } from '../pod/pod-facts.ts';
-import { deploymentTelling } from './deployment-point.ts';
+import { deploymentMessage } from './deployment-point.ts';
 import { type Incident, incidentOf } from './incident.ts';
 import { chartLane, trafficLanes } from './pod-lanes.ts';
 import { ownedLifetimes } from './pod-lives.ts';
 import { countsStatus, isUpdating } from './rollout-words.ts';
 import { isCounted, type Reading, type Situation } from './situation.ts';
 import { changedFields } from './template-fields.ts';
-import { deletionPoke, patchPoke, restartPoke, scalePoke, trafficPoke, undoPoke } from './workload-pokes.ts';
+import { deletionAction, patchAction, restartAction, scaleAction, trafficAction, undoAction } from './workload-actions.ts';
 
 /** For this long, an arrow also shows the number before. */
 const NEWS_US = 5 * SECOND_US;
@@ -35,8 +35,8 @@ export function readDeployment(situation: Situation<Deployment>): Reading {
       moments: [...incident.moments, ...readyMoments(situation, incident)],
       lanes: [chartLane(situation, incident), ...trafficLanes(situation, incident)],
     },
-    telling: deploymentTelling(situation, incident),
-    pokes: pokesOf(situation),
+    message: deploymentMessage(situation, incident),
+    cardActions: actionsOf(situation),
   };
 }
 
@@ -116,13 +116,15 @@ function readyMoments({ lives, isAssumed }: Situation, { fromUs, toUs }: Inciden
   return atUs > toUs ? [] : [{ atUs, words: fresh.length > 1 ? '1st ready' : 'ready', tone: isAssumed ? 'assumed' : 'good' }];
 }
 
-function pokesOf(situation: Situation<Deployment>): Reading['pokes'] {
+function actionsOf(situation: Situation<Deployment>): Reading['cardActions'] {
   const { workload, why, requests, source } = situation;
-  const [deletion, traffic] = [deletionPoke(situation), trafficPoke(situation)];
+  const [deletion, traffic] = [deletionAction(situation), trafficAction(situation)];
   if (workload.spec.paused)
-    return [patchPoke(situation, 'Resume rollout', 'Like kubectl rollout resume.', { spec: { paused: false } }), deletion];
-  if (isUpdating(situation) || why?.remedy?.steps[0]?.do === 'roll-back') return [undoPoke(situation), deletion, traffic];
-  if (deletion === undefined || why?.verdict === 'broken') return [deletion, replicasOf(workload) === 0 && scalePoke(situation)];
+    return [patchAction(situation, 'Resume rollout', 'Like kubectl rollout resume.', { spec: { paused: false } }), deletion];
+  if (isUpdating(situation) || why?.remedy?.steps[0]?.do === 'roll-back') return [undoAction(situation), deletion, traffic];
+  if (deletion === undefined || why?.verdict === 'broken') return [deletion, replicasOf(workload) === 0 && scaleAction(situation)];
   const isUntested = traffic !== undefined && source.nowUs - (requests.at(-1)?.atUs ?? -Infinity) > NEWS_US;
-  return isUntested ? [traffic, restartPoke(situation), deletion] : [restartPoke(situation), deletion, traffic ?? scalePoke(situation)];
+  return isUntested
+    ? [traffic, restartAction(situation), deletion]
+    : [restartAction(situation), deletion, traffic ?? scaleAction(situation)];
 }

@@ -6,12 +6,12 @@ import type { Lane, LaneMark, LaneMoment, Said } from '../../../pictures/inside/
 import type { Counter, JobBody, JobTry } from '../../../pictures/inside/workload/workload-types.ts';
 import { minutesLeft } from '../../../pictures/time-left.ts';
 import { SECOND_US } from '../pod/pod-facts.ts';
-import { skipPoke } from '../pod/point/situation.ts';
+import { skipAction } from '../pod/point/situation.ts';
 import { actionMoments, withMoments } from './incident.ts';
 import { type BackOff, backOffsOf, endedTry, type PodEnd, podEnds, restartCountOf, restartTries } from './job-tries.ts';
 import { chartLane, phaseBars } from './pod-lanes.ts';
-import { isCounted, type Reading, type Situation, type Telling } from './situation.ts';
-import { deletionPoke, suspensionPoke } from './workload-pokes.ts';
+import { isCounted, type Reading, type Situation, type Message } from './situation.ts';
+import { deletionAction, suspensionAction } from './workload-actions.ts';
 import { versionAt } from './workload-source.ts';
 
 interface Course {
@@ -38,8 +38,10 @@ export function readJob(situation: Situation<Job>): Reading {
     status: statusOf(situation),
     body: bodyOf(situation, course),
     lanes: lanesOf(situation, course),
-    telling: tellingOf(situation, course),
-    pokes: end ? [] : [job.spec.suspend === true && suspensionPoke(situation, 'Resume'), skipPoke(waiting?.toUs), deletionPoke(situation)],
+    message: messageOf(situation, course),
+    cardActions: end
+      ? []
+      : [job.spec.suspend === true && suspensionAction(situation, 'Resume'), skipAction(waiting?.toUs), deletionAction(situation)],
   };
 }
 
@@ -159,7 +161,7 @@ function lanesOf(situation: Situation<Job>, { ends, backOffs }: Course): Reading
   return { ...window, lanes: [...ofPods, ...(backOffs.length > 0 ? [waits] : [])] };
 }
 
-function tellingOf({ workload: job }: Situation<Job>, { waiting, restarts }: Course): Telling {
+function messageOf({ workload: job }: Situation<Job>, { waiting, restarts }: Course): Message {
   const { completions, parallelism = 1, ttlSecondsAfterFinished: ttl, suspend } = job.spec;
   const { succeeded = 0 } = job.status;
   const end = finishedCondition(job);

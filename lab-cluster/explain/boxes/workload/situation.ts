@@ -5,7 +5,7 @@ import type { Service } from '../../../api/core/service/types.ts';
 import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
 import { keyOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import type { Revision } from '../../../clients/kubectl/revisions.ts';
-import type { Point, Poke } from '../../../pictures/inside/box-types.ts';
+import type { Point, CardAction } from '../../../pictures/inside/box-types.ts';
 import type { Lanes } from '../../../pictures/inside/lane-types.ts';
 import type { Member, WorkloadBox } from '../../../pictures/inside/workload/workload-types.ts';
 import { isOfRevision } from '../../judge/revisions/pod-revision.ts';
@@ -38,15 +38,15 @@ export interface PresentPod {
   readonly member: Member;
 }
 
-export interface Telling extends Pick<Point, 'sentence' | 'note'> {
+export interface Message extends Pick<Point, 'sentence' | 'note'> {
   /** It already tells what the judge has found. */
   readonly explainsFinding?: boolean;
 }
 
 export interface Reading extends Pick<WorkloadBox, 'status' | 'body'> {
   readonly lanes: Omit<Lanes, 'atUs' | 'nowUs'>;
-  readonly telling: Telling;
-  readonly pokes: readonly (Poke | false | undefined)[];
+  readonly message: Message;
+  readonly cardActions: readonly (CardAction | false | undefined)[];
 }
 
 /** Beyond this, the judge is asked about one pod of each template and status. */

@@ -19,8 +19,8 @@ import { type Incident, incidentOf } from './incident.ts';
 import { chartLane, MAX_PLACE_LANES, placeLane, trafficLanes } from './pod-lanes.ts';
 import type { PodLife } from './pod-lives.ts';
 import { countsStatus, isUpdating, lossNote, updateFields } from './rollout-words.ts';
-import type { PresentPod, Reading, Situation, Telling } from './situation.ts';
-import { deletionPoke, patchPoke, restartPoke, scalePoke, undoPoke } from './workload-pokes.ts';
+import type { PresentPod, Reading, Situation, Message } from './situation.ts';
+import { deletionAction, patchAction, restartAction, scaleAction, undoAction } from './workload-actions.ts';
 import { type Lifetime, versionAt } from './workload-source.ts';
 
 interface Ordinal {
@@ -51,10 +51,10 @@ export function readStatefulSet(situation: Situation<StatefulSet>): Reading {
     .some(({ metadata, spec }) => metadata.name === set.spec.serviceName && spec.clusterIP === 'None');
   const partition = partitionOf(set);
   const held = ordinals.filter(({ number }) => number - firstOrdinal(set) < partition).length;
-  const telling = tellingOf(situation, ordinals, returned, blocker);
+  const message = messageOf(situation, ordinals, returned, blocker);
   const lower = Math.min(partition, replicasOf(set)) - 1;
   const label = `Set partition to ${lower}`;
-  const lowering = patchPoke(situation, label, 'Lets the update reach one more pod.', {
+  const lowering = patchAction(situation, label, 'Lets the update reach one more pod.', {
     spec: { updateStrategy: { rollingUpdate: { partition: lower } } },
   });
   const isBroken = situation.why?.verdict === 'broken';
@@ -68,10 +68,10 @@ export function readStatefulSet(situation: Situation<StatefulSet>): Reading {
       caption: captionOf(set),
     },
     lanes: { ...incident, ...lanesOf(situation, all, incident, returned) },
-    telling: { ...telling, note: lossNote(situation, incident) ?? telling.note },
-    pokes: hasUpdate
-      ? [isBroken ? undoPoke(situation) : lower >= 0 && lowering, deletionPoke(situation), !isBroken && undoPoke(situation)]
-      : [deletionPoke(situation), scalePoke(situation), restartPoke(situation)],
+    message: { ...message, note: lossNote(situation, incident) ?? message.note },
+    cardActions: hasUpdate
+      ? [isBroken ? undoAction(situation) : lower >= 0 && lowering, deletionAction(situation), !isBroken && undoAction(situation)]
+      : [deletionAction(situation), scaleAction(situation), restartAction(situation)],
   };
 }
 
@@ -209,7 +209,7 @@ function lanesOf(
   return { lanes: [...ofPods, ...ofClaims, ...traffic], links };
 }
 
-function updateTelling(set: StatefulSet, blocker: Ordinal | undefined): Telling {
+function updateMessage(set: StatefulSet, blocker: Ordinal | undefined): Message {
   const note = 'The old pod stops before a new one starts.';
   if (blocker?.present?.member.isOld && blocker.present.phase === 'starting')
     return { sentence: ['The update ', { strong: `waits until ${blocker.name} is ready` }, '.'], note };
@@ -218,18 +218,18 @@ function updateTelling(set: StatefulSet, blocker: Ordinal | undefined): Telling 
   return { sentence: ['The update goes ', { strong: 'from the highest ordinal down' }, '.'], note };
 }
 
-function tellingOf(
+function messageOf(
   situation: Situation<StatefulSet>,
   ordinals: readonly Ordinal[],
   returned: Ordinal | undefined,
   blocker: Ordinal | undefined,
-): Telling {
+): Message {
   const { workload: set } = situation;
   const note =
     set.spec.podManagementPolicy === 'Parallel'
       ? 'With Parallel, pods start and stop together.'
       : 'Pods start in order. The highest stops first.';
-  if (isUpdating(situation) && strategyHold(set) !== 'on-delete') return updateTelling(set, blocker);
+  if (isUpdating(situation) && strategyHold(set) !== 'on-delete') return updateMessage(set, blocker);
   const waiting =
     blocker && ordinals.find(({ number, present }) => number > blocker.number && isWanted(set, number) && present === undefined);
   if (blocker && waiting) return { sentence: [`${waiting.name} `, { strong: `waits for ${blocker.name}` }, '.'], note };

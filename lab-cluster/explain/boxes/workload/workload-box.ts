@@ -17,7 +17,7 @@ import { readDaemonSet } from './daemon-set.ts';
 import { readDeployment } from './deployment.ts';
 import { readJob } from './job.ts';
 import { isUpdating } from './rollout-words.ts';
-import { type Reading, type Situation, situationOf, type Telling } from './situation.ts';
+import { type Reading, type Situation, situationOf, type Message } from './situation.ts';
 import { readStatefulSet } from './stateful-set.ts';
 import { specVersions, type WorkloadSource } from './workload-source.ts';
 import { SECOND_US } from '../pod/pod-facts.ts';
@@ -53,12 +53,12 @@ export function workloadBoxOf(source: WorkloadSource, address: BoxAddress, scali
   const subject = shown && situation.why?.verdict !== 'broken' ? shown.object : object;
   const why = source.why(subject);
   const { sentence, note } =
-    (reading.telling.explainsFinding
+    (reading.message.explainsFinding
       ? undefined
-      : findingTelling(situation, why, subject === scaling?.object ? 'autoscaler' : workload.kind)) ?? reading.telling;
+      : findingMessage(situation, why, subject === scaling?.object ? 'autoscaler' : workload.kind)) ?? reading.message;
   const icon = KINDS[workload.kind]?.icon ?? 'workload';
   const toAutoscaler = scaling && !shown && ({ label: 'Open the autoscaler', open: { kind: 'workload', name: scaling.object } } as const);
-  const pokes = reading.pokes.toSpliced(1, 0, toAutoscaler).filter((poke) => typeof poke === 'object');
+  const cardActions = reading.cardActions.toSpliced(1, 0, toAutoscaler).filter((cardAction) => typeof cardAction === 'object');
   const thinned = reading.lanes.fromUs < source.completeFromUs ? ' Only snapshots remain of the earlier history.' : '';
   const point: Point = {
     tone: TONES[why?.verdict ?? 'works'],
@@ -66,7 +66,7 @@ export function workloadBoxOf(source: WorkloadSource, address: BoxAddress, scali
     icon: shown ? 'autoscaler' : icon,
     sentence,
     note: note + thinned,
-    pokes,
+    cardActions,
   };
   const owner = controllerOf(workload);
   return {
@@ -135,7 +135,7 @@ function assumedPodsNotice({ podAssumption, why, pods }: Situation): Notice | un
 }
 
 /** The picture has the cause, so the card says what it means. */
-function findingTelling(situation: Situation, why: Why | undefined, kind: string): Telling | undefined {
+function findingMessage(situation: Situation, why: Why | undefined, kind: string): Message | undefined {
   const { source } = situation;
   if (why?.short === undefined || !hasNews(situation, why) || why.standing === 'transient') return undefined;
   // Without a pod there is no symptom, and the headline would only repeat the picture.

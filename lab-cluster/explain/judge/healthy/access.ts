@@ -1,4 +1,4 @@
-// Portrays roles, bindings and service accounts: who may do what, and where.
+// Summarises roles, bindings and service accounts: who may do what, and where.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { ServiceAccount } from '../../../api/core/service-account/kind.ts';
 import type { RoleBinding } from '../../../api/rbac/role-binding/kind.ts';
@@ -9,7 +9,7 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { LabelSelector } from '../../../api/shared/selectors/label-selector.ts';
 import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
-import { named, type Portrait, titles, usedBy } from './portrait.ts';
+import { named, type Summary, titles, usedBy } from './summary.ts';
 import { ownersOf } from './users.ts';
 import { createListIndex } from '../list-index.ts';
 import type { WhySource } from '../question.ts';
@@ -23,7 +23,7 @@ const MAX_RULES = 4;
 const withRole = createListIndex<RoleBinding>(({ roleRef }) => `${roleRef.kind}/${roleRef.name}`);
 const withAccount = createListIndex<Pod>(({ spec }) => spec.serviceAccountName ?? 'default');
 
-export function rolePortrait(role: AnyRole, source: WhySource): Portrait {
+export function roleSummary(role: AnyRole, source: WhySource): Summary {
   const bindings = bindingsOfRole(role, source);
   const rules = `has ${counted(role.rules?.length ?? 0, 'rule')}`;
   const facts = ruleFacts(role);
@@ -38,7 +38,7 @@ export function bindingsOfRole({ kind, metadata }: KubeObject, source: WhySource
   return lists.flatMap((list) => withRole(list, `${kind}/${metadata.name}`));
 }
 
-export function bindingPortrait(binding: RoleBinding, source: WhySource): Portrait {
+export function bindingSummary(binding: RoleBinding, source: WhySource): Summary {
   const { kind, name } = binding.roleRef;
   const { namespace } = binding.metadata;
   const role = roleOf(binding, source);
@@ -49,7 +49,7 @@ export function bindingPortrait(binding: RoleBinding, source: WhySource): Portra
   };
 }
 
-export function accountPortrait(account: ServiceAccount, source: WhySource): Portrait {
+export function accountSummary(account: ServiceAccount, source: WhySource): Summary {
   const { name, namespace } = account.metadata;
   const links = source.application().linksOf(account);
   const bindings = links.flatMap(({ role, state, targets }) =>

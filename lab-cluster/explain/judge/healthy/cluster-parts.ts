@@ -1,4 +1,4 @@
-// Portrays nodes, namespaces, classes, devices and the extensions of the API server.
+// Summarises nodes, namespaces, classes, devices and the extensions of the API server.
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -7,7 +7,7 @@ import type { PriorityClass } from '../../../api/scheduling/priority-class/kind.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
-import { named, type Portrait, titles, usedBy } from './portrait.ts';
+import { named, type Summary, titles, usedBy } from './summary.ts';
 import { ownersOf } from './users.ts';
 import { createListIndex } from '../list-index.ts';
 import type { WhySource } from '../question.ts';
@@ -21,7 +21,7 @@ interface Webhook {
   readonly rules?: readonly { readonly resources?: readonly string[] }[];
 }
 
-export function nodePortrait({ metadata, spec }: KubeNode, source: WhySource): Portrait {
+export function nodeSummary({ metadata, spec }: KubeNode, source: WhySource): Summary {
   const taints = (spec.taints ?? []).flatMap(({ key, value, effect }) =>
     effect === 'PreferNoSchedule' ? [] : `${key}${value ? `=${value}` : ''}:${effect}`,
   );
@@ -29,7 +29,7 @@ export function nodePortrait({ metadata, spec }: KubeNode, source: WhySource): P
   return { state: `has ${counted(onNode(source.list('pods'), metadata.name).length, 'active pod')}${takers}` };
 }
 
-export function namespacePortrait({ metadata: { name, labels } }: KubeObject, source: WhySource): Portrait {
+export function namespaceSummary({ metadata: { name, labels } }: KubeObject, source: WhySource): Summary {
   const contents = MAIN_KINDS.flatMap((kind) => {
     const { length } = source.list(`${kind.toLowerCase()}s`, name);
     return length === 0 ? [] : counted(length, kind);
@@ -45,7 +45,7 @@ export function namespacePortrait({ metadata: { name, labels } }: KubeObject, so
   };
 }
 
-export function priorityPortrait(own: PriorityClass, source: WhySource): Portrait {
+export function prioritySummary(own: PriorityClass, source: WhySource): Summary {
   return {
     state: `gives pods the priority ${own.value ?? 0}, and ${usedBy(naming(own, 'Pod', 'priorityClassName', source), 'pod')}`,
     facts: [
@@ -58,27 +58,27 @@ export function priorityPortrait(own: PriorityClass, source: WhySource): Portrai
 }
 
 /** For a class whose `path` names a program, and which objects of `kind` choose in a `field` of their spec. */
-export function classPortrait(path: readonly string[], kind: string, field: string): (own: KubeObject, source: WhySource) => Portrait {
+export function classSummary(path: readonly string[], kind: string, field: string): (own: KubeObject, source: WhySource) => Summary {
   return (own, source) => ({ state: `stands for ${String(valueAt(own, path))}, and ${usedBy(naming(own, kind, field, source), kind)}` });
 }
 
-export function deviceClaimPortrait(claim: ResourceClaim): Portrait {
+export function deviceClaimSummary(claim: ResourceClaim): Summary {
   const devices = allocatedDevices(claim).map(({ device }) => device);
   const pods = (claim.status.reservedFor ?? []).map(({ name }) => name);
   return { state: `has ${named('device', devices)}, and is reserved for ${named('pod', pods)}` };
 }
 
-export function deviceSlicePortrait(slice: KubeObject): Portrait {
+export function deviceSliceSummary(slice: KubeObject): Summary {
   const devices = (valueAt(slice, ['spec', 'devices']) ?? []) as readonly unknown[];
   return { state: `lists ${counted(devices.length, 'device')} of the driver ${specText(slice, 'driver')}` };
 }
 
-export function definitionPortrait(definition: KubeObject, source: WhySource): Portrait {
+export function definitionSummary(definition: KubeObject, source: WhySource): Summary {
   const { length } = source.list(definition.metadata.name);
   return { state: `adds the kind ${specText(definition, 'names', 'kind')}, of which the cluster has ${counted(length, 'object')}` };
 }
 
-export function webhooksPortrait(configuration: KubeObject): Portrait {
+export function webhooksSummary(configuration: KubeObject): Summary {
   const hooks = (valueAt(configuration, ['webhooks']) ?? []) as readonly Webhook[];
   const resources = new Set(hooks.flatMap(({ rules = [] }) => rules.flatMap((rule) => rule.resources ?? [])));
   return {
@@ -89,7 +89,7 @@ export function webhooksPortrait(configuration: KubeObject): Portrait {
   };
 }
 
-export function admissionPolicyPortrait(policy: KubeObject, source: WhySource): Portrait {
+export function admissionPolicySummary(policy: KubeObject, source: WhySource): Summary {
   const bindings = source
     .list(`${policy.kind.toLowerCase()}bindings`)
     .filter((each) => specText(each, 'policyName') === policy.metadata.name);
@@ -97,7 +97,7 @@ export function admissionPolicyPortrait(policy: KubeObject, source: WhySource): 
   return { state: `is applied by ${titles(bindings)}`, facts: ['It sees only new requests. Existing objects stay as they are'] };
 }
 
-export function admissionBindingPortrait(binding: KubeObject): Portrait {
+export function admissionBindingSummary(binding: KubeObject): Summary {
   const actions = valueAt(binding, ['spec', 'validationActions']) as readonly string[] | undefined;
   return {
     state: `names the policy ${specText(binding, 'policyName')}${actions ? `, with ${named('action', actions)}` : ''}`,
@@ -105,12 +105,12 @@ export function admissionBindingPortrait(binding: KubeObject): Portrait {
   };
 }
 
-export function leasePortrait(lease: KubeObject): Portrait {
+export function leaseSummary(lease: KubeObject): Summary {
   const holder = specText(lease, 'holderIdentity');
   return { state: holder === '' ? 'has no holder' : `was last taken by ${holder}` };
 }
 
-export function signingRequestPortrait(request: KubeObject): Portrait {
+export function signingRequestSummary(request: KubeObject): Summary {
   return { state: `has a certificate from ${specText(request, 'signerName') || 'its signer'} in status.certificate` };
 }
 

@@ -1,14 +1,14 @@
-// Portrays a ConfigMap or a Secret by its keys, never by its values.
+// Summarises a ConfigMap or a Secret by its keys, never by its values.
 import { configUses } from '../../view/config-uses.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../base/text/phrases.ts';
-import { named, type Portrait, titles } from './portrait.ts';
+import { named, type Summary, titles } from './summary.ts';
 import { usersOf } from './users.ts';
 import { podsBehind } from '../owned-pods.ts';
 import type { WhySource } from '../question.ts';
 
-export function configPortrait(object: KubeObject, source: WhySource): Portrait {
+export function configSummary(object: KubeObject, source: WhySource): Summary {
   const { kind, metadata } = object;
   const type = valueAt(object, ['type']);
   if (type === 'helm.sh/release.v1')

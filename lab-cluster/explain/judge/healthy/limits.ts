@@ -1,4 +1,4 @@
-// Portrays the objects that limit or scale pods: quotas, limit ranges, budgets and autoscalers.
+// Summarises the objects that limit or scale pods: quotas, limit ranges, budgets and autoscalers.
 import type { HorizontalPodAutoscaler } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import type { LimitRange } from '../../../api/core/limit-range/kind.ts';
 import { isPodActive } from '../../../api/core/pod/readiness.ts';
@@ -11,13 +11,13 @@ import { compareQuantities } from '../../../api/shared/quantities/quantity.ts';
 import type { ResourceList } from '../../../api/shared/quantities/resource-list.ts';
 import { addLists } from '../../../api/shared/quantities/resource-sums.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
-import { amounts, type Portrait, titles } from './portrait.ts';
+import { amounts, type Summary, titles } from './summary.ts';
 import { ownersOf, selectedPods } from './users.ts';
 import type { WhySource } from '../question.ts';
 
 const COMPUTE = /^(?:requests\.|limits\.)?(?:cpu|memory)$/;
 
-export function quotaPortrait(quota: ResourceQuota, source: WhySource): Portrait {
+export function quotaSummary(quota: ResourceQuota, source: WhySource): Summary {
   const { spec } = quota;
   const { used } = quota.status;
   const limits = Object.entries(spec.hard ?? {}).map(([name, hard]) => ({ name, hard, use: used?.[name] }));
@@ -38,7 +38,7 @@ export function quotaPortrait(quota: ResourceQuota, source: WhySource): Portrait
   };
 }
 
-function staleCount(quota: ResourceQuota, source: WhySource): Portrait | undefined {
+function staleCount(quota: ResourceQuota, source: WhySource): Summary | undefined {
   const { metadata, spec, status } = quota;
   const pods = source
     .list<Pod>('pods', metadata.namespace)
@@ -54,7 +54,7 @@ function staleCount(quota: ResourceQuota, source: WhySource): Portrait | undefin
   };
 }
 
-export function limitRangePortrait({ spec }: LimitRange): Portrait {
+export function limitRangeSummary({ spec }: LimitRange): Summary {
   const items = spec.limits ?? [];
   const { defaultRequest, default: limit } = items.find(({ type }) => type === 'Container') ?? {};
   const defaults = labelled({ 'a default request of': defaultRequest, 'a default limit of': limit });
@@ -68,7 +68,7 @@ export function limitRangePortrait({ spec }: LimitRange): Portrait {
   };
 }
 
-export function budgetPortrait(budget: PodDisruptionBudget, source: WhySource): Portrait {
+export function budgetSummary(budget: PodDisruptionBudget, source: WhySource): Summary {
   const { spec, status } = budget;
   const pods = spec.selector ? selectedPods(budget, spec.selector, source) : [];
   if (pods.length === 0) return { state: 'selects no pod, so it protects nothing now' };
@@ -81,7 +81,7 @@ export function budgetPortrait(budget: PodDisruptionBudget, source: WhySource): 
   };
 }
 
-export function autoscalerPortrait({ spec, status }: HorizontalPodAutoscaler): Portrait {
+export function autoscalerSummary({ spec, status }: HorizontalPodAutoscaler): Summary {
   const target = `${spec.scaleTargetRef.kind} ${spec.scaleTargetRef.name}`;
   const reasons = (status.conditions ?? []).map(({ reason }) => reason);
   if (reasons.length === 0) return { state: `has not measured ${target} yet`, isWaiting: true };

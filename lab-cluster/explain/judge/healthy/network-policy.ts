@@ -1,15 +1,15 @@
-// Portrays a NetworkPolicy: the pods that it selects, and its rules in words.
+// Summarises a NetworkPolicy: the pods that it selects, and its rules in words.
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../../api/networking/network-policy/kind.ts';
 import type { LabelSelector } from '../../../api/shared/selectors/label-selector.ts';
 import { matchesSelector, selectorText } from '../../../api/shared/selectors/selector.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
-import { type Portrait, titles } from './portrait.ts';
+import { type Summary, titles } from './summary.ts';
 import { ownersOf, selectedPods } from './users.ts';
 import type { WhySource } from '../question.ts';
 
 const MAX_RULES = 3;
 
-export function policyPortrait(policy: NetworkPolicy, source: WhySource): Portrait {
+export function policySummary(policy: NetworkPolicy, source: WhySource): Summary {
   const { podSelector, policyTypes = ['Ingress'], ingress = [], egress = [] } = policy.spec;
   const pods = selectedPods(policy, podSelector, source);
   const [first] = pods;

@@ -1,7 +1,7 @@
-// Portrays an object of a kind without a portrait of its own, only by what it has stored.
+// Summarises an object of a kind without a summary of its own, only by what it has stored.
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { named, type Portrait, titles } from './portrait.ts';
+import { named, type Summary, titles } from './summary.ts';
 import { usersOf } from './users.ts';
 import { newestWarning } from '../object-events.ts';
 import { healthyState } from '../outcome.ts';
@@ -11,7 +11,7 @@ import { customState } from '../../view/custom-state.ts';
 
 const ENVELOPE = ['apiVersion', 'kind', 'metadata', 'status'];
 
-export function otherPortrait(object: KubeObject, source: WhySource): Portrait {
+export function otherSummary(object: KubeObject, source: WhySource): Summary {
   const spec = valueAt(object, ['spec']);
   const fields = Object.keys(typeof spec === 'object' && spec !== null ? spec : object).filter((field) => !ENVELOPE.includes(field));
   const { text, problem } = customState(object);

@@ -1,4 +1,4 @@
-// Portrays Services, their endpoints, and the objects that route requests to them.
+// Summarises Services, their endpoints, and the objects that route requests to them.
 import type { Service } from '../../../api/core/service/types.ts';
 import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
 import type { Gateway, HttpRoute } from '../../../api/gateway/types.ts';
@@ -6,7 +6,7 @@ import type { Ingress, IngressBackend } from '../../../api/networking/ingress/ty
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
-import { named, type Portrait, titles } from './portrait.ts';
+import { named, type Summary, titles } from './summary.ts';
 import { createListIndex } from '../list-index.ts';
 import { healthyState } from '../outcome.ts';
 import type { WhySource } from '../question.ts';
@@ -17,7 +17,7 @@ const MAX_RULES = 5;
 
 const ofService = createListIndex<EndpointSlice>(({ metadata }) => metadata.labels?.['kubernetes.io/service-name']);
 
-export function servicePortrait(service: Service, source: WhySource): Portrait {
+export function serviceSummary(service: Service, source: WhySource): Summary {
   const { spec, metadata } = service;
   if (spec.type === 'ExternalName')
     return {
@@ -40,19 +40,19 @@ export function servicePortrait(service: Service, source: WhySource): Portrait {
   };
 }
 
-export function slicePortrait(slice: EndpointSlice): Portrait {
+export function sliceSummary(slice: EndpointSlice): Summary {
   const service = slice.metadata.labels?.['kubernetes.io/service-name'];
   const user = service === undefined ? ', but no label kubernetes.io/service-name ties it to a Service' : ` for Service ${service}`;
   return { state: `lists ${named('ready endpoint', readyAddresses(slice))}${user}` };
 }
 
-export function endpointsPortrait(object: KubeObject): Portrait {
+export function endpointsSummary(object: KubeObject): Summary {
   const subsets = (valueAt(object, ['subsets']) ?? []) as readonly { readonly addresses?: readonly { readonly ip: string }[] }[];
   const ready = subsets.flatMap(({ addresses = [] }) => addresses.map(({ ip }) => ip));
   return { state: `lists ${named('ready endpoint', ready)} for a Service of the same name` };
 }
 
-export function ingressPortrait(ingress: Ingress, source: WhySource): Portrait {
+export function ingressSummary(ingress: Ingress, source: WhySource): Summary {
   const { rules = [], defaultBackend } = ingress.spec;
   const paths = rules.flatMap(({ host = '', http }) =>
     (http?.paths ?? []).map(({ path = '/', pathType, backend }) => `${host}${path} (${pathType}) goes to ${backendText(backend)}`),
@@ -64,13 +64,13 @@ export function ingressPortrait(ingress: Ingress, source: WhySource): Portrait {
   };
 }
 
-export function routePortrait(route: HttpRoute, source: WhySource): Portrait {
+export function routeSummary(route: HttpRoute, source: WhySource): Summary {
   const { hostnames = [], parentRefs = [] } = route.spec;
   const parents = new Set(parentRefs.map(({ name }) => `Gateway ${name}`));
   return { state: `${routing(route, hostnames, source)}, through ${listed([...parents])}` };
 }
 
-export function gatewayPortrait({ status }: Gateway): Portrait {
+export function gatewaySummary({ status }: Gateway): Summary {
   const listeners = (status?.listeners ?? []).map(({ name, attachedRoutes = 0 }) => `${name} (${counted(attachedRoutes, 'route')})`);
   return { state: `has ${named('listener', listeners)}` };
 }

@@ -1,4 +1,4 @@
-// Portrays claims, volumes and their classes, with what happens to the data.
+// Summarises claims, volumes and their classes, with what happens to the data.
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
@@ -11,7 +11,7 @@ import { isDefaultClass, type StorageClass } from '../../../api/storage/storage-
 import { listed } from '../../../base/text/phrases.ts';
 import { inCluster } from '../../../base/text/repair-harm.ts';
 import { volumeOfOtherClass } from '../../../manifests/application/links/claim-storage.ts';
-import { type Portrait, titles, usedBy } from './portrait.ts';
+import { type Summary, titles, usedBy } from './summary.ts';
 import { ownersOf } from './users.ts';
 import { createListIndex } from '../list-index.ts';
 import { newestEvent } from '../object-events.ts';
@@ -21,7 +21,7 @@ import { grouped, type Surroundings } from '../../../manifests/application/surro
 
 const ofClass = createListIndex<PersistentVolumeClaim>(({ spec }) => spec.storageClassName);
 
-export function claimPortrait(claim: PersistentVolumeClaim, source: WhySource): Portrait {
+export function claimSummary(claim: PersistentVolumeClaim, source: WhySource): Summary {
   const { spec, status, metadata } = claim;
   const { around } = source.application();
   const pods = around.index(podsByClaim).get(keyOf(claim)) ?? [];
@@ -50,7 +50,7 @@ export function claimPortrait(claim: PersistentVolumeClaim, source: WhySource): 
   };
 }
 
-export function volumePortrait(volume: PersistentVolume): Portrait {
+export function volumeSummary(volume: PersistentVolume): Summary {
   const { metadata, spec, status } = volume;
   const claim = spec.claimRef && `${spec.claimRef.namespace}/${spec.claimRef.name}`;
   const offer = `offers ${spec.capacity?.['storage']} with ${listed(spec.accessModes ?? [])}`;
@@ -70,7 +70,7 @@ export function volumePortrait(volume: PersistentVolume): Portrait {
   };
 }
 
-export function storageClassPortrait(own: StorageClass, source: WhySource): Portrait {
+export function storageClassSummary(own: StorageClass, source: WhySource): Summary {
   const isManual = own.provisioner === 'kubernetes.io/no-provisioner';
   const claims = ofClass(source.list('persistentvolumeclaims'), own.metadata.name);
   return {

@@ -1,4 +1,4 @@
-// Portrays a pod or a workload: its state, what it needs, and the Services in front of it.
+// Summarises a pod or a workload: its state, what it needs, and the Services in front of it.
 import type { CronJob } from '../../../api/batch/cron-job/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
@@ -9,13 +9,13 @@ import { createListIndex } from '../list-index.ts';
 import { healthyState } from '../outcome.ts';
 import { allPodsOf } from '../owned-pods.ts';
 import type { WhySource } from '../question.ts';
-import { named, type Portrait, titles } from './portrait.ts';
+import { named, type Summary, titles } from './summary.ts';
 
 const NEEDED_KINDS = ['ConfigMap', 'Secret', 'PersistentVolumeClaim'];
 
 const withFirstLabel = createListIndex<Service>(({ spec }) => Object.entries(spec.selector ?? {})[0]?.join('='));
 
-export function workloadPortrait(object: KubeObject, source: WhySource): Portrait {
+export function workloadSummary(object: KubeObject, source: WhySource): Summary {
   const { labels = {}, spec } = workloadOf(object) ?? {};
   const services = Object.entries(labels)
     .flatMap((label) => withFirstLabel(source.list('services', object.metadata.namespace), label.join('=')))

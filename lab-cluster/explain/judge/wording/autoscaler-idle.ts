@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { inCluster, lastResort, safe } from '../../../base/text/repair-harm.ts';
 import { defineCauses } from '../diagnosis.ts';
-import { titles } from '../healthy/portrait.ts';
+import { titles } from '../healthy/summary.ts';
 
 const METRICS_SERVER = 'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml';
 

@@ -39,7 +39,7 @@ function removal(one: string, many: string): (listing: Listing) => string {
   return ({ pods, service, isOne }) => `took ${pods} out of Service ${service}, because ${isOne ? one : many}`;
 }
 
-const DEEDS: Readonly<Record<EndpointChange, (listing: Listing) => string>> = {
+const ACTIVITIES: Readonly<Record<EndpointChange, (listing: Listing) => string>> = {
   joined: ({ ready, selector }) => `listed ${ready} with ${selector}`,
   recovered: ({ pods, service, isOne }) => `added ${pods} to Service ${service}, because ${isOne ? 'it is' : 'they are'} ready now`,
   selector: ({ ready, selector, former }) => `now lists ${ready}, because the selector changed from ${former} to ${selector}`,
@@ -81,7 +81,7 @@ export const endpoints = defineCard({
     const pods = distinct(own.flatMap((act) => act.pods));
     const service = nameOf(span.object);
     const selector = currentSelector(tree, span);
-    const deed = DEEDS[change]({
+    const activity = ACTIVITIES[change]({
       service,
       ready: ready.length === 0 ? `no ${state}pods` : counted(ready.length, `${state}pod`),
       pods: pods.length === 1 ? `pod ${nameOf(pods[0] ?? '')}` : counted(pods.length, 'pod'),
@@ -91,7 +91,7 @@ export const endpoints = defineCard({
       ports: listed(ports),
     });
     const isTracking = own.some((act) => act.change !== change);
-    const did = services.length > 1 ? severalLists(tree, services, atUs) : isTracking ? `kept the list of ${state}pods current` : deed;
+    const did = services.length > 1 ? severalLists(tree, services, atUs) : isTracking ? `kept the list of ${state}pods current` : activity;
     const report = change === 'joined' || change === 'recovered' ? tree.trigger(span)?.request : undefined;
     const isReport = state !== '' && report?.component.startsWith('kubelet/') === true;
     return {

@@ -59,7 +59,7 @@ export function describeDecision(acts: Acts, tree: SpanTree, words = tree.words(
   const isCounted = isUniform && (!words.did || (acts.length > 1 && !isRelease && !words.because));
   const wrote = isRelease ? `removed its finalizer from ${title}` : write && `${PAST[write.verb]} ${title}`;
   const unnamed = write ? writtenObjects(acts).length - distinct(objects).length : 0;
-  const did = isCounted ? wrote : words.did || plainDeed(span, titleOf(span.object, catalog));
+  const did = isCounted ? wrote : words.did || plainActivity(span, titleOf(span.object, catalog));
   const others = isCounted ? 0 : distinct(acts.map((act) => `${act.span.component} ${act.span.object}`)).length - 1;
   const inVain = isUniform ? undefined : effectInVain(tree, span, words);
   const lesson = words.note ?? (isRelease && 'The API server removes a deleted object once it has no finalizers.');
@@ -109,7 +109,7 @@ function removesLastFinalizer({ serve, commit }: Write): boolean {
   return commit.verb === 'delete' && (serve.verb === 'update' || serve.verb === 'patch');
 }
 
-function plainDeed({ kind, verb }: SpanRow, title: string): string {
+function plainActivity({ kind, verb }: SpanRow, title: string): string {
   if (kind === 'life') return verb.endsWith('start') ? `${verb}ed` : 'stopped';
   return `${kind === 'watch' ? 'heard about' : 'worked on'} ${title}`;
 }

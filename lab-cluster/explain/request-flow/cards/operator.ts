@@ -9,9 +9,9 @@ export const operatorWork = defineCard({
   describe(acts, tree) {
     const [{ span }] = acts;
     const changes = tree.facts(span, operatorPass)?.changes ?? [];
-    const deeds = changes.filter(({ verb }) => verb !== 'status' || changes.length === 1).map(operatorChangeText);
+    const activities = changes.filter(({ verb }) => verb !== 'status' || changes.length === 1).map(operatorChangeText);
     return describeDecision(acts, tree, {
-      did: deeds.length > 2 ? `${deeds[0]}, and made ${deeds.length - 1} more changes` : listed(deeds),
+      did: activities.length > 2 ? `${activities[0]}, and made ${activities.length - 1} more changes` : listed(activities),
       saw: tree.words(span).saw,
       note: 'Simplified: this operator follows rules that imitate the real one.',
     });

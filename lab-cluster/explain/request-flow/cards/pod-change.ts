@@ -63,7 +63,7 @@ function restartActs(tree: SpanTree, span: SpanRow, start: StartRecord): readonl
     note,
     messages: [...watchBefore(tree, span), messageOf(tree, calls[0] ?? span, verbs || 'start', 'start')],
   });
-  return [{ span, topic, writes: [], atUs: reportedUs(tree, span), deed: 'restarted containers in', variant: verbs, describe }];
+  return [{ span, topic, writes: [], atUs: reportedUs(tree, span), activity: 'restarted containers in', variant: verbs, describe }];
 }
 
 function restartReason(restart: Restart): string | undefined {

@@ -19,6 +19,6 @@ export const podRejection = definePodCard({
       ],
       isFailed: true,
     });
-    return [{ span, topic: refusal.reason, writes, deed: 'rejected', variant: refusal.message, describe }];
+    return [{ span, topic: refusal.reason, writes, activity: 'rejected', variant: refusal.message, describe }];
   },
 });

@@ -69,7 +69,7 @@ function startAct(tree: SpanTree, span: SpanRow, starts: readonly [StartRecord, 
     writes: [],
     atUs: reportedUs(tree, span),
     isMinor: index >= MAX_INIT_STEPS,
-    deed: `started ${ROLE_NAMES[role]}s in`,
+    activity: `started ${ROLE_NAMES[role]}s in`,
     variant: `${verbs.join()} ${starts.map(({ image }) => image).join()} ${supplies}`,
     describe(acts) {
       const part = starts.length === 1 ? `${ROLE_NAMES[role]} ${name}${order}` : `${starts.length} containers`;

@@ -74,7 +74,7 @@ function stopAct(tree: SpanTree, span: SpanRow, facts: StopFacts): PodAct {
     span,
     topic: `stop ${because} ${hook?.result}`,
     writes: removals.length > 0 ? removals : tree.writes(span),
-    deed: eviction ? 'evicted' : 'stopped',
+    activity: eviction ? 'evicted' : 'stopped',
     variant: `${stop && wasKilled} ${hasSidecars}`,
     describe() {
       const pod = `pod ${nameOf(span.object)}`;
@@ -93,7 +93,7 @@ function stopAct(tree: SpanTree, span: SpanRow, facts: StopFacts): PodAct {
         actors: kubeletAndRuntime(span),
         sentence: kubeletSentence(
           span,
-          eviction ? `evicted ${pod}` : isOverdue ? hadRuntime(`stop ${pod} with SIGKILL`) : stopDeed(pod, hook),
+          eviction ? `evicted ${pod}` : isOverdue ? hadRuntime(`stop ${pod} with SIGKILL`) : stopActivity(pod, hook),
           because,
         ),
         evidence: { cells: [...(hook ? [hookCell(hook)] : []), ...signals, ...removal.map(() => cell('Pod object', 'removed'))] },
@@ -109,7 +109,7 @@ function stopAct(tree: SpanTree, span: SpanRow, facts: StopFacts): PodAct {
   };
 }
 
-function stopDeed(pod: string, hook: HookRecord | undefined): Phrase {
+function stopActivity(pod: string, hook: HookRecord | undefined): Phrase {
   const stop = hadRuntime(`stop ${pod}`);
   if (hook === undefined) return stop;
   if (hook.result === 'failed') return say`${stop}, although its preStop hook failed`;

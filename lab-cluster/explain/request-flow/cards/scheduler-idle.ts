@@ -110,9 +110,9 @@ function changedNode(tree: SpanTree, watch: SpanRow, before: KubeNode, after: Ku
       note: `A cordon moves no pod. ${drainRule(hosted)}`,
     };
   if (added.length > 0) {
-    const deed = added.some(({ effect }) => effect === 'NoSchedule') ? 'keeps' : 'tries to keep';
+    const activity = added.some(({ effect }) => effect === 'NoSchedule') ? 'keeps' : 'tries to keep';
     return {
-      did: `${deed} new pods off ${name}, unless they tolerate ${taintList(added)}. Running pods stay`,
+      did: `${activity} new pods off ${name}, unless they tolerate ${taintList(added)}. Running pods stay`,
       cells: { Taint: taintList(added), ...staying(pods) },
       note: 'Only a taint with the effect NoExecute evicts running pods.',
     };

@@ -10,11 +10,15 @@ import type { SpanTree } from '../span-tree.ts';
 import { nameOf, say } from '../wording.ts';
 import { decisionCells } from './observed.ts';
 
-const DEEDS: Readonly<Record<string, string>> = { exec: 'ran your command in', attach: 'attached you to', connect: 'connected you to' };
+const ACTIVITIES: Readonly<Record<string, string>> = {
+  exec: 'ran your command in',
+  attach: 'attached you to',
+  connect: 'connected you to',
+};
 
 export const session = defineCard({
   find: (span) =>
-    span.kind === 'runtime' && span.verb in DEEDS && span.object.startsWith('pods/')
+    span.kind === 'runtime' && span.verb in ACTIVITIES && span.object.startsWith('pods/')
       ? [{ span, topic: `${span.verb} ${span.code}`, writes: [] }]
       : undefined,
   describe([{ span }], tree) {
@@ -27,7 +31,7 @@ export const session = defineCard({
     return {
       ...(isFailed && { isFailed }),
       actors: [runtime, kubelet],
-      sentence: say`${subjectOf(runtime)} ${isFailed ? result : (DEEDS[span.verb] ?? '')} pod ${nameOf(pod)}.${security ? ` The securityContext runs commands ${security}.` : ''}`,
+      sentence: say`${subjectOf(runtime)} ${isFailed ? result : (ACTIVITIES[span.verb] ?? '')} pod ${nameOf(pod)}.${security ? ` The securityContext runs commands ${security}.` : ''}`,
       note,
       evidence: { cells: decisionCells(tree, span) },
       messages: [

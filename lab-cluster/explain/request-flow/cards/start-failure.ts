@@ -73,15 +73,15 @@ function podActs(tree: SpanTree, span: SpanRow, plan: Plan): readonly PodAct[] {
   const volume = pod?.spec.volumes?.find((each) => each.name === name);
   // Attaching a disk takes its time. The verdict tells whether it is stuck.
   if (last?.kind !== plan.kind || (pod && volume && claimNameOf(pod, volume) !== undefined)) return [];
-  const deed = { unmounted: `mount volume ${name}`, 'no-sandbox': 'get the sandbox', 'no-devices': 'prepare the devices' }[plan.kind];
+  const activity = { unmounted: `mount volume ${name}`, 'no-sandbox': 'get the sandbox', 'no-devices': 'prepare the devices' }[plan.kind];
   const because = plan.kind === 'unmounted' && lackText(plan.lack);
   const describe = (): Description => ({
-    ...failedCall(tree, span, `cannot ${deed}`),
-    sentence: kubeletSentence(span, `could not ${deed} of pod ${nameOf(span.object)}`, because),
+    ...failedCall(tree, span, `cannot ${activity}`),
+    sentence: kubeletSentence(span, `could not ${activity} of pod ${nameOf(span.object)}`, because),
     evidence: { cells: [cell('Reason', messageText(plan.message), 'failed')] },
     note: `No container starts before that. ${RETRIES}`,
   });
-  return [{ span, topic: `${deed} ${because}`, writes: [], deed: `could not ${deed} of`, variant: plan.message, describe }];
+  return [{ span, topic: `${activity} ${because}`, writes: [], activity: `could not ${activity} of`, variant: plan.message, describe }];
 }
 
 function containerActs(tree: SpanTree, span: SpanRow, failure: StartFailure): readonly PodAct[] {
@@ -130,7 +130,7 @@ function containerActs(tree: SpanTree, span: SpanRow, failure: StartFailure): re
           note: reason === 'CreateContainerConfigError' ? RETRIES : undefined,
         };
   const variant = because ?? failure.message;
-  return [{ span, topic, writes: [], atUs: reportedUs(tree, span), deed: 'could not start', variant, describe }];
+  return [{ span, topic, writes: [], atUs: reportedUs(tree, span), activity: 'could not start', variant, describe }];
 }
 
 function isOvercome(tree: SpanTree, span: SpanRow, { name, backOff }: StartFailure): boolean {

@@ -7,9 +7,9 @@ import { podPath } from './pod-fates.ts';
 import { nodesOf } from './single-pods.ts';
 
 const DISRUPTIONS = new Map([
-  ['PreemptionByScheduler', { event: 'a preemption by a pod of higher priority', deed: 'A pod of higher priority preempted pods on' }],
-  ['DeletionByTaintManager', { event: 'an eviction by a NoExecute taint', deed: 'A NoExecute taint evicted pods from' }],
-  ['TerminationByKubelet', { event: 'an eviction by the kubelet', deed: 'The kubelet evicted pods from' }],
+  ['PreemptionByScheduler', { event: 'a preemption by a pod of higher priority', activity: 'A pod of higher priority preempted pods on' }],
+  ['DeletionByTaintManager', { event: 'an eviction by a NoExecute taint', activity: 'A NoExecute taint evicted pods from' }],
+  ['TerminationByKubelet', { event: 'an eviction by the kubelet', activity: 'The kubelet evicted pods from' }],
 ]);
 
 interface Evictions {
@@ -28,7 +28,7 @@ export function evictionsOf(groups: readonly (readonly Pod[])[]): Evictions {
     return own === undefined || own === common ? '' : `, after ${own.event}`;
   };
   if (common === undefined) return { shared: [], clauseOf };
-  const sentence = say`${common.deed} ${nodesOf(pods)}.`;
+  const sentence = say`${common.activity} ${nodesOf(pods)}.`;
   return { shared: [{ about: 'pods', type: 'removed', weight: 'cause', objects: pods.map(podPath), sentence }], clauseOf };
 }
 

@@ -91,14 +91,14 @@ export function serverStep(journey: Journey): StepDraft {
   return {
     ...step,
     ...at(journey, 'server'),
-    sentence: say`${call.host ? strong(call.host.name) : placeName(server.actor)} ${serverDeed(journey)}.`,
+    sentence: say`${call.host ? strong(call.host.name) : placeName(server.actor)} ${serverActivity(journey)}.`,
     evidence: { cells },
-    messages: ownCalls(facts).length === 0 ? [own(brief(serverDeed(journey), 32))] : [],
+    messages: ownCalls(facts).length === 0 ? [own(brief(serverActivity(journey), 32))] : [],
   };
 }
 
 /** What the server did, to follow its name. */
-export function serverDeed({ call: { answer, protocol }, facts }: Journey): string {
+export function serverActivity({ call: { answer, protocol }, facts }: Journey): string {
   const { request, http, answer: bytes } = facts;
   const { kind, status } = answer;
   const assumed = kind === 'assumed' ? ' (assumed)' : '';

@@ -4,7 +4,7 @@ import type { StepDraft } from '../card.ts';
 import { ownCalls, withoutSecrets } from '../path/call-facts.ts';
 import { hasFailed } from '../path/request-path.ts';
 import { brief, cell, code, distinct, nameOf, say, strong } from '../wording.ts';
-import { lossStep, serverDeed, serverStep } from './answer-steps.ts';
+import { lossStep, serverActivity, serverStep } from './answer-steps.ts';
 import { type Journey, placeName, stepAt } from './journey.ts';
 import { lookupStep } from './lookup-steps.ts';
 import { RULES_NOTE, sendWords, wayOut } from './way-out.ts';
@@ -47,7 +47,7 @@ function connectionWords(journey: Journey, last: StepDraft): Pick<StepDraft, 'se
   if (call.route !== undefined || facts.walk.outcome !== 'answered') return { sentence: last.sentence, note: last.note };
   const pod = call.pods.find(({ role }) => role === 'chosen');
   const server = strong(nameOf(pod?.object ?? call.host?.name ?? call.name));
-  const ending = ownCalls(facts).length === 0 || last.isFailed ? `, which ${serverDeed(journey)}` : '';
+  const ending = ownCalls(facts).length === 0 || last.isFailed ? `, which ${serverActivity(journey)}` : '';
   if (isProxied)
     return { sentence: say`The proxy picked ${server}${ending}.`, note: 'It connects straight to the pod, without kube-proxy’s rules.' };
   if (call.service !== undefined && !call.isReused)

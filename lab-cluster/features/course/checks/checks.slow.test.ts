@@ -6,7 +6,7 @@ import { lessonFrom } from '../../../testing/course/lesson-from.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { ScriptRunner } from '../../computer/script-runner.ts';
 import type { Check, World } from '../check.ts';
-import type { Deed } from '../deeds.ts';
+import type { Interaction } from '../interactions.ts';
 import { shownState } from '../misses/shown-state.ts';
 import { Progress } from '../progress.ts';
 import { testCheck } from './registry.ts';
@@ -41,7 +41,7 @@ function checkOf(fields: string): Check {
 function verdict(check: string | Check, more: Partial<World> = {}): string {
   const world: World = {
     cluster,
-    deeds: [],
+    interactions: [],
     marks: new Map(),
     doubt: undefined,
     isEarned: undefined,
@@ -239,7 +239,7 @@ test('a goal that waits for a crashing pod names the cause, which a drill concea
 });
 
 describe('checks of what the learner did', () => {
-  const request = (verb: string, resource: string, name: string, code: number): Deed => ({
+  const request = (verb: string, resource: string, name: string, code: number): Interaction => ({
     type: 'request',
     verb,
     resource,
@@ -247,7 +247,7 @@ describe('checks of what the learner did', () => {
     code,
     eventCount: 1,
   });
-  const deeds: readonly Deed[] = [
+  const interactions: readonly Interaction[] = [
     request('list', 'pods', '', 200),
     request('get', 'pods/log', 'we', 404),
     request('delete', 'nodes', 'a', 404),
@@ -278,23 +278,23 @@ describe('checks of what the learner did', () => {
     ['printed: ^two$', '+ The terminal has shown it.'],
     ['printed: three', '- The terminal has not shown it yet.'],
   ])('{%s}', (fields, expected) => {
-    expect(verdict(fields, { deeds })).toBe(expected);
+    expect(verdict(fields, { interactions })).toBe(expected);
   });
 
   test('a miss does not give away the text', () => {
-    const world = { deeds } as unknown as World;
+    const world = { interactions } as unknown as World;
     expect(testCheck(checkOf('printed: three'), world).miss).toEqual({ wanted: 'the output that the task asks for', actual: 'not shown' });
   });
 
   test('a text that is not earned does not count', () => {
-    expect(verdict('printed: one', { deeds: [...deeds], isEarned: () => false })).toMatch(
+    expect(verdict('printed: one', { interactions: [...interactions], isEarned: () => false })).toMatch(
       /^- The terminal has shown the text, but it did not come from/,
     );
   });
 });
 
 describe('checks about time', () => {
-  const SENT: readonly Deed[] = [{ type: 'packet', outcome: 'answered', verdict: 'Fine.', eventCount: 1 }];
+  const SENT: readonly Interaction[] = [{ type: 'packet', outcome: 'answered', verdict: 'Fine.', eventCount: 1 }];
   const NOT_YET = 'You have not sent a request yet.';
 
   /** The verdicts while the inner check holds or not. Before each, the remembered instants become 10 seconds older. */
@@ -302,7 +302,7 @@ describe('checks about time', () => {
     const [check, marks] = [checkOf(fields), new Map() as World['marks']];
     return states.map((holds) => {
       for (const [key, mark] of marks) marks.set(key, { ...mark, timeUs: mark.timeUs - 10_000_000 });
-      return verdict(check, { marks, deeds: holds ? SENT : [] });
+      return verdict(check, { marks, interactions: holds ? SENT : [] });
     });
   }
 

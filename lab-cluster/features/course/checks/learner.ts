@@ -1,15 +1,15 @@
 // `requested`, `printed` and `sent`: the learner has done something during the task.
 import { defineCheck } from '../check.ts';
 import { verdictOf } from '../misses/shown.ts';
-import type { Deed } from '../deeds.ts';
+import type { Interaction } from '../interactions.ts';
 import { namedKind, unknownKind } from '../selection.ts';
 import { readPattern } from '../pattern.ts';
 import { isShown } from '../text-origin.ts';
 
 const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'read', 'any'] as const;
 const READS = new Set(['get', 'list', 'watch']);
-/** Goals are tested after every write, and a search through all output takes long. Each new deed makes a new list. */
-const verdicts = new WeakMap<readonly Deed[], Map<string, { readonly isShown: boolean; isEarned?: boolean }>>();
+/** Goals are tested after every write, and a search through all output takes long. Each new interaction makes a new list. */
+const verdicts = new WeakMap<readonly Interaction[], Map<string, { readonly isShown: boolean; isEarned?: boolean }>>();
 
 export const requested = defineCheck({
   key: 'requested',
@@ -20,15 +20,15 @@ export const requested = defineCheck({
     const resource = [kind?.plural, ...subresource].join('/');
     return { verb: reader.choice('requested', VERBS), resource, name: reader.text('name'), code: reader.number('code', 100, 599) };
   },
-  test({ verb, resource, name, code }, { deeds }, words) {
-    const requests = deeds.filter((deed) => deed.type === 'request');
+  test({ verb, resource, name, code }, { interactions }, words) {
+    const requests = interactions.filter((interaction) => interaction.type === 'request');
     const tries = requests.filter(
-      (deed) =>
-        (verb === 'any' || (verb === 'read' ? READS.has(deed.verb) : deed.verb === verb)) &&
-        deed.resource === resource &&
-        (name ?? deed.name) === deed.name,
+      (interaction) =>
+        (verb === 'any' || (verb === 'read' ? READS.has(interaction.verb) : interaction.verb === verb)) &&
+        interaction.resource === resource &&
+        (name ?? interaction.name) === interaction.name,
     );
-    const holds = tries.some((deed) => (code === undefined ? deed.code < 400 : deed.code === code));
+    const holds = tries.some((interaction) => (code === undefined ? interaction.code < 400 : interaction.code === code));
     if (holds) return verdictOf(true, `You sent such a request for ${resource}.`, 'no such request');
     const request = `request ${verb === 'any' ? 'for' : `to ${verb}`} ${resource}${name === undefined ? '' : ` ${name}`}`;
     const wanted = words.wanted ?? (code === undefined ? `a successful ${request}` : `status ${code} for a ${request}`);
@@ -47,10 +47,10 @@ function failureText(last: { readonly resource: string; readonly name: string; r
 export const printed = defineCheck({
   key: 'printed',
   read: (reader) => readPattern(reader, 'printed') ?? '',
-  test(pattern, { deeds, isEarned }, words) {
-    const known = verdicts.get(deeds) ?? new Map<string, { readonly isShown: boolean; isEarned?: boolean }>();
-    const found = known.get(pattern) ?? { isShown: isShown(pattern, deeds) };
-    verdicts.set(deeds, known.set(pattern, found));
+  test(pattern, { interactions, isEarned }, words) {
+    const known = verdicts.get(interactions) ?? new Map<string, { readonly isShown: boolean; isEarned?: boolean }>();
+    const found = known.get(pattern) ?? { isShown: isShown(pattern, interactions) };
+    verdicts.set(interactions, known.set(pattern, found));
     // The text itself is often the answer that the learner must find, so a miss has only the author's words.
     const wanted = words.wanted ?? 'the output that the task asks for';
     if (!found.isShown) return verdictOf(false, `The terminal has not shown ${words.wanted ?? 'it'} yet.`, wanted, { actual: 'not shown' });
@@ -62,8 +62,8 @@ export const printed = defineCheck({
 export const sent = defineCheck({
   key: 'sent',
   read: (reader) => reader.choice('sent', ['answered', 'refused', 'dropped', 'unroutable', 'any']),
-  test(outcome, { deeds }) {
-    const packets = deeds.filter((deed) => deed.type === 'packet');
+  test(outcome, { interactions }) {
+    const packets = interactions.filter((interaction) => interaction.type === 'packet');
     const found = packets.findLast((packet) => outcome === 'any' || packet.outcome === outcome);
     const wanted = `${found === undefined ? 'a' : 'no'} request${outcome === 'any' ? '' : ` that is ${outcome}`}`;
     return verdictOf(found !== undefined, (found ?? packets.at(-1))?.verdict ?? 'You have not sent a request yet.', wanted);

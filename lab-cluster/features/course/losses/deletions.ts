@@ -75,7 +75,7 @@ export class Deletions {
     const { solution = '', question } = lesson.tasks[task] ?? {};
     const planned = `${solution}\n${question?.outcome ?? ''}`.match(/^[^#\n]*\bdelete\b.*/gm) ?? [];
     const isPlanned = planned.some((command) => names(command, deleted));
-    const typed = (conduct.deeds[task] ?? []).flatMap((deed) => (deed.type === 'answer' ? [deed.command] : []));
+    const typed = (conduct.interactions[task] ?? []).flatMap((interaction) => (interaction.type === 'answer' ? [interaction.command] : []));
     const hasCopy = typed.some((command) => /\bedit\b|(?:-o|--output)[=\s]?(?:yaml|json)\b/.test(command) && names(command, deleted));
     const dueUs = cluster.nowUs + (isPlanned || hasCopy ? REPLACING_US : SETTLING_US);
     this.#all.push({ object, kind: deleted.kind, name: deleted.metadata.name ?? '', at, dueUs, ...(isPlanned && { plannedIn: task }) });

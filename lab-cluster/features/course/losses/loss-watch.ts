@@ -105,7 +105,7 @@ export class LossWatch {
     this.#tested = tested;
     const world: World = {
       cluster,
-      deeds: [],
+      interactions: [],
       marks: new Map(),
       doubt: undefined,
       isEarned: undefined,

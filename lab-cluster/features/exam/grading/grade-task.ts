@@ -67,7 +67,7 @@ export function examinerOf({ cluster, files }: Omit<TaskWork, 'statuses'>): Exam
     return content === undefined ? undefined : toText(content);
   };
   const test: ExamWorld['test'] = (check) => testCheck(check, world, examChecks);
-  const world: ExamWorld = { cluster, deeds: [], marks: new Map(), doubt: undefined, isEarned: undefined, run, read, test };
+  const world: ExamWorld = { cluster, interactions: [], marks: new Map(), doubt: undefined, isEarned: undefined, run, read, test };
   return world;
 }
 

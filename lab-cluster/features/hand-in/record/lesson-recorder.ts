@@ -2,7 +2,7 @@
 import { RELEASE } from '../../../base/release.ts';
 import type { Cluster, ClusterOptions } from '../../../cluster/cluster-types.ts';
 import { checksIn } from '../../course/check.ts';
-import type { Deed } from '../../course/deeds.ts';
+import type { Interaction } from '../../course/interactions.ts';
 import type { Lesson } from '../../course/lesson.ts';
 import type { Progress } from '../../course/progress.ts';
 import { setupOf } from '../../course/revisions/revision.ts';
@@ -54,7 +54,7 @@ export class LessonRecorder {
     this.#before = begin.type === 'start' ? marksBefore(begin.task, this.#marks) : (earlier?.before ?? []);
     this.#work.begin(begin, progress.cluster, options);
     this.#listenTo(progress.cluster);
-    progress.listener = { onDeed: (deed) => this.#noteDeed(deed), onEnd: (task) => this.#noteEnd(task) };
+    progress.listener = { onInteraction: (interaction) => this.#noteInteraction(interaction), onEnd: (task) => this.#noteEnd(task) };
     if (progress.lesson.kind === 'drill' && progress.current > 0) this.stop();
   }
 
@@ -115,12 +115,12 @@ export class LessonRecorder {
     cluster.parts.answers.onFrozenRead = (request) => this.#work.note({ type: 'read', request });
   }
 
-  #noteDeed({ eventCount: _, ...deed }: Deed): void {
+  #noteInteraction({ eventCount: _, ...interaction }: Interaction): void {
     const { characters, end } = this.#work.recording;
-    if (end === undefined && deed.type !== 'output') this.#isCommandRunning = true;
+    if (end === undefined && interaction.type !== 'output') this.#isCommandRunning = true;
     // A replay sees requests and packets by itself.
-    if (deed.type !== 'output' && deed.type !== 'answer') return;
-    if (characters + deed.text.length < ALL_OUTPUT_CHARACTERS || this.#asksForText()) this.#work.note(deed satisfies Note);
+    if (interaction.type !== 'output' && interaction.type !== 'answer') return;
+    if (characters + interaction.text.length < ALL_OUTPUT_CHARACTERS || this.#asksForText()) this.#work.note(interaction satisfies Note);
   }
 
   #asksForText(): boolean {

@@ -90,7 +90,7 @@ test.each<[string, number, (recorder: WorkRecorder, cluster: Cluster) => void]>(
 
 test('a drill keeps the command that solved it, and nothing later', () => {
   const { progress, recorder } = lessonRecorder({ kind: 'drill' });
-  progress.listener?.onDeed({ type: 'answer', program: 'kubectl', command: 'get', text: '', isError: false, eventCount: 0 });
+  progress.listener?.onInteraction({ type: 'answer', program: 'kubectl', command: 'get', text: '', isError: false, eventCount: 0 });
   progress.print('done');
   for (const line of ['solving', 'later']) recorder.noteCommand(line, 0);
   const { text, marks, cut } = recorder.work;

@@ -97,9 +97,9 @@ function paintLegend(canvas: Canvas, node: NodeBox, box: Area): void {
   for (const [index, step] of (['sandbox', 'image'] as const).entries()) {
     const state = node.steps[step];
     const centre = isTall ? at(box.right - 130, box.midY - 9.5 + 19 * index) : at(box.right - 140 + 80 * index, box.midY);
-    const deed = step === 'sandbox' ? 'makes the sandbox' : state === 'skipped' ? 'has the image' : 'pulls the image';
+    const activity = step === 'sandbox' ? 'makes the sandbox' : state === 'skipped' ? 'has the image' : 'pulls the image';
     paintStep(canvas, node, step, centre);
-    canvas.text(isTall ? deed : step, centre.x + 13, centre.y, 115, state === 'failed' ? toned('bad') : state === 'open' ? MUTED : {});
+    canvas.text(isTall ? activity : step, centre.x + 13, centre.y, 115, state === 'failed' ? toned('bad') : state === 'open' ? MUTED : {});
   }
 }
 

@@ -5,15 +5,15 @@ import { refusedPort } from '../../../../pictures/inside/pod/states.ts';
 import type { ObservedName } from '../../../judge/cause-names.ts';
 import { covers } from '../periods.ts';
 import {
-  breakingPoke,
+  breakingAction,
   type Draft,
-  fieldPoke,
+  fieldAction,
   lastEndedRun,
-  repairPoke,
+  repairAction,
   type Situation,
-  skipPoke,
+  skipAction,
   wholeSeconds,
-  hangingPoke,
+  hangingAction,
 } from './situation.ts';
 
 const PROBE_CAUSES: readonly ObservedName[] = ['probe-fails', 'probe-mismatch', 'not-ready', 'program-fault'];
@@ -45,7 +45,7 @@ export function memoryPoint(situation: Situation): Draft | undefined {
           hasLimit ? '. At its limit, the kernel will kill it.' : ', and no limit protects its node.',
         ],
     note: backOff ? 'Each wait doubles, by default up to 5 minutes.' : 'The kernel sends SIGKILL, so the program cannot clean up.',
-    pokes: [repairPoke(situation) ?? edit, skipPoke(backOff?.latestUs)],
+    cardActions: [repairAction(situation) ?? edit, skipAction(backOff?.latestUs)],
   };
 }
 
@@ -71,7 +71,7 @@ export function probePoint(situation: Situation): Draft | undefined {
       ? [subject, ` failed ${times}, so `, { strong: effect }, '.']
       : [subject, ` failed ${times}. After ${failureThreshold} in a row, `, { strong: effect }, '.'],
     note: probeNote(situation, probe),
-    pokes: [skipPoke(dueUs), repairPoke(situation) ?? fieldPoke(situation)],
+    cardActions: [skipAction(dueUs), repairAction(situation) ?? fieldAction(situation)],
   };
 }
 
@@ -85,7 +85,7 @@ export function faultPoint(situation: Situation): Draft | undefined {
     topic: 'fault',
     sentence: [`${focus.name} ${fault}s, but `, { strong: 'Kubernetes has not noticed' }, '.'],
     note: `${next.length === 0 && focus.probes.every(({ probe }) => probe === 'startup') ? 'It has no probe that could notice.' : 'No probe has failed so far.'}${traffic}`,
-    pokes: [next.length > 0 && skipPoke(Math.min(...next)), repairPoke(situation)],
+    cardActions: [next.length > 0 && skipAction(Math.min(...next)), repairAction(situation)],
   };
 }
 
@@ -100,7 +100,7 @@ export function problemPoint(situation: Situation): Draft | undefined {
     badge: box.life === 'unscheduled' ? 'scheduler' : 'pod',
     sentence: ['This pod ', { strong: short?.ownState ?? `has the status ${box.status}` }, '.'],
     note: short === undefined ? '' : `${upperFirst(facts.masked(short.headline)).replace(/\.$/, '')}.`,
-    pokes: [repairPoke(situation) ?? fieldPoke(situation), skipPoke(focus.backOff?.latestUs)],
+    cardActions: [repairAction(situation) ?? fieldAction(situation), skipAction(focus.backOff?.latestUs)],
   };
 }
 
@@ -116,14 +116,14 @@ export function wrongPortPoint({ facts, box }: Situation): Draft | undefined {
         ...look,
         sentence: [`Port ${port} is `, { strong: 'open only on localhost' }, `, so Service ${name} cannot reach it.`],
         note: 'The program must listen on 0.0.0.0.',
-        pokes: [],
+        cardActions: [],
       };
     }
     return {
       ...look,
       sentence: [`Service ${name} sends to `, { strong: `port ${port}, which is closed` }, '.'],
       note: 'Its targetPort must be a port on which the pod listens.',
-      pokes: [{ label: 'Show the field', edit: { object: key, path: ['spec', 'ports'] } }],
+      cardActions: [{ label: 'Show the field', edit: { object: key, path: ['spec', 'ports'] } }],
     };
   }
   return undefined;
@@ -137,10 +137,10 @@ export function restartedPoint(situation: Situation): Draft | undefined {
   if (box.history.containers.find(({ name }) => name === focus.name)?.runs.some((each) => covers(each, box.atUs)) !== true)
     return endedPoint(situation, run.exit.code);
   const { by, code } = run.exit;
-  const wasPoked = facts.faults.some(
+  const hasActed = facts.faults.some(
     ({ container, fromUs }) => container === focus.name && fromUs >= run.fromUs && fromUs <= (run.untilUs ?? 0),
   );
-  if (box.problem !== undefined && !wasPoked) return undefined;
+  if (box.problem !== undefined && !hasActed) return undefined;
   const beats = box.history.containers.find(({ name }) => name === focus.name)?.probes ?? [];
   const wasUnready = beats.some(
     ({ probe, result, decides, atUs }) => probe === 'readiness' && result === 'failed' && decides && covers(run, atUs),
@@ -163,14 +163,14 @@ export function restartedPoint(situation: Situation): Draft | undefined {
         ? [`${focus.name} ${end}, and `, { strong: 'the kubelet started a new container' }, '.']
         : [...first, { strong: upperFirst(by) }, ` restarted ${first.length > 0 ? focus.name : 'the container'}.`],
     note: `${threshold === undefined ? 'Only the files in volumes remain.' : `That took ${counted(threshold, 'failed probe')}.`} It is still the same pod.`,
-    pokes: [breakingPoke(situation), hangingPoke(situation)],
+    cardActions: [breakingAction(situation), hangingAction(situation)],
   };
 }
 
 function endedPoint({ box, focus }: Situation, code: number): Draft | undefined {
   if (box.problem !== undefined) return undefined;
   const sentence = [`${focus.name} `, { strong: `has ended with exit code ${code}` }, '.'];
-  return { topic: 'plain', tone: 'waiting', badge: 'kubelet', sentence, note: 'The kubelet has not reported that yet.', pokes: [] };
+  return { topic: 'plain', tone: 'waiting', badge: 'kubelet', sentence, note: 'The kubelet has not reported that yet.', cardActions: [] };
 }
 
 /** The judge has found one of these causes, or none. */

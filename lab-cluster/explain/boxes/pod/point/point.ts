@@ -34,14 +34,14 @@ export function pointOf(facts: PodFacts, box: Situation['box']): Pick<PodBox, 'p
   const situation = { facts, box, focus: focusOf(box) };
   const draft = RULES.reduce<Draft | undefined>((found, rule) => found ?? rule(situation), undefined) ?? partsPoint(situation);
   const tone = box.verdict === 'broken' ? 'bad' : (draft.tone ?? TONES[box.verdict]);
-  const pokes = draft.pokes.filter((poke) => typeof poke === 'object');
-  return { focus: situation.focus.name, point: { badge: 'pod', ...draft, tone, pokes } };
+  const cardActions = draft.cardActions.filter((cardAction) => typeof cardAction === 'object');
+  return { focus: situation.focus.name, point: { badge: 'pod', ...draft, tone, cardActions } };
 }
 
 function lostNodePoint({ box }: Situation): Draft | undefined {
   if (!box.isNodeLost || box.problem !== undefined || box.life !== 'active') return undefined;
   const sentence = [`The kubelet on ${box.node} `, { strong: 'cannot report' }, '.'];
-  return { topic: 'problem', tone: 'waiting', badge: 'kubelet', sentence, note: 'This is the last status that it sent.', pokes: [] };
+  return { topic: 'problem', tone: 'waiting', badge: 'kubelet', sentence, note: 'This is the last status that it sent.', cardActions: [] };
 }
 
 function focusOf({ containers, problem, history, services, atUs }: Situation['box']): PodContainer {

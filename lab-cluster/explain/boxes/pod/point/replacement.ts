@@ -2,12 +2,12 @@
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import { controllerOf, keyOf } from '../../../../api/shared/object/object.ts';
 import type { Phrase } from '../../../../pictures/flow-types.ts';
-import type { Poke } from '../../../../pictures/inside/box-types.ts';
+import type { CardAction } from '../../../../pictures/inside/box-types.ts';
 import { type PodFacts, SECOND_US } from '../pod-facts.ts';
 
 interface Replacement {
   readonly sentence: Phrase;
-  readonly poke?: Poke;
+  readonly cardAction?: CardAction;
 }
 
 /** Undefined if there is none so far, as after a scale-down. */
@@ -23,6 +23,6 @@ export function replacementOf(facts: PodFacts, deletedUs: number): Replacement |
   const [first, ...others] = facts.list<Pod>('pods').filter((pod) => controllerOf(pod)?.uid === owner.uid && isNew(pod));
   if (first === undefined) return undefined;
   if (others.length > 0) return { sentence: [` Its ${owner.kind} created `, { strong: `${others.length + 1} new pods` }, '.'] };
-  const poke = { label: 'Open the new pod', open: { kind: 'pod', name: keyOf(first) } } as const;
-  return { sentence: [' ', { strong: first.metadata.name }, ' replaces it.'], poke };
+  const cardAction = { label: 'Open the new pod', open: { kind: 'pod', name: keyOf(first) } } as const;
+  return { sentence: [' ', { strong: first.metadata.name }, ' replaces it.'], cardAction };
 }

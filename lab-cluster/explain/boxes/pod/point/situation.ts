@@ -1,5 +1,5 @@
-// What the rules for the card of a pod look at, and the pokes that they offer.
-import type { Poke } from '../../../../pictures/inside/box-types.ts';
+// What the rules for the card of a pod look at, and the actions that they offer.
+import type { CardAction } from '../../../../pictures/inside/box-types.ts';
 import type { ContainerRun, PodPoint } from '../../../../pictures/inside/pod-history-types.ts';
 import type { PodBox, PodContainer } from '../../../../pictures/inside/pod-types.ts';
 import { covers } from '../periods.ts';
@@ -15,7 +15,7 @@ export interface Situation {
 
 /** Without a tone, it has that of the verdict. */
 export interface Draft extends Pick<PodPoint, 'topic' | 'sentence' | 'note'>, Partial<Pick<PodPoint, 'tone' | 'badge'>> {
-  readonly pokes: readonly (Poke | false | undefined)[];
+  readonly cardActions: readonly (CardAction | false | undefined)[];
 }
 
 const MAX_NAME_IN_BUTTON = 8;
@@ -34,7 +34,7 @@ export function wholeSeconds(us: number): string {
 }
 
 /** The faults of programs do not apply to debug containers, components and operators. */
-export function faultPoke({ facts, box, focus }: Situation, fault: string, label: string): Poke | undefined {
+export function faultAction({ facts, box, focus }: Situation, fault: string, label: string): CardAction | undefined {
   const definition = recordsOf(facts, 'run', focus.name).at(-1)?.container.definition;
   const isTarget = focus.role !== 'ephemeral' && (definition?.component ?? definition?.operator) === undefined;
   if (!isTarget || focus.linux === undefined || focus.state !== 'running' || focus.stopping !== undefined) return undefined;
@@ -43,40 +43,40 @@ export function faultPoke({ facts, box, focus }: Situation, fault: string, label
 }
 
 /** The fault that the container's own settings would answer. */
-export function breakingPoke(situation: Situation): Poke | undefined {
+export function breakingAction(situation: Situation): CardAction | undefined {
   const { facts, focus } = situation;
   const { livenessProbe, readinessProbe } = facts.pod.spec.containers.find(({ name }) => name === focus.name) ?? {};
-  if (focus.faults.length > 0) return repairPoke(situation);
+  if (focus.faults.length > 0) return repairAction(situation);
   if ([livenessProbe, readinessProbe].some((probe) => probe !== undefined && probe.tcpSocket === undefined))
-    return faultPoke(situation, 'fail-program', `Make ${nameInButton(focus)} fail`);
-  return endingPoke(situation);
+    return faultAction(situation, 'fail-program', `Make ${nameInButton(focus)} fail`);
+  return endingAction(situation);
 }
 
 /** Without a limit, a leak would take the whole node. */
-export function endingPoke(situation: Situation): Poke | undefined {
+export function endingAction(situation: Situation): CardAction | undefined {
   const { faults, memory } = situation.focus;
-  if (faults.length > 0) return repairPoke(situation);
+  if (faults.length > 0) return repairAction(situation);
   return memory.limit === undefined
-    ? faultPoke(situation, 'kill-program', 'Kill the process')
-    : faultPoke(situation, 'leak-memory', 'Leak memory');
+    ? faultAction(situation, 'kill-program', 'Kill the process')
+    : faultAction(situation, 'leak-memory', 'Leak memory');
 }
 
-export function hangingPoke(situation: Situation): Poke | undefined {
+export function hangingAction(situation: Situation): CardAction | undefined {
   const { focus } = situation;
-  return focus.faults.length > 0 ? undefined : faultPoke(situation, 'hang-program', `Make ${nameInButton(focus)} hang`);
+  return focus.faults.length > 0 ? undefined : faultAction(situation, 'hang-program', `Make ${nameInButton(focus)} hang`);
 }
 
-export function repairPoke({ facts, focus }: Situation): Poke | undefined {
+export function repairAction({ facts, focus }: Situation): CardAction | undefined {
   const active = facts.faults.findLast((each) => each.container === focus.name && each.fault !== 'kill' && covers(each, facts.atUs));
   return active && { label: active.fault === 'leak' ? 'Stop the leak' : `Repair ${nameInButton(focus)}`, repair: active.id };
 }
 
 /** It goes a little further, so that the status shows the result. */
-export function skipPoke(dueUs: number | undefined): Poke | undefined {
+export function skipAction(dueUs: number | undefined): CardAction | undefined {
   return dueUs === undefined ? undefined : { label: 'Skip ahead', skipToUs: dueUs + 2 * SECOND_US };
 }
 
-export function deletePoke(facts: Pick<PodFacts, 'pod' | 'owner'>): Poke {
+export function deleteAction(facts: Pick<PodFacts, 'pod' | 'owner'>): CardAction {
   const { namespace, name } = facts.pod.metadata;
   const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
   return { label: 'Delete pod', effect: adviceSentence(deletionOf(facts)), requests: [{ method: 'DELETE', path }] };
@@ -89,7 +89,7 @@ function deletionOf({ pod, owner }: Pick<PodFacts, 'pod' | 'owner'>): Advice {
 }
 
 /** Opens the field that the judge blames. */
-export function fieldPoke({ facts: { why, owner }, box }: Situation): Poke | undefined {
+export function fieldAction({ facts: { why, owner }, box }: Situation): CardAction | undefined {
   const place = why?.verdict === 'broken' ? why.place : undefined;
   if (place?.object.uid !== owner.metadata.uid || place.path.length === 0) return undefined;
   return { label: 'Show the field', edit: { object: box.manifest, path: place.path } };

@@ -5,7 +5,7 @@ import { periodText } from '../../../../pictures/inside/amounts.ts';
 import { requestsOf } from '../network.ts';
 import { covers } from '../periods.ts';
 import { recordsOf } from '../pod-facts.ts';
-import { type Draft, type Situation, skipPoke, wholeSeconds } from './situation.ts';
+import { type Draft, type Situation, skipAction, wholeSeconds } from './situation.ts';
 import { replacementOf } from './replacement.ts';
 
 export function stoppingPoint(situation: Situation): Draft | undefined {
@@ -25,7 +25,7 @@ export function stoppingPoint(situation: Situation): Draft | undefined {
       sentence: [`${name} `, { strong }, `, so it ${wasKilled ? 'was' : 'will be'} killed after ${after}.`],
       note:
         box.life === 'deleted' ? 'SIGKILL follows when the grace period is over.' : 'That is why the pod stays Terminating for so long.',
-      pokes: [skipPoke(stopping?.dueUs)],
+      cardActions: [skipAction(stopping?.dueUs)],
     };
   }
   const wasRouted = routed.some((period) => covers(period, deletion.atUs));
@@ -35,7 +35,14 @@ export function stoppingPoint(situation: Situation): Draft | undefined {
   const call = recordsOf(situation.facts, 'hook', name).findLast((each) => each.hook === 'preStop' && each.atUs >= deletion.atUs);
   if (call?.result === 'failed' && call.atUs + call.tookUs <= box.atUs) {
     const sentence = [`The preStop hook of ${name} `, { strong: 'failed' }, '.'];
-    return { topic: 'preStop', tone: 'waiting', badge: 'kubelet', sentence, note: 'The kubelet stops the container anyway.', pokes: [] };
+    return {
+      topic: 'preStop',
+      tone: 'waiting',
+      badge: 'kubelet',
+      sentence,
+      note: 'The kubelet stops the container anyway.',
+      cardActions: [],
+    };
   }
   if (hook !== undefined) {
     const endUs = hook.untilUs ?? stopping?.dueUs;
@@ -50,7 +57,7 @@ export function stoppingPoint(situation: Situation): Draft | undefined {
         `${endUs === undefined ? '' : ` by ${periodText(endUs - hook.fromUs)}`}${isFirst ? ', so the traffic stops first' : ''}.`,
       ],
       note: `${traffic}The grace period keeps running.`,
-      pokes: [skipPoke(stopping?.step === 'preStop' ? stopping.dueUs : undefined)],
+      cardActions: [skipAction(stopping?.step === 'preStop' ? stopping.dueUs : undefined)],
     };
   }
   const told = deletedWords(situation, deletion);
@@ -59,11 +66,11 @@ export function stoppingPoint(situation: Situation): Draft | undefined {
   return { ...told, topic: 'stopping', badge: 'kubelet', note };
 }
 
-function deletedWords({ facts, box }: Situation, { atUs }: PodDeletion): Pick<Draft, 'sentence' | 'pokes'> {
-  const { sentence = [], poke } = replacementOf(facts, atUs) ?? {};
+function deletedWords({ facts, box }: Situation, { atUs }: PodDeletion): Pick<Draft, 'sentence' | 'cardActions'> {
+  const { sentence = [], cardAction } = replacementOf(facts, atUs) ?? {};
   return {
     sentence: ['This pod ', { strong: box.life === 'deleted' ? 'has been deleted' : 'is terminating' }, '.', ...sentence],
-    pokes: [poke],
+    cardActions: [cardAction],
   };
 }
 
@@ -75,15 +82,22 @@ function racePoint(situation: Situation, deletion: PodDeletion, closedUs: number
   const traffic = deletion.rulesUs === undefined ? `Routing goes on ${gap} later.` : `Routing ended ${gap} later.`;
   const closed = `${focus.isAssumed ? 'is assumed to close' : 'closed'} its port`;
   const told = deletedWords(situation, deletion);
-  const { pokes } = told;
+  const { cardActions } = told;
   // Without a failed request, the gap is only a risk.
   if (failed === 0) {
     const when = deletion.rulesUs === undefined ? 'while routing goes on' : `${gap} before routing ended`;
     const note = `It ${closed} ${when}. ${text}`;
-    return { topic: 'race', tone: focus.isAssumed ? 'assumed' : 'plain', sentence: told.sentence, note, pokes };
+    return { topic: 'race', tone: focus.isAssumed ? 'assumed' : 'plain', sentence: told.sentence, note, cardActions };
   }
   const sentence = [`${focus.name} `, { strong: `${closed} too early` }, `. ${text}`];
-  return { topic: 'race', tone: focus.isAssumed ? 'assumed' : 'bad', badge: 'proxy', sentence, note: `${traffic} Real gaps vary.`, pokes };
+  return {
+    topic: 'race',
+    tone: focus.isAssumed ? 'assumed' : 'bad',
+    badge: 'proxy',
+    sentence,
+    note: `${traffic} Real gaps vary.`,
+    cardActions,
+  };
 }
 
 function trafficBetween({ facts }: Situation, fromUs: number, untilUs: number): { readonly failed: number; readonly text: string } {

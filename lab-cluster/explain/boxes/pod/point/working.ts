@@ -4,15 +4,15 @@ import type { Phrase } from '../../../../pictures/flow-types.ts';
 import { covers } from '../periods.ts';
 import { SECOND_US } from '../pod-facts.ts';
 import {
-  breakingPoke,
-  deletePoke,
+  breakingAction,
+  deleteAction,
   type Draft,
-  faultPoke,
+  faultAction,
   nameInButton,
   type Situation,
-  skipPoke,
-  endingPoke,
-  hangingPoke,
+  skipAction,
+  endingAction,
+  hangingAction,
 } from './situation.ts';
 
 /** By default, the kubelet refreshes a volume within this time. */
@@ -36,7 +36,7 @@ export function linuxPoint(situation: Situation): Draft | undefined {
     badge: 'runtime',
     sentence: ['A container is ', { strong: 'a Linux process with three fences' }, ' around it.'],
     note: runs ? kernel : 'No process of this pod is known at this moment.',
-    pokes: [focus.linux && { label: 'Open a shell', command: 'openShell', object: box.key }, endingPoke(situation)],
+    cardActions: [focus.linux && { label: 'Open a shell', command: 'openShell', object: box.key }, endingAction(situation)],
   };
 }
 
@@ -49,22 +49,22 @@ export function configPoint(situation: Situation): Draft | undefined {
   const isNews =
     edit.atUs >= fromUs && !facts.faults.some((each) => each.fault !== 'kill' && each.fromUs > edit.atUs && each.fromUs <= box.atUs);
   if ((file ?? variable) === undefined || (!isStale && !isNews)) return undefined;
-  const draft = (sentence: Phrase, note: string, ...pokes: Draft['pokes']): Draft => ({
+  const draft = (sentence: Phrase, note: string, ...cardActions: Draft['cardActions']): Draft => ({
     topic: 'config',
     ...(isStale && { tone: 'waiting' }),
     sentence,
     note,
-    pokes,
+    cardActions,
   });
   if (box.sources.some(({ key, state }) => key === edit.source && state === 'missing'))
     return draft([`The ${edit.kind} is gone. `, { strong: `${focus.name} keeps its old value.` }], 'A new pod could not start.');
   const changed = (strong: string): Phrase => [`The ${edit.kind} changed. `, { strong }];
-  const restart = box.restartPolicy !== 'Never' && faultPoke(situation, 'kill-program', `Restart ${nameInButton(focus)}`);
+  const restart = box.restartPolicy !== 'Never' && faultAction(situation, 'kill-program', `Restart ${nameInButton(focus)}`);
   if (file?.isStale && edit.isSubPath)
     return draft(changed('The file does not follow.'), 'A subPath mount keeps the version from the container’s start.', restart);
   if (file?.isStale) {
     const note = `The kubelet refreshes volumes about once a minute.${variable?.isStale ? ' The variable will stay.' : ''}`;
-    return draft(changed('The file has not followed yet.'), note, box.atUs < edit.atUs + REFRESH_US && skipPoke(edit.atUs + REFRESH_US));
+    return draft(changed('The file has not followed yet.'), note, box.atUs < edit.atUs + REFRESH_US && skipAction(edit.atUs + REFRESH_US));
   }
   if (isStale && file === undefined) return draft(changed('The variable did not.'), 'Variables are set once, at the start.', restart);
   if (isStale)
@@ -88,7 +88,7 @@ export function stagePoint({ facts, box, focus }: Situation): Draft | undefined 
       topic: 'finished',
       sentence: ['This pod ', { strong: 'has finished' }, '.'],
       note: 'It has no processes left. Its status and logs stay until it is deleted.',
-      pokes: [],
+      cardActions: [],
     };
   if (box.life === 'finished' || (box.life === 'active' && box.ready === box.total)) return undefined;
   const headline = facts.why?.short?.headline;
@@ -97,7 +97,7 @@ export function stagePoint({ facts, box, focus }: Situation): Draft | undefined 
     badge: box.life === 'unscheduled' ? 'scheduler' : 'kubelet',
     sentence: ['This pod ', { strong: box.life === 'unscheduled' ? 'waits for a node' : 'is not ready yet' }, '.'],
     note: headline === undefined ? '' : `${upperFirst(facts.masked(headline))}.`,
-    pokes: [],
+    cardActions: [],
   };
 }
 
@@ -109,7 +109,7 @@ export function throttledPoint({ box }: Situation): Draft | undefined {
     tone: 'waiting',
     sentence: [`${slowed.name} hits its CPU limit, so `, { strong: 'the kernel throttles it' }, '.'],
     note: 'It runs more slowly. Unlike a memory limit, a CPU limit kills nothing.',
-    pokes: [{ label: 'Raise the limit', edit: { object: box.manifest, path: slowed.cpu.path } }],
+    cardActions: [{ label: 'Raise the limit', edit: { object: box.manifest, path: slowed.cpu.path } }],
   };
 }
 
@@ -122,19 +122,19 @@ export function assumedPoint(situation: Situation): Draft | undefined {
     tone: 'assumed',
     sentence: [`${program} is `, { strong: 'not simulated' }, ', only assumed to work.'],
     note: 'A wrong probe path or too low a limit would not show here.',
-    pokes: [{ label: 'Describe the image', describeImage: focus.image }, breakingPoke(situation)],
+    cardActions: [{ label: 'Describe the image', describeImage: focus.image }, breakingAction(situation)],
   };
 }
 
 export function partsPoint(situation: Situation): Draft {
   const { facts, box } = situation;
   const { containers, volumes, isHostNetwork } = box;
-  const pokes = [breakingPoke(situation), box.services.length > 0 ? deletePoke(facts) : hangingPoke(situation)];
+  const cardActions = [breakingAction(situation), box.services.length > 0 ? deleteAction(facts) : hangingAction(situation)];
   const doubt = facts.why?.assumptions?.[0]?.summary;
   const risk = doubt && facts.masked(doubt);
   if (containers.length === 1) {
     const strong = `one container ${isHostNetwork ? 'in the network of its node' : 'with an IP address'}`;
-    return { topic: 'plain', sentence: ['This pod is ', { strong }, '.'], note: risk ?? AFTER_EXIT[box.restartPolicy] ?? '', pokes };
+    return { topic: 'plain', sentence: ['This pod is ', { strong }, '.'], note: risk ?? AFTER_EXIT[box.restartPolicy] ?? '', cardActions };
   }
   const roles = [...new Set(containers.flatMap(({ role }) => (role === 'ephemeral' ? [] : [role === 'main' ? 'app' : role])))];
   const strong = roles.length > 1 ? `${upperFirst(roles.join(', then '))}.` : `${containers.length} containers, side by side.`;
@@ -152,6 +152,6 @@ export function partsPoint(situation: Situation): Draft {
       ` They share ${isHostNetwork ? 'the node’s' : 'one'} IP${shared > 0 ? ` and ${counted(shared, 'volume')}` : ''}.`,
     ],
     note: risk ?? notes.filter(Boolean).slice(0, 2).join(' '),
-    pokes,
+    cardActions,
   };
 }

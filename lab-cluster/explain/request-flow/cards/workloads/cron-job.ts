@@ -10,9 +10,9 @@ import {
 } from '../../../../components/controllers/cron-job/cron-job-decisions.ts';
 import { writtenObjects } from '../../card.ts';
 import { cell, countCell, titleOfAll } from '../../wording.ts';
-import { type Deed, defineWorkloadCard, type Description, type Pass, sibling } from './workload-card.ts';
+import { type Operation, defineWorkloadCard, type Description, type Pass, sibling } from './workload-card.ts';
 
-const OBSTACLES: Readonly<Record<CronVerdict, Pick<Deed, 'because' | 'note'> | undefined>> = {
+const OBSTACLES: Readonly<Record<CronVerdict, Pick<Operation, 'because' | 'note'> | undefined>> = {
   due: undefined,
   deleting: undefined,
   'not-due': { because: 'no run is due yet', note: 'It acts only at the times of its schedule. Changes apply only to later Jobs.' },
@@ -29,10 +29,10 @@ const OBSTACLES: Readonly<Record<CronVerdict, Pick<Deed, 'because' | 'note'> | u
 
 export const cronJob = defineWorkloadCard({
   decision: cronJobSynced,
-  deeds: (pass) => [...pass.facts.acts.map((act) => deedOfAct(pass, act)), ...withoutRun(pass)],
+  operations: (pass) => [...pass.facts.acts.map((act) => operationOfAct(pass, act)), ...withoutRun(pass)],
 });
 
-function deedOfAct(pass: Pass<CronFacts>, act: CronAct): Deed {
+function operationOfAct(pass: Pass<CronFacts>, act: CronAct): Operation {
   const { keptSuccessful, keptFailed } = pass.facts;
   const object = sibling(pass, 'jobs', act.job.name);
   const writes = pass.writes.filter((write) => write.object === object);
@@ -58,11 +58,13 @@ function deedOfAct(pass: Pass<CronFacts>, act: CronAct): Deed {
         : 'The oldest finished Jobs go first, with their pods and logs.',
     labels: [`delete ${counted(objects.length, 'Job')}`, 'delete'],
   });
-  const deed = { ...describe([object]), rule: `${field} ${value}`, writes };
-  return field === 'concurrencyPolicy' ? { ...deed, repeatsEffects: true } : { ...deed, sum: (acts) => describe(writtenObjects(acts)) };
+  const operation = { ...describe([object]), rule: `${field} ${value}`, writes };
+  return field === 'concurrencyPolicy'
+    ? { ...operation, repeatsEffects: true }
+    : { ...operation, sum: (acts) => describe(writtenObjects(acts)) };
 }
 
-function withoutRun({ facts, all, edit }: Pass<CronFacts>): readonly Deed[] {
+function withoutRun({ facts, all, edit }: Pass<CronFacts>): readonly Operation[] {
   const { verdict, active } = facts;
   const obstacle = OBSTACLES[verdict];
   const isSkipped = verdict === 'forbidden' || verdict === 'too-late';

@@ -10,28 +10,28 @@ import {
   removalText,
 } from '../../../../components/controllers/daemonset/daemonset-decisions.ts';
 import { cell } from '../../wording.ts';
-import { atATime, countedAre, ownerDeed, podDeed, podWrites } from './pod-deeds.ts';
+import { atATime, countedAre, ownerOperation, podOperation, podWrites } from './pod-operations.ts';
 import { changeSince, editWithoutRollout, onDelete } from './template-change.ts';
-import { type Deed, defineWorkloadCard, type Pass, sibling } from './workload-card.ts';
+import { type Operation, defineWorkloadCard, type Pass, sibling } from './workload-card.ts';
 
 type DaemonPass = Pass<DaemonFacts>;
 
 export const daemonSet = defineWorkloadCard({
   decision: daemonSetSynced,
-  deeds: (pass) => [
+  operations: (pass) => [
     ...editWithoutRollout(pass),
     ...onDelete(pass),
     ...exclusions(pass),
-    ...pass.facts.acts.flatMap((act) => deedOfAct(pass, act) ?? []),
+    ...pass.facts.acts.flatMap((act) => operationOfAct(pass, act) ?? []),
   ],
 });
 
-function deedOfAct(pass: DaemonPass, act: DaemonAct): Deed | undefined {
+function operationOfAct(pass: DaemonPass, act: DaemonAct): Operation | undefined {
   const { facts } = pass;
   switch (act.type) {
     case 'adopt':
     case 'release':
-      return ownerDeed(pass, act);
+      return ownerOperation(pass, act);
     case 'create':
       return creation(pass, act);
     case 'delete':
@@ -49,13 +49,13 @@ function deedOfAct(pass: DaemonPass, act: DaemonAct): Deed | undefined {
   }
 }
 
-function creation(pass: DaemonPass, { nodes, node, isSurge }: Extract<DaemonAct, { readonly type: 'create' }>): Deed {
+function creation(pass: DaemonPass, { nodes, node, isSurge }: Extract<DaemonAct, { readonly type: 'create' }>): Operation {
   const { facts } = pass;
-  const deed = podDeed('create', podWrites(pass, 'create'));
-  const cells = [nodesCell(facts), ...deed.cells];
+  const operation = podOperation('create', podWrites(pass, 'create'));
+  const cells = [nodesCell(facts), ...operation.cells];
   if (isSurge)
     return {
-      ...deed,
+      ...operation,
       cells,
       because: `the template changed and maxSurge is ${facts.maxSurge}`,
       note: 'The old pod runs until its replacement is available.',
@@ -63,41 +63,41 @@ function creation(pass: DaemonPass, { nodes, node, isSurge }: Extract<DaemonAct,
     };
   const labels = labelsText(facts);
   return {
-    ...deed,
+    ...operation,
     cells,
     because: `${nodes === 1 ? node : counted(nodes, 'node')} ${labels && `${nodes === 1 ? 'matches' : 'match'} ${labels} and `}had none`,
     note: 'A DaemonSet has no replicas field. It runs one pod on each suitable node.',
   };
 }
 
-function deletion(pass: DaemonPass, { reasons, node, hash, obstacle, pods }: Extract<DaemonAct, { readonly type: 'delete' }>): Deed {
+function deletion(pass: DaemonPass, { reasons, node, hash, obstacle, pods }: Extract<DaemonAct, { readonly type: 'delete' }>): Operation {
   const { facts, span } = pass;
-  const deed = { ...podDeed('delete', podWrites(pass, 'delete')), rule: reasons.join() };
-  if (deed.rule === 'outdated')
+  const operation = { ...podOperation('delete', podWrites(pass, 'delete')), rule: reasons.join() };
+  if (operation.rule === 'outdated')
     return {
-      ...deed,
+      ...operation,
       because: changeSince(pass, sibling(pass, 'controllerrevisions', `${span.object.split('/')[2]}-${hash}`)),
-      cells: [nodesCell(facts), cell('maxUnavailable', String(facts.maxUnavailable)), ...deed.cells],
+      cells: [nodesCell(facts), cell('maxUnavailable', String(facts.maxUnavailable)), ...operation.cells],
       note: 'On each node, the old pod stops before the new one starts.',
       pace: `${atATime(facts.maxUnavailable)} (maxUnavailable ${facts.maxUnavailable})`,
     };
-  const cells = [nodesCell(facts), ...deed.cells];
-  if (deed.rule !== 'unfit' || obstacle === undefined) return { ...deed, cells, because: removalText(reasons) };
+  const cells = [nodesCell(facts), ...operation.cells];
+  if (operation.rule !== 'unfit' || obstacle === undefined) return { ...operation, cells, because: removalText(reasons) };
   const reason = `${node} ${obstacleText(obstacle, facts)}`;
-  return { ...deed, cells, because: pods.count === 1 ? reason : `their nodes no longer suit: ${reason}` };
+  return { ...operation, cells, because: pods.count === 1 ? reason : `their nodes no longer suit: ${reason}` };
 }
 
 /** The nodes that get no pod of a new DaemonSet, and a pod that stays on a node that the user has tainted. */
-function exclusions({ tree, span, facts, edit }: DaemonPass): readonly Deed[] {
+function exclusions({ tree, span, facts, edit }: DaemonPass): readonly Operation[] {
   const { firstExcluded, nodes, suitable } = facts;
   const [first] = firstExcluded;
   if (first === undefined) return [];
-  const deed = { cells: [nodesCell(facts)], atUs: span.startUs };
+  const operation = { cells: [nodesCell(facts)], atUs: span.startUs };
   if (edit?.verb === 'create') {
     const reason = obstacleText(first.obstacle, facts);
     return [
       {
-        ...deed,
+        ...operation,
         rule: 'skip',
         did:
           nodes - suitable === 1
@@ -119,7 +119,7 @@ function exclusions({ tree, span, facts, edit }: DaemonPass): readonly Deed[] {
     ? []
     : [
         {
-          ...deed,
+          ...operation,
           rule: 'keep',
           did: `kept its pod on ${tainted.node}`,
           because: 'a NoSchedule taint only stops new pods',
@@ -135,10 +135,10 @@ function obstacleText(obstacle: Obstacle, facts: DaemonFacts): string {
 
 /** Every node has the label of its operating system, so that one decides only if it excludes a node. */
 function labelsText({ nodeSelector = {}, firstExcluded }: DaemonFacts): string {
-  const isTelling =
+  const isRelevant =
     Object.keys(nodeSelector).some((key) => key !== 'kubernetes.io/os') ||
     firstExcluded.some(({ obstacle }) => obstacle === 'nodeSelector');
-  return isTelling ? selectorText({ matchLabels: nodeSelector }) : '';
+  return isRelevant ? selectorText({ matchLabels: nodeSelector }) : '';
 }
 
 function nodesCell({ suitable, nodes }: DaemonFacts): EvidenceCell {

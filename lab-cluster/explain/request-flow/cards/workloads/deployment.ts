@@ -9,9 +9,9 @@ import {
 } from '../../../../components/controllers/deployment/deployment-decisions.ts';
 import type { Write } from '../../span-tree.ts';
 import { cell, code, countCell, nameOf, say, strong } from '../../wording.ts';
-import { atATime, countedAre, ownerDeed } from './pod-deeds.ts';
+import { atATime, countedAre, ownerOperation } from './pod-operations.ts';
 import { changeSince, editedFields, editWithoutRollout } from './template-change.ts';
-import { type Deed, defineWorkloadCard, type Description, type Pass, sibling, statusWrites } from './workload-card.ts';
+import { type Operation, defineWorkloadCard, type Description, type Pass, sibling, statusWrites } from './workload-card.ts';
 import { adviceSentence, safe } from '../../../../base/text/repair-harm.ts';
 
 type DeploymentPass = Pass<DeploymentFacts>;
@@ -21,14 +21,18 @@ const OWN_SET = 'Each version of the pod template gets its own ReplicaSet.';
 
 export const deployment = defineWorkloadCard({
   decision: deploymentSynced,
-  deeds: (pass) => [...editWithoutRollout(pass), ...pauseDeeds(pass), ...pass.facts.acts.flatMap((act) => deedOfAct(pass, act) ?? [])],
+  operations: (pass) => [
+    ...editWithoutRollout(pass),
+    ...pauseOperations(pass),
+    ...pass.facts.acts.flatMap((act) => operationOfAct(pass, act) ?? []),
+  ],
 });
 
-function deedOfAct(pass: DeploymentPass, act: DeploymentAct): Deed | undefined {
+function operationOfAct(pass: DeploymentPass, act: DeploymentAct): Operation | undefined {
   switch (act.type) {
     case 'adopt':
     case 'release':
-      return ownerDeed(pass, act);
+      return ownerOperation(pass, act);
     case 'create':
       return creation(pass, act);
     case 'annotate':
@@ -46,7 +50,7 @@ function deedOfAct(pass: DeploymentPass, act: DeploymentAct): Deed | undefined {
   }
 }
 
-function creation(pass: DeploymentPass, act: ActOf<'create'>): Deed {
+function creation(pass: DeploymentPass, act: ActOf<'create'>): Operation {
   const { facts, all } = pass;
   const writes = writesOf(pass, act);
   const first = (count: number): Description => ({
@@ -79,7 +83,7 @@ function creation(pass: DeploymentPass, act: ActOf<'create'>): Deed {
   };
 }
 
-function reuse(pass: DeploymentPass, act: ActOf<'annotate'>): Deed {
+function reuse(pass: DeploymentPass, act: ActOf<'annotate'>): Operation {
   return {
     rule: 'reuse',
     writes: writesOf(pass, act),
@@ -95,7 +99,7 @@ function reuse(pass: DeploymentPass, act: ActOf<'annotate'>): Deed {
   };
 }
 
-function scaling(pass: DeploymentPass, act: ActOf<'scale'>): Deed {
+function scaling(pass: DeploymentPass, act: ActOf<'scale'>): Operation {
   const { facts } = pass;
   const { from, to, set } = act;
   const direction = to > from ? 'up' : 'down';
@@ -118,7 +122,7 @@ function scaling(pass: DeploymentPass, act: ActOf<'scale'>): Deed {
   };
 }
 
-function scalingReason(pass: DeploymentPass, { rule, set, from, to }: ActOf<'scale'>): Pick<Deed, 'because' | 'note'> {
+function scalingReason(pass: DeploymentPass, { rule, set, from, to }: ActOf<'scale'>): Pick<Operation, 'because' | 'note'> {
   const { facts } = pass;
   const { wanted, available, minReadySeconds } = facts;
   const { maxSurge, maxUnavailable } = boundsOf(facts);
@@ -171,7 +175,7 @@ function scalingReason(pass: DeploymentPass, { rule, set, from, to }: ActOf<'sca
   }
 }
 
-function pruning(pass: DeploymentPass, { set, limit }: ActOf<'prune'>): Deed {
+function pruning(pass: DeploymentPass, { set, limit }: ActOf<'prune'>): Operation {
   const describe = (count: number): Description => ({
     did: `deleted ${counted(count, 'old ReplicaSet')}`,
     because: `revisionHistoryLimit is ${limit}`,
@@ -183,7 +187,7 @@ function pruning(pass: DeploymentPass, { set, limit }: ActOf<'prune'>): Deed {
   return { ...describe(1), rule: `prune ${limit}`, writes, sum: (acts) => describe(acts.length) };
 }
 
-function holding(pass: DeploymentPass, { unavailable }: ActOf<'hold'>): Deed | undefined {
+function holding(pass: DeploymentPass, { unavailable }: ActOf<'hold'>): Operation | undefined {
   const { facts } = pass;
   const atUs = unavailable > 0 && pass.writes.length === 0 ? pass.stalledUs() : undefined;
   if (atUs === undefined) return undefined;
@@ -198,7 +202,7 @@ function holding(pass: DeploymentPass, { unavailable }: ActOf<'hold'>): Deed | u
   };
 }
 
-function timeOut(pass: DeploymentPass, { seconds }: ActOf<'time-out'>): Deed {
+function timeOut(pass: DeploymentPass, { seconds }: ActOf<'time-out'>): Operation {
   return {
     rule: 'time-out',
     writes: statusWrites(pass),
@@ -211,11 +215,11 @@ function timeOut(pass: DeploymentPass, { seconds }: ActOf<'time-out'>): Deed {
   };
 }
 
-function pauseDeeds(pass: DeploymentPass): readonly Deed[] {
+function pauseOperations(pass: DeploymentPass): readonly Operation[] {
   const { facts } = pass;
   const fields = editedFields(pass);
   const isPaused = facts.acts.some(({ type }) => type === 'paused' || type === 'pause');
-  const deed = {
+  const operation = {
     rule: 'pause',
     atUs: pass.span.startUs,
     cells: [cell('paused', String(isPaused)), countCell('With an old template', facts.oldPods, 'pod')],
@@ -223,7 +227,7 @@ function pauseDeeds(pass: DeploymentPass): readonly Deed[] {
   if (isPaused && (fields.includes('template') || pass.edit?.verb === 'create'))
     return [
       {
-        ...deed,
+        ...operation,
         did: 'rolled nothing out',
         because: 'the Deployment is paused',
         note: 'After kubectl rollout resume, all changes roll out together.',
@@ -234,7 +238,7 @@ function pauseDeeds(pass: DeploymentPass): readonly Deed[] {
   if (isPaused)
     return [
       {
-        ...deed,
+        ...operation,
         did: 'put rollouts on hold',
         because: 'the Deployment is paused',
         note: 'The pods keep running, and scaling still works. Changes to the template wait.',
@@ -242,10 +246,10 @@ function pauseDeeds(pass: DeploymentPass): readonly Deed[] {
       },
     ];
   if (facts.current !== undefined && facts.oldPods === 0)
-    return [{ ...deed, did: 'had nothing to resume', because: 'all pods have the current template', labels: ['no rollout'] }];
+    return [{ ...operation, did: 'had nothing to resume', because: 'all pods have the current template', labels: ['no rollout'] }];
   return [
     {
-      ...deed,
+      ...operation,
       did: 'resumed the rollout',
       because: 'the Deployment is no longer paused',
       note: 'All changes made during the pause become one revision.',

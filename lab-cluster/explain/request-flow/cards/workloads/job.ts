@@ -4,8 +4,8 @@ import type { EvidenceCell } from '../../../../pictures/flow-types.ts';
 import { deletionText, type JobAct, type JobEnd, type JobFacts, jobSynced } from '../../../../components/controllers/job/job-decisions.ts';
 import { isAssumedAt } from '../../pod-work.ts';
 import { cell, code, countCell, nameOf } from '../../wording.ts';
-import { atATime, ownerDeed, podDeed, podWrites } from './pod-deeds.ts';
-import { type Deed, defineWorkloadCard, type Pass, statusWrites } from './workload-card.ts';
+import { atATime, ownerOperation, podOperation, podWrites } from './pod-operations.ts';
+import { type Operation, defineWorkloadCard, type Pass, statusWrites } from './workload-card.ts';
 import { adviceSentence, safe } from '../../../../base/text/repair-harm.ts';
 
 type JobPass = Pass<JobFacts>;
@@ -14,26 +14,26 @@ const SUSPENSION = 'A suspended Job runs no pods, but keeps its count of success
 
 export const job = defineWorkloadCard({
   decision: jobSynced,
-  deeds: (pass) => pass.facts.acts.flatMap((act) => deedOfAct(pass, act) ?? []),
+  operations: (pass) => pass.facts.acts.flatMap((act) => operationOfAct(pass, act) ?? []),
   familyOf: ({ owner }) => owner,
 });
 
-function deedOfAct(pass: JobPass, act: JobAct): Deed | undefined {
+function operationOfAct(pass: JobPass, act: JobAct): Operation | undefined {
   const { facts } = pass;
   switch (act.type) {
     case 'adopt':
     case 'release':
-      return ownerDeed(pass, act);
+      return ownerOperation(pass, act);
     case 'create':
       return creation(pass);
     case 'delete': {
       const { why } = act;
-      const deed = podDeed('delete', podWrites(pass, 'delete'));
+      const operation = podOperation('delete', podWrites(pass, 'delete'));
       return {
-        ...deed,
+        ...operation,
         because: why.rule === 'ended' ? endReason(why.end, facts) : deletionText(why),
-        cells: [countCell('Active', facts.active, 'pod'), ...deed.cells],
-        note: why.rule === 'suspended' ? SUSPENSION : deed.note,
+        cells: [countCell('Active', facts.active, 'pod'), ...operation.cells],
+        note: why.rule === 'suspended' ? SUSPENSION : operation.note,
       };
     }
     case 'back-off':
@@ -64,10 +64,10 @@ function deedOfAct(pass: JobPass, act: JobAct): Deed | undefined {
   }
 }
 
-function creation(pass: JobPass): Deed {
+function creation(pass: JobPass): Operation {
   const { facts } = pass;
   const { completions, parallelism, failed, active, isIndexed, acts } = facts;
-  const deed = podDeed('create', podWrites(pass, 'create'));
+  const operation = podOperation('create', podWrites(pass, 'create'));
   const reasons = [
     acts.some(({ type }) => type === 'resume') && 'the Job was resumed',
     failed > 0 && `${failed} failed and ${limitText(facts)}`,
@@ -79,15 +79,15 @@ function creation(pass: JobPass): Deed {
     completions === undefined && 'Without completions, no new pod starts after the first success.',
   ];
   return {
-    ...deed,
+    ...operation,
     because: reasons.find((reason) => reason !== false),
-    cells: [succeededCell(facts), countCell('Active', active, 'pod'), ...deed.cells],
-    note: notes.find((note) => note !== false) ?? deed.note,
+    cells: [succeededCell(facts), countCell('Active', active, 'pod'), ...operation.cells],
+    note: notes.find((note) => note !== false) ?? operation.note,
     pace: failed > 0 ? `because ${limitText(facts)}` : atATime(parallelism),
   };
 }
 
-function ending(pass: JobPass, end: JobEnd): Deed {
+function ending(pass: JobPass, end: JobEnd): Operation {
   const { tree, span, facts, all } = pass;
   const isFailed = end.outcome === 'failure';
   const state = isFailed ? 'failed' : 'complete';

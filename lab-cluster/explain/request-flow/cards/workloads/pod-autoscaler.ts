@@ -9,20 +9,20 @@ import {
   type ScaleLimit,
 } from '../../../../components/controllers/pod-autoscaler/autoscaler-decisions.ts';
 import { cell, code, countCell, say, strong } from '../../wording.ts';
-import { type Deed, defineWorkloadCard, type Pass } from './workload-card.ts';
+import { type Operation, defineWorkloadCard, type Pass } from './workload-card.ts';
 
 type AutoscalerPass = Pass<AutoscalerFacts>;
 
 export const podAutoscaler = defineWorkloadCard({
   decision: autoscalerSynced,
-  deeds(pass) {
+  operations(pass) {
     const { scaled } = pass.facts;
-    const deed = scaled === undefined ? holding(pass) : scaling(pass, scaled.to);
-    return deed === undefined ? [] : [deed];
+    const operation = scaled === undefined ? holding(pass) : scaling(pass, scaled.to);
+    return operation === undefined ? [] : [operation];
   },
 });
 
-function scaling({ span, facts, writes }: AutoscalerPass, to: number): Deed {
+function scaling({ span, facts, writes }: AutoscalerPass, to: number): Operation {
   const { name, kind, current, finding } = facts;
   const limit = limitOf(finding);
   const { because, cells } = measurement(finding);
@@ -45,11 +45,11 @@ function scaling({ span, facts, writes }: AutoscalerPass, to: number): Deed {
 }
 
 /** It looks every 15 s. Only a limit that begins to apply, and the state after the last look, are steps. */
-function holding({ facts, all, index }: AutoscalerPass): Deed | undefined {
+function holding({ facts, all, index }: AutoscalerPass): Operation | undefined {
   const { kind, name, current, finding } = facts;
   const limit = limitOf(finding);
   const { because, cells } = measurement(finding);
-  const deed = {
+  const operation = {
     rule: limit?.rule ?? finding.type,
     did: `kept ${name} at ${counted(current, 'pod')}`,
     cells: [...cells, countCell('Have', current, 'pod')],
@@ -57,13 +57,13 @@ function holding({ facts, all, index }: AutoscalerPass): Deed | undefined {
   };
   if (limit?.rule === 'stabilizationWindowSeconds')
     return {
-      ...deed,
+      ...operation,
       because: limitText(limit),
       note: 'It follows the metric only after the whole window, so that the size does not flap.',
     };
   const last = all.at(-1)?.finding;
   if (last?.type !== finding.type || limitOf(last)?.rule !== limit?.rule || all.some((each) => each.scaled !== undefined)) return undefined;
-  const failure = { ...deed, did: `cannot scale ${name}`, isFailed: true };
+  const failure = { ...operation, did: `cannot scale ${name}`, isFailed: true };
   switch (finding.type) {
     case 'no-target':
       return {
@@ -73,7 +73,7 @@ function holding({ facts, all, index }: AutoscalerPass): Deed | undefined {
         note: finding.message,
       };
     case 'no-metric': {
-      const unknown = [cell('Metric', '<unknown>'), ...deed.cells];
+      const unknown = [cell('Metric', '<unknown>'), ...operation.cells];
       if (finding.missingRequest !== undefined)
         return {
           ...failure,
@@ -84,20 +84,20 @@ function holding({ facts, all, index }: AutoscalerPass): Deed | undefined {
       return index < all.length - 1
         ? undefined
         : {
-            ...deed,
+            ...operation,
             cells: unknown,
             because: 'it could not compute its metric',
             note: 'It tries again every 15 s. kubectl describe hpa shows the error.',
           };
     }
     case 'zero':
-      return { ...deed, because: 'scaling to zero turns autoscaling off' };
+      return { ...operation, because: 'scaling to zero turns autoscaling off' };
     case 'out-of-bounds':
       return undefined;
     case 'measured':
       return {
-        ...deed,
-        did: limit && limit.rule !== 'rate' ? `${deed.did} (${limit.rule})` : deed.did,
+        ...operation,
+        did: limit && limit.rule !== 'rate' ? `${operation.did} (${limit.rule})` : operation.did,
         because: limit?.rule === 'rate' ? limitText(limit) : because,
         note: 'It checks again every 15 s.',
       };
@@ -113,7 +113,7 @@ function limitText({ rule, value }: ScaleLimit): string {
   return rule === 'rate' ? `its scaling policy allows ${value} for now` : `${rule} is ${value}`;
 }
 
-function measurement(finding: Finding): Pick<Deed, 'because' | 'cells'> {
+function measurement(finding: Finding): Pick<Operation, 'because' | 'cells'> {
   if (finding.type !== 'measured' || finding.reading === undefined) return { cells: [] };
   const { name, now, target } = readingTexts(finding.reading);
   return {

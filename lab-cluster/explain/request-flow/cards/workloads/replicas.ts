@@ -3,20 +3,20 @@ import { replicasSynced } from '../../../../components/controllers/replicaset/re
 import type { Act } from '../../card.ts';
 import type { SpanTree } from '../../span-tree.ts';
 import { countCell } from '../../wording.ts';
-import { ownerDeed, podDeed, type PodVerb, podWrites } from './pod-deeds.ts';
+import { ownerOperation, podOperation, type PodVerb, podWrites } from './pod-operations.ts';
 import { templateIgnored } from './template-change.ts';
-import { type Deed, defineWorkloadCard } from './workload-card.ts';
+import { type Operation, defineWorkloadCard } from './workload-card.ts';
 
 export const replicas = defineWorkloadCard({
   decision: replicasSynced,
-  deeds(pass) {
+  operations(pass) {
     const { tree, span, facts } = pass;
     return [
       ...(facts.active > 0
         ? templateIgnored(pass, `a ${facts.kind} uses its template only for new pods`, 'It only counts pods. A rollout needs a Deployment.')
         : []),
-      ...facts.acts.map((act): Deed => {
-        if (!('pods' in act)) return ownerDeed(pass, act);
+      ...facts.acts.map((act): Operation => {
+        if (!('pods' in act)) return ownerOperation(pass, act);
         return {
           ...comparison(tree, act.type, [{ span, writes: podWrites(pass, act.type) }]),
           sum: (acts) => comparison(tree, act.type, acts),
@@ -27,7 +27,7 @@ export const replicas = defineWorkloadCard({
 });
 
 /** The numbers come from the passes, because the controller's cache can be behind etcd. */
-function comparison(tree: SpanTree, verb: PodVerb, acts: readonly Pick<Act, 'span' | 'writes'>[]): Deed {
+function comparison(tree: SpanTree, verb: PodVerb, acts: readonly Pick<Act, 'span' | 'writes'>[]): Operation {
   const sets = new Map<string, { readonly wanted: number; readonly had: number }>();
   let isRefused = false;
   for (const { span } of acts) {
@@ -38,25 +38,28 @@ function comparison(tree: SpanTree, verb: PodVerb, acts: readonly Pick<Act, 'spa
   const total = (field: 'wanted' | 'had'): number => [...sets.values()].reduce((sum, set) => sum + set[field], 0);
   const [wanted, had] = [total('wanted'), total('had')];
   const writes = acts.flatMap((act) => act.writes);
-  const deed = podDeed(verb, writes);
+  const operation = podOperation(verb, writes);
   const left = (verb === 'create' ? wanted - had : had - wanted) - writes.length;
   const cells = [countCell('Wanted', wanted, 'pod'), countCell('Have', had, 'pod')];
   // More pods came or went between the passes.
   if (left < 0)
-    return { ...deed, cells: [...cells, countCell(verb === 'create' ? 'Then loses' : 'Then gains', -left, 'pod'), ...deed.cells] };
-  if (left > 0) {
-    const note = isRefused ? `It tried to ${verb} more, but the API server refused.` : deed.note;
     return {
-      ...deed,
+      ...operation,
+      cells: [...cells, countCell(verb === 'create' ? 'Then loses' : 'Then gains', -left, 'pod'), ...operation.cells],
+    };
+  if (left > 0) {
+    const note = isRefused ? `It tried to ${verb} more, but the API server refused.` : operation.note;
+    return {
+      ...operation,
       note,
       cells: [...cells, countCell(isRefused ? `It can only ${verb}` : `So it first ${verb}s`, writes.length, 'pod')],
     };
   }
   const existed = tree.source.objectAt(acts[0]?.span.object ?? '', tree.spans[0]?.startUs ?? 0) !== undefined;
   return {
-    ...deed,
-    did: sets.size > 1 ? `${deed.did} for ${sets.size} ${acts[0] && tree.facts(acts[0].span, replicasSynced)?.kind}s` : deed.did,
+    ...operation,
+    did: sets.size > 1 ? `${operation.did} for ${sets.size} ${acts[0] && tree.facts(acts[0].span, replicasSynced)?.kind}s` : operation.did,
     because: sets.size === 1 && (had > 0 || existed) ? `it had ${had} and wants ${wanted}` : undefined,
-    cells: [...cells, ...deed.cells],
+    cells: [...cells, ...operation.cells],
   };
 }

@@ -7,31 +7,31 @@ import {
   statefulSetSynced,
 } from '../../../../components/controllers/statefulset/statefulset-decisions.ts';
 import { cell, code, countCell, nameOf } from '../../wording.ts';
-import { countedAre, ownerDeed, podDeed, podWrites } from './pod-deeds.ts';
+import { countedAre, ownerOperation, podOperation, podWrites } from './pod-operations.ts';
 import { changeSince, editWithoutRollout, onDelete } from './template-change.ts';
-import { type Deed, defineWorkloadCard, type Pass, sibling } from './workload-card.ts';
+import { type Operation, defineWorkloadCard, type Pass, sibling } from './workload-card.ts';
 import { adviceSentence, safe } from '../../../../base/text/repair-harm.ts';
 
 type StatefulPass = Pass<StatefulFacts>;
 
 export const statefulSet = defineWorkloadCard({
   decision: statefulSetSynced,
-  deeds: (pass) => [
+  operations: (pass) => [
     ...editWithoutRollout(pass),
     ...onDelete(pass),
-    ...pass.facts.acts.flatMap((act) => ('selector' in act ? ownerDeed(pass, act) : (waiting(pass, act) ?? []))),
+    ...pass.facts.acts.flatMap((act) => ('selector' in act ? ownerOperation(pass, act) : (waiting(pass, act) ?? []))),
     ...deletions(pass),
     ...creations(pass),
     ...partitioned(pass),
   ],
 });
 
-function creations(pass: StatefulPass): readonly Deed[] {
+function creations(pass: StatefulPass): readonly Operation[] {
   const { wanted, pods, isOrdered, isOnDelete, outdated, partition, acts } = pass.facts;
   const created = acts.filter((act) => act.type === 'create');
   const [first] = created;
   if (first === undefined) return [];
-  const deed = podDeed('create', podWrites(pass, 'create'));
+  const operation = podOperation('create', podWrites(pass, 'create'));
   const claims = pass.writes.filter(({ verb, object }) => verb === 'create' && object.startsWith('persistentvolumeclaims/'));
   const isOne = created.length === 1;
   const isPartial = pods + created.length < wanted;
@@ -45,11 +45,11 @@ function creations(pass: StatefulPass): readonly Deed[] {
   ];
   return [
     {
-      ...deed,
+      ...operation,
       rule: `create ${isAgain} ${kept !== undefined} ${claims.length > 0}`,
       did: isAgain
-        ? `${deed.did} again, with the same name${kept ? ` and its claim ${kept.name}` : ''}${isOnDelete && outdated > 0 ? ', from the new template' : ''}`
-        : `${deed.did}${kept ? ` with its existing claim ${kept.name}` : newClaims}${isOne ? '' : ' at once'}`,
+        ? `${operation.did} again, with the same name${kept ? ` and its claim ${kept.name}` : ''}${isOnDelete && outdated > 0 ? ', from the new template' : ''}`
+        : `${operation.did}${kept ? ` with its existing claim ${kept.name}` : newClaims}${isOne ? '' : ' at once'}`,
       because: isOne
         ? isOrdered && isPartial && !isAgain
           ? 'the lowest ordinal starts first'
@@ -67,25 +67,25 @@ function creations(pass: StatefulPass): readonly Deed[] {
   ];
 }
 
-function deletions(pass: StatefulPass): readonly Deed[] {
+function deletions(pass: StatefulPass): readonly Operation[] {
   const { wanted, pods, outdated, whenScaled, acts } = pass.facts;
   const deleted = acts.filter((act) => act.type === 'delete');
-  return [...new Map(deleted.map((act) => [act.why, act])).values()].map(({ why, revision = '' }): Deed => {
+  return [...new Map(deleted.map((act) => [act.why, act])).values()].map(({ why, revision = '' }): Operation => {
     const objects = new Set(deleted.filter((act) => act.why === why).map(({ pod }) => sibling(pass, 'pods', pod.name)));
     const writes = podWrites(pass, 'delete').filter(({ object }) => objects.has(object));
-    const deed = { ...podDeed('delete', writes), rule: why, pace: orderOf(pass, 'delete') };
+    const operation = { ...podOperation('delete', writes), rule: why, pace: orderOf(pass, 'delete') };
     const isOne = writes.length === 1;
     const result = (gap: number) => countCell(gap > writes.length ? 'So it first deletes' : 'So it deletes', writes.length, 'pod');
     if (why === 'outdated')
       return {
-        ...deed,
+        ...operation,
         because: changeSince(pass, sibling(pass, 'controllerrevisions', revision)),
         cells: [countCell('With the old template', outdated, 'pod'), result(outdated)],
         note: 'An update goes from the highest ordinal down, and waits until each new pod is ready.',
       };
     if (why !== 'surplus')
       return {
-        ...deed,
+        ...operation,
         because: `${isOne ? 'it' : 'they'} ${why}`,
         note: 'A replacement needs the name, so the old pod must go first.',
       };
@@ -94,8 +94,8 @@ function deletions(pass: StatefulPass): readonly Deed[] {
         ? ' Its claims go too, because whenScaled is Delete.'
         : ' Its claims stay, and a later pod of that name gets them.';
     return {
-      ...deed,
-      did: `${deed.did}, the highest ordinal${isOne ? '' : 's'}${whenScaled === 'Retain' ? `, but kept ${isOne ? 'its' : 'their'} storage` : ''}`,
+      ...operation,
+      did: `${operation.did}, the highest ordinal${isOne ? '' : 's'}${whenScaled === 'Retain' ? `, but kept ${isOne ? 'its' : 'their'} storage` : ''}`,
       cells: [countCell('Wanted', wanted, 'pod'), countCell('Have', pods, 'pod'), result(pods - wanted)],
       note: `The pod with the highest ordinal goes first.${whenScaled === undefined ? '' : claims}`,
     };
@@ -109,12 +109,12 @@ function orderOf({ all, facts, index }: StatefulPass, type: 'create' | 'delete')
   return names.length > 1 ? `in order: ${listed(names, 3)}` : names[0];
 }
 
-function waiting(pass: StatefulPass, act: StatefulAct): Deed | undefined {
+function waiting(pass: StatefulPass, act: StatefulAct): Operation | undefined {
   const { facts } = pass;
   const hasWork = facts.pods !== facts.wanted || (!facts.isOnDelete && facts.outdated > facts.partition);
   const atUs = hasWork && (act.type === 'hold' || (act.type === 'await' && act.until !== 'stopped')) ? pass.stalledUs() : undefined;
   if (atUs === undefined) return undefined;
-  const deed = {
+  const operation = {
     rule: 'wait',
     atUs,
     cells: [countCell('Wanted', facts.wanted, 'pod'), countCell('Ready', facts.ready, 'pod')],
@@ -122,16 +122,16 @@ function waiting(pass: StatefulPass, act: StatefulAct): Deed | undefined {
   };
   if (act.type === 'hold')
     return {
-      ...deed,
+      ...operation,
       did: 'replaced no more pods',
       because: `${countedAre(act.unavailable, 'pod')} not available and maxUnavailable is ${act.limit}`,
     };
   if (act.type !== 'await') return undefined;
   const state = awaitedText(act.until, facts);
   return {
-    ...deed,
+    ...operation,
     did: `${facts.pods < facts.wanted ? 'creates' : facts.pods > facts.wanted ? 'deletes' : 'replaces'} no further pod until ${act.pod.name} ${state}`,
-    cells: [...deed.cells, cell('Waits until', [...code(act.pod.name), ` ${state}`])],
+    cells: [...operation.cells, cell('Waits until', [...code(act.pod.name), ` ${state}`])],
     note:
       facts.outdated > 0
         ? adviceSentence(safe('If that pod is broken, correct the template and then delete the pod'))
@@ -139,7 +139,7 @@ function waiting(pass: StatefulPass, act: StatefulAct): Deed | undefined {
   };
 }
 
-function partitioned({ facts, all, index, tree, span }: StatefulPass): readonly Deed[] {
+function partitioned({ facts, all, index, tree, span }: StatefulPass): readonly Operation[] {
   const { partition, outdated, pods, wanted, ready } = facts;
   if (
     index < all.length - 1 ||

@@ -4,7 +4,7 @@ import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { cell, distinct } from '../../wording.ts';
-import type { Deed, Pass } from './workload-card.ts';
+import type { Operation, Pass } from './workload-card.ts';
 
 interface Templated {
   readonly spec?: { readonly template?: PodTemplateSpec; readonly replicas?: number };
@@ -68,7 +68,7 @@ export function editedFields({ tree, edit }: Pass<unknown>): readonly string[] {
 }
 
 /** Learners expect every edit of a workload to reach its pods. */
-export function editWithoutRollout(pass: Pass<{ readonly acts: readonly { readonly type: string }[] }>): readonly Deed[] {
+export function editWithoutRollout(pass: Pass<{ readonly acts: readonly { readonly type: string }[] }>): readonly Operation[] {
   const fields = editedFields(pass);
   if (fields.length === 0 || fields.some((field) => ['template', 'replicas', 'paused'].includes(field))) return [];
   if (pass.all.some(({ acts }) => acts.some(({ type }) => type === 'create' || type === 'delete' || type === 'scale'))) return [];
@@ -87,13 +87,13 @@ export function editWithoutRollout(pass: Pass<{ readonly acts: readonly { readon
 }
 
 /** The user has changed the template, but no pod follows. */
-export function templateIgnored(pass: Pass<unknown>, because: string, note: string): readonly Deed[] {
+export function templateIgnored(pass: Pass<unknown>, because: string, note: string): readonly Operation[] {
   if (!editedFields(pass).includes('template')) return [];
   const cells = [cell('Pod template', 'changed'), cell('Existing pods', 'keep the old template')];
   return [{ rule: 'template ignored', did: 'replaced no pod', because, cells, note, labels: ['no rollout'] }];
 }
 
-export function onDelete(pass: Pass<{ readonly isOnDelete: boolean }>): readonly Deed[] {
+export function onDelete(pass: Pass<{ readonly isOnDelete: boolean }>): readonly Operation[] {
   return pass.facts.isOnDelete
     ? templateIgnored(pass, 'the update strategy is OnDelete', 'Only the replacement of a deleted pod gets the new template.')
     : [];

@@ -18,7 +18,7 @@ export interface Description {
   /** It follows the controller's name. Apart from names, all that it states must also be in the rule or in another field. */
   readonly did: string;
   readonly because?: string | undefined;
-  /** Names and measurements are code, and may differ between deeds that fold. */
+  /** Names and measurements are code, and may differ between operations that fold. */
   readonly cells: readonly EvidenceCell[];
   readonly note?: string | undefined;
   readonly caveat?: string | undefined;
@@ -26,8 +26,8 @@ export interface Description {
   readonly labels: readonly string[];
 }
 
-export interface Deed extends Description {
-  /** A later deed of the workload with this rule is a repetition. Without writes, it is left out. */
+export interface Operation extends Description {
+  /** A later operation of the workload with this rule is a repetition. Without writes, it is left out. */
   readonly rule: string;
   readonly writes?: readonly Write[];
   /** Writes that prepare the others, with the wordings of their arrows. */
@@ -38,7 +38,7 @@ export interface Deed extends Description {
   readonly repeatsEffects?: boolean;
   /** Ends the sentence of its repetition: `2 at a time`. */
   readonly pace?: string | undefined;
-  /** Describes all deeds of this rule as one, with sums. */
+  /** Describes all operations of this rule as one, with sums. */
   readonly sum?: ((acts: readonly Act[]) => Description) | undefined;
 }
 
@@ -58,35 +58,35 @@ export interface Pass<Facts> {
 
 interface Definition<Facts> {
   readonly decision: DecisionType<Facts>;
-  deeds(pass: Pass<Facts>): readonly Deed[];
+  operations(pass: Pass<Facts>): readonly Operation[];
   /** Workloads of one family repeat each other, like the Jobs of a CronJob. */
   familyOf?(facts: Facts): string | undefined;
 }
 
-interface DeedAct extends Act {
-  readonly workloadDeed: Deed;
+interface OperationAct extends Act {
+  readonly workloadOperation: Operation;
 }
 
-export function deedOf(act: Act): Deed | undefined {
-  return (act as Partial<DeedAct>).workloadDeed;
+export function operationOf(act: Act): Operation | undefined {
+  return (act as Partial<OperationAct>).workloadOperation;
 }
 
 export function defineWorkloadCard<Facts>(definition: Definition<Facts>): Card {
-  const found = new WeakMap<SpanTree, Map<SpanId, readonly DeedAct[]>>();
+  const found = new WeakMap<SpanTree, Map<SpanId, readonly OperationAct[]>>();
   return defineCard({
     role: 'loop',
     find(span, tree) {
       if (span.kind !== 'reconcile' || tree.facts(span, definition.decision) === undefined) return undefined;
-      const known = found.get(tree) ?? new Map<SpanId, readonly DeedAct[]>();
+      const known = found.get(tree) ?? new Map<SpanId, readonly OperationAct[]>();
       found.set(tree, known);
       if (!known.has(span.id)) for (const [id, acts] of actsOfWorkload(definition, tree, span)) known.set(id, acts);
       return known.get(span.id);
     },
     describe(acts, tree) {
-      const { span, workloadDeed: deed, writes } = acts[0] as DeedAct;
-      const sum = acts.length > 1 ? deed.sum?.(acts) : undefined;
-      const { did, because, cells, note, caveat, labels } = sum ?? deed;
-      const change = changeOf(span, deed);
+      const { span, workloadOperation: operation, writes } = acts[0] as OperationAct;
+      const sum = acts.length > 1 ? operation.sum?.(acts) : undefined;
+      const { did, because, cells, note, caveat, labels } = sum ?? operation;
+      const change = changeOf(span, operation);
       const others = sum ? [] : distinct(acts.map((act) => act.span.object)).slice(1);
       return {
         sentence: say`${subjectOf(actorOf(tree, span))} ${shortNames(because === undefined ? did : `${did}, because ${because}`)}.`,
@@ -94,10 +94,10 @@ export function defineWorkloadCard<Facts>(definition: Definition<Facts>): Card {
         evidence: { cells },
         note: others.length > 0 ? `The same happened for ${listed(others.map(nameOf), 3)}.` : note,
         ...(caveat !== undefined && { caveat }),
-        ...(deed.isFailed === true && { isFailed: true }),
+        ...(operation.isFailed === true && { isFailed: true }),
         messages: [
           ...watchBefore(tree, span),
-          ...(deed.preparations ?? []).map((each) => messageOf(tree, each.write.request, ...each.labels)),
+          ...(operation.preparations ?? []).map((each) => messageOf(tree, each.write.request, ...each.labels)),
           messageOf(tree, writes[0]?.request ?? span, ...labels),
         ],
       };
@@ -106,7 +106,7 @@ export function defineWorkloadCard<Facts>(definition: Definition<Facts>): Card {
 }
 
 /** The pods show neither that an autoscaler has set their number, nor why a controller leaves them alone. */
-function changeOf({ object }: SpanRow, { writes, because }: Deed): StepChange | undefined {
+function changeOf({ object }: SpanRow, { writes, because }: Operation): StepChange | undefined {
   if (object.startsWith('horizontalpodautoscalers/') && writes?.length) return { about: 'pods', type: 'scaled', weight: 'cause' };
   return writes === undefined && because !== undefined ? { about: 'pods', type: 'unchanged', weight: 'detail' } : undefined;
 }
@@ -115,34 +115,36 @@ function* actsOfWorkload<Facts>(
   definition: Definition<Facts>,
   tree: SpanTree,
   near: SpanRow,
-): Iterable<readonly [SpanId, readonly DeedAct[]]> {
+): Iterable<readonly [SpanId, readonly OperationAct[]]> {
   const told = new Set<string>();
   const passes = passesOf(definition.decision, tree, near);
   for (const pass of passes) {
     const { span, facts, index } = pass;
-    const deeds = definition.deeds(pass).filter(({ rule, writes }) => (writes === undefined ? !told.has(rule) : writes.length > 0));
+    const operations = definition
+      .operations(pass)
+      .filter(({ rule, writes }) => (writes === undefined ? !told.has(rule) : writes.length > 0));
     yield [
       span.id,
-      deeds.map((deed) => {
-        const topic = `${span.component} ${deed.rule} ${deed.sum ? '' : statedFacts(deed)}`;
+      operations.map((operation) => {
+        const topic = `${span.component} ${operation.rule} ${operation.sum ? '' : statedFacts(operation)}`;
         const round = `${topic} ${definition.familyOf?.(facts) ?? span.object}`;
-        const isRepeated = deed.sum === undefined && told.has(deed.rule);
-        const isStuck = deed.isFailed === true || (deed.atUs ?? 0) > span.endUs;
+        const isRepeated = operation.sum === undefined && told.has(operation.rule);
+        const isStuck = operation.isFailed === true || (operation.atUs ?? 0) > span.endUs;
         const followsFailures = isStuck && !passes.slice(index + 1).some((later) => tree.outcome(later.span) === 'acted');
         return {
           span,
-          workloadDeed: deed,
+          workloadOperation: operation,
           topic,
           round,
           isRepeated,
-          repeatsEffects: isRepeated && deed.repeatsEffects === true,
+          repeatsEffects: isRepeated && operation.repeatsEffects === true,
           followsFailures,
-          writes: deed.writes ?? [],
-          ...(deed.atUs !== undefined && { atUs: deed.atUs }),
+          writes: operation.writes ?? [],
+          ...(operation.atUs !== undefined && { atUs: operation.atUs }),
         };
       }),
     ];
-    for (const { rule } of deeds) told.add(rule);
+    for (const { rule } of operations) told.add(rule);
   }
 }
 

@@ -1,5 +1,5 @@
 // Does what a button of an open box offers. The caller only names the button, so the view cannot send requests of its own.
-import type { PokeDeed } from '../../pictures/inside/box-types.ts';
+import type { CardCommand } from '../../pictures/inside/box-types.ts';
 import { isFailure } from '../../clients/kubectl/kube-api.ts';
 import { boxOf } from '../../cluster/observe/observe-box.ts';
 import type { ApiRequest, ApiResponse } from '../../index.ts';
@@ -13,30 +13,30 @@ import { setTraffic } from './set-traffic.ts';
 import { newLabAction } from '../new-action.ts';
 import { type ActionMark, withActionMark } from '../../api/shared/requests/action-mark.ts';
 
-type DeedWith<Field extends string> = Extract<PokeDeed, Readonly<Record<Field, unknown>>>;
+type OperationWith<Field extends string> = Extract<CardCommand, Readonly<Record<Field, unknown>>>;
 
-export const poke = defineMethod({
-  name: 'poke',
+export const cardAction = defineMethod({
+  name: 'cardAction',
   params: { address: boxAddress, timeUs: optional(amount), label: text },
   async run(lab, { address, timeUs, label }): Promise<null> {
-    const deed = boxOf(lab.cluster, address, timeUs)?.point.pokes.find((each) => each.label === label);
-    if (deed === undefined) throw new Error(`“${label}” no longer applies.`);
-    const action = actionOf(lab, deed);
+    const operation = boxOf(lab.cluster, address, timeUs)?.point.cardActions.find((each) => each.label === label);
+    if (operation === undefined) throw new Error(`“${label}” no longer applies.`);
+    const action = actionOf(lab, operation);
     // A paused cluster would show no effect.
     if (lab.pace.paused) resume.run(lab, null);
-    if ('fault' in deed) fault.run(lab, { action: 'apply', fault: deed.fault, target: deed.target });
-    else if ('repair' in deed) fault.run(lab, { action: 'repair', fault: String(deed.repair) });
-    else if ('addNode' in deed) changeWorkers.run(lab, {});
-    else if ('traffic' in deed) await changeTraffic(lab, deed);
-    else if ('requests' in deed) await sendAll(lab, action, deed);
+    if ('fault' in operation) fault.run(lab, { action: 'apply', fault: operation.fault, target: operation.target });
+    else if ('repair' in operation) fault.run(lab, { action: 'repair', fault: String(operation.repair) });
+    else if ('addNode' in operation) changeWorkers.run(lab, {});
+    else if ('traffic' in operation) await changeTraffic(lab, operation);
+    else if ('requests' in operation) await sendAll(lab, action, operation);
     return null;
   },
 });
 
 /** A single request names itself, with its object. */
-function actionOf({ cluster }: Lab, deed: PokeDeed & { readonly label: string }): ActionMark {
-  if ('requests' in deed && deed.requests.length === 1) return newLabAction(cluster, '');
-  const [verb = '', ...rest] = deed.label.split(' ');
+function actionOf({ cluster }: Lab, operation: CardCommand & { readonly label: string }): ActionMark {
+  if ('requests' in operation && operation.requests.length === 1) return newLabAction(cluster, '');
+  const [verb = '', ...rest] = operation.label.split(' ');
   return newLabAction(cluster, verb.toLowerCase(), rest.join(' '));
 }
 
@@ -47,12 +47,12 @@ function asPartOf<Result>(lab: Lab, mark: ActionMark, apply: () => Result): Resu
   return apply();
 }
 
-async function changeTraffic(lab: Lab, { traffic }: DeedWith<'traffic'>): Promise<void> {
+async function changeTraffic(lab: Lab, { traffic }: OperationWith<'traffic'>): Promise<void> {
   const { isRejected, lines } = await setTraffic.run(lab, traffic);
   if (isRejected) throw new Error(lines.join(' '));
 }
 
-async function sendAll(lab: Lab, action: ActionMark, { requests, isAtOnce, during }: DeedWith<'requests'>): Promise<void> {
+async function sendAll(lab: Lab, action: ActionMark, { requests, isAtOnce, during }: OperationWith<'requests'>): Promise<void> {
   const { cluster } = lab;
   const [applied] = during === undefined ? [] : asPartOf(lab, action, () => fault.run(lab, { action: 'apply', ...during })).faults;
   try {

@@ -1,12 +1,20 @@
-// Tests what a lesson keeps of the learner's deeds, and which input an undo goes back to.
+// Tests what a lesson keeps of the learner's interactions, and which input an undo goes back to.
 import { describe, expect, test } from 'vitest';
 import type { Input, LoggedInput } from '../../cluster/cluster-types.ts';
-import { type Deed, lengthOf, withDeed } from './deeds.ts';
+import { type Interaction, lengthOf, withInteraction } from './interactions.ts';
 import { lastChange } from './last-change.ts';
 
-const output = (text: string, eventCount = 1): Deed => ({ type: 'output', text, eventCount });
-const request = (body: string): Deed => ({ type: 'request', verb: 'get', resource: 'pods', name: '', code: 200, body, eventCount: 1 });
-const answer = (command: string, text: string): Deed => ({
+const output = (text: string, eventCount = 1): Interaction => ({ type: 'output', text, eventCount });
+const request = (body: string): Interaction => ({
+  type: 'request',
+  verb: 'get',
+  resource: 'pods',
+  name: '',
+  code: 200,
+  body,
+  eventCount: 1,
+});
+const answer = (command: string, text: string): Interaction => ({
   type: 'answer',
   program: 'kubectl',
   command,
@@ -14,12 +22,12 @@ const answer = (command: string, text: string): Deed => ({
   text,
   eventCount: 1,
 });
-const PACKET: Deed = { type: 'packet', outcome: 'answered', verdict: 'fine', eventCount: 1 };
-const kept = (...deeds: readonly Deed[]): readonly Deed[] => deeds.reduce(withDeed, []);
+const PACKET: Interaction = { type: 'packet', outcome: 'answered', verdict: 'fine', eventCount: 1 };
+const kept = (...interactions: readonly Interaction[]): readonly Interaction[] => interactions.reduce(withInteraction, []);
 const KIB = 1024;
 
-describe('the deeds of a task', () => {
-  test('join text that continues the last deed, with plain line ends', () => {
+describe('the interactions of a task', () => {
+  test('join text that continues the last interaction, with plain line ends', () => {
     expect(
       kept(output('a\r\n'), output('b'), output('c', 2), answer('x', '1'), answer('x', '2'), answer('y', '3'), PACKET, PACKET),
     ).toEqual([output('a\nb'), output('c', 2), answer('x', '12'), answer('y', '3'), PACKET, PACKET]);
@@ -40,13 +48,13 @@ describe('the deeds of a task', () => {
   });
 
   test('keep an old request without its body', () => {
-    const deeds = kept(PACKET, ...Array.from({ length: 18 }, () => request('a'.repeat(4 * KIB))));
-    expect(deeds.map(lengthOf)).toEqual([0, 0, ...Array<number>(17).fill(4 * KIB)]);
+    const interactions = kept(PACKET, ...Array.from({ length: 18 }, () => request('a'.repeat(4 * KIB))));
+    expect(interactions.map(lengthOf)).toEqual([0, 0, ...Array<number>(17).fill(4 * KIB)]);
   });
 
   test('forget all but the last 2,000 earlier ones', () => {
-    const deeds = withDeed([output('oldest'), ...Array<Deed>(2000).fill(PACKET)], PACKET);
-    expect([deeds.length, deeds[0]]).toEqual([2001, PACKET]);
+    const interactions = withInteraction([output('oldest'), ...Array<Interaction>(2000).fill(PACKET)], PACKET);
+    expect([interactions.length, interactions[0]]).toEqual([2001, PACKET]);
   });
 });
 

@@ -4,7 +4,7 @@ import { listed } from '../../../base/text/phrases.ts';
 import type { Advice } from '../../../base/text/repair-harm.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
 
-export interface Portrait {
+export interface Summary {
   /** What it holds and who uses it, to follow its name: `has the key a, and is used by Deployment web`. */
   readonly state: string;
   /** Sentences without an end, about settings of this object that often surprise. */

@@ -3,10 +3,10 @@ import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { pathOf } from '../../../api/kind.ts';
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
-import type { Poke } from '../../../pictures/inside/box-types.ts';
+import type { CardAction } from '../../../pictures/inside/box-types.ts';
 import { parseObject } from '../../view/titles.ts';
 import { hasChanged, type Story } from './story.ts';
-import { deletePoke } from '../pod/point/situation.ts';
+import { deleteAction } from '../pod/point/situation.ts';
 import type { ReplicaSet } from '../../../api/apps/replica-set/kind.ts';
 
 const MARK = 'example.com/change';
@@ -16,15 +16,15 @@ const EAGER = ['deployment', 'replicaset', 'statefulset', 'daemon-set', 'replica
   (name) => `${name}-controller`,
 );
 
-export function pausePoke({ run }: Story): Poke {
+export function pauseAction({ run }: Story): CardAction {
   return { label: 'Pause it', fault: 'pause', target: run.process };
 }
 
-export function provokingPokes(story: Story): readonly Poke[] {
+export function provokingActions(story: Story): readonly CardAction[] {
   const { source, run, object = '' } = story;
   const found = source.object(object);
   const path = pathTo(story, object);
-  if (found === undefined || path === undefined || !EAGER.includes(run.component)) return [pausePoke(story)];
+  if (found === undefined || path === undefined || !EAGER.includes(run.component)) return [pauseAction(story)];
   const changes = (count: number, field: string) =>
     Array.from({ length: count }, (_, index) => ({
       method: 'PATCH' as const,
@@ -32,14 +32,14 @@ export function provokingPokes(story: Story): readonly Poke[] {
       body: { metadata: { [field]: { [MARK]: `${found.metadata.resourceVersion}-${index + 1}` } } },
     }));
   const title = `${found.kind} ${found.metadata.name}`;
-  const merge: Poke = {
+  const merge: CardAction = {
     label: 'Change it 5 times',
     effect: `Pauses ${run.process}, changes the label ${MARK} of ${title} five times, and resumes it. The label stays.`,
     requests: changes(5, 'labels'),
     during: { fault: 'pause', target: run.process },
   };
   // An annotation raises a Deployment's generation, so its controller must write the status.
-  const race: Poke = {
+  const race: CardAction = {
     label: 'Cause a conflict',
     effect: `Changes the annotation ${MARK} of ${title} twice at once. The annotation stays.`,
     requests: changes(2, 'annotations'),
@@ -47,18 +47,18 @@ export function provokingPokes(story: Story): readonly Poke[] {
   };
   // The quota blocks all new pods of its namespace, also when this controller has stopped trying.
   const { namespace } = found.metadata;
-  if (source.object(`resourcequotas/${namespace}/${QUOTA}`)) return [liftingPoke(namespace), merge];
-  const other = found.kind === 'Deployment' ? race : quotaPoke(story, found);
-  const deletion = deletingPokes(story, found);
-  if (other === undefined) return [...deletion, merge, pausePoke(story)];
-  // A small card has room for only the first, so each result leads to the next poke.
+  if (source.object(`resourcequotas/${namespace}/${QUOTA}`)) return [liftingAction(namespace), merge];
+  const other = found.kind === 'Deployment' ? race : quotaAction(story, found);
+  const deletion = deletingActions(story, found);
+  if (other === undefined) return [...deletion, merge, pauseAction(story)];
+  // A small card has room for only the first, so each result leads to the next action.
   if (story.topic === 'merged') return [other, merge, ...deletion];
   const hasAnsweredPod = story.shown !== undefined && hasChanged(story.shown) && story.event?.object.startsWith('pods/') === true;
   return hasAnsweredPod ? [merge, ...deletion, other] : [...deletion, merge, other];
 }
 
 /** The plainest way to make what the controller has differ from what it wants. */
-function deletingPokes({ source }: Story, followed: KubeObject): readonly Poke[] {
+function deletingActions({ source }: Story, followed: KubeObject): readonly CardAction[] {
   if (followed.metadata.namespace === 'kube-system') return [];
   // After a rollout, the last change is that of the old ReplicaSet, which has no pods left.
   const deployment = followed.kind === 'ReplicaSet' ? controllerOf(followed)?.uid : undefined;
@@ -67,11 +67,11 @@ function deletingPokes({ source }: Story, followed: KubeObject): readonly Poke[]
   const owner = sets.find(({ spec }) => spec.replicas !== 0) ?? followed;
   const isOwn = (pod: Pod) => controllerOf(pod)?.uid === owner.metadata.uid && pod.metadata.deletionTimestamp === undefined;
   const pod = source.list<Pod>('pods').findLast((each) => isOwn(each) && !isPodTerminal(each));
-  return pod === undefined ? [] : [{ ...deletePoke({ pod, owner }), label: 'Delete a pod' }];
+  return pod === undefined ? [] : [{ ...deleteAction({ pod, owner }), label: 'Delete a pod' }];
 }
 
 /** Limits the namespace to its present pods, and asks for one more. */
-function quotaPoke(story: Story, found: KubeObject): Poke | undefined {
+function quotaAction(story: Story, found: KubeObject): CardAction | undefined {
   const { source } = story;
   const { namespace } = found.metadata;
   const owner = controllerOf(found);
@@ -91,7 +91,7 @@ function quotaPoke(story: Story, found: KubeObject): Poke | undefined {
   };
 }
 
-export function waitingPokes({ source, wait, shown }: Story): readonly Poke[] {
+export function waitingActions({ source, wait, shown }: Story): readonly CardAction[] {
   const skip = wait === undefined || wait.dueUs <= source.atUs ? [] : [{ label: 'Skip ahead', skipToUs: wait.dueUs }];
   const objection = shown?.failed?.refusal?.objection;
   if (objection?.type !== 'quotaExceeded') return skip;
@@ -99,12 +99,12 @@ export function waitingPokes({ source, wait, shown }: Story): readonly Poke[] {
   const { name } = objection.by;
   const object = `resourcequotas/${namespace}/${name}`;
   if (source.object(object) === undefined) return skip;
-  const lift: Poke =
-    name === QUOTA ? liftingPoke(namespace) : { label: 'Raise the quota', edit: { object, path: ['spec', 'hard', objection.resource] } };
+  const lift: CardAction =
+    name === QUOTA ? liftingAction(namespace) : { label: 'Raise the quota', edit: { object, path: ['spec', 'hard', objection.resource] } };
   return [lift, ...skip];
 }
 
-function liftingPoke(namespace: string | undefined): Poke {
+function liftingAction(namespace: string | undefined): CardAction {
   return {
     label: 'Delete the quota',
     effect: `Deletes the ResourceQuota ${QUOTA}. The number of replicas stays.`,

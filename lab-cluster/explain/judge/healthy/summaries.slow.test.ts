@@ -66,7 +66,7 @@ test('says what each object holds, and who uses it', async () => {
   const answers = ASKED.map(why)
     .join('\n')
     .replace(/pvc-[\da-f-]{36}|\d+\.\d+\.\d+\.\d+/g, '…');
-  await expect(answers).toMatchFileSnapshot(`${import.meta.dirname}/testdata/portraits.txt`);
+  await expect(answers).toMatchFileSnapshot(`${import.meta.dirname}/testdata/summaries.txt`);
 });
 
 test('has a whole answer for every stored object, without a part of a Secret', () => {

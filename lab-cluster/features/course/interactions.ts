@@ -17,42 +17,44 @@ type Done =
   | { readonly type: 'output'; readonly text: string };
 
 /** `eventCount`: its place in the cluster's history. */
-export type Deed = Done & { readonly eventCount: number };
+export type Interaction = Done & { readonly eventCount: number };
 
-/** Older deeds of a task are forgotten. */
-const MAX_DEEDS = 2_000;
+/** Older interactions of a task are forgotten. */
+const MAX_INTERACTIONS = 2_000;
 /** Of output, of answers and of sent objects, each. */
 const MAX_TEXT = 64 * 1024;
 const MAX_BODY = 4096;
 
-/** The deeds after one more. Text that continues the last deed joins it, so that a long output displaces no requests. */
-export function withDeed(deeds: readonly Deed[], deed: Deed): readonly Deed[] {
-  const last = deeds.at(-1);
-  const isJoined = 'text' in deed && last !== undefined && 'text' in last && headOf(last) === headOf(deed);
-  const text = 'text' in deed ? (isJoined ? last.text : '') + deed.text.replaceAll('\r\n', '\n') : '';
-  const kept = deeds.slice(-MAX_DEEDS, isJoined ? -1 : undefined);
+/** The interactions after one more. Text that continues the last interaction joins it, so that a long output displaces no requests. */
+export function withInteraction(interactions: readonly Interaction[], interaction: Interaction): readonly Interaction[] {
+  const last = interactions.at(-1);
+  const isJoined = 'text' in interaction && last !== undefined && 'text' in last && headOf(last) === headOf(interaction);
+  const text = 'text' in interaction ? (isJoined ? last.text : '') + interaction.text.replaceAll('\r\n', '\n') : '';
+  const kept = interactions.slice(-MAX_INTERACTIONS, isJoined ? -1 : undefined);
   let length = 0;
-  const tooOld = kept.findLastIndex((each) => each.type === deed.type && lengthOf(each) > 0 && (length += lengthOf(each)) > MAX_TEXT);
-  const isOld = (each: Deed, index: number): boolean => index <= tooOld && each.type === deed.type && lengthOf(each) > 0;
-  const withoutText = (each: Deed): Deed | undefined => (each.type === 'request' ? { ...each, body: '' } : undefined);
+  const tooOld = kept.findLastIndex(
+    (each) => each.type === interaction.type && lengthOf(each) > 0 && (length += lengthOf(each)) > MAX_TEXT,
+  );
+  const isOld = (each: Interaction, index: number): boolean => index <= tooOld && each.type === interaction.type && lengthOf(each) > 0;
+  const withoutText = (each: Interaction): Interaction | undefined => (each.type === 'request' ? { ...each, body: '' } : undefined);
   const newer =
     tooOld < 0 ? kept : kept.map((each, index) => (isOld(each, index) ? withoutText(each) : each)).filter((each) => each !== undefined);
-  if (deed.type === 'request') return [...newer, { ...deed, body: deed.body?.slice(0, MAX_BODY) ?? '' }];
-  return [...newer, 'text' in deed ? { ...deed, text: text.slice(-MAX_TEXT) } : deed];
+  if (interaction.type === 'request') return [...newer, { ...interaction, body: interaction.body?.slice(0, MAX_BODY) ?? '' }];
+  return [...newer, 'text' in interaction ? { ...interaction, text: text.slice(-MAX_TEXT) } : interaction];
 }
 
-function headOf(deed: Deed): string {
-  return JSON.stringify({ ...deed, text: '' });
+function headOf(interaction: Interaction): string {
+  return JSON.stringify({ ...interaction, text: '' });
 }
 
 /** In characters. */
-export function lengthOf(deed: Deed): number {
-  if (deed.type === 'request') return deed.body?.length ?? 0;
-  return deed.type === 'packet' ? 0 : deed.text.length + (deed.type === 'answer' ? deed.command.length : 0);
+export function lengthOf(interaction: Interaction): number {
+  if (interaction.type === 'request') return interaction.body?.length ?? 0;
+  return interaction.type === 'packet' ? 0 : interaction.text.length + (interaction.type === 'answer' ? interaction.command.length : 0);
 }
 
 /** Calls `record` with each request, packet and answer of the user's computer. The returned function ends that. */
-export function recordDeeds(cluster: Cluster, record: (deed: Deed) => void): () => void {
+export function recordInteractions(cluster: Cluster, record: (interaction: Interaction) => void): () => void {
   const { machines, packets, answers } = cluster.parts;
   packets.recorder = ({ outcome, verdict }) => record({ type: 'packet', outcome, verdict, eventCount: cluster.eventCount });
   answers.recorder = (answer) => record({ type: 'answer', ...answer, eventCount: cluster.eventCount });

@@ -1,4 +1,4 @@
-// Tests the pokes that take several steps.
+// Tests the actions that take several steps.
 import { expect, test } from 'vitest';
 import type { BoxAddress } from '../../pictures/inside/box-types.ts';
 import { HostedLab } from '../../testing/fixtures/hosted-lab.ts';
@@ -16,11 +16,11 @@ async function withWeb() {
   return lab;
 }
 
-test('a poke sends its requests during its fault, and repairs that; a button that the box lacks does nothing', async () => {
+test('an action sends its requests during its fault, and repairs that; a button that the box lacks does nothing', async () => {
   const lab = await withWeb();
   const address: BoxAddress = { kind: 'controller', name: 'deployment' };
-  await expect(lab.call('poke', { address, label: 'Delete all' })).rejects.toThrow('no longer applies');
-  await lab.ask('poke', { address, label: 'Change it 5 times' });
+  await expect(lab.call('cardAction', { address, label: 'Delete all' })).rejects.toThrow('no longer applies');
+  await lab.ask('cardAction', { address, label: 'Change it 5 times' });
   await lab.platform.advance(3000);
   const { body } = await lab.call('api', { method: 'GET', path: '/apis/apps/v1/namespaces/default/deployments/web' });
   expect(Object.values((body as KubeObject).metadata.labels ?? {})).toContainEqual(expect.stringMatching(/-5$/));

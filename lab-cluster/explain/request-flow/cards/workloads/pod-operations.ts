@@ -5,7 +5,7 @@ import type { OwnerChange } from '../../../../components/controllers/shared/work
 import { writtenObjects } from '../../card.ts';
 import type { Write } from '../../span-tree.ts';
 import { cell, code, countCell, nameOf, titleOfAll } from '../../wording.ts';
-import { type Deed, type Description, type Pass, sibling } from './workload-card.ts';
+import { type Operation, type Description, type Pass, sibling } from './workload-card.ts';
 
 export type PodVerb = 'create' | 'delete';
 
@@ -16,8 +16,8 @@ export function podWrites({ writes }: Pass<unknown>, verb: PodVerb): readonly Wr
   );
 }
 
-/** The parts of a deed that depend only on its writes. */
-export function podDeed(verb: PodVerb, writes: readonly Write[]): Deed {
+/** The parts of an operation that depend only on its writes. */
+export function podOperation(verb: PodVerb, writes: readonly Write[]): Operation {
   const { length } = writes;
   const created =
     length === 1
@@ -38,7 +38,7 @@ export function countedAre(count: number, noun: string): string {
   return `${counted(count, noun)} ${count === 1 ? 'is' : 'are'}`;
 }
 
-export function ownerDeed(pass: Pass<unknown>, { type, kind, object, selector }: OwnerChange): Deed {
+export function ownerOperation(pass: Pass<unknown>, { type, kind, object, selector }: OwnerChange): Operation {
   const path = sibling(pass, `${kind.toLowerCase()}s`, object.name);
   // A Deployment adds the hash, which users never type.
   const terms = selectorText(selector).split(',');

@@ -1,6 +1,6 @@
 // Tests the places of a box's buttons.
 import { expect, test } from 'vitest';
-import { inSamePlaces } from './poke-places.ts';
+import { inSamePlaces } from './action-places.ts';
 
 test.each([
   ['', 'kill hang', 'kill hang'],
@@ -8,6 +8,6 @@ test.each([
   ['kill delete', 'hang kill', 'kill hang'],
   ['skip repair', 'repair', 'repair'],
 ])('after "%s", the buttons "%s" stand as "%s"', (before, offered, expected) => {
-  const pokes = offered.split(' ').map((label) => ({ label }));
-  expect(inSamePlaces(pokes, before.split(' ')).map(({ label }) => label)).toEqual(expected.split(' '));
+  const cardActions = offered.split(' ').map((label) => ({ label }));
+  expect(inSamePlaces(cardActions, before.split(' ')).map(({ label }) => label)).toEqual(expected.split(' '));
 });
