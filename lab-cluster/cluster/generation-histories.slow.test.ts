@@ -21,6 +21,8 @@ const HISTORIES = [
   { script: 'relabelled', generation: 6, fingerprint: 'b8f7a5986a0f87ea at 42682113 µs, revision 231, objects a7e29729' },
   { script: 'dotted-path', generation: 6, fingerprint: 'f41d92d1310587bb at 21388233 µs, revision 265, objects 63cc670' },
   { script: 'dotted-path', generation: 7, fingerprint: 'f480bbf4f2f54eea at 21388233 µs, revision 265, objects c455c19e' },
+  { script: 'undeclared-port', generation: 6, fingerprint: 'bce3563b6daa85ed at 47581886 µs, revision 238, objects 44eec6de' },
+  { script: 'undeclared-port', generation: 7, fingerprint: '2628941920c1010b at 47581886 µs, revision 238, objects 9deb33fc' },
   { script: 'probes-and-sizes', generation: 6, fingerprint: '401ec88e972c3731 at 42630557 µs, revision 246, objects 3722e7e3' },
   { script: 'probes-and-sizes', generation: 7, fingerprint: '23ab55e0415d8a5f at 42630557 µs, revision 244, objects eb7c676d' },
 ];

@@ -3,6 +3,7 @@ import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import type { StartProblem } from '../../components/node/images/conditions/condition-types.ts';
 import { loggedBetween } from '../../components/node/runtime/container-output.ts';
 import { type ContainerRecord, containerTable, doingAt } from '../../components/node/runtime/container-table.ts';
+import { portsForServices } from '../../components/node/runtime/service-targets.ts';
 import { rulesFor } from '../../components/operators/operator-definition.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Machine } from '../../base/sim/machine.ts';
@@ -108,7 +109,8 @@ export function openPortsOf(kernel: Kernel, pod: Pod): OpenPorts | undefined {
   const sockets = listeningSocketsAt(first.machine, pod.status.podIP ?? '').map(({ local }) => local.split(':'));
   const at = (address: string): readonly number[] => sockets.flatMap(([own, port]) => (own === address ? [Number(port)] : []));
   const loopback = [...at('127.0.0.1'), ...running.flatMap(({ record }) => record.program.loopbackPorts ?? [])];
-  const open = [...new Set([...at('0.0.0.0'), ...running.flatMap(({ record }) => record.program.ports)])];
+  const computed = running.flatMap(({ machine, record }) => [...record.program.ports, ...portsForServices(machine, record)]);
+  const open = [...new Set([...at('0.0.0.0'), ...computed])];
   const isStarting = running.some(({ record }) =>
     record.isProcess
       ? kernel.nowUs - record.startedAtUs < STARTING_US && sockets.length < running.length
@@ -128,7 +130,12 @@ export function pastPortsOf(kernel: Kernel, pod: Pod, timeUs: Micros): OpenPorts
     .filter(({ protocol, fromUs, untilUs = Infinity }) => protocol === 'TCP' && fromUs <= timeUs && timeUs < untilUs);
   const listeners = [...sockets, ...runs.map(({ container }) => container.program)];
   const loopback = listeners.flatMap(({ loopbackPorts }) => loopbackPorts ?? []);
-  const open = [...new Set(listeners.flatMap(({ ports }) => ports))].filter((port) => !loopback.includes(port));
+  const machine = kernel.machines.find(({ name }) => name === pod.spec.nodeName);
+  // Simplified: a placeholder of the past gets the ports of the present Services.
+  const ofServices = runs.flatMap(({ container }) =>
+    machine ? portsForServices(machine, { ...container, podUid: pod.metadata.uid }) : [],
+  );
+  const open = [...new Set([...listeners.flatMap(({ ports }) => ports), ...ofServices])].filter((port) => !loopback.includes(port));
   const isStarting = runs.some(({ container, atUs }) =>
     container.isProcess
       ? timeUs - atUs < STARTING_US && sockets.length < runs.length

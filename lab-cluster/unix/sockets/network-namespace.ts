@@ -34,11 +34,17 @@ export class NetworkNamespace {
 
   listen(ports: readonly number[]): Attempt<ListeningSocket> {
     if (ports.some((port) => this.#listeners.has(port))) return { ok: false, error: 'EADDRINUSE' };
-    const socket = new ListeningSocket(ports, () => {
-      for (const port of ports) this.#listeners.delete(port);
+    const socket: ListeningSocket = new ListeningSocket(ports, () => {
+      for (const [port, listener] of this.#listeners) if (listener === socket) this.#listeners.delete(port);
     });
     for (const port of ports) this.#listeners.set(port, socket);
     return { ok: true, value: socket };
+  }
+
+  /** Lets the server of `port` also take the connections to a free port, until it ends. */
+  shareListener(port: number, free: number): void {
+    const socket = this.#listeners.get(port);
+    if (socket !== undefined && !this.#listeners.has(free)) this.#listeners.set(free, socket);
   }
 
   /** A port for the client's end of a new connection. */

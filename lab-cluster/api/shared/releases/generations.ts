@@ -80,6 +80,8 @@ export const CORRECTIONS = {
   VariablesInExecProbes: { since: 7 },
   /** Before, pg_isready ignored surplus arguments, and failed with an empty host or port. */
   PgIsReadyArguments: { since: 7 },
+  /** Before, an unknown image that declared no port refused the requests of its Services, except at five usual ports. */
+  PlaceholdersFollowServices: { since: 7 },
   /** Before, a program could ask for values of any size in one step, and died without a message at a limit of the engine. */
   BoundedSizes: { since: 7 },
   /** Before, PostgreSQL gave a syntax error for ADD COLUMN IF NOT EXISTS and DROP COLUMN IF EXISTS. */

@@ -1,6 +1,7 @@
 // The kubelet: the agent that runs the pods of one node and reports their status. It keeps no lasting state:
 // the API server and the container runtime have it, so the kubelet can be killed at any moment.
 // Models pkg/kubelet/kubelet.go.
+import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { withResult } from '../../../base/sim/task.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
@@ -16,6 +17,7 @@ import { writeJournal } from '../journal.ts';
 import { recordDeletion } from '../pod-records.ts';
 import { podVolumes } from '../pod-volumes.ts';
 import type { CriEvent } from '../runtime/cri.ts';
+import { setServiceTargets } from '../runtime/service-targets.ts';
 import { rejectIfRelabelled } from './admission.ts';
 import { registerDrivers } from './csi-node.ts';
 import { followDevicePlugins } from './device-claims.ts';
@@ -115,8 +117,14 @@ export function startKubelet(sim: Sim, given: KubeletOptions): void {
   sim.spawn(agent.run(start));
   watchNode(kubelet, agent);
   kubelet.serviceVariables.start();
+  if (isCorrected(sim, 'PlaceholdersFollowServices')) setServiceTargets(sim.machine, (uid) => serviceTargetsOf(kubelet, uid));
   const watchPods = onceOnly(() => startPodSources(kubelet, agent, start));
   connectRuntime(kubelet, agent, link, start, watchPods);
+}
+
+function serviceTargetsOf({ workers, serviceVariables }: Kubelet, uid: string): readonly number[] {
+  const worker = workers.get(uid);
+  return worker === undefined ? [] : serviceVariables.targetPortsOf(worker.pod);
 }
 
 function startPodSources(kubelet: Kubelet, agent: NodeAgent, start: Context): void {

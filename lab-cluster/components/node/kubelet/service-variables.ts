@@ -3,6 +3,7 @@
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { services } from '../../../api/core/service/kind.ts';
 import type { Service } from '../../../api/core/service/types.ts';
+import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
 import type { Client } from '../../client/client.ts';
 import { createInformer, type StartableInformer } from '../../client/informer.ts';
 import type { Sim, Task } from '../../../base/sim/sim.ts';
@@ -42,6 +43,15 @@ export class ServiceVariables {
       this.#known.set(namespace, known);
     }
     return known;
+  }
+
+  /** The numbered TCP ports to which the Services of a pod send. */
+  targetPortsOf({ metadata }: Pod): readonly number[] {
+    return this.#services
+      .byIndex('namespace', metadata.namespace ?? '')
+      .filter(({ spec: { selector = {} } }) => Object.keys(selector).length > 0 && matchesLabels(selector, metadata.labels))
+      .flatMap(({ spec }) => spec.ports ?? [])
+      .flatMap(({ protocol = 'TCP', targetPort }) => (protocol === 'TCP' && typeof targetPort === 'number' ? [targetPort] : []));
   }
 
   #linked(namespace: string): readonly Service[] {

@@ -52,8 +52,8 @@ function unlistedServer(image: ImageDefinition, config: ContainerConfig, options
   const line = [...command, ...args].join(' ');
   // A proxy in the same pod may open the number of a loopback port at the pod's address.
   const ownsPorts = hasOwnNetwork || (image.keepsRunning !== undefined && !/127\.0\.0\.1|localhost/.test(line));
-  const { ports, loopbackPorts } = evidentPorts({ line, options, env, assumed: server.ports, ownsPorts });
-  return { ...server, isPlaceholder: true, ports, ...(loopbackPorts.length > 0 && { loopbackPorts }) };
+  const { ports, loopbackPorts, servicePort } = evidentPorts({ line, options, env, assumed: server.ports, ownsPorts });
+  return { ...server, isPlaceholder: true, ports, ...(loopbackPorts.length > 0 && { loopbackPorts }), ...(servicePort && { servicePort }) };
 }
 
 /** What a program prints and serves, with the name and version of its image filled in. */

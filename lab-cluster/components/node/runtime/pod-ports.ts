@@ -3,24 +3,29 @@ import type { Sim, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import type { CarriedRequest, Connection } from '../../../unix/network.ts';
 import type { Attempt } from '../../../unix/open-file.ts';
-import { awaken, isListeningAt, isLoopbackOnlyAt, type StartServer } from '../../../unix/sockets/machine-sockets.ts';
+import { awaken, isListeningAt, isLoopbackOnlyAt, socketsAt, type StartServer } from '../../../unix/sockets/machine-sockets.ts';
 import { podGateway } from '../../../unix/sockets/pod-addresses.ts';
 import type { ByteReader, ByteWriter } from './container-processes.ts';
 import { openSystem } from './container-systems.ts';
-import { containersAt, hasOpened, isListening } from './container-table.ts';
+import { containersAt, hasOpened } from './container-table.ts';
 import type { CriSandbox } from './cri.ts';
 import type { Daemon } from './daemon.ts';
+import { acceptsAt, portServing } from './service-targets.ts';
 
 const MAX_WAITS = 100;
 
 /** Starts the process of a container whose program is computed, because a client wants to talk with it. */
 export function startIdleServers(daemon: Daemon): StartServer {
   const sim = daemon.sim.onMachine('idle servers');
-  return function* start(address, port) {
-    const containers = containersAt(sim.machine, address);
-    const container = containers.find((each) => hasOpened(each, port, sim.clock.nowUs));
+  function* start(address: string, port: number): Task<void> {
+    const container = containersAt(sim.machine, address).find((each) => hasOpened(each, port, sim.clock.nowUs));
     if (container === undefined || openSystem(daemon, container.id) === undefined) return;
     for (let waits = 0; waits < MAX_WAITS && !isListeningAt(sim.machine, address, port); waits++) yield* sleep(sim, 1, true);
+  }
+  return function* startOrShare(address, port) {
+    const [shared] = containersAt(sim.machine, address).flatMap((each) => portServing(sim.machine, each, port, sim.clock.nowUs) ?? []);
+    yield* start(address, shared ?? port);
+    if (shared !== undefined) socketsAt(sim.machine, address).shareListener(shared, port);
   };
 }
 
@@ -74,5 +79,5 @@ export function* joinStreams(sim: Sim, connection: Connection, client: ByteReade
 export function isPortOpen({ machine, clock }: Pick<Sim, 'machine' | 'clock'>, address: string, port: number): boolean {
   const containers = containersAt(machine, address);
   if (isLoopbackOnlyAt(machine, address, port)) return false;
-  return isListeningAt(machine, address, port) || containers.some((each) => isListening(each, port, clock.nowUs));
+  return isListeningAt(machine, address, port) || containers.some((each) => acceptsAt(machine, each, port, clock.nowUs));
 }

@@ -3,6 +3,7 @@ import type { Machine } from '../../../base/sim/machine.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import { listeningSocketsAt } from '../../../unix/sockets/machine-sockets.ts';
 import { containersAt, containerTable, hasOpened, isListening } from './container-table.ts';
+import { acceptsAt } from './service-targets.ts';
 
 export type PortAnswer =
   /** The port is open. `page` is the body of the HTTP response, absent if the program speaks another protocol. */
@@ -22,7 +23,7 @@ export interface PortQuestion {
 
 export function answerOf(machine: Machine, question: PortQuestion, nowUs: Micros): PortAnswer {
   const table = containerTable(machine);
-  const container = containersAt(machine, question.ip).find((each) => isListening(each, question.port, nowUs));
+  const container = containersAt(machine, question.ip).find((each) => acceptsAt(machine, each, question.port, nowUs));
   const sandbox = table.sandboxes.get(container?.sandboxId ?? table.byAddress.get(question.ip) ?? '');
   if (sandbox === undefined) return { kind: 'noPod' };
   const pod = `${sandbox.config.namespace}/${sandbox.config.podName}`;

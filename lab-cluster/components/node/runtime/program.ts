@@ -33,6 +33,8 @@ export interface Program {
   readonly ports: readonly number[];
   /** The `ports` that only the pod itself reaches. */
   readonly loopbackPorts?: readonly number[];
+  /** A placeholder also listens where its Services send: at any such port, or only at this one. */
+  readonly servicePort?: 'any' | number;
   /** Where a component listens, if its flags decide that. */
   readonly sockets?: readonly ComponentSocket[];
   /** Ports that do not speak TLS, and ports that require it. All others accept both. */

@@ -372,6 +372,7 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     'kubectl adds UDP on the same port',
     app() + service('{name: a, port: 53}, «|{name: b, port: 53, protocol: UDP}»'),
     'may-fail lost-in-merge api',
+    'may-fail worse-answer api',
   ],
   [
     'kubectl removes a repeated variable',

@@ -60,7 +60,7 @@ function behaviourOf({ container, role }: PlacedContainer, { spec }: Workload, i
   if ((role === 'init' || isJob) && !keepsRunning(image, options, role === 'init' ? 'init' : 'other'))
     return [starts, { type: 'succeeds' }];
   const isAlone = spec.containers.length === 1 && spec.hostNetwork !== true;
-  const { ports } = evidentPorts({
+  const { ports, servicePort } = evidentPorts({
     line: [...command, ...args].join(' '),
     options,
     env: env.map(({ name, value = '' }) => ({ name, value })),
@@ -69,7 +69,8 @@ function behaviourOf({ container, role }: PlacedContainer, { spec }: Workload, i
   });
   // The program may be a worker without any port.
   const isGuess = named.length === 0 && isAlone && ports.length === USUAL_PORTS.length;
-  const serves: Demand = ports.length === 0 ? { type: 'runs' } : { type: isGuess ? 'may-listen' : 'listens', ports };
+  const listens: Demand = isGuess ? { type: 'may-listen', ports, servicePort } : { type: 'listens', ports };
+  const serves: Demand = ports.length === 0 ? { type: 'runs' } : listens;
   const paths = [...new Set(probes.flatMap(({ httpGet }) => httpGet?.path ?? []))];
   const tls: readonly Demand[] = probes.some(({ httpGet }) => httpGet?.scheme === 'HTTPS') ? [{ type: 'https' }] : [];
   return [starts, serves, ...tls, ...(probes.length === 0 ? [] : [{ type: 'passes-probes', paths } as const])];

@@ -13,7 +13,8 @@ const TRY_IT = 'Try these settings with the real image';
 export type Demand =
   | { readonly type: keyof typeof PLAIN_DEMANDS }
   | { readonly type: 'has-command'; readonly command: string | undefined }
-  | { readonly type: 'listens' | 'may-listen'; readonly ports: readonly number[] }
+  | { readonly type: 'listens'; readonly ports: readonly number[] }
+  | { readonly type: 'may-listen'; readonly ports: readonly number[]; readonly servicePort: 'any' | number | undefined }
   | { readonly type: 'passes-probes'; readonly paths: readonly string[] }
   | { readonly type: 'starts-in-time'; readonly probe: string; readonly seconds: number }
   | { readonly type: 'fits-memory'; readonly memory: string }
@@ -38,7 +39,8 @@ function demandText(demand: Demand): string {
     case 'listens':
       return `listens on ${demand.ports.length === 1 ? 'port' : 'the ports'} ${demand.ports.join(', ')}`;
     case 'may-listen':
-      return `keeps running (it declares no port, so kubelab answers on ${demand.ports.join(', ')})`;
+      if (demand.servicePort === 'any') return 'keeps running (it declares no port, so kubelab answers wherever its Services send)';
+      return `keeps running (it declares no port, so kubelab answers on ${[...new Set([...demand.ports, demand.servicePort ?? []].flat())].join(', ')})`;
     case 'passes-probes':
       return `passes its probes${demand.paths.length === 0 ? '' : ` at ${demand.paths.join(', ')}`}`;
     case 'starts-in-time':
