@@ -43,12 +43,18 @@ test.each([
 test.each([
   ['sleep in a distroless image', 'failing-prestop', 'sleep.seconds to 5', withHook('acme/api:1-distroless', '/bin/sleep, "5"')],
   ['a shell in a distroless image', 'failing-prestop', 'sleep.seconds to 5', withHook('gcr.io/distroless/java21', 'sh, -c, sleep 5')],
-  ['a second port with a wrong name', 'closed-port', 'targetPort to 8080', withPort('admin')],
   ['a second port that nginx does not open', 'closed-port', 'targetPort to 80', asNginx(withPort('9999'))],
   ['a second port whose container has no hook', 'no-prestop', 'sleep.seconds to 5', withSide(withPort('9000'))],
 ])('finds and repairs %s', async (_, cause, repair, text) => {
   expect(await reportOf(text, { only })).toMatchObject({
     findings: [{ cause, repair: { text: expect.stringContaining(repair) } }],
+    notJudged: [],
+  });
+});
+
+test('finds a second port with a wrong name, and does not send it to the target of the first', async () => {
+  expect(await reportOf(withPort('admin'), { only })).toMatchObject({
+    findings: [{ cause: 'closed-port', repair: undefined }],
     notJudged: [],
   });
 });

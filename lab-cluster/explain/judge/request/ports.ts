@@ -12,7 +12,7 @@ import { adviceOf } from './judge-entrance.ts';
 import type { Citation, LossOf, Reason } from './reason.ts';
 
 export function closedPort(call: FailedCall, loss: LossOf<'podClosed' | 'loopback'>): Reason {
-  const { request, source, around } = call;
+  const { request, around } = call;
   const { port } = loss;
   const pod = objectNamed<Pod>('Pod', loss.pod, around);
   if (loss.type === 'loopback') return loopbackOnly(pod, port);
@@ -29,14 +29,11 @@ export function closedPort(call: FailedCall, loss: LossOf<'podClosed' | 'loopbac
       detail: 'the process listens on TCP, not UDP',
       because: say`the request uses ${strong('UDP')}, but the process listens on ${strong('TCP')}`,
     };
-  if (pod === undefined || open.length === 0) return { ...common, ...withoutServer(call, pod) };
+  if (pod === undefined || open.length === 0) return { ...common, ...withoutServer(call, pod, port) };
   const declared = declaredPorts(pod).find(({ number }) => open.includes(number));
   const right = declared?.number ?? open[0] ?? 0;
   const ports = listed(open.map(String), 3);
-  const isAssumed = source
-    .application()
-    .assumptionsOf(pod)
-    .some(({ about }) => about === 'image');
+  const isAssumed = hasUnknownImage(pod, call);
   const listens = isAssumed ? 'is assumed to listen' : 'listens';
   const actual = declared
     ? citePod(call, pod, [...declared.path, 'containerPort'], right)
@@ -45,6 +42,7 @@ export function closedPort(call: FailedCall, loss: LossOf<'podClosed' | 'loopbac
   const sends = target && call.service ? `${kindAndName(call.service)} sends` : 'the request goes';
   const isHeadless = call.service?.spec.clusterIP === 'None' && target === undefined;
   const blames = target ? 'application' : call.author;
+  const repair = target ? `Set ${target.name} to ${right}` : `Use port ${right}`;
   return {
     ...common,
     label: isAssumed ? `${port} assumed closed` : common.label,
@@ -55,8 +53,17 @@ export function closedPort(call: FailedCall, loss: LossOf<'podClosed' | 'loopbac
       : `${target?.name ?? 'port'} ${port}, but it ${listens} on ${ports}`,
     because: say`${sends} to ${strong(String(port))}, but the process ${listens} on ${strong(ports)}`,
     fields: [target ?? citeAddress(call, 'port', port), actual],
-    advice: safe(target ? `Set ${target.name} to ${right}` : `Use port ${right}`),
+    advice: safe(
+      isAssumed ? `${repair} if the real program listens there. If it listens on ${port}, declare that port in the container` : repair,
+    ),
   };
+}
+
+function hasUnknownImage(pod: Pod, { source }: FailedCall): boolean {
+  return source
+    .application()
+    .assumptionsOf(pod)
+    .some(({ about }) => about === 'image');
 }
 
 /** The field that has led the request to this port. Undefined if the client has chosen the port itself. */
@@ -75,7 +82,8 @@ function targetOf(call: FailedCall, pod: Pod, port: number, declaredOpen: number
   return named && citePod(call, pod, [...named.path, 'containerPort'], port);
 }
 
-function withoutServer({ source, service, around }: FailedCall, pod: Pod | undefined): Omit<Reason, 'type' | 'station' | 'label'> {
+function withoutServer(call: FailedCall, pod: Pod | undefined, port: number): Omit<Reason, 'type' | 'station' | 'label'> {
+  const { source, service, around } = call;
   const broad =
     service &&
     source
@@ -102,6 +110,15 @@ function withoutServer({ source, service, around }: FailedCall, pod: Pod | undef
     };
   const why = pod && whyOf(source, pod);
   const problem = why?.isProblem === true ? why.short?.headline : undefined;
+  // Of several containers without ports, kubelab cannot tell which one is the server.
+  if (pod !== undefined && !problem && declaredPorts(pod).length === 0 && pod.spec.containers.length > 1 && hasUnknownImage(pod, call))
+    return {
+      blames: 'unknown',
+      object: pod,
+      detail: 'it declares no port, so none is assumed',
+      because: say`${subject} declares no port, so kubelab assumes that it listens on ${strong('no port')}`,
+      advice: safe(`If the real program listens on ${port}, declare that port in its container`),
+    };
   return {
     blames: why?.verdict === 'broken' ? 'application' : 'unknown',
     object: pod,

@@ -14,7 +14,7 @@ import { loneDatabaseOf } from '../lone-database.ts';
 import { alternativesOf, isUnreadable } from '../look-up.ts';
 import type { Link, Repair } from '../model-types.ts';
 import { brokenLink, type Fault, type Need, replacement, unknownLink, wholeLink } from '../named-link.ts';
-import { stemOf } from '../near-miss.ts';
+import { nearMisses, stemOf } from '../near-miss.ts';
 import { rows } from '../note-rows.ts';
 import { bestName } from '../repairs/best-repair.ts';
 import { defineRule } from '../rule.ts';
@@ -105,14 +105,15 @@ const causes = defineWording({
     near: string | undefined;
     port: ServicePort;
     meant: string | number | undefined;
+    isContested: boolean;
     declared: readonly ContainerPort[];
   }) => {
-    const { need, names, near, port, meant, declared } = evidence;
+    const { need, names, near, port, meant, isContested, declared } = evidence;
     const others = names.length === 0 ? '; its ports have no names' : alternativesOf(need.part ?? '', names, near);
     return {
       state: 'has no endpoints',
       because: `its targetPort is ${need.part}, and no container of its pods has a port with that name${others}`,
-      repair: nameRepair(need, port, meant),
+      repair: nameRepair(need, port, meant, isContested),
       note: rows(['targetPort', need.part ?? ''], ['Pods have', declared.map(({ name, containerPort }) => name ?? containerPort)]),
     };
   },
@@ -329,15 +330,22 @@ function unnamedFault(need: Need, port: ServicePort, workload: Workload, around:
   const [only] = declared.length === 1 ? declared : [];
   const near = bestName(need, need.part ?? '', names, around);
   const meant = near ?? only?.name ?? only?.containerPort;
-  return { name: 'missing-port-name', outcome: 'fails', ...causes.portNameMissing({ need, names, near, port, meant, declared }) };
+  // Ports of a Service with different targets are meant for different ports of the pod.
+  const others = ((need.from as Service).spec.ports ?? []).map((each) => String(targetOf(each))).filter((target) => target !== need.part);
+  const isAsNear = (target: string): boolean => !names.includes(target) && nearMisses(target, names).some(({ name }) => name === near);
+  const isContested = near === undefined ? others.length > 0 : others.some(isAsNear);
+  const evidence = { need, names, near, port, meant, isContested, declared };
+  return { name: 'missing-port-name', outcome: 'fails', ...causes.portNameMissing(evidence) };
 }
 
-function nameRepair(need: Need, { name, port }: ServicePort, meant: string | number | undefined): Repair {
+function nameRepair(need: Need, { name, port }: ServicePort, meant: string | number | undefined, isContested: boolean): Repair {
   if (meant === undefined) return safe('Correct targetPort in the Service, or name the port in spec.containers[].ports');
   const seemsEncrypted = (word: string | number = ''): boolean => /https|tls|ssl|443$/.test(String(word));
   // A plain port would accept the connection, and then fail each handshake.
   if ((seemsEncrypted(name) || seemsEncrypted(port)) && seemsEncrypted(need.part) && !seemsEncrypted(meant))
     return safe(`Give the container a port for TLS with the name ${need.part}, or remove this port from the Service`);
+  if (isContested)
+    return safe(`Give the container a port with the name ${need.part}, or set targetPort to the number on which it serves this port`);
   return replacement(need, meant, safe(`Set targetPort to ${meant}`));
 }
 
