@@ -2,11 +2,10 @@
 import { controllerOf, type KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import type { LabelSelector } from '../../api/shared/selectors/label-selector.ts';
-import { type Labels, selectorText } from '../../api/shared/selectors/selector.ts';
+import { type Labels, matchesLabels, selectorText } from '../../api/shared/selectors/selector.ts';
 import { safe } from '../../base/text/repair-harm.ts';
 import { isMap } from '../../clients/kubectl/values.ts';
 import { activityOf } from './activity.ts';
-import { isUnreadable } from './look-up.ts';
 import type { Repair } from './model-types.ts';
 import { likenessOf, NameIndex, stemOf } from './near-miss.ts';
 import { grouped, isInNamespace, kindKeyOf, type Surroundings } from './surroundings.ts';
@@ -47,6 +46,8 @@ export function selectionOf(namespace: string | undefined, selector: LabelSelect
 export function unseenPods({ metadata }: KubeObject, selector: Labels, around: Surroundings): string | undefined {
   const added = Object.keys(selector).find((key) => ADDED_LABEL.test(key));
   if (added !== undefined && around.scope === 'files') return `a controller gives pods the label ${added}`;
+  const faulty = matchingOutline(metadata.namespace, selector, around);
+  if (faulty !== undefined) return `${faulty.kind} ${faulty.metadata.name} has its labels, but also an error`;
   const makers = around.index(customMakers);
   const maker = Object.values(selector)
     .flatMap((value) => makers.get(value)?.slice(0, MAX_CANDIDATES) ?? [])
@@ -56,6 +57,7 @@ export function unseenPods({ metadata }: KubeObject, selector: Labels, around: S
 
 /** The most probable one comes first. */
 export function nearWorkloads(user: KubeObject, selector: Labels, around: Surroundings): readonly NearWorkload[] {
+  if (matchingOutline(user.metadata.namespace, selector, around) !== undefined) return [];
   const all = candidatesFor(user, selector, around).flatMap((workload): NearWorkload[] => {
     const { labels, object } = workload;
     const differing = Object.keys(selector).filter((key) => labels[key] !== selector[key]);
@@ -72,7 +74,7 @@ export function nearWorkloads(user: KubeObject, selector: Labels, around: Surrou
     const isAffix = differing.every((key) => likenessOf(selector[key] ?? '', labelOf(labels, key) ?? '') !== undefined);
     if (!(isNamedAlike || isAffix) || differing.some((key) => CHANGING_LABEL.test(key))) return [];
     const isUsed = user.kind === 'Service' && around.index(servedWorkloads).has(object);
-    return isUsed || isUnreadable({ kind: 'Pod', name: '' }, around) ? [] : [{ workload, isTypo: false, differing }];
+    return isUsed || hasUnknownLabels(around) ? [] : [{ workload, isTypo: false, differing }];
   });
   const typos = all.filter(({ isTypo }) => isTypo);
   return (typos.length > 0 ? typos : all).sort((a, b) => a.differing.length - b.differing.length);
@@ -98,6 +100,15 @@ export function candidatesFor({ metadata }: KubeObject, selector: Labels, around
   const spaces = metadata.namespace === undefined ? ['*'] : [metadata.namespace, ''];
   const keys = [`name:${stemOf(metadata.name)}`, ...signs].flatMap((sign) => spaces.map((space) => `${space}/${sign}`));
   return [...new Set(keys.flatMap((key) => bySign.get(key)?.slice(0, MAX_CANDIDATES) ?? []))];
+}
+
+function matchingOutline(namespace: string | undefined, selector: Labels, { outlines }: Surroundings): KubeObject | undefined {
+  return outlines.find((object) => isInNamespace(object, namespace) && matchesLabels(selector, workloadOf(object)?.labels));
+}
+
+/** Whether a manifest that cannot be read may give its pods any labels. */
+function hasUnknownLabels({ unreadable, outlines }: Surroundings): boolean {
+  return unreadable.filter(({ kind }) => kindsWithPods.includes(kind)).length > outlines.length;
 }
 
 function labelOf(labels: Labels, key: string): string | undefined {
@@ -134,9 +145,8 @@ function select(namespace: string | undefined, selector: LabelSelector, around: 
 }
 
 function workloadSigns(around: Surroundings): { readonly bySign: ReadonlyMap<string, readonly Workload[]>; readonly values: NameIndex } {
-  const workloads = kindsWithPods
-    .flatMap((kind) => around.ofKind(kind))
-    .flatMap((object) => (around.topOwner(object) === object ? (workloadOf(object) ?? []) : []));
+  const objects = [...kindsWithPods.flatMap((kind) => around.ofKind(kind)), ...around.outlines];
+  const workloads = objects.flatMap((object) => (around.topOwner(object) === object ? (workloadOf(object) ?? []) : []));
   const bySign = grouped(workloads, ({ object: { metadata }, labels }) => {
     const signs = [`name:${stemOf(metadata.name)}`, ...new Set(Object.values(labels))];
     return ['*', metadata.namespace ?? ''].flatMap((space) => signs.map((sign) => `${space}/${sign}`));
@@ -148,9 +158,11 @@ function workloadSigns(around: Surroundings): { readonly bySign: ReadonlyMap<str
 export function servedWorkloads(around: Surroundings): ReadonlySet<KubeObject> {
   const selections = around.ofKind('Service').flatMap((service) => {
     const matchLabels = (valueAt(service, ['spec', 'selector']) ?? {}) as Labels;
-    return Object.keys(matchLabels).length === 0 ? [] : [selectionOf(service.metadata.namespace, { matchLabels }, around)];
+    if (Object.keys(matchLabels).length === 0) return [];
+    const { namespace } = service.metadata;
+    return [selectionOf(namespace, { matchLabels }, around).owners, matchingOutline(namespace, matchLabels, around) ?? []];
   });
-  return new Set([...new Set(selections)].flatMap(({ owners }) => owners));
+  return new Set([...new Set(selections)].flat());
 }
 
 /** Custom resources that describe pods, by the values that the labels of those pods probably have. */

@@ -71,6 +71,30 @@ describe('the place and the text of a warning', () => {
   });
 });
 
+describe('a Service beside a workload with an error', () => {
+  const deployment = (name: string, { label = name, memory = '64Mi' } = {}): string => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${label}}}
+    spec: {containers: [{name: main, image: nginx, resources: {limits: {memory: ${memory}}}}]}
+`;
+  const faulty = deployment('cashier', { memory: '64MB' });
+  test.each([
+    ['has a mistyped selector', 'cashir', [faulty], 1],
+    ['has a selector with a wrong ending', 'cashier-app', [faulty], 1],
+    ['has the right selector', 'cashier', [faulty], 0],
+    ['has the right selector, and another workload has a similar label', 'cashier', [faulty, deployment('cashiers')], 0],
+    ['differs from labels that are the error themselves', 'cashier', [deployment('cashier', { label: 'cashir' })], 0],
+  ])('gets its own warning or none if it %s', (_, app, workloads, count) => {
+    const service = `${head('Service', 'cashier')}spec: {selector: {app: ${app}}, ports: [{port: 80}]}\n`;
+    const codes = problemsIn({ 'a.yaml': [service, ...workloads].join('---\n') }).map(({ code }) => code);
+    expect(codes).toEqual(Array.from({ length: count }, () => 'selector-matches-nothing'));
+  });
+});
+
 describe('the files of an application', () => {
   const examples = (count: number): Files =>
     Object.fromEntries(Array.from({ length: count }, (_, index) => [`example-${index}.yaml`, pod(`example-${index}`, 'tty: true')]));

@@ -208,16 +208,24 @@ export class FileWarnings {
           : this.#create(
               contents.flatMap(({ objects }) => objects.map(({ object }) => object)),
               contents.flatMap(({ unreadable }) => unreadable),
+              contents.flatMap(({ outline }) => outline ?? []),
             );
       this.#applications.set(source, application);
     }
     return application;
   }
 
-  #create(objects: readonly KubeObject[], unreadable: readonly ObjectName[]): Application {
+  #create(objects: readonly KubeObject[], unreadable: readonly ObjectName[], outlines: readonly KubeObject[] = []): Application {
     const { images, cluster, release } = this.#options;
     const stored = cluster === undefined ? [] : objectsBeside(cluster, objects, unreadable);
-    return createApplication({ scope: 'files', objects: [...objects, ...stored], unreadable, release, ...(images && { images }) });
+    return createApplication({
+      scope: 'files',
+      objects: [...objects, ...stored],
+      unreadable,
+      outlines,
+      release,
+      ...(images && { images }),
+    });
   }
 }
 

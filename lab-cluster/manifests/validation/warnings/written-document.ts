@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import { objectOfValidManifest } from '../../application/manifest-object.ts';
 import type { ObjectName } from '../../application/model-types.ts';
+import { kindsWithPods } from '../../application/workload.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../../../clients/kubectl/values.ts';
 import { isTooDense, parseYaml, type YamlDocument } from '../../../clients/kubectl/yaml-documents.ts';
 import type { FieldPath, Range } from '../field-ranges.ts';
@@ -48,6 +49,8 @@ export interface WrittenPart extends Range {
 export interface Content {
   readonly objects: readonly WrittenObject[];
   readonly unreadable: readonly ObjectName[];
+  /** A workload with an error, as far as selectors need it. */
+  readonly outline?: KubeObject | undefined;
 }
 
 /** It lives as long as the file has this text, and computes each result once. */
@@ -105,7 +108,18 @@ function contentOf(text: string, { outline, problems, value }: ManifestReading, 
     else objects.push({ manifest, object, root, release });
   };
   collect(value, [], '');
-  return { objects, unreadable };
+  const hasDoubtfulLabels = problems.some(({ severity, code }) => severity === 'error' && /label|selector|metadata/i.test(code));
+  return { objects, unreadable, outline: objects.length > 0 || hasDoubtfulLabels ? undefined : workloadOutline(value) };
+}
+
+/** Only a manifest with a selector counts, because a patch may have just some of the labels. */
+function workloadOutline(manifest: unknown): KubeObject | undefined {
+  const { kind, namespace, name } = nameIn(manifest);
+  const labels = valueAt(manifest, ['spec', 'template', 'metadata', 'labels']);
+  const hasLabels = isMap(labels) && Object.values(labels).every((value) => typeof value === 'string' && !/[{$]/.test(value));
+  if (!hasLabels || name === '' || !kindsWithPods.includes(kind) || !isMap(valueAt(manifest, ['spec', 'selector']))) return undefined;
+  const spec = { template: { metadata: { labels }, spec: { containers: [] } } };
+  return { apiVersion: 'apps/v1', kind, metadata: { name, namespace }, spec } as unknown as KubeObject;
 }
 
 /** The name is empty if the manifest has none, or if a template computes it. */
