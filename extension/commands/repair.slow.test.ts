@@ -292,3 +292,16 @@ test('repairs give a release the strategy Recreate and take a field back from ku
     expect(user.window.languages.api.getDiagnostics(user.editor.document.uri)).toHaveLength(1);
   });
 });
+
+test('the undo of an edit in the terminal repairs a Service', () =>
+  withUser({ files: { 'shop.yaml': together(deploymentText('web', 1), serviceText('web', 'ClusterIP')) }, settings }, async (user) => {
+    await user.opens('shop.yaml');
+    await appliesWithoutController(user);
+    expect(await problems(user)).toEqual([]);
+    await user.types('kubectl set selector service web app=wbe');
+    expect(await problems(user)).toEqual(['Service web']);
+    const remedy = user.app.verdicts.problems[0]?.remedy;
+    expect(remedy?.label).toBe('Undo the change');
+    await user.runs('repair', remedy);
+    expect(await problems(user)).toEqual([]);
+  }));

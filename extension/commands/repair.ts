@@ -1,6 +1,6 @@
 // Carries out the repair of a card or a quick fix, such as installing an ingress controller. The output channel shows its commands.
 import { vscode } from '../vscode.ts';
-import { type Remedy, type RemedyStep, stepCommand } from '../../lab-cluster/base/text/remedy.ts';
+import { jsonPatchOf, type Remedy, type RemedyStep, stepCommand } from '../../lab-cluster/base/text/remedy.ts';
 import { applyManifests } from '../../lab-cluster/clients/kubectl/apply.ts';
 import { apiForAction, isFailure, type KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
@@ -11,6 +11,8 @@ import type { App } from '../app.ts';
 import { defineCommand } from './command.ts';
 import { newAction } from '../kube/editor-action.ts';
 
+const CONFIRMATIONS: Partial<Record<RemedyStep['do'], string>> = { 'roll-back': 'Roll Back', undo: 'Undo' };
+
 export const repair = defineCommand({
   id: 'kubelab.repair',
   title: 'Repair',
@@ -19,7 +21,7 @@ export const repair = defineCommand({
     const remedy = argument as Remedy | undefined;
     if (remedy?.steps === undefined || !app.lab.isRunning || app.clusterView.hidesCauses) return;
     const { label, warning } = remedy;
-    const action = remedy.steps[0]?.do === 'roll-back' ? 'Roll Back' : 'Delete and Create';
+    const action = CONFIRMATIONS[remedy.steps[0]?.do ?? 'delete'] ?? 'Delete and Create';
     if (warning !== undefined && !(await app.confirm({ message: `${label}?`, detail: warning, action }))) return;
     const [verb = '', ...rest] = label.split(' ');
     const mark = newAction(verb.toLowerCase(), rest.join(' '));
@@ -49,6 +51,7 @@ async function carryOut(app: App, api: KubeApi, step: RemedyStep): Promise<unkno
     send(api, { method: 'PATCH', path, body, headers: { 'user-agent': 'kubectl', 'content-type': `application/${type}+json` } });
   if (step.do === 'delete') return send(api, { method: 'DELETE', path });
   if (step.do === 'patch') return patch(step.patch);
+  if (step.do === 'undo') return patch(jsonPatchOf(step.values), 'json-patch');
   if (step.do !== 'roll-back') return patch({ spec: { [step.do === 'resume' ? 'paused' : 'unschedulable']: null } });
   const records = `/apis/apps/v1/namespaces/${namespace}/${plural === 'deployments' ? 'replicasets' : 'controllerrevisions'}`;
   const { items } = (await send(api, { method: 'GET', path: records })) as ObjectList;

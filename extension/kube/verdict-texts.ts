@@ -7,9 +7,9 @@ function problemText({ title, state, because }: ProblemRow): string {
   return `${title} ${state}: ${because}${/[.!?]$/.test(because) ? '' : '.'}`;
 }
 
-/** The problem, and then what the user can do. */
+/** The problem, the edit that brought it, and then what the user can do. */
 export function problemLines(row: ProblemRow): readonly string[] {
-  return [problemText(row), ...(row.repair === '' ? [] : [withPageLabels(row.repair)])];
+  return [problemText(row), ...(row.since ? [row.since.sentence] : []), ...(row.repair === '' ? [] : [withPageLabels(row.repair)])];
 }
 
 /** What is assumed, and then how the user can replace it by a fact. */

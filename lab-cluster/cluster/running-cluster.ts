@@ -381,6 +381,7 @@ export class RunningCluster implements Cluster {
       faults: this.faults,
       requests: this.parts.packets.requests,
       machines: this.parts.machines,
+      episodes: () => this.#roots,
     };
   }
 

@@ -1,4 +1,6 @@
 // A repair that kubelab can carry out in the running cluster, as plain data. Its button and its commands come from the same steps.
+import { jsonPointer } from './json-pointer.ts';
+import { shellWord } from './shell-word.ts';
 
 export interface Remedy {
   /** For a button: `Install ingress-nginx`. */
@@ -21,7 +23,14 @@ export type RemedyStep =
   | { readonly do: 'end-fault'; readonly id: number }
   | { readonly do: 'restart' | 'resume' | 'uncordon' | 'delete'; readonly target: RemedyTarget }
   | { readonly do: 'roll-back'; readonly target: RemedyTarget; readonly revision: number }
-  | { readonly do: 'patch'; readonly target: RemedyTarget; readonly patch: object };
+  | { readonly do: 'patch'; readonly target: RemedyTarget; readonly patch: object }
+  | { readonly do: 'undo'; readonly target: RemedyTarget; readonly values: readonly FieldValue[] };
+
+/** A field with the value that it must get. Without a value, the field is removed. */
+export interface FieldValue {
+  readonly path: readonly (string | number)[];
+  readonly value?: unknown;
+}
 
 /** How clients reach ingress-nginx: through a load balancer, a node port, or the ports 80 and 443 of one node. */
 export interface IngressVariant {
@@ -53,13 +62,26 @@ export function namespaceRemedy(name: string): Remedy | undefined {
     : undefined;
 }
 
+/** The JSON patch that writes the values. In a map, its operation `add` also replaces. */
+export function jsonPatchOf(values: readonly FieldValue[]): readonly object[] {
+  return values.map(({ path, value }) => {
+    const pointer = jsonPointer(path);
+    return value === undefined ? { op: 'remove', path: pointer } : { op: 'add', path: pointer, value };
+  });
+}
+
+/** The name of a custom resource has its group, and stays plural. */
+function singularOf(plural: string): string {
+  return plural.includes('.') ? plural : plural.replace(/ies$/, 'y').replace(/(?<=ss)es$|s$/, '');
+}
+
 /** All names are DNS names, so none needs quotes. */
 export function stepCommand(step: RemedyStep): string {
   if (step.do === 'install') return step.minikube === undefined ? `kubectl apply -f ${step.url}` : 'minikube addons enable ingress';
   if (step.do === 'create-namespace') return `kubectl create namespace ${step.name}`;
   if (step.do === 'end-fault') return `kubelab fault repair ${step.id}`;
   const { plural, namespace, name } = step.target;
-  const object = `${plural.replace(/(?<=ss)es$|s$/, '')} ${name}${namespace ? ` -n ${namespace}` : ''}`;
+  const object = `${singularOf(plural)} ${name}${namespace ? ` -n ${namespace}` : ''}`;
   switch (step.do) {
     case 'restart':
     case 'resume':
@@ -72,5 +94,7 @@ export function stepCommand(step: RemedyStep): string {
       return `kubectl delete ${object}`;
     case 'patch':
       return `kubectl patch ${object} -p '${JSON.stringify(step.patch)}'`;
+    case 'undo':
+      return `kubectl patch ${object} --type=json -p ${shellWord(JSON.stringify(jsonPatchOf(step.values)))}`;
   }
 }

@@ -1,15 +1,19 @@
 // Names an action as its user would: the command, and then what it was about.
 import type { Catalog } from '../../api/catalog.ts';
 import type { ActionMark } from '../../api/shared/requests/action-mark.ts';
+import type { Kernel } from '../../base/sim/kernel.ts';
 import { episodeTitle } from '../../explain/view/episode.ts';
 import type { SpanRow } from '../../explain/view/picture-types.ts';
 import { storedRow } from '../../explain/view/span-row.ts';
 import { objectTitle, targetOf } from '../../explain/view/titles.ts';
 import type { UserAction } from '../../explain/view/user-action.ts';
-import type { ClusterParts } from '../cluster-types.ts';
 import type { ListedEpisode } from '../inputs/episode-list.ts';
+import type { StoreObserver } from './observe-store.ts';
 
-type Sources = Pick<ClusterParts, 'kernel' | 'store'>;
+interface Sources {
+  readonly kernel: Kernel;
+  readonly store: StoreObserver;
+}
 
 /** These take any kind, so the name says which. */
 const OF_ANY_KIND = /^(?:annotate|apply|create|delete|describe|diff|edit|get|label|patch|replace|scale)\b/;

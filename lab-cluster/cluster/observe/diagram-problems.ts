@@ -1,6 +1,7 @@
 // Places the problems of the verdicts in the Application picture, and adds a cross to each call that a policy or a closed port stops.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Micros } from '../../base/sim/sim.ts';
+import { reworded } from '../../base/text/repair-harm.ts';
 import type { Failure } from '../../manifests/application/diagram/problems.ts';
 import type { Sketch } from '../../manifests/application/diagram/sketch.ts';
 import { droppedSeenCalls } from '../../manifests/application/hazards/network/blocked-call.ts';
@@ -66,6 +67,7 @@ function ofRow(row: ProblemRow, sketch: Sketch): Mistake | Failure | undefined {
   const mistakes = sketch.application.mistakesOf(object);
   const { path, state, because, repair, cause, note } = row;
   const mistake = mistakes.find((each) => problemKey({ ...row, mistake: each.name, path: each.path }) === problemKey(row));
+  if (mistake !== undefined && row.since?.isOtherSide) return { ...mistake, repair: reworded(mistake.repair, repair) };
   if (mistake !== undefined || note === undefined) return mistake;
   // A mistake about the same value may know what was meant.
   const near = mistakes.find((each) => each.path.join() === path.join() && path.at(-1) === 'image')?.note?.near;

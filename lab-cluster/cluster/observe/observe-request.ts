@@ -6,7 +6,8 @@ import type { RequestRecord } from '../../components/network/record/record-types
 import type { LoggedRequest } from '../../components/network/request-log.ts';
 import type { WhySource } from '../../explain/judge/question.ts';
 import { judgeEntrance } from '../../explain/judge/request/judge-entrance.ts';
-import { judgeRequest, type RequestFailure } from '../../explain/judge/request/judge-request.ts';
+import { judgeRequest, type RequestFailure, withBreakingEdit } from '../../explain/judge/request/judge-request.ts';
+import { whyOf } from '../../explain/judge/why.ts';
 import { packetFlow } from '../../explain/request-flow/packet/packet-flow.ts';
 import { imageWithAssumedPage } from '../../explain/request-flow/path/assumed-page.ts';
 import { type CallFacts, callFacts } from '../../explain/request-flow/path/call-facts.ts';
@@ -67,7 +68,7 @@ export function shownRecord(cluster: Cluster, record: RequestRecord): CompleteWa
   const isUnchanged = parts.store.revisionAt(request.startUs) === parts.store.revision;
   const source = cluster.whySource(isUnchanged ? undefined : request.startUs);
   const calls = callFacts(pathSource(cluster, request.startUs), withHiddenNames(source, record.first));
-  const failure = faults.hidesCauses ? undefined : failureOf(cluster, request, source);
+  const failure = faults.hidesCauses ? undefined : failureWithEdit(cluster, request, source);
   const assumed = assumptionsOf(cluster, calls);
   const repeats = repeatsSinceChange(cluster, record);
   const flow = packetFlow(
@@ -106,6 +107,13 @@ export function failureOf(cluster: Cluster, request: LoggedRequest, source: WhyS
   const { loss, startUs } = request;
   const unserved = loss?.type === 'noController' ? cluster.objectAt(loss.route, startUs) : undefined;
   return unserved ? { call: request, station: 'route', cause: judgeEntrance(unserved, source) } : judgeRequest(request, source);
+}
+
+function failureWithEdit(cluster: Cluster, request: LoggedRequest, source: WhySource): RequestFailure | undefined {
+  const failure = failureOf(cluster, request, source);
+  const key = failure?.cause.blames === 'application' ? failure.cause.object : undefined;
+  const object = key === undefined ? undefined : cluster.objectAt(key, request.startUs);
+  return failure && object ? withBreakingEdit(failure, whyOf(source, object)) : failure;
 }
 
 function assumptionsOf(cluster: Cluster, calls: readonly CallFacts[]): PacketWalk['assumed'] {

@@ -21,6 +21,7 @@ import type {
   BadAnswer,
   ComponentTrouble,
   LostPacket,
+  PastAction,
   RefusedRequest,
   RunningContainer,
   WhySource,
@@ -39,6 +40,8 @@ import { ingressVariantOf } from '../presets/ingress-variant.ts';
 import type { Machines } from '../wiring/machines.ts';
 import { slot } from '../../base/sim/machine.ts';
 import { stoppedPods } from '../../components/node/stopped-pods.ts';
+import type { EpisodeList } from '../inputs/episode-list.ts';
+import { pastActions } from './past-actions.ts';
 import { kubeletWaitAt, probeFailureAt } from './kubelet-wait.ts';
 
 export interface WhyParts {
@@ -48,6 +51,7 @@ export interface WhyParts {
   readonly faults: FaultBoard;
   readonly requests: RequestLog;
   readonly machines: Machines;
+  readonly episodes: () => EpisodeList;
   /** Whether a process ran at an instant (undefined: now). Undefined if the cluster has no such process. */
   readonly isUp: (process: string, timeUs: Micros | undefined) => boolean | undefined;
 }
@@ -63,6 +67,15 @@ const inNamespace = createListIndex<KubeObject>(({ metadata }) => metadata.names
 
 /** `timeUs`: the instant to explain (default: now). */
 export function createWhySource(parts: WhyParts, timeUs?: Micros): WhySource {
+  let actions: readonly PastAction[] | undefined;
+  const sourceAt = (atUs: Micros): WhySource => sourceWithoutActions(parts, atUs);
+  return {
+    ...sourceWithoutActions(parts, timeUs),
+    actions: () => (actions ??= pastActions({ ...parts, episodes: parts.episodes() }, timeUs, sourceAt)),
+  };
+}
+
+function sourceWithoutActions(parts: WhyParts, timeUs: Micros | undefined): WhySource {
   const { kernel, store, application, isUp, faults } = parts;
   const lists = new Map<string, readonly KubeObject[]>();
   const listAll = (plural: string): readonly KubeObject[] => slot(lists, plural, () => store.listAt(plural, timeUs));

@@ -35,7 +35,7 @@ test('names the quota that refuses pods after the first one is gone', () => {
 });
 
 test.each([
-  [`patch deploy web -p '{"spec":{"template":{"metadata":{"labels":{"tier":"a"}}}}}'`, undefined],
+  [`patch deploy web -p '{"spec":{"template":{"metadata":{"labels":{"tier":"a"}}}}}'`, 'Undo the change'],
   ['rollout restart deploy/web', 'Roll back to revision 1'],
 ])('after a wrong image and kubectl %s, the remedy is %s', (command, label) => {
   const cluster = after(`${workload('Deployment')}; ${workload('Deployment', podSpec('nginx:nope'))}; kubectl ${command}; sleep 40`);

@@ -103,6 +103,8 @@ export interface WhySource extends Partial<PodHistory> {
   readonly ingressVariant?: () => IngressVariant;
   /** Refused logins and missing start pages that no good answer has followed. */
   readonly badAnswers?: () => readonly BadAnswer[];
+  /** The user's latest actions, newest first. */
+  readonly actions?: () => readonly PastAction[];
   readonly activeFaults?: () => readonly ActiveFault[];
   /** Whether the first run of the container used a file of its own that a user had changed or removed. */
   readonly wasEditedInFirstRun?: (pod: Pod, container: string) => boolean;
@@ -146,6 +148,24 @@ export interface PodHistory {
   /** The output of the probe, if its newest result is a failure. */
   readonly probeFailure: (pod: Pod, container: string, probe: ProbeKind) => string | undefined;
   readonly wasEvictionRefused: (pod: Pod) => boolean;
+}
+
+/** A command or a click of the user. Its sources have no actions themselves. */
+export interface PastAction {
+  /** `kubectl set image web` */
+  readonly name: string;
+  readonly edits: readonly StoredEdit[];
+  /** The cluster when the action began. */
+  readonly before: WhySource;
+  /** The cluster when its edits have had time to take effect. That may still lie ahead. */
+  readonly afterTrial: WhySource;
+}
+
+export interface StoredEdit {
+  /** `plural/namespace/name` */
+  readonly key: string;
+  readonly before: KubeObject;
+  readonly after: KubeObject;
 }
 
 /** A pod as it was when its kubelet began to stop it. */

@@ -42,6 +42,8 @@ export interface Why {
   readonly reminder?: { readonly state: string; readonly because: string; readonly repair: string };
   /** Where the user has written what `cause` points to. The path is empty if no single field is at fault. */
   readonly place?: { readonly object: ObjectIdentity; readonly path: Path };
+  /** The edit since which it is broken. One of the steps tells it. */
+  readonly since?: BlamedEdit;
   /** Present if the state of the object needs an explanation. */
   readonly standing?: Standing;
   /** What the problem means for a rollout: `The rollout is stuck. The 3 old pods still serve.` It is also the first step. */
@@ -63,6 +65,20 @@ export interface Why {
  * `idle`: something is switched off or unused, and no pod fails.
  */
 export type Standing = 'lasting' | 'transient' | 'past' | 'idle';
+
+export interface BlamedEdit {
+  /** `kubectl set image web` */
+  readonly action: string;
+  /** The edited object, as `plural/namespace/name`. */
+  readonly object: string;
+  /** The fields that the action has changed. Their values are left out, because one may be secret. */
+  readonly fields: readonly Path[];
+  /** `place` has the field that disagrees with them, so the advice is to undo the edit. */
+  readonly isOtherSide: boolean;
+  /** The object had none of the fields before. */
+  readonly isAddition: boolean;
+  readonly sentence: string;
+}
 
 export interface WhyAssumption {
   readonly name: AssumptionName;

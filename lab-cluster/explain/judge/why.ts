@@ -23,12 +23,14 @@ import type { Finding, Remark, WhySource } from './question.ts';
 import { questions } from './registry.ts';
 import { remarksOf } from './remarks.ts';
 import { mistakeRemedy } from './remedies.ts';
+import { breakingEdit } from './revisions/breaking-edit.ts';
 import { rollbackRemedy } from './revisions/rollback.ts';
 import { withRevision } from './revisions/update-held.ts';
 import { shortAnswerOf } from './short-answer.ts';
 import { isWaiting, standingOf } from './standing.ts';
 import { isUncertain, isUnserved } from './uncertainty.ts';
 import type { Why } from './why-types.ts';
+import { blamedEdit, undoAdvice, undoRemedy } from './wording/breaking-edit.ts';
 import { examinedCauses } from './wording/examined.ts';
 import { sentence } from './words.ts';
 
@@ -114,7 +116,7 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
   const isUndone = fault === undefined || (finding.lostNode !== undefined && fault.concerns.includes(`node/${finding.lostNode}`));
   const foreseen = standing === 'lasting' ? undefined : ownMistakes(stored, source).find((mistake) => mistake.outcome === 'fails');
   const isBroken = standing === 'lasting' || foreseen !== undefined;
-  return {
+  const answer: Why = {
     ...explained,
     ...(foreseen && standing === 'transient' && { short: { ...explained.short, foreseen: foreseen.because } }),
     ...(isBroken && fault === undefined && remedyOf(stored, finding, cause, source)),
@@ -126,6 +128,23 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
     ...(named.length > 0 && { faults: named }),
     ...(isUncertain(stored, cause, hasGap, source.application()) && { isUncertain: true }),
     ...(chainOf(cause).some(isUnserved) && { isUnserved: true }),
+  };
+  return standing === 'lasting' && fault === undefined ? withBlamedEdit(answer, stored, finding, cause, source) : answer;
+}
+
+/** Adds the edit that has broken the object, and how to undo it. */
+function withBlamedEdit(answer: Why, broken: KubeObject, finding: Finding, cause: Cause, source: WhySource): Why {
+  const edit = finding.isSuperseded ? undefined : breakingEdit(broken, finding, source, whyOf);
+  if (edit === undefined) return answer;
+  const since = blamedEdit(edit, source);
+  const undo = rollbackRemedy(edit.present, finding, cause, source) ?? undoRemedy(edit, source);
+  const remedy = edit.isOtherSide ? (undo ?? answer.remedy) : (answer.remedy ?? undo);
+  return {
+    ...answer,
+    since,
+    steps: [...answer.steps, since.sentence],
+    ...(edit.isOtherSide && advising(undoAdvice(edit, source, answer.repair))),
+    ...(remedy && { remedy }),
   };
 }
 

@@ -10,6 +10,7 @@ import type { Micros, SpanId } from '../../base/sim/sim.ts';
 import type { SpanRecord } from '../../base/sim/span-ring.ts';
 import type { EtcdDetails, EtcdMemberRow, EtcdStatus } from './etcd-types.ts';
 import type { Role } from './roles.ts';
+import type { BlamedEdit } from '../judge/why-types.ts';
 import type { Cause } from '../judge/cause.ts';
 import type { AnswerLink } from '../../base/text/answer-links.ts';
 import type { Remedy } from '../../base/text/remedy.ts';
@@ -164,6 +165,8 @@ export interface ProblemRow {
   readonly headline?: string | undefined;
   /** The faulty field, if another object has it. */
   readonly elsewhere?: { readonly object: string; readonly path: Path };
+  /** The edit since which the object is broken. */
+  readonly since?: BlamedEdit;
   /** Absent for a further mistake of the same object. */
   readonly cause?: Cause | undefined;
   /** The object whose row has the same cause. This one is broken too, but screens neither count nor list it. */

@@ -52,7 +52,13 @@ export function problemRows(stored: KubeObject, why: Why | undefined, sources: R
     return [{ ...named, mistake: name, path, state, because, repair: sentence(repair.text), cause, ...(remedy && { remedy }) }];
   });
   const observed = why !== undefined && blamed === undefined && isLasting(why) ? observedRow(stored, why, sources) : undefined;
-  return (observed === undefined ? rows : [{ ...named, ...observed }, ...rows]).map((row) => withReading(row, stored.kind));
+  const all = observed === undefined ? rows : [{ ...named, ...observed }, ...rows];
+  return all.map((row) => withReading(withBlamedEdit(row, why), stored.kind));
+}
+
+function withBlamedEdit(row: ProblemRow, why: Why | undefined): ProblemRow {
+  if (why?.since === undefined || row.cause === undefined) return row;
+  return { ...row, since: why.since, repair: sentence(why.next) };
 }
 
 function withReading(row: ProblemRow, kind: string): ProblemRow {

@@ -3,7 +3,9 @@ import type { LoggedRequest } from '../../../components/network/request-log.ts';
 import type { Phrase } from '../../../pictures/flow-terms.ts';
 import type { RequestCause } from '../../../pictures/request/cause-types.ts';
 import type { Station } from '../../../pictures/request/request-types.ts';
+import { say } from '../../request-flow/wording.ts';
 import type { WhySource } from '../question.ts';
+import type { Why } from '../why-types.ts';
 import { badAnswer } from './bad-answer.ts';
 import { callOf } from './failed-call.ts';
 import { lostConnection } from './lost-connection.ts';
@@ -36,6 +38,17 @@ export function judgeRequest(request: LoggedRequest, source: WhySource): Request
 
 export function failureAt(call: LoggedRequest, reason: Reason): RequestFailure {
   return { call, station: reason.station, cause: requestCauseOf(reason), because: reason.because };
+}
+
+/** Adds what `why` knows about the object at fault: the edit that broke it, and how to undo that. */
+export function withBreakingEdit(failure: RequestFailure, { since, repair, remedy }: Why): RequestFailure {
+  if (since === undefined) return failure;
+  const { cause } = failure;
+  const [path = []] = since.fields;
+  const advice = since.isOtherSide ? repair : cause.advice;
+  const fix = since.isOtherSide ? { label: 'Edit the changed field', place: { object: since.object, path } } : cause.fix;
+  const sentence = say`${cause.sentence} ${since.sentence}`;
+  return { ...failure, cause: { ...cause, sentence, fix, advice: advice && { ...advice, remedy: advice.remedy ?? remedy } } };
 }
 
 function hasFailed({ fault, result }: LoggedRequest): boolean {

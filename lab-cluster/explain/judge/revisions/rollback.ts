@@ -15,7 +15,7 @@ import { revisionHistory, isOfRevision } from './pod-revision.ts';
 import { type SpecField, differingKeys, specChanges, specFieldAt, fieldAtFault, touchesCause } from './spec-changes.ts';
 
 /** Without a readiness probe, a pod is ready for the moment between its start and its crash. */
-const MIN_READY_MS = 10_000;
+export const MIN_READY_MS = 10_000;
 
 /** For a broken workload or one of its pods. */
 export function rollbackRemedy(broken: KubeObject, finding: Finding, cause: Cause, source: WhySource): Remedy | undefined {

@@ -15,7 +15,7 @@ import { specFieldAt, touchesCause } from './spec-changes.ts';
 
 const KINDS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController'];
 /** A new pod would have these too, whatever its template. */
-const NOT_OF_TEMPLATE: ReadonlySet<Finding['cause']> = new Set([
+export const NOT_OF_TEMPLATE: ReadonlySet<Finding['cause']> = new Set([
   'terminating',
   'node-unavailable',
   'component-down',

@@ -81,7 +81,7 @@ class Play {
 
   #actOn(why: Why): void {
     const { remedy, cause, verdict } = why;
-    const isRollback = remedy?.steps[0]?.do === 'roll-back';
+    const isRollback = remedy?.steps[0]?.do === 'roll-back' || remedy?.steps[0]?.do === 'undo';
     const isHold = HOLDS.has(cause?.name) && cause?.mistake === undefined;
     if (this.#isRepaired) this.#demand(!isRollback && (isHold || verdict !== 'broken'), 'a repaired fault is still blamed');
     if (remedy !== undefined && (!isRollback || this.#story.takesRollback)) {

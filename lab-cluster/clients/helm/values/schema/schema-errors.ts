@@ -1,4 +1,5 @@
 // What the check of a JSON schema finds, and how Helm prints it. Models santhosh-tekuri/jsonschema 6.
+import { jsonPointer } from '../../../../base/text/json-pointer.ts';
 import { goFloat } from '../../../../api/shared/go/go-float.ts';
 import { textOf } from '../../../go-template/format.ts';
 import { quoted } from '../../../go-template/strings.ts';
@@ -32,13 +33,9 @@ export function errorLines(errors: readonly SchemaError[], margin = ''): string 
   return errors
     .map(
       ({ path, shownPath = path, message, causes = [] }) =>
-        `${margin}- at ${singleQuoted(pointerOf(shownPath))}: ${message}\n${errorLines(causes, `${margin}  `)}`,
+        `${margin}- at ${singleQuoted(jsonPointer(shownPath))}: ${message}\n${errorLines(causes, `${margin}  `)}`,
     )
     .join('');
-}
-
-function pointerOf(path: ValuePath): string {
-  return path.map((step) => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 }
 
 export function singleQuoted(text: string): string {
