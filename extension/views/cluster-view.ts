@@ -94,7 +94,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   #preview: Preview | undefined;
 
   constructor({ extension, lab, documents, columns, addresses, reader, manifests }: Services) {
-    this.places = new FilePlaces(this.#sources, reader, manifests);
+    this.places = new FilePlaces(this.#sources, reader, manifests, lab);
     this.#relay = new ApplicationRelay(this.places, (message) => this.#post(message));
     this.#columns = columns;
     this.#addresses = addresses;

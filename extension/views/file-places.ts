@@ -3,12 +3,15 @@ import { decodeText, withReplacementCharacters } from '../../lab-cluster/base/te
 import { vscode } from '../vscode.ts';
 import type { Place, Problem } from '../../lab-cluster/pictures/diagram-types.ts';
 import { parseRef } from '../../lab-cluster/clients/kubectl/resources.ts';
+import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { Range } from '../../lab-cluster/manifests/validation/field-ranges.ts';
 import { lineAt, placeIn } from '../../lab-cluster/manifests/validation/picture/excerpt.ts';
 import type { ManifestClient } from '../editor/manifest-client.ts';
 import type { Manifests } from '../editor/manifests.ts';
 import { refOfManifest } from '../kube/resources.ts';
 import { Emitter } from '../lab/emitter.ts';
+import type { LabClient } from '../lab/lab-client.ts';
+import { isBelow } from '../../lab-cluster/manifests/validation/explain/shapes.ts';
 import { faultyField } from '../../webview/protocol.ts';
 import type { AppliedSources } from './applied-sources.ts';
 
@@ -31,11 +34,13 @@ export class FilePlaces implements vscode.Disposable {
   readonly #sources: AppliedSources;
   readonly #reader: ManifestClient;
   readonly #manifests: Manifests;
+  readonly #lab: LabClient;
   readonly #known = new Map<string, Promise<Place | undefined>>();
   readonly #changes = new Emitter<void>();
   readonly #subscriptions: vscode.Disposable;
 
-  constructor(sources: AppliedSources, reader: ManifestClient, manifests: Manifests) {
+  constructor(sources: AppliedSources, reader: ManifestClient, manifests: Manifests, lab: LabClient) {
+    this.#lab = lab;
     this.#sources = sources;
     this.#reader = reader;
     this.#manifests = manifests;
@@ -54,9 +59,9 @@ export class FilePlaces implements vscode.Disposable {
     this.#changes.fire();
   }
 
-  /** The problems, each with its place if it has one. */
+  /** The problems, each with its place if a file has the faulty value. */
   async placed(problems: readonly Problem[]): Promise<readonly Problem[]> {
-    const places = await Promise.all(problems.slice(0, maxPlaced).map((problem) => this.#placeOf(problem)));
+    const places = await Promise.all(problems.slice(0, maxPlaced).map((problem) => this.#faultyPlaceOf(problem)));
     return problems.map((problem, index) => (places[index] === undefined ? problem : { ...problem, place: places[index] }));
   }
 
@@ -87,6 +92,26 @@ export class FilePlaces implements vscode.Disposable {
     return { uri, text, manifest: { start, end }, field: await this.#reader.call(method, { text: text.slice(start, end), path }) };
   }
 
+  /** Whether the file still is as it was applied, the field has changed in the cluster since, and Apply would set it back. */
+  async isRestoredByApply({ object, path }: Field): Promise<boolean> {
+    const text = await this.#unchangedText(object);
+    if (text === undefined) return false;
+    const [forecast] = await this.#lab.call('forecastTexts', { texts: [text], namespace: parseRef(object)?.namespace ?? 'default' });
+    const { relation, fields = [] } = forecast?.objects[0] ?? {};
+    // The path of a whole spec or container does not say which of its fields is at fault.
+    const isSingleField = path.length > 1 && typeof path.at(-1) === 'string';
+    const isChanged = fields.some((field) => isSingleField && isBelow(field, path));
+    // An Apply of another text in the terminal makes this one count as edited.
+    return isChanged && (relation === 'drifted' || relation === 'edited');
+  }
+
+  /** Whether the file still is as it was applied, and does not have the field. */
+  async lacks({ object, path }: Field): Promise<boolean> {
+    const text = await this.#unchangedText(object);
+    const [manifest] = text === undefined ? [] : (await this.#reader.call('objects', { text, source: object })).objects;
+    return manifest !== undefined && valueAt(manifest, path) === undefined;
+  }
+
   dispose(): void {
     this.#subscriptions.dispose();
   }
@@ -102,6 +127,17 @@ export class FilePlaces implements vscode.Disposable {
     const start = lines.slice(0, -1).reduce((sum, line) => sum + line.length + 1, 0);
     const field = { start: range.start.character, end: range.end.line === range.start.line ? range.end.character : length };
     return { uri, name, text, manifest: { start, end: start + length }, field };
+  }
+
+  async #unchangedText(object: string): Promise<string | undefined> {
+    const source = this.#sources.of(object);
+    if (source === undefined || source.text === '') return undefined;
+    return (await textAt(source.uri)).includes(source.text) ? source.text : undefined;
+  }
+
+  async #faultyPlaceOf(problem: Field): Promise<Place | undefined> {
+    const place = await this.#placeOf(problem);
+    return place === undefined || (await this.isRestoredByApply(problem).catch(() => false)) ? undefined : place;
   }
 
   #placeOf(problem: Field): Promise<Place | undefined> {

@@ -48,13 +48,13 @@ test('a broken Service is a problem in the tree, the CodeLens and the list until
     };
     expect(seen(user)).toEqual(healthy);
 
-    // The file stays right, so the editor has no warning of its own.
+    // The file stays right, so none of its lines is marked.
     await user.has(together(service('wbe'), serviceText('lost', 'ClusterIP', undefined, 'none')), 3);
     await user.waits(3);
     const broken = {
       tree: ['default Namespace, 2 problems', 'own Deployment, 1/1, assumed', 'web Service, has no endpoints'],
       lenses: ['$(error) cluster differs', ...healthy.lenses.slice(1)],
-      inFile: [expect.stringMatching(/^[78] In the cluster, Service web has no endpoints$/)],
+      inFile: [],
       inYaml: ['In the cluster, Service lost has no endpoints'],
     };
     expect(seen(user)).toEqual(broken);
@@ -116,17 +116,24 @@ ${[...fields, probe].map((line) => `          ${line}\n`).join('')}`;
       await user.waits(1);
       expect(marks()).toEqual(['default Namespace', 0]);
     }
+    let written = deployment(healthy);
+    const applies = async (text: string): Promise<void> => {
+      await user.replaces(written, text);
+      written = text;
+      await user.runs('applyFile');
+    };
     for (const [index, field] of [
       [0, 'image: nginx:1.277'],
       [1, 'args: [sh, -c, exit 3]'],
       [4, '    cpu: 500'],
     ] as const) {
-      await user.has(deployment(healthy.with(index, field)), 8);
+      await applies(deployment(healthy.with(index, field)));
+      await user.call('skip', { ms: 8000 });
       await user.waits(4);
       const listed = expect.stringMatching(`^${12 + index} In the cluster, Deployment web `);
       expect.soft(marks(), field).toEqual(['default Namespace, 1 problem', 2, listed]);
     }
-    await user.runs('applyFile');
+    await applies(deployment(healthy));
     await user.waits(4);
     expect(marks()).toEqual(['default Namespace', 0]);
   });
@@ -139,5 +146,27 @@ test('a warning that has come true is also listed as an error of the cluster', a
     await user.runs('applyFile');
     await user.waits(12);
     expect(seen(user).inFile).toContainEqual(expect.stringContaining('In the cluster, Deployment web cannot'));
+  });
+});
+
+test.each([
+  ['set image deploy/menu *=httpd:2.44', 'This was changed in the cluster, not in your file. Apply repairs it.'],
+  ['set resources deploy/menu --requests=cpu=90', 'This was added in the cluster, not in your file.'],
+])('after kubectl %s in the terminal, the stored YAML is marked and not the file', async (command, note) => {
+  await withUser({ files: { 'menu.yaml': deploymentText('menu', 1, 'httpd:2.4') } }, async (user) => {
+    await user.showsTree('explorer');
+    await user.opens('menu.yaml');
+    const { uri } = user.editor.document;
+    await user.runs('applyFile');
+    await user.call('skip', { ms: 30_000 });
+    await user.runs('openKubelabTerminal');
+    await user.types(`kubectl ${command}`);
+    await user.call('skip', { ms: 20_000 });
+    await user.waits(4);
+    const messagesAt = (place: unknown) => user.window.languages.api.getDiagnostics(place as never).map(({ message }) => message);
+    expect(messagesAt(uri)).toEqual([]);
+    const [message] = messagesAt(yamlUri({ plural: 'deployments', namespace: 'default', name: 'menu' }));
+    expect(message).toContain('Deployment menu worked until “kubectl set ');
+    expect(message).toContain(note);
   });
 });

@@ -1,4 +1,4 @@
-// Puts the problems of the cluster into VS Code's list: on the faulty line of the applied file, or else on the object's YAML.
+// Puts the problems of the cluster into VS Code's list: on the line of the applied file that has the faulty value, or else on the object's YAML.
 import { vscode } from '../vscode.ts';
 import type { ProblemRow } from '../../lab-cluster/index.ts';
 import { parseRef } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -33,6 +33,8 @@ interface Place {
   readonly name?: string | undefined;
   /** The editor warns of the same mistake in this manifest. */
   readonly isWarned: boolean;
+  /** Why the file is not marked, although the object comes from one. */
+  readonly note?: string | undefined;
 }
 
 export class ProblemList implements vscode.Disposable {
@@ -50,7 +52,7 @@ export class ProblemList implements vscode.Disposable {
     const follow = (uri: vscode.Uri): void => {
       if (
         [...verdicts.problems, ...verdicts.reminders].some(
-          (row) => clusterView.sourceOf((row.elsewhere ?? row).object)?.uri.toString() === uri.toString(),
+          (row) => clusterView.sourceOf(blamedField(row).object)?.uri.toString() === uri.toString(),
         )
       )
         this.#update();
@@ -81,7 +83,7 @@ export class ProblemList implements vscode.Disposable {
     const version = ++this.#version;
     const { problems: broken, reminders } = this.#sources.verdicts;
     const problems = [...broken, ...reminders].slice(0, maxListed);
-    const places = await Promise.all(problems.map((problem) => this.#placeOf({ ...problem, ...problem.elsewhere })));
+    const places = await Promise.all(problems.map((problem) => this.#placeOf({ ...problem, ...blamedField(problem) })));
     if (version !== this.#version) return;
     this.#remedies = problems.flatMap(({ remedy }, index) => (remedy && places[index] ? [{ ...places[index], remedy }] : []));
     const files = new Map<string, { readonly uri: vscode.Uri; readonly diagnostics: vscode.Diagnostic[] }>();
@@ -89,12 +91,12 @@ export class ProblemList implements vscode.Disposable {
     for (const [index, problem] of problems.entries()) {
       const place = places[index];
       const line = (place?.range.start.line ?? 0) + 1;
-      if (place?.isInFile === true && problem.elsewhere === undefined)
+      if (place?.isInFile === true && blamedField(problem) === problem)
         lines[faultyField(problem)] = place.name === undefined ? line : { file: place.name, line };
       if (place === undefined || place.isWarned) continue;
       const file = files.get(place.uri.toString()) ?? { uri: place.uri, diagnostics: [] };
       files.set(place.uri.toString(), file);
-      file.diagnostics.push(diagnosticOf(problem, place.range, index < broken.length ? 'Error' : 'Information'));
+      file.diagnostics.push(diagnosticOf(problem, place, index < broken.length ? 'Error' : 'Information'));
     }
     this.#collection.clear();
     for (const { uri, diagnostics } of files.values()) this.#collection.set(uri, diagnostics);
@@ -103,7 +105,22 @@ export class ProblemList implements vscode.Disposable {
 
   /** The file may be gone, and the cluster may end meanwhile. */
   async #placeOf(problem: ProblemRow): Promise<Place | undefined> {
-    return (await this.#inFile(problem).catch(() => undefined)) ?? (await this.#inYaml(problem).catch(() => undefined));
+    const note = await this.#clusterChangeNote(problem).catch(() => undefined);
+    const inFile = note === undefined ? await this.#inFile(problem).catch(() => undefined) : undefined;
+    const place = inFile ?? (await this.#inYaml(problem).catch(() => undefined));
+    return place && { ...place, note };
+  }
+
+  /** Undefined unless the file is right, and a command has changed the field in the cluster. */
+  async #clusterChangeNote({ object, path, since }: ProblemRow): Promise<string | undefined> {
+    const { places } = this.#sources.clusterView;
+    const edited = since?.object === object ? since.fields : [];
+    for (const field of [...edited, path])
+      if (await places.isRestoredByApply({ object, path: field }))
+        return `This was changed in the cluster, not in your file. ${since ? 'Apply repairs it' : 'Apply sets it back'}.`;
+    const [first] = edited;
+    const isAdded = first !== undefined && since?.isAddition === true && (await places.lacks({ object, path: first }));
+    return isAdded ? 'This was added in the cluster, not in your file.' : undefined;
   }
 
   async #inFile(problem: ProblemRow): Promise<Place | undefined> {
@@ -125,6 +142,12 @@ export class ProblemList implements vscode.Disposable {
   }
 }
 
+/** If two fields disagree, the one that the user has changed. */
+function blamedField(row: ProblemRow): Pick<ProblemRow, 'object' | 'path'> {
+  const { since, elsewhere } = row;
+  return since?.isOtherSide ? { object: since.object, path: since.fields[0] ?? [] } : (elsewhere ?? row);
+}
+
 /** Reads the diagnostics, because they stay while the user types, unlike the reading of the text. */
 function hasWarning(uri: vscode.Uri, mistake: string, manifest: vscode.Range): boolean {
   return vscode.languages
@@ -143,12 +166,9 @@ function rangeIn(text: string, start: number, end: number): vscode.Range {
   return new vscode.Range(positionAt(start), positionAt(end));
 }
 
-function diagnosticOf(problem: ProblemRow, range: vscode.Range, severity: 'Error' | 'Information'): vscode.Diagnostic {
-  const diagnostic = new vscode.Diagnostic(
-    range,
-    `In the cluster, ${problemLines(problem).join(' ')}`,
-    vscode.DiagnosticSeverity[severity],
-  );
+function diagnosticOf(problem: ProblemRow, { range, note }: Place, severity: 'Error' | 'Information'): vscode.Diagnostic {
+  const message = ['In the cluster,', ...problemLines(problem), ...(note === undefined ? [] : [note])].join(' ');
+  const diagnostic = new vscode.Diagnostic(range, message, vscode.DiagnosticSeverity[severity]);
   diagnostic.source = 'kubelab cluster';
   diagnostic.code = (problem.note && problem.cause?.name) ?? problem.mistake;
   return diagnostic;
