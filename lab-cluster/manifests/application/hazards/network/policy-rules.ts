@@ -2,11 +2,13 @@
 import type { IntOrString } from '../../../../api/core/pod/spec/container.ts';
 import type { Service } from '../../../../api/core/service/types.ts';
 import type { NetworkPolicy, NetworkPolicyPeer } from '../../../../api/networking/network-policy/kind.ts';
+import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import type { LabelSelector } from '../../../../api/shared/selectors/label-selector.ts';
 import { selectorText } from '../../../../api/shared/selectors/selector.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { defineWording } from '../../finding.ts';
+import { calledServices } from '../../links/called-services.ts';
 import { isUnreadable } from '../../look-up.ts';
 import type { Finding } from '../../model-types.ts';
 import { replacement } from '../../named-link.ts';
@@ -36,6 +38,8 @@ const ADD_ONS: ReadonlyMap<string, string> = new Map([
   ['traefik', 'traefik'],
   ['istio-ingressgateway', 'istio-system'],
 ]);
+/** It finds its targets through the API, so no setting names them. */
+const SCRAPER = 'prometheus';
 /** Simplified: the ports of a rule are compared with those of this many workloads. */
 const MAX_WORKLOADS = 20;
 
@@ -69,7 +73,7 @@ export const policyRules = defineRule<Finding, NetworkPolicy>({
       for (const [index, rule] of rulesOf(object, direction).entries()) {
         const at = ['spec', direction.toLowerCase(), index];
         const peers = rule.peers.flatMap(
-          (peer, place) => missedPeer(peer, [...at, direction === 'Ingress' ? 'from' : 'to', place], object, around) ?? [],
+          (peer, place) => missedPeer(peer, [...at, direction === 'Ingress' ? 'from' : 'to', place], object, direction, around) ?? [],
         );
         for (const hazard of [...servicePorts(object, direction, rule, at, around), ...peers]) yield { ...hazard, object };
       }
@@ -112,7 +116,8 @@ function* servicePorts(policy: NetworkPolicy, direction: Direction, rule: Policy
 function missedPeer(
   { podSelector, namespaceSelector }: NetworkPolicyPeer,
   path: Path,
-  { metadata }: NetworkPolicy,
+  { metadata, spec }: NetworkPolicy,
+  direction: Direction,
   around: Surroundings,
 ): Hazard | undefined {
   const effect = { name: 'policy-misses-peer', outcome: 'may-fail', ...causes.hasRuleAllowsNothing() } as const;
@@ -128,11 +133,22 @@ function missedPeer(
   }
   const values = Object.values(podSelector?.matchLabels ?? {});
   if (podSelector === undefined || values.length === 0 || around.selected(metadata.namespace, podSelector).length > 0) return undefined;
-  const known = around.selected(undefined, podSelector)[0]?.object.metadata.namespace;
+  // Labels such as app=api recur in unrelated namespaces, and the repair would let those pods in.
+  const own = workloadsIn(metadata.namespace, spec.podSelector, around);
+  const isAddOn = values.some((value) => ADD_ONS.has(value) || value === SCRAPER);
+  const isMeant = (peer: Workload): boolean =>
+    isAddOn || own.some((guarded) => (direction === 'Ingress' ? calls(peer, guarded, around) : calls(guarded, peer, around)));
+  const known = around.selected(undefined, podSelector).find(isMeant)?.object.metadata.namespace;
   const home = known ?? values.map((value) => ADD_ONS.get(value)).find((one) => one !== undefined);
   if (home === undefined || home === metadata.namespace || values.includes('kube-dns') || isUnreadable({ kind: 'Pod', name: '' }, around))
     return undefined;
   return { ...effect, path: [...path, 'podSelector'], ...causes.peerElsewhere({ podSelector, known, home, path }) };
+}
+
+/** Whether the caller's settings name a Service of the server, or the caller was seen to call one. */
+function calls({ object }: Workload, server: Workload, around: Surroundings): boolean {
+  const services = new Set<KubeObject>(servicesOf(server, around));
+  return [...calledServices.find(object, around)].some(({ targets }) => targets.some((target) => services.has(target)));
 }
 
 function namespacePairs(around: Surroundings): ReadonlySet<string> {
