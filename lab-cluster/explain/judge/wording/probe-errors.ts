@@ -17,9 +17,9 @@ export const probeCauses = defineCauses({
     because: `the program listens on 127.0.0.1:${port}, and the kubelet probes the pod's address`,
     next: safe('Make the program listen on 0.0.0.0'),
   }),
-  wrongPort: ({ open, port, field }: { open: readonly number[]; port: number; field: string }) => ({
+  wrongPort: ({ open, port, field, isAlone }: { open: readonly number[]; port: number; field: string; isAlone: boolean }) => ({
     because: `the pod listens on port ${listed(open.map(String))}, and not on ${port}`,
-    next: safe(`Set the port of ${field} to ${open[0]}`),
+    next: safe(`Set the port of ${field} to ${isAlone && open.length === 1 ? open[0] : 'the one on which this container serves'}`),
   }),
   slowStart: ({ seconds, field, word }: { seconds: number; field: string; word: 'liveness' | 'startup' }) => ({
     because: `the program needs more time to start than the ${seconds} s that ${field} gives it`,
