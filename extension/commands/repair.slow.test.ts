@@ -147,6 +147,21 @@ test('repairs give an Ingress its class, resume a rollout, a Job and a CronJob, 
     }
   }));
 
+test('a repair lowers the request of one container, and keeps the others', () =>
+  withUser({ settings }, async (user) => {
+    const containers = '[{ name: logs, image: redis }, { name: app, image: nginx, resources: { requests: { cpu: 9, memory: 1Gi } } }]';
+    const template = `{ metadata: { labels: { app: web } }, spec: { containers: ${containers} } }`;
+    const spec = `{ selector: { matchLabels: { app: web } }, template: ${template} }`;
+    await user.has(`{ apiVersion: apps/v1, kind: Deployment, metadata: { name: web }, spec: ${spec} }\n`);
+    await problems(user);
+    await user.runs('repair', (await user.call('why', { object: 'deployments/default/web' }))?.remedy);
+    expect(await problems(user)).toEqual([]);
+    const kept = [{ name: 'logs' }, { name: 'app', resources: { requests: { memory: '1Gi' } } }];
+    expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({
+      spec: { template: { spec: { containers: kept } } },
+    });
+  }));
+
 test('a repair repeats the Apply of a closed file with its present text', () =>
   withUser({ files: { 'far.yaml': configMapText('paint\n  namespace: far') }, settings }, async (user) => {
     const noted = vi.spyOn(user.app.clusterView, 'noteRejection');

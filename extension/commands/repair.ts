@@ -52,6 +52,10 @@ async function carryOut(app: App, api: KubeApi, step: RemedyStep): Promise<unkno
   if (step.do === 'delete') return send(api, { method: 'DELETE', path });
   if (step.do === 'patch') return patch(step.patch);
   if (step.do === 'undo') return patch(jsonPatchOf(step.values), 'json-patch');
+  if (step.do === 'set-requests') {
+    const containers = [{ name: step.container, resources: { requests: step.requests } }];
+    return patch({ spec: { template: { spec: { containers } } } }, 'strategic-merge-patch');
+  }
   if (step.do !== 'roll-back') return patch({ spec: { [step.do === 'resume' ? 'paused' : 'unschedulable']: null } });
   const records = `/apis/apps/v1/namespaces/${namespace}/${plural === 'deployments' ? 'replicasets' : 'controllerrevisions'}`;
   const { items } = (await send(api, { method: 'GET', path: records })) as ObjectList;

@@ -23,6 +23,12 @@ export type RemedyStep =
   | { readonly do: 'end-fault'; readonly id: number }
   | { readonly do: 'restart' | 'resume' | 'uncordon' | 'delete'; readonly target: RemedyTarget }
   | { readonly do: 'roll-back'; readonly target: RemedyTarget; readonly revision: number }
+  | {
+      readonly do: 'set-requests';
+      readonly target: RemedyTarget;
+      readonly container: string;
+      readonly requests: Readonly<Record<string, string>>;
+    }
   | { readonly do: 'patch'; readonly target: RemedyTarget; readonly patch: object }
   | { readonly do: 'undo'; readonly target: RemedyTarget; readonly values: readonly FieldValue[] };
 
@@ -88,6 +94,10 @@ export function stepCommand(step: RemedyStep): string {
       return `kubectl rollout ${step.do} ${object}`;
     case 'roll-back':
       return `kubectl rollout undo ${object} --to-revision=${step.revision}`;
+    case 'set-requests': {
+      const requests = Object.entries(step.requests).map((pair) => pair.join('='));
+      return `kubectl set resources ${object} -c ${step.container} --requests=${requests.join()}`;
+    }
     case 'uncordon':
       return `kubectl uncordon ${name}`;
     case 'delete':

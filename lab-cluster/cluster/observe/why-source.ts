@@ -13,7 +13,7 @@ import { lacksEndpoints, verdictText } from '../../components/network/walk-words
 import type { PacketEnds } from '../../components/network/packet-spans.ts';
 import { troubleOf } from '../../components/node/kubelet/trouble.ts';
 import { findInPod } from '../../components/node/pod-records.ts';
-import { explainDecision } from '../../components/scheduler/explain.ts';
+import { failedAttempts, rejectionsIn } from '../../components/scheduler/rejections.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import type { SpanRecord } from '../../base/sim/span-ring.ts';
@@ -136,11 +136,7 @@ function sourceWithoutActions(parts: WhyParts, timeUs: Micros | undefined): WhyS
       if (machine === undefined || timeUs !== undefined) return undefined;
       return !kernel.isOn(machine) ? 'off' : kernel.isPlugged(machine) ? undefined : 'unplugged';
     },
-    decision(pod) {
-      const object = `pods/${pod.metadata.namespace}/${pod.metadata.name}`;
-      for (const span of recent()) if (span.kind === 'decide' && span.object === object) return explainDecision(span.end.detail);
-      return undefined;
-    },
+    rejectedNodes: (pod) => rejectionsIn(schedulingAttemptAt(kernel, pod, timeUs)),
     refusal: (user, pod) => newestRefusal(requests(), { user, pod }, (span) => permissionsChangedSince(store, span.startUs)),
     lostRequestTo: (service) => lostPacket(requests(), (ends) => isFor(service, ends), parts, timeUs),
     lostRequestOf: (pod) => lostPacket(requests(), ({ sender }) => sender === keyOf(pod), parts, timeUs),
@@ -169,6 +165,14 @@ function recordsAt(kernel: Kernel, timeUs: Micros | undefined): PodHistory {
       return refused.has(`pods/${keyOf(pod)}/eviction`);
     },
   };
+}
+
+/** The detail of the scheduler's newest decision about the pod. Only the trace has those that a later attempt has followed. */
+function schedulingAttemptAt(kernel: Kernel, { metadata: { uid } }: Pod, timeUs: Micros | undefined): unknown {
+  const failed = failedAttempts(kernel).get(uid);
+  if (failed !== undefined && failed.atUs <= (timeUs ?? kernel.nowUs)) return failed.detail;
+  for (const { kind, end } of recentSpans(kernel, timeUs)) if (kind === 'decide' && end.uid === uid) return end.detail;
+  return undefined;
 }
 
 function isRefusedEviction({ kind, object, end }: SpanRecord): boolean {

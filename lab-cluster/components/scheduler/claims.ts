@@ -45,13 +45,13 @@ export interface PodClaims {
   /** Whether a claim is bound to a volume that does not exist. */
   readonly lacksVolume: boolean;
   readonly delayed: readonly DelayedClaim[];
-  /** The number of other pods that have one of its claims for themselves. */
-  readonly rivals: number;
+  /** The other pods that have one of its claims for themselves. */
+  readonly rivals: readonly { readonly claim: string; readonly uid: string }[];
   readonly drivers: readonly DriverUse[];
 }
 
 const UNBOUND = 'pod has unbound immediate PersistentVolumeClaims';
-const NO_CLAIMS: PodClaims = { bound: [], lacksVolume: false, delayed: [], rivals: 0, drivers: [] };
+const NO_CLAIMS: PodClaims = { bound: [], lacksVolume: false, delayed: [], rivals: [], drivers: [] };
 const BY_CLASS = 'free-by-class';
 
 export class Claims {
@@ -135,13 +135,11 @@ export class Claims {
     return { claim, storageClass, selectedNode: claim.metadata.annotations?.[SELECTED_NODE] ?? this.assumedNodes.get(key), candidates };
   }
 
-  #rivals(pod: Pod, claims: readonly PersistentVolumeClaim[]): number {
-    let rivals = 0;
-    for (const claim of claims) {
-      if (claim.spec.accessModes?.includes('ReadWriteOncePod') !== true) continue;
-      for (const uid of this.#use.podsWith(keyOf(claim))) if (uid !== pod.metadata.uid) rivals += 1;
-    }
-    return rivals;
+  #rivals(pod: Pod, claims: readonly PersistentVolumeClaim[]): PodClaims['rivals'] {
+    return claims
+      .filter(({ spec }) => spec.accessModes?.includes('ReadWriteOncePod'))
+      .flatMap((claim) => [...this.#use.podsWith(keyOf(claim))].map((uid) => ({ claim: claim.metadata.name, uid })))
+      .filter(({ uid }) => uid !== pod.metadata.uid);
   }
 
   #drivers(claims: readonly PersistentVolumeClaim[]): readonly DriverUse[] {

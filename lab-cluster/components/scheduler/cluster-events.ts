@@ -10,6 +10,7 @@ import { podDisruptionBudgets } from '../../api/policy/pod-disruption-budget/kin
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import { createInformer } from '../client/informer.ts';
 import type { Context, Task } from '../../base/sim/sim.ts';
+import { failedAttempts } from './rejections.ts';
 import type { SchedulerState } from './scheduler-state.ts';
 
 /** Starts the watches. Returns a task that waits for the first lists. */
@@ -122,8 +123,9 @@ function placePod({ cache, queue }: SchedulerState, pod: Pod, nodeName: string, 
     queue.change('pod-resized', ctx, { pod: { before: previous, after: pod } });
 }
 
-function dropPod({ cache, queue }: SchedulerState, pod: Pod, ctx: Context): void {
+function dropPod({ sim, cache, queue }: SchedulerState, pod: Pod, ctx: Context): void {
   const { uid } = pod.metadata;
+  failedAttempts(sim).delete(uid);
   queue.remove(uid);
   cache.nominate(pod, '');
   if (cache.nodeOf(uid) === undefined) return;

@@ -69,7 +69,7 @@ function messageFor(cache: SchedulerCache, wanted: Pod, claims?: PodClaims): str
 }
 
 function claimsWith(parts: Partial<PodClaims>): PodClaims {
-  return { bound: [], lacksVolume: false, delayed: [], rivals: 0, drivers: [], ...parts };
+  return { bound: [], lacksVolume: false, delayed: [], rivals: [], drivers: [], ...parts };
 }
 
 const onlyOn = (name: string) => ({ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In' as const, values: [name] }] });
@@ -156,7 +156,7 @@ describe('the message for a pod without a node', () => {
       "3 node(s) didn't find available persistent volumes to bind",
     );
     expect(reasonsFor({ bound: [volume('z', {}, { 'topology.kubernetes.io/zone': 'a' })] })).toBe('1 node(s) had no available volume zone');
-    expect(reasonsFor({ rivals: 1 })).toBe(
+    expect(reasonsFor({ rivals: [{ claim: 'data', uid: 'other' }] })).toBe(
       '3 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod',
     );
     const onNodes = new Map([['node-2', new Set(['default/x', 'default/y'])]]);

@@ -12,6 +12,7 @@ import type { NodeInfo } from './node-info.ts';
 import type { PodInfo } from './pod-info.ts';
 import type { Snapshot } from './snapshot.ts';
 import type { PlacedCounts } from './placed-counts.ts';
+import type { RejectionFact } from './rejection-types.ts';
 import type { FilterCause } from './table-types.ts';
 
 export const MAX_SCORE = 100;
@@ -100,6 +101,8 @@ export interface PluginDefinition<FilterState, ScoreState> {
   readonly isLocal?: true;
   readonly beforeFilter?: (input: CycleInput) => Prepared<FilterState>;
   readonly filter?: (state: FilterState, node: NodeInfo) => Refusal | undefined;
+  /** The facts behind a refusal of `filter`. Only explanations call it, so it may be slow. */
+  readonly explain?: (state: FilterState, node: NodeInfo, input: CycleInput) => readonly RejectionFact[];
   /** The state if the node had one pod more or less. Needed if the state counts pods. Models AddPod and RemovePod of PreFilterExtensions. */
   readonly withPod?: (state: FilterState, node: NodeInfo, pod: PodInfo, change: 1 | -1) => FilterState;
   /** `placed` is present only while the snapshot has the present state. */

@@ -13,6 +13,7 @@ import { fitMessage } from './fit-message.ts';
 import type { CycleInput } from './framework.ts';
 import { findVictims, type Preemption } from './preemption.ts';
 import type { QueuedPod } from './queue.ts';
+import { failedAttempts } from './rejections.ts';
 import type { SchedulerState } from './scheduler-state.ts';
 import { nodeNamed } from './snapshot.ts';
 import { planVolumes, type VolumePlan } from './volume-plan.ts';
@@ -39,6 +40,7 @@ export function scheduleNext(state: SchedulerState): boolean {
   const detail: DecisionDetail = { kind: 'scheduling-decision', input, profile };
   const { name, uid } = pod.metadata;
   const { feasible, evaluated } = decision;
+  failedAttempts(sim).delete(uid);
   if (decision.error !== undefined) {
     sim.trace.end(span, { ...schedulingFailed({ pod: name, message: decision.error }), uid, detail });
     // The error can last for ever, and the cluster must still become idle.
@@ -49,6 +51,7 @@ export function scheduleNext(state: SchedulerState): boolean {
     const preemption = findVictims(input, decision, profile);
     const message = fitMessage(decision, input, preemption);
     sim.trace.end(span, { ...failureOf(input, decision, message, preemption), uid, detail });
+    failedAttempts(sim).set(uid, { detail, atUs: sim.clock.nowUs });
     markUnschedulable(state, queued, decision, preemption, message, span);
     if (input.devices !== undefined) sim.spawn(freeDevices(state, span, decision));
     return true;

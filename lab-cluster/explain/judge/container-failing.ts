@@ -106,7 +106,9 @@ function imageVolumeFinding(pod: Pod, { name, state }: ContainerStatus, source: 
         return { ...containerCauses.subPathIsFile({ message, image, volume, subPath }), hasCause: true };
       return { ...containerCauses.subPathMissing({ message, image, volume, subPath }), hasCause: true };
     }
-    if (!reason.includes('Image') || !message.includes(image)) continue;
+    // The name of the container's own image can contain that of the volume's.
+    const rest = container?.image?.includes(image) && container.image !== image ? message.replaceAll(container.image, '') : message;
+    if (!reason.includes('Image') || !rest.includes(image)) continue;
     const own = pullCause(pod, image, message, source.application().around);
     const facts = { cause: 'image-not-pulled', field: ['volumes', index, 'image', 'reference'] } as const;
     if (own) return { ...containerCauses.builtVolumeImageUnpulled({ message, image, volume, own }), ...facts, hasCause: true };
@@ -120,8 +122,10 @@ function envFileFinding({ spec }: Pod, { name, state }: ContainerStatus): Findin
   const { message } = state?.waiting ?? {};
   const key = nameIn(message, 'env-file-invalid');
   const { env = [] } = allContainers(spec).find((each) => each.name === name) ?? {};
-  const file = env.flatMap(({ valueFrom }) => valueFrom?.fileKeyRef ?? []).find((each) => each.key === (key ?? each.key));
+  const [file, ...others] = env.flatMap(({ valueFrom }) => valueFrom?.fileKeyRef ?? []).filter((each) => each.key === (key ?? each.key));
   if (!reports(message, 'env-file-invalid') || file === undefined) return undefined;
+  // The message does not say which of several files is at fault.
+  if (others.some(({ path, volumeName }) => path !== file.path || volumeName !== file.volumeName)) return undefined;
   return {
     ...containerCauses.envFileInvalid({ key, name, path: file.path, volumeName: file.volumeName, fileKey: file.key }),
     hasCause: true,

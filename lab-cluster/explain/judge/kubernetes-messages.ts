@@ -4,8 +4,6 @@ import type { Path } from '../../api/shared/schema/field-path.ts';
 import type { MistakeName } from '../../manifests/application/mistake-names.ts';
 import type { ObservedName } from './cause-names.ts';
 
-const NO_NODE =
-  /\d Insufficient |node\(s\) (?:didn't match (?:Pod|PersistentVolume)'s node affinity|had volume node affinity|didn't have free ports)/;
 const SPECIAL_NODE =
   /Insufficient (?!cpu|memory)|cannot allocate all claims|0\/(\d+) .* \1 node\(s\) didn't match (?:Pod|PersistentVolume)'s node affinity/;
 const SECURITY_PROFILE = /(?:seccomp|apparmor) profile[ :]|setup seccomp: /i;
@@ -13,10 +11,8 @@ const SECURITY_PROFILE = /(?:seccomp|apparmor) profile[ :]|setup seccomp: /i;
 const PHRASES = {
   'account-missing': /service account/,
   'account-not-found': /serviceaccount "[^"]*" not found/,
-  'anti-affinity': /anti-affinity/,
   'attribute-missing': /no such key/,
   'certificate-pending': /credential bundle|PodCertificateRequest/,
-  'claim-in-use': /(?:with|and) ReadWriteOncePod access mode/,
   'deleted-pod': /^Deleted pod: (\S+)$/,
   'devices-elsewhere': /resourceclaim not available/,
   'devices-unallocated': /allocate (?:all claims|devices)|device class|resource pools|"DynamicResources" filter/,
@@ -24,7 +20,6 @@ const PHRASES = {
   'driver-unregistered': /^DRA driver (\S+) is not registered/,
   'env-file-invalid': /^couldn't parse env file|^environment variable key "(.*)" not found/,
   'host-path-missing': /hostPath type check failed/,
-  'host-port-taken': /free ports/,
   'image-sub-path': /image subpath "([^"]*)"/,
   'killed-by-liveness': / (\S+) failed liveness probe/,
   'killed-by-probe': /failed (?:liveness|startup) probe/,
@@ -32,11 +27,9 @@ const PHRASES = {
   'killed-with-pod': /^Stopping container /,
   'killed-for-change': / definition changed/,
   'metrics-api-unknown': /could not find the requested resource \(get pods\.metrics\.k8s\.io\)/,
-  'no-free-volume': /available persistent volumes/,
   'no-metrics-server': /unable to fetch metrics from resource metrics API/,
   'no-volume-plugin': /no volume plugin matched/,
   'non-root-unmet': /runAsNonRoot/,
-  'pod-affinity': /pod affinity/,
   'pod-limit': /kubelab simulates at most/,
   'pod-security': /violates PodSecurity/,
   'pod-security-level': /violates PodSecurity "(\w+):/,
@@ -52,10 +45,8 @@ const PHRASES = {
   'sandbox-out-of-memory': /OOM-killed/,
   'storage-limit': /EmptyDir volume ".*" exceeds the limit|ephemeral local storage usage exceeds|local ephemeral storage limit/,
   'sub-path-is-file': /only directory/,
-  'topology-spread': /topology spread/,
   'trust-bundle-missing': /ClusterTrustBundle/,
   'unknown-flag': /unknown flag: --([\w-]+)/,
-  'volume-elsewhere': /volume node affinity|PersistentVolume's node affinity/,
 };
 
 export function reports(message: string | undefined, fact: keyof typeof PHRASES): boolean {
@@ -65,10 +56,6 @@ export function reports(message: string | undefined, fact: keyof typeof PHRASES)
 /** For the facts whose phrase quotes a name. */
 export function nameIn(message: string | undefined, fact: keyof typeof PHRASES): string | undefined {
   return PHRASES[fact].exec(message ?? '')?.[1];
-}
-
-export function schedulingCause(message: string): ObservedName {
-  return NO_NODE.test(message) ? 'no-node' : 'unschedulable';
 }
 
 /** More or larger nodes of the same kind would not help the scheduler. */
@@ -120,17 +107,7 @@ export function isImageAbsent(message: string): boolean {
 }
 
 const REPORTS: readonly (readonly [RegExp, ...MistakeName[]])[] = [
-  [
-    /node\(s\) didn't (?:match pod anti-affinity|satisfy existing pods anti-affinity|have free ports)/,
-    'more-replicas-than-nodes',
-    'no-room-for-update',
-  ],
-  [/node\(s\) didn't match Pod's node affinity/, 'no-node-fits'],
-  [
-    /with ReadWriteOncePod access mode|and ReadWriteOncePod access mode|Multi-Attach error/,
-    'disk-shared-by-replicas',
-    'disk-blocks-update',
-  ],
+  [/Multi-Attach error/, 'disk-shared-by-replicas', 'disk-blocks-update'],
   [PHRASES['quota-exceeded'], 'quota-has-no-room', 'no-room-for-update'],
   [PHRASES['quota-needs-resources'], 'quota-needs-resources'],
   [PHRASES['pod-security'], 'pod-security-violated'],
@@ -145,10 +122,6 @@ export function mistakesReportedIn(message: string): readonly MistakeName[] {
 export function exceededQuotaIn(message: string): Readonly<Record<'name' | 'resource' | 'amounts', string>> | undefined {
   const [, name, resource = '', amounts = ''] = /exceeded quota: ([^,]+), requested: ([^=]+).*(used: .*)/.exec(message) ?? [];
   return name === undefined ? undefined : { name, resource, amounts };
-}
-
-export function lackingResourceIn(message: string): string | undefined {
-  return /\d Insufficient ([\w./-]*\w)/.exec(message)?.[1];
 }
 
 /** The resource of which a refused object asks for more than the whole quota. */

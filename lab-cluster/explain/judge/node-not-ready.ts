@@ -25,7 +25,7 @@ export const nodeNotReady = defineQuestion<KubeNode>({
       return nodeCauses.noKubelet({ status: ready?.status, absent, isOff });
     }
     if (lacksNetwork(node)) {
-      return { ...nodeCauses.noNetwork({ message: ready?.message, name }), cause: 'node-not-ready' };
+      return { ...nodeCauses.noNetwork({ message: ready?.message, name, hasPodCidr: Boolean(spec.podCIDR) }), cause: 'node-not-ready' };
     }
     if (ready?.status !== 'True') return { ...nodeCauses.notReady({ message: ready?.message }), cause: 'node-not-ready' };
     const pressures = conditions.filter(({ type, status: value }) => value === 'True' && PRESSURES.has(type));

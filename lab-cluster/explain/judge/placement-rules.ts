@@ -1,93 +1,91 @@
-// Says which rule of a pending pod keeps it from the nodes: its affinity, its spread, its host ports or its volumes.
+// Says which rule keeps a pending pod from the nodes: its labels, its affinity, its spread, its host ports or its volumes.
 import type { KubeNode } from '../../api/core/node/types.ts';
 import type { PersistentVolumeClaim } from '../../api/core/persistent-volume-claim/types.ts';
 import { canReach, mismatchOf } from '../../api/core/persistent-volume/binding.ts';
 import type { PersistentVolume } from '../../api/core/persistent-volume/types.ts';
-import { claimNameOf } from '../../api/core/pod/claim-name.ts';
-import { mayRunOn, toleratesAny } from '../../api/core/pod/placement.ts';
-import { isPodTerminal } from '../../api/core/pod/readiness.ts';
-import type { NodeSelectorTerm } from '../../api/core/pod/spec/affinity.ts';
+import { mayRunOn } from '../../api/core/pod/placement.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
-import type { Advised, Diagnosed } from './diagnosis.ts';
-import { reports } from './kubernetes-messages.ts';
-import type { WhySource } from './question.ts';
+import type { RejectedNode, RejectionFact } from '../../components/scheduler/rejection-types.ts';
+import type { Clause, Diagnosed } from './diagnosis.ts';
+import type { Facts, Symptom, WhySource } from './question.ts';
 import { placementCauses } from './wording/placement-rules.ts';
 
-export type Obstacle = Diagnosed<Advised>;
+export type Obstacle = Diagnosed<Clause> & Pick<Facts, 'container' | 'field'>;
 
-export function affinityMismatch({ spec }: Pod, nodes: readonly KubeNode[]): Obstacle | undefined {
-  const fitting = nodes.filter(({ metadata: { name, labels = {} } }) => mayRunOn(spec, { name, labels }));
-  const terms = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
-  if (fitting.length === 0 && terms.length > 0) {
-    const wanted = requirementsOf(terms);
-    return wanted.length === 0 ? placementCauses.emptyTerm() : placementCauses.nodeAffinity({ wanted });
-  }
-  const taints = fitting.map((node) =>
-    node.spec.taints?.find((taint) => taint.effect !== 'PreferNoSchedule' && !toleratesAny(spec.tolerations ?? [], taint)),
-  );
-  const [taint] = taints;
-  const names = fitting.map(({ metadata }) => metadata.name);
-  if (taint === undefined || taints.includes(undefined) || fitting.length === nodes.length) return undefined;
-  return placementCauses.fittingNodesTainted({ names, key: taint.key, effect: taint.effect });
+export function labelMismatch({ spec: { nodeSelector = {}, affinity = {} } }: Pod, source: WhySource): readonly Obstacle[] {
+  const nodes = source.list<KubeNode>('nodes').map(({ metadata }) => metadata);
+  if (nodes.length === 0) return [];
+  if (!nodes.some((node) => mayRunOn({ nodeSelector }, node)))
+    return [
+      { ...placementCauses.nodeSelector({ nodeSelector, nodeLabels: nodes.map(({ labels = {} }) => labels) }), field: ['nodeSelector'] },
+    ];
+  if (nodes.some((node) => mayRunOn({ affinity }, node))) return [];
+  const terms = affinity.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
+  return [{ ...placementCauses.nodeAffinity({ terms }), field: ['affinity'] }];
 }
 
-/** `message` is the scheduler's. It names the kind of rule, but not the rule. */
-export function violatedRule({ spec }: Pod, nodes: readonly KubeNode[], message: string): Obstacle | undefined {
-  const spread = (spec.topologySpreadConstraints ?? []).filter(({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule');
-  if (reports(message, 'topology-spread') && spread.length > 0) {
-    const keys = spread.map(({ topologyKey }) => topologyKey);
-    const absent = keys.find((key) => nodes.every(({ metadata }) => metadata.labels?.[key] === undefined));
-    if (absent === undefined && reports(message, 'volume-elsewhere')) return placementCauses.spreadAgainstVolume({ keys });
-    return placementCauses.topologySpread({ absent, keys });
+/** The first of the nodes with a fact of this type gives the evidence. */
+export function violatedRule(
+  pod: Pod,
+  type: RejectionFact['type'],
+  nodes: readonly RejectedNode[],
+  source: WhySource,
+): readonly Obstacle[] {
+  const refusing = nodes.filter(({ facts }) => facts.some((each) => each.type === type));
+  const fact = refusing[0]?.facts.find((each) => each.type === type);
+  const names = refusing.map(({ name }) => name);
+  const found = { pod, names, isReplica: fact !== undefined && isBlockedByReplica(pod, fact, source) };
+  switch (fact?.type) {
+    case 'own-anti-affinity':
+      return [{ ...placementCauses.ownAntiAffinity({ ...found, ...fact }), field: ['affinity'] }];
+    case 'other-anti-affinity':
+      return [placementCauses.otherAntiAffinity({ ...found, ...fact })];
+    case 'pod-affinity':
+      return [{ ...placementCauses.podAffinity(fact), field: ['affinity'] }];
+    case 'host-port':
+      return [placementCauses.hostPortTaken({ ...found, ...fact })];
+    case 'spread-label':
+      return [{ ...placementCauses.spreadLabelMissing({ names, ...fact }), field: ['topologySpreadConstraints'] }];
+    case 'skew':
+      return [{ ...placementCauses.skewExceeded({ names, ...fact }), field: ['topologySpreadConstraints'] }];
+    case 'claim-in-use':
+      return [placementCauses.claimTaken(fact)];
+    case 'volume-out-of-reach':
+      return [placementCauses.volumeElsewhere(fact)];
+    case 'no-volume':
+      return [unusableVolume(fact.claims, source)];
+    default:
+      return [];
   }
-  const [apart] = spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
-  if (reports(message, 'anti-affinity') && apart !== undefined)
-    return placementCauses.antiAffinity({ labelSelector: apart.labelSelector, topologyKey: apart.topologyKey });
-  const together = spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
-  if (reports(message, 'pod-affinity') && together.length > 1)
-    return placementCauses.severalAffinities({ selectors: together.map(({ labelSelector }) => labelSelector ?? {}) });
-  const [near] = together;
-  if (reports(message, 'pod-affinity') && near !== undefined)
-    return placementCauses.podAffinity({ labelSelector: near.labelSelector, topologyKey: near.topologyKey });
-  const ports = spec.containers.flatMap((container) =>
-    (container.ports ?? []).flatMap(({ hostPort }) => (hostPort ? [String(hostPort)] : [])),
-  );
-  if (reports(message, 'host-port-taken') && ports.length > 0) return placementCauses.hostPortTaken({ ports });
-  if (reports(message, 'volume-elsewhere')) return placementCauses.volumeElsewhere();
-  return undefined;
 }
 
-export function unusableVolume(pod: Pod, source: WhySource, message: string): Obstacle | undefined {
-  if (!reports(message, 'no-free-volume')) return undefined;
-  const names = new Set(pod.spec.volumes?.map((volume) => claimNameOf(pod, volume)));
-  const claims = source.list<PersistentVolumeClaim>('persistentvolumeclaims', pod.metadata.namespace);
+function unusableVolume(claims: readonly PersistentVolumeClaim[], source: WhySource): Obstacle {
   const free = source.list<PersistentVolume>('persistentvolumes').filter(({ status }) => status.phase === 'Available');
   const nodes = source.list<KubeNode>('nodes');
   const isReachable = (volume: PersistentVolume): boolean => nodes.some(({ metadata }) => canReach(metadata, volume));
-  for (const claim of claims.filter(({ metadata, spec }) => names.has(metadata.name) && !spec.volumeName)) {
+  for (const claim of claims) {
     const fitting = free.filter((each) => mismatchOf(each, claim) === undefined);
     const [volume] = fitting;
-    if (volume === undefined || fitting.some(isReachable)) continue;
-    const wanted = requirementsOf(volume.spec.nodeAffinity?.required?.nodeSelectorTerms ?? []);
-    return placementCauses.volumeOnNoNode({ name: volume.metadata.name, wanted });
+    if (volume !== undefined && !fitting.some(isReachable)) return placementCauses.volumeOnNoNode({ volume });
   }
   return placementCauses.noFreeVolume();
 }
 
-function requirementsOf(terms: readonly NodeSelectorTerm[]): string[] {
-  return terms.flatMap(({ matchExpressions = [], matchFields = [] }) =>
-    [...matchExpressions, ...matchFields].map(({ key, operator, values = [] }) => `${key} ${operator} ${values.join(',')}`.trim()),
-  );
+/** The mistakes of the model that this fact confirms. Those about replicas need a pod of the same workload that is in the way. */
+export function suspectsOf(pod: Pod, fact: RejectionFact, source: WhySource): NonNullable<Symptom['suspects']> {
+  if (fact.type === 'node-labels') return [{ name: 'no-node-fits', field: fact.field }];
+  if (fact.type === 'missing-claim') return [{ name: 'missing-claim', field: 'volumes' }];
+  const sharedDisk = { name: 'disk-shared-by-replicas', field: 'volumes' } as const;
+  if (!isBlockedByReplica(pod, fact, source)) return fact.type === 'claim-in-use' ? [sharedDisk] : [];
+  if (fact.type === 'claim-in-use') return [sharedDisk, { name: 'disk-blocks-update', field: 'strategy' }];
+  const field = fact.type === 'host-port' ? 'ports' : 'affinity';
+  return [
+    { name: 'more-replicas-than-nodes', field },
+    { name: 'no-room-for-update', field: 'strategy' },
+  ];
 }
 
-export function takenClaim(pod: Pod, source: WhySource, message: string): Obstacle | undefined {
-  if (!reports(message, 'claim-in-use')) return undefined;
-  const { namespace } = pod.metadata;
-  const placed = source.list<Pod>('pods', namespace).filter((other) => other.spec.nodeName && !isPodTerminal(other));
-  for (const { metadata, spec } of source.list<PersistentVolumeClaim>('persistentvolumeclaims', namespace)) {
-    const mounts = (user: Pod): boolean => (user.spec.volumes ?? []).some((volume) => claimNameOf(user, volume) === metadata.name);
-    const holder = spec.accessModes?.includes('ReadWriteOncePod') && mounts(pod) ? placed.find(mounts) : undefined;
-    if (holder !== undefined) return placementCauses.claimTaken({ claimName: metadata.name, podName: holder.metadata.name });
-  }
-  return undefined;
+function isBlockedByReplica(pod: Pod, fact: RejectionFact, source: WhySource): boolean {
+  const { around } = source.application();
+  return 'blocker' in fact && around.topOwner(fact.blocker).metadata.uid === around.topOwner(pod).metadata.uid;
 }

@@ -3,9 +3,10 @@ import type { PersistentVolumeClaim } from '../../api/core/persistent-volume-cla
 import { claimNameOf } from '../../api/core/pod/claim-name.ts';
 import { isPodTerminal, podCondition } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
+import type { RejectionFact } from '../../components/scheduler/rejection-types.ts';
 import { absentComponent } from './absent-component.ts';
-import { lackingResourceIn, mistakesReportedIn, schedulingCause } from './kubernetes-messages.ts';
 import { missingDevice } from './missing-device.ts';
+import { suspectsOf } from './placement-rules.ts';
 import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
 import { obstaclesOf } from './unfit-nodes.ts';
 import { DEFAULT_SCHEDULER, schedulingCauses } from './wording/pod-unscheduled.ts';
@@ -36,7 +37,7 @@ export const podUnscheduled = defineQuestion<Pod>({
     if (status.nominatedNodeName) {
       return { ...schedulingCauses.preempting({ nominatedNodeName: status.nominatedNodeName }), isTransient: true };
     }
-    return claimFinding(pod, source, ask) ?? unfit(pod, source, scheduled.message ?? scheduled.reason ?? '');
+    return claimFinding(pod, source, ask) ?? unfit(pod, source, ask, scheduled.message ?? scheduled.reason ?? '');
   },
 });
 
@@ -73,27 +74,32 @@ function claimFinding(pod: Pod, source: WhySource, ask: Ask): Finding | undefine
   return undefined;
 }
 
-function unfit(pod: Pod, source: WhySource, message: string): Finding {
-  const obstacles = obstaclesOf(pod, source, message);
-  const decision = source.decision(pod);
+/** Other or larger nodes could remove these obstacles. */
+const OF_NODES: ReadonlySet<RejectionFact['type'] | undefined> = new Set([
+  'resource',
+  'node-labels',
+  'volume-out-of-reach',
+  'host-port',
+] as const);
+
+function unfit(pod: Pod, source: WhySource, ask: Ask, message: string): Finding {
+  const rejected = source.rejectedNodes(pod);
+  const { obstacles, awaited } = obstaclesOf(pod, rejected, source);
   // The end of the message says that preemption does not help, which is only interesting with priorities.
   const reasons = message
     .replace(/ (?:(?:no new claims to deallocate|still not schedulable|\w+ of ResourceClaim completed), )?preemption: .*$/s, '')
     .replace(/\.$/, '');
+  const ofNode = awaited && ask(awaited);
+  if (awaited !== undefined && (ofNode?.cause === 'node-not-ready' || ofNode?.cause === 'node-unavailable'))
+    return { ...ofNode, ...schedulingCauses.nodeAwaited({ found: ofNode, node: awaited.metadata.name, reasons }) };
+  const facts = rejected.flatMap((node) => node.facts);
+  const { container, field = [] } = obstacles[0] ?? {};
   return {
-    ...schedulingCauses.noNodeFits({ reasons, obstacles, decision }),
-    cause: schedulingCause(message),
-    ...unfitField(pod, message),
-    symptom: { kind: 'pending', lines: [reasons] },
+    ...schedulingCauses.noNodeFits({ reasons, obstacles, rejected }),
+    cause: rejected.some((node) => OF_NODES.has(node.facts[0]?.type)) ? 'no-node' : 'unschedulable',
+    ...(container !== undefined && { container }),
+    field,
+    symptom: { kind: 'pending', lines: [reasons], suspects: facts.flatMap((fact) => suspectsOf(pod, fact, source)) },
     hasCause: true,
   };
-}
-
-function unfitField({ spec }: Pod, message: string): Pick<Finding, 'container' | 'field'> {
-  const resource = lackingResourceIn(message) ?? '';
-  const asking = spec.containers.find(({ resources }) => resources?.requests?.[resource] !== undefined);
-  if (asking !== undefined) return { container: asking.name, field: ['resources', 'requests', resource] };
-  return mistakesReportedIn(message).includes('no-node-fits')
-    ? { field: [spec.nodeSelector === undefined ? 'affinity' : 'nodeSelector'] }
-    : {};
 }

@@ -11,7 +11,7 @@ import type { PolicyDrop } from '../../components/network/packet-walk-types.ts';
 import type { LoggedRequest } from '../../components/network/request-log.ts';
 import type { StartProblem } from '../../components/node/images/conditions/condition-types.ts';
 import type { ProbeKind } from '../../components/node/pod-records.ts';
-import type { SchedulerTable } from '../../components/scheduler/table-types.ts';
+import type { RejectedNode } from '../../components/scheduler/rejection-types.ts';
 import type { Application } from '../../manifests/application/application.ts';
 import type { AssumptionName, Mistake, Outcome } from '../../manifests/application/model-types.ts';
 import type { ObservedName } from './cause-names.ts';
@@ -82,6 +82,8 @@ export interface Symptom {
   readonly container?: string;
   /** The last lines of the program, or the message of the kubelet. */
   readonly lines?: readonly string[];
+  /** The only mistakes that can explain it, each with the field of the pod or workload that it must be in. */
+  readonly suspects?: readonly { readonly name: Mistake['name']; readonly field: string }[];
 }
 
 /** What answers are computed from. */
@@ -128,8 +130,8 @@ export interface WhySource extends Partial<PodHistory> {
   readonly notSimulated?: (node: string) => ReadonlyMap<string, readonly string[]>;
   /** Whether the machine of a node is off or has no network. Undefined if it works. */
   lostMachine(node: string): 'off' | 'unplugged' | undefined;
-  /** The scheduler's newest decision about a pod. */
-  decision(pod: Pod): SchedulerTable | undefined;
+  /** Why each node rejected the pod in the scheduler's newest attempt. Empty if that is not known. */
+  rejectedNodes(pod: Pod): readonly RejectedNode[];
   /** The newest request of a user that the API server rejected with 403. With `pod`, only those with the token of this pod count. */
   refusal(user: string, pod?: string): RefusedRequest | undefined;
   /** The newest request to a Service, if it got no answer. */

@@ -1,50 +1,73 @@
-// Compares a pod that fits on no node with the nodes, so that the user sees what to change: the pod's needs, and the best that nodes have.
+// Finds what keeps a pod off the nodes, from the facts that the scheduler has recorded for each of them.
 import type { KubeNode } from '../../api/core/node/types.ts';
-import { toleratesAny } from '../../api/core/pod/placement.ts';
-import { podRequests } from '../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
-import { milliValue } from '../../api/shared/quantities/quantity.ts';
-import { isExtendedResource } from '../../api/shared/quantities/resource-names.ts';
-import { matchesLabels } from '../../api/shared/selectors/selector.ts';
-import { affinityMismatch, type Obstacle, takenClaim, unusableVolume, violatedRule } from './placement-rules.ts';
+import type { RejectedNode, RejectionFact } from '../../components/scheduler/rejection-types.ts';
+import { lackOfRoom } from './lack-of-room.ts';
+import { labelMismatch, type Obstacle, violatedRule } from './placement-rules.ts';
 import type { WhySource } from './question.ts';
-import { fitCauses } from './wording/unfit-nodes.ts';
+import { placementCauses } from './wording/placement-rules.ts';
 
-export function obstaclesOf(pod: Pod, source: WhySource, message: string): readonly Obstacle[] {
-  const nodes = source.list<KubeNode>('nodes');
-  return [
-    selectorMismatch(pod, nodes),
-    affinityMismatch(pod, nodes),
-    tooLarge(pod, nodes),
-    repelled(pod, nodes),
-    violatedRule(pod, nodes, message),
-    unusableVolume(pod, source, message),
-    takenClaim(pod, source, message),
-  ].filter((each) => each !== undefined);
+export interface Obstacles {
+  /** The first one has the advice. */
+  readonly obstacles: readonly Obstacle[];
+  /** The node that the pod waits for, because it has a condition such as NotReady. */
+  readonly awaited?: KubeNode | undefined;
 }
 
-function selectorMismatch({ spec }: Pod, nodes: readonly KubeNode[]): Obstacle | undefined {
-  const { nodeSelector } = spec;
-  if (nodeSelector === undefined || nodes.some(({ metadata }) => matchesLabels(nodeSelector, metadata.labels))) return undefined;
-  const nodeLabels = nodes.map(({ metadata }) => metadata.labels ?? {});
-  return fitCauses.nodeSelector({ nodeSelector, nodeLabels });
-}
+/** These rules choose the nodes that a pod is meant for. Such a rule is the obstacle only if it leaves no node. */
+const CHOOSING_RULES = ['node-labels', 'volume-out-of-reach', 'no-volume', 'pod-affinity'] as const;
+/** Kubernetes sets these taints from the conditions of a node. A toleration would only hide the node's problem. */
+const CONDITION_TAINT = /^node\.kubernetes\.io\/(?:not-ready|unreachable|network-unavailable|\w+-pressure)$/;
+const CORDON_TAINT = 'node.kubernetes.io/unschedulable';
 
-function tooLarge({ spec }: Pod, nodes: readonly KubeNode[]): Obstacle | undefined {
-  for (const [resource, wanted] of Object.entries(podRequests(spec))) {
-    const most = Math.max(0, ...nodes.map(({ status }) => milliValue(status.allocatable?.[resource])));
-    if (wanted <= most) continue;
-    if (most === 0 && isExtendedResource(resource)) return fitCauses.resourceNotOffered({ most, resource, wanted });
-    return fitCauses.tooLarge({ most, resource, wanted });
+export function obstaclesOf(pod: Pod, rejected: readonly RejectedNode[], source: WhySource): Obstacles {
+  let meant = rejected;
+  for (const type of CHOOSING_RULES) {
+    const rest = meant.filter(({ facts }) => !facts.some((fact) => fact.type === type));
+    if (rest.length === 0)
+      return { obstacles: type === 'node-labels' ? labelMismatch(pod, source) : violatedRule(pod, type, meant, source) };
+    meant = rest;
   }
-  return undefined;
+  const allowed = meant.filter((node) => !node.facts.some(isCordon) && chosenTaints(node).length === 0);
+  if (allowed.length === 0) return { obstacles: [closedNodes(meant, rejected, source)] };
+  const healthy = allowed.filter(({ facts }) => !facts.some(isCondition));
+  const awaited = allowed.find(
+    ({ facts, lastingFacts }) => facts.some(isCondition) && (healthy.length === 0 || lastingFacts.every(isCondition)),
+  );
+  // Removing the only obstacle of a node is enough, so such an obstacle comes first.
+  const nearestFirst = healthy.toSorted((left, right) => typesOf([left]).length - typesOf([right]).length);
+  const obstacles = typesOf(nearestFirst).flatMap((type) =>
+    type === 'resource' ? lackOfRoom(pod, nearestFirst, source) : violatedRule(pod, type, nearestFirst, source),
+  );
+  const isTied = obstacles.length > 0 && typesOf(rejected).includes('volume-out-of-reach');
+  return {
+    obstacles: isTied ? [...obstacles, placementCauses.tiedByVolume({ names: meant.map(({ name }) => name) })] : obstacles,
+    awaited: awaited && source.list<KubeNode>('nodes').find(({ metadata }) => metadata.name === awaited.name),
+  };
 }
 
-function repelled({ spec }: Pod, nodes: readonly KubeNode[]): Obstacle | undefined {
-  const taints = nodes.map((node) =>
-    (node.spec.taints ?? []).filter((taint) => taint.effect !== 'PreferNoSchedule' && !toleratesAny(spec.tolerations ?? [], taint)),
-  );
-  if (nodes.length === 0 || taints.some((own) => own.length === 0)) return undefined;
-  const texts = new Set(taints.flat().map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`));
-  return fitCauses.allTainted({ texts });
+/** Each of the nodes is cordoned, or has a taint that an administrator has chosen. */
+function closedNodes(nodes: readonly RejectedNode[], rejected: readonly RejectedNode[], source: WhySource): Obstacle {
+  const cordoned = nodes.filter((node) => chosenTaints(node).length === 0).sort((left, right) => left.facts.length - right.facts.length);
+  if (cordoned.length > 0) return placementCauses.cordoned({ names: cordoned.map(({ name }) => name) });
+  const names = nodes.length < source.list('nodes').length ? nodes.map(({ name }) => name) : undefined;
+  // The rule that keeps the pod off the other nodes is the pod's part of the conflict.
+  const rule = rejected.flatMap(({ facts }) => facts).find((fact) => fact.type === 'node-labels');
+  return { ...placementCauses.tainted({ names, taints: nodes.flatMap(chosenTaints) }), field: rule === undefined ? [] : [rule.field] };
+}
+
+function typesOf(nodes: readonly RejectedNode[]): readonly RejectionFact['type'][] {
+  return [...new Set(nodes.flatMap(({ facts }) => facts.map(({ type }) => type)))];
+}
+
+function chosenTaints({ facts }: RejectedNode) {
+  return facts.flatMap((fact) => (fact.type === 'taint' && !isCondition(fact) && !isCordon(fact) ? [fact.taint] : []));
+}
+
+function isCondition(fact: RejectionFact): boolean {
+  return fact.type === 'taint' && CONDITION_TAINT.test(fact.taint.key);
+}
+
+function isCordon(fact: RejectionFact): boolean {
+  return fact.type === 'cordon' || (fact.type === 'taint' && fact.taint.key === CORDON_TAINT);
 }

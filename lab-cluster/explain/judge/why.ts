@@ -119,11 +119,11 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
   const answer: Why = {
     ...explained,
     ...(foreseen && standing === 'transient' && { short: { ...explained.short, foreseen: foreseen.because } }),
-    ...(isBroken && fault === undefined && remedyOf(stored, finding, cause, source)),
     verdict: isBroken ? 'broken' : isWaiting(standing, stored, finding) ? 'waiting' : common.verdict,
     ...(isBroken || standing === 'transient' ? { isProblem: true } : { hasRisk: true }),
     because,
     ...advising(isUndone ? next : inCluster(fault.repair)),
+    ...(isBroken && fault === undefined && remedyOf(stored, finding, cause, source)),
     ...(fault && { remedy: { label: fault.repair, steps: [{ do: 'end-fault', id: fault.id }] } }),
     ...(named.length > 0 && { faults: named }),
     ...(isUncertain(stored, cause, hasGap, source.application()) && { isUncertain: true }),

@@ -61,7 +61,7 @@ const noObjects: WhySource = {
   lastWords: () => [],
   isStopped: () => false,
   lostMachine: () => undefined,
-  decision: () => undefined,
+  rejectedNodes: () => [],
   refusal: () => undefined,
   lostRequestTo: () => undefined,
   lostRequestOf: () => undefined,
@@ -169,13 +169,14 @@ describe('an object', () => {
     expect(explainNamed(afterRead, name).reasons).toEqual(explainNamed(source(), name).reasons);
   });
   test('with a problem gives its reasons, nearest first', () => {
-    expect(explainNamed(source(), 'pods/shop/web-1-x')).toMatchObject({
+    const facts = [{ type: 'cordon' }] as const;
+    const rejectedNodes = () => [{ name: 'node-1', reason: 'node(s) were unschedulable', facts, lastingFacts: facts }];
+    expect(explainNamed(source({ why: { ...noObjects, rejectedNodes } }), 'pods/shop/web-1-x')).toMatchObject({
       title: 'Pod web-1-x',
       saw: 'Pending without a node, 0 of 1 container ready. 0/3 nodes are available: 3 Insufficient cpu.',
       reasons: [
         { text: '0/3 nodes are available: 3 Insufficient cpu' },
-        { text: expect.stringContaining('adds up the requests') },
-        { text: expect.stringContaining('Most of a pod cannot be changed') },
+        { text: 'node-1 is cordoned' },
         { text: 'the steps up to kube-scheduler' },
       ],
       command: 'kubectl describe pod web-1-x -n shop',

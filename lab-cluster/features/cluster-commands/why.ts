@@ -94,7 +94,7 @@ function remedyLines({ remedy, repair }: Pick<Why, 'remedy' | 'repair'>): readon
   if (remedy === undefined) return [];
   const act = remedy.steps[0]?.do;
   // For these acts, the advice has already quoted the command. For a fault, it has named the act.
-  if (repair?.command !== undefined && (act === 'resume' || act === 'uncordon' || act === 'patch' || act === 'delete')) return [];
+  if (repair?.command !== undefined && ['resume', 'uncordon', 'patch', 'delete', 'set-requests'].includes(act ?? '')) return [];
   return [...(act === 'end-fault' ? [] : [`  → ${remedy.label}:`]), ...commandLines(remedy)];
 }
 

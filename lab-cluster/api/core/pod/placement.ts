@@ -25,7 +25,7 @@ interface NodeFacts {
 }
 
 /** Whether a pod's nodeSelector and required node affinity let it run on the node. Models GetRequiredNodeAffinity. */
-export function mayRunOn({ nodeSelector, affinity }: PodSpec, node: NodeFacts): boolean {
+export function mayRunOn({ nodeSelector, affinity }: Partial<PodSpec>, node: NodeFacts): boolean {
   for (const key in nodeSelector) if (node.labels?.[key] !== nodeSelector[key]) return false;
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   return required === undefined || required.nodeSelectorTerms.some((term) => matchesNodeTerm(term, node));

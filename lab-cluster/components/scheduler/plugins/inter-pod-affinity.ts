@@ -4,8 +4,9 @@ import type { PodAffinityTerm } from '../../../api/core/pod/spec/affinity.ts';
 import { groupOfTerm } from '../../../api/core/pod/placement.ts';
 import type { Labels } from '../../../api/shared/selectors/selector.ts';
 import { type CycleInput, definePlugin, MAX_SCORE, type Refusal, type SchedulerPlugin, SKIP } from '../framework.ts';
-import type { NodeInfo } from '../node-info.ts';
+import { type NodeInfo, podsOf } from '../node-info.ts';
 import type { PodInfo, PodShape } from '../pod-info.ts';
+import type { RejectionFact } from '../rejection-types.ts';
 import { nodeNamed, nodesOf, type Snapshot } from '../snapshot.ts';
 import { mayHelpAffinity } from './inter-pod-affinity-hint.ts';
 import { createShapeMatcher, type ShapeMatcher } from './shape-matcher.ts';
@@ -82,6 +83,12 @@ export function createInterPodAffinity(args: InterPodAffinityArgs = {}): Schedul
       if (state.far.some(({ topologyKey }, i) => domainCount(node, topologyKey, state.farCounts[i]) > 0)) return tooNear;
       return state.forbidden.size > 0 && isForbidden(state.forbidden, node) ? rejectedByPods : undefined;
     },
+    explain(state, node, input) {
+      const terms = input.pod.pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+      if (!isNear(state, node)) return [{ type: 'pod-affinity', terms }];
+      const conflict = ownConflict(input, node) ?? otherConflict(input, node);
+      return conflict === undefined ? [] : [conflict];
+    },
     withPod(state, node, placed, change) {
       const { near, far, nearCounts, farCounts, forbidden } = state;
       const isWanted = near.every(({ matcher }) => matcher.matches(placed.shape));
@@ -121,6 +128,40 @@ function isNear({ near, nearCounts, matchesItself }: FilterState, node: NodeInfo
   if (near.some(({ topologyKey }) => node.labels[topologyKey] === undefined)) return false;
   if (near.every(({ topologyKey }, i) => domainCount(node, topologyKey, nearCounts[i]) > 0)) return true;
   return matchesItself && nearCounts.every(({ size }) => size === 0);
+}
+
+/** A term of the pod's anti-affinity, and a pod that it selects in the node's domain. */
+function ownConflict({ pod, snapshot, namespaces }: CycleInput, node: NodeInfo): RejectionFact | undefined {
+  for (const term of pod.requiredAntiAffinity) {
+    const { matcher } = termOf(pod, term, namespaces);
+    for (const neighbour of domainAround(node, term.topologyKey, snapshot))
+      for (const placed of podsOf(neighbour))
+        if (matcher.matches(placed.shape)) return { type: 'own-anti-affinity', term, blocker: placed.pod };
+  }
+  return undefined;
+}
+
+/** A placed pod whose anti-affinity selects the new pod in the node's domain. */
+function otherConflict({ pod, snapshot, namespaces }: CycleInput, node: NodeInfo): RejectionFact | undefined {
+  for (const other of nodesOf(snapshot)) {
+    for (const placed of (other.name === node.name ? node : other).antiAffine) {
+      const term = placed.requiredAntiAffinity.find(
+        (each) => isSameDomain(node, other, each.topologyKey) && termOf(placed, each, namespaces).matcher.matches(pod.shape),
+      );
+      if (term !== undefined) return { type: 'other-anti-affinity', term, blocker: placed.pod };
+    }
+  }
+  return undefined;
+}
+
+/** The nodes that share a domain with `node`, which comes first. */
+function* domainAround(node: NodeInfo, topologyKey: string, snapshot: Snapshot): Iterable<NodeInfo> {
+  if (node.labels[topologyKey] !== undefined) yield node;
+  for (const other of nodesOf(snapshot)) if (other.name !== node.name && isSameDomain(node, other, topologyKey)) yield other;
+}
+
+function isSameDomain(one: NodeInfo, other: NodeInfo, topologyKey: string): boolean {
+  return one.labels[topologyKey] !== undefined && one.labels[topologyKey] === other.labels[topologyKey];
 }
 
 function isForbidden(forbidden: Domains, node: NodeInfo): boolean {

@@ -54,6 +54,12 @@ export function createNodeAffinity({ addedAffinity }: NodeAffinityArgs = {}): Sc
       if (!matchesAdded(added, node)) return enforced;
       return mayRunOn(spec, node) ? undefined : refusal;
     },
+    explain({ nodeSelector = {}, affinity = {} }, node) {
+      if (!matchesAdded(added, node)) return [];
+      const rules = { nodeSelector: { nodeSelector }, affinity: { affinity } };
+      const fields = (['nodeSelector', 'affinity'] as const).filter((field) => !mayRunOn(rules[field], node));
+      return fields.map((field) => ({ type: 'node-labels', field }));
+    },
     beforeScore({ pod }) {
       const own = pod.pod.spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
       const preferences = [...addedPreferences, ...own];

@@ -2,6 +2,7 @@
 // Models pkg/scheduler/framework/plugins/nodeports.
 import { collide, type HostPort, hostPortsOf } from '../../../api/core/pod/host-ports.ts';
 import { definePlugin, SKIP } from '../framework.ts';
+import { podsOf } from '../node-info.ts';
 
 const refusal = { reasons: ["node(s) didn't have free ports for the requested pod ports"], resolvable: true };
 
@@ -15,4 +16,9 @@ export const nodePorts = definePlugin<readonly HostPort[]>({
   },
   beforeFilter: ({ pod }) => (pod.hostPorts.length === 0 ? SKIP : { state: pod.hostPorts }),
   filter: (wanted, node) => (wanted.some((port) => node.hostPorts.some((used) => collide(port, used))) ? refusal : undefined),
+  explain: (wanted, node) =>
+    [...podsOf(node)].flatMap(({ pod, hostPorts }) => {
+      const taken = wanted.filter((port) => hostPorts.some((used) => collide(port, used)));
+      return taken.map(({ port }) => ({ type: 'host-port', port, blocker: pod }));
+    }),
 });

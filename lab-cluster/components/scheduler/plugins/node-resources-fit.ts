@@ -36,6 +36,17 @@ export function createNodeResourcesFit(args: NodeResourcesFitArgs = {}): Schedul
         pod.others === undefined;
       return fits ? undefined : refuse(input, node, isIgnored);
     },
+    explain(input, node) {
+      const { cause } = refuse(input, node, isIgnored) ?? {};
+      const requests = podRequests(input.pod.pod.spec);
+      const resources = cause?.name === 'insufficient' ? cause.resources : [];
+      return resources.map((resource) => ({
+        type: 'resource',
+        resource,
+        requested: requests[resource] ?? 0,
+        free: freeOn(node, resource),
+      }));
+    },
     beforeScore: ({ pod }) => ({ state: pod }),
     score: createResourceScorer(args.scoringStrategy),
   });
@@ -61,6 +72,13 @@ function refuse({ pod, devices }: CycleInput, node: NodeInfo, isIgnored: (name: 
   if (!isFull && resources.length === 0) return undefined;
   const reasons = [...(isFull ? ['Too many pods'] : []), ...resources.map((name) => `Insufficient ${name}`)];
   return { reasons, cause: { name: 'insufficient', resources }, resolvable };
+}
+
+/** The thousandths of a resource that no pod on the node has requested. */
+function freeOn(node: NodeInfo, resource: string): number {
+  if (resource === 'cpu') return node.allocatableMilliCpu - node.milliCpu;
+  if (resource === 'memory') return (node.allocatableMemoryBytes - node.memoryBytes) * 1000;
+  return (node.allocatableOthers[resource] ?? 0) - (node.others[resource] ?? 0);
 }
 
 /** Any removed pod may help. A node helps if the pod fits when it is empty, and if it has more than before. */

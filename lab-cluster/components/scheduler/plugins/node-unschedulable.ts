@@ -16,4 +16,5 @@ export const nodeUnschedulable = definePlugin<{ readonly tolerated: boolean }>({
     state: { tolerated: toleratesAny(pod.pod.spec.tolerations ?? [], CORDON) },
   }),
   filter: ({ tolerated }, node) => (node.unschedulable && !tolerated ? refusal : undefined),
+  explain: () => [{ type: 'cordon' }],
 });

@@ -68,15 +68,16 @@ export function createPodTopologySpread({ defaultConstraints = [], defaultingTyp
       }
       return { state: { constraints, counts, least: leastOf(constraints, counts) } };
     },
-    filter({ constraints, counts, least }, node) {
-      for (let i = 0; i < constraints.length; i++) {
-        const { topologyKey, maxSkew, selfMatch } = constraints[i] as Constraint;
-        const value = domainOf(node, topologyKey);
-        if (value === undefined) return unlabelled;
-        const skew = (counts[i]?.get(value) ?? 0) + selfMatch - (least[i] ?? 0);
-        if (skew > maxSkew) return skewed;
-      }
-      return undefined;
+    filter(state, node) {
+      const violated = violatedConstraint(state, node);
+      if (violated === undefined) return undefined;
+      return domainOf(node, violated.topologyKey) === undefined ? unlabelled : skewed;
+    },
+    explain(state, node) {
+      const violated = violatedConstraint(state, node);
+      if (violated === undefined) return [];
+      const { topologyKey, maxSkew } = violated;
+      return [domainOf(node, topologyKey) === undefined ? { type: 'spread-label', topologyKey } : { type: 'skew', topologyKey, maxSkew }];
     },
     withPod(state, node, pod, change) {
       const { constraints } = state;
@@ -113,6 +114,18 @@ export function createPodTopologySpread({ defaultConstraints = [], defaultingTyp
     },
     normalize: invert,
   });
+}
+
+/** The first constraint whose label the node lacks, or whose skew one more pod on the node would exceed. */
+function violatedConstraint({ constraints, counts, least }: FilterState, node: NodeInfo): Constraint | undefined {
+  for (let i = 0; i < constraints.length; i++) {
+    const constraint = constraints[i] as Constraint;
+    const value = domainOf(node, constraint.topologyKey);
+    if (value === undefined) return constraint;
+    const skew = (counts[i]?.get(value) ?? 0) + constraint.selfMatch - (least[i] ?? 0);
+    if (skew > constraint.maxSkew) return constraint;
+  }
+  return undefined;
 }
 
 /** Models isSchedulableAfterPodChange and isSchedulableAfterNodeChange. */

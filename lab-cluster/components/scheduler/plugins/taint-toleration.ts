@@ -22,6 +22,8 @@ export const taintToleration = definePlugin<readonly Toleration[], readonly Tole
   beforeFilter: ({ pod }) => ({ state: pod.pod.spec.tolerations ?? none }),
   filter: (tolerations, node) =>
     node.taints.length > 0 && node.taints.some((taint) => isRequired(taint) && !toleratesAny(tolerations, taint)) ? refusal : undefined,
+  explain: (tolerations, { taints }) =>
+    taints.filter((taint) => isRequired(taint) && !toleratesAny(tolerations, taint)).map((taint) => ({ type: 'taint', taint })),
   beforeScore: ({ pod }) => ({ state: pod.pod.spec.tolerations ?? none }),
   score(tolerations, node) {
     if (node.taints.length === 0) return 0;

@@ -1,5 +1,6 @@
 // Checks that the pod's claims exist, and that the node can reach their volumes or get new ones.
 // Models pkg/scheduler/framework/plugins/volumebinding.
+import { canReach } from '../../../api/core/persistent-volume/binding.ts';
 import { wholeValue } from '../../../api/shared/quantities/quantity.ts';
 import type { PodClaims } from '../claims.ts';
 import { definePlugin, SKIP, MAX_SCORE } from '../framework.ts';
@@ -16,6 +17,11 @@ export const volumeBinding = definePlugin<PodClaims, PodClaims>({
   filter(claims, { name, labels }) {
     const plan = planVolumes(claims, { name, labels });
     return 'bindings' in plan ? undefined : { ...plan, resolvable: false };
+  },
+  explain({ bound, delayed, lacksVolume }, node) {
+    const volume = bound.find((each) => !canReach(node, each));
+    if (volume !== undefined) return [{ type: 'volume-out-of-reach', volume }];
+    return lacksVolume ? [] : [{ type: 'no-volume', claims: delayed.map(({ claim }) => claim) }];
   },
   beforeScore: ({ claims, release }) =>
     claims?.delayed[0] !== undefined && release?.has('StorageCapacityScoring') === true ? { state: claims } : SKIP,

@@ -1,9 +1,11 @@
 // Decides whether an observation confirms a mistake that the model has predicted.
-import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
+import { causeKey } from '../../../manifests/application/cause-key.ts';
 import type { MistakeName } from '../../../manifests/application/mistake-names.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import type { ObservedName } from '../cause-names.ts';
 import { mistakesReportedIn } from '../kubernetes-messages.ts';
+import type { WhySource } from '../question.ts';
 
 /** The mistakes that show as each cause. Those about one of several names are left out, because only that name confirms them. */
 const SHOWN_AS: Readonly<Partial<Record<ObservedName, readonly MistakeName[]>>> = {
@@ -30,6 +32,31 @@ const SHOWN_AS: Readonly<Partial<Record<ObservedName, readonly MistakeName[]>>> 
 /** `lines`: what Kubernetes has reported. */
 export function isShownAs({ name }: Mistake, cause: ObservedName = 'note', lines: readonly string[] = []): boolean {
   return [...(SHOWN_AS[cause] ?? []), ...lines.flatMap(mistakesReportedIn)].includes(name);
+}
+
+/**
+ * Whether the symptom has shown at one probe, resource or mount, and the mistake is in another one.
+ * `observed` is the field of the container that the symptom points to.
+ */
+export function isAtOtherField(mistake: Mistake, observed: Path, source: WhySource): boolean {
+  // This mistake is in one mount, and makes another one fail.
+  if (mistake.name === 'mount-blocks-token') return false;
+  // All fields of a mount belong together.
+  const field = observed[0] === 'volumeMounts' ? observed.slice(0, 2) : observed;
+  if (field.length === 0 || familyOf(fieldInContainer(mistake)) !== familyOf(field)) return false;
+  // Probes that repeat a mistake count as one, so any of them may stand for the failing one.
+  const all = source.application().mistakesOf(mistake.object);
+  const repeats = all.filter((each) => causeKey(each) === causeKey(mistake)).map(fieldInContainer);
+  return !repeats.some((path) => field.every((step, index) => step === path[index]));
+}
+
+function fieldInContainer({ path }: Mistake): Path {
+  const at = path.findIndex((step) => step === 'containers' || step === 'initContainers');
+  return at < 0 ? [] : path.slice(at + 2);
+}
+
+function familyOf([first]: Path): string {
+  return String(first).endsWith('Probe') ? 'probes' : String(first);
 }
 
 /** Whether an error has the faulty value as a whole word, or as the beginning of a path. */

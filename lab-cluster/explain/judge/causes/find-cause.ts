@@ -6,7 +6,7 @@ import { workloadOf } from '../../../manifests/application/workload.ts';
 import { containerOf, nearbyMistakes, ownMistakes } from '../mistakes.ts';
 import type { Ask, Finding, Symptom, WhySource } from '../question.ts';
 import { examinedCauses } from '../wording/examined.ts';
-import { isQuotedIn, isShownAs } from './confirmed-mistakes.ts';
+import { isAtOtherField, isQuotedIn, isShownAs } from './confirmed-mistakes.ts';
 import type { Reading } from './failure.ts';
 import { causeInErrors } from './read-errors.ts';
 
@@ -14,7 +14,7 @@ const OF_PROGRAM =
   /^(?:command|args|env|envFrom|image|volumeMounts|volumes|securityContext|ports|workingDir|lifecycle|dnsPolicy|hostNetwork|replicas)$/;
 
 /** The fields of a workload whose mistakes can lead to each symptom. */
-const FIELDS: Readonly<Record<Symptom['kind'], RegExp>> = {
+const FIELDS: Readonly<Partial<Record<Symptom['kind'], RegExp>>> = {
   pull: /^image(?:PullPolicy|PullSecrets)?$/,
   config: /^(?:env|envFrom|securityContext)$/,
   crash: OF_PROGRAM,
@@ -22,7 +22,6 @@ const FIELDS: Readonly<Record<Symptom['kind'], RegExp>> = {
   memory: /^(?:resources|env|args|command)$/,
   probe: /Probe$/,
   mount: /^(?:volumes|volumeMounts|strategy|replicas)$/,
-  pending: /^(?:affinity|nodeSelector|tolerations|topologySpreadConstraints|resources|hostPort|strategy|replicas|claimName)$/,
   refused: /^(?:resources|serviceAccountName|securityContext|strategy|replicas|priorityClassName|runtimeClassName)$/,
   forbidden: /^(?:serviceAccountName|automountServiceAccountToken)$/,
 };
@@ -43,11 +42,14 @@ export function withCause(finding: Finding, object: KubeObject, source: WhySourc
   const read = object.kind === 'Pod' ? causeInErrors(object as Pod, symptom, source, ask) : undefined;
   // The other mistakes of a program that ended on a gap of the simulation are only remarks.
   const known = read?.endsAtLimit === true ? [] : [...ownMistakes(object, source), ...nearbyMistakes(object, source)];
-  const fitting = known.filter((mistake) => fits(mistake, symptom));
+  const field = read?.field ?? finding.field ?? [];
+  const fitting = known.filter((mistake) => fits(mistake, symptom) && !isAtOtherField(mistake, field, source));
   const isCertain = (mistake: Mistake): boolean => mistake.outcome === 'fails' && mistake.stopsPod !== undefined;
   const quoted = fitting.filter((mistake) => isQuotedIn(mistake, read?.line === undefined ? lines : [read.line]));
   const isOwn = read?.isAssumed !== true && read?.behind === undefined;
-  const alike = fitting.filter((mistake) => isOwn && isShownAs(mistake, read?.cause ?? finding.cause, lines));
+  const isConfirmed = (mistake: Mistake): boolean =>
+    symptom.suspects !== undefined || isShownAs(mistake, read?.cause ?? finding.cause, lines);
+  const alike = isOwn ? fitting.filter(isConfirmed) : [];
   const shown = [...quoted.filter((mistake) => read?.cause !== 'not-simulated' || isCertain(mistake)), ...alike];
   const sure = shown.find(isCertain) ?? shown[0];
   const certain = read === undefined || read.isAssumed === true ? fitting.find(isCertain) : undefined;
@@ -74,7 +76,8 @@ function mayExplain(mistake: Mistake): boolean {
   return mistake.outcome !== 'can-hang';
 }
 
-function fits(mistake: Mistake, { kind, container }: Symptom): boolean {
+function fits(mistake: Mistake, { kind, container, suspects }: Symptom): boolean {
+  if (suspects !== undefined) return suspects.some(({ name, field }) => name === mistake.name && mistake.path.includes(field));
   // Such a program runs well.
   if (mistake.name === 'data-outside-volume') return false;
   // A container that has run had its ConfigMaps and Secrets, even if they are gone now.
@@ -88,5 +91,5 @@ function fits(mistake: Mistake, { kind, container }: Symptom): boolean {
   // A program that cannot call its server may never become ready.
   if (kind === 'probe' && mistake.outcome === 'fails' && isShownAs(mistake, 'call-fails')) return true;
   const isOfContainer = own !== undefined && typeof mistake.path.at(-1) === 'number' && steps.at(-1)?.endsWith('ontainers') === true;
-  return steps.some((step) => FIELDS[kind].test(step)) || (isOfContainer && (kind === 'crash' || kind === 'refused'));
+  return steps.some((step) => FIELDS[kind]?.test(step)) || (isOfContainer && (kind === 'crash' || kind === 'refused'));
 }

@@ -4,7 +4,7 @@ import { type Advice, safe } from '../../../base/text/repair-harm.ts';
 import type { PullCause } from '../../../manifests/application/unpulled-image.ts';
 import { wordsOf } from '../../../manifests/application/wording.ts';
 import { defineCauses } from '../diagnosis.ts';
-import { isImageAbsent } from '../kubernetes-messages.ts';
+import { isImageAbsent, missingConfigIn } from '../kubernetes-messages.ts';
 import { rootMessage } from '../words.ts';
 
 export const containerCauses = defineCauses({
@@ -137,7 +137,10 @@ export const containerCauses = defineCauses({
     state: 'cannot start',
     because: `container ${name}: ${rootMessage(message)}`,
     steps: [`The kubelet reports: ${message}`],
-    next: safe('Create what is missing, or correct the name in the pod. The kubelet then starts the container by itself'),
+    next:
+      missingConfigIn(message) === undefined
+        ? safe('Correct what the kubelet reports')
+        : safe('Create what is missing, or correct the name in the pod. The kubelet then starts the container by itself'),
   }),
 });
 

@@ -27,9 +27,9 @@ export const nodeCauses = defineCauses({
     ],
     next: wordsOf(absent).next,
   }),
-  noNetwork: ({ message, name }: { message: string | undefined; name: string }) => ({
+  noNetwork: ({ message, name, hasPodCidr }: { message: string | undefined; name: string; hasPodCidr: boolean }) => ({
     state: 'is NotReady',
-    because: 'it has no network for pods: /etc/cni/net.d has no valid configuration, or the Node has no podCIDR',
+    because: `it has no network for pods: no network plugin has a valid configuration in /etc/cni/net.d${hasPodCidr ? '' : ', or the plugin needs a podCIDR, which the Node lacks'}`,
     steps: [message ?? ''],
     next: safe(`Install a network plugin such as Flannel or Calico, or restore its file: ssh ${name} ls /etc/cni/net.d`),
   }),
@@ -40,7 +40,9 @@ export const nodeCauses = defineCauses({
   underPressure: ({ pressures }: { pressures: NodeCondition[] }) => ({
     state: 'takes no new pods',
     because: listed(pressures.map(({ type, message = '' }) => `${type}${message === '' ? '' : ` (${message})`}`)),
-    next: harmful('deletes-data', 'Free the resource: delete pods, images or files on the node'),
+    next: pressures.every(({ type }) => type === 'NetworkUnavailable')
+      ? safe('Check the network plugin, or the routes of the cloud provider')
+      : harmful('deletes-data', 'Free the resource: delete pods, images or files on the node'),
   }),
   drainBlocked: ({ block }: { block: EvictionBlock }) => ({
     ...wordsOf(block.reason),

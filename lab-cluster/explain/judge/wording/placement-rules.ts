@@ -1,71 +1,103 @@
-// The sentences and repairs for the causes that placement-rules.ts finds.
-import type { TaintEffect } from '../../../api/core/pod/spec/pod-spec.ts';
-import type { LabelSelector } from '../../../api/shared/selectors/label-selector.ts';
-import { selectorText } from '../../../api/shared/selectors/selector.ts';
+// The sentences and repairs for the causes that placement-rules.ts and unfit-nodes.ts find.
+import type { Taint } from '../../../api/core/node/types.ts';
+import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
+import type { NodeSelectorTerm, PodAffinityTerm } from '../../../api/core/pod/spec/affinity.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { keyOf } from '../../../api/shared/object/object.ts';
+import { type Labels, selectorText } from '../../../api/shared/selectors/selector.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { inCluster, safe } from '../../../base/text/repair-harm.ts';
+import { differingLabels } from '../../../manifests/application/nearest-labels.ts';
 import { defineCauses } from '../diagnosis.ts';
+import { taintsText } from './shared.ts';
+
+/** `blocker` is in the way on the first of the nodes. `isReplica`: it belongs to the same workload as `pod`. */
+interface Conflict {
+  readonly pod: Pod;
+  readonly blocker: Pod;
+  readonly names: readonly string[];
+  readonly isReplica: boolean;
+}
+
+const FOR_UPDATES = 'To update several replicas, set maxUnavailable: 1';
 
 export const placementCauses = defineCauses({
-  nodeAffinity({ wanted }: { wanted: string[] }) {
+  nodeSelector: ({ nodeSelector, nodeLabels }: { nodeSelector: Labels; nodeLabels: Labels[] }) => ({
+    because: `The pod must run on a certain kind of node, but ${differingLabels(nodeSelector, nodeLabels, 'node')}`,
+    next: safe('Correct spec.nodeSelector, or label a node: kubectl label node NAME KEY=VALUE'),
+  }),
+  nodeAffinity({ terms }: { terms: readonly NodeSelectorTerm[] }) {
+    const wanted = requirementsOf(terms);
+    if (wanted.length === 0) {
+      const next = safe('Remove spec.affinity.nodeAffinity, or add matchExpressions to the term');
+      return { because: 'Its required node affinity has only empty terms, and an empty term matches no node', next };
+    }
     const hint = /control-plane|master/.test(wanted.join()) ? '. A control-plane node also has a taint that the pod must tolerate' : '';
     return {
       because: `No node matches the required node affinity: ${listed(wanted)}`,
       next: safe(`Correct spec.affinity.nodeAffinity, or label a node${hint}`),
     };
   },
-  emptyTerm: () => ({
-    because: 'Its required node affinity has only empty terms, and an empty term matches no node',
-    next: safe('Remove spec.affinity.nodeAffinity, or add matchExpressions to the term'),
+  cordoned: ({ names }: { names: readonly string[] }) => ({
+    because: `${listed(names)} ${names.length === 1 ? 'is' : 'are'} cordoned`,
+    next: inCluster('When the node may take pods again', `kubectl uncordon ${names[0]}`),
   }),
-  fittingNodesTainted: ({ names, key, effect }: { names: string[]; key: string; effect: TaintEffect }) => ({
-    because: `The pod may run only on ${listed(names)}, and does not tolerate the taint ${key}:${effect} there`,
-    next:
-      key === 'node.kubernetes.io/unschedulable'
-        ? inCluster('When the node may take pods again', `kubectl uncordon ${names[0]}`)
-        : safe(
-            key.startsWith('node.kubernetes.io/')
-              ? 'Repair the node. Kubernetes then removes this taint'
-              : `Add a toleration for ${key} to the pod`,
-          ),
-  }),
-  topologySpread: ({ absent, keys }: { absent: string | undefined; keys: string[] }) => ({
+  /** `names` is undefined if the pod may run on every node. */
+  tainted: ({ names, taints }: { names: readonly string[] | undefined; taints: readonly Taint[] }) => ({
     because:
-      absent === undefined
-        ? `One more pod would exceed maxSkew over ${listed(keys)}`
-        : `No node has the label ${absent}, which topologySpreadConstraints requires`,
-    next: safe('Correct topologyKey, add or label nodes, or set whenUnsatisfiable: ScheduleAnyway'),
+      names === undefined
+        ? `Every node has a taint that the pod does not tolerate: ${taintsText(taints)}`
+        : `The pod may run only on ${listed(names)}, and does not tolerate ${taintsText(taints)} there`,
+    next: safe('Add a toleration to the pod, or remove the taint: kubectl taint node NAME KEY-'),
   }),
-  spreadAgainstVolume: ({ keys }: { keys: string[] }) => ({
-    because: `Its volume ties it to a node or zone, and its topologySpreadConstraints over ${listed(keys)} allow no further pod there`,
+  spreadLabelMissing: ({ names, topologyKey }: { names: readonly string[]; topologyKey: string }) => ({
+    because: `Its topologySpreadConstraints require the label ${topologyKey}, which is missing on ${listed(names)}`,
+    next: safe('Correct topologyKey, label the nodes, or set whenUnsatisfiable: ScheduleAnyway'),
+  }),
+  skewExceeded: ({ names, topologyKey, maxSkew }: { names: readonly string[]; topologyKey: string; maxSkew: number }) => ({
+    because: `One more pod on ${names[0]} would exceed its maxSkew of ${maxSkew} over ${topologyKey}`,
     next: safe('Raise maxSkew, or set whenUnsatisfiable: ScheduleAnyway'),
   }),
-  antiAffinity: ({ labelSelector, topologyKey }: { labelSelector: LabelSelector | undefined; topologyKey: string }) => ({
-    because: `Its anti-affinity allows one pod with ${selectorText(labelSelector ?? {})} for each ${topologyKey}, and each has one`,
-    next: safe('Add a node, lower replicas, or make the anti-affinity preferred. To update several replicas, set maxUnavailable: 1'),
+  ownAntiAffinity: (conflict: Conflict & { term: PodAffinityTerm }) => ({
+    because: `Its anti-affinity rules out ${listed(conflict.names)}: it ${separationText(conflict.term)}, such as ${blockerName(conflict)}`,
+    next: safe(
+      conflict.isReplica
+        ? `Lower replicas, make the anti-affinity preferred, or add a ${domainText(conflict.term)}. ${FOR_UPDATES}`
+        : 'Narrow the labelSelector of the anti-affinity, or make it preferred',
+    ),
   }),
-  podAffinity: ({ labelSelector, topologyKey }: { labelSelector: LabelSelector | undefined; topologyKey: string }) => ({
-    because: `Its affinity requires a pod with ${selectorText(labelSelector ?? {})} in the same ${topologyKey}`,
-    next: safe('Start that pod, or correct labels, namespaces and topologyKey in spec.affinity.podAffinity'),
+  otherAntiAffinity: (conflict: Conflict & { term: PodAffinityTerm }) => ({
+    because: `The anti-affinity of pod ${blockerName(conflict)} rules out ${conflict.names[0]}: that pod ${separationText(conflict.term)}`,
+    next: safe(`Change the anti-affinity of pod ${blockerName(conflict)}, or add a ${domainText(conflict.term)}`),
   }),
-  severalAffinities: ({ selectors }: { selectors: LabelSelector[] }) => ({
-    because: `Its affinity has terms for ${listed(selectors.map((each) => selectorText(each)))}, and the scheduler counts only a pod that matches all of them at once`,
-    next: safe('Give one pod all these labels, or keep one term in spec.affinity.podAffinity required and make the others preferred'),
+  podAffinity({ terms }: { terms: readonly PodAffinityTerm[] }) {
+    const selectors = listed(terms.map(({ labelSelector }) => selectorText(labelSelector ?? {})));
+    if (terms.length > 1) {
+      return {
+        because: `Its affinity has terms for ${selectors}, and the scheduler counts only a pod that matches all of them at once`,
+        next: safe('Give one pod all these labels, or keep one term in spec.affinity.podAffinity required and make the others preferred'),
+      };
+    }
+    return {
+      because: `Its affinity requires a pod with ${selectors} in the same ${terms[0]?.topologyKey}`,
+      next: safe('Start that pod, or correct labels, namespaces and topologyKey in spec.affinity.podAffinity'),
+    };
+  },
+  claimTaken: ({ claim, blocker }: { claim: string; blocker: Pod }) => ({
+    because: `Pod ${blocker.metadata.name} uses the claim ${claim}, and ReadWriteOncePod allows one pod in the whole cluster`,
+    next: safe(`Wait until pod ${blocker.metadata.name} has ended, or give each pod a claim of its own`),
   }),
-  claimTaken: ({ claimName, podName }: { claimName: string; podName: string }) => ({
-    because: `Pod ${podName} uses the claim ${claimName}, and ReadWriteOncePod allows one pod in the whole cluster`,
-    next: safe(`Wait until pod ${podName} has ended, or give each pod a claim of its own`),
+  hostPortTaken: (conflict: Conflict & { port: number }) => ({
+    because: `The pod needs port ${conflict.port} of its node, and pod ${blockerName(conflict)} already uses that port on ${conflict.names[0]}`,
+    next: safe(`Remove hostPort or hostNetwork and use a Service${conflict.isReplica ? `, or run fewer pods. ${FOR_UPDATES}` : ''}`),
   }),
-  hostPortTaken: ({ ports }: { ports: string[] }) => ({
-    because: `The pod needs port ${listed(ports)} of its node, and only one pod per node can use a given port`,
-    next: safe('Remove hostPort or hostNetwork and use a Service, or run fewer pods. To update several replicas, set maxUnavailable: 1'),
+  tiedByVolume: ({ names }: { names: readonly string[] }) => ({ because: `Its volume ties it to ${listed(names)}` }),
+  volumeElsewhere: ({ volume }: { volume: PersistentVolume }) => ({
+    because: `Its volume ${volume.metadata.name} needs a node with ${volumeNodesText(volume)}, which leaves no node where the pod may run`,
+    next: inCluster('Compare the nodeAffinity of the volume with the pod and the nodes', `kubectl describe pv ${volume.metadata.name}`),
   }),
-  volumeElsewhere: () => ({
-    because: 'Its volume is bound to a node or zone where the pod cannot run',
-    next: inCluster('Check nodeAffinity of the volume', 'kubectl describe pv'),
-  }),
-  volumeOnNoNode: ({ name, wanted }: { name: string; wanted: string[] }) => ({
-    because: `No node matches the node affinity of the free PersistentVolume ${name}: ${listed(wanted)}`,
+  volumeOnNoNode: ({ volume }: { volume: PersistentVolume }) => ({
+    because: `No node matches the node affinity of the free PersistentVolume ${volume.metadata.name}: ${volumeNodesText(volume)}`,
     next: safe('Create a volume whose nodeAffinity matches the node with the data. To see the labels', 'kubectl get nodes --show-labels'),
   }),
   noFreeVolume: () => ({
@@ -73,3 +105,25 @@ export const placementCauses = defineCauses({
     next: safe('Create a volume that fits, or use a class with a provisioner'),
   }),
 });
+
+function requirementsOf(terms: readonly NodeSelectorTerm[]): string[] {
+  return terms.flatMap(({ matchExpressions = [], matchFields = [] }) =>
+    [...matchExpressions, ...matchFields].map(({ key, operator, values = [] }) => `${key} ${operator} ${values.join(',')}`.trim()),
+  );
+}
+
+function volumeNodesText({ spec }: PersistentVolume): string {
+  return listed(requirementsOf(spec.nodeAffinity?.required?.nodeSelectorTerms ?? []));
+}
+
+function separationText(term: PodAffinityTerm): string {
+  return `must not share a ${domainText(term)} with a pod that has ${selectorText(term.labelSelector ?? {}) || 'any labels'}`;
+}
+
+function domainText({ topologyKey }: PodAffinityTerm): string {
+  return topologyKey === 'kubernetes.io/hostname' ? 'node' : topologyKey.slice(topologyKey.lastIndexOf('/') + 1);
+}
+
+function blockerName({ pod, blocker }: Conflict): string {
+  return blocker.metadata.namespace === pod.metadata.namespace ? blocker.metadata.name : keyOf(blocker);
+}

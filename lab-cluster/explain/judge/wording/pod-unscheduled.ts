@@ -2,15 +2,14 @@
 import type { ObjectMeta } from '../../../api/shared/object/object.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { safe, inCluster } from '../../../base/text/repair-harm.ts';
-import type { SchedulerTable } from '../../../components/scheduler/table-types.ts';
+import type { RejectedNode } from '../../../components/scheduler/rejection-types.ts';
+import { grouped } from '../../../manifests/application/surroundings.ts';
 import { type Advised, defineCauses, type Diagnosed, wordsOf } from '../diagnosis.ts';
-import { lackingResourceIn } from '../kubernetes-messages.ts';
 import type { Finding } from '../question.ts';
 import { unfitText } from '../unfit-reasons.ts';
 import { inNamespace } from '../words.ts';
 
 const STATE = 'is pending';
-const REQUESTS_COUNT = 'The scheduler adds up the requests of the pods on a node, however little they really use';
 
 export const DEFAULT_SCHEDULER = 'default-scheduler';
 
@@ -53,39 +52,35 @@ export const schedulingCauses = defineCauses({
     state: STATE,
     because: `its claim ${claimName} ${wordsOf(found).state}: ${wordsOf(found).because}`,
   }),
+  nodeAwaited({ found, node, reasons }: { found: Finding; node: string; reasons: string }) {
+    const { state, because, next = inCluster('Look at the node', `kubectl describe node ${node}`) } = wordsOf(found);
+    return {
+      state: STATE,
+      because: `it is waiting for node ${node}, which ${state}: ${because}`,
+      steps: [`The scheduler reports: ${reasons}`],
+      next,
+    };
+  },
   noNodeFits: ({
     reasons,
     obstacles,
-    decision,
+    rejected,
   }: {
     reasons: string;
-    obstacles: readonly Diagnosed<Advised>[];
-    decision: SchedulerTable | undefined;
+    obstacles: readonly Diagnosed[];
+    rejected: readonly RejectedNode[];
   }) => ({
     state: STATE,
     headline: unfitText(reasons),
     because: reasons,
-    steps: [
-      ...obstacles.map((each) => wordsOf(each).because),
-      ...refusals(decision),
-      ...(obstacles.length === 0 && lackingResourceIn(reasons) ? [REQUESTS_COUNT] : []),
-    ],
-    next:
-      wordsOf(obstacles[0])?.next ??
-      (lackingResourceIn(reasons) === undefined
-        ? inCluster('Compare the pod with the nodes', 'kubectl describe nodes')
-        : safe('Add a node, or lower the requests of the pod')),
+    steps: [...obstacles.flatMap((each) => [wordsOf(each).because, ...(wordsOf(each).steps ?? [])]), ...reasonLines(rejected)],
+    next: wordsOf(obstacles[0])?.next ?? inCluster('Compare the pod with the nodes', 'kubectl describe nodes'),
   }),
 });
 
 /** `node-1 and node-3: Insufficient cpu`. Nodes with the same reason share a line. */
-function refusals(decision: SchedulerTable | undefined): readonly string[] {
-  const byReason = new Map<string, string[]>();
-  for (const { node, verdicts } of decision?.nodes ?? []) {
-    const refusal = verdicts.find(({ passed }) => passed === false);
-    const reason = refusal?.reason ?? refusal?.plugin;
-    if (reason !== undefined) byReason.set(reason, [...(byReason.get(reason) ?? []), node]);
-  }
+function reasonLines(rejected: readonly RejectedNode[]): readonly string[] {
+  const byReason = grouped(rejected, ({ reason }) => [reason]);
   // A single reason is already in the scheduler's message.
-  return byReason.size < 2 ? [] : [...byReason].map(([reason, nodes]) => `${listed(nodes)}: ${reason}`);
+  return byReason.size < 2 ? [] : [...byReason].map(([reason, nodes]) => `${listed(nodes.map(({ name }) => name))}: ${reason}`);
 }

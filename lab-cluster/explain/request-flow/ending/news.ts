@@ -28,7 +28,7 @@ export function staysDown(tree: SpanTree, { object, why }: Judged): boolean {
   const { verdict, cause } = tree.whyBefore(object) ?? {};
   // A pod that had waited for a node or a component shows its own problem for the first time.
   const pod = cause?.object.kind === 'Pod' ? tree.source.objectAt<Pod>(pathOf(tree.source, cause.object), tree.startUs) : undefined;
-  const wasPending = pod !== undefined && !pod.spec.nodeName;
+  const wasPending = cause?.object.kind === 'Node' || (pod !== undefined && !pod.spec.nodeName);
   const wasDown = verdict === 'broken' || cause?.name === 'terminating';
   return wasDown && !wasPending && cause?.name !== 'no-node' && cause?.name !== 'component-down';
 }
