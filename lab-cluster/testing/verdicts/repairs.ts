@@ -27,7 +27,7 @@ kubectl rollout status -n ledger statefulset/ledger --timeout=120s
 
 /** One with a placeholder in capitals does not match. */
 const QUOTED_COMMAND = /(?<=^|: )(?:kubelab|kubectl) [a-z\d -]+$/;
-const ONLY_LOOKS = /^kubectl (?:get|describe|logs|top|edit) /;
+const ONLY_LOOKS = /^(?:kubectl (?:get|describe|logs|top|edit)|kubelab why) /;
 /** A back-off lasts up to five minutes, and so does the pressure on a node. */
 const MAX_WAITS = 14;
 const WAIT_US = 30_000_000;
