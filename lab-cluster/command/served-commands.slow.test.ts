@@ -92,8 +92,10 @@ describe('kubelab why', () => {
   test('names the policy that drops the requests of a program, at its pod and the Service, until it is deleted', async () => {
     await create(POLICIES, { metadata: { name: 'closed' }, spec: { podSelector: { matchLabels: { app: 'web' } } } });
     await skip(30);
-    expect(await kubelab('why svc/web')).toMatch(/^0 Service web did not answer the last request: .*closed.*\n.*pod default\/client/);
-    expect(await kubelab('why pod/client')).toMatch(/^0 Pod client got no answer to its last request: .*closed/);
+    expect(await kubelab('why svc/web')).toMatch(
+      /^0 Service web did not answer the last request from pod default\/client: NetworkPolicy closed/,
+    );
+    expect(await kubelab('why pod/client')).toMatch(/^0 Pod client cannot reach web: NetworkPolicy closed/);
     expect(await kubelab('why pod/web')).toMatch(/^0 Pod web is running and ready/);
     await lab.request('DELETE', `${POLICIES}/closed`);
     expect(await kubelab('why pod/client')).toContain('is running and ready');
@@ -105,7 +107,7 @@ describe('kubelab why', () => {
       spec: { podSelector: { matchLabels: { app: 'client' } }, policyTypes: ['Egress'] },
     });
     await skip(60);
-    expect(await kubelab('why pod/client')).toMatch(/The DNS query for web\S* got no answer\. .*mute/);
+    expect(await kubelab('why pod/client')).toContain('cannot reach web: NetworkPolicy mute dropped the DNS query');
     await lab.request('DELETE', `${POLICIES}/mute`);
   });
 
@@ -149,13 +151,13 @@ test('why names CoreDNS and kube-proxy if requests fail without them', async ({ 
   const system = '/apis/apps/v1/namespaces/kube-system';
   await lab.request('DELETE', `${system}/deployments/coredns`);
   await skip(60);
-  expect(await kubelab('why pod/client')).toMatch(/The DNS query for web\S* got no answer\. .*kube-dns/);
+  expect(await kubelab('why pod/client')).toContain('the DNS query got no answer, because Service kube-dns has no ready pod');
   await lab.request('DELETE', `${system}/daemonsets/kube-proxy`);
   await skip(10);
   await create(`${CORE}/services`, { metadata: { name: 'late' }, spec: { selector: { app: 'web' }, ports: [{ port: 80 }] } });
   await skip(5);
   await kubelab('packet svc/late --from node/node-1');
-  expect(await kubelab('why svc/late')).toContain('No kube-proxy is ready on node-1, node-2 and node-3');
+  expect(await kubelab('why svc/late')).toMatch(/the rules of node-1 .* kube-proxy does not run there/);
 });
 
 test('kubelab component stops and starts a process, but not the API server', async () => {

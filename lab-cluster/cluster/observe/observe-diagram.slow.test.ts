@@ -228,9 +228,9 @@ test('the note of a crash quotes the error in the log', () => {
   ]);
 });
 
-test('a crash counts with the problem that its error names, and by itself otherwise', () => {
-  const crashing = (name: string, error: string) => workload(name, `image: "busybox:1.37", command: [sh, -c, "echo ${error}; exit 1"]`);
-  const callers = [crashing('app', 'db:80 connection refused'), crashing('other', 'invalid licence')];
+test('a crash counts with the problem that its failed call has met, and by itself otherwise', () => {
+  const crashing = (name: string, script: string) => workload(name, `image: "busybox:1.37", command: [sh, -c, "${script}; exit 1"]`);
+  const callers = [crashing('app', 'wget -T 2 $DB_SERVICE_HOST'), crashing('other', 'echo invalid licence')];
   apply('selector', ...callers, workload('db', 'image: nginx'), service('db', '{port: 80}', 'selector: {app: bd}'));
   apply('target', ...callers, workload('db', 'image: "nginx:nope"'), service('db'));
   lab.run(15);

@@ -1,16 +1,13 @@
 // Gives the questions of explain/judge/ their data from a running cluster: stored objects, processes, containers' logs and the trace.
 import { findKind } from '../../api/registry.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
-import type { Service } from '../../api/core/service/types.ts';
 import { type KubeObject, keyOf } from '../../api/shared/object/object.ts';
 import { simulatedName } from '../../components/control-plane/controller-manager/controller-names.ts';
 import type { Application } from '../../manifests/application/application.ts';
 import type { FaultBoard } from '../faults/board.ts';
 import { machineWithout } from '../../components/control-plane/running/chosen-controllers.ts';
 import { notSimulatedOn } from '../../components/client/settings/not-simulated.ts';
-import { packetSent } from '../../components/network/decisions.ts';
-import { lacksEndpoints, verdictText } from '../../components/network/walk-words.ts';
-import type { PacketEnds } from '../../components/network/packet-spans.ts';
+import { senderOf } from '../../components/network/current-failures.ts';
 import { troubleOf } from '../../components/node/kubelet/trouble.ts';
 import { findInPod } from '../../components/node/pod-records.ts';
 import { failedAttempts, rejectionsIn } from '../../components/scheduler/rejections.ts';
@@ -20,7 +17,6 @@ import type { SpanRecord } from '../../base/sim/span-ring.ts';
 import type {
   BadAnswer,
   ComponentTrouble,
-  LostPacket,
   PastAction,
   RefusedRequest,
   RunningContainer,
@@ -28,6 +24,7 @@ import type {
   PodHistory,
   FormerPod,
 } from '../../explain/judge/question.ts';
+import { judgeRequest, type RequestFailure } from '../../explain/judge/request/judge-request.ts';
 import type { ApplicationObserver } from './observe-application.ts';
 import { containersOf, lastWords, openPortsOf, pastPortsOf, startProblemOf } from './observe-containers.ts';
 import type { StoreObserver } from './observe-store.ts';
@@ -42,6 +39,7 @@ import { slot } from '../../base/sim/machine.ts';
 import { stoppedPods } from '../../components/node/stopped-pods.ts';
 import type { EpisodeList } from '../inputs/episode-list.ts';
 import { pastActions } from './past-actions.ts';
+import { failedRequestsAt } from './failed-requests.ts';
 import { kubeletWaitAt, probeFailureAt } from './kubelet-wait.ts';
 
 export interface WhyParts {
@@ -56,12 +54,8 @@ export interface WhyParts {
   readonly isUp: (process: string, timeUs: Micros | undefined) => boolean | undefined;
 }
 
-/** How many steps are searched, newest first. Older refusals and packets are no news. */
+/** How many steps are searched, newest first. Older refusals are no news. */
 const LOOK_BACK_SPANS = 5_000;
-/** kube-proxy writes its rules at most once a second. */
-const PROXY_LAG_US = 2_000_000;
-/** A program whose packets are dropped waits this long before it can call again. */
-const RETRY_US = 130_000_000;
 
 const inNamespace = createListIndex<KubeObject>(({ metadata }) => metadata.namespace);
 
@@ -76,6 +70,36 @@ export function createWhySource(parts: WhyParts, timeUs?: Micros): WhySource {
 }
 
 function sourceWithoutActions(parts: WhyParts, timeUs: Micros | undefined): WhySource {
+  const source = sourceWithoutRequests(parts, timeUs);
+  const judged: Judgements = new WeakMap();
+  const judge = (request: LoggedRequest): RequestFailure | undefined => {
+    const sender = senderOf(request);
+    const isSenderGone = sender !== undefined && parts.store.objectAt(`pods/${sender}`, timeUs) === undefined;
+    if (!isSenderGone) return judgeRequest(request, source);
+    return judgedOnce(pastFailures, request, () => judgeRequest(request, sourceWithoutRequests(parts, request.startUs)));
+  };
+  return {
+    ...source,
+    failedRequests: (object) => failedRequestsAt(parts, timeUs).of(object),
+    judgeRequest: (request) => judgedOnce(judged, request, judge),
+  };
+}
+
+type Judgements = WeakMap<LoggedRequest, RequestFailure | undefined>;
+
+/** The request of a deleted pod needs a model of its own instant, so its result is kept for all later answers. */
+const pastFailures: Judgements = new WeakMap();
+
+function judgedOnce(
+  known: Judgements,
+  request: LoggedRequest,
+  judge: (request: LoggedRequest) => RequestFailure | undefined,
+): RequestFailure | undefined {
+  if (!known.has(request)) known.set(request, judge(request));
+  return known.get(request);
+}
+
+function sourceWithoutRequests(parts: WhyParts, timeUs: Micros | undefined): WhySource {
   const { kernel, store, application, isUp, faults } = parts;
   const lists = new Map<string, readonly KubeObject[]>();
   const listAll = (plural: string): readonly KubeObject[] => slot(lists, plural, () => store.listAt(plural, timeUs));
@@ -138,9 +162,6 @@ function sourceWithoutActions(parts: WhyParts, timeUs: Micros | undefined): WhyS
     },
     rejectedNodes: (pod) => rejectionsIn(schedulingAttemptAt(kernel, pod, timeUs)),
     refusal: (user, pod) => newestRefusal(requests(), { user, pod }, (span) => permissionsChangedSince(store, span.startUs)),
-    lostRequestTo: (service) => lostPacket(requests(), (ends) => isFor(service, ends), parts, timeUs),
-    lostRequestOf: (pod) => lostPacket(requests(), ({ sender }) => sender === keyOf(pod), parts, timeUs),
-    lostRequestAt: (address) => lostPacket(requests(), ({ addresses }) => addresses.includes(address), parts, timeUs),
   };
 }
 
@@ -188,7 +209,7 @@ interface KeptSpans {
 const keptSpans = new WeakMap<Kernel, KeptSpans>();
 
 /**
- * Rejected API requests, operators' reads of single objects, and packets, newest first. A screen asks about many objects at one
+ * Rejected API requests and operators' reads of single objects, newest first. A screen asks about many objects at one
  * instant, so they are searched once.
  */
 function requestSpans(kernel: Kernel, timeUs: Micros | undefined): readonly SpanRecord[] {
@@ -197,10 +218,7 @@ function requestSpans(kernel: Kernel, timeUs: Micros | undefined): readonly Span
   if (kept?.eventCount === eventCount && kept.timeUs === timeUs) return kept.spans;
   // The requests of programs that run all the time are background work.
   const spans = [...recentSpans(kernel, timeUs), ...recentSpans(kernel, timeUs, 'background')]
-    .filter(
-      (span) =>
-        span.kind === 'packet' || isRefusedEviction(span) || (span.kind === 'serve' && (span.end.code === 403 || isReadOfOperator(span))),
-    )
+    .filter((span) => isRefusedEviction(span) || (span.kind === 'serve' && (span.end.code === 403 || isReadOfOperator(span))))
     .sort((a, b) => b.startUs - a.startUs);
   keptSpans.set(kernel, { eventCount, timeUs, spans });
   return spans;
@@ -264,67 +282,6 @@ function permissionsChangedSince(store: StoreObserver, timeUs: Micros): boolean 
   return PERMISSIONS.some((plural) => store.listAt(plural).some(({ metadata }) => Number(metadata.resourceVersion) > revision));
 }
 
-function lostPacket(
-  spans: Iterable<SpanRecord>,
-  isWanted: (ends: PacketEnds) => boolean,
-  { store, requests }: WhyParts,
-  timeUs: Micros | undefined,
-): LostPacket | undefined {
-  for (const span of spans) {
-    const { detail } = span.end;
-    if (span.kind !== 'packet' || typeof detail !== 'object' || detail === null || !('addresses' in detail)) continue;
-    const ends = detail as PacketEnds;
-    if (!isWanted(ends)) continue;
-    const end = packetSent.factsOf(span.end)?.end ?? { type: 'lost' };
-    // A query can fail before kube-proxy has seen a new endpoint. Answered queries leave no span that would replace it.
-    const lagUs = ends.isLookUp && lacksEndpoints(end) ? PROXY_LAG_US : 0;
-    if (ends.outcome === 'answered' || routesChangedSince(store, ends, Math.max(0, span.startUs - lagUs))) return undefined;
-    const isFromDeletedPod = ends.sender.includes('/') && store.objectAt(`pods/${ends.sender}`, timeUs) === undefined;
-    return {
-      sender: ends.sender,
-      isUnexplained: ends.outcome === 'dropped' || ends.isLookUp,
-      isRefused: ends.outcome === 'refused',
-      policyDrop: ends.policyDrop,
-      isTest: (ends.policyDrop !== undefined || end.type === 'noSite') && (isFromDeletedPod || isUsersTest(requests, ends, span.startUs)),
-      verdict: verdictText(end).replace(/\.$/, ''),
-    };
-  }
-  return undefined;
-}
-
-/** Whether a user has sent the lost packet from a pod, and no program has lost one from or to the same place at about that time. */
-function isUsersTest(requests: RequestLog, { sender, addresses, isLookUp }: PacketEnds, timeUs: Micros): boolean {
-  // Only a record has the query of nslookup, or one that is still being retried.
-  const isItsQuery = ({ from, loss, startUs }: LoggedRequest): boolean =>
-    from.kind !== 'internet' && from.pod === sender && loss?.query !== undefined && Math.abs(startUs - timeUs) <= RETRY_US;
-  let isUsers = isLookUp && requests.records.ofUsers.some(({ first }) => isItsQuery(first.request));
-  for (const { from, origin, address, loss, startUs } of requests.since(timeUs - RETRY_US)) {
-    if (startUs > timeUs + RETRY_US) break;
-    if (from.kind === 'internet' || loss === undefined || lacksEndpoints(loss)) continue;
-    const isOfSender = from.pod === sender;
-    if (origin === 'user') isUsers ||= isOfSender;
-    else if (isOfSender || (loss.type === 'policy' && addresses.includes(address))) return false;
-  }
-  return isUsers;
-}
-
 function badAnswersAt({ requests, kernel }: WhyParts, timeUs: Micros): readonly BadAnswer[] {
   return requests.faults.at(timeUs).map(({ pod, request }) => ({ pod, request, dateMs: kernel.calendar.dateUs(request.startUs) / 1000 }));
-}
-
-function isFor({ metadata, spec, status }: Service, { service, addresses }: PacketEnds): boolean {
-  const own = [spec.clusterIP, ...(spec.externalIPs ?? []), ...(status.loadBalancer.ingress ?? []).map(({ ip }) => ip)];
-  return service === keyOf({ metadata }) || addresses.some((address) => own.includes(address));
-}
-
-/** The user may have repaired a policy, the Service or its endpoints since the packet was lost. */
-function routesChangedSince(store: StoreObserver, ends: PacketEnds, timeUs: Micros): boolean {
-  const service = store.listAt<Service>('services').find((each) => isFor(each, ends));
-  const isItsSlice = ({ metadata }: KubeObject): boolean =>
-    service !== undefined && `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}` === keyOf(service);
-  const revision = store.revisionAt(timeUs);
-  const policies = store.listAt('networkpolicies');
-  const objects = [...(service === undefined ? [] : [service]), ...store.listAt('endpointslices').filter(isItsSlice), ...policies];
-  if (objects.some(({ metadata }) => Number(metadata.resourceVersion) > revision)) return true;
-  return store.listAtRevision('networkpolicies', revision)?.length !== policies.length;
 }

@@ -17,7 +17,7 @@ const SERVER_MS = 1.5;
 /** Places of hops that are no part of the cluster. */
 const OUTSIDE: ReadonlySet<string> = new Set(['client', 'load balancer', 'router']);
 
-/** The detail of the span for a whole request. "Why?" finds the requests of a Service or pod by it. */
+/** The detail of the span for a whole request. The report on a fault counts lost packets by it. */
 export interface PacketEnds {
   readonly outcome: PacketWalk['outcome'];
   readonly policyDrop?: PolicyDrop;

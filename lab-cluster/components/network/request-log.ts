@@ -8,6 +8,7 @@ import { verdictText, type WalkEnd } from './walk-words.ts';
 export type { LoggedRequest };
 
 const MAX_REQUESTS = 65_536;
+const MAX_UNCOUNTED = 1_000;
 
 /** Why no connection was made, as a sentence. Empty if one was made. */
 export function lossText(loss: WalkEnd | undefined): string {
@@ -21,6 +22,8 @@ export class RequestLog {
   readonly #ring: LoggedRequest[] = [];
   /** The calls that failed during a reload and have not been retried, by client and target. */
   readonly #lostInReload = new Map<string, LoggedRequest>();
+  /** Look-ups without a connection, and requests of machines. They do not count as traffic. Oldest first. */
+  readonly #uncounted: LoggedRequest[] = [];
   #count = 0;
 
   /** The number of all requests so far, with those that the log has dropped. */
@@ -33,11 +36,28 @@ export class RequestLog {
     if (this.#lostInReload.size > 0) this.#noteRetry(request);
   }
 
+  addUncounted(request: LoggedRequest): void {
+    if (this.#uncounted.push(request) > MAX_UNCOUNTED) this.#uncounted.shift();
+  }
+
+  /** The last requests that had ended at an instant, newest first. Those that are no traffic come on top of `limit`. */
+  endedBy(timeUs: Micros, limit: number): readonly LoggedRequest[] {
+    const end = this.#countBefore(timeUs + 1);
+    const logged: LoggedRequest[] = [];
+    for (let number = end - 1; number >= Math.max(this.#oldest, end - limit); number--) logged.push(this.#at(number));
+    // The good requests that have followed an older one are out of sight.
+    const sinceUs = logged.length < limit ? 0 : (logged.at(-1)?.startUs ?? 0);
+    const uncounted = this.#uncounted.filter(({ startUs }) => startUs >= sinceUs).reverse();
+    const ended = [...logged, ...uncounted].filter(({ result }) => result !== undefined && result.endUs <= timeUs);
+    return uncounted.length === 0 ? ended : ended.sort((a, b) => b.startUs - a.startUs);
+  }
+
   /**
    * For the end of a reload, whose failures are not the application's. Steady clients call again, so a real failure shows again.
    * A program may give up, so its failed call counts until it retries.
    */
   discountReload(): void {
+    this.#uncounted.length = 0;
     for (const request of this.after(0)) {
       const { from, origin, address, outcome, result } = request;
       request.isReplaced ||= from.kind === 'internet' || origin === 'assumed';
@@ -54,18 +74,22 @@ export class RequestLog {
 
   /** The kept requests that began at this instant or later, oldest first. */
   since(startUs: Micros): Iterable<LoggedRequest> {
+    return this.after(this.#countBefore(startUs));
+  }
+
+  newest(isWanted: (request: LoggedRequest) => boolean): LoggedRequest | undefined {
+    for (let number = this.#count - 1; number >= this.#oldest; number--) if (isWanted(this.#at(number))) return this.#at(number);
+    return undefined;
+  }
+
+  #countBefore(startUs: Micros): number {
     let [low, high] = [this.#oldest, this.#count];
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
       if (this.#at(middle).startUs < startUs) low = middle + 1;
       else high = middle;
     }
-    return this.after(low);
-  }
-
-  newest(isWanted: (request: LoggedRequest) => boolean): LoggedRequest | undefined {
-    for (let number = this.#count - 1; number >= this.#oldest; number--) if (isWanted(this.#at(number))) return this.#at(number);
-    return undefined;
+    return low;
   }
 
   #noteRetry(request: LoggedRequest): void {

@@ -33,7 +33,7 @@ export interface WatchedCall extends Pick<LoggedRequest, 'from' | 'origin' | 'pr
   readonly client?: RecordedClient | undefined;
   /** Called with the walk, and again with each reply. */
   readonly report?: ((walk: PacketWalk) => void) | undefined;
-  /** It does not count as traffic, so only a record has it. */
+  /** It does not count as traffic, so only a record and "why?" see it. */
   readonly isUnlogged?: boolean;
   readonly local?: LocalConnection;
   readonly assumedFrom?: string | undefined;
@@ -213,6 +213,8 @@ export class RequestWatch implements CarriedRequest {
 
   #addToLog(request: LoggedRequest): void {
     if (this.#call.isUnlogged !== true) this.#log.add(request);
+    else if (request.via === undefined && request.from.kind !== 'internet' && request.protocol === undefined)
+      this.#log.addUncounted(request);
   }
 
   /** A server uses its open connection to a database for another request. That is no new traffic, but it belongs to that record. */

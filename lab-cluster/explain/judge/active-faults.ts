@@ -33,5 +33,5 @@ function needsOf(source: WhySource, object: KubeObject): readonly Concern[] {
   if (spec.nodeName === undefined) return ['scheduling'];
   const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
   if (containers.some(({ state }) => state?.waiting?.reason?.includes('ImagePull'))) return ['pulls'];
-  return source.lostRequestOf(object as Pod) === undefined ? [] : ['traffic'];
+  return source.failedRequests?.(object).some(({ request }) => request.loss !== undefined) ? ['traffic'] : [];
 }

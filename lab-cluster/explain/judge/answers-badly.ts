@@ -2,16 +2,16 @@
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
-import { valueAt } from '../../api/shared/schema/field-path.ts';
-import { parseDateMs } from '../../base/sim/parse-date.ts';
 import { kindsWithPods } from '../../manifests/application/workload.ts';
+import { suspectField } from './call-cause.ts';
 import { ANSWER_CAUSES } from './cause-names.ts';
+import { ranAt } from './outgoing-calls.ts';
 import { podsBehind } from './owned-pods.ts';
 import { type BadAnswer, defineQuestion, type Facts, type Finding, type Remark, type WhySource } from './question.ts';
 import { callOf } from './request/failed-call.ts';
 import { hiddenPage } from './request/hidden-page.ts';
 import { refusedByDatabase } from './request/logins.ts';
-import type { Reason } from './request/reason.ts';
+import { type Reason, requestCauseOf } from './request/reason.ts';
 import { answerCauses } from './wording/answers-badly.ts';
 
 interface Explained {
@@ -60,22 +60,10 @@ function explained({ request, dateMs }: BadAnswer, pod: Pod, source: WhySource):
   const isCertain = isLogin
     ? source.application().assumptionsOf(receiver).length === 0
     : cause === 'mount-hides-page' && !servesOtherPage(pod);
-  return { pod, reason, facts: { cause, subject: pod, ...suspectField(reason) }, isCertain };
+  return { pod, reason, facts: { cause, subject: pod, ...suspectField(requestCauseOf(reason), pod, source) }, isCertain };
 }
 
 /** A server whose probe asks for a file may be meant to have no start page. */
 function servesOtherPage({ spec }: Pod): boolean {
   return spec.containers.some(({ readinessProbe, livenessProbe }) => (readinessProbe ?? livenessProbe)?.httpGet?.path?.includes('.'));
-}
-
-function ranAt({ metadata, status }: Pod, dateMs: number): boolean {
-  const starts = (status.containerStatuses ?? []).flatMap(({ state }) => state?.running?.startedAt ?? []);
-  return metadata.deletionTimestamp === undefined && starts.some((start) => parseDateMs(start) <= dateMs);
-}
-
-function suspectField({ fields }: Reason): Pick<Facts, 'container' | 'field'> {
-  const { object, path = [] } = fields?.[0]?.place ?? {};
-  const end = path.indexOf('containers') + 2;
-  const container = valueAt(object, [...path.slice(0, end), 'name']);
-  return typeof container === 'string' ? { container, field: path.slice(end) } : {};
 }

@@ -75,7 +75,8 @@ export function assumptionsOfAnswer(
 }
 
 function factsOfRisk({ diagnosis, facts }: Remark): Assumed['facts'] {
-  return assumedFacts(diagnosis.variant, facts?.mistake ? mistakeIdentityOf(facts.mistake) : diagnosis.evidence);
+  if (facts?.mistake !== undefined) return assumedFacts(diagnosis.variant, mistakeIdentityOf(facts.mistake));
+  return assumedFacts(diagnosis.variant, facts?.subject?.metadata.uid ?? diagnosis.evidence);
 }
 
 function ofSchedule(object: KubeObject, source: WhySource): readonly Assumed[] {

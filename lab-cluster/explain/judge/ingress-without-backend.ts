@@ -2,8 +2,8 @@
 import type { Ingress } from '../../api/networking/ingress/types.ts';
 import { parseDateMs } from '../../base/sim/parse-date.ts';
 import { servicesBehind } from '../../manifests/application/assumptions/assumed-backends.ts';
+import { isAboutRequest } from './call-cause.ts';
 import { ANSWER_CAUSES } from './cause-names.ts';
-import { lostBehindProxy } from './packet-lost.ts';
 import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
 import { ingressCauses } from './wording/ingress-without-backend.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -22,10 +22,10 @@ export const ingressWithoutBackend = defineQuestion<Ingress>({
   answer(ingress, source, ask) {
     const services = servicesBehind(ingress, source.application().around);
     for (const service of services) {
-      const found = ask(service) ?? lostBehindProxy(service, source);
-      if (found === undefined) continue;
+      const found = ask(service);
+      if (found === undefined || isAboutRequest(found)) continue;
       const serviceName = service.metadata.name;
-      const isReached = ANSWER_CAUSES.some((cause) => cause === found.cause);
+      const isReached = found.cause === 'call-fails' || ANSWER_CAUSES.some((cause) => cause === found.cause);
       if (isReached) return { ...found, ...ingressCauses.answersBadly({ found, serviceName }) };
       const hasOthers = services.some((other) => other !== service && ask(other) === undefined);
       return { ...found, ...ingressCauses.serviceFails({ hasOthers, found, serviceName }) };

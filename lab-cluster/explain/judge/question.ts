@@ -1,19 +1,20 @@
 // Defines the questions that explain an object's state: why a pod is pending, why a Service has no endpoints. One file asks one question.
 // The answers come from the stored objects and from the trace.
 import type { Pod } from '../../api/core/pod/types.ts';
-import type { Service } from '../../api/core/service/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
 import type { IngressVariant } from '../../base/text/remedy.ts';
 import type { ComponentProblem } from '../../components/client/settings/component-problems.ts';
-import type { PolicyDrop } from '../../components/network/packet-walk-types.ts';
+import type { CurrentFailure } from '../../components/network/current-failures.ts';
 import type { LoggedRequest } from '../../components/network/request-log.ts';
 import type { StartProblem } from '../../components/node/images/conditions/condition-types.ts';
 import type { ProbeKind } from '../../components/node/pod-records.ts';
 import type { RejectedNode } from '../../components/scheduler/rejection-types.ts';
 import type { Application } from '../../manifests/application/application.ts';
 import type { AssumptionName, Mistake, Outcome } from '../../manifests/application/model-types.ts';
+import type { Phrase } from '../../pictures/flow-terms.ts';
+import type { RequestCause } from '../../pictures/request/cause-types.ts';
 import type { ObservedName } from './cause-names.ts';
 import type { Advised, Clause, Diagnosed, Words } from './diagnosis.ts';
 
@@ -134,12 +135,10 @@ export interface WhySource extends Partial<PodHistory> {
   rejectedNodes(pod: Pod): readonly RejectedNode[];
   /** The newest request of a user that the API server rejected with 403. With `pod`, only those with the token of this pod count. */
   refusal(user: string, pod?: string): RefusedRequest | undefined;
-  /** The newest request to a Service, if it got no answer. */
-  lostRequestTo(service: Service): LostPacket | undefined;
-  /** The newest request that a pod sent, if it got no answer. */
-  lostRequestOf(pod: Pod): LostPacket | undefined;
-  /** The newest request for an address, also through a Service, if it got no answer. */
-  lostRequestAt(address: string): LostPacket | undefined;
+  /** The requests to and from an object whose failure is still current, newest first. */
+  readonly failedRequests?: (object: KubeObject) => readonly FailedRequest[];
+  /** `judgeRequest` for one of them. Its rules ask "why?" about pods, so it must get a source without these two functions. */
+  readonly judgeRequest?: (request: LoggedRequest) => RequestDiagnosis | undefined;
 }
 
 /** What has happened to pods, and no stored object shows. */
@@ -240,17 +239,15 @@ export interface BadAnswer {
   readonly dateMs: number;
 }
 
-export interface LostPacket {
-  /** `namespace/name` of a pod, the name of a node, or `client`. */
-  readonly sender: string;
-  /** Whether the sender gets no error that names the cause: the packet was dropped, or it was a DNS query. */
-  readonly isUnexplained: boolean;
-  readonly isRefused?: boolean;
-  /** Only a user has tried this connection from a pod, or that pod is gone. So the application may not need it. */
-  readonly isTest?: boolean;
-  readonly policyDrop?: PolicyDrop | undefined;
-  /** Where and why its path ended. */
-  readonly verdict: string;
+export interface FailedRequest extends CurrentFailure {
+  readonly dateMs: number;
+}
+
+/** The call at which a request died, and its cause. */
+export interface RequestDiagnosis {
+  readonly call: LoggedRequest;
+  readonly cause: RequestCause;
+  readonly because?: Phrase;
 }
 
 export interface RefusedRequest {

@@ -11,12 +11,13 @@ import { deviceClaimPending } from './device-claim-pending.ts';
 import { budgetRefuses } from './eviction-blocked.ts';
 import { forbidden } from './forbidden.ts';
 import { gatewayNotProgrammed } from './gateway-not-programmed.ts';
+import { incomingRequestFails } from './incoming-requests.ts';
 import { ingressWithoutBackend } from './ingress-without-backend.ts';
 import { jobFailed } from './job-failed.ts';
 import { brokenLink, predictedFailure } from './mistaken.ts';
 import { namespaceTerminating } from './namespace-terminating.ts';
 import { nodeNotReady } from './node-not-ready.ts';
-import { packetLost } from './packet-lost.ts';
+import { outgoingCallFails } from './outgoing-calls.ts';
 import { podFailed } from './pod-failed.ts';
 import { podNotReady } from './pod-not-ready.ts';
 import { podNotStarted, hookWaits } from './pod-not-started.ts';
@@ -27,7 +28,7 @@ import type { Question } from './question.ts';
 import { resizePending } from './resize-pending.ts';
 import { updateHeld, faultyUpdateHeld } from './revisions/update-held.ts';
 import { routeNotServed } from './route-not-served.ts';
-import { podReportsError, readyPodsFail } from './running-with-errors.ts';
+import { readyPodsFail } from './running-with-errors.ts';
 import { servicePortClosed } from './service-port-closed.ts';
 import { serviceWithoutAddress } from './service-without-address.ts';
 import { serviceWithoutEndpoints } from './service-without-endpoints.ts';
@@ -70,9 +71,9 @@ export const questions: readonly Question[] = [
   answersBadly,
   updateHeld,
   workloadUnscaled,
-  packetLost,
-  podReportsError,
+  outgoingCallFails,
   ingressWithoutBackend,
+  incomingRequestFails,
   claimPending,
   volumeFailed,
   deviceClaimPending,

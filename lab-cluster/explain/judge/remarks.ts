@@ -1,19 +1,17 @@
 // Finds what the user should know about an object besides its first problem: further mistakes, risks, and failing Services that it calls.
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
-import type { Ingress } from '../../api/networking/ingress/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { causeKey } from '../../manifests/application/cause-key.ts';
 import { settingsOf } from '../../manifests/application/container-settings.ts';
 import type { Mistake, Outcome } from '../../manifests/application/model-types.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import { answerRemarks } from './answers-badly.ts';
-import { lastErrorAnswer } from './causes/ingress-errors.ts';
+import { callRemarks } from './call-remarks.ts';
 import { databaseNotes } from './database-remarks.ts';
 import { budgetRemarks } from './eviction-blocked.ts';
 import { nearbyMistakes, ownMistakes } from './mistakes.ts';
 import { oldestPod } from './owned-pods.ts';
-import { droppedTest } from './packet-lost.ts';
 import { type Ask, factsChain, type Finding, type Remark, type WhySource } from './question.ts';
 import { restartRemedy } from './remedies.ts';
 import { awaitedPort } from './service-port-closed.ts';
@@ -40,44 +38,23 @@ export function remarksOf(stored: KubeObject, finding: Finding | undefined, sour
   const nearby = nearbyMistakes(stored, source).filter(isNew);
 
   const pod = oldestPod(object, source);
-  const answer = object.kind === 'Ingress' && finding === undefined ? lastErrorAnswer(object as Ingress, source) : undefined;
   return [
     ...ownMistakes(stored, source).flatMap((mistake) => (isNew(mistake) ? [remark(mistake, mistake.outcome)] : [])),
     ...nearby.map((mistake) => remark(mistake, mistake.outcome === 'fails' ? 'may-fail' : mistake.outcome)),
-    ...failingCalls(object, source, ask).filter(isOtherCall),
+    ...callRemarks(object, finding, source, ask).filter(isOtherCall),
     ...answerRemarks(object, finding, source),
-    ...(finding === undefined && object.kind === 'Service' ? droppedTest(object as Service, source) : []),
     ...(pod === undefined ? [] : [...staleVariables(pod, source), ...staleContent(pod, source)]),
     ...(finding === undefined ? budgetRemarks(object, source, ask) : []),
     ...(finding === undefined ? [...lateFaults(object, source), ...lateServer(object, source)] : []),
     ...(finding === undefined ? databaseNotes(object, source) : []).map((note) => ({ outcome: 'note', ...note }) as const),
-    ...(answer === undefined ? [] : [{ outcome: 'note', ...answer } as const]),
   ].slice(0, MAX_REMARKS);
 }
 
-/** The mistakes of an outdated pod are corrected already, and a refused eviction is what its budget's warning predicts. */
+/** The mistakes of an outdated pod are corrected already, and a refused eviction or a dropped call is what a warning predicts. */
 function isStatedOtherwise({ name, object }: Mistake, finding: Finding | undefined): boolean {
   if (finding?.cause === 'eviction-blocked') return name === 'budget-allows-no-eviction';
+  if (finding?.cause === 'policy-drops-request') return name === 'policy-blocks-call';
   return finding?.cause === 'pod-outdated' && object.kind === 'Pod';
-}
-
-function failingCalls(object: KubeObject, source: WhySource, ask: Ask): readonly Remark[] {
-  const application = source.application();
-  const links = application.linksOf(application.around.topOwner(object));
-  const services = new Set(
-    links.flatMap(({ role, targets }) => (role === 'calls' ? targets.filter(({ kind }) => kind === 'Service') : [])),
-  );
-  return [...services].slice(0, MAX_REMARKS).flatMap((service) => {
-    const found = ask(service);
-    if (found === undefined || found.isAssumed === true) return [];
-    return [
-      {
-        ...remarkedCauses.calledServiceFails({ serviceName: service.metadata.name, found }),
-        outcome: 'note',
-        facts: { cause: 'call-fails', behind: found },
-      },
-    ];
-  });
 }
 
 function lateServer(object: KubeObject, source: WhySource): readonly Remark[] {

@@ -9,8 +9,8 @@ import {
 } from '../../api/gateway/types.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
+import { isAboutRequest } from './call-cause.ts';
 import { isCurrent, isOfGatewayApi, unseen } from './gateway-not-programmed.ts';
-import { lostBehindProxy } from './packet-lost.ts';
 import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
 import { routeCauses } from './wording/route-not-served.ts';
 
@@ -61,8 +61,8 @@ function usesOnlyWorkingListener({ status }: Gateway, { sectionName }: ParentRef
 function backendFinding({ metadata, spec }: HttpRoute, source: WhySource, ask: Ask): Finding | undefined {
   for (const { name, namespace = metadata.namespace, weight } of (spec.rules ?? []).flatMap(({ backendRefs = [] }) => backendRefs)) {
     const service = weight === 0 ? undefined : source.list<KubeObject>('services', namespace).find((each) => each.metadata.name === name);
-    const found = service && (ask(service) ?? lostBehindProxy(service, source));
-    if (found !== undefined) return { ...found, ...routeCauses.backendFails({ found, name }) };
+    const found = service && ask(service);
+    if (found !== undefined && !isAboutRequest(found)) return { ...found, ...routeCauses.backendFails({ found, name }) };
   }
   return undefined;
 }

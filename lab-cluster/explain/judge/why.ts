@@ -164,7 +164,9 @@ function withoutProblem(
   if (risk !== undefined) {
     const words = wordsOf(risk);
     const state = risk.outcome === 'can-hang' ? 'can hang later' : words.state;
-    const steps = [...status, ...(texts.isOnlyStored ? details : []), ...others.map(remarkText), ...further];
+    // "Desired state reached" would contradict a failing call.
+    const counts = risk.facts?.cause === 'call-fails' ? [] : status;
+    const steps = [...counts, ...(texts.isOnlyStored ? details : []), ...others.map(remarkText), ...further];
     const advice = { ...advising(words.next), ...cureOf(remarks) };
     return { ...common, summary, text: sentence(`${name} ${state}: ${words.because}`), steps, ...advice, hasRisk: true };
   }

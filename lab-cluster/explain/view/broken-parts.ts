@@ -8,7 +8,6 @@ import { grouped } from '../../manifests/application/surroundings.ts';
 import { kindsWithPods } from '../../manifests/application/workload.ts';
 import { podHealth } from './pod-health.ts';
 import { ownedBy, restartsOf } from '../judge/owned-pods.ts';
-import { droppedRequest } from '../judge/packet-lost.ts';
 import type { WhySource } from '../judge/question.ts';
 import { type Why, whyOf } from '../judge/why.ts';
 import { workloadCounts } from './workload-counts.ts';
@@ -25,7 +24,7 @@ export function brokenParts(owner: KubeObject, why: Why, source: WhySource): rea
     .flatMap((each) => ownedBy<Pod>(source, 'pods', each))
     .filter((pod) => pod.status.phase !== 'Succeeded');
   // A lost request is a problem of its pod alone.
-  const hasLoss = (pod: Pod): boolean => all.length <= MAX_ASKED_SINGLY && droppedRequest(pod, source) !== undefined;
+  const hasLoss = (pod: Pod): boolean => all.length <= MAX_ASKED_SINGLY && Boolean(source.failedRequests?.(pod).length);
   const pods = all.filter((pod) => isBroken || !isPodReady(pod) || restartsOf(pod) > 0 || hasLoss(pod));
   const classes = pods.length <= MAX_ASKED_SINGLY ? pods.map((pod) => [pod]) : grouped(pods, (pod) => [classOf(pod)]).values();
   const controllers = [

@@ -63,9 +63,6 @@ const noObjects: WhySource = {
   lostMachine: () => undefined,
   rejectedNodes: () => [],
   refusal: () => undefined,
-  lostRequestTo: () => undefined,
-  lostRequestOf: () => undefined,
-  lostRequestAt: () => undefined,
   startError: () => undefined,
 };
 

@@ -86,7 +86,7 @@ function judged(cluster: Cluster, probe: Sender, found: RequestFailure, grade: G
   const blamed = cause.fix && cluster.objectAt(cause.fix.place.object, call.startUs);
   const path = probe.type === 'call' ? (probe.login?.path ?? probe.address.setting.path) : [];
   const place = cause.fix && blamed ? { object: blamed, path: cause.fix.place.path } : { object: probe.object, path };
-  const because = [sentenceText(found.because ?? cause.sentence), ...droppingPolicies(cluster, call)].join(': ');
+  const because = sentenceText(found.because ?? cause.sentence);
   return { cause, because, place, certainty: certaintyOf(probe, grade, found, cluster.parts.application.at(call.startUs)) };
 }
 

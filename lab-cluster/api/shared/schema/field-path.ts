@@ -28,3 +28,8 @@ export function valueAt(object: unknown, path: Path): unknown {
   }
   return value;
 }
+
+/** Whether `path` leads to the field at `parent`, or to one inside it. */
+export function isBelow(path: Path, parent: Path): boolean {
+  return parent.length <= path.length && parent.every((step, at) => String(step) === String(path[at]));
+}

@@ -57,7 +57,8 @@ export class ProgramRecorder {
     const isUnlogged = facts.isUnlogged ?? this.#pod === undefined;
     const isOwn = served === undefined && !isSteady && assumedFrom === undefined;
     const session = isOwn && (!isUnlogged || isNetworkTool(this.#argv)) ? this.#options.session() : undefined;
-    if (isUnlogged && session === undefined && served === undefined) return undefined;
+    const isLookupOfPod = facts.host !== undefined && this.#pod !== undefined;
+    if (isUnlogged && session === undefined && served === undefined && !isLookupOfPod) return undefined;
     const command =
       session &&
       ({

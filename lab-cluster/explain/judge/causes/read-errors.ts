@@ -8,7 +8,7 @@ import { programCauses } from '../wording/read-errors.ts';
 import { missingProgram, unexecutable, unknownOption } from './command-errors.ts';
 import { type Failure, mountedAt, mountFieldOf, pathsIn, type Reader, type Reading } from './failure.ts';
 import { deniedWrite, faultyFile, missingFile, readOnlyWrite } from './file-errors.ts';
-import { noConnection, takenPort, unknownHost } from './network-errors.ts';
+import { lostRequest, noConnection, takenPort, unknownHost } from './network-errors.ts';
 import { failedProbe } from './probe-errors.ts';
 import { unwrittenFile } from './unwritten-file.ts';
 import { withoutSecretEvidence } from '../hidden-secrets.ts';
@@ -89,12 +89,6 @@ function unknownProgram({ kind, lines = [] }: Symptom, { pod, container, source 
   const isPlaceholder = source.containers(pod).some((each) => each.name === container.name && each.isPlaceholder);
   if (kind === 'probe' ? !isPlaceholder : !/no such file|can't open/i.test(lines.at(-1) ?? '')) return undefined;
   return { ...programCauses.unknownImage({ image: container.image }), isAssumed: true };
-}
-
-function lostRequest({ pod, source }: Failure): Reading | undefined {
-  const lost = source.lostRequestOf(pod);
-  if (lost?.isUnexplained !== true) return undefined;
-  return { ...programCauses.requestLost({ lost }), cause: 'call-fails' };
 }
 
 /** Programs often print a usage text, a stack trace or the rest of a response after their error. */

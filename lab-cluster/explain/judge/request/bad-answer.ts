@@ -158,6 +158,10 @@ function demandedAnswer(call: FailedCall, { setting }: FaultOf<'setting'>): Reas
     label,
     detail: clause,
     because: say`${clause}`,
+    advice:
+      setting === 'body size' && route?.kind === 'Ingress'
+        ? safe(`Set the annotation ${NGINX}proxy-body-size to a larger size`)
+        : undefined,
     fields:
       route && name
         ? [citeAnnotation(route, name, ''), observed('The request got', 'status', call.request.result?.status ?? '')]

@@ -1,5 +1,5 @@
 // One call of a request, with the objects at its two ends.
-import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
+import { isPodReady, isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import type { HttpRoute } from '../../../api/gateway/types.ts';
@@ -77,4 +77,15 @@ export function selectedPods({ metadata, spec }: Service, source: WhySource): re
 /** A request of the same sender to this Service. */
 export function sendTo({ sender }: FailedCall, label: string, service: Service, port?: number): AlternativeRequest {
   return { label, order: { service: keyOf(service), ...(port !== undefined && { port }), ...(sender && { fromPod: keyOf(sender) }) } };
+}
+
+export function lacksKubeProxy(node: string, source: WhySource): boolean {
+  const system = source.list<Pod>('pods', 'kube-system');
+  const isProxy = (pod: Pod): boolean => pod.metadata.labels?.['k8s-app'] === 'kube-proxy' && pod.spec.nodeName === node && isPodReady(pod);
+  return (system.length > 0 && !system.some(isProxy)) || source.isStopped(`kube-proxy/${node}`);
+}
+
+/** Whether a server made the call in order to answer the request. A proxy's call is the request itself, on its next hop. */
+export function isLaterCall({ request: call }: FailedCall, request: LoggedRequest): boolean {
+  return call !== request && (request.choice === undefined || request.calls?.includes(call) !== true);
 }

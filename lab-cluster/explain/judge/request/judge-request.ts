@@ -1,4 +1,5 @@
 // Says where a recorded request died, and why.
+import { hasFailed } from '../../../components/network/current-failures.ts';
 import type { LoggedRequest } from '../../../components/network/request-log.ts';
 import type { Phrase } from '../../../pictures/flow-terms.ts';
 import type { RequestCause } from '../../../pictures/request/cause-types.ts';
@@ -37,7 +38,7 @@ export function judgeRequest(request: LoggedRequest, source: WhySource): Request
 }
 
 export function failureAt(call: LoggedRequest, reason: Reason): RequestFailure {
-  return { call, station: reason.station, cause: requestCauseOf(reason), because: reason.because };
+  return { call, station: reason.station, cause: requestCauseOf(reason), because: reason.summary ?? reason.because };
 }
 
 /** Adds what `why` knows about the object at fault: the edit that broke it, and how to undo that. */
@@ -49,11 +50,6 @@ export function withBreakingEdit(failure: RequestFailure, { since, repair, remed
   const fix = since.isOtherSide ? { label: 'Edit the changed field', place: { object: since.object, path } } : cause.fix;
   const sentence = say`${cause.sentence} ${since.sentence}`;
   return { ...failure, cause: { ...cause, sentence, fix, advice: advice && { ...advice, remedy: advice.remedy ?? remedy } } };
-}
-
-function hasFailed({ fault, result }: LoggedRequest): boolean {
-  // The log knows the result of HTTP requests. Only its fault shows that a database has refused a client.
-  return Boolean(result?.failure) || (fault !== undefined && !result?.status);
 }
 
 /** The call that made the server's own answer fail. A server that has got a good answer since has overcome it. */

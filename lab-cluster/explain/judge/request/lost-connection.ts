@@ -4,6 +4,7 @@ import { isInRange } from '../../../base/sim/address.ts';
 import { verdictText, type WalkEnd } from '../../../components/network/walk-words.ts';
 import type { Station } from '../../../pictures/request/request-types.ts';
 import { say, strong } from '../../request-flow/wording.ts';
+import { asClause } from '../words.ts';
 import { withoutEndpoint } from './endpoints.ts';
 import { closedLocalPort, closedNodePort, internalAddress, outsideSourceRanges, pendingBalancer, unknownHost } from './entries.ts';
 import type { FailedCall } from './failed-call.ts';
@@ -110,5 +111,13 @@ function summarised(loss: WalkEnd): Reason {
   const [type, station, label] = SUMMARIES[loss.type] ?? ['unknown', 'answer', 'no connection'];
   const clause = verdictText(loss).replace(/\.$/, '');
   const blames = type === 'no-such-name' ? 'request' : 'unknown';
-  return { type, station, blames, label, detail: clause, because: say`no connection was made. ${clause}` };
+  return {
+    type,
+    station,
+    blames,
+    label,
+    detail: clause,
+    because: say`no connection was made. ${clause}`,
+    summary: say`${asClause(clause)}`,
+  };
 }

@@ -148,6 +148,7 @@ function otherNamespace(
     because: isShort
       ? say`a short name finds Services ${strong('only in the pod’s own namespace')}`
       : say`Service ${name} is in the namespace ${strong(namespace)}, not in ${strong(asked.namespace)}`,
+    summary: say`Service ${name} is in the namespace ${namespace}, not in ${asked.namespace}`,
     fields: [suspect, cite(service, NAMESPACE, namespace)],
     toFix: citeAddress(call, 'host', name),
     advice: safe(`From ${sender.metadata.namespace}, call it ${name}.${namespace}`),
@@ -196,6 +197,7 @@ function withoutRecord(call: FailedCall, service: Service, isOfPod: boolean): Re
   const common = { type: 'no-such-name', station: 'lookup', object: service } as const;
   if (externalName) return brokenAlias(service, externalName, call.around);
   const empty = clusterIP === 'None' ? withoutEndpoint(call, service) : undefined;
+  if (empty?.type === 'not-ready' && selectedPods(service, call.source).some((pod) => pod === call.sender)) return unreadyPeers(service);
   if (empty !== undefined || !isOfPod) return empty && { ...empty, station: 'lookup' };
   if (clusterIP !== 'None')
     return {
@@ -209,6 +211,7 @@ function withoutRecord(call: FailedCall, service: Service, isOfPod: boolean): Re
     };
   const { name } = service.metadata;
   const pods = selectedPods(service, call.source).filter(isPodReady);
+  const misplaced = pods.find(({ spec }) => spec.hostname === call.request.asked.split('.')[0] && spec.subdomain !== name);
   const named = pods.flatMap(({ spec }) => (spec.subdomain === name ? (spec.hostname ?? []) : []));
   return {
     ...common,
@@ -216,7 +219,22 @@ function withoutRecord(call: FailedCall, service: Service, isOfPod: boolean): Re
     label: 'no such pod name',
     detail: named.length > 0 ? `${name} has only ${listed(named, 3)}` : `no pod has serviceName or subdomain ${name}`,
     because: say`Service ${name} gives names only to ready pods with a hostname and the subdomain ${strong(name)}`,
-    advice: safe('Check the name of the pod, and serviceName of its StatefulSet'),
+    advice: misplaced
+      ? harmful('downtime', `Set serviceName of the StatefulSet, or subdomain of the pod, to ${name}`)
+      : safe('Check the name of the pod, and serviceName of its StatefulSet'),
+  };
+}
+
+function unreadyPeers(service: Service): Reason {
+  return {
+    type: 'not-ready',
+    station: 'lookup',
+    blames: 'application',
+    object: service,
+    label: 'no ready pod',
+    detail: 'only ready pods get a DNS name',
+    because: say`the headless ${kindAndName(service)} gives names ${strong('only to ready pods')}`,
+    advice: safe('If its pods must find each other before they are ready, set publishNotReadyAddresses: true in the Service'),
   };
 }
 

@@ -13,7 +13,7 @@ import { allowsPeer, allowsPort, type PolicyRule, rulesOf } from '../../../manif
 import type { Surroundings } from '../../../manifests/application/surroundings.ts';
 import type { AlternativeRequest } from '../../../pictures/request/cause-types.ts';
 import { say, strong } from '../../request-flow/wording.ts';
-import { cite, citePod, observed } from './citations.ts';
+import { cite, citePod, kindAndName, observed } from './citations.ts';
 import { type FailedCall, objectNamed } from './failed-call.ts';
 import { droppedPort, nearestMismatch, type PolicyMismatch } from './policy-mismatch.ts';
 import type { Citation, LossOf, Reason } from './reason.ts';
@@ -33,6 +33,7 @@ export function policyDrop(call: FailedCall, drop: Drop): Reason {
   const hasRules = policies.some(({ spec }) => spec[drop.side]?.length);
   const other = drop.side === 'ingress' ? drop.source : `${drop.address}:${drop.port}`;
   const mismatch = found && admitted ? `admits ${admitted}, not ${found}` : `no ${drop.side} rule admits ${other}`;
+  const clause = nearest && fields?.[1] ? `it admits ${admitted}, but ${differenceText(drop, nearest)}` : `it denies all ${drop.side}`;
   const isNeeded = call.author === 'application';
   const areFine = !isNeeded && [call.sender, call.receiver].every((pod) => pod !== undefined && isPodReady(pod));
   return {
@@ -43,10 +44,38 @@ export function policyDrop(call: FailedCall, drop: Drop): Reason {
     label: 'dropped',
     detail: hasRules ? mismatch : `the policy denies all ${drop.side}`,
     because: say`a NetworkPolicy ${strong('dropped this connection')}${isNeeded ? ', which the application needs' : ''}${areFine ? '. Both pods are fine' : ''}`,
+    summary: say`${policyName(nearest?.policy ?? object)} dropped the connection: ${clause}`,
     fields,
-    advice: safe((nearest && adviceOnAddress(call, drop, nearest)) ?? `To allow it, add an ${drop.side} rule`),
+    advice: safe(
+      (nearest && (adviceOnAddress(call, drop, nearest) ?? adviceOnRule(drop, nearest))) ?? `To allow it, add an ${drop.side} rule`,
+    ),
     alternative: drop.side === 'ingress' ? fromAdmittedPod(call, drop, policies) : undefined,
   };
+}
+
+function policyName(policy: NetworkPolicy | undefined): string {
+  return policy === undefined ? 'a NetworkPolicy' : kindAndName(policy);
+}
+
+function differenceText(drop: Drop, { difference }: PolicyMismatch): string {
+  const end = drop.side === 'ingress' ? 'the sender' : 'the receiver';
+  if (difference.type === 'port') return `the connection uses ${usedPort(drop).value}`;
+  if (difference.type === 'address') return `${end} has the address ${difference.address}`;
+  const { namespace } = difference.pod.metadata;
+  if (difference.type === 'namespace') return `${end} is in the namespace ${namespace}`;
+  const { type, key, value } = difference;
+  const label = value === undefined ? `no label ${key}` : `${key}=${value}`;
+  return `${type === 'label' ? end : `the namespace ${namespace}`} has ${label}`;
+}
+
+/** Undefined unless the rule lacks only the port, or a pod only a label. */
+function adviceOnRule({ side, protocol, port }: Drop, { peer, difference }: PolicyMismatch): string | undefined {
+  if (difference.type === 'port' && protocol !== 'icmp')
+    return `To allow it, add an ${side} rule for ${protocol.toUpperCase()} port ${port}`;
+  const wanted = difference.type === 'label' ? peer?.podSelector?.matchLabels?.[difference.key] : undefined;
+  if (difference.type !== 'label' || wanted === undefined) return undefined;
+  const end = side === 'ingress' ? 'sender' : 'receiver';
+  return `To allow it, add an ${side} rule, or give the ${end} the label ${difference.key}=${wanted}`;
 }
 
 function isLabel({ place }: Citation): boolean {
@@ -62,6 +91,7 @@ function blockedQuery({ side }: Drop, policy: NetworkPolicy | undefined): Reason
     label: 'DNS query dropped',
     detail: `no ${side} rule allows UDP 53 to CoreDNS`,
     because: say`a NetworkPolicy ${strong('dropped the DNS query')}, so the pod cannot resolve any name`,
+    summary: say`${policyName(policy)} dropped the DNS query: no ${side} rule allows UDP port 53 to CoreDNS`,
     fields: [policy && cite(policy, ['spec', side], 'no rule for DNS'), observed('DNS needs', 'port', 'UDP 53 in kube-system')],
     advice: safe('Allow port 53 to CoreDNS, with UDP and TCP'),
   };

@@ -61,6 +61,8 @@ export interface Reason extends Pick<RequestCause, 'blames' | 'label' | 'detail'
   readonly station: Station;
   /** A clause without an end. It does not begin with a name, because it may get a capital letter. */
   readonly because: Phrase;
+  /** Replaces `because` where no picture shows the objects and their fields. */
+  readonly summary?: Phrase;
   /** The suspect, and what it disagrees with. They are shown only together. */
   readonly fields?: readonly [Citation | undefined, Citation | undefined] | undefined;
   /** The field to correct, if that is not the suspect. */
@@ -102,7 +104,7 @@ function plainField({ place, ...field }: Citation): CitedField {
   return { ...field, place: place && { object: addressOf(place.object), path: place.path } };
 }
 
-function addressOf(object: KubeObject): string {
+export function addressOf(object: KubeObject): string {
   const { apiVersion, kind } = object;
   // The only custom kinds on the way of a request are routes and Gateways.
   const collection = kindOf(apiVersion, kind)?.collection ?? `${kind.toLowerCase()}s.${apiVersion.split('/')[0]}`;

@@ -1,6 +1,5 @@
 // Why did the rules of a Service not pass a packet on? It lacks the port or an endpoint, or keeps its traffic on one node.
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
-import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service, ServicePort } from '../../../api/core/service/types.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { inCluster, safe } from '../../../base/text/repair-harm.ts';
@@ -8,7 +7,7 @@ import type { WalkEnd } from '../../../components/network/walk-words.ts';
 import { say, strong } from '../../request-flow/wording.ts';
 import { cite, citeAddress, citePort, kindAndName, observed } from './citations.ts';
 import { withoutEndpoint } from './endpoints.ts';
-import { type FailedCall, selectedPods, sendTo } from './failed-call.ts';
+import { type FailedCall, lacksKubeProxy, selectedPods, sendTo } from './failed-call.ts';
 import type { Reason } from './reason.ts';
 
 export function refusedByService(call: FailedCall, service: Service, loss: WalkEnd): Reason {
@@ -97,10 +96,7 @@ function keptOnNode({ request, source }: FailedCall, service: Service, node: str
 
 /** The objects are right, so the node or the proxy has not followed them. */
 export function staleRules({ source }: FailedCall, service: Service, node?: string): Reason {
-  const system = source.list<Pod>('pods', 'kube-system');
-  const isProxy = (pod: Pod): boolean => pod.metadata.labels?.['k8s-app'] === 'kube-proxy' && pod.spec.nodeName === node && isPodReady(pod);
-  const lacksPod = system.length > 0 && !system.some(isProxy);
-  const isDown = node !== undefined && (lacksPod || source.isStopped(`kube-proxy/${node}`));
+  const isDown = node !== undefined && lacksKubeProxy(node, source);
   return {
     type: 'stale-rules',
     station: 'service',

@@ -1,8 +1,7 @@
 // The sentences and repairs for the causes that read-errors.ts finds.
-import { inCluster, NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
+import { NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
 import { DESCRIBE_IMAGE } from '../../../manifests/application/assumptions/known-image.ts';
 import { defineCauses } from '../diagnosis.ts';
-import type { LostPacket } from '../question.ts';
 import { quoted } from '../words.ts';
 
 export const programCauses = defineCauses({
@@ -18,9 +17,5 @@ export const programCauses = defineCauses({
   unknownImage: ({ image }: { image: string | undefined }) => ({
     because: `kubelab does not know the image ${image}, so this may work with the real one`,
     next: safe(DESCRIBE_IMAGE),
-  }),
-  requestLost: ({ lost }: { lost: LostPacket }) => ({
-    because: `its last request got no answer: ${lost.verdict}`,
-    next: inCluster('Trace a packet hop by hop with "kubelab packet"'),
   }),
 });

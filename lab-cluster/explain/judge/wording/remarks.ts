@@ -21,6 +21,12 @@ export const remarkedCauses = defineCauses({
     because: wordsOf(found).because,
     next: wordsOf(found).next ?? NO_ADVICE,
   }),
+  failedRequest: ({ found }: { found: Finding }) => ({ next: NO_ADVICE, ...wordsOf(found) }),
+  absentService: ({ clause, isOfBackend }: { clause: string; isOfBackend: boolean }) => ({
+    state: isOfBackend ? 'leads to pods that may fail' : 'may fail',
+    because: clause,
+    next: safe('Create that Service, or correct the address'),
+  }),
   portNotOpenYet: ({ port }: { port: number }) => ({
     state: 'may fail',
     because: `none of its ready pods listens on port ${port} yet`,

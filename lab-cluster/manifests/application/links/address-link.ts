@@ -135,6 +135,25 @@ export function addressLink(workload: Workload, address: Address, around: Surrou
     : faulty(ends, call, fault, services);
 }
 
+interface AbsentService {
+  readonly address: Address;
+  readonly wants: Need['wants'];
+}
+
+/** The Services that the settings tell a workload to call, and that do not exist. The program may ignore a setting, so they are no mistakes. */
+export function absentServicesOf(workload: Workload, around: Surroundings): readonly AbsentService[] {
+  const { object, spec } = workload;
+  if (spec.dnsConfig?.searches !== undefined || spec.hostAliases !== undefined) return [];
+  return allAddressesOf(workload, around).flatMap((address) => {
+    const { host, use, setting } = address;
+    const wants = use === 'mention' || host === 'localhost' ? undefined : serviceHostOf(host, object.metadata.namespace, around)?.wants;
+    if (wants === undefined || around.named(wants).length > 0) return [];
+    const link = addressLink(workload, address, around);
+    // A host in a Secret makes no link.
+    return (link === undefined ? setting.isSecret : link.state === 'unknown') ? [{ address, wants }] : [];
+  });
+}
+
 /**
  * A name without a port or scheme in a command is often that of a certificate. A ConfigMap that lists the workload among its peers is
  * a directory for all of them.
@@ -224,7 +243,7 @@ function portNote({ host, port, setting }: Address, label: string, others: reado
   return { ...(!setting.isSecret && rows(['Calls', `${host}:${port}`], [label, others])), field: fieldOf(setting) };
 }
 
-function noServiceClause(address: Address, namespace: string | undefined): string {
+export function noServiceClause(address: Address, namespace: string | undefined): string {
   const where = namespace === undefined || address.setting.isSecret ? '' : ` in the namespace ${namespace}`;
   return `${subjectOf(address)} is not a Service${where}`;
 }

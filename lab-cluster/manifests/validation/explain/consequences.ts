@@ -1,11 +1,11 @@
 // Keeps one message for one mistake: drops the findings that only follow from others, and joins those that have the same repair.
-import { printPath } from '../../../api/shared/schema/field-path.ts';
+import { isBelow, printPath } from '../../../api/shared/schema/field-path.ts';
 import { grouped } from '../../application/surroundings.ts';
 import { valueAt } from '../../../clients/kubectl/values.ts';
 import { dotted, itemPaths } from '../assist/known-objects.ts';
 import type { FieldPath } from '../field-ranges.ts';
 import type { Mistake } from './mistake-types.ts';
-import { isAboutShape, isBelow, presentPart } from './shapes.ts';
+import { isAboutShape, presentPart } from './shapes.ts';
 
 export const SELECTOR_MISMATCH = /`selector` does not match template `labels`/;
 

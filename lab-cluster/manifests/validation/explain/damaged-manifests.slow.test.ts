@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { isBelow } from '../../../api/shared/schema/field-path.ts';
 import { parse, stringify } from 'yaml';
 import { builtInCatalog } from '../../../api/catalog.ts';
 import { checkManifest } from '../../../api/check-manifest.ts';
@@ -16,7 +17,7 @@ import type { FieldPath } from '../field-ranges.ts';
 import { readManifest } from '../read-manifest.ts';
 import { explainMistake } from './explain-mistake.ts';
 import { findMistakes } from './find-mistakes.ts';
-import { isBelow, scalarTypeAt } from './shapes.ts';
+import { scalarTypeAt } from './shapes.ts';
 
 const JARGON =
   /unmarshal|Go struct|\bv1\.[A-Z]|\[\]\w|map\[|\bregex\b|\[a-z0-9\]|\[object |`undefined`|in body|strconv|(?:Invalid|Required) value/;

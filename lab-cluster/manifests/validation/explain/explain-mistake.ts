@@ -1,4 +1,5 @@
 // Says in a sentence or two what is wrong and how to repair it. The words come from the kind of error and the schema.
+import { isBelow } from '../../../api/shared/schema/field-path.ts';
 import { fieldsAt, formAt } from '../../../api/field-lookup.ts';
 import { kindOf } from '../../../api/registry.ts';
 import { listed, upperFirst } from '../../../base/text/phrases.ts';
@@ -11,7 +12,7 @@ import { allowedValues, isTypo } from './intents.ts';
 import { missingSentence } from './missing-sentences.ts';
 import type { Mistake } from './mistake-types.ts';
 import { ruleSentence } from './rule-sentences.ts';
-import { hasField, isBelow, isWrongType } from './shapes.ts';
+import { hasField, isWrongType } from './shapes.ts';
 import { typeSentence } from './type-sentences.ts';
 import { choices, code, faultAndRepair, lastKey, ownerOf, placeName, subjectOf, withArticle } from './words.ts';
 import { adviceSentence, safe } from '../../../base/text/repair-harm.ts';

@@ -1,11 +1,12 @@
 // Searches the schema for the place where a misplaced field belongs.
+import { isBelow } from '../../../api/shared/schema/field-path.ts';
 import { fieldAt, fieldsAt, formAt } from '../../../api/field-lookup.ts';
 import { isMap, valueAt } from '../../../clients/kubectl/values.ts';
 import { dotted, entriesAt, itemPaths } from '../assist/known-objects.ts';
 import { usualKeys } from '../assist/usual-values.ts';
 import type { FieldPath } from '../field-ranges.ts';
 import type { Site } from './mistake-types.ts';
-import { couldBeAt, hasField, isBelow } from './shapes.ts';
+import { couldBeAt, hasField } from './shapes.ts';
 
 /** Levels that authors often leave out, anywhere in an object. */
 const USUAL_LEVELS = /^(?:spec|template|jobTemplate|metadata|securityContext|resources|requests)$/;

@@ -2,7 +2,7 @@
 import type { CatalogFor } from '../../../api/custom/catalog-for.ts';
 import { type Typed, typedOf } from '../../../api/field-lookup.ts';
 import type { ManifestProblem } from '../../../api/manifest-problem.ts';
-import { printPath } from '../../../api/shared/schema/field-path.ts';
+import { isBelow, printPath } from '../../../api/shared/schema/field-path.ts';
 import { grouped } from '../../application/surroundings.ts';
 import { stringAt, valueAt } from '../../../clients/kubectl/values.ts';
 import { entriesAt, kindOf } from '../assist/known-objects.ts';
@@ -12,7 +12,7 @@ import { EditedObject } from '../rewrite/edited-object.ts';
 import { joined, withoutConsequences } from './consequences.ts';
 import { intentOf, UNKNOWN } from './intents.ts';
 import type { Mistake } from './mistake-types.ts';
-import { isAboutShape, isBelow } from './shapes.ts';
+import { isAboutShape } from './shapes.ts';
 
 export interface Checker {
   readonly check: CheckObject;

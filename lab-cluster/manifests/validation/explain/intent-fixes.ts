@@ -1,4 +1,5 @@
 // Quick fixes that carry out what the author meant: rename a field, add or remove a level, or replace a value.
+import { isBelow } from '../../../api/shared/schema/field-path.ts';
 import { isScalar } from 'yaml';
 import { valueAt } from '../../../clients/kubectl/values.ts';
 import type { YamlDocument } from '../../../clients/kubectl/yaml-documents.ts';
@@ -9,7 +10,7 @@ import type { Fix } from '../manifest-types.ts';
 import { isOnlyHome } from './field-homes.ts';
 import { isTypo } from './intents.ts';
 import type { Mistake } from './mistake-types.ts';
-import { couldBeAt, isBelow, isWrongType } from './shapes.ts';
+import { couldBeAt, isWrongType } from './shapes.ts';
 
 export function intentFixes(text: string, document: YamlDocument, mistake: Mistake): readonly Fix[] {
   const { intent, finding } = mistake;

@@ -1,4 +1,5 @@
 // Guesses what the author meant by an unknown field, an unknown kind or a wrong value.
+import { isBelow } from '../../../api/shared/schema/field-path.ts';
 import { fieldsAt, formAt } from '../../../api/field-lookup.ts';
 import type { ManifestProblem } from '../../../api/manifest-problem.ts';
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
@@ -8,7 +9,7 @@ import type { FieldPath } from '../field-ranges.ts';
 import { homeOf } from './field-homes.ts';
 import { foreignIntent, nativeName } from './foreign-fields.ts';
 import type { Intent, Site } from './mistake-types.ts';
-import { converted, couldBeAt, hasField, isBelow, isWrongType } from './shapes.ts';
+import { converted, couldBeAt, hasField, isWrongType } from './shapes.ts';
 import { code, lastKey } from './words.ts';
 
 export const UNKNOWN: Intent = { type: 'unknown' };

@@ -26,10 +26,6 @@ export function hasField(kind: Typed, path: FieldPath, name: string): boolean {
   return formAt(kind, path) === 'struct' && formAt(kind, [...path, name]) !== undefined;
 }
 
-export function isBelow(path: FieldPath, parent: FieldPath): boolean {
-  return parent.length <= path.length && parent.every((step, at) => String(step) === String(path[at]));
-}
-
 /** The beginning of `path` that has a value in the object. */
 export function presentPart(object: unknown, path: FieldPath): FieldPath {
   const absent = path.findIndex((_, at) => (valueAt(object, path.slice(0, at + 1)) ?? null) === null);

@@ -1,6 +1,6 @@
 // A copy of an object that is changed step by step. It knows where each moved value was written.
+import { isBelow } from '../../../api/shared/schema/field-path.ts';
 import { isMap, valueAt } from '../../../clients/kubectl/values.ts';
-import { isBelow } from '../explain/shapes.ts';
 import type { FieldPath } from '../field-ranges.ts';
 
 export class EditedObject {
