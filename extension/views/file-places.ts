@@ -11,7 +11,6 @@ import type { Manifests } from '../editor/manifests.ts';
 import { refOfManifest } from '../kube/resources.ts';
 import { Emitter } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
-import { isBelow } from '../../lab-cluster/manifests/validation/explain/shapes.ts';
 import { faultyField } from '../../webview/protocol.ts';
 import type { AppliedSources } from './applied-sources.ts';
 
@@ -100,7 +99,7 @@ export class FilePlaces implements vscode.Disposable {
     const { relation, fields = [] } = forecast?.objects[0] ?? {};
     // The path of a whole spec or container does not say which of its fields is at fault.
     const isSingleField = path.length > 1 && typeof path.at(-1) === 'string';
-    const isChanged = fields.some((field) => isSingleField && isBelow(field, path));
+    const isChanged = fields.some((field) => isSingleField && path.every((step, depth) => step === field[depth]));
     // An Apply of another text in the terminal makes this one count as edited.
     return isChanged && (relation === 'drifted' || relation === 'edited');
   }

@@ -1,6 +1,7 @@
 // Puts the problems of the cluster into VS Code's list: on the line of the applied file that has the faulty value, or else on the object's YAML.
 import { vscode } from '../vscode.ts';
 import type { ProblemRow } from '../../lab-cluster/index.ts';
+import { blamedField } from '../../lab-cluster/pictures/counted-problems.ts';
 import { parseRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { ManifestClient } from '../editor/manifest-client.ts';
 import type { Manifests } from '../editor/manifests.ts';
@@ -140,12 +141,6 @@ export class ProblemList implements vscode.Disposable {
     const { start, end } = await this.#sources.reader.call('locate', { text, path });
     return { uri, range: rangeIn(text, start, end), isInFile: false, isWarned: false };
   }
-}
-
-/** If two fields disagree, the one that the user has changed. */
-function blamedField(row: ProblemRow): Pick<ProblemRow, 'object' | 'path'> {
-  const { since, elsewhere } = row;
-  return since?.isOtherSide ? { object: since.object, path: since.fields[0] ?? [] } : (elsewhere ?? row);
 }
 
 /** Reads the diagnostics, because they stay while the user types, unlike the reading of the text. */

@@ -12,6 +12,9 @@ export interface EditedApplication {
   readonly works: boolean;
 }
 
+const CONTROLLER = 'https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.12.1/deploy/static/provider/cloud/deploy.yaml';
+export const INSTALL_INGRESS = `kubectl apply -f ${CONTROLLER}; kubectl -n ingress-nginx rollout status deployment ingress-nginx-controller`;
+
 /** In a template, `«title|old|new»` is an edit that breaks the application, and `‹title|old|new›` a harmless one. */
 const EDIT = /[«‹]([^|]*)\|([^|]*)\|([^»›]*)[»›]/g;
 

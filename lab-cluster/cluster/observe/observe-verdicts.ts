@@ -34,7 +34,7 @@ export function verdictsAt(parts: WhyParts, timeUs?: Micros, settled?: ReadonlyS
   const rows = isKept ? kept.rows : verdictRows(model, parts.store.catalogAt(timeUs), createWhySource(parts, timeUs));
   // Without a change of any object, a program can recover, and a wait can become a failure.
   if (!isKept && rows.findings.every(({ why }) => why.cause?.name === 'mistake')) rowsOfModel.set(model, { rows, atUs, outages });
-  const { findings: _findings, ...verdicts } = rows;
+  const { findings: _findings, risks: _risks, ...verdicts } = rows;
   return { ...verdicts, problems: markedProblems(rows, parts, timeUs, settled) };
 }
 

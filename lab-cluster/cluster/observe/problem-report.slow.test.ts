@@ -91,3 +91,24 @@ test('a lost node comes first, and is the cause for the namespace of its pod', (
   expect(stdout).toMatch(/This also affects .*Pod pinned/);
   expect(stdout).not.toContain('Not running');
 });
+
+test('if two fields disagree, the list blames the one that was changed, and names the command', () => {
+  const { runner } = started(`
+kubectl create deployment menu --image=hashicorp/http-echo:1.0 -- /http-echo -listen=:8000
+kubectl expose deployment menu --port 80 --target-port 8000
+sleep 60
+kubectl patch deployment menu --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/command/1","value":"-listen=:9000"}]'
+sleep 90`);
+  expect(runner.run('kubelab why').stdout).toContain('worked until “kubectl patch');
+  expect(JSON.parse(runner.run('kubelab why --format json').stdout)).toMatchObject({
+    problems: [{ object: { kind: 'Service' }, place: { object: { kind: 'Deployment', name: 'menu' } } }],
+  });
+});
+
+test('a workload whose database has no Service is listed as a risk', () => {
+  const { runner } = started(`
+kubectl create deployment rota --image=ghcr.io/acme/rota:2 --port 8080
+kubectl set env deployment/rota DB_HOST=shifts DB_PORT=5432
+sleep 60`);
+  expect(runner.run('kubelab why').stdout).toMatch(/^! Deployment rota may fail: .*shifts/m);
+});

@@ -16,7 +16,15 @@ import { valueAt } from '../../api/shared/schema/field-path.ts';
 
 export interface JudgedRows extends Verdicts {
   /** The answers that have found something, also if it does not last. */
-  readonly findings: readonly { readonly key: string; readonly object: KubeObject; readonly why: Why }[];
+  readonly findings: readonly KeyedAnswer[];
+  /** The answers about objects that are not broken, but may fail or have a failing call. */
+  readonly risks: readonly KeyedAnswer[];
+}
+
+interface KeyedAnswer {
+  readonly key: string;
+  readonly object: KubeObject;
+  readonly why: Why;
 }
 
 const NOT_EXAMINED = {
@@ -40,10 +48,10 @@ export function verdictRows(
   const parts: PartRow[] = [];
   const reminders: ProblemRow[] = [];
   const assumptions: AssumptionRow[] = [];
-  const findings: JudgedRows['findings'][number][] = [];
+  const answers: KeyedAnswer[] = [];
   for (const object of written) {
     const why = source && asked?.has(object) ? whyOf(source, object) : undefined;
-    if (why !== undefined && hasFound(why)) findings.push({ key: keyOf(object), object, why });
+    if (why !== undefined) answers.push({ key: keyOf(object), object, why });
     if (why?.reminder && why.remedy && !isLeaving(object)) {
       const named = { object: keyOf(object), title: `${object.kind} ${object.metadata.name}`, path: ['metadata', 'name'] };
       reminders.push({ ...named, ...why.reminder, remedy: why.remedy, mistake: OBSERVED, isNew: false });
@@ -63,7 +71,8 @@ export function verdictRows(
     ...(entrance && { entrance: keyOf(entrance) }),
     problems,
     assumptions,
-    findings,
+    findings: answers.filter(({ why }) => hasFound(why)),
+    risks: answers.filter(({ why }) => why.hasRisk),
     parts: parts.length === 0 ? undefined : parts,
     ...(reminders.length > 0 && { reminders }),
   };

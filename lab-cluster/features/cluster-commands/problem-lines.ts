@@ -8,9 +8,10 @@ import { commandLines } from './why-lines.ts';
 const MAX_NAMES = 8;
 
 /** `namespace` is the one that the user has asked about. */
-export function problemLines({ problems, down, waiting, assumed }: ProblemReport, namespace?: string): readonly string[] {
+export function problemLines({ problems, risks, down, waiting, assumed }: ProblemReport, namespace?: string): readonly string[] {
   const names = (objects: readonly ObjectIdentity[]): string => titlesOf(objects, namespace);
   const notes = [
+    ...risks.map(({ sentence }) => `! ${sentence}`),
     ...(down.length === 0 ? [] : [`Not running: ${listed(down, MAX_NAMES)}. So the state of some objects may be out of date.`]),
     ...(waiting.length === 0 ? [] : [`Not working yet: ${names(waiting)}.`]),
     ...(assumed.length === 0 ? [] : [`Only assumed to work: ${names(assumed)}.`]),
@@ -22,9 +23,10 @@ export function problemLines({ problems, down, waiting, assumed }: ProblemReport
 }
 
 function linesOf(problem: RootProblem, namespace: string | undefined): readonly string[] {
-  const { object, text, affected } = problem;
+  const { object, text, since, affected } = problem;
+  const edit = since === undefined ? [] : [`  ${since.sentence}`];
   const others = affected.length === 0 ? [] : [`  This also affects ${titlesOf(affected, namespace)}.`];
-  return [`✗ ${titlesOf([object], namespace)} ${text}`, ...others, ...adviceLines(problem)];
+  return [`✗ ${titlesOf([object], namespace)} ${text}`, ...edit, ...others, ...adviceLines(problem)];
 }
 
 /** The commands of a remedy follow the advice, unless it quotes them already. */

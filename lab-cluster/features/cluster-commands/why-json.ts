@@ -5,16 +5,23 @@ import type { Cause } from '../../explain/judge/cause.ts';
 import type { Why } from '../../explain/judge/why.ts';
 import type { ObjectName } from '../../manifests/application/model-types.ts';
 
-export function reportJson({ problems, down, waiting, assumed }: ProblemReport): object {
-  return { problems: problems.map(problemJson), down, waiting: waiting.map(objectJson), assumed: assumed.map(objectJson) };
+export function reportJson({ problems, risks, down, waiting, assumed }: ProblemReport): object {
+  return {
+    problems: problems.map(problemJson),
+    risks: risks.map(({ object, sentence }) => ({ object: objectJson(object), sentence })),
+    down,
+    waiting: waiting.map(objectJson),
+    assumed: assumed.map(objectJson),
+  };
 }
 
-export function answerJson({ verdict, text, cause, place, steps, assumed, next, remedy }: Why): object {
+export function answerJson({ verdict, text, cause, place, since, steps, assumed, next, remedy }: Why): object {
   return {
     verdict,
     sentence: text,
     cause: cause && causeJson(cause),
     place: place && placeJson(place),
+    since: since && editJson(since),
     facts: steps,
     assumptions: assumed,
     advice: next,
@@ -22,12 +29,13 @@ export function answerJson({ verdict, text, cause, place, steps, assumed, next, 
   };
 }
 
-function problemJson({ object, text, mistake, cause, place, affected, repair, remedy }: RootProblem): object {
+function problemJson({ object, text, mistake, cause, place, since, affected, repair, remedy }: RootProblem): object {
   return {
     object: objectJson(object),
     sentence: `${object.kind} ${object.name} ${text}`,
     cause: causeJson(cause ?? { name: 'mistake', origin: 'manifest', object, field: [], evidence: [] }, cause ? undefined : mistake),
     place: placeJson(place),
+    since: since && editJson(since),
     affects: affected.map(objectJson),
     advice: repair,
     commands: commandsOf(remedy),
@@ -38,6 +46,10 @@ function problemJson({ object, text, mistake, cause, place, affected, repair, re
 function causeJson(cause: Cause, warning: string | undefined = cause.mistake?.name): object {
   const { name, origin, object, container, evidence, behind } = cause;
   return { name, origin, warning, observedAt: objectJson(object), container, evidence, behind: behind && causeJson(behind) };
+}
+
+function editJson({ action, object, fields, sentence }: NonNullable<Why['since']>): object {
+  return { action, object, fields, sentence };
 }
 
 function placeJson({ object, path }: NonNullable<Why['place']>): object {

@@ -2,21 +2,18 @@
 import { expect, test } from 'vitest';
 import { createRng } from '../../base/sim/rng.ts';
 import { lessonOf } from '../../testing/course/course.ts';
-import { type EditedApplication, randomApplication } from '../../testing/random-applications.ts';
+import { type EditedApplication, INSTALL_INGRESS, randomApplication } from '../../testing/random-applications.ts';
 import { reportOf } from '../../testing/rehearsals/weak-applications.ts';
 import { sampleSeeds, sliceOf } from '../../testing/slice.ts';
 import { triedChange } from '../change/testing.ts';
 import { loadMilestones } from '../course/milestone/load-milestones.ts';
 import { triedFiles } from '../try/testing.ts';
 
-const CONTROLLER = 'https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.12.1/deploy/static/provider/cloud/deploy.yaml';
-const INSTALL = `kubectl apply -f ${CONTROLLER}; kubectl -n ingress-nginx rollout status deployment ingress-nginx-controller`;
-
 const seeds = sliceOf('agreement', sampleSeeds('agreement', Number(process.env['KUBELAB_APPLICATIONS'] ?? 40)), 5);
 const drawn = seeds.map((seed) => ({ seed, ...randomApplication(createRng(0, createRng(seed, 'application').uuid())) }));
 
 function passesMilestone({ hasIngress, after }: EditedApplication): boolean {
-  const entrance = hasIngress ? { prepare: INSTALL, entrance: 'http://shop.example.com' } : { entrance: 'service/front' };
+  const entrance = hasIngress ? { prepare: INSTALL_INGRESS, entrance: 'http://shop.example.com' } : { entrance: 'service/front' };
   const lesson = lessonOf({
     project: 'shop',
     rehearsal: { ...entrance, tiers: [{ name: 'front', image: 'nginx' }] },

@@ -23,7 +23,8 @@ export interface RandomEdit {
 }
 
 /** The API server rejects a change of these alone, or it only renames something. */
-const FIXED = /^spec\.(?:selector\.matchLabels|template\.metadata|type)|(?:containers|volumes|volumeMounts)\[\d+\]\.name$|pathType|resources/;
+const FIXED =
+  /^spec\.(?:selector\.matchLabels|template\.metadata|type)|(?:containers|volumes|volumeMounts)\[\d+\]\.name$|pathType|resources/;
 
 export function randomEdit(seed: number): RandomEdit {
   const rng = createRng(0, createRng(seed, 'edit').uuid());
