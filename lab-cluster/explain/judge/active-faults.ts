@@ -23,7 +23,8 @@ export function faultsOf(source: WhySource, object: KubeObject, troubled: readon
 }
 
 function placeOf(object: KubeObject): readonly Concern[] {
-  const node = object.kind === 'Node' ? object.metadata.name : object.kind === 'Pod' ? (object as Pod).spec.nodeName : undefined;
+  const ofPod = object.kind === 'Pod' ? (object as Pod).spec.nodeName : undefined;
+  const node = object.kind === 'Node' ? object.metadata.name : ofPod;
   return node === undefined ? [] : [`node/${node}`, `pod/${object.metadata.uid}`];
 }
 

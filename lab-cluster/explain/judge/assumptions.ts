@@ -96,8 +96,8 @@ function ofSkew(object: KubeObject, { serverRelease: server }: WhySource): reado
 /** A Node has those of all its programs, and a pod those of its own. */
 function ofSettings(object: KubeObject, source: WhySource): readonly Assumed[] {
   const { name, namespace } = object.metadata;
-  const node =
-    object.kind === 'Node' ? name : object.kind === 'Pod' && namespace === 'kube-system' ? (object as Pod).spec.nodeName : undefined;
+  const ofSystemPod = object.kind === 'Pod' && namespace === 'kube-system' ? (object as Pod).spec.nodeName : undefined;
+  const node = object.kind === 'Node' ? name : ofSystemPod;
   const all = node === undefined ? [] : [...(source.notSimulated?.(node) ?? [])];
   return all.flatMap(([process, names]) => {
     const program = process.replace(/\/.*|-\d+$/, '');

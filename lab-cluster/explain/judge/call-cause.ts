@@ -7,7 +7,7 @@ import { workloadOf } from '../../manifests/application/workload.ts';
 import type { RequestCause } from '../../pictures/request/cause-types.ts';
 import { containerOf, nearbyMistakes, ownMistakes } from './mistakes.ts';
 import { podsBehind } from './owned-pods.ts';
-import type { Ask, Facts, FailedRequest, Ground, WhySource } from './question.ts';
+import type { Ask, Facts, FailedRequest, ExplainedCause, WhySource } from './question.ts';
 import { callOf, type FailedCall } from './request/failed-call.ts';
 import { addressOf } from './request/reason.ts';
 import { callCauses } from './wording/failed-calls.ts';
@@ -16,7 +16,7 @@ export interface JudgedRequest extends FailedRequest {
   readonly cause: RequestCause;
   /** The call at which the request died: the request itself, or one that a server sent in order to answer it. */
   readonly fatal: FailedCall;
-  readonly explanation: Ground;
+  readonly explanation: ExplainedCause;
 }
 
 /** These causes are states of the called Service. */
@@ -53,7 +53,7 @@ export function isClosedTargetPort({ type }: RequestCause, { service }: FailedCa
 }
 
 /** The answer about the Service goes on to its pods, and knows their mistakes. */
-function stateOfService(cause: RequestCause, call: FailedCall, ask: Ask): Ground | undefined {
+function stateOfService(cause: RequestCause, call: FailedCall, ask: Ask): ExplainedCause | undefined {
   const { service, sender, source } = call;
   if (service === undefined || !(OF_SERVICE.has(cause.type) || isClosedTargetPort(cause, call))) return undefined;
   const found = podsBehind(service, source).some((pod) => pod === sender) ? undefined : ask(service);

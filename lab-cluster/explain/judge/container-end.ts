@@ -12,11 +12,16 @@ import { tellingLine } from './causes/read-errors.ts';
 import { withoutSecretValues } from './hidden-secrets.ts';
 import { probeFieldIn, reports, runtimeCause } from './kubernetes-messages.ts';
 import { isAboutContainer, newestEvent, eventDateMs } from './object-events.ts';
-import type { Ground, WhySource } from './question.ts';
+import type { ExplainedCause, WhySource } from './question.ts';
 import { endCauses } from './wording/container-end.ts';
 import { rootMessage } from './words.ts';
 
-export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, end: ContainerStateTerminated, source: WhySource): Ground {
+export function containerEnd(
+  pod: Pod,
+  { name, restartCount }: ContainerStatus,
+  end: ContainerStateTerminated,
+  source: WhySource,
+): ExplainedCause {
   const container = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((each) => each.name === name);
   if (end.reason === RESTARTING_ALL) return restartOfAll(pod);
   if (end.reason === 'Unknown') return { ...endCauses.endedWithMachine({ name }), cause: 'container-crashes', hasCause: true };
@@ -59,7 +64,7 @@ export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, 
   };
 }
 
-function restartOfAll({ metadata, spec }: Pod): Ground {
+function restartOfAll({ metadata, spec }: Pod): ExplainedCause {
   const names = allContainers(spec)
     .filter(hasRuleForAll)
     .map(({ name }) => name);
@@ -99,7 +104,7 @@ function wasStoppedByHook(pod: Pod, name: string, { exitCode }: ContainerStateTe
   return STOPPED_CODES.has(exitCode) && newestEvent(source, pod, ['FailedPostStartHook'], isAboutContainer(name)) !== undefined;
 }
 
-function outOfMemory(name: string, container: Container | undefined, { spec }: Pod): Ground {
+function outOfMemory(name: string, container: Container | undefined, { spec }: Pod): ExplainedCause {
   const own = container?.resources?.limits?.['memory'];
   const limit = own ?? spec.resources?.limits?.['memory'];
   const inMemory = (spec.volumes ?? []).flatMap((volume) => (volume.emptyDir?.medium === 'Memory' ? [volume.name] : []));
@@ -112,7 +117,7 @@ function outOfMemory(name: string, container: Container | undefined, { spec }: P
   };
 }
 
-export function failedProbeEnd(pod: Pod, name: string, source: WhySource): Ground {
+export function failedProbeEnd(pod: Pod, name: string, source: WhySource): ExplainedCause {
   const killing = newestEvent(
     source,
     pod,

@@ -54,9 +54,10 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
   const end =
     terminated ?? (waiting?.reason === 'CrashLoopBackOff' || waiting?.reason === RESTARTING_ALL ? status.lastState?.terminated : undefined);
   if (end !== undefined) {
-    const state = end.reason === START_ERROR ? 'unstartable' : status.restartCount > 0 ? 'restarting' : 'failing';
-    const ground = containerEnd(pod, status, end, source);
-    const found = inState(ground.isTransient ? 'restartingOnce' : state, ground);
+    const afterRun = status.restartCount > 0 ? 'restarting' : 'failing';
+    const state = end.reason === START_ERROR ? 'unstartable' : afterRun;
+    const explained = containerEnd(pod, status, end, source);
+    const found = inState(explained.isTransient ? 'restartingOnce' : state, explained);
     const isBooting = end.reason === 'Unknown' && source.dateMs - parseDateMs(end.finishedAt ?? '') < BOOT_MS;
     return isBooting && awaitsRestart(pod, status) ? { ...found, isTransient: true } : found;
   }

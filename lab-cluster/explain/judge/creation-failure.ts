@@ -2,13 +2,13 @@
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { creationCause, reports } from './kubernetes-messages.ts';
 import { newestEvent, eventDateMs } from './object-events.ts';
-import type { Ground, WhySource } from './question.ts';
+import type { ExplainedCause, WhySource } from './question.ts';
 import { isRefusalOver } from './refusal-over.ts';
 import { creationCauses } from './wording/creation-failure.ts';
 import { ownedBy } from './owned-pods.ts';
 
 /** `message` is the controller's own report, if the status of its object has one. */
-export function creationFailure(owner: KubeObject, source: WhySource, message?: string): Ground | undefined {
+export function creationFailure(owner: KubeObject, source: WhySource, message?: string): ExplainedCause | undefined {
   const reported = message === undefined ? lastRefusal(owner, source) : currentRefusal(message, owner, source);
   if (reported === undefined) return undefined;
   const refusal = reported

@@ -7,11 +7,11 @@ import { deviceTaintText, repellingTaint } from '../../api/resource/allocation/t
 import { selects } from '../../api/resource/selector.ts';
 import type { DeviceClass, ResourceClaim } from '../../api/resource/types.ts';
 import { editDistance, nearestName } from '../../api/shared/names/nearest-name.ts';
-import type { Ground, WhySource } from './question.ts';
+import type { ExplainedCause, WhySource } from './question.ts';
 import { shortageCauses } from './wording/device-shortage.ts';
 
 /** Undefined if one of the nodes has the devices for all these claims. */
-export function deviceShortage(claims: readonly ResourceClaim[], source: WhySource): Ground | undefined {
+export function deviceShortage(claims: readonly ResourceClaim[], source: WhySource): ExplainedCause | undefined {
   const classes = new Map(source.list<DeviceClass>('deviceclasses').map((one) => [one.metadata.name, one]));
   const stock = { classes, occupancy: new Occupancy(source.list('resourceclaims')) };
   const requests = claims.flatMap(wishesOf);
@@ -54,7 +54,7 @@ function shortageOf(
   { classes, occupancy }: Stock,
   all: readonly Offer[],
   byNode: readonly (readonly Offer[])[],
-): Ground | undefined {
+): ExplainedCause | undefined {
   const { request } = wish;
   const isOneOfMany = wishesOf(wish.claim).length > 1;
   const matching = matchingOffers(wish, classes.get(request.deviceClassName), all);
@@ -85,7 +85,11 @@ function shortageOf(
   return { ...shortageCauses.takenOrTainted({ isOneOfMany, wishName: wish.name, devices, held, holders, taints }), cause: 'no-device' };
 }
 
-function matchingOffers({ request, name }: Wish, deviceClass: DeviceClass | undefined, all: readonly Offer[]): readonly Offer[] | Ground {
+function matchingOffers(
+  { request, name }: Wish,
+  deviceClass: DeviceClass | undefined,
+  all: readonly Offer[],
+): readonly Offer[] | ExplainedCause {
   if (all.length === 0) return shortageCauses.noDriver();
   let left = all;
   for (const [kind, owner, selectors = []] of [

@@ -6,11 +6,11 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import { controllerOf } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import { absentKubelet } from './absent-kubelet.ts';
-import type { Ground, WhySource } from './question.ts';
+import type { ExplainedCause, WhySource } from './question.ts';
 import { diskCauses } from './wording/held-disk.ts';
 
 /** The controller reports a conflict once for each node, so a later pod has no event. Then the disk's attachment must show it. */
-export function heldDisk(pod: Pod, source: WhySource, isReported: boolean): Ground | undefined {
+export function heldDisk(pod: Pod, source: WhySource, isReported: boolean): ExplainedCause | undefined {
   const { namespace } = pod.metadata;
   const claimsOf = (each: Pod): readonly string[] => (each.spec.volumes ?? []).flatMap((volume) => claimNameOf(each, volume) ?? []);
   if (claimsOf(pod).length === 0) return undefined;

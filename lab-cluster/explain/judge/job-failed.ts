@@ -15,7 +15,7 @@ import { nameIn } from './kubernetes-messages.ts';
 import { ownMistakes } from './mistakes.ts';
 import { newestEvent } from './object-events.ts';
 import { ownedBy, unreadyPods, formerPodsOf } from './owned-pods.ts';
-import { type Ask, defineQuestion, type Finding, type Ground, type WhySource } from './question.ts';
+import { type Ask, defineQuestion, type Finding, type ExplainedCause, type WhySource } from './question.ts';
 import { standingOf } from './standing.ts';
 import { jobCauses } from './wording/job-failed.ts';
 import { inState } from './wording/shared.ts';
@@ -55,14 +55,14 @@ function lastFailure(job: Job, source: WhySource, ask: Ask): Finding | undefined
 function failure(job: Job, { reason = '', message = reason }: Pick<Condition, 'reason' | 'message'>, source: WhySource, ask: Ask): Finding {
   const short =
     reason === 'DeadlineExceeded' ? ownMistakes(job, source).find(({ path }) => path.at(-1) === 'activeDeadlineSeconds') : undefined;
-  const last: Ground | undefined = short
+  const last: ExplainedCause | undefined = short
     ? { ...jobCauses.deadlineTooShort({ short }), mistake: short }
     : (lastFailure(job, source, ask) ?? deletedPod(job, reason, source, ask));
   return { ...last, ...jobCauses.failed({ job, last, reasonCode: reason, message, hasPods: ownedBy(source, 'pods', job).length > 0 }) };
 }
 
 /** A Job that fails deletes its unfinished pods, so only the records say what they did. */
-function deletedPod(job: Job, reason: string, source: WhySource, ask: Ask): Ground | undefined {
+function deletedPod(job: Job, reason: string, source: WhySource, ask: Ask): ExplainedCause | undefined {
   const pods = formerPodsOf(source, job)
     .map(({ pod }) => pod)
     .toReversed();

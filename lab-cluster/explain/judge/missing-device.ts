@@ -8,10 +8,10 @@ import { nearestName } from '../../api/shared/names/nearest-name.ts';
 import { deviceShortage } from './device-shortage.ts';
 import { nameIn, reports } from './kubernetes-messages.ts';
 import { newestEvent } from './object-events.ts';
-import type { Ground, WhySource } from './question.ts';
+import type { ExplainedCause, WhySource } from './question.ts';
 import { deviceCauses } from './wording/missing-device.ts';
 
-export function missingDevice(pod: Pod, source: WhySource): Ground | undefined {
+export function missingDevice(pod: Pod, source: WhySource): ExplainedCause | undefined {
   const { message = '' } = podCondition(pod, 'PodScheduled') ?? {};
   const isRejected = reports(message, 'devices-unallocated');
   if (!isRejected && !usesDevices(pod)) return undefined;
@@ -34,7 +34,7 @@ export function missingDevice(pod: Pod, source: WhySource): Ground | undefined {
   return deviceShortage([...claims.filter(({ status }) => status.allocation === undefined), extended], source);
 }
 
-export function unpreparedDevice(pod: Pod, source: WhySource): Ground | undefined {
+export function unpreparedDevice(pod: Pod, source: WhySource): ExplainedCause | undefined {
   if (!usesDevices(pod) || podCondition(pod, 'PodReadyToStartContainers')?.status === 'True') return undefined;
   const message = newestEvent(source, pod, ['FailedPrepareDynamicResources'])?.message?.replace(/^.*dynamic resources: /, '');
   if (message === undefined) return undefined;
@@ -52,7 +52,7 @@ function claimsOfPod(pod: Pod, source: WhySource): readonly ResourceClaim[] {
   return source.list<ResourceClaim>('resourceclaims', pod.metadata.namespace).filter(({ metadata }) => names.includes(metadata.name));
 }
 
-function absentClaim(pod: Pod, source: WhySource): Ground | undefined {
+function absentClaim(pod: Pod, source: WhySource): ExplainedCause | undefined {
   for (const entry of pod.spec.resourceClaims ?? []) {
     const own = resourceClaimName(pod, entry);
     const [kind, name] = own === undefined ? ['ResourceClaimTemplate', entry.resourceClaimTemplateName ?? ''] : ['ResourceClaim', own];

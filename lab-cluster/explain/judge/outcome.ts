@@ -76,7 +76,8 @@ export function stuckRollout(object: KubeObject, { cause, subject }: Facts, sour
   if (old.length === 0 || cause === 'paused' || cause === 'terminating' || old.some((pod) => pod === subject)) return undefined;
   const ready = old.filter(isPodReady).length;
   if (ready === 0) return 'The rollout is stuck. No old pod is ready.';
-  const serving = ready < old.length ? `${ready} of the ${old.length} old pods` : ready === 1 ? 'The old pod' : `The ${ready} old pods`;
+  const all = ready === 1 ? 'The old pod' : `The ${ready} old pods`;
+  const serving = ready < old.length ? `${ready} of the ${old.length} old pods` : all;
   return `The rollout is stuck. ${serving} still ${ready === 1 ? 'serves' : 'serve'}.`;
 }
 

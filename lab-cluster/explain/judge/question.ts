@@ -36,10 +36,10 @@ export interface Facts {
 }
 
 /** The cause of an object's state. */
-export type Finding = Ground<Words>;
+export type Finding = ExplainedCause<Words>;
 
 /** A cause that several states can have. */
-export interface Ground<W = Clause> extends Facts, Diagnosed<W> {
+export interface ExplainedCause<W = Clause> extends Facts, Diagnosed<W> {
   /** What `isAssumed` rests on. Default: `limit`. */
   readonly assumption?: AssumptionName;
   /** Its repair brings this node back. */

@@ -4,7 +4,7 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { podsBehind } from './owned-pods.ts';
-import { defineQuestion, type Ground, type WhySource } from './question.ts';
+import { defineQuestion, type ExplainedCause, type WhySource } from './question.ts';
 import { portCauses } from './wording/service-port-closed.ts';
 import { inState } from './wording/shared.ts';
 
@@ -24,7 +24,7 @@ export const servicePortClosed = defineQuestion<Service>({
 });
 
 /** The simulated servers leave out ports for metrics and replication, so one open port is enough. */
-function closedPort(service: Service, pod: Pod, source: WhySource): Ground | undefined {
+function closedPort(service: Service, pod: Pod, source: WhySource): ExplainedCause | undefined {
   const targets = targetPortsOf(service, pod);
   const ports = source.listening(pod);
   const [port] = targets;

@@ -5,7 +5,7 @@ import { workloadOf } from '../../manifests/application/workload.ts';
 import { isExtension } from '../view/object-texts.ts';
 import { withoutSecretValues } from './hidden-secrets.ts';
 import { newestWarning } from './object-events.ts';
-import { type Ground, type WhySource, defineQuestion } from './question.ts';
+import { type ExplainedCause, type WhySource, defineQuestion } from './question.ts';
 import { inState } from './wording/shared.ts';
 import { unexplainedCauses } from './wording/unexplained.ts';
 
@@ -21,7 +21,7 @@ export const conditionFalse = defineQuestion({
   },
 });
 
-export function lastReport(object: KubeObject, source: WhySource): Ground {
+export function lastReport(object: KubeObject, source: WhySource): ExplainedCause {
   const [condition, warning] = [badCondition(object), newestWarning(source, object)];
   const hidden = (message = ''): string => withoutSecretValues(message.trim(), object, source);
   return unexplainedCauses.reported({

@@ -116,10 +116,11 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
   const isUndone = fault === undefined || (finding.lostNode !== undefined && fault.concerns.includes(`node/${finding.lostNode}`));
   const foreseen = standing === 'lasting' ? undefined : ownMistakes(stored, source).find((mistake) => mistake.outcome === 'fails');
   const isBroken = standing === 'lasting' || foreseen !== undefined;
+  const unbroken = isWaiting(standing, stored, finding) ? 'waiting' : common.verdict;
   const answer: Why = {
     ...explained,
     ...(foreseen && standing === 'transient' && { short: { ...explained.short, foreseen: foreseen.because } }),
-    verdict: isBroken ? 'broken' : isWaiting(standing, stored, finding) ? 'waiting' : common.verdict,
+    verdict: isBroken ? 'broken' : unbroken,
     ...(isBroken || standing === 'transient' ? { isProblem: true } : { hasRisk: true }),
     because,
     ...advising(isUndone ? next : inCluster(fault.repair)),

@@ -13,7 +13,7 @@ import { creationFailure } from './creation-failure.ts';
 import { beyondWholeQuota, reports } from './kubernetes-messages.ts';
 import { changeDateMs } from './object-events.ts';
 import { unreadyPods, ownedBy, allPodsOf } from './owned-pods.ts';
-import { type Ask, defineQuestion, type Finding, type Ground, type WhySource } from './question.ts';
+import { type Ask, defineQuestion, type Finding, type ExplainedCause, type WhySource } from './question.ts';
 import { outdatedPod, strategyHold } from './revisions/pod-revision.ts';
 import { skippedNodes } from './skipped-nodes.ts';
 import { standingOf } from './standing.ts';
@@ -69,7 +69,7 @@ function withoutNodes(set: DaemonSet, source: WhySource, ask: Ask): Finding {
   return failingPod(set, source, ask) ?? { ...workloadCauses.nodesTainted({ taints, left }), cause: left > 0 ? 'update-held' : 'no-node' };
 }
 
-function refusedPods(workload: Workload, source: WhySource): Ground | undefined {
+function refusedPods(workload: Workload, source: WhySource): ExplainedCause | undefined {
   // A paused Deployment does not copy the condition of its ReplicaSet.
   const reporters = strategyHold(workload) === 'paused' ? ownedBy<Workload>(source, 'replicasets', workload) : [workload];
   const [failure] = reporters.flatMap(({ status }) => conditionOf(status.conditions, 'ReplicaFailure') ?? []);
@@ -82,7 +82,7 @@ function refusedPods(workload: Workload, source: WhySource): Ground | undefined 
 }
 
 /** A rolling update creates a new pod before it deletes an old one. */
-function refusedSurge(workload: Workload, source: WhySource): Ground | undefined {
+function refusedSurge(workload: Workload, source: WhySource): ExplainedCause | undefined {
   const refused = workload.kind === 'Deployment' ? refusedPods(workload, source) : undefined;
   if (refused?.symptom?.lines?.some((line) => reports(line, 'quota-exceeded')) !== true) return refused;
   const resource = beyondWholeQuota(refused.symptom.lines.join(' '));

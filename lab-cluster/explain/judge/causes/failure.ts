@@ -3,7 +3,7 @@ import type { Container, VolumeMount } from '../../../api/core/pod/spec/containe
 import type { Volume } from '../../../api/core/pod/spec/volume.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
-import type { Ask, Ground, WhySource } from '../question.ts';
+import type { Ask, ExplainedCause, WhySource } from '../question.ts';
 
 export interface Failure {
   readonly pod: Pod;
@@ -12,7 +12,7 @@ export interface Failure {
   readonly ask: Ask;
 }
 
-export interface Reading extends Pick<Ground, 'diagnosis' | 'cause' | 'field' | 'mistake' | 'behind' | 'isAssumed'> {
+export interface Reading extends Pick<ExplainedCause, 'diagnosis' | 'cause' | 'field' | 'mistake' | 'behind' | 'isAssumed'> {
   /** The message that was read. */
   readonly line?: string;
   /** The last output of the program names a limit of the simulation. */

@@ -17,11 +17,9 @@ export function unwrittenFile(line: string, failure: Failure): Reading | undefin
 
 /** The names of the volumes that may lack the file. A web server's status does not name the folder. */
 function volumesWithMissingFile(line: string, failure: Failure): readonly string[] {
-  const mounts = /statuscode: 40[34]/.test(line)
-    ? (failure.container.volumeMounts ?? [])
-    : /no such file|can't open/i.test(line)
-      ? pathsIn(line).flatMap((path) => mountedAt(path, failure)?.mount ?? [])
-      : [];
+  const paths = /no such file|can't open/i.test(line) ? pathsIn(line) : [];
+  const named = paths.flatMap((path) => mountedAt(path, failure)?.mount ?? []);
+  const mounts = /statuscode: 40[34]/.test(line) ? (failure.container.volumeMounts ?? []) : named;
   const writable = (failure.pod.spec.volumes ?? []).filter(({ emptyDir, persistentVolumeClaim }) => emptyDir ?? persistentVolumeClaim);
   return mounts.flatMap(({ name }) => (writable.some((volume) => volume.name === name) ? [name] : []));
 }

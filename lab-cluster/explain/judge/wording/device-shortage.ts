@@ -5,7 +5,7 @@ import { counted, listed } from '../../../base/text/phrases.ts';
 import { harmful, inCluster, safe } from '../../../base/text/repair-harm.ts';
 import { defineCauses, wordsOf } from '../diagnosis.ts';
 import { reports } from '../kubernetes-messages.ts';
-import type { Ground } from '../question.ts';
+import type { ExplainedCause } from '../question.ts';
 
 const SHOW_DEVICES = 'kubectl get resourceslices -o yaml';
 
@@ -22,7 +22,7 @@ export const shortageCauses = defineCauses({
       ? inCluster('Correct the name, or test for it first with has(). See the attributes', SHOW_DEVICES)
       : inCluster('Compare the claim with the devices', SHOW_DEVICES),
   }),
-  noAlternative: ({ last, causes, names }: { last: Ground | undefined; causes: Ground[]; names: string[] }) => ({
+  noAlternative: ({ last, causes, names }: { last: ExplainedCause | undefined; causes: ExplainedCause[]; names: string[] }) => ({
     ...wordsOf(last),
     because: 'no entry of firstAvailable can be fulfilled',
     steps: causes.map((cause, index) => `Request ${names[index]}: ${wordsOf(cause).because}`),

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
 import type { Assumption, Mistake } from '../../../manifests/application/model-types.ts';
 import { defineCauses, type Words, wordsOf } from '../diagnosis.ts';
-import type { Finding, Ground } from '../question.ts';
+import type { Finding, ExplainedCause } from '../question.ts';
 import type { Brief } from '../why-types.ts';
 import { becauseOf } from './shared.ts';
 
@@ -17,7 +17,7 @@ export const examinedCauses = defineCauses({
     because: becauseOf(mistake, object),
     next: mistake.repair,
   }),
-  explained({ finding, cause, isGuess, isRepeated }: { finding: Finding; cause: Ground; isGuess: boolean; isRepeated: boolean }) {
+  explained({ finding, cause, isGuess, isRepeated }: { finding: Finding; cause: ExplainedCause; isGuess: boolean; isRepeated: boolean }) {
     const [seen, found] = [wordsOf(finding), wordsOf(cause)];
     const link = cause.isAssumed === true ? '' : `the ${isGuess ? 'probable ' : ''}cause is that `;
     const because = isRepeated && !isGuess ? found.because : `${seen.because}; ${link}${found.because}`;

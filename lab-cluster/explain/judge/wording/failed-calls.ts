@@ -7,11 +7,11 @@ import type { Phrase } from '../../../pictures/flow-terms.ts';
 import type { RequestCause } from '../../../pictures/request/cause-types.ts';
 import { sentenceText } from '../../../pictures/sequence/texts.ts';
 import { defineCauses, wordsOf } from '../diagnosis.ts';
-import type { Finding, Ground } from '../question.ts';
+import type { Finding, ExplainedCause } from '../question.ts';
 import { type FailedCall, isLaterCall } from '../request/failed-call.ts';
 
 interface Explained {
-  readonly explanation: Ground;
+  readonly explanation: ExplainedCause;
 }
 
 interface OfRequest extends Explained {

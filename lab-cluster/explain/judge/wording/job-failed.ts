@@ -8,7 +8,7 @@ import { remedy, remedyTarget } from '../../../base/text/remedy.ts';
 import { continued, inCluster, NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { type Advised, defineCauses, type Diagnosed, wordsOf } from '../diagnosis.ts';
-import type { Finding, Ground } from '../question.ts';
+import type { Finding, ExplainedCause } from '../question.ts';
 import { inNamespace } from '../words.ts';
 import { disruptionText } from './terminating.ts';
 import { type QuotedEvent, warningText } from './unexplained.ts';
@@ -53,7 +53,7 @@ export const jobCauses = defineCauses({
     hasPods,
   }: {
     job: Job;
-    last: Ground | undefined;
+    last: ExplainedCause | undefined;
     reasonCode: string;
     message: string;
     hasPods: boolean;

@@ -5,7 +5,7 @@ import { type Advice, inCluster, safe, NO_ADVICE, lastResort } from '../../../ba
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { type Advised, defineCauses, type Diagnosed, wordsOf } from '../diagnosis.ts';
 import { reports } from '../kubernetes-messages.ts';
-import type { Ground } from '../question.ts';
+import type { ExplainedCause } from '../question.ts';
 import { inNamespace, rootMessage } from '../words.ts';
 
 const STATE = 'does not start';
@@ -77,7 +77,7 @@ export const startCauses = defineCauses({
             `Add the handler of RuntimeClass ${runtimeClassName} to the container runtime of ${nodeName}, or remove spec.runtimeClassName`,
           ),
   }),
-  diskHeld: ({ message, held }: { message: string; held: Ground }) => ({
+  diskHeld: ({ message, held }: { message: string; held: ExplainedCause }) => ({
     state: STATE,
     ...wordsOf(held),
     steps: [`The kubelet reports: ${message}`],

@@ -12,7 +12,7 @@ import { becauseOf } from './shared.ts';
 
 export const remarkedCauses = defineCauses({
   mistake: ({ outcome, mistake, object }: { outcome: Outcome; mistake: Mistake; object: KubeObject }) => ({
-    state: outcome === 'fails' ? mistake.state : outcome === 'can-hang' ? 'can hang' : 'may fail',
+    state: { fails: mistake.state, 'can-hang': 'can hang', 'may-fail': 'may fail' }[outcome],
     because: becauseOf(mistake, object),
     next: mistake.repair,
   }),

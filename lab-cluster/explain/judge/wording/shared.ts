@@ -5,7 +5,7 @@ import { listed } from '../../../base/text/phrases.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { defineCauses, wordsOf } from '../diagnosis.ts';
-import type { ComponentTrouble, Finding, Ground } from '../question.ts';
+import type { ComponentTrouble, Finding, ExplainedCause } from '../question.ts';
 import { lowerFirst } from '../words.ts';
 
 const STATES = {
@@ -24,11 +24,14 @@ const STATES = {
 };
 
 const { stated } = defineCauses({
-  stated: ({ state, ground }: { state: keyof typeof STATES; ground: Ground }) => ({ ...wordsOf(ground), state: STATES[state] }),
+  stated: ({ state, explained }: { state: keyof typeof STATES; explained: ExplainedCause }) => ({
+    ...wordsOf(explained),
+    state: STATES[state],
+  }),
 });
 
-export function inState(state: keyof typeof STATES, ground: Ground): Finding {
-  return { ...ground, ...stated({ state, ground }) };
+export function inState(state: keyof typeof STATES, explained: ExplainedCause): Finding {
+  return { ...explained, ...stated({ state, explained }) };
 }
 
 export function repairOf({ component, node, state }: ComponentTrouble): string {

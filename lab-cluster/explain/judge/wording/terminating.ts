@@ -5,7 +5,7 @@ import type { ObjectMeta } from '../../../api/shared/object/object.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { harmful } from '../../../base/text/repair-harm.ts';
 import { type Advised, defineCauses, type Diagnosed, wordsOf } from '../diagnosis.ts';
-import type { Finding, Ground, KubeletWait } from '../question.ts';
+import type { Finding, ExplainedCause, KubeletWait } from '../question.ts';
 import { inNamespace, rootMessage } from '../words.ts';
 
 const STATE = 'is being deleted';
@@ -38,7 +38,7 @@ export const deletionCauses = defineCauses({
       steps: [...(wait === undefined ? [] : [waitText(wait)]), ...(disruption === undefined ? [] : [`It ${disruption}`])],
     };
   },
-  overdue: ({ report }: { report: Ground }) => ({ ...wordsOf(report), state: 'stays Terminating after its grace period' }),
+  overdue: ({ report }: { report: ExplainedCause }) => ({ ...wordsOf(report), state: 'stays Terminating after its grace period' }),
   awaitsPod: ({ found, podName }: { found: Finding; podName: string }) => ({
     ...wordsOf(found),
     state: STATE,
@@ -84,14 +84,10 @@ export const deletionCauses = defineCauses({
   }),
   claimInUse({ users }: { users: string[] }) {
     const names = listed(users);
+    const use = users.length === 1 ? `pod ${names} still uses it` : `the pods ${names} still use it`;
     return {
       state: STATE,
-      because:
-        users.length === 0
-          ? 'the controller that protects claims in use has not released it yet'
-          : users.length === 1
-            ? `pod ${names} still uses it`
-            : `the pods ${names} still use it`,
+      because: users.length === 0 ? 'the controller that protects claims in use has not released it yet' : use,
       steps: ['Its finalizer kubernetes.io/pvc-protection keeps it while a pod uses it'],
       ...(users.length > 0 && {
         next: harmful(

@@ -6,7 +6,7 @@ import { harmful, inCluster, safe, lastResort } from '../../../base/text/repair-
 import { conditionOf, type Workload } from '../../view/loop-row.ts';
 import { workloadCounts } from '../../view/workload-counts.ts';
 import { type Advised, defineCauses, type Diagnosed, wordsOf } from '../diagnosis.ts';
-import type { Finding, Ground } from '../question.ts';
+import type { Finding, ExplainedCause } from '../question.ts';
 import { taintsText } from './shared.ts';
 
 export const workloadCauses = defineCauses({
@@ -15,7 +15,10 @@ export const workloadCauses = defineCauses({
     because: `${wordsOf(manager).because}, so nothing creates or deletes its pods`,
     next: wordsOf(manager).next,
   }),
-  podsRefused: ({ workload, refused }: { workload: Workload; refused: Ground }) => ({ state: rolloutState(workload), ...wordsOf(refused) }),
+  podsRefused: ({ workload, refused }: { workload: Workload; refused: ExplainedCause }) => ({
+    state: rolloutState(workload),
+    ...wordsOf(refused),
+  }),
   underWay: ({ workload }: { workload: Workload }) => ({ state: rolloutState(workload), because: waitingText(workload) }),
   notAvailableYet: ({ workload, podName, seconds }: { workload: Workload; podName: string; seconds: number }) => ({
     state: rolloutState(workload),
@@ -26,7 +29,10 @@ export const workloadCauses = defineCauses({
     because: `the name ${taken} is taken by a pod that it does not own, because that pod's labels do not match its selector`,
     next: lastResort('If the pod belongs to the StatefulSet, restore its labels', 'deletes-data', `delete pod ${taken}`),
   }),
-  stalled: ({ workload, report }: { workload: Workload; report: Ground }) => ({ ...wordsOf(report), state: rolloutState(workload) }),
+  stalled: ({ workload, report }: { workload: Workload; report: ExplainedCause }) => ({
+    ...wordsOf(report),
+    state: rolloutState(workload),
+  }),
   nodesTainted: ({ taints, left }: { taints: readonly Taint[]; left: number }) => ({
     state: withoutNodeState(left),
     because: `each node that it selects has a taint that it does not tolerate: ${taintsText(taints)}`,
@@ -43,11 +49,11 @@ export const workloadCauses = defineCauses({
     because: 'no node matches its nodeSelector and node affinity and has only taints that it tolerates',
     next: inCluster('Compare its template with the labels and taints of the nodes', 'kubectl describe nodes'),
   }),
-  podBeyondQuota: ({ refused, resource }: { refused: Ground; resource: string }) => ({
+  podBeyondQuota: ({ refused, resource }: { refused: ExplainedCause; resource: string }) => ({
     because: `${wordsOf(refused).because}; one new pod alone exceeds the quota for ${resource}`,
     next: safe('Ask for less in the pod template, or raise the quota'),
   }),
-  noRoomForSurge: ({ refused, workload }: { refused: Ground; workload: Workload }) => ({
+  noRoomForSurge: ({ refused, workload }: { refused: ExplainedCause; workload: Workload }) => ({
     because: `${wordsOf(refused).because}; a rolling update needs room for one more pod before it deletes an old one`,
     next: harmful(
       workloadCounts(workload).wanted > 1 ? 'none' : 'downtime',

@@ -11,7 +11,7 @@ import { shortLine } from './short-lines.ts';
 import { RESERVED, TrackGrid } from './track-grid.ts';
 import { cornersOf, type Trunk, type Way, WayFinder } from './way-finder.ts';
 
-export interface Ground {
+export interface ExplainedCause {
   readonly seats: readonly Seat[];
   readonly frames: readonly Box[];
   readonly titles: readonly Box[];
@@ -62,7 +62,7 @@ const MAX_LINES_TO_COMPARE = 48;
 /** Lines may run this far outside the cards. */
 const OUTSKIRTS = 56;
 
-export function routeLines(shown: Shown, ground: Ground): Routing {
+export function routeLines(shown: Shown, ground: ExplainedCause): Routing {
   const obstacles = new BoxIndex<string>();
   for (const { card, outer } of ground.seats) obstacles.add(outer, card.key);
   for (const title of ground.titles) obstacles.add(title, '');
@@ -136,7 +136,7 @@ function slantOf(job: Job | undefined): number {
   return (across < 8 ? down / 8 : down) + (rightOf(to) < from.x ? 1000 : 0);
 }
 
-function jobsOf(shown: Shown, ground: Ground, obstacles: BoxIndex<string>): { short: (Job & Route)[]; long: Job[] } {
+function jobsOf(shown: Shown, ground: ExplainedCause, obstacles: BoxIndex<string>): { short: (Job & Route)[]; long: Job[] } {
   const seats = new Map(ground.seats.map((seat) => [seat.card.key, seat]));
   const ids = new Map<string, number>();
   const idOf = (name: string): number => ids.get(name) ?? ids.set(name, ids.size + 1).size;
@@ -192,7 +192,7 @@ function withPorts(jobs: readonly Job[], shown: Shown, obstacles: BoxIndex<strin
   });
 }
 
-function gridOf(ground: Ground, jobs: readonly PortedJob[], short: readonly Route[]): TrackGrid {
+function gridOf(ground: ExplainedCause, jobs: readonly PortedJob[], short: readonly Route[]): TrackGrid {
   const boxes = [...ground.seats.map((seat) => seat.outer), ...ground.titles];
   const around = grown(boundsOf([...boxes, ...ground.frames]), OUTSKIRTS);
   const area = boxBetween({ x: Math.max(2, around.x), y: Math.max(2, around.y) }, { x: rightOf(around), y: bottomOf(around) });
