@@ -38,9 +38,9 @@ async function createOrMove(root: string, project: StoredProject): Promise<OwnPr
   const notes = path.join(root, NOTES, `${key}-${name}`);
   if (needsMove(project)) {
     const digest = await copyProject(project, folder, notes);
-    const original = await removeOriginal(project.stored, digest).catch(() => undefined);
+    const changed = await removeOriginal(project.stored, digest).catch(() => undefined);
     // What was saved meanwhile becomes a second copy. If that fails, the next call tries again.
-    const second = original === 'changed' ? await createOrMove(root, project).catch(() => undefined) : undefined;
+    const second = changed === undefined ? undefined : await createOrMove(root, { ...project, stored: changed }).catch(() => undefined);
     return second ?? { ...(known ?? { folder, notes }), movedTo: folder };
   }
   await mkdir(folder);
@@ -88,23 +88,29 @@ async function copyProject({ stored, name }: StoredProject, folder: string, note
   }
 }
 
-/** Another window may still save a file. So the original is first renamed out of its reach, and goes back if it has changed. */
-async function removeOriginal(stored: string, digest: string): Promise<'changed' | 'unchanged'> {
+/**
+ * Another window may still save a file. So the original is first renamed out of its reach, and goes back if it has changed.
+ * Returns where the original is if it has changed, and otherwise undefined.
+ */
+async function removeOriginal(stored: string, digest: string): Promise<string | undefined> {
   const aside = `${stored}.${randomUUID()}`;
   try {
     await rename(stored, aside);
   } catch {
     // Windows cannot rename a folder that has an open file. The marker keeps it from being moved again.
-    if ((await digestOf(stored)) !== digest) return 'changed';
+    if ((await digestOf(stored)) !== digest) return stored;
     await writeFile(movedMarker(stored), '');
-    return 'unchanged';
+    return undefined;
   }
   if ((await digestOf(aside).catch(() => undefined)) !== digest) {
-    await rename(aside, stored);
-    return 'changed';
+    // The way back is blocked if that window has created the folder again.
+    return rename(aside, stored).then(
+      () => stored,
+      () => aside,
+    );
   }
   await rm(aside, { recursive: true, maxRetries: 3 });
-  return 'unchanged';
+  return undefined;
 }
 
 /** A hash of all names, contents and links below the folder. */

@@ -57,7 +57,7 @@ export class Runner {
   /** Installs as much of the release as the cluster accepts. `adapt` gives a manifest its stand-ins. */
   async install(
     release: Release,
-    options: Pick<DeliverOptions, 'keepsHooks'> & { readonly adapt: (manifest: KubeObject) => unknown },
+    options: Pick<DeliverOptions, 'keepsHookPods'> & { readonly adapt: (manifest: KubeObject) => unknown },
   ): Promise<readonly Step[]> {
     this.#startUs = this.#cluster.nowUs;
     await this.#options.progress(`applying ${counted(release.objects.length, 'object')}`);

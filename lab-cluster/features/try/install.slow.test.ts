@@ -62,3 +62,11 @@ test('judges a hook that helm would delete', async () => {
   const report = await triedFiles({ ...CHART, 'shop/templates/hook.yaml': [hook] });
   expect(report).toMatchObject({ outcome: 'failed', causes: [{ text: expect.stringContaining('Job seed has failed') }] });
 });
+
+test('fails if a workload needs a Secret that helm deletes as a hook', async () => {
+  const marks = 'annotations: { helm.sh/hook: pre-install, helm.sh/hook-delete-policy: hook-succeeded }';
+  const secret = `apiVersion: v1\nkind: Secret\nmetadata: { name: once, ${marks} }\nstringData: { WORD: letmein }`;
+  const reader = workload('reader', { container: 'envFrom: [{ secretRef: { name: once } }]' });
+  const report = await triedFiles({ ...CHART, 'shop/templates/hook.yaml': [secret, reader] });
+  expect(report).toMatchObject({ outcome: 'failed', causes: [{ text: expect.stringContaining('Secret once') }] });
+});

@@ -12,7 +12,7 @@ export async function install(trial: Trial, runner: Runner): Promise<void> {
   const { release, needs } = trial;
   const supplied = withStandIns(needs, release.namespace);
   const adapt = (manifest: KubeObject): unknown => supplied(withSubstitutes([manifest])[0]);
-  const steps = await runner.install(release, { adapt, keepsHooks: true });
+  const steps = await runner.install(release, { adapt, keepsHookPods: true });
   for (const step of steps) if (step.type === 'rejected' && step.manifest !== undefined) await createAnyway(trial, runner, step, adapt);
   trial.skipped.push(...release.objects.filter((object) => runner.installer.isTaken(object)).map((object) => takenName(trial, object)));
 }

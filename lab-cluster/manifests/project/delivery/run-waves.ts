@@ -19,8 +19,8 @@ export async function runWaves(run: UnitRun, work: Work, pruning: Pruning): Prom
   const stored = new Map<Item, Stored>();
   const endedHooks: (Stored & { readonly result: Ending })[] = [];
   const cleanUp = async (): Promise<void> => {
-    if (round.options.keepsHooks) return;
     for (const { item, target, result } of endedHooks.splice(0).toReversed()) {
+      if (round.options.keepsHookPods && ['Job', 'Pod'].includes(target.resource.kind)) continue;
       const hasFailed = rules.deletesHooksBy === 'run' ? run.hasFailed || work.action === 'fail' : isFailed(result);
       if (item.options.hook?.deletes.includes(hasFailed ? 'failed' : 'succeeded')) await writer.delete(target, 'Background');
     }

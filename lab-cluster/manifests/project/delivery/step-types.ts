@@ -21,8 +21,8 @@ export interface DeliverOptions {
    * to blame, and the tool goes on. Default: false.
    */
   readonly excuses?: (live: KubeObject) => boolean;
-  /** Hooks stay after they have ended, whatever their policy says, so that they can be judged later. */
-  readonly keepsHooks?: boolean;
+  /** Jobs and Pods that are hooks stay after they have ended, whatever their policy says, so that they can be judged later. */
+  readonly keepsHookPods?: boolean;
   /** Shortens each wait. Default: the tool's own timeout. */
   readonly maxWaitMs?: number;
   /** Decides the random values of charts. `establish` and `deliver` draw different ones from the same seed. */
