@@ -51,7 +51,8 @@ export const object = defineSelection<ObjectSubject>({
     const port = goal.at === 'live' ? localPorts.find(({ service }) => subject.object === `services/${service}`) : undefined;
     if (port === undefined || port.local === '') return marked(plain);
     // A short panel cuts the end off.
-    const text = `**${title}** is ${port.local} on this computer.${problem === undefined ? state.replace(/^:/, '') : ` It${problem}`}`;
+    const healthy = explanation === undefined ? '' : (summary ?? ` ${sentence(explanation.saw)}`);
+    const text = `**${title}** is ${port.local} on this computer.${problem === undefined ? healthy : ` It${problem}`}`;
     return marked({ ...plain, text });
   },
   explanation(subject, view, context) {

@@ -4,7 +4,7 @@ import { type ObjectIdentity, objectIdentityOf } from '../../explain/judge/cause
 import type { Why } from '../../explain/judge/why-types.ts';
 import { sentence } from '../../explain/judge/words.ts';
 import type { ProblemRow } from '../../explain/view/picture-types.ts';
-import { verdictRows } from '../../explain/view/verdict-rows.ts';
+import { type JudgedRows, verdictRows } from '../../explain/view/verdict-rows.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import { blamedField, countedProblems } from '../../pictures/counted-problems.ts';
 import { componentsOf } from '../faults/switches.ts';
@@ -25,7 +25,7 @@ export interface ProblemReport {
   readonly assumed: readonly ObjectIdentity[];
 }
 
-export interface RootProblem extends Pick<ProblemRow, 'mistake' | 'cause' | 'since' | 'repair' | 'remedy'> {
+export interface RootProblem extends Pick<ProblemRow, 'mistake' | 'cause' | 'since' | 'remedy'>, Pick<Why, 'next' | 'repair'> {
   readonly object: ObjectIdentity;
   /** The state and its cause, as the rest of a sentence that begins with the object's name. */
   readonly text: string;
@@ -54,7 +54,7 @@ export function problemReport(parts: WhyParts, namespace?: string): ProblemRepor
   const risky = rows.risks.filter(({ key, object }) => isInside(object.metadata) && !broken.has(key));
   const stopped = componentsOf(parts.kernel).filter(({ up, machine }) => !up && !broken.has(`nodes/${machine.name}`));
   return {
-    problems: rootProblems(problems, identityOf).filter(({ object, affected }) => [object, ...affected].some(isInside)),
+    problems: rootProblems(problems, rows, identityOf).filter(({ object, affected }) => [object, ...affected].some(isInside)),
     risks: rootCauses(risky, model).map(({ root }) => ({ object: objectIdentityOf(root.object), sentence: root.why.text })),
     down: stopped.map(({ name }) => name),
     waiting: [...waiting].map(identityOf).filter(isInside),
@@ -63,7 +63,12 @@ export function problemReport(parts: WhyParts, namespace?: string): ProblemRepor
 }
 
 /** A broken node comes first, and then the cause that breaks the most objects. */
-function rootProblems(rows: readonly ProblemRow[], identityOf: (key: string) => ObjectIdentity): readonly RootProblem[] {
+function rootProblems(
+  rows: readonly ProblemRow[],
+  { findings }: JudgedRows,
+  identityOf: (key: string) => ObjectIdentity,
+): readonly RootProblem[] {
+  const answers = new Map(findings.map(({ key, why }) => [key, why]));
   const followers = grouped(rows, ({ follows, isNew }) => (follows === undefined || isNew ? [] : [follows]));
   const roots = countedProblems(rows).map((row, index, all): RootProblem => {
     const { object, mistake, cause, since, state, because, repair, remedy } = row;
@@ -71,12 +76,15 @@ function rootProblems(rows: readonly ProblemRow[], identityOf: (key: string) => 
     const isFirst = all[index - 1]?.object !== object;
     const affected = new Set(isFirst ? followers.get(object)?.map((each) => each.object) : []);
     const place = blamedField(row);
+    // The advice of an observed problem can end in a command, which must stay as the judge wrote it.
+    const why = row.note && answers.get(object);
     return {
       object: identityOf(object),
       mistake,
       cause,
       text: sentence(`${state}: ${because}`),
-      repair,
+      next: why?.next ?? repair,
+      ...(why?.repair && { repair: why.repair }),
       ...(since && { since }),
       ...(remedy && { remedy }),
       place: { object: identityOf(place.object), path: place.path },

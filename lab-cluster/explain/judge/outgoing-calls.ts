@@ -1,4 +1,5 @@
 // Why does a running pod not work? A call of its program has failed, and no later one to the same target has succeeded.
+import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { keyOf } from '../../api/shared/object/object.ts';
 import { parseDateMs } from '../../base/sim/parse-date.ts';
@@ -10,6 +11,9 @@ import { type Ask, defineQuestion, type Facts, type Finding, type WhySource } fr
 import { unlessSecret } from './request/citations.ts';
 import { callOf } from './request/failed-call.ts';
 import { callCauses } from './wording/failed-calls.ts';
+
+/** A ready program that has not repeated a call for so long can do without it. */
+const GIVEN_UP_MS = 300_000;
 
 export const outgoingCallFails = defineQuestion<Pod>({
   kinds: ['Pod'],
@@ -34,7 +38,8 @@ export function isSilentLoss({ address, outcome, loss }: LoggedRequest): boolean
 }
 
 function findingOf(call: JudgedRequest, pod: Pod, source: WhySource, ask: Ask): Finding | undefined {
-  const { request, cause, explanation, hasSenderMovedOn } = call;
+  const { request, cause, explanation } = call;
+  const hasSenderMovedOn = call.hasSenderMovedOn || (isPodReady(pod) && source.dateMs - call.dateMs > GIVEN_UP_MS);
   if (cause.blames === 'request' || ANSWER_CAUSES.some((name) => name === cause.type)) return undefined;
   const target = unlessSecret(callOf(request, source), request.asked || request.address);
   if (request.loss === undefined) {

@@ -95,3 +95,8 @@ test('without a call, a setting that names no Service is a risk', () => {
   });
   expect(answer.steps).toEqual([]);
 });
+
+test('a server that has ignored one failed call is not broken later, and is told no unrelated name', () => {
+  lab.run(`kubectl run stoic --image busybox -- sh -c 'wget -q -T 2 $(echo generates) || true; httpd -f -p 8080'; sleep 400`);
+  expect(why('pods', 'stoic')).toMatchObject({ isProblem: false, hasRisk: true, next: expect.not.stringContaining('Use the name') });
+});

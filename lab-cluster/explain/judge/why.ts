@@ -76,7 +76,6 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
   const facts = finding ?? (remarks[0] && { ...remarks[0].facts });
   const cause = facts && causeOfFinding(facts, stored, source);
   const remarked = remarks.flatMap((remark) => remark.facts?.mistake ?? []).map(mistakeIdentityOf);
-  const hasGap = lasting.some((each) => each.name !== 'stand-in' && each.name !== 'substitute' && each.name !== 'not-run');
   const common = {
     verdict: assumptions.length > 0 ? 'assumed' : 'works',
     assumed: assumptions.map(({ text }) => text),
@@ -127,10 +126,15 @@ function answerAbout(source: WhySource, stored: KubeObject): Why {
     ...(isBroken && fault === undefined && remedyOf(stored, finding, cause, source)),
     ...(fault && { remedy: { label: fault.repair, steps: [{ do: 'end-fault', id: fault.id }] } }),
     ...(named.length > 0 && { faults: named }),
-    ...(isUncertain(stored, cause, hasGap, source.application()) && { isUncertain: true }),
+    ...(isUncertain(stored, cause, hasGap(lasting), source.application()) && { isUncertain: true }),
     ...(chainOf(cause).some(isUnserved) && { isUnserved: true }),
   };
   return standing === 'lasting' && fault === undefined ? withBlamedEdit(answer, stored, finding, cause, source) : answer;
+}
+
+/** Whether the simulation lacks something that could change the result. */
+function hasGap(assumptions: readonly Assumed[]): boolean {
+  return assumptions.some(({ name }) => name !== 'stand-in' && name !== 'substitute' && name !== 'not-run');
 }
 
 /** Adds the edit that has broken the object, and how to undo it. */

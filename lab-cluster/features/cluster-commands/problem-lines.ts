@@ -1,9 +1,8 @@
 // Formats the list of root causes for the terminal.
 import { counted, listed } from '../../base/text/phrases.ts';
-import { stepCommand } from '../../base/text/remedy.ts';
 import type { ProblemReport, RootProblem } from '../../cluster/observe/problem-report.ts';
 import type { ObjectIdentity } from '../../explain/judge/cause.ts';
-import { commandLines } from './why-lines.ts';
+import { remedyLines } from './why-lines.ts';
 
 const MAX_NAMES = 8;
 
@@ -23,17 +22,11 @@ export function problemLines({ problems, risks, down, waiting, assumed }: Proble
 }
 
 function linesOf(problem: RootProblem, namespace: string | undefined): readonly string[] {
-  const { object, text, since, affected } = problem;
+  const { object, text, since, affected, next } = problem;
+  const advice = next === '' ? [] : [`  → ${next}`];
   const edit = since === undefined ? [] : [`  ${since.sentence}`];
   const others = affected.length === 0 ? [] : [`  This also affects ${titlesOf(affected, namespace)}.`];
-  return [`✗ ${titlesOf([object], namespace)} ${text}`, ...edit, ...others, ...adviceLines(problem)];
-}
-
-/** The commands of a remedy follow the advice, unless it quotes them already. */
-function adviceLines({ repair, remedy }: RootProblem): readonly string[] {
-  const advice = repair === '' ? [] : [`  → ${repair}`];
-  if (remedy === undefined || remedy.steps.every((step) => repair.includes(stepCommand(step)))) return advice;
-  return [...(repair === `${remedy.label}.` ? [] : advice), `  → ${remedy.label}:`, ...commandLines(remedy)];
+  return [`✗ ${titlesOf([object], namespace)} ${text}`, ...edit, ...others, ...advice, ...remedyLines(problem)];
 }
 
 /** An object of another namespace is named with it. */

@@ -1,11 +1,13 @@
 // The JSON of `kubelab why`. Scripts rely on these fields, so each is named here.
 import { type Remedy, stepCommand } from '../../base/text/remedy.ts';
 import type { ProblemReport, RootProblem } from '../../cluster/observe/problem-report.ts';
-import type { Cause } from '../../explain/judge/cause.ts';
+import type { Cause, ObjectIdentity } from '../../explain/judge/cause.ts';
 import type { Why } from '../../explain/judge/why.ts';
-import type { ObjectName } from '../../manifests/application/model-types.ts';
 
-export function reportJson({ problems, risks, down, waiting, assumed }: ProblemReport): object {
+/** During a drill, there is no report. */
+export function reportJson(report: ProblemReport | undefined): object {
+  if (report === undefined) return { hidden: true };
+  const { problems, risks, down, waiting, assumed } = report;
   return {
     problems: problems.map(problemJson),
     risks: risks.map(({ object, sentence }) => ({ object: objectJson(object), sentence })),
@@ -29,7 +31,7 @@ export function answerJson({ verdict, text, cause, place, since, steps, assumed,
   };
 }
 
-function problemJson({ object, text, mistake, cause, place, since, affected, repair, remedy }: RootProblem): object {
+function problemJson({ object, text, mistake, cause, place, since, affected, next, remedy }: RootProblem): object {
   return {
     object: objectJson(object),
     sentence: `${object.kind} ${object.name} ${text}`,
@@ -37,7 +39,7 @@ function problemJson({ object, text, mistake, cause, place, since, affected, rep
     place: placeJson(place),
     since: since && editJson(since),
     affects: affected.map(objectJson),
-    advice: repair,
+    advice: next,
     commands: commandsOf(remedy),
   };
 }
@@ -56,7 +58,7 @@ function placeJson({ object, path }: NonNullable<Why['place']>): object {
   return { object: objectJson(object), field: path };
 }
 
-function objectJson({ kind, namespace, name }: ObjectName): object {
+function objectJson({ kind, namespace, name }: ObjectIdentity): object {
   return { kind, namespace, name };
 }
 

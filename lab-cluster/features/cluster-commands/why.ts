@@ -4,13 +4,12 @@ import { type Asking, call, jsonLines, type Printed } from './questions.ts';
 import { customResourceOf, keyOf, mustExist, type Target, targetOf } from './targets.ts';
 import { problemLines } from './problem-lines.ts';
 import { answerJson, reportJson } from './why-json.ts';
-import { commandLines, whyLines } from './why-lines.ts';
+import { remedyLines, whyLines } from './why-lines.ts';
 import type { BoxAddress } from '../../pictures/inside/box-types.ts';
 import { boxOfController, boxOfObject } from '../../pictures/inside/box-address.ts';
 import { boxFile } from '../../pictures/inside/box-file.ts';
 import { sentenceText } from '../../pictures/sequence/texts.ts';
 import { namespaceRemedy } from '../../base/text/remedy.ts';
-import type { Why } from '../../explain/judge/why.ts';
 
 const NO_INSIDE = '--picture draws a pod, a workload, a node or a controller, for example pod/web or controller/replicaset';
 const HIDDEN = 'A drill hides the causes until it ends.';
@@ -35,9 +34,10 @@ export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
     return yield* whyMissing({ target, object, error }, picture);
   }
   const rejected = yield* call('why', { object: `rejected:${object}` });
-  const report = collection === 'namespaces' ? yield* call('problemReport', { namespace: target.name }) : undefined;
+  const isNamespace = collection === 'namespaces';
+  const report = isNamespace ? yield* call('problemReport', { namespace: target.name }) : undefined;
   if (format === 'json') {
-    const facts = { ...(answer && answerJson(answer)), rejectedWrite: rejected?.text, ...(report && reportJson(report)) };
+    const facts = { ...(answer && answerJson(answer)), rejectedWrite: rejected?.text, ...(isNamespace && reportJson(report)) };
     return { lines: jsonLines(facts), exitCode: 0 };
   }
   const lines = [
@@ -51,8 +51,8 @@ export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
 function* listProblems({ namespace, format }: WhyArguments): Asking<Printed> {
   if (namespace !== undefined) yield* mustExist(targetOf(`namespace/${namespace}`, ''));
   const report = yield* call('problemReport', namespace === undefined ? {} : { namespace });
-  if (report === undefined) return { lines: format === 'json' ? jsonLines({ hidden: true }) : [HIDDEN], exitCode: 0 };
-  return { lines: format === 'json' ? jsonLines(reportJson(report)) : problemLines(report, namespace), exitCode: 0 };
+  if (format === 'json') return { lines: jsonLines(reportJson(report)), exitCode: 0 };
+  return { lines: report === undefined ? [HIDDEN] : problemLines(report, namespace), exitCode: 0 };
 }
 
 interface Missing {
@@ -88,14 +88,6 @@ function* withPicture(address: BoxAddress | undefined, path: string, lines?: rea
   }
   const said = lines ?? [sentenceText(box.point.sentence)];
   return { lines: [...said, `Wrote the picture of ${box.title} to ${path}.`], exitCode: 0, svg: { path, text: boxFile(box) } };
-}
-
-function remedyLines({ remedy, repair }: Pick<Why, 'remedy' | 'repair'>): readonly string[] {
-  if (remedy === undefined) return [];
-  const act = remedy.steps[0]?.do;
-  // For these acts, the advice has already quoted the command. For a fault, it has named the act.
-  if (repair?.command !== undefined && ['resume', 'uncordon', 'patch', 'delete', 'set-requests'].includes(act ?? '')) return [];
-  return [...(act === 'end-fault' ? [] : [`  → ${remedy.label}:`]), ...commandLines(remedy)];
 }
 
 function* whyEtcd(object: string, format: WhyArguments['format']): Asking<Printed> {

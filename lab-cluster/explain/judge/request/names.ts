@@ -87,7 +87,7 @@ function absentService(call: FailedCall, host: string, name: string, namespace: 
   const services = source.list<Service>('services', namespace).filter(({ metadata }) => metadata.name !== 'kubernetes');
   const names = services.map(({ metadata }) => metadata.name);
   const isNamesake = (pod: Pod): boolean => [pod, around.topOwner(pod)].some(({ metadata }) => metadata.name === name);
-  const near = nearestName(name, names) ?? names.find((each) => each.includes(name) || name.includes(each));
+  const near = nearestName(name, names) ?? names.find((each) => each.split('-').includes(name));
   const meant =
     services.find((each) => selectedPods(each, source).some(isNamesake)) ?? services.find(({ metadata }) => metadata.name === near);
   if (meant !== undefined)

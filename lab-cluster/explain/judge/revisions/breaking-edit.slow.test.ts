@@ -55,7 +55,7 @@ test.each([
     edit: 'kubectl set selector service stock app=menu',
     asked: STOCK_SERVICE,
     sentence: 'Service stock worked until “kubectl set selector stock” changed spec.selector.app from stock to menu.',
-    advice: 'Set spec.selector.app back to stock. If the change was intended: set targetPort to 80',
+    advice: 'Set spec.selector.app back to stock. If the change was intended, set targetPort to 80',
   },
   {
     edit: `${patch('service stock', '/spec/ports/0/targetPort', 5679)}; sleep 5; kubectl label service menu team=a`,

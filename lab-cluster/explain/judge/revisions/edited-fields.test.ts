@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { parsePath, printPath } from '../../../api/shared/schema/field-path.ts';
 import { fromYaml } from '../../../testing/fixtures/from-yaml.ts';
-import { editedFields, isPrivateValue, oldValues } from './edited-fields.ts';
+import { editedFields, hasLaterEdit, isPrivateValue, oldValues } from './edited-fields.ts';
 
 const objectOf = (kind: string, fields: string): KubeObject =>
   ({ apiVersion: kind === 'Deployment' ? 'apps/v1' : 'v1', kind, metadata: {}, ...fromYaml<object>(fields) }) as KubeObject;
@@ -46,9 +46,27 @@ test.each([
   ['Service', 'spec: {selector: {app: hush}}', 'spec.selector.app', true],
   ['Pod', container('env: [{name: DB_PASSWORD, value: red}]'), 'spec.containers[0].env[0].value', true],
   ['Pod', container('env: [{name: DB_PASSWORD, value: red}]'), 'spec.containers', true],
+  ['Pod', container('readinessProbe: {exec: {command: [cli, -a, red]}}'), 'spec.containers[0].readinessProbe.exec', true],
+  ['Pod', container('lifecycle: {preStop: {exec: {command: [cli, -a, red]}}}'), 'spec.containers[0].lifecycle', true],
+  [
+    'Pod',
+    container('livenessProbe: {httpGet: {httpHeaders: [{name: Authorization, value: red}]}}'),
+    'spec.containers[0].livenessProbe.httpGet',
+    true,
+  ],
+  ['Pod', container('livenessProbe: {httpGet: {path: /up, port: 80}}'), 'spec.containers[0].livenessProbe.httpGet', false],
   ['Pod', container('env: [{name: DB_HOST, value: red}]'), 'spec.containers[0].env[0].value', false],
 ])('in a %s with "%s", %s is private: %s', (kind, fields, path, isPrivate) => {
   expect(isPrivateValue(objectOf(kind, fields), parsePath(path), (text) => text.replace('hush', '***'))).toBe(isPrivate);
+});
+
+test.each([
+  ['a list that has gained an item', '{ports: [{port: 1}]}', '{ports: [{port: 1}, {port: 2}]}', 'spec.ports', true],
+  ['an unchanged list', '{ports: [{port: 1}]}', '{ports: [{port: 1}]}', 'spec.ports', false],
+  ['another wrong number', '{ports: [{port: 1}]}', '{ports: [{port: 2}]}', 'spec.ports[0].port', false],
+])('tells whether an undo would lose later work in %s', (_, after, present, path, expected) => {
+  const service = (spec: string): KubeObject => objectOf('Service', `spec: ${spec}`);
+  expect(hasLaterEdit({ after: service(after) }, service(present), parsePath(path))).toBe(expected);
 });
 
 test('restores a map as a whole if the edit has removed it', () => {

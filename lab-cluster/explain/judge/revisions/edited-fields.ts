@@ -5,6 +5,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { FieldValue } from '../../../base/text/remedy.ts';
+import { kindKeyOf } from '../../../manifests/application/surroundings.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { isPrivateField, looksPrivate } from '../private-fields.ts';
 import type { StoredEdit } from '../question.ts';
@@ -13,7 +14,7 @@ import { differingKeys } from './spec-changes.ts';
 /** Tools keep their own records in these. The API server copies serviceAccountName to serviceAccount. */
 const BOOKKEEPING = /^(?:kubectl\.kubernetes\.io\/|meta\.helm\.sh\/|serviceAccount$)/;
 /** These hold any text, so a password too. */
-const FREE_TEXT: ReadonlySet<unknown> = new Set(['env', 'command', 'args', 'data', 'annotations', 'httpHeaders']);
+const FREE_TEXT: readonly string[] = ['env', 'command', 'args', 'data', 'annotations', 'httpHeaders', 'filters'];
 
 /** Only those that can break something, and that have not got their old value back since. */
 export function editedFields({ before, after }: Omit<StoredEdit, 'key'>, present: KubeObject): readonly Path[] {
@@ -47,8 +48,20 @@ export function isPrivateValue(object: KubeObject, path: Path, hide: (text: stri
   const value = valueAt(object, path);
   const text = JSON.stringify(value ?? '');
   if (object.kind === 'Secret' || hide(text) !== text) return true;
-  const isFreeText = path.some((step) => FREE_TEXT.has(step)) || /containers$|Probe$|^lifecycle$/i.test(String(path.at(-1)));
-  return isFreeText && (isPrivateField(object, path) || looksPrivate(`${path.at(-1)} ${text}`));
+  // A probe or a hook passes a password as a short flag, which no pattern recognises.
+  const hasHandlerCommand = path.includes('exec') || text.includes('"exec":');
+  if (hasHandlerCommand || isPrivateField(object, path)) return true;
+  const holdsFreeText = FREE_TEXT.some((key) => path.includes(key) || text.includes(`"${key}":`));
+  // The fields of a custom resource can hold anything.
+  const isCustom = kindKeyOf(object) !== object.kind;
+  return (holdsFreeText || isCustom) && looksPrivate(`${path.at(-1)} ${text}`);
+}
+
+/** Whether a list, a map or a file was edited again, so that its old value would take the later work away. */
+export function hasLaterEdit({ after }: Pick<StoredEdit, 'after'>, present: KubeObject, path: Path): boolean {
+  const value = valueAt(present, path);
+  const isComposite = typeof value === 'object' || (typeof value === 'string' && /\s/.test(value));
+  return isComposite && !deepEqual(valueAt(after, path), value);
 }
 
 /** If the edit has removed a whole map, such as all annotations, that map is restored. */

@@ -7,7 +7,7 @@ import { type Advice, inCluster, NO_ADVICE, reworded } from '../../../base/text/
 import { withoutSecretValues } from '../hidden-secrets.ts';
 import type { WhySource } from '../question.ts';
 import type { BreakingEdit } from '../revisions/breaking-edit.ts';
-import { isPrivateValue, oldValues } from '../revisions/edited-fields.ts';
+import { hasLaterEdit, isPrivateValue, oldValues } from '../revisions/edited-fields.ts';
 import type { BlamedEdit } from '../why-types.ts';
 import { lowerFirst } from '../words.ts';
 
@@ -39,13 +39,14 @@ function untilSentence(edit: BreakingEdit, named: readonly Path[], source: WhySo
 /** The rule's own advice comes second, because it is right only if the edit was. A report about files keeps it. */
 export function undoAdvice(edit: BreakingEdit, source: WhySource, ofRule: Advice = NO_ADVICE): Advice {
   const [path, second] = edit.fields;
-  const old = path && second === undefined ? shownValue(edit, 'before', path, source) : undefined;
+  const isSingle = path !== undefined && second === undefined && !hasLaterEdit(edit, edit.present, path);
+  const old = isSingle ? shownValue(edit, 'before', path, source) : undefined;
   const undo = inCluster(old === undefined ? 'Undo that change' : `Set ${fieldsText(edit, edit.fields)} back to ${old}`);
-  const both = ofRule.text === '' ? undo : reworded(ofRule, `${undo.text}. If the change was intended: ${lowerFirst(ofRule.text)}`);
+  const both = ofRule.text === '' ? undo : reworded(ofRule, `${undo.text}. If the change was intended, ${lowerFirst(ofRule.text)}`);
   return { ...both, forFiles: ofRule.forFiles ?? ofRule.text };
 }
 
-/** Undefined if its command would show a private value, or if the old version would fail now too. */
+/** Undefined if its command would show a private value or take back a later edit, or if the old version would fail now too. */
 export function undoRemedy(edit: BreakingEdit, source: WhySource): Remedy | undefined {
   const { key, before, present, fields } = edit;
   const values = oldValues(before, present, fields);
@@ -54,7 +55,8 @@ export function undoRemedy(edit: BreakingEdit, source: WhySource): Remedy | unde
     .mistakesOf(before)
     .some(({ outcome }) => outcome === 'fails');
   const isPrivate = values.some(({ path }) => isPrivateValue(before, path, hiding(edit, source)));
-  if (wouldFail || isPrivate || JSON.stringify(values).length > MAX_PATCH_CHARACTERS) return undefined;
+  const losesWork = values.some(({ path }) => hasLaterEdit(edit, present, path));
+  if (wouldFail || isPrivate || losesWork || JSON.stringify(values).length > MAX_PATCH_CHARACTERS) return undefined;
   return {
     ...remedy('Undo the change', { do: 'undo', target: remedyTarget(key.split('/')[0] ?? '', present.metadata), values }),
     ...(fields.length > 1 && { warning: `This undoes the changes to ${fieldsText(edit, fields, fields.length)}.` }),
