@@ -77,7 +77,15 @@ export const setups: Readonly<Record<string, PageSetup>> = {
     instead: { 'try --from': 'try shop --from' },
   },
   'rehearsals.md': { files: { 'my-app.yaml': 'walkthroughs/samples/my-app.yaml' } },
-  'verdicts.md': { script: server('web', 'ClusterIP --target-port=8111') },
+  'verdicts.md': {
+    script: `${server('web', 'ClusterIP --target-port=8111')}
+kubectl create deployment gate --image=nginx:1.27
+kubectl create deployment orders --image=hashicorp/http-echo:1.0 -- /http-echo -text=orders
+kubectl expose deployment orders --port=80 --target-port=5678
+sleep 60
+kubectl set selector service orders app=gate
+sleep 30`,
+  },
   'certificates.md': { options: { preset: 'kubeadm' } },
   'custom-resources.md': { instead: { 'apply -f boats.yaml': 'get crd boats.harbor.example' } },
   'course-page.md': { copies: { 'my-course': 'walkthroughs/lessons/02-first-pod' } },

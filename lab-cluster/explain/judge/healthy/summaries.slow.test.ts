@@ -9,12 +9,15 @@ import { manifestOf } from '../../../testing/fixtures/short-manifests.ts';
 import { boxOf } from '../../../cluster/observe/observe-box.ts';
 
 const LOGIN = 'envFrom: [{secretRef: {name: login}}]';
+/** A workload that also got the URL would have a risk, because its host is no Service. */
+const WORD = 'envFrom: [{secretRef: {name: word}}]';
 const OLD_CLAIM = 'PVC old storageClassName: manual';
 const MANIFESTS = [
   'Secret login stringData: {WORD: Tulip-4821, URL: "http://ann:Daisy-77@hidden-host/a"}',
+  'Secret word stringData: {WORD: Tulip-4821}',
   'ConfigMap page data: {a.txt: a}',
   'ConfigMap spare',
-  `Deployment web replicas: 2, ${LOGIN}, mount: /page, volume: {configMap: {name: page}}, resources: {requests: {cpu: 10m}}`,
+  `Deployment web replicas: 2, ${WORD}, mount: /page, volume: {configMap: {name: page}}, resources: {requests: {cpu: 10m}}`,
   `Deployment shop/web ${LOGIN}`,
   `Pod cache image: "redis:7", ${LOGIN}, command: ["redis-server --requirepass $(WORD)"]`,
   `Pod caller image: "busybox:1.36", ${LOGIN}, sh: "wget $URL"`,
