@@ -29,6 +29,10 @@ export function profileIn(folder, settings) {
   const settingsFile = path.join(profile.userData, 'User/settings.json');
   const all = { 'kubelab.projectsFolder': path.join(folder, 'projects'), ...settings };
   if (!existsSync(settingsFile)) writeFileSync(settingsFile, JSON.stringify(all, null, 2));
+  // A server takes a setting of the machine from this file. Without it, tests would write projects into the real home folder.
+  const machineFile = path.join(profile.userData, 'Machine/settings.json');
+  mkdirSync(path.dirname(machineFile), { recursive: true });
+  if (!existsSync(machineFile)) writeFileSync(machineFile, JSON.stringify({ 'kubelab.projectsFolder': all['kubelab.projectsFolder'] }));
   return profile;
 }
 
