@@ -9,7 +9,9 @@ function problemText({ title, state, because }: ProblemRow): string {
 
 /** The problem, the edit that brought it, and then what the user can do. */
 export function problemLines(row: ProblemRow): readonly string[] {
-  return [problemText(row), ...(row.since ? [row.since.sentence] : []), ...(row.repair === '' ? [] : [withPageLabels(row.repair)])];
+  const edit = row.since ? [row.since.sentence] : [];
+  const advice = row.repair === '' ? [] : [withPageLabels(row.repair)];
+  return [problemText(row), ...edit, ...advice];
 }
 
 /** What is assumed, and then how the user can replace it by a fact. */

@@ -35,7 +35,7 @@ function problemJson({ object, text, mistake, cause, place, since, affected, nex
   return {
     object: objectJson(object),
     sentence: `${object.kind} ${object.name} ${text}`,
-    cause: causeJson(cause ?? { name: 'mistake', origin: 'manifest', object, field: [], evidence: [] }, cause ? undefined : mistake),
+    cause: cause === undefined ? mistakeJson(object, mistake) : causeJson(cause),
     place: placeJson(place),
     since: since && editJson(since),
     affects: affected.map(objectJson),
@@ -44,9 +44,14 @@ function problemJson({ object, text, mistake, cause, place, since, affected, nex
   };
 }
 
-/** `warning` is the name under which `kubelab check` reports the same mistake. */
-function causeJson(cause: Cause, warning: string | undefined = cause.mistake?.name): object {
-  const { name, origin, object, container, evidence, behind } = cause;
+/** The cause of an object's further mistake, which only its manifest shows. */
+function mistakeJson(object: ObjectIdentity, warning: string): object {
+  return { name: 'mistake', origin: 'manifest', warning, observedAt: objectJson(object), evidence: [] };
+}
+
+function causeJson({ name, origin, mistake, object, container, evidence, behind }: Cause): object {
+  // `kubelab check` reports the same mistake under this name.
+  const warning = mistake?.name;
   return { name, origin, warning, observedAt: objectJson(object), container, evidence, behind: behind && causeJson(behind) };
 }
 

@@ -91,7 +91,8 @@ export const endpoints = defineCard({
       ports: listed(ports),
     });
     const isTracking = own.some((act) => act.change !== change);
-    const did = services.length > 1 ? severalLists(tree, services, atUs) : isTracking ? `kept the list of ${state}pods current` : activity;
+    const ofOneService = isTracking ? `kept the list of ${state}pods current` : activity;
+    const did = services.length > 1 ? severalLists(tree, services, atUs) : ofOneService;
     const report = change === 'joined' || change === 'recovered' ? tree.trigger(span)?.request : undefined;
     const isReport = state !== '' && report?.component.startsWith('kubelet/') === true;
     return {
