@@ -1,4 +1,4 @@
-# The reverse proxy. Its options name the ports. Simplified: it routes only as Gateways say, and ignores Ingresses and its own CRDs.
+# The reverse proxy. Its options name the ports, and say whether it serves Ingresses and Gateways. Simplified: it ignores its own CRDs.
 image: traefik
 aliases: [ghcr.io/traefik/traefik]
 tags:
@@ -37,14 +37,16 @@ tags:
     ]
 sizeMB: 45
 onlyWith: --providers.kubernetesgateway
-server: [gateway-proxy, --flavour=traefik]
+server: [traefik-proxy]
 component: gateway-controller
 ports: [80, 8080]
-configuredBy: [/etc/traefik]
+configuredBy: [/etc/traefik, TRAEFIK_PROVIDERS_KUBERNETESINGRESS]
+env: { CONTROLLER_RELEASE: "{version}" }
 startTime: 300ms
 memory: 20Mi
 executables: [traefik, /entrypoint.sh]
 contents: busybox
+# Only histories of generation 6 and earlier show this page.
 page: |
   404 page not found
 logs:

@@ -122,7 +122,7 @@ export { type HeaderValues, responseHeaders } from './api/shared/requests/respon
 export type { Micros, NetFault, SpanId, SpanKind } from './base/sim/sim.ts';
 export { createPictureDiffer } from './explain/view/delta.ts';
 export { spanLines } from './explain/view/run-output.ts';
-export { type FailedProbe, failedProbeOf } from './explain/view/failed-probe.ts';
+export { type PodWarning, podWarningOf } from './explain/view/pod-warning.ts';
 export { brokenStates } from './explain/view/judged-picture.ts';
 export { etcdCause, memberCause, processCause } from './explain/judge/machinery.ts';
 export { type PodHealth, podHealth } from './explain/view/pod-health.ts';

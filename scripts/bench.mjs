@@ -69,6 +69,7 @@ Measures this version of kubelab, and prints a table.
                   drawing     the layout of the Application picture: 30 to 3,000 cards
                   hidden      the cluster's work while its view is hidden, beside that while it is shown
                   paint       the first paint of the cluster view, in Chromium
+                  replay      all steps of a replay among 1,000 pods, in Chromium
                   view        the cluster view in a real VS Code: first paint, and frames per second while 1,000 pods start
                   growth      memory over many hours and writes
                   time        old revisions, replays, and the start with 10,000 saved objects
@@ -98,7 +99,7 @@ Measures this version of kubelab, and prints a table.
                   unused      the extension's memory in a project without manifests, beside VS Code without it
   --site FOLDER   also measure an older web app in the parts home and lessons. FOLDER is its dist/page
   --quick         smaller sizes and shorter times
-  --before FILE   also measure another version, in the parts scale, nodes, containers, idle, day, presets, run, hidden, paint, view, data, sizes,
+  --before FILE   also measure another version, in the parts scale, nodes, containers, idle, day, presets, run, hidden, paint, replay, view, data, sizes,
                   releases, rehearsal, change, traffic, keystroke, waits, starts and get-started.
                   FILE is dist/serve/kubelab.cjs in its checkout, after npm run build -- --sizes`;
 
@@ -155,6 +156,7 @@ const parts = {
   typing: () => measureChartTyping({ say }),
   // These need a browser and VS Code, so they are loaded only when they run.
   paint: async () => (await import('./bench/first-paint.mjs')).measureFirstPaint({ quick, say, other }),
+  replay: async () => (await import('./bench/replay.mjs')).measureReplay({ quick, say, other }),
   view: async () => (await import('./bench/view.mjs')).measureView({ quick, say, other }),
   editor: async () => (await import('./bench/editor.mjs')).measureEditor({ quick, say }),
   keystroke: async () => (await import('./bench/editor.mjs')).measureKeystrokes({ quick, say, other }),

@@ -5,7 +5,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from './lib/paths.mjs';
-import { referencePages, warningsPage } from './lib/reference-pages.mjs';
+import { causePages, referencePages } from './lib/reference-pages.mjs';
 
 const file = path.join(root, 'package.json');
 
@@ -45,14 +45,14 @@ export async function committedContribution() {
 if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
   const generated = await generatedContribution();
   const manifest = JSON.parse(await readFile(file, 'utf8'));
-  const { mistakeNames } = await load('lab-cluster/manifests/application/mistake-names.ts');
+  const { topics } = await load('lab-cluster/base/causes/catalogue.ts');
   const { commandSections } = await load('extension/contributes.ts');
   const { CONFIG_SCHEMA } = await load('lab-cluster/manifests/project/config/config-schema.ts');
   const texts = {
     'media/config.schema.json': `${JSON.stringify(CONFIG_SCHEMA, null, 2)}\n`,
     'package.json': `${JSON.stringify({ ...manifest, ...generated }, null, 2)}\n`,
     ...referencePages(generated, commandSections()),
-    ...warningsPage(mistakeNames),
+    ...causePages(topics),
   };
   for (const [name, text] of Object.entries(texts)) {
     if ((await readFile(path.join(root, name), 'utf8').catch(() => '')) === text) console.log(`${name} is up to date.`);

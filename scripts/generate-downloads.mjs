@@ -8,6 +8,7 @@ import { root } from './lib/paths.mjs';
 const own = path.join(root, 'lab-cluster/components/network/downloads/manifests');
 const samples = [
   'ingress-nginx.yaml',
+  'traefik.yaml',
   'devices/gpu-driver.yaml',
   'gateway-api/crds.yaml',
   'gateway-api/controller.yaml',

@@ -1,8 +1,8 @@
 // Tests that the manual's pages of settings, commands and warnings are up to date, and name everything.
 import { expect, test } from 'vitest';
+import { topics } from '../lab-cluster/base/causes/catalogue.ts';
 import { commandSections } from '../extension/contributes.ts';
-import { mistakeNames } from '../lab-cluster/manifests/application/mistake-names.ts';
-import { referencePages, warningsPage } from './lib/reference-pages.mjs';
+import { causePages, referencePages } from './lib/reference-pages.mjs';
 import { readSource } from './tidy/sources.ts';
 
 const manifest = JSON.parse(readSource('package.json').text) as {
@@ -14,7 +14,7 @@ const manifest = JSON.parse(readSource('package.json').text) as {
 };
 const pages = referencePages(manifest, commandSections());
 
-test.each(Object.entries({ ...pages, ...warningsPage(mistakeNames) }))('%s is what `npm run contributes` writes', (file, text) => {
+test.each(Object.entries({ ...pages, ...causePages(topics) }))('%s is what `npm run contributes` writes', (file, text) => {
   expect(readSource(file).text).toBe(text);
 });
 

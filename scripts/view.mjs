@@ -18,7 +18,7 @@ import { describeSeed, sampleSeed } from './lib/sample-seed.mjs';
 const words = process.argv.slice(2).filter((word) => !word.startsWith('--'));
 const isChosen = (name) => words.length === 0 || words.some((word) => name.includes(word));
 const themes = ['dark', 'light', 'hc', 'hclight'];
-/** One panel for each layout: a zoomed window, low, usual, with the card at the side, and with both diagrams. */
+/** One panel for each layout: a zoomed window, low, usual, low and wide, and large. */
 const panels = [
   { width: 304, height: 500 },
   { width: 530, height: 400 },

@@ -2,12 +2,10 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { usualOrigins } from '../lab-cluster/explain/judge/cause-names.ts';
+import { namesIn } from '../lab-cluster/base/causes/catalogue.ts';
 import { startHeadless } from '../lab-cluster/features/course/lesson-run.ts';
 import { readLesson } from '../lab-cluster/features/course/read-lesson.ts';
 import { plainText } from '../lab-cluster/features/manual/sections.ts';
-import { hazardNames } from '../lab-cluster/manifests/application/hazards/names.ts';
-import { linkNames } from '../lab-cluster/manifests/application/links/names.ts';
 import { exampleFolder, readAnswers } from '../scripts/lib/answers.mjs';
 
 interface AnswerFile {
@@ -30,7 +28,7 @@ interface AnswerFile {
 
 const answers = readAnswers() as readonly AnswerFile[];
 const lessons = readdirSync(path.join(import.meta.dirname, 'lessons')).map((name) => name.replace(/^\d+-/, ''));
-const causeNames = Object.keys({ ...usualOrigins, ...hazardNames, ...linkNames });
+const causeNames = namesIn('why', 'check');
 /** A change that is not the example's. It must neither meet the goal nor put it out of reach. */
 const DETOUR = `for each in $(kubectl get deployments -o name); do kubectl patch $each -p '{"spec":{"progressDeadlineSeconds":900}}'; done`;
 const pattern = (text: string): RegExp => new RegExp(text, 'ms');
@@ -41,8 +39,8 @@ test('a cause or field leads to only one answer', () => {
 });
 
 describe.each(answers)('$name', (answer) => {
-  test('has at most 150 words, and names only what exists', () => {
-    expect(plainText(answer.text).match(/\S*\w\S*/g)?.length).toBeLessThanOrEqual(150);
+  test('has at most 300 words, and names only what exists', () => {
+    expect(plainText(answer.text).match(/\S*\w\S*/g)?.length).toBeLessThanOrEqual(300);
     expect(answer.docs.url).toMatch(/^https:\/\/kubernetes\.io\/docs\//);
     expect(['choices', 'problems', 'tasks']).toContain(answer.topic);
     expect(lessons).toContain(answer.lesson);

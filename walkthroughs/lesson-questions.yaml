@@ -75,7 +75,7 @@ ingress:
   - Enable HTTPS for my application
   - Create a TLS Secret
   - Self-signed certificate for an Ingress
-  - Install an nginx Ingress controller
+  - Install an Ingress controller, such as Traefik or nginx
   - Multiple hosts or subdomains in an Ingress
   - IngressClass and ingressClassName
   - ingress-nginx is retired

@@ -1,4 +1,5 @@
 // The messages between the cluster view and the extension, and the format in which both show the clock.
+import type { BuildPart } from '../lab-cluster/pictures/architecture/subjects/construction-types.ts';
 import type { Analogy, Episode, Explanation, PacketWalk, PictureDelta, ProblemRow, SpanId } from '../lab-cluster/index.ts';
 import type { DiagramDelta } from '../lab-cluster/pictures/diagram-delta.ts';
 import type { Diagram, Traffic } from '../lab-cluster/pictures/diagram-types.ts';
@@ -192,6 +193,8 @@ export type FromView =
   /** Shows the line of a part of the open box. */
   | { readonly type: 'showField'; readonly place: ManifestPlace; readonly purpose: 'look' | 'edit' }
   | { readonly type: 'describeImage'; readonly image: string }
+  /** Adds the first missing part of a cluster under construction. */
+  | { readonly type: 'addPart'; readonly part: BuildPart }
   /** A replay has begun or ended. Its instants are none that the user has chosen. */
   | { readonly type: 'replay'; readonly isPlaying: boolean }
   | { readonly type: 'startCluster' }

@@ -54,7 +54,7 @@ test('quick fixes roll a bad release back, install the ingress controller and re
     expect(await problems(user), 'the newest comes first').toEqual(['Service lost', 'Deployment web', 'Ingress web']);
     await user.call('api', { method: 'DELETE', path: '/api/v1/namespaces/default/services/lost' });
     await fixes(user, 'Roll back to revision 1');
-    await fixes(user, 'Install ingress-nginx');
+    await fixes(user, 'Install Traefik');
     expect((await user.call('why', { object: 'ingresses/default/web' }))?.verdict, 'while the controller starts').toBe('waiting');
     expect(await problems(user)).toEqual([]);
     expect((await user.call('verdicts', null)).entrance).toBe('ingresses/default/web');
@@ -114,7 +114,7 @@ test('on minikube, a request succeeds after the quick fix has installed the ingr
     await user.opens('shop.yaml');
     await appliesWithoutController(user);
     expect(await problems(user)).toEqual(['Ingress web']);
-    await fixes(user, 'Install ingress-nginx');
+    await fixes(user, 'Install Traefik');
     expect(await problems(user)).toEqual([]);
     const { flow } = await user.call('packet', { entrance: 'ingresses/default/web' });
     expect(flow?.path?.calls[0]).toMatchObject({ entry: { node: 'minikube', port: 80 }, answer: { kind: 'answered', status: '200 OK' } });

@@ -40,7 +40,11 @@ async function carryOut(app: App, api: KubeApi, step: RemedyStep): Promise<unkno
   if (step.do === 'create-namespace')
     return apply(app, api, step.name, [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: step.name } }]);
   if (step.do === 'install') {
-    const text = await app.lab.call('addOnManifest', { url: step.url, ...(step.minikube !== undefined && { minikube: step.minikube }) });
+    const text = await app.lab.call('addOnManifest', {
+      name: step.name,
+      url: step.url,
+      ...(step.minikube !== undefined && { minikube: step.minikube }),
+    });
     return apply(app, api, step.name, (await app.reader.call('objects', { text, source: step.name })).objects);
   }
   const { plural, namespace, name } = step.target;

@@ -1,6 +1,6 @@
 // Computes the preview of an application in the worker, from the files and the settings that the warnings use.
 import type { Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
-import { looksIn } from '../../lab-cluster/pictures/looks.ts';
+import { looksIn } from '../../lab-cluster/pictures/legend/looks.ts';
 import { counted, listed } from '../../lab-cluster/base/text/phrases.ts';
 import { readDocument } from '../../lab-cluster/clients/kubectl/yaml-documents.ts';
 import { type DrawnObjects, drawnObjects, MAX_DRAWN_OBJECTS } from '../../lab-cluster/manifests/validation/picture/drawn-objects.ts';

@@ -84,3 +84,15 @@ test('a file that another window saves after the copy was verified is not lost',
   expect(await opened).toMatchObject({ folder: at('own/cafe'), movedTo: at('own/cafe-2') });
   expect([read('own/cafe-2/web.yaml'), readdirSync(at(''))]).toEqual(['saved late', ['own']]);
 });
+
+test('a late save is not lost if another window also creates the original folder again', async () => {
+  const { at, open, read } = diskWith(stored);
+  const opened = open();
+  while (!existsSync(at('own/cafe'))) await new Promise((resolve) => setImmediate(resolve));
+  writeFileSync(at('stored/cafe/web.yaml'), 'saved late');
+  while (existsSync(at('stored'))) await new Promise((resolve) => setImmediate(resolve));
+  mkdirSync(at('stored/cafe'), { recursive: true });
+  writeFileSync(at('stored/cafe/new.yaml'), 'saved later');
+  await opened;
+  expect([read('own/cafe-2/web.yaml'), read('stored/cafe/new.yaml')]).toEqual(['saved late', 'saved later']);
+});

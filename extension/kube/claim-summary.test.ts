@@ -9,8 +9,8 @@ const provisioner = { annotations: { 'volume.kubernetes.io/storage-provisioner':
 test.each<[object, object, string, string, string]>([
   [{ status: bound }, {}, 'Bound, 1Gi', 'ok', ''],
   [{ status: { phase: 'Bound' } }, {}, 'Bound', 'ok', ''],
-  [{ status: bound }, { deletionTimestamp: 'now' }, 'Terminating', 'busy', 'It will be deleted once no pod uses it.'],
-  [{ status: { phase: 'Lost' } }, {}, 'Lost', 'bad', 'Its volume no longer exists, and the data is lost.'],
+  [{ status: bound }, { deletionTimestamp: 'now' }, 'stopping', 'busy', 'It will be deleted once no pod uses it.'],
+  [{ status: { phase: 'Lost' } }, {}, 'failing: Lost', 'bad', 'Its volume no longer exists, and the data is lost.'],
   [{ status: { ...bound, conditions: [{ type: 'Resizing', status: 'True' }] } }, {}, 'Bound, 1Gi, Resizing', 'busy', ''],
   [
     { status: { ...bound, conditions: [{ type: 'FileSystemResizePending', status: 'True', message: 'Start a pod.' }] } },
@@ -34,12 +34,18 @@ test.each<[object, object, string, string, string]>([
     'ok',
     '',
   ],
-  [{}, {}, 'Pending', 'busy', 'No free volume fits, and it has no storage class that could create one.'],
-  [{ spec: { volumeName: 'disk' } }, provisioner, 'Pending', 'busy', 'Waiting for volume disk.'],
-  [{ spec: { storageClassName: 'fast' } }, provisioner, 'Pending', 'busy', 'Waiting for disks.example.com to create a volume.'],
-  [{ spec: { storageClassName: 'fast' } }, {}, 'Pending', 'busy', 'Waiting for a pod that uses it, or for a volume of class fast.'],
+  [{}, {}, 'waiting: Pending', 'busy', 'No free volume fits, and it has no storage class that could create one.'],
+  [{ spec: { volumeName: 'disk' } }, provisioner, 'waiting: Pending', 'busy', 'Waiting for volume disk.'],
+  [{ spec: { storageClassName: 'fast' } }, provisioner, 'waiting: Pending', 'busy', 'Waiting for disks.example.com to create a volume.'],
+  [
+    { spec: { storageClassName: 'fast' } },
+    {},
+    'waiting: Pending',
+    'busy',
+    'Waiting for a pod that uses it, or for a volume of class fast.',
+  ],
 ])('a claim with %j and %j is "%s"', (fields, metadata, text, health, reason) => {
-  expect(claimSummary(objectWith(fields, metadata))).toEqual({ text, health, reason });
+  expect(claimSummary(objectWith(fields, metadata))).toMatchObject({ text, health, reason });
 });
 
 const spec = { capacity: { storage: '1Gi' }, claimRef: { name: 'data' } };

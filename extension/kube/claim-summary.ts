@@ -5,6 +5,7 @@ import type { KubeObject } from '../../lab-cluster/index.ts';
 interface StorageSummary {
   readonly text: string;
   readonly health: 'ok' | 'busy' | 'bad' | 'plain';
+  readonly state?: 'ready' | 'stopping';
   readonly reason: string;
 }
 
@@ -22,13 +23,13 @@ const PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
 export function claimSummary(claim: Claim): StorageSummary {
   const { phase = 'Pending', capacity, conditions = [] } = claim.status ?? {};
   if (claim.metadata.deletionTimestamp !== undefined)
-    return { text: 'Terminating', health: 'busy', reason: 'It will be deleted once no pod uses it.' };
-  if (phase === 'Lost') return { text: phase, health: 'bad', reason: 'Its volume no longer exists, and the data is lost.' };
-  if (phase !== 'Bound') return { text: phase, health: 'busy', reason: whyPending(claim) };
+    return { text: 'stopping', health: 'busy', state: 'stopping', reason: 'It will be deleted once no pod uses it.' };
+  if (phase === 'Lost') return { text: `failing: ${phase}`, health: 'bad', reason: 'Its volume no longer exists, and the data is lost.' };
+  if (phase !== 'Bound') return { text: `waiting: ${phase}`, health: 'busy', reason: whyPending(claim) };
   const resize = conditions.find(({ type, status }) => status === 'True' && /Resiz/.test(type));
   const text = [phase, capacity?.storage ?? ''].filter((part) => part !== '').join(', ');
   return resize === undefined
-    ? { text, health: 'ok', reason: '' }
+    ? { text, health: 'ok', state: 'ready', reason: '' }
     : { text: `${text}, ${resize.type}`, health: 'busy', reason: resize.message ?? '' };
 }
 

@@ -55,7 +55,7 @@ describe('live store', () => {
       involvedObject: { kind: 'Pod', namespace: 'default', name: 'a', uid: 'a' },
       count,
     });
-    const broken = { metadata: { name: 'a' }, failedProbe: { message: 'statuscode: 404' } };
+    const broken = { metadata: { name: 'a' }, warning: { message: 'statuscode: 404' } };
 
     test('and the pod arrives before its events', () => {
       const { store, opened, changes } = setup();

@@ -1,5 +1,5 @@
 // Keeps live copies of objects, and finds them by namespace, owner and node. All users of a resource share one watch.
-import { controllerOf, failedProbeOf, type KubeObject, type WatchEvent } from '../../lab-cluster/index.ts';
+import { controllerOf, podWarningOf, type KubeObject, type WatchEvent } from '../../lab-cluster/index.ts';
 import { Emitter, type Subscription } from '../lab/emitter.ts';
 import type { KubeApi, WatchSession } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { collectionPath, resourceByKind } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -28,7 +28,7 @@ interface Held {
   /** How often `hold` was called for the resource and not disposed yet. */
   holders: number;
   readonly objects: Map<string, KubeObject>;
-  /** `namespace:default`, `unowned:default`, `owner:UID`, `broken:UID of the owner`, `node:NAME`, `probe:UID`, `serves:SERVICE` → keys. */
+  /** `namespace:default`, `unowned:default`, `owner:UID`, `broken:UID of the owner`, `node:NAME`, `warning:UID`, `serves:SERVICE` → keys. */
   readonly index: Map<string, Set<string>>;
   /** True if the existing objects have arrived. An object that is not here is then not in the cluster. */
   isListed: boolean;
@@ -239,9 +239,9 @@ export class LiveStore {
         continue;
       }
       const trimmed = trim(plural, frame.object);
-      const object = plural === 'pods' ? this.#withFailedProbe(trimmed) : trimmed;
+      const object = plural === 'pods' ? this.#withWarning(trimmed) : trimmed;
       put(held, key, object);
-      if (plural === 'events') changes.push(...this.#noteFailedProbe(object));
+      if (plural === 'events') changes.push(...this.#noteWarning(object));
       changes.push(previous === undefined ? { plural, type: 'added', object } : { plural, type: 'changed', object, previous });
     }
     this.#report(plural, changes);
@@ -250,21 +250,21 @@ export class LiveStore {
     this.#listings.fire(plural);
   }
 
-  /** Only events say that the probes of a pod fail, not its status. The events may arrive before the pod. */
-  #withFailedProbe(pod: Pod): Pod {
-    const event: KubeEvent | undefined = this.#indexed('events', `probe:${pod.metadata.uid}`).at(-1);
-    const failedProbe = event && failedProbeOf(event);
-    return failedProbe === undefined ? pod : { ...pod, failedProbe };
+  /** Only events say that the probes or mounts of a pod fail, not its status. The events may arrive before the pod. */
+  #withWarning(pod: Pod): Pod {
+    const event: KubeEvent | undefined = this.#indexed('events', `warning:${pod.metadata.uid}`).at(-1);
+    const warning = event && podWarningOf(event);
+    return warning === undefined ? pod : { ...pod, warning };
   }
 
-  #noteFailedProbe(event: KubeEvent): readonly Change[] {
-    if (failedProbeOf(event) === undefined) return [];
+  #noteWarning(event: KubeEvent): readonly Change[] {
+    if (podWarningOf(event) === undefined) return [];
     const { namespace, name, uid } = event.involvedObject ?? {};
     const held = this.#held.get('pods');
     const key = `${namespace}/${name}`;
     const pod = held?.objects.get(key);
     if (held === undefined || pod === undefined || pod.metadata.uid !== uid) return [];
-    const object = this.#withFailedProbe(pod);
+    const object = this.#withWarning(pod);
     this.#remove(held, key, pod);
     put(held, key, object);
     return [{ plural: 'pods', type: 'changed', object, previous: pod }];
@@ -295,7 +295,7 @@ function entriesOf(object: KubeObject): readonly string[] {
   if (spec?.nodeName !== undefined) entries.push(`node:${spec.nodeName}`);
   if (object.kind === 'EndpointSlice' && hasReadyEndpoint(object)) entries.push(`serves:${keyText(serviceOf(object))}`);
   const event: KubeEvent = object;
-  if (event.kind === 'Event' && failedProbeOf(event) !== undefined) entries.push(`probe:${event.involvedObject?.uid}`);
+  if (event.kind === 'Event' && podWarningOf(event) !== undefined) entries.push(`warning:${event.involvedObject?.uid}`);
   return entries;
 }
 

@@ -1,5 +1,5 @@
 // Types with the fields of Kubernetes objects that the extension reads. Fields that a server may leave out are optional.
-import type { Condition, FailedProbe, KubeObject } from '../../lab-cluster/index.ts';
+import type { Condition, PodWarning, KubeObject } from '../../lab-cluster/index.ts';
 
 export interface ContainerState {
   readonly waiting?: { readonly reason?: string; readonly message?: string };
@@ -92,7 +92,7 @@ export interface PodSpec {
 
 export interface Pod extends KubeObject {
   /** Not from the server: `LiveStore` adds it from events about the pod. */
-  readonly failedProbe?: FailedProbe;
+  readonly warning?: PodWarning;
   readonly spec?: PodSpec;
   readonly status?: {
     readonly phase?: string;

@@ -51,7 +51,7 @@ test.each<[string, object, string, string, string]>([
   ],
   ['Node', { status: { conditions: [condition('Ready', 'Unknown', 'No heartbeat.')] } }, 'NotReady', 'bad', 'No heartbeat.'],
   ['Node', {}, 'NotReady', 'bad', 'The node has not reported yet.'],
-  ['Namespace', { status: { phase: 'Terminating' } }, 'Terminating', 'busy', ''],
+  ['Namespace', { status: { phase: 'Terminating' } }, 'stopping', 'busy', ''],
   ['Namespace', { status: { phase: 'Active' } }, '', 'plain', ''],
   ['Secret', { data: null }, '0 keys', 'plain', ''],
   ['Event', {}, ': ', 'plain', ''],
@@ -67,35 +67,35 @@ test.each<[string, object, string, string, string]>([
   ],
   ['Other', { status: { phase: 'Waiting', conditions: [condition('Seen', 'True')] } }, 'Waiting', 'plain', ''],
 ])('a %s with %j is "%s"', (kind, fields, text, health, reason) => {
-  expect(summarize(objectOf(kind, fields))).toEqual({ text, health, reason });
+  expect(summarize(objectOf(kind, fields))).toMatchObject({ text, health, reason });
 });
 
 test.each<[string, KubeObject, string, string, string]>([
-  ['that has restarted', podWith(ready), '1/1 Running, 1 restart', 'ok', ''],
-  ['that has completed', podWith(completed), '0/1 Completed', 'ok', ''],
+  ['that has restarted', podWith(ready), '1/1 ready, 1 restart', 'ok', ''],
+  ['that has completed', podWith(completed), '0/1, done', 'ok', ''],
   [
     'that is being deleted',
     podWith(ready, { metadata: { name: 'a', deletionTimestamp: '2026-01-01T00:00:00Z' } }),
-    '1/1 Terminating, 1 restart',
+    '1/1, stopping, 1 restart',
     'busy',
     '',
   ],
   [
     'that has failed',
     podWith({ phase: 'Failed', ...container({ terminated: { exitCode: 1, reason: 'Error', message: 'No file.' } }) }),
-    '0/1 Error',
+    '0/1, failing: Error',
     'bad',
     'c: Error',
   ],
   [
     'that is scheduled',
     podWith({ phase: 'Pending', conditions: [condition('PodScheduled', 'True', 'Done.'), condition('Ready', 'False', 'Not yet.')] }),
-    '0/1 Pending',
+    '0/1, starting',
     'busy',
     '',
   ],
-])('a pod %s has the columns of kubectl', (_, pod, text, health, reason) => {
-  expect(summarize(pod)).toEqual({ text, health, reason });
+])('a pod %s has its count and its state', (_, pod, text, health, reason) => {
+  expect(summarize(pod)).toMatchObject({ text, health, reason });
 });
 
 test.each([

@@ -13,7 +13,12 @@ describe('summary', () => {
   test('of a claim says its size, or why it waits', () => {
     const claim = (spec: object, status: object, annotations = {}) =>
       of({ kind: 'PersistentVolumeClaim', metadata: { name: 'x', annotations }, spec, status });
-    expect(claim({}, { phase: 'Bound', capacity: { storage: '1Gi' } })).toEqual({ text: 'Bound, 1Gi', health: 'ok', reason: '' });
+    expect(claim({}, { phase: 'Bound', capacity: { storage: '1Gi' } })).toEqual({
+      text: 'Bound, 1Gi',
+      health: 'ok',
+      state: 'ready',
+      reason: '',
+    });
     expect(claim({ storageClassName: '' }, { phase: 'Pending' }).reason).toContain('no storage class');
     expect(claim({ storageClassName: 'standard' }, { phase: 'Pending' }).reason).toContain('Waiting for a pod that uses it');
     const asked = { 'volume.kubernetes.io/storage-provisioner': 'example.com/disk' };
@@ -43,7 +48,12 @@ describe('summary', () => {
         spec: { replicas: 3 },
         status: { replicas: 3, readyReplicas: ready, updatedReplicas: 3 },
       }) as unknown as KubeObject;
-    expect(summarize(deployment(2), { brokenPod })).toEqual({ text: '2/3, ErrImagePull', health: 'bad', reason: 'web-1: c: not found' });
+    expect(summarize(deployment(2), { brokenPod })).toEqual({
+      text: '2/3, failing: ErrImagePull',
+      health: 'bad',
+      state: 'failing',
+      reason: 'web-1: c: not found',
+    });
     expect(summarize(deployment(3), { brokenPod })).toMatchObject({ text: '3/3', health: 'ok' });
   });
 
@@ -64,7 +74,7 @@ describe('summary', () => {
     const note = 'Stored and checked as in Kubernetes; no controller adds its routes yet.';
     const ingress = { kind: 'Ingress', metadata: { name: 'web' }, status: { phase: 'Pending' } } as unknown as KubeObject;
     expect(summarize(ingress, { note })).toEqual({ text: 'Pending, simplified', health: 'plain', reason: note });
-    expect(of({ kind: 'PersistentVolumeClaim', status: { phase: 'Pending' } })).toMatchObject({ text: 'Pending' });
+    expect(of({ kind: 'PersistentVolumeClaim', status: { phase: 'Pending' } })).toMatchObject({ text: 'waiting: Pending' });
   });
 
   test('of a Job counts the pods that have succeeded, and says why it failed', () => {
@@ -94,11 +104,11 @@ describe('summary', () => {
     expect(of({ kind: 'HorizontalPodAutoscaler', spec, status: { conditions: scaled } }).health).toBe('ok');
   });
 
-  test('of a pod equals the output of kubectl get', () => {
+  test('of a pod has its state, and the reason that kubectl get prints', () => {
     const ready = { type: 'Ready', status: 'True' };
     const running = { name: 'c', ready: true, restartCount: 0, state: { running: {} } };
     expect(pod({ phase: 'Running', conditions: [ready], containerStatuses: [running] })).toMatchObject({
-      text: '1/1 Running',
+      text: '1/1 ready',
       health: 'ok',
     });
     const crashing = {
@@ -107,18 +117,18 @@ describe('summary', () => {
       restartCount: 3,
       state: { waiting: { reason: 'CrashLoopBackOff', message: 'back-off 40s' } },
     };
-    expect(pod({ phase: 'Running', containerStatuses: [crashing] })).toEqual({
-      text: '0/1 CrashLoopBackOff, 3 restarts',
+    expect(pod({ phase: 'Running', containerStatuses: [crashing] })).toMatchObject({
+      text: '0/1, failing: CrashLoopBackOff, 3 restarts',
       health: 'bad',
       reason: 'c: back-off 40s',
     });
     const unscheduled = { type: 'PodScheduled', status: 'False', message: '0/3 nodes are available' };
     expect(pod({ phase: 'Pending', conditions: [unscheduled] })).toMatchObject({
-      text: '0/1 Unschedulable',
+      text: '0/1, waiting: Unschedulable',
       health: 'bad',
       reason: '0/3 nodes are available',
     });
-    expect(pod({ phase: 'Running' }, { name: 'x', deletionTimestamp: 'now' })).toMatchObject({ text: '0/1 Terminating', health: 'busy' });
+    expect(pod({ phase: 'Running' }, { name: 'x', deletionTimestamp: 'now' })).toMatchObject({ text: '0/1, stopping', health: 'busy' });
   });
 
   test('of a trimmed pod has the progress of its init containers', () => {
@@ -136,14 +146,14 @@ describe('summary', () => {
           },
         } as unknown as KubeObject),
       );
-    expect(init({ running: {} })).toMatchObject({ text: '0/2 Init:0/2', health: 'busy' });
+    expect(init({ running: {} })).toMatchObject({ text: '0/2, starting: Init:0/2', health: 'busy' });
     expect(init({ waiting: { reason: 'CrashLoopBackOff', message: 'back-off 10s' } })).toMatchObject({
-      text: '0/2 Init:CrashLoopBackOff',
+      text: '0/2, failing: Init:CrashLoopBackOff',
       health: 'bad',
       reason: 'i: back-off 10s',
     });
     expect(init({ terminated: { exitCode: 0 } }, [{ type: 'Initialized', status: 'True' }])).toMatchObject({
-      text: '0/2 PodInitializing',
+      text: '0/2, starting: PodInitializing',
       health: 'busy',
     });
   });
@@ -160,8 +170,8 @@ describe('summary', () => {
         } as unknown as Pod,
         { kind: 'Node', metadata: { name: 'n' }, status: { conditions: [{ type: 'Ready', status: ready }] } } as unknown as Node,
       );
-    expect(on('True')).toMatchObject({ text: '1/1 Running', health: 'ok', reason: '' });
-    for (const lost of ['Unknown', 'False']) expect(on(lost)).toMatchObject({ text: 'node NotReady, 1/1 Running', health: 'bad' });
+    expect(on('True')).toMatchObject({ text: '1/1 ready', health: 'ok', reason: '' });
+    for (const lost of ['Unknown', 'False']) expect(on(lost)).toMatchObject({ text: 'node NotReady, 1/1 ready', health: 'bad' });
     expect(on('Unknown').reason).toMatch(/^n is NotReady/);
     expect(on('Unknown', 'Succeeded')).toMatchObject({ health: 'ok' });
   });

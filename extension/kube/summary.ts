@@ -9,9 +9,10 @@ import {
   taskState,
   workloadCounts,
 } from '../../lab-cluster/index.ts';
+import { type LiveState, podState, stateWords } from '../../lab-cluster/pictures/legend/states.ts';
 import { claimSummary, volumeSummary } from './claim-summary.ts';
 import { isCustomObject } from './resources.ts';
-import { stateWords } from './state-words.ts';
+import { stateWords as statusWords } from './state-words.ts';
 import type { KubeEvent, Node, Pod, Service, Workload } from './shapes.ts';
 import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 
@@ -21,6 +22,8 @@ export type Health = 'ok' | 'busy' | 'bad' | 'plain';
 export interface Summary {
   readonly text: string;
   readonly health: Health;
+  /** Its state in the legend, where that tells more than its health. */
+  readonly state?: LiveState;
   /** One sentence if something is wrong, otherwise empty. */
   readonly reason: string;
 }
@@ -35,6 +38,13 @@ export interface Surroundings {
   readonly hasEndpoints?: boolean;
   /** Where a Service is on this computer: `http://127.0.0.1:8080`. */
   readonly localAddresses?: readonly string[];
+}
+
+/** The state that gives a row its colour and a CodeLens its mark. `health` may come from the judge, and then overrules `state`. */
+export function shownState(health: Health, state: LiveState | undefined): LiveState | undefined {
+  if (health === 'bad') return state === 'waiting' ? state : 'failing';
+  if (health === 'busy') return state === undefined || state === 'ready' ? 'waiting' : state;
+  return state;
 }
 
 export function summarize(object: KubeObject, { note = '', brokenPod, hasEndpoints }: Surroundings = {}): Summary {
@@ -82,12 +92,23 @@ export function summarize(object: KubeObject, { note = '', brokenPod, hasEndpoin
 function taskSummary(object: KubeObject, brokenPod: Pod | undefined): Summary {
   const { text, health, problem } = taskState(object) ?? { text: '', health: 'ready', problem: '' };
   if (brokenPod === undefined || health !== 'waiting') return { text, health: marks[health], reason: problem };
-  const { healthReason } = healthOf(brokenPod);
+  return withBrokenPod(text, brokenPod);
+}
+
+/** The state and the reason of the pod follow the counts of its workload. */
+function withBrokenPod(counts: string, pod: Pod): Summary {
+  const { healthReason } = healthOf(pod);
+  const state = stateOfPod(pod);
   return {
-    text: `${text}, ${healthReason}`,
+    text: `${counts}, ${stateWords(state, healthReason)[0]}`,
     health: 'bad',
-    reason: `${brokenPod.metadata.name}: ${podReason(brokenPod, healthReason) || healthReason}`,
+    state,
+    reason: `${pod.metadata.name}: ${podReason(pod, healthReason) || healthReason}`,
   };
+}
+
+function stateOfPod(pod: Pod): LiveState {
+  return podState({ ...healthOf(pod), terminating: pod.metadata.deletionTimestamp !== undefined });
 }
 
 function budgetSummary({ status }: KubeObject & { readonly status?: { readonly disruptionsAllowed?: number } }): Summary {
@@ -101,7 +122,7 @@ function customSummary(object: KubeObject): Summary {
 
 /** The health is `plain`: without a controller for the kind, the state will not change. */
 function otherSummary(object: KubeObject, note: string): Summary {
-  const text = [stateWords(object), note && 'simplified'].filter((words) => words !== '').join(', ');
+  const text = [statusWords(object), note && 'simplified'].filter((words) => words !== '').join(', ');
   return { text, health: 'plain', reason: note };
 }
 
@@ -110,22 +131,28 @@ function plain(text: string): Summary {
 }
 
 /**
- * The columns of `kubectl get pods`, or the reason if the pod is broken. The text begins with `node NotReady` if that is the case,
+ * Its ready containers, its state, and the reason that `kubectl get pods` prints. The text begins with `node NotReady` if that is the case,
  * because the kubelet's last report may be outdated.
  */
 export function summarizePod(pod: Pod, node?: Node): Summary {
   const { health, healthReason } = healthOf(pod);
+  const state = stateOfPod(pod);
   const word = health === 'broken' ? healthReason : podStatus(pod);
   const restarts = podRestarts(pod);
-  const text = `${printedReadiness(printable(pod))} ${word}${restarts > 0 ? `, ${countOf(restarts, 'restart')}` : ''}`;
+  const counts = printedReadiness(printable(pod));
+  const main = state === 'ready' ? `${counts} ready` : `${counts}, ${stateWords(state, PLAIN_STATUSES.has(word) ? '' : word)[0]}`;
+  const text = restarts > 0 ? `${main}, ${countOf(restarts, 'restart')}` : main;
   const isOver = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
   if (node === undefined || isOver || nodeSummary(node).health === 'ok') {
-    return { text, health: podMark(pod, health), reason: podReason(pod, healthReason) };
+    return { text, health: podMark(pod, health), state, reason: podReason(pod, healthReason) };
   }
   const { name } = node.metadata;
   const reason = `${name} is NotReady: the status of this pod may be out of date.`;
-  return { text: `node NotReady, ${text}`, health: 'bad', reason };
+  return { text: `node NotReady, ${text}`, health: 'bad', state: state === 'failing' ? state : 'waiting', reason };
 }
+
+/** These add nothing to the word of a state. */
+const PLAIN_STATUSES: ReadonlySet<string> = new Set(['Running', 'Pending', 'ContainerCreating', 'Terminating', 'Completed']);
 
 /** The column STATUS of `kubectl get pods`. */
 function podStatus(pod: Pod): string {
@@ -136,7 +163,7 @@ function podStatus(pod: Pod): string {
 export function healthOf(pod: Pod): PodHealth {
   let health = healths.get(pod);
   if (health === undefined) {
-    health = podHealth(printable(pod), pod.failedProbe);
+    health = podHealth(printable(pod), pod.warning);
     healths.set(pod, health);
   }
   return health;
@@ -177,7 +204,8 @@ function podReason(pod: Pod, healthReason: string): string {
     if (message) return `${container.name}: ${waiting === undefined || QUOTING_REASONS.includes(reason) ? reason : message}`;
   }
   if (healthReason !== 'Unhealthy') return '';
-  return pod.failedProbe?.message.replace(/: .*/s, '') ?? 'It was ready, but its readiness probe is now failing.';
+  const failedProbe = pod.warning?.isOfMount ? undefined : pod.warning;
+  return failedProbe?.message.replace(/: .*/s, '') ?? 'It was ready, but its readiness probe is now failing.';
 }
 
 function workloadSummary(workload: Workload, brokenPod: Pod | undefined): Summary {
@@ -188,18 +216,16 @@ function workloadSummary(workload: Workload, brokenPod: Pod | undefined): Summar
       (condition.type === 'Progressing' && condition.status === 'False'),
   );
   const settled = ready === wanted && updated >= toUpdate && total === wanted;
-  if (brokenPod !== undefined && !settled) {
-    const { healthReason } = healthOf(brokenPod);
-    const reason = podReason(brokenPod, healthReason);
-    return {
-      text: `${ready}/${wanted}, ${healthReason}`,
-      health: 'bad',
-      reason: `${brokenPod.metadata.name}: ${reason || healthReason}`,
-    };
-  }
+  if (brokenPod !== undefined && !settled) return withBrokenPod(`${ready}/${wanted}`, brokenPod);
   const health = stuck !== undefined ? 'bad' : settled ? 'ok' : 'busy';
   const rolling = updated < toUpdate && total > 0 ? `, ${updated} updated` : '';
-  return { text: `${ready}/${wanted}${rolling}`, health, reason: stuck?.message ?? '' };
+  const state = settled ? 'ready' : 'starting';
+  return {
+    text: `${ready}/${wanted}${rolling}`,
+    health,
+    ...(wanted > 0 && stuck === undefined && { state }),
+    reason: stuck?.message ?? '',
+  };
 }
 
 /** The external address of a Service or an Ingress. Undefined while it has none. */
@@ -238,7 +264,7 @@ function nodeSummary(node: Node): Summary {
 
 function namespaceSummary(namespace: KubeObject): Summary {
   const { status } = namespace as KubeObject & { readonly status?: { readonly phase?: string } };
-  return status?.phase === 'Terminating' ? { text: 'Terminating', health: 'busy', reason: '' } : plain('');
+  return status?.phase === 'Terminating' ? { text: 'stopping', health: 'busy', state: 'stopping', reason: '' } : plain('');
 }
 
 function eventSummary(event: KubeEvent): Summary {

@@ -87,9 +87,9 @@ test('a shared and an embedded link open at their box and moment', needsPage, as
   await tab.cluster.locator('.box-part').first().waitFor();
   const rail = tab.cluster.getByRole('slider', { name: 'Time' });
   await rail.press('ArrowLeft');
-  await tab.cluster.getByRole('button', { name: 'Live', exact: true }).waitFor();
+  await tab.cluster.locator('.clock-chip.replay').waitFor();
   await rail.press('ArrowLeft');
-  await tab.cluster.getByRole('img', { name: 'Pod web: ContainerCreating' }).waitFor();
+  await tab.cluster.getByRole('img', { name: /^Pod web.* ContainerCreating/ }).waitFor();
   const shared = await partsIn(tab.cluster);
   await button(tab, 'Share').click();
   const link = await tab.page.getByRole('textbox', { name: 'The link' }).inputValue();
@@ -97,7 +97,7 @@ test('a shared and an embedded link open at their box and moment', needsPage, as
   await tab.page.goto(link);
   await button(tab, 'Open Link').click();
   await message(tab, 'exactly as it was shared').waitFor();
-  await tab.cluster.locator('.box-lanes').getByText('Paused').waitFor();
+  await tab.cluster.locator('.panel:has(.box-lanes) .clock-chip').getByText('paused').waitFor();
   await shoot(tab, 'box-shared');
   await expect.poll(() => partsIn(tab.cluster)).toEqual(shared);
 

@@ -256,19 +256,26 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const assumed = [...assumptions.flatMap(assumedLines), ...(this.#open.checkOf(plan)?.leftOut ?? [])];
     const isBad = healths.includes('bad') || installed?.status === 'failed';
     const isBusy = healths.includes('busy') || installed?.status.startsWith('pending') === true;
-    const mark = isBad ? 'bad' : isBusy ? 'busy' : !isWhole ? 'absent' : assumed.length > 0 ? 'assumed' : 'ok';
+    const marks = [isBad && 'failing', isBusy && 'starting', !isWhole && 'absent', assumed.length > 0 && 'assumed'] as const;
+    const mark = marks.find((each) => each !== false) ?? 'ready';
     const parts = [
       ...(installed === undefined
         ? []
         : [`revision ${installed.revision} ${installed.status}${hasOtherValues(plan) ? ' with other values' : ''}`]),
       ...(isWhole && isChart ? [] : [`${isWhole ? '' : `${present.length} of `}${counted(refs.length, 'object')} in the cluster`]),
-      ...(mark === 'assumed' ? ['assumed'] : []),
       ...(healths.includes('bad') ? ['failing'] : []),
     ];
     const tooltip = mark === 'assumed' ? assumed.join('\n') : 'Open the cluster view';
     const count = `${present.length}/${counted(refs.length, 'object')}`;
     const short = installed === undefined || !isWhole ? count : hasOtherValues(plan) ? 'other values' : `revision ${installed.revision}`;
-    return { mark, text: parts.join(', '), short: isBad ? 'failing' : short, command: 'kubelab.openClusterView', tooltip };
+    return {
+      mark,
+      isProblem: isBad,
+      text: parts.join(', '),
+      short: isBad ? 'failing' : short,
+      command: 'kubelab.openClusterView',
+      tooltip,
+    };
   }
 }
 

@@ -86,7 +86,7 @@ function replay({ operations }: TourFacts): Guidance {
   return {
     text: [
       'Follow your manifest from kubectl through the API server and the scheduler to the pods.',
-      'Step with the arrows below the diagram, and click **Why?** for the cause of a step.',
+      'Step with the arrows below the diagram, and click **Explain** for the cause of a step.',
     ],
     operation: 'replay',
     isDone: operations.has('replay'),

@@ -13,7 +13,7 @@ test('the main buttons lead to the course, beside the manifest and the picture',
   const press = async (...labels: readonly string[]): Promise<void> => {
     for (const hasText of labels) {
       const button = guide.locator('button.main', { hasText });
-      for (const part of [button, tab.editor, tab.cluster.locator('.timeline')]) await part.waitFor();
+      for (const part of [button, tab.editor, tab.cluster.locator('.time-bar')]) await part.waitFor();
       if (process.env['KUBELAB_SCREENSHOTS'] !== undefined) await page.screenshot({ path: `out/screenshots/tour/${10 + shots++}.png` });
       await button.click();
     }

@@ -1,7 +1,7 @@
 // The preview of an application in the cluster view. It follows the files and the cluster while the view is visible, and loads on first use.
 import { vscode } from '../vscode.ts';
 import type { Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
-import { looksIn } from '../../lab-cluster/pictures/looks.ts';
+import { looksIn } from '../../lab-cluster/pictures/legend/looks.ts';
 import type { App } from '../app.ts';
 import { applyPreviewed } from '../commands/apply-previewed.ts';
 import type { PreviewAnswer } from '../editor/manifest-protocol.ts';

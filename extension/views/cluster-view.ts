@@ -89,7 +89,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   readonly #relay: ApplicationRelay;
   readonly #selections = new Emitter<string>();
   readonly #fileWishes = new Emitter<Extract<FromView, { type: 'changeFile' }> & { readonly answer: (text: string) => void }>();
-  readonly #boxWishes = new Emitter<Extract<FromView, { type: 'showField' | 'describeImage' }>>();
+  readonly #boxWishes = new Emitter<Extract<FromView, { type: 'showField' | 'describeImage' | 'addPart' }>>();
   #previewOwner: PreviewOwner | undefined;
   #preview: Preview | undefined;
 
@@ -529,6 +529,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         return;
       case 'showField':
       case 'describeImage':
+      case 'addPart':
         return this.#boxWishes.fire(message);
       case 'replay':
         this.#isReplaying = message.isPlaying;
@@ -587,14 +588,10 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     const ref = parseRef(object);
     if (ref === undefined) return;
     try {
-      await this.#documents.openYaml(ref, timeUs === undefined ? undefined : await this.#revisionAt(timeUs));
+      const past = timeUs === undefined ? undefined : await this.#lab.call('reach', { timeUs });
+      await this.#documents.openYaml(ref, past?.nearest.revision);
     } catch (error) {
       void showError(textOf(error));
     }
-  }
-
-  /** The newest revision that was committed at or before the instant. */
-  async #revisionAt(timeUs: number): Promise<number | undefined> {
-    return (await this.#lab.call('reach', { timeUs })).nearest.revision;
   }
 }

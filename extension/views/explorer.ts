@@ -1,5 +1,6 @@
 // The explorer in the side bar: converts the rows of `TreeModel` for VS Code, and refreshes them a few times a second at most.
 import { withPageLabels } from '../../lab-cluster/base/text/manual-reference.ts';
+import { STATES } from '../../lab-cluster/pictures/legend/states.ts';
 import { vscode } from '../vscode.ts';
 import type { Why } from '../../lab-cluster/index.ts';
 import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -9,7 +10,7 @@ import type { CurrentNamespace } from '../kube/current-namespace.ts';
 import type { LiveStore } from '../kube/live-store.ts';
 import { refOf } from '../kube/owners.ts';
 import { customPlurals } from '../kube/resources.ts';
-import type { Health } from '../kube/summary.ts';
+import { shownState } from '../kube/summary.ts';
 import type { Subscription } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
@@ -30,7 +31,7 @@ const lingerMs = 30_000;
 /** The first rows appear after this time, even if the cluster has not listed all objects yet. */
 const maxWaitMs = 3_000;
 
-const colors: Readonly<Record<Health, string | undefined>> = { ok: undefined, plain: undefined, busy: 'charts.yellow', bad: 'charts.red' };
+const colors = { green: 'charts.green', blue: 'charts.blue', amber: 'charts.yellow', red: 'charts.red', grey: undefined } as const;
 
 /** Says whether the cluster view shows the past. The explorer always shows the present, and then says so in its title. */
 export interface Picture {
@@ -355,7 +356,7 @@ function hasAdvice({ isProblem, hasRisk, verdict, next }: Why): boolean {
 
 /** It adds the state that a shortened row leaves out. */
 function tooltipOf(row: TreeNode, { description }: vscode.TreeItem): string {
-  const clauses = row.description.replace(/^≈ |(?:, )?(?:assumed|failing)$/g, '').split(', ');
+  const clauses = row.description.replace(/^≈ |(?:, )?(?:assumed|failing|waiting)$/g, '').split(', ');
   const isComplete = description === detailsOf(row) || clauses.every((clause) => row.tooltip.includes(clause));
   return isComplete ? row.tooltip : `${row.tooltip}\n${row.description}`.trim();
 }
@@ -371,7 +372,8 @@ function itemOf(id: string, row: TreeNode, depth: number): vscode.TreeItem {
   item.id = id;
   item.description = details;
   item.contextValue = row.context;
-  const color = colors[row.health];
+  const state = shownState(row.health, row.state);
+  const color = state && colors[STATES[state].colour];
   if (row.icon !== '') item.iconPath = new vscode.ThemeIcon(row.icon, color === undefined ? undefined : new vscode.ThemeColor(color));
   // VS Code asks `resolveTreeItem` only for rows without a tooltip.
   if (row.tooltip !== '' && row.ref === undefined) item.tooltip = tooltipOf(row, item);

@@ -1,5 +1,6 @@
 // Tests that the tree, the CodeLenses and the list of problems show problems and assumptions, and that a drill hides the problems.
 import { expect, test } from 'vitest';
+import { MESSY_CLUSTER, MESSY_PROBLEMS } from '../../lab-cluster/testing/fixtures/messy-cluster.ts';
 import { deploymentText, serviceText, together } from '../test/manifests.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
@@ -42,7 +43,7 @@ test('a broken Service is a problem in the tree, the CodeLens and the list until
     await user.waits(6);
     const healthy = {
       tree: ['default Namespace', 'own Deployment, 1/1, assumed', 'web Service, ADDRESS'],
-      lenses: ['$(pass) ADDRESS', '$(pass) 1/1 ready', '≈ 1/1 ready, assumed'],
+      lenses: ['$(circle-filled) ADDRESS', '$(circle-filled) 1/1 ready', '≈ 1/1 ready'],
       inFile: [],
       inYaml: [],
     };
@@ -131,7 +132,8 @@ ${[...fields, probe].map((line) => `          ${line}\n`).join('')}`;
       await user.call('skip', { ms: 8000 });
       await user.waits(4);
       const listed = expect.stringMatching(`^${12 + index} In the cluster, Deployment web `);
-      expect.soft(marks(), field).toEqual(['default Namespace, 1 problem', 2, listed]);
+      // A Deployment whose pod fits on no node is waiting, and so is not red.
+      expect.soft(marks(), field).toEqual(['default Namespace, 1 problem', index === 4 ? 1 : 2, listed]);
     }
     await applies(deployment(healthy));
     await user.waits(4);
@@ -168,5 +170,24 @@ test.each([
     const [message] = messagesAt(yamlUri({ plural: 'deployments', namespace: 'default', name: 'menu' }));
     expect(message).toContain('Deployment menu worked until “kubectl set ');
     expect(message).toContain(note);
+  });
+});
+
+test('in a messy cluster, the tree and the Problems view count the root causes that why lists', async () => {
+  await withUser({}, async (user) => {
+    await user.showsTree('explorer');
+    await user.has(MESSY_CLUSTER, 3);
+    await user.call('skip', { ms: 90_000 });
+    await user.waits(4);
+    const uris = ['deployments', 'services'].flatMap((plural) =>
+      ['ledger', 'typo', 'giant', 'lost', 'mailer', 'relay'].map((name) => yamlUri({ plural, namespace: 'default', name })),
+    );
+    const diagnostics = uris.flatMap((uri) => user.window.languages.api.getDiagnostics(uri as never));
+    const errors = diagnostics.filter(({ source }) => source === 'kubelab cluster');
+    expect({
+      list: (await user.call('problemReport', {}))?.problems.length,
+      tree: user.tree('explorer').row('default').item.accessibilityInformation?.label,
+      problemsView: errors.length,
+    }).toEqual({ list: MESSY_PROBLEMS, tree: `default Namespace, ${MESSY_PROBLEMS} problems`, problemsView: MESSY_PROBLEMS });
   });
 });

@@ -5,13 +5,13 @@ import { wordingOf } from './row-wording.ts';
 import { clusterWideRow } from './tree-rows.ts';
 
 test.each<[string, string, string, Health, number, string]>([
-  ['web', 'Deployment', '≈ 1/1, assumed', 'ok', 1, 'web Deployment · ≈ 1/1, assumed'],
+  ['web', 'Deployment', '≈ 1/1, assumed', 'ok', 1, 'web Deployment · ≈ 1/1'],
   ['cartservice', 'Deployment', '≈ 1/1, assumed', 'ok', 1, 'cartservice Deployment · ≈ 1/1'],
   ['checkoutservice', 'Deployment', '≈ 1/1, assumed', 'ok', 1, 'checkoutservice Deployment ≈ 1/1'],
-  ['productcatalogservice', 'Deployment', '≈ 1/1, assumed', 'ok', 1, 'productcatalogservice deploy ≈ 1/1'],
-  ['recommendationservice', 'Deployment', '≈ 1/1, assumed', 'ok', 1, 'recommendationservice assumed'],
+  ['productcatalogservice', 'Deployment', '≈ 1/1, assumed', 'ok', 1, 'productcatalogservice ≈ 1/1'],
+  ['recommendationservice', 'Deployment', '≈ 1/1, assumed', 'ok', 1, 'recommendationservice ≈ 1/1'],
   ['recommendations', 'Deployment', '0/1, failing', 'bad', 1, 'recommendations Deployment 0/1'],
-  ['checkoutservice', 'Deployment', '3/3, failing', 'bad', 1, 'checkoutservice deploy 3/3, failing'],
+  ['checkoutservice', 'Deployment', '3/3, failing', 'bad', 1, 'checkoutservice Deployment failing'],
   ['adservice', 'Service', '≈ 10.96.126.151:9555, assumed', 'ok', 1, 'adservice Service · ≈ port 9555'],
   ['kube-dns', 'Service', '10.96.100.10:53,9153', 'ok', 1, 'kube-dns Service · ports 53,9153'],
   ['recommendationservice', 'Service', '10.96.1.1:8080', 'ok', 1, 'recommendationservice Service'],
@@ -39,11 +39,11 @@ test.each<[string, string, string, Health, number, string]>([
 });
 
 test.each<[string, string, Health, number, string, string]>([
-  ['…-pzb4v', '1/1 Running', 'ok', 0, 'node-1', '…-pzb4v Pod · 1/1 · node-1 · 5m'],
-  ['…-pzb4v', '1/1 Running, 2 restarts', 'ok', 2, 'node-1', '…-pzb4v Pod · 1/1 · ↻2 · node-1 · 5m'],
-  ['…-pzb4v', 'ImagePullBackOff, 2 restarts', 'bad', 2, 'node-1', '…-pzb4v Pod · ImagePullBackOff · ↻2 · node-1 · 5m'],
-  ['…-pzb4v', '0/1 ContainerCreating', 'busy', 0, 'node-1', '…-pzb4v Pod · ContainerCreating · node-1 · 5m'],
-  ['coredns-66bc5c9577-6gfw6', '0/1 Running', 'busy', 0, '', 'coredns-…-6gfw6 Pod · 0/1 · 5m'],
+  ['…-pzb4v', '1/1 ready', 'ok', 0, 'node-1', '…-pzb4v Pod · 1/1 · node-1 · 5m'],
+  ['…-pzb4v', '1/1 ready, 2 restarts', 'ok', 2, 'node-1', '…-pzb4v Pod · 1/1 ready · ↻2 · node-1 · 5m'],
+  ['…-pzb4v', 'failing: ImagePullBackOff, 2 restarts', 'bad', 2, 'node-1', '…-pzb4v Pod · failing: ImagePullBackOff · ↻2 · node-1 · 5m'],
+  ['…-pzb4v', 'starting', 'busy', 0, 'node-1', '…-pzb4v Pod · starting · node-1 · 5m'],
+  ['coredns-66bc5c9577-6gfw6', 'starting', 'busy', 0, '', 'coredns-…-6gfw6 Pod · starting · 5m'],
 ])('the row of pod %s with the state "%s" keeps its restarts, node and age', (label, description, health, restarts, node, expected) => {
   const row = { ...clusterWideRow, label, kind: 'Pod', description, health, pod: { node, restarts, age: '5m' } };
   expect(Object.values(wordingOf(row, 2)).join(' ')).toBe(expected);

@@ -1,7 +1,8 @@
 // Chooses the longest wording of a tree row that fits the side bar. VS Code does not report its width, so this assumes the default. Pure.
 import { tableMeasure } from '../../lab-cluster/pictures/table-measure.ts';
-import { withShortNames } from '../../lab-cluster/pictures/short-names.ts';
+import { shortKind, withShortNames } from '../../lab-cluster/pictures/legend/short-names.ts';
 import { wordCuts } from '../commands/picker-width.ts';
+import { shownState } from '../kube/summary.ts';
 import type { TreeNode } from './tree-node.ts';
 import { detailsOf } from './tree-rows.ts';
 
@@ -14,36 +15,9 @@ interface Wording {
 const ROW_PX = 217;
 const INDENT_PX = 8;
 
-/** The short names of kubectl, or a word that fits as well. */
-const SHORT_KINDS: Readonly<Record<string, string>> = {
-  CertificateSigningRequest: 'csr',
-  ConfigMap: 'cm',
-  CronJob: 'cj',
-  CustomResourceDefinition: 'crd',
-  DaemonSet: 'ds',
-  Deployment: 'deploy',
-  HorizontalPodAutoscaler: 'Autoscaler',
-  Ingress: 'ing',
-  LimitRange: 'limits',
-  Namespace: 'ns',
-  NetworkPolicy: 'netpol',
-  PersistentVolume: 'pv',
-  PersistentVolumeClaim: 'pvc',
-  PodDisruptionBudget: 'pdb',
-  PriorityClass: 'pc',
-  ReplicaSet: 'rs',
-  ReplicationController: 'rc',
-  ResourceQuota: 'quota',
-  Service: 'svc',
-  ServiceAccount: 'sa',
-  StatefulSet: 'sts',
-  StorageClass: 'sc',
-};
-
 const LAST_CLAUSE = /, [^,]*$/;
 /** Each step shortens the result of the one before. None may make a state look better than it is. */
 const STEPS: readonly (readonly [RegExp, string])[] = [
-  [/(?:, )?assumed$/, ''],
   [/^Ready, (?=cordoned)/, ''],
   [LAST_CLAUSE, ''],
   [LAST_CLAUSE, ''],
@@ -53,12 +27,14 @@ const STEPS: readonly (readonly [RegExp, string])[] = [
   [/^[\d.]+:(?=\d+,)/, 'ports '],
   [/^[\d.]+:/, 'port '],
   [/^ports? [\d,]+$/, ''],
-  [/(?<=\d) Running$/, ''],
-  [/^(?:\d+\/\d+|LoadBalancer) (?=\w+$)/, ''],
+  [/(?<=\d) ready$/, ''],
+  [/^LoadBalancer (?=\w+$)/, ''],
 ];
 
 /** `depth` is 0 for a top row. If nothing fits, the row keeps its full text for users who widen the side bar. */
-export function wordingOf(row: TreeNode, depth: number): Wording {
+export function wordingOf(spoken: TreeNode, depth: number): Wording {
+  // A row carries only the sign, and its tooltip says what is assumed.
+  const row = { ...spoken, description: spoken.description.replace(/,? assumed$/, '') };
   const full = { label: row.label, details: detailsOf(row) };
   const fits = ({ label, details }: Wording): boolean =>
     tableMeasure(label, 13, 'regular') + tableMeasure(details, 11.7, 'regular') <= ROW_PX - depth * INDENT_PX;
@@ -75,33 +51,28 @@ function podWording(row: TreeNode, { node, age, restarts }: NonNullable<TreeNode
   const withFacts = ({ label, details }: Wording): Wording => ({ label, details: [details, ...facts].join(' · ') });
   const labelled = (details: string): readonly Wording[] => [row.label, withShortNames(row.label)].map((label) => ({ label, details }));
   const description = row.description.replace(/, \d+ restarts?/, '');
-  // The count of ready containers implies "Running". Every other state keeps its word.
-  const count = description.replace(/(?<=\d) Running(?:, assumed)?$/, '');
+  // A full count implies "ready". Every other state keeps its word and its reason.
+  const count = description.replace(/(?<=\d) ready$/, '');
   const whole = [`Pod · ${description}`, `Pod · ${count}`].flatMap(labelled);
-  const cut = objectTexts({ ...row, description: count }, 'Pod')
-    .filter((text) => text.startsWith('Pod · '))
-    .flatMap(labelled);
-  return whole.map(withFacts).find(fits) ?? withFacts(cut.find(fits) ?? { label: withShortNames(row.label), details: `Pod · ${count}` });
+  return whole.map(withFacts).find(fits) ?? withFacts(whole.find(fits) ?? { label: withShortNames(row.label), details: `Pod · ${count}` });
 }
 
-function objectTexts({ description, health }: TreeNode, kind: string): readonly string[] {
+/** Details go first, and then the kind, which the icon also shows. A kind is never abbreviated. */
+function objectTexts({ description, health, state: own }: TreeNode, kind: string): readonly string[] {
   const sign = description.startsWith('≈') ? '≈' : '';
   let state = description.slice(sign.length).trim();
   const states = [state, ...STEPS.map(([pattern, shorter]) => (state = state.replace(pattern, shorter)))].map((text) =>
     `${sign} ${text}`.trim(),
   );
-  // The colour of the icon still shows the health.
-  const marks = health === 'bad' ? ['failing', ''] : sign === '' ? [''] : ['assumed', sign];
-  const withKinds = (texts: readonly string[]): readonly string[] =>
-    [kind, SHORT_KINDS[kind] ?? kind].flatMap((name) => [
-      ...texts.map((text) => (text === sign ? `${name} ${text}`.trim() : `${name} · ${text}`)),
-      `${name} ${texts.at(-1)}`.trim(),
-    ]);
   // In a stuck rollout all old pods are ready, so the count alone would look healthy.
-  const honest = /^(\d+)\/\1, failing$/.test(description) ? [description] : states;
-  const all = [honest, ...marks.map((mark) => [mark])].flatMap(withKinds);
-  // The sign alone would be a riddle.
-  return sign === '' ? all : [...all.map((text) => text.replace(/ ≈$/, ' · assumed')), '≈ assumed', 'assumed'];
+  const honest = /^(\d+)\/\1, (?:failing|waiting)$/.test(description) ? [description] : states;
+  const mark = health === 'bad' ? (shownState(health, own) ?? '') : sign;
+  const name = shortKind(kind);
+  const withKind = (texts: readonly string[]): readonly string[] => [
+    ...texts.map((text) => (text === sign ? `${name} ${text}`.trim() : `${name} · ${text}`)),
+    `${name} ${texts.at(-1)}`.trim(),
+  ];
+  return [...withKind(honest), ...withKind([mark]), ...honest.filter((text) => text !== ''), mark];
 }
 
 /** Any part of a component's state may be its problem, so the name is shortened instead. */

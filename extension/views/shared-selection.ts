@@ -45,7 +45,8 @@ export class SharedSelection implements vscode.Disposable {
     this.#subscriptions.dispose();
   }
 
-  async #followBox(wish: Extract<FromView, { type: 'showField' | 'describeImage' }>): Promise<void> {
+  async #followBox(wish: Extract<FromView, { type: 'showField' | 'describeImage' | 'addPart' }>): Promise<void> {
+    if (wish.type === 'addPart') return (await import('../inside/add-part.ts')).addPart(this.#app, wish.part);
     if (wish.type === 'describeImage') return (await import('../inside/describe-image.ts')).describeImage(this.#app, wish.image);
     const shown = await (await import('../inside/show-field.ts')).showField(this.#app, wish);
     this.#markManifest(undefined);

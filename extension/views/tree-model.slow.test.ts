@@ -181,7 +181,7 @@ describe('explorer tree', () => {
     expect([...send('pods', 'MODIFIED', failing)]).toEqual(expect.arrayContaining(rows));
     for (const row of rows)
       expect(model.row(row)).toMatchObject({ health: 'bad', open: 'open', tooltip: expect.stringContaining('ImagePullBackOff') });
-    expect(model.row('object::pods/default/web-1-a')).toMatchObject({ health: 'bad', description: 'ImagePullBackOff' });
+    expect(model.row('object::pods/default/web-1-a')).toMatchObject({ health: 'bad', description: 'failing: ImagePullBackOff' });
     send('pods', 'MODIFIED', pod('web-1-a', 'node-1'));
     expect(model.row(rows[1] ?? '')).toMatchObject({ health: 'busy' });
   });
@@ -224,7 +224,7 @@ describe('explorer tree', () => {
   test('shortens the name of a pod below its ReplicaSet, but not for screen readers', () => {
     const { model, send } = filledTree();
     send('pods', 'ADDED', pod('web-1-a', 'node-1'));
-    expect(model.row('object::pods/default/web-1-a')).toMatchObject({ label: '…-a', spoken: 'web-1-a', description: '0/1 Pending' });
+    expect(model.row('object::pods/default/web-1-a')).toMatchObject({ label: '…-a', spoken: 'web-1-a', description: 'starting' });
     expect(model.row('object:node-1:pods/default/web-1-a')).toMatchObject({ label: 'web-1-a', spoken: 'web-1-a' });
     expect(model.row('object::pods/default/web-1-a')?.tooltip).toMatch(/^Pod web-1-a\n/);
   });
@@ -240,8 +240,8 @@ describe('explorer tree', () => {
     expect([...send('nodes', 'MODIFIED', node('True', 1))]).toEqual(['node:node-1']);
     const rows = ['object::pods/default/web-1-a', 'object:node-1:pods/default/web-1-a'];
     expect([...send('nodes', 'MODIFIED', node('Unknown', 1))]).toEqual(['node:node-1', 'section:nodes', ...rows]);
-    expect(model.row(rows[0] ?? '')).toMatchObject({ description: 'node NotReady, 0/1 Pending', health: 'bad' });
-    expect(model.row(rows[1] ?? '')).toMatchObject({ description: 'Pending', health: 'bad' });
+    expect(model.row(rows[0] ?? '')).toMatchObject({ description: 'node NotReady, 0/1, starting', health: 'bad' });
+    expect(model.row(rows[1] ?? '')).toMatchObject({ description: 'starting', health: 'bad' });
     expect(model.row('object::pods/default/web-1-b')).toMatchObject({ health: 'busy' });
   });
 

@@ -275,6 +275,8 @@ export class TreeModel {
     const judged = {
       ...withVerdict(row, problems, assumptions[0]),
       health,
+      // What is only assumed is never green.
+      state: assumptions.length > 0 && row.state === 'ready' ? undefined : row.state,
       context: [row.context, actionStateOf(ref, object, this.trafficTo) ?? []].flat().join('_'),
       ...(state !== undefined && row.health === 'ok' && { description: state }),
     };

@@ -1,4 +1,5 @@
 // Defines the rows of the explorer and their ids. An id is a text, so that a row can be refreshed without the object that created it. Pure.
+import type { LiveState } from '../../lab-cluster/pictures/legend/states.ts';
 import type { Folder } from './tree-groups.ts';
 import type { Health } from '../kube/summary.ts';
 import { type ObjectRef, parseRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -14,6 +15,8 @@ export interface TreeNode {
   /** Name of a product icon. */
   readonly icon: string;
   readonly health: Health;
+  /** Its state in the legend, where that tells more than its health. */
+  readonly state?: LiveState | undefined;
   readonly open: 'none' | 'closed' | 'open';
   /** For `when` clauses of menus: words separated by dots, for example `object.pods`. */
   readonly context: string;

@@ -53,7 +53,7 @@ test('a row begins with the faults of its process, except a kill', () => {
 test.each([
   ['Active', 'none', 'empty'],
   ['Active', 'open', ''],
-  ['Terminating', 'none', 'Terminating'],
+  ['Terminating', 'none', 'stopping'],
 ] as const)('a namespace that is %s and opens as %s says "%s"', (phase, open, description) => {
   expect(namespaceRow({ kind: 'Namespace', metadata: { name: 'shop' }, status: { phase } } as never, open).description).toBe(description);
 });

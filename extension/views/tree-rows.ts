@@ -12,7 +12,7 @@ import {
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
 import type { Node, Pod, Service } from '../kube/shapes.ts';
-import { countOf, podRestarts, type Surroundings, summarize, summarizePod, withoutServiceType } from '../kube/summary.ts';
+import { countOf, podRestarts, shownState, type Surroundings, summarize, summarizePod, withoutServiceType } from '../kube/summary.ts';
 import { assumedLines } from '../kube/verdict-texts.ts';
 import type { TreeComponent } from './member-rows.ts';
 import type { Folder } from './tree-groups.ts';
@@ -109,7 +109,7 @@ export function withVerdict(row: TreeNode, [problem]: readonly ProblemRow[], ass
   return { ...row, tooltip, health: 'bad', description: row.health === 'busy' && problem.note ? row.description : problem.state };
 }
 
-/** The sign comes before the state, because a narrow side bar cuts off the end. */
+/** The sign comes before the state, because a narrow side bar cuts off the end. Only screen readers get the word. */
 export function markedAsAssumed(row: TreeNode): TreeNode {
   return row.health === 'bad' ? row : { ...row, description: row.description === '' ? '≈ assumed' : `≈ ${row.description}, assumed` };
 }
@@ -120,6 +120,7 @@ export function withProblemCount(row: TreeNode, count: number): TreeNode {
   return {
     ...row,
     health: 'bad',
+    state: undefined,
     open: 'open',
     description: [row.description, countOf(count, 'problem')].filter((part) => part !== '').join(' with '),
   };
@@ -172,7 +173,7 @@ export function nodeRow(node: Node, pods: number): TreeNode {
 
 export function namespaceRow(namespace: KubeObject, open: TreeNode['open'], { isInUse = false, isEmpty = open === 'none' } = {}): TreeNode {
   const { name } = namespace.metadata;
-  const { text, health } = summarize(namespace);
+  const { text, health, state } = summarize(namespace);
   const description = text || (isInUse ? 'in use' : isEmpty ? 'empty' : '');
   const ref = { plural: 'namespaces', name };
   return {
@@ -182,6 +183,7 @@ export function namespaceRow(namespace: KubeObject, open: TreeNode['open'], { is
     description,
     icon: 'symbol-namespace',
     health,
+    state,
     open,
     context: 'object.namespaces',
     ref,
@@ -197,7 +199,7 @@ export function groupRow(folder: Folder, count: number): TreeNode {
 
 /** A closed row unfolds if one of its pods is broken. The row of that pod has the reason. */
 export function objectRow(object: KubeObject, ref: ObjectRef, open: TreeNode['open'], surroundings: Surroundings): TreeNode {
-  const { text, health, reason } = summarize(object, surroundings);
+  const { text, health, state, reason } = summarize(object, surroundings);
   const kind = resourceByPlural(ref.plural)?.kind ?? ref.plural;
   const { localAddresses = [], brokenPod } = surroundings;
   const unfolds = health === 'bad' && brokenPod !== undefined;
@@ -215,7 +217,7 @@ export function objectRow(object: KubeObject, ref: ObjectRef, open: TreeNode['op
       health === 'ok'
         ? [...local, ...addresses].join(', ')
         : unfolds
-          ? text.replace(/, .*/, kind === 'ReplicaSet' ? '' : ', failing')
+          ? text.replace(/, .*/, kind === 'ReplicaSet' ? '' : `, ${shownState(health, state)}`)
           : [text, ...nodePorts].join(', '),
     tooltip: [
       `${kind} ${ref.name}`,
@@ -227,6 +229,7 @@ export function objectRow(object: KubeObject, ref: ObjectRef, open: TreeNode['op
       .join('\n'),
     icon: icons[ref.plural] ?? 'symbol-object',
     health,
+    state,
     open: unfolds ? 'open' : open,
     context: `object.${ref.plural}`,
     ref,
@@ -239,17 +242,18 @@ export function podRow(pod: Pod, ref: ObjectRef, node: Node | undefined, below: 
   const facts = Object.entries({ Node: pod.spec?.nodeName, IP: pod.status?.podIP, Age: age }).flatMap(([name, value]) =>
     value ? [`${name}: ${value}`] : [],
   );
-  const { text, health, reason } = summarizePod(pod, node);
+  const { text, health, state, reason } = summarizePod(pod, node);
   // The row of the node above already shows that the node is not ready.
   const words = below === '' ? text : text.replace(/^node NotReady, /, '');
   return {
     label: below === '' ? shortName(pod, 'ReplicaSet') : ref.name,
     kind: 'Pod',
     spoken: ref.name,
-    description: health === 'bad' ? words.replace(/^0\/1 /, '') : words,
+    description: words.replace(/^0\/1, /, ''),
     tooltip: [`Pod ${ref.name}`, text, facts.join(' · '), reason].filter((line) => line !== '').join('\n'),
     icon: icons['pods'] ?? '',
     health,
+    state,
     open: 'none',
     context: 'object.pods',
     pod: { node: below === '' ? (pod.spec?.nodeName ?? '') : '', age, restarts: podRestarts(pod) },

@@ -25,6 +25,8 @@ const HISTORIES = [
   { script: 'undeclared-port', generation: 7, fingerprint: '2628941920c1010b at 47581886 µs, revision 238, objects 9deb33fc' },
   { script: 'probes-and-sizes', generation: 6, fingerprint: '401ec88e972c3731 at 42630557 µs, revision 246, objects 3722e7e3' },
   { script: 'probes-and-sizes', generation: 7, fingerprint: '23ab55e0415d8a5f at 42630557 µs, revision 244, objects eb7c676d' },
+  { script: 'traefik', generation: 6, fingerprint: '274f1eca68c0d671 at 22953092 µs, revision 240, objects 2dd808dd' },
+  { script: 'traefik', generation: 7, fingerprint: '9c16357cd99d869a at 22955609 µs, revision 241, objects bce9134d' },
 ];
 const GENERATIONS = Array.from({ length: NEWEST_GENERATION }, (_, index) => index + 1);
 

@@ -20,6 +20,7 @@ import { EtcdCalls } from './inputs/etcd-calls.ts';
 import { FaultBoard } from './faults/board.ts';
 import { dueRows } from './faults/forecast/due.ts';
 import { heartbeatsOf, machineRows } from './observe/machine-rows.ts';
+import { constructionOf } from './observe/observe-construction.ts';
 import { Switches } from './faults/switches.ts';
 import { InputLog } from './inputs/input-log.ts';
 import type { Machines } from './wiring/machines.ts';
@@ -342,7 +343,9 @@ export class RunningCluster implements Cluster {
     if (timeUs !== undefined) return picture;
     const trafficTo = runningTraffic(this.parts).map(({ target }) => target);
     const due = dueRows(this.faults.world, this.faults.active);
-    return { ...picture, due, heartbeats: heartbeatsOf(this.#store), ...(trafficTo.length > 0 && { trafficTo }) };
+    const construction = this.faults.hidesCauses ? undefined : constructionOf(this.#kernel, this.#machines, this.#store, picture);
+    const live = { due, heartbeats: heartbeatsOf(this.#store), ...(construction && { construction }) };
+    return { ...picture, ...live, ...(trafficTo.length > 0 && { trafficTo }) };
   }
 
   boot(): readonly BootStep[] {

@@ -1,6 +1,6 @@
 // Prints the findings of `kubelab check` in each format.
+import { meaningOf } from '../base/causes/catalogue.ts';
 import { counted, listed } from '../base/text/phrases.ts';
-import { meaningOf } from '../manifests/application/mistake-names.ts';
 import { grouped } from '../manifests/application/surroundings.ts';
 import { ERROR_RULES } from '../manifests/validation/error-rules.ts';
 import type { Output } from '../host/node/terminal-output.ts';

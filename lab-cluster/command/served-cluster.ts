@@ -1,4 +1,6 @@
 // Runs the commands `why`, `flow`, `packet`, `traffic`, `machine`, `component` and `fault` against a served cluster, over HTTPS.
+import path from 'node:path';
+import type { InstallStep } from '../base/text/remedy.ts';
 import type { ClusterCommand } from '../features/cluster-commands/arguments.ts';
 import { beginCommand } from '../features/cluster-commands/commands.ts';
 import { messageIn, type Question } from '../features/cluster-commands/questions.ts';
@@ -6,6 +8,7 @@ import { LAB_PATH, type ServedMethod } from '../host/gateway.ts';
 import { errorCode } from '../host/node/disk/error-code.ts';
 import { type ClusterClient, openKubeconfig } from './kubeconfig-client.ts';
 import { kubectlFiles } from './kubeconfig-files.ts';
+import { packageFolder } from './lesson-folder.ts';
 import { checkOutput } from './output-file.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { expectedMessage } from '../base/text/internal-error.ts';
@@ -47,8 +50,15 @@ export async function withServedCluster(
 async function ask(client: ClusterClient, question: Asked): Promise<unknown> {
   if ('path' in question) return client.send(question.path);
   const { code, text } = await client.send(`${LAB_PATH}${question.method}`, question.params ?? {});
-  if (code === 200) return (JSON.parse(text) as { result: unknown }).result;
+  if (code === 200) return (JSON.parse(text, withSampleFiles) as { result: unknown }).result;
   throw new Error(code === 404 ? `${client.server} is no cluster of this release of kubelab` : messageIn(text, code));
+}
+
+/** The user's own kubectl cannot reach an address that exists only in the simulation. */
+function withSampleFiles(_key: string, value: unknown): unknown {
+  const step = value as Partial<InstallStep> | null;
+  if (step?.do !== 'install' || step.sample === undefined) return value;
+  return { ...step, url: path.join(packageFolder(), 'walkthroughs', 'samples', path.basename(step.sample)) };
 }
 
 function problemOf(error: unknown, client: ClusterClient | undefined): string {

@@ -1,5 +1,5 @@
 // `kubelab try`: reads a project, tries it, and prints the report.
-import { meaningOf } from '../manifests/application/mistake-names.ts';
+import { meaningOf } from '../base/causes/catalogue.ts';
 import { unknownNameHint } from '../manifests/validation/warnings/switches.ts';
 import { EXIT_CODES } from '../features/cluster-commands/rehearsal-arguments.ts';
 import type { Output } from '../host/node/terminal-output.ts';

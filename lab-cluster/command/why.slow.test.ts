@@ -129,3 +129,13 @@ users: [{name: a, user: {}}]`;
     for (const [words, text] of texts) expect((await kubelabWhy(['pod/crash'], kubeconfigWith(text))).err).toContain(words);
   });
 });
+
+test('advises a file in place of the made-up address of Traefik, and counts the missing controller once', async () => {
+  await lab.request('POST', '/api/v1/namespaces', { body: { metadata: { name: 'doors' } } });
+  const path = '/apis/networking.k8s.io/v1/namespaces/doors/ingresses';
+  for (const name of ['front', 'back'])
+    await lab.request('POST', path, { body: { metadata: { name }, spec: { rules: [{ host: `${name}.example` }] } } });
+  await lab.call('skip', { ms: 60_000 });
+  const { problems } = JSON.parse((await kubelabWhy(['-n', 'doors', '--format', 'json'])).out) as { problems: { commands: string[] }[] };
+  expect(problems.map(({ commands }) => commands)).toEqual([[expect.stringMatching(/^kubectl apply -f .*samples.traefik\.yaml'?$/)]]);
+});

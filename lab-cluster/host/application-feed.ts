@@ -3,7 +3,7 @@
 import { deepEqual } from '../api/shared/object/equal-and-clone.ts';
 import type { Diagram, Traffic } from '../pictures/diagram-types.ts';
 import { deltaOf } from '../pictures/diagram-delta.ts';
-import type { Looks } from '../pictures/looks.ts';
+import type { Looks } from '../pictures/legend/looks.ts';
 import type { DiagramBasis } from '../cluster/observe/observe-diagram.ts';
 import { hasFailedRequests, trafficAt } from '../cluster/observe/observe-traffic.ts';
 import type { Cluster, Verdicts } from '../index.ts';

@@ -1,5 +1,6 @@
 // The Application picture as text: what is broken, which part calls which, and what the simulation only assumes.
 import type { Card, Diagram, Line, LineTraffic, PodTile, Traffic } from './diagram-types.ts';
+import { statusWords } from './paint/card-words.ts';
 
 export interface Description {
   readonly title: string;
@@ -71,7 +72,7 @@ function titleOf({ role, kind, name }: Card): string {
 }
 
 function factsOf({ role, presence, facts, labels, workload, tags }: Card): readonly string[] {
-  const state = workload === undefined ? [] : [workload.count, workload.status];
+  const state = workload === undefined ? [] : [workload.count, statusWords(workload)[0] ?? ''];
   const own = [...state, ...facts, ...tags.map(({ text }) => text)].filter((text) => text !== '');
   return [
     role === 'outside' ? '' : presences[presence],
@@ -84,7 +85,7 @@ function factsOf({ role, presence, facts, labels, workload, tags }: Card): reado
 function podsText(pods: readonly PodTile[], podCount: number): string {
   const counts = new Map<string, number>();
   for (const { state, isOld } of pods) {
-    const words = `${state.replace('-', ' ')}${isOld ? ' (old version)' : ''}`;
+    const words = `${state}${isOld ? ' (old version)' : ''}`;
     counts.set(words, (counts.get(words) ?? 0) + 1);
   }
   const parts = [...counts].map(([words, count]) => `${count} ${words}`);

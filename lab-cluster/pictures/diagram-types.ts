@@ -1,5 +1,6 @@
 // What the Application picture shows, without any position: cards, the lines between them, and problems. Plain data.
 // It comes from the model of an application, of files or of a cluster.
+import type { LiveState } from './legend/states.ts';
 
 export interface Diagram {
   /** `files`: a preview. Its cards may include objects that the cluster already has. */
@@ -69,11 +70,12 @@ export interface WorkloadFacts {
   readonly pods: readonly PodTile[];
   /** The number of all pods, with those that the list leaves out. */
   readonly podCount: number;
-  /** `3/3`, `4 replicas`, `completed`. */
+  /** `3/3`, `4 replicas`, `done`. */
   readonly count: string;
   /** `3 of 4 updated`, `CreateContainerConfigError`, `port 8080`, or empty. */
   readonly status: string;
-  readonly isFailing: boolean;
+  /** It is in trouble, and `status` is the reason. It is `waiting` if its pods only lack a node or a volume. */
+  readonly trouble?: 'failing' | 'waiting' | undefined;
 }
 
 export interface PodTile {
@@ -86,7 +88,8 @@ export interface PodTile {
   readonly note: string;
 }
 
-export type PodState = 'ready' | 'not-ready' | 'starting' | 'failing' | 'terminating' | 'completed' | 'planned';
+/** `planned`: it is only in files. */
+export type PodState = LiveState | 'planned';
 
 /** An object that governs a workload. */
 export interface Tag {
@@ -142,6 +145,8 @@ export interface Problem {
   readonly repair: string;
   /** The workloads that fail because of it. They have no problem of their own. */
   readonly effects?: readonly CardKey[] | undefined;
+  /** It has a cross, but is not one of the root causes that all screens count. An example is a call that a policy may be meant to stop. */
+  readonly isUncounted?: true;
   /** The code that knows the files sets it. */
   readonly place?: Place | undefined;
 }

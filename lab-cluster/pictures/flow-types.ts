@@ -1,5 +1,6 @@
 // The request flow: the numbered steps of one action or packet. Plain data, which the lab derives from spans.
 // The architecture diagram, the sequence diagram, the card and the timeline all draw the same steps.
+import type { MapSubject } from './architecture/subjects/subject-types.ts';
 import type { PartKind, Phrase } from './flow-terms.ts';
 import type { PathPlace, RequestPath } from './request/request-types.ts';
 
@@ -13,6 +14,8 @@ export interface Actor {
   readonly machine?: string;
   /** `pods/namespace/name` */
   readonly pod?: string;
+  /** The control loop of a `pod` that has a box of its own, such as `csi-attacher`. */
+  readonly controller?: string;
 }
 
 /** One arrow. Work inside a component has the same actor at both ends. */
@@ -91,6 +94,8 @@ export interface FlowStep {
   readonly stored?: { readonly revision: number; readonly titles: readonly string[] };
   /** The scheduler's result. A node that a filter rejected has no score, and neither has the only candidate. */
   readonly scores?: readonly { readonly node: string; readonly score?: number; readonly isChosen?: true }[];
+  /** What the architecture diagram gives room to. */
+  readonly subject?: MapSubject;
   readonly isFailed?: true;
   /** The last step, which says how the action ended. No component acts in it. */
   readonly isVerdict?: true;

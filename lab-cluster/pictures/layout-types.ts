@@ -46,8 +46,8 @@ export interface Layout {
 
 export interface PlacedCard extends Box {
   readonly key: CardKey;
-  /** `ring` and `pill` are forms of a Service. `row` is 28 high. `card` is the form of the level. */
-  readonly form: 'ring' | 'pill' | 'row' | 'card';
+  /** A Service is a `pill`, or a `small-pill` with its name beside it. `row` is 28 high. `card` is the form of the level. */
+  readonly form: 'small-pill' | 'pill' | 'row' | 'card';
   /** Of data or a Service whose lines are quiet: how many cards need or call it. */
   readonly users?: number | undefined;
 }

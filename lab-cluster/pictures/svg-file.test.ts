@@ -12,7 +12,7 @@ describe('a saved picture', () => {
   test('has a title, a description, the legend and each note', () => {
     const svg = svgFile(diagram, { title: 'The shop' });
     expect(svg).toContain('<title id="title">The shop</title>');
-    for (const text of ['Service db selects no pod.', '>broken<', '>db.yaml, line 7<', '>smtp-password<']) expect(svg).toContain(text);
+    for (const text of ['Service db selects no pod.', '>failing<', '>db.yaml, line 7<', '>smtp-password<']) expect(svg).toContain(text);
     expect(svg).not.toContain('Open YAML');
   });
 

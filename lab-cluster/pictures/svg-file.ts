@@ -6,7 +6,7 @@ import { layOut } from './layout/lay-out.ts';
 import type { Level } from './layout-types.ts';
 import type { FileTheme } from './paint/file-styles.ts';
 import { boxAt, short } from './paint/geometry.ts';
-import { legend } from './paint/legend.ts';
+import { fileLegend } from './paint/file-legend.ts';
 import { paint } from './paint/paint.ts';
 import { Pen } from './paint/pen.ts';
 import type { Scene } from './paint/scene.ts';
@@ -39,7 +39,7 @@ export function svgFile(diagram: Diagram, options: SvgFileOptions = {}): string 
   const parts = paint(scene);
   const bounds = grown(boundsOf(parts.filter(({ role }) => role !== 'decoration').map(({ box }) => box)), 8);
   const inner = Math.max(Math.ceil(bounds.width), MIN_WIDTH);
-  const key = legend(scene, inner - 8);
+  const key = fileLegend(scene, inner - 8);
   const top = MARGIN + (options.title ? HEADING : 0);
   const [width, height] = [inner + 2 * MARGIN, Math.ceil(top + bounds.height + key.height + MARGIN)];
   const pen = new Pen(tableMeasure);

@@ -15,6 +15,7 @@ import { sliceOf } from './slice.ts';
 const FUNCTIONS = `
 call() { kubectl -n default exec client -- curl -fsS -m 5 "$@"; }
 ingress() { local path=$1; shift; call -H 'Host: shop.test' "$@" "ingress-nginx-controller.ingress-nginx$path"; }
+traefik() { call -H 'Host: shop.test' "traefik.traefik$1"; }
 gateway() { call -H 'Host: shop.test' "$(kubectl get gateway gateway -o jsonpath='{.status.addresses[0].value}')"; }
 inside() { local pod=$1; shift; kubectl exec "$pod" -c main -- sh -c "$*"; }
 can() { kubectl auth can-i --as system:serviceaccount:shop:robot "$@" || { echo denied; false; }; }
@@ -44,7 +45,8 @@ function startCluster(release = installed): void {
   client = new ClusterClient(bootedCluster({ seed: 1, addons: true, kubernetes: release.version }));
   runner = new ScriptRunner(client.cluster);
   const downloads = loadDownloads();
-  runner.writeFile('first.yaml', [downloads.ingressController(), downloads.gatewayKinds()].join('\n---\n'));
+  const traefik = downloads.ingressController('Traefik').replace('is-default-class: "true"', 'is-default-class: "false"');
+  runner.writeFile('first.yaml', [downloads.ingressController('ingress-nginx'), traefik, downloads.gatewayKinds()].join('\n---\n'));
 
   runner.writeFile('second.yaml', [downloads.gatewayController(), yamlOf(ADDITIONS)].join('\n---\n'));
   const setup = runner.run(`for file in first second; do kubectl apply --server-side -f $file.yaml; sleep 20; done
@@ -124,7 +126,7 @@ function failureOf(manifests: string, script: string, whenSettled?: () => void):
   const isUp = applied.exitCode === 0 && areAllPodsWell();
   const tested = runner.run(`set -e -o pipefail\n${FUNCTIONS}\n${isUp ? script : 'false'}`, 300_000);
   const evidence = `kubectl get pods --no-headers; kubectl get events --field-selector type=Warning -o custom-columns=:.reason,:.message
-    for pod in $(kubectl get pods -o name); do kubectl logs --all-containers --tail=4 $pod; done`;
+    for pod in $(kubectl get pods -o name); do kubectl logs --all-containers --tail=4 $pod; kubectl logs -p --tail=4 $pod 2>/dev/null; done`;
   const failure = tested.exitCode === 0 ? undefined : applied.stderr + tested.output + runner.run(evidence).output;
   const cleanup = 'kubectl delete --wait=false -f app.yaml; kubectl delete pods --all --now --wait=false';
   const { exitCode } = runner.run(`${cleanup}; kubectl delete namespace shop other --ignore-not-found`, 120_000);

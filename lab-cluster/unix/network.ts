@@ -107,7 +107,7 @@ export type ServerFault =
       readonly type: 'login';
       readonly product: DatabaseProduct;
       readonly user: string;
-      readonly reason: 'wrong password' | 'no password' | 'unknown user' | 'protected mode';
+      readonly reason: 'wrong password' | 'no password' | 'needless password' | 'unknown user' | 'protected mode';
     }
   | { readonly type: 'database'; readonly product: DatabaseProduct; readonly name: string }
   /** The server looked for `file` to answer a request for `path`. */
@@ -118,7 +118,20 @@ export type ServerFault =
   /** The configuration of the server demands this answer. */
   | { readonly type: 'setting'; readonly setting: RefusingSetting };
 
-export type RefusingSetting = 'body size' | 'client address' | 'password' | 'annotation' | 'rate limit' | 'method' | 'cycle' | 'return';
+export type RefusingSetting =
+  | 'body size'
+  | 'client address'
+  | 'password'
+  | 'annotation'
+  | 'rate limit'
+  | 'method'
+  | 'cycle'
+  | 'return'
+  | 'other entry point'
+  | 'unknown entry point'
+  | 'external name'
+  | 'default backend'
+  | 'backend certificate';
 
 /** What an Ingress controller or the proxy of a Gateway chose for a request. */
 export interface ProxyChoice {

@@ -159,6 +159,7 @@ export interface System {
       | 'DotsInIngressPaths'
       | 'PgIsReadyArguments'
       | 'ConditionalColumns'
+      | 'NeedlessRedisPassword'
       | 'SentinelPort'
       | 'UnsimulatedPackages',
   ): boolean;

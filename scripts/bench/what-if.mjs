@@ -61,6 +61,6 @@ async function timeWhatIf() {
     await new Promise(requestAnimationFrame);
     return performance.now() - beganMs;
   };
-  /** @type {HTMLElement} */ (document.querySelector('.what-if-card .primary')).click();
-  return { shownMs: await until('.what-if-paper'), checkedMs: await until('.what-if-result:not(:has(progress))') };
+  /** @type {HTMLElement} */ (document.querySelector('.main-button')).click();
+  return { shownMs: await until('.what-if-paper'), checkedMs: await until('.panel:has(.chip.copy) .card:not(:has(progress))') };
 }

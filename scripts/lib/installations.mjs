@@ -13,7 +13,7 @@ import { packCommand } from './npm-package.mjs';
 import { root, samples, vsixFile } from './paths.mjs';
 import { packageProgram } from './programs.mjs';
 
-const MAX_BYTES = 8_200_000;
+const MAX_BYTES = 8_500_000;
 const NOTICES = ['NOTICE', 'THIRD-PARTY-NOTICES.md'];
 
 /** Needs the shell, which the command loads from a file of its own. */

@@ -1,4 +1,4 @@
-// Writes the text of the manual's pages of settings, commands and warnings, from the registries in the code.
+// Writes the text of the manual's pages of settings, commands, warnings and causes, from the registries in the code.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './paths.mjs';
@@ -16,14 +16,28 @@ export function referencePages({ contributes, capabilities }, commandSections) {
   };
 }
 
-/** The page of warnings, with a new table at its end. `names` has the meaning of each name. */
-export function warningsPage(names) {
-  const file = 'docs/reference/warnings.md';
-  const [text] = readFileSync(path.join(root, file), 'utf8').split(/^\| name \| meaning \|/m);
-  const rows = Object.keys(names)
-    .sort()
-    .map((name) => [`\`${name}\``, names[name]]);
-  return { [file]: text + table(['name', 'meaning'], rows) };
+/** The pages of warnings and of causes. Each keeps its introduction, and gets new tables from the catalogue's `topics`. */
+export function causePages(topics) {
+  const introduction = (file, end) => readFileSync(path.join(root, file), 'utf8').split(end)[0];
+  const warnings = Object.values(topics)
+    .flatMap(Object.entries)
+    .filter(([, entry]) => entry.in.check)
+    .sort(([left], [right]) => (left < right ? -1 : 1))
+    .map(([name, { meaning }]) => [`\`${name}\``, meaning]);
+  const sections = Object.entries(topics).map(
+    ([heading, causes]) => `## ${heading}\n\n${table(['cause', 'appears in', 'meaning'], Object.entries(causes).flatMap(causeRows))}`,
+  );
+  const [warningsFile, causesFile] = ['docs/reference/warnings.md', 'docs/reference/cause-names.md'];
+  return {
+    [warningsFile]: introduction(warningsFile, /^\| name \| meaning \|/m) + table(['name', 'meaning'], warnings),
+    [causesFile]: introduction(causesFile, /^## /m) + sections.join('\n'),
+  };
+}
+
+/** A cause that only `check` reports is on the page of warnings. */
+function causeRows([key, { in: names, meaning }]) {
+  const reports = Object.entries(names).map(([report, name]) => (name === true ? report : `${report} as \`${name}\``));
+  return reports.join() === 'check' ? [] : [[`\`${key}\``, reports.join(', '), meaning]];
 }
 
 function settingsPage(settings, restricted) {

@@ -169,7 +169,8 @@ describe('files', () => {
       const text = readFileSync(path.join(root, file), 'utf8');
       if (here.length > 2 && text.includes(here)) named.push(`${file}: ${here}`);
       for (const [, host] of text.matchAll(/https?:\/\/([a-z0-9.-]*[a-z0-9])/gi)) {
-        if (host !== undefined && host.includes('.') && !allowedHosts.some((allowed) => allowed.test(host))) named.push(`${file}: ${host}`);
+        if (host !== undefined && host.includes('.') && !allowedHosts.some((allowed) => allowed.test(host.toLowerCase())))
+          named.push(`${file}: ${host}`);
       }
     }
     expect(named).toEqual([]);

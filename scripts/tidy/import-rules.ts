@@ -53,6 +53,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/unix': { ours: lab('base'), packages: pure },
   'lab-cluster/unix/shell-parser.ts': { ours: [], packages: ['unbash'] },
   'lab-cluster/unix/shell': { ours: lab('base', 'unix'), packages: [...pure, 'unbash'] },
+  'lab-cluster/unix/servers/traefik/rules/configuration.ts': { ours: lab('base', 'unix'), packages: ['yaml'] },
   'lab-cluster/unix/yq': { ours: lab('base', 'unix'), packages: [...pure, 'yaml'] },
 
   'lab-cluster/api': { ours: lab('base'), packages: pure },
@@ -96,13 +97,14 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/components/operators': component(),
   'lab-cluster/components/scheduler': component(),
 
-  // The model of an application reads image files and the rules of ingress-nginx, and nothing else of the components.
+  // The model of an application reads image files and the rules of the ingress controllers, and nothing else of the components.
   'lab-cluster/manifests/application': {
     ours: lab(
       'base',
       'api',
       'components/node/images',
       'unix/servers/ingress/rules',
+      'unix/servers/traefik/rules',
       'unix/load-shell-parser.ts',
       'clients/kubectl/values.ts',
       'pictures',
@@ -111,7 +113,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     packages: ['yaml', 'unbash'],
   },
   // The cluster view and `kubelab draw` share it.
-  'lab-cluster/pictures': { ours: lab('base/text'), packages: [] },
+  'lab-cluster/pictures': { ours: lab('base/text'), types: lab('base/causes'), packages: [] },
   // Go's templates, for kubectl and helm.
   'lab-cluster/clients/go-template': { ours: lab('base'), packages: [] },
   'lab-cluster/clients/rendering': { ours: lab('base'), packages: [] },
@@ -176,7 +178,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
 
   'lab-cluster/features/cluster-commands': {
-    ours: lab('base', 'api', 'clients/kubectl', 'pictures', 'manifests/project/delivery/delivery-types.ts'),
+    ours: lab('base', 'api', 'clients/kubectl', 'pictures', 'explain/view/architecture', 'manifests/project/delivery/delivery-types.ts'),
     types: lab('components', 'explain', 'cluster', 'manifests/sources/application-files.ts'),
     packages: [],
   },
@@ -322,6 +324,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ours: lab(
       'pictures',
       'explain/judge/machinery.ts',
+      ...['architecture', 'own-rows.ts', 'row-order.ts', 'etcd-words.ts', 'process-names.ts'].map((name) => `explain/view/${name}`),
       'features/paths',
       'features/hand-in/class',
       'base/text/answer-links.ts',

@@ -62,7 +62,7 @@ const registries: readonly Registry[] = [
     mark: /= defineCheck\s*[<(]/,
   },
   { folder: 'lab-cluster/cluster/faults/kinds', registry: 'lab-cluster/cluster/faults/registry.ts', mark: /= defineFault\s*\(/ },
-  { folder: 'lab-cluster/explain/judge', registry: 'lab-cluster/explain/judge/registry.ts', mark: /= defineQuestion\s*[<(]/ },
+  { folder: 'lab-cluster/explain/judge', registry: 'lab-cluster/explain/judge/facts/registry.ts', mark: /= defineQuestion\s*[<(]/ },
   ...['links', 'hazards', 'assumptions'].map((name) => ({
     folder: `lab-cluster/manifests/application/${name}`,
     registry: `lab-cluster/manifests/application/${name}/registry.ts`,

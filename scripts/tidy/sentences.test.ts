@@ -46,7 +46,7 @@ const EXCEPTIONS = [
   /\/(cluster\/(cluster-types|observe\/observe-gaps|traffic\/traffic-types)|planted)\.ts \w+\.text$/,
   // Here `reason` and `state` are codes or messages of Kubernetes, or names such as `immutable-field`.
   /\/(extension|features\/change|explain\/(boxes|judge\/wording)|pictures|cluster\/time|manifests\/validation)\/.*\.reason$/,
-  / (ProbeEvent|EventRow|LoopRow|PodRow)\.reason$| (NodeRow|BookmarkEntry)\.state$| Refusal\.why$/,
+  / (WarningEvent|EventRow|LoopRow|PodRow)\.reason$| (NodeRow|BookmarkEntry)\.state$| Refusal\.why$/,
   // Paths, ids and places, and help that users can search.
   /\/(template-outline|read-path)\.ts \w+\.steps$| PreviewManifests\.leftOut$|\/(commands\/tree|faults\/fault|course-types)\.ts \w+\.summary$/,
   // These are only compared with each other, to fold equal ones or to notice a change.
@@ -68,8 +68,9 @@ const FORMATTERS = [
   'lab-cluster/cluster/faults/report/steps.ts withoutStop',
   'lab-cluster/explain/view/run-output.ts withoutCounts',
   'webview/store/facts.ts withoutDefault',
-  'lab-cluster/pictures/short-names.ts withShortNames',
-  'webview/card/evidence.ts phrase',
+  'lab-cluster/pictures/legend/short-names.ts withShortNames',
+  'webview/frame/evidence.ts phrase',
+  'webview/explanation/inspector-parts.ts marked',
   'webview/home/review/prose.ts phrase',
   'webview/store/steps.ts plainText',
   'webview/store/steps.ts markedText',

@@ -8,6 +8,7 @@ asked:
   - Ingress works only for the root path, a subpath returns 404
   - Rewrite or strip the path prefix or URL in an Ingress
   - nginx Ingress annotation rewrite-target
+  - Traefik ignores rewrite-target, or stripPrefix
   - Static files, CSS and JavaScript do not load behind an Ingress
   - Ingress for a Service in another namespace
   - One Ingress controller for multiple namespaces
@@ -17,9 +18,14 @@ asked:
 text: |
   A rule's **host** must match the request's domain. Point that domain at the Ingress's address, in DNS or `/etc/hosts`. A rule without a host also serves the bare IP address.
 
-  Use `pathType: Prefix` for `/api` and all below it, and `Exact` for that path alone. With `ImplementationSpecific`, the controller decides. The longest match wins.
+  Use `pathType: Prefix` for `/api` and everything below it, and `Exact` for that path alone. With `ImplementationSpecific`, the controller decides. The longest match wins. Traefik compares a prefix letter by letter, so there `/api` also matches `/apiary`.
 
-  The pod gets the **whole path**, and answers 404 if it does not know `/api`. Rewriting depends on the controller. In the retired ingress-nginx, the path `/api(/|$)(.*)` with the annotation `nginx.ingress.kubernetes.io/rewrite-target: /$2` strips the prefix. Use `ImplementationSpecific` and a separate Ingress for it. Gateway API has the filter `URLRewrite`.
+  The pod gets the **whole path**, and answers 404 if it doesn't know `/api`. An Ingress has no field that removes the prefix, so each controller has its own way:
+
+  - **Traefik** uses a Middleware of the type `stripPrefix`, which kubelab doesn't simulate. It ignores the annotations of ingress-nginx.
+  - **ingress-nginx**, which is retired, uses the path `/api(/|$)(.*)` with the annotation `nginx.ingress.kubernetes.io/rewrite-target: /$2`. Put it in a separate Ingress, with `ImplementationSpecific`.
+
+  Gateway API, the successor of Ingress, has a standard filter for this: `URLRewrite`. Traefik can serve both APIs.
 
   A rewrite leaves a page's links to CSS and scripts unchanged. So give a website its own host, or configure its base path.
 
@@ -36,7 +42,7 @@ example:
       metadata:
         name: api
       spec:
-        ingressClassName: nginx
+        ingressClassName: traefik
         rules:
           - http:
               paths:
@@ -47,15 +53,15 @@ example:
                       name: api
                       port: { number: 80 }
   start: |
-    kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/cloud/deploy.yaml
+    kubectl apply -f https://kubelab.example/traefik/cloud.yaml
     kubectl create deployment api --image=traefik/whoami:v1.10
     kubectl expose deployment api --port=80
-    kubectl rollout status deployment ingress-nginx-controller -n ingress-nginx
+    kubectl rollout status deployment traefik -n traefik
     sleep 5
     kubectl apply -f example.yaml
-  situation: The rule matches only `/api` itself, so the controller answers `/api/orders` with 404.
+  situation: The rule matches only `/api` itself, so Traefik answers `/api/orders` with 404.
   look: curl -sS 198.51.100.1/api/orders
-  before: 404 Not Found
+  before: 404 page not found
   change:
     from: Exact
     to: Prefix
@@ -66,13 +72,20 @@ example:
   after: GET /api/orders
   explanation: The request now reaches the pod, which prints it. The line `GET` still has the whole path.
 claims:
-  - that: the annotation strips the prefix
+  - that: Traefik compares a prefix letter by letter
+    run: curl -sS 198.51.100.1/apiary
+    prints: GET /apiary
+  - that: Traefik ignores the annotation
+    run: kubectl annotate ingress api 'nginx.ingress.kubernetes.io/rewrite-target=/$2'; sleep 10; curl -sS 198.51.100.1/api/orders
+    prints: GET /api/orders
+  - that: with ingress-nginx, the annotation strips the prefix
     run: |
-      sed -i 's#path: /api#path: /api(/|$)(.*)#; s/Prefix/ImplementationSpecific/' example.yaml; kubectl apply -f example.yaml
-      kubectl annotate ingress api 'nginx.ingress.kubernetes.io/rewrite-target=/$2'; sleep 10; curl -sS 198.51.100.1/api/orders
+      kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/cloud/deploy.yaml
+      sed -i 's#path: /api#path: /api(/|$)(.*)#; s/Prefix/ImplementationSpecific/; s/traefik/nginx/' example.yaml; kubectl apply -f example.yaml
+      sleep 60; curl -sS 198.51.100.2/api/orders
     prints: GET /orders
   - that: the controller serves another namespace, whose Ingress does not find this Service
     run: |
-      kubectl create namespace blog; kubectl create ingress blog -n blog --class=nginx --rule='blog.example/*=api:80'
-      sleep 10; curl -sS -H 'Host: blog.example' 198.51.100.1
-    prints: 503 Service
+      kubectl create namespace blog; kubectl create ingress blog -n blog --class=traefik --rule='blog.example/*=api:80'
+      sleep 15; kubectl logs deployment/traefik -n traefik
+    prints: service not found.*namespace=blog

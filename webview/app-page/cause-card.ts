@@ -2,18 +2,20 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { withPageLabels } from '../../lab-cluster/base/text/manual-reference.ts';
 import type { CitedField, RequestCause } from '../../lab-cluster/pictures/request/cause-types.ts';
+import { mismatchOf } from '../../lab-cluster/pictures/request/connections.ts';
 import { icon } from '../theme/icons.ts';
 import type { FromAppPage } from './protocol.ts';
 
 type Post = (message: FromAppPage) => void;
 
-export function causeCard({ blames, sentence, fields, advice, fix }: RequestCause, post: Post, reload: () => void): TemplateResult {
+export function causeCard(cause: RequestCause, post: Post, reload: () => void): TemplateResult {
+  const { sentence, advice, fix } = cause;
+  const fields = mismatchOf(cause);
   const remedy = advice?.remedy;
   const button = (label: string, message: FromAppPage): TemplateResult =>
     html`<button class="bar-button filled primary" @click=${() => post(message)}>${label}</button>`;
-  const isBroken = blames === 'application';
-  return html`<section class="cause ${isBroken ? 'failed' : 'warned'}" aria-label="Why it failed" tabindex="0">
-    <p class="sentence">${icon(isBroken ? 'broken' : 'warning')}<span>${sentence.map(wordsOf)}</span></p>
+  return html`<section class="cause failed" aria-label="Why it failed" tabindex="0">
+    <p class="sentence">${icon('broken')}<span>${sentence.map(wordsOf)}</span></p>
     ${fields && html`<div class="fields">${fieldBox(fields[0], post)}<b role="img" aria-label="does not match">≠</b>${fieldBox(fields[1], post)}</div>`}
     <div class="actions">
       <p class="advice">${withPageLabels(advice?.text ?? '')

@@ -11,11 +11,11 @@ const refused = { url: 'http://shop/', walk: { hops: [], flow: { path } } } as u
 
 beforeEach(() => void openBrowser());
 
-async function show(given: Partial<Surroundings>, act?: (visit: Visit) => void): Promise<void> {
+async function show(given: Partial<Surroundings>, act?: (visit: Visit) => void, answer = refused): Promise<void> {
   // Lit needs the browser when it loads.
   const { appPage } = await import('./page.ts');
   const ignore = (): void => undefined;
-  const visit = new Visit(async () => refused, { object: '', label: '', detail: '', canOpen: true, request: {} }, ignore);
+  const visit = new Visit(async () => answer, { object: '', label: '', detail: '', canOpen: true, request: {} }, ignore);
   await visit.go({});
   act?.(visit);
   const surroundings: Surroundings = { cluster: 'running', hidesCauses: false, hasRealBrowser: false, ...given };
@@ -39,4 +39,10 @@ test.each([
 ] as const)('a request to a %s cluster offers %s', async (cluster, label) => {
   await show({ cluster }, (visit) => void visit.reload());
   expect(texts('.note button')).toEqual([label]);
+});
+
+test('a 404 is failing, as in the pictures', async () => {
+  const response = { status: 404, reason: 'Not Found', headers: [], body: '', isComplete: true };
+  await show({}, undefined, { ...refused, response } as unknown as PageAnswer);
+  expect(texts('.status.failed')).toEqual([expect.stringContaining('404')]);
 });

@@ -80,7 +80,7 @@ function answerLine({ visit: { page, loading }, surroundings, post }: Tab): Temp
 function toneOf(arrival: PageAnswer): readonly [tone: string, shape: IconName] {
   const status = arrival.response?.status;
   if (isOtherProtocol(arrival)) return ['', 'minus'];
-  if (status === undefined || status >= 500) return ['failed', 'close'];
+  if (status === undefined || status >= 400) return ['failed', 'close'];
   if (status >= 300 || arrival.walk?.flow?.path?.failure !== undefined) return ['warned', 'warning'];
   return isAssumed(arrival) ? ['assumed', 'assumed'] : ['good', 'check'];
 }

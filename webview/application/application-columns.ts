@@ -3,10 +3,10 @@ import { nothing } from 'lit';
 import { objectActions } from '../explanation/about-object.ts';
 import { explainedColumns } from '../explanation/explained-columns.ts';
 import { commandPart } from '../explanation/inspector-parts.ts';
-import { keysPart, overview } from '../explanation/overview-part.ts';
+import { overview } from '../explanation/overview-part.ts';
 import { noteOf, shownApplication } from '../store/application.ts';
 import { affectedCalls, failingCalls } from '../store/calls.ts';
-import type { Notice } from '../card/notices/notice.ts';
+import type { Notice } from '../stories/notices/notice.ts';
 import { nameOf } from '../store/format.ts';
 import { isMachinery } from '../store/tabs.ts';
 import type { ViewData } from '../store/view-data.ts';
@@ -28,7 +28,7 @@ export function applicationColumns(view: ViewData, { problems, index }: Shown, c
   const assumed = assumptionsPart(diagram, actions.selectObject);
   if (problem === undefined) {
     const failing = callsPart('Failed calls, last 60 s', failingCalls(diagram, traffic), actions.selectObject);
-    return [[failing, overview(view, '', actions, assumed)], [keysPart(context.canExplain, pictureKeys)]];
+    return [[failing, overview(view, '', actions, assumed)], []];
   }
   const note = noteOf(diagram, problem);
   const affected = affectedCalls(diagram, traffic, note ?? { card: problem.manifest }).all;
@@ -50,8 +50,3 @@ export function applicationColumns(view: ViewData, { problems, index }: Shown, c
   const [first, second] = explainedColumns(view, context, [objectActions(view, problem.object, actions)], true);
   return [[...own, ...first], second];
 }
-
-const pictureKeys = [
-  ['+ −', 'zoom'],
-  ['0', 'fit'],
-] as const;

@@ -1,10 +1,9 @@
-// The Application picture with its tools and legend. It arranges and paints the diagram, and turns clicks and keys into actions.
-import { html, nothing } from 'lit';
+// The Application picture with its tools and its foot. It arranges and paints the diagram, and turns clicks and keys into actions.
+import { html } from 'lit';
 import { customElement, property, query, state as stateProperty } from 'lit/decorators.js';
-import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
 import { describeDiagram } from '../../lab-cluster/pictures/describe.ts';
 import type { Box } from '../../lab-cluster/pictures/layout-types.ts';
-import { legend } from '../../lab-cluster/pictures/paint/legend.ts';
+import { FOOT_HEIGHT } from '../../lab-cluster/pictures/legend/assumed-foot.ts';
 import type { Part, Scene } from '../../lab-cluster/pictures/paint/scene.ts';
 import { reducedMotion, ViewElement } from '../elements/view-element.ts';
 import type { Conductor } from '../store/conductor.ts';
@@ -15,16 +14,16 @@ import { isPast } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { drawingMeasure } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
+import { assumedCards, assumedFoot } from './assumed-foot.ts';
 import { type Drawing, drawerOf } from './drawer.ts';
 import { scrollToBox, sightOf, startDrag } from './panning.ts';
 import { neighbourOf, nextInside } from './part-keys.ts';
 import { PartLayer } from './part-layer.ts';
 import { emptyPicture, textView } from './picture-texts.ts';
-import { type PictureTools, wideFrom } from './picture-tools.ts';
+import { type PictureTools, toolsHeight } from './picture-tools.ts';
 
-const legendHeight = 28;
-/** A lower picture has no legend. */
-const legendFrom = 480;
+/** From this height on, the room for the foot stays free, so that no card moves when the foot appears. */
+const footRoomFrom = 360;
 /** Moving beads make the browser paint the picture in each frame, which takes too long with more cards. */
 const maxMovingCards = 100;
 /** One turn of a wheel sends many events. */
@@ -36,7 +35,7 @@ const keyHelp = 'Arrow keys move between the cards. Enter selects, M opens the m
 export class ApplicationElement extends ViewElement {
   @property({ attribute: false }) conductor!: Conductor;
   @property({ attribute: false }) state!: ViewState;
-  /** The size that the cards are arranged for, with tools and legend. */
+  /** The size that the cards are arranged for, with tools and foot. */
   @property({ type: Number }) width = 0;
   @property({ type: Number }) height = 0;
   @property({ type: Number }) themeVersion = 0;
@@ -48,7 +47,6 @@ export class ApplicationElement extends ViewElement {
   readonly #described = memo((...[diagram, traffic, hidesCauses]: [Scene['diagram'], Scene['traffic'], boolean | undefined]) =>
     describeDiagram(diagram, traffic ?? {}, { hidesCauses: hidesCauses === true }),
   );
-  readonly #legend = memo(legend);
   readonly #keepSight = keepEqual<Box>();
   /** Reading it from the element would make the browser lay out the page. */
   #scroll = { x: 0, y: 0 };
@@ -67,9 +65,9 @@ export class ApplicationElement extends ViewElement {
 
   protected override render() {
     const { state, conductor, width } = this;
-    const hasLegend = this.height >= legendFrom;
-    const foot = hasLegend ? legendHeight : 0;
-    const height = this.height - (width >= wideFrom ? 40 : 28) - foot;
+    const assumed = assumedCards(state);
+    const hasFootRoom = assumed.length > 0 || this.height >= footRoomFrom;
+    const height = this.height - toolsHeight - (hasFootRoom ? FOOT_HEIGHT : 0);
     const drawing = drawerOf(conductor).draw(state, { width, height }, drawingMeasure());
     this.#drawing = drawing;
     if (drawing === undefined) return html`<div class="paper kl-dotted"></div>`;
@@ -87,12 +85,7 @@ export class ApplicationElement extends ViewElement {
         @click=${this.#click} @keydown=${this.#key} @focusin=${this.#focused} @pointerdown=${startDrag} @wheel=${this.#wheel} @scroll=${this.#scrolled}>
         ${isEmpty ? emptyPicture(state, { isFolded }, conductor) : picture}
       </div>
-      ${hasLegend && !isEmpty ? this.#legendRow(scene) : nothing}`;
-  }
-
-  #legendRow(scene: Scene) {
-    const { markup, width, height } = this.#legend(scene, this.width - 28);
-    return html`<div class="picture-legend"><svg class="kl-picture" aria-hidden="true" width=${width} height=${height}>${unsafeSVG(markup)}</svg></div>`;
+      ${assumedFoot(assumed, scene.layout, width)}`;
   }
 
   protected override updated(): void {
@@ -135,13 +128,12 @@ export class ApplicationElement extends ViewElement {
 
   /** The view itself selects what has `data-object`. */
   readonly #click = (event: MouseEvent): void => {
-    const data = (event.target as Element).closest<SVGElement>('[data-object],[data-problem],[data-open],[data-fold]')?.dataset;
-    const isOwn = data === undefined || (data['open'] ?? data['problem'] ?? data['fold']) !== undefined;
+    const data = (event.target as Element).closest<SVGElement>('[data-object],[data-problem],[data-fold]')?.dataset;
+    const isOwn = data === undefined || (data['problem'] ?? data['fold']) !== undefined;
     if (!isOwn) return;
     const part = this.#layer.partAt(event.target);
     const problem = data?.['problem'] ?? part?.problem;
-    if (data?.['open'] !== undefined) this.#open(data['open']);
-    else if (data?.['fold'] !== undefined) this.#fold(data['fold']);
+    if (data?.['fold'] !== undefined) this.#fold(data['fold']);
     else if (problem !== undefined) this.#show(problem);
     else return;
     event.stopPropagation();
@@ -211,7 +203,7 @@ export class ApplicationElement extends ViewElement {
     };
   }
 
-  /** Pressing again goes through the pods and tags of a card, and opens the file of a note. */
+  /** Pressing again goes through the pods and tags of a card, and opens the file of a problem. */
   #press(part: Part): void {
     const scene = this.#drawing?.scene;
     if (part.role === 'frame') return this.#fold(part.namespace ?? '');
@@ -227,9 +219,7 @@ addStyles(`
 .paper{flex:1;min-height:0;display:flex;overflow:auto;scrollbar-width:thin;overscroll-behavior:contain;user-select:none}
 .paper>svg{flex:none;display:block;overflow:visible}
 .paper[aria-busy=true]>svg{opacity:.25;transition:opacity 0s .1s}
-.panel:has(.in-below) .picture-legend{display:none}
 @media(max-height:559px){.panel:has(.in-below) kl-picture-tools{display:none}}
 .paper g:focus{outline:none}
 .paper g:focus-visible{outline:2px solid var(--vscode-focusBorder);outline-offset:2px}
-.picture-legend{flex:none;display:flex;align-items:center;height:${legendHeight}px;padding:0 14px 4px;overflow:hidden}
 `);

@@ -100,10 +100,11 @@ describe('the answer', () => {
     expect(answer()).toBe(text);
   });
 
-  test('has the lines of the file and the affected calls at the side, and opens the faulty line', async () => {
+  test('has the lines of the file and the affected calls under Explain, and opens the faulty line', async () => {
     const view = await open(shopScene(placed(brokenShop), callsToDb(60, 60)));
+    await click(button('Explain'));
     expect(texts('.excerpt .faulty b,.item .item-title,.item .muted')).toEqual(['bd', 'web → db', 'All 60 calls were refused.']);
-    await click(button('Open db.yaml, line 9'));
+    await click(button('Edit db.yaml', '.card'));
     expect(view.sent()).toEqual([{ type: 'openSource', object: DB, file: 'db.yaml', line: 9 }]);
   });
 });
@@ -115,12 +116,15 @@ test('a selected Service lists its calls, and offers to send traffic or to stop 
   await click(button('Send traffic', '.card'));
   await view.picture({ ...scene.live, trafficTo: [DB] });
   await click(button('Stop traffic', '.card'));
+  await click(button('Explain'));
   expect(texts('.item .item-title,.item .muted')).toEqual(['web → db', '60 calls, none failed.']);
   expect(view.sent()).toEqual([
     { type: 'selected', object: DB },
     ...['sendTraffic', 'stopTraffic'].map((command) => ({ type: 'enter', object: DB, command })),
   ]);
 });
+
+const openProblem = () => fire('[aria-roledescription=cross]', 'keydown', { key: 'Enter' });
 
 describe('the picture', () => {
   test('replaces only the parts that have changed', async () => {
@@ -132,15 +136,15 @@ describe('the picture', () => {
     expect(contents().map((element, index) => element === before[index])).toEqual([false, true]);
   });
 
-  test('a note opens the YAML without a file, and the line that the extension names with one', async () => {
+  test('Enter on the current cross opens the YAML without a file, and the line that the extension names with one', async () => {
     const view = await open(shopScene(brokenShop));
-    await click('[data-open]');
+    await openProblem();
     await view.receive({
       type: 'sources',
       sources: [{ object: DB, file: 'db.yaml' }],
     });
     await view.receive({ type: 'faultyLines', lines: { [`${DB} ${brokenShop.problems[0]?.path.join('.')}`]: 5 } });
-    await click('[data-open]');
+    await openProblem();
     expect(view.sent()).toEqual([
       { type: 'openYaml', object: DB },
       { type: 'openSource', object: DB, file: 'db.yaml', line: 5 },
@@ -156,7 +160,7 @@ describe('the picture', () => {
     await open(shopScene(brokenShop));
     const all = cards();
     const hide = [
-      () => enter('.filter input', 'mailer', 'input'),
+      async () => (await click(button('Filter (/)')), enter('.filter input', 'mailer', 'input')),
       async () => (
         await fire(card('deployments/shop/mailer'), 'contextmenu'), await click(button('More…')), click(button('Focus on mailer'))
       ),
@@ -246,7 +250,8 @@ describe('a preview', () => {
   test('needs no cluster, follows the files, and stays while a cluster starts', async () => {
     const view = await openPreview(empty);
     const answers = [answer()];
-    for (const target of [find('[data-open]'), button('db.yaml', '.files'), button('Apply 4 objects')]) await click(target);
+    await openProblem();
+    for (const target of [button('db.yaml', '.file-links'), button('Apply 4 objects')]) await click(target);
     expect(view.sent()).toEqual([
       { type: 'openFile', file: 'db.yaml', line: 9 },
       { type: 'openFile', file: 'db.yaml', line: 1 },
@@ -294,7 +299,7 @@ describe('a preview', () => {
     await view.receive({ type: 'preview', preview: undefined });
     expect(view.sent()).toEqual([]);
     await view.receive({ type: 'preview', preview: preview('db') });
-    await click(button('Architecture'));
-    expect([view.sent(), texts('[role=tab][aria-selected=true]')]).toEqual([[{ type: 'closePreview' }], ['Architecture']]);
+    await click(button('Back'));
+    expect([view.sent(), texts('[role=tab][aria-selected=true]')]).toEqual([[{ type: 'closePreview' }], ['Application']]);
   });
 });

@@ -118,9 +118,6 @@ function subjectBoxes({ parts, scene }: Pick<Drawing, 'parts' | 'scene'>, { sele
   if (selected !== '') return holding([cardOf(scene.diagram, selected)?.key]);
   if (current === undefined) return [];
   if (current.note === undefined) return holding([current.card]);
-  // A note below the picture must not push the application out of view. The answer has its words too.
-  const isInside = ({ box }: Part) =>
-    box.y + box.height <= scene.layout.height + margin && box.x + box.width <= scene.layout.width + margin;
-  const marks = parts.filter((part) => part.problem === current.note && isInside(part));
+  const marks = parts.filter((part) => part.problem === current.note);
   return [...holding([current.card]), ...around(marks), ...around(marks.filter(({ role }) => role === 'cross'))];
 }

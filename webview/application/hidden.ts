@@ -28,13 +28,14 @@ export function hiddenOf(diagram: Diagram, layout: Layout, choices: DrawingChoic
   const folded = new Set(foldedNamespaces(diagram, choices.toggled));
   const placed = new Set(layout.cards.map(({ key }) => key));
   const cards = new Map(diagram.cards.map((card) => [card.key, card]));
-  const hidden = troubles.flatMap((trouble) => {
+  const counted = troubles.filter(({ isUncounted }) => !isUncounted);
+  const hidden = counted.flatMap((trouble) => {
     const card = cards.get(trouble.card ?? '');
     return card !== undefined && (!placed.has(card.key) || !matchesFilter(card, choices.filter)) ? [card] : [];
   });
   const placedIn = countIn(diagram.cards.filter(({ key }) => placed.has(key)));
   const workloads = diagram.cards.filter(({ role }) => role === 'workload');
-  const [withCards, workloadsIn, problemsIn] = [countIn(diagram.cards), countIn(workloads), countIn(troubles)];
+  const [withCards, workloadsIn, problemsIn] = [countIn(diagram.cards), countIn(workloads), countIn(counted)];
   const isEmpty = (name: string) => choices.focus === '' && !folded.has(name) && !placedIn.has(name);
   const toUnfold = new Set(hidden.map(({ namespace }) => namespace).filter((name) => folded.has(name)));
   const toggled = [

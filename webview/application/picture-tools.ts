@@ -1,4 +1,4 @@
-// The row above the Application picture: namespaces, focus and hidden problems at the left; filter, level and zoom at the right.
+// The row above the Application picture: namespaces, focus and hidden problems at the left; filter and zoom at the right.
 import { html, nothing, type PropertyValues } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
@@ -6,17 +6,15 @@ import type { Level } from '../../lab-cluster/pictures/layout-types.ts';
 import { menuList, setOpenMenu } from '../menus/menu-list.ts';
 import { ViewElement } from '../elements/view-element.ts';
 import type { Conductor } from '../store/conductor.ts';
-import { type DrawingChoices, levels, withToggled, zoomed } from '../store/drawing-choices.ts';
+import { type DrawingChoices, withToggled, zoomed } from '../store/drawing-choices.ts';
 import { plural } from '../store/format.ts';
 import { icon, type IconName } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
-import { segments } from '../theme/toolkit.ts';
 import type { Hidden, NamespaceRow } from './hidden.ts';
 
-/** From this width on, the row has the field of the filter and the names of the levels. */
-export const wideFrom = 760;
-
-const levelChoices = levels.map((value) => ({ value, label: value.charAt(0).toUpperCase() + value.slice(1) }));
+export const toolsHeight = 28;
+/** From this width on, the row has room for a second folded namespace. */
+const wideFrom = 760;
 
 @customElement('kl-picture-tools')
 export class PictureTools extends ViewElement {
@@ -41,13 +39,11 @@ export class PictureTools extends ViewElement {
   protected override render() {
     const { choices, conductor, level } = this;
     const isWide = this.width >= wideFrom;
-    const hasField = isWide || this.isFiltering || choices.filter !== '';
-    const pick = (value: string) => conductor.setDrawing({ level: value as Level, zoom: 1 });
+    const hasField = this.isFiltering || choices.filter !== '';
     const zoom = (direction: 1 | -1) => () => conductor.setDrawing(zoomed(level, choices.zoom, direction));
-    return html`<div class="picture-tools ${isWide ? 'wide' : ''}" role="toolbar" aria-label="Picture">
+    return html`<div class="picture-tools" role="toolbar" aria-label="Picture">
       ${this.#namespaces()}${this.#chips(isWide ? 2 : hasField || this.width < 400 ? 0 : 1)}<span class="grow"></span>
       ${hasField ? this.#filter() : tool('Filter (/)', 'search', () => void this.openFilter())}
-      ${isWide ? segments({ label: 'Level of detail', choices: levelChoices, value: level, pick }) : nothing}
       <span class="zoom">${tool('Zoom out (−)', 'minus', zoom(-1))}${tool('Zoom in (+)', 'plus', zoom(1))}${tool('Fit (0)', 'fit', this.fit)}</span>
     </div>`;
   }
@@ -124,8 +120,7 @@ function tool(label: string, shape: IconName, act: () => void) {
 
 addStyles(`
 kl-picture-tools{display:block;flex:none}
-.picture-tools{display:flex;align-items:center;gap:4px;height:28px;padding:2px 6px 0 8px;white-space:nowrap}
-.picture-tools.wide{height:40px;padding:4px 10px 0;gap:8px}
+.picture-tools{display:flex;align-items:center;gap:4px;height:${toolsHeight}px;padding:2px 6px 0 8px;white-space:nowrap}
 .picture-tools .tool{display:flex;align-items:center;justify-content:center;gap:4px;height:24px;min-width:24px;max-width:100%;padding:0 4px;border-radius:4px;flex:none}
 .picture-tools :is(.tool,.chip):hover{background:var(--hover)}
 .picture-tools b{font-weight:600}

@@ -5,7 +5,7 @@ import type { DueRow } from '../../lab-cluster/index.ts';
 import { click, find, focused, openBrowser, pass, press, texts, values } from '../testing/browser.ts';
 import { crashing, fault, nodes, noQuorum, pictureWith, service, unschedulable, webPod, webPods } from '../testing/pictures.ts';
 import type { ArchitectureElement } from './architecture-element.ts';
-import { architectureFile } from './architecture-file.ts';
+import { architectureFile } from '../../lab-cluster/explain/view/architecture/architecture-file.ts';
 
 const due: DueRow = {
   kind: 'not-ready',
@@ -65,6 +65,20 @@ test('counts down at a node that is off, and Enter skips ahead', async () => {
   find('[data-part="skip"]').focus();
   await press('Enter');
   expect(events).toEqual([['kl-skip', { atUs: 50e6 }]]);
+});
+
+test('with a subject, the acting part keeps its bar in the strip, and Enter unfolds the others', async () => {
+  const flow = flowTo('node-1');
+  const mostOnNode = { own: 1, others: 0, all: 1 };
+  const subject = { kind: 'rollout', key: 'web', sets: [], replacesPods: true, mostOnNode, nodes: [] } as const;
+  await show({ flow: { ...flow, steps: flow.steps.map((step) => ({ ...step, subject })) }, step: 1 });
+  const names = () => texts('[data-part$=" node-1"][data-component] text').filter((text) => /^(?:kube|Container)/.test(text));
+  expect(names()).toEqual(['kubelet']);
+  expect(values('[data-component="load-balancer"]', 'data-part')).toEqual([]);
+  find('[data-part="fold node-1"]').focus();
+  await press('Enter');
+  expect(names()).toEqual(['kubelet', 'Container runtime', 'kube-proxy']);
+  expect(labelOf('fold node-1')).toBe('Fold the parts of node-1');
 });
 
 test('a drill looks the same with and without faults', async () => {

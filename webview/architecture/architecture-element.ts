@@ -1,6 +1,6 @@
 // The architecture diagram in the view. It takes plain properties and sends events, and knows neither the store nor the conductor.
 import { html, type PropertyValues } from 'lit';
-import { customElement, property } from 'lit/decorators.js';
+import { customElement, property, state } from 'lit/decorators.js';
 import type { Architecture } from '../../lab-cluster/pictures/architecture/architecture-types.ts';
 import { mainCountdown } from '../../lab-cluster/pictures/architecture/countdown.ts';
 import { type PaintedArchitecture, paintArchitecture } from '../../lab-cluster/pictures/architecture/paint-architecture.ts';
@@ -12,7 +12,7 @@ import { memo } from '../store/memo.ts';
 import { emptyPicture, type Picture } from '../store/picture.ts';
 import { drawingMeasure } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
-import { architectureOf } from './architecture-of.ts';
+import { architectureOf } from '../../lab-cluster/explain/view/architecture/architecture-of.ts';
 import { runBeads } from './beads.ts';
 
 const EVERYWHERE = { x: -1e6, y: -1e6, width: 2e6, height: 2e6 };
@@ -33,6 +33,7 @@ export class ArchitectureElement extends ViewElement {
   @property({ attribute: false }) hidesNext = false;
   @property({ attribute: false }) showsSystemPods = false;
   @property({ attribute: false }) isLive = false;
+  @state() isUnfolded = false;
   readonly #layer = new PartLayer();
   #painted: PaintedArchitecture | undefined;
   #opened: string | undefined;
@@ -44,7 +45,7 @@ export class ArchitectureElement extends ViewElement {
     // A node stays opened while the user selects what is in it.
     const machine = [...cluster.planes, ...cluster.workers].find((each) => holds(each, selected))?.name;
     this.#opened = selected === `nodes/${machine}` || machine === this.#opened ? machine : undefined;
-    const choices = { flow, step, selected, taught, opened: this.#opened, canSkip: isLive };
+    const choices = { flow, step, selected, taught, opened: this.#opened, isUnfolded: this.isUnfolded, canSkip: isLive };
     return paintArchitecture({ cluster, width, height, nowUs, measure: drawingMeasure(), ...choices });
   });
 
@@ -53,7 +54,7 @@ export class ArchitectureElement extends ViewElement {
     const { revision: _revision, heartbeats: _heartbeats, timeUs, ...lists } = this.picture;
     const cluster = this.#cluster(...Object.values(lists), this.hidesCauses, this.hidesNext, this.showsSystemPods);
     const seconds = cluster.countdowns.slice(0, 3).map(({ atUs }) => Math.ceil((atUs - (this.nowUs ?? timeUs)) / 1_000_000));
-    const choices = [this.step, this.step > 0 && this.flow, this.selected, this.taught, this.isLive];
+    const choices = [this.step, this.step > 0 && this.flow, this.selected, this.taught, this.isLive, this.isUnfolded];
     this.#painted = this.#paint(cluster, this.width, this.height, drawingMeasure(), seconds.join(), ...choices);
     const { width, height, scale } = this.#painted.plan;
     const [across, down] = [Math.floor(width * scale + 0.01), Math.floor(height * scale + 0.01)];
@@ -79,9 +80,8 @@ export class ArchitectureElement extends ViewElement {
     const current = flow?.steps[step - 1];
     if (current && (changed.has('step') || before?.root !== flow?.root)) {
       runBeads(beads, painted.pathsOf(current), scale, 'order');
-      const scrolls = painted.plan.width * scale > this.width + 1 || painted.plan.height * scale > this.height + 1;
-      if (scrolls) this.#layer.groupOf(`step ${step}`)?.scrollIntoView({ block: 'nearest', inline: 'center' });
     }
+    if (current && (changed.has('step') || changed.has('height') || before?.root !== flow?.root)) this.#reveal(painted, step);
     if (step > 0 || !this.isLive || this.hidesCauses || changed.has('isLive')) return;
     if (flow !== before) {
       const seen = new Set(before?.steps.map(({ span }) => span));
@@ -91,6 +91,14 @@ export class ArchitectureElement extends ViewElement {
     if (earlier === undefined || earlier === picture.heartbeats || beads.childElementCount > 5) return;
     const beating = Object.entries(picture.heartbeats ?? {}).flatMap(([node, revision]) => (earlier[node] === revision ? [] : [node]));
     runBeads(beads, beating.map(painted.heartbeatPath), scale, 'heartbeat');
+  }
+
+  /** A diagram that has to scroll shows the subject of the step, or else its number. */
+  #reveal({ plan: { width, height, scale, band } }: PaintedArchitecture, step: number): void {
+    if (width * scale <= this.width + 1 && height * scale <= this.height + 1) return;
+    const scroller = this.querySelector('.architecture');
+    if (band && scroller) scroller.scrollTop = (band.y - 6) * scale;
+    else this.#layer.groupOf(`step ${step}`)?.scrollIntoView({ block: 'nearest', inline: 'center' });
   }
 
   /** The view itself selects what has `data-object` or `data-component`. */
@@ -103,6 +111,7 @@ export class ArchitectureElement extends ViewElement {
     if (number) send('kl-step', { number: Number(number) });
     else if (action === 'skip') send('kl-skip', { atUs: mainCountdown(this.picture.due ?? [])?.atUs });
     else if (action === 'close') send('kl-deselect');
+    else if (action === 'fold') this.isUnfolded = !this.isUnfolded;
   }
 
   #key(event: KeyboardEvent): void {

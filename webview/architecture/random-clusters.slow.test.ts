@@ -6,11 +6,12 @@ import { diceOf } from '../../lab-cluster/pictures/layout/testing.ts';
 import type { Measure } from '../../lab-cluster/pictures/layout-types.ts';
 import { tableMeasure } from '../../lab-cluster/pictures/table-measure.ts';
 import { type ClusterPicture, flowOf, runtimeNames } from '../../lab-cluster/index.ts';
-import { FLOW_SCENARIOS, playScenario } from '../../lab-cluster/testing/fixtures/flow-scenarios.ts';
+import { apply, FLOW_SCENARIOS, playScenario, workload } from '../../lab-cluster/testing/fixtures/flow-scenarios.ts';
 import { sampleSeeds } from '../../lab-cluster/testing/slice.ts';
 import { applyDelta, emptyPicture } from '../store/picture.ts';
+import { tablesAt, untruthsOf } from '../testing/diagram-truth.ts';
 import { crashing, nodes, small, unschedulable, webPods } from '../testing/pictures.ts';
-import { architectureOf } from './architecture-of.ts';
+import { architectureOf } from '../../lab-cluster/explain/view/architecture/architecture-of.ts';
 
 const SEEDS = sampleSeeds('diagrams', Number(process.env['KUBELAB_DIAGRAM_SEEDS'] ?? 4));
 const PRESETS = ['managed', 'kubeadm', 'stacked', 'external'];
@@ -39,35 +40,91 @@ function sizesOf(roll: (sides: number) => number) {
   return sizes.map((size) => ({ ...size, measure: roll(2) === 0 ? tableMeasure : wideMeasure }));
 }
 
-test.each(SEEDS)('no text is clipped or overlaps, no step moves a component, and each arrow has its span (seed %i)', (seed) => {
-  const roll = diceOf(seed * 7919);
-  const pick = <Item>(items: readonly Item[]) => items[roll(items.length)] as Item;
-  const action = ACTIONS[(seed * 5) % ACTIONS.length] as string;
-  const options = { seed, preset: PRESETS[seed % PRESETS.length] as string, workers: 2 + roll(6), runtime: pick(runtimeNames) };
-  const { cluster, root } = playScenario({ action: '', ...FLOW_SCENARIOS[action], options });
-  const flow = flowOf(cluster, root);
-  const stills = flow.steps.map(({ atUs }) => shown(cluster.picture(atUs)));
-  const traced = new Set([false, true].flatMap((background) => cluster.spans(0, cluster.nowUs, 1_000_000, background)).map(({ id }) => id));
-  for (const size of sizesOf(roll)) {
-    const where = JSON.stringify({ action, ...options, ...size });
-    const places = new Set<string>();
-    const spans: number[] = [];
-    for (const [index, still] of [shown(cluster.picture()), ...stills].entries()) {
-      const scene = { ...size, cluster: still, nowUs: cluster.nowUs, flow, step: index, canSkip: true };
-      const painted = paintArchitecture(scene);
-      expect(flawsOf(scene, painted), `${where}, step ${index}`).toEqual([]);
-      const components = painted.parts.filter(({ component, key }) => component && !key.startsWith('instance'));
-      if (index > 0) places.add(JSON.stringify(components.map(({ box }) => box)));
-      spans.push(...arrowSpans(painted.parts));
+test.each(SEEDS)(
+  'no text is clipped or overlaps, steps about one subject share their layout, and each arrow has its span (seed %i)',
+  (seed) => {
+    const roll = diceOf(seed * 7919);
+    const pick = <Item>(items: readonly Item[]) => items[roll(items.length)] as Item;
+    const action = ACTIONS[(seed * 5) % ACTIONS.length] as string;
+    const options = { seed, preset: PRESETS[seed % PRESETS.length] as string, workers: 2 + roll(6), runtime: pick(runtimeNames) };
+    const { cluster, root } = playScenario({ action: '', ...FLOW_SCENARIOS[action], options });
+    const flow = flowOf(cluster, root);
+    const stills = flow.steps.map(({ atUs }) => shown(cluster.picture(atUs)));
+    const traced = new Set(
+      [false, true].flatMap((background) => cluster.spans(0, cluster.nowUs, 1_000_000, background)).map(({ id }) => id),
+    );
+    for (const size of sizesOf(roll)) {
+      const where = JSON.stringify({ action, ...options, ...size });
+      const places = new Map<string, string>();
+      const spans: number[] = [];
+      for (const [index, still] of [shown(cluster.picture()), ...stills].entries()) {
+        const scene = { ...size, cluster: still, nowUs: cluster.nowUs, flow, step: index, canSkip: true };
+        const painted = paintArchitecture(scene);
+        expect(flawsOf(scene, painted), `${where}, step ${index}`).toEqual([]);
+        const components = painted.parts.filter(({ component, key }) => component && !key.startsWith('instance'));
+        const subject = painted.plan.band && flow.steps[index - 1]?.subject;
+        // Inside a strip, the acting part takes the room of the others.
+        const boxes = subject ? [painted.plan.band, painted.plan.nodes] : components.map(({ box }) => box);
+        for (const [key, layout] of [
+          ['control plane', painted.plan.planes],
+          [index > 0 ? `${subject?.kind} ${subject?.key}` : 'rest', boxes],
+        ] as const) {
+          expect(JSON.stringify(layout), `${where}, step ${index}`).toBe(places.get(key) ?? JSON.stringify(layout));
+          places.set(key, JSON.stringify(layout));
+        }
+        spans.push(...arrowSpans(painted.parts));
+      }
+      expect(spans, where).not.toEqual([]);
+      expect(
+        spans.filter((span) => !traced.has(span)),
+        where,
+      ).toEqual([]);
     }
-    expect(places.size, where).toBe(1);
-    expect(spans, where).not.toEqual([]);
-    expect(
-      spans.filter((span) => !traced.has(span)),
-      where,
-    ).toEqual([]);
-  }
-});
+  },
+);
+
+const LONG_NAME = 'storefront-with-a-rather-long-name';
+const OWN_WORKLOADS = `kubectl create deployment ${LONG_NAME} --image=nginx:1.27 --replicas=$REPLICAS
+${apply(workload('StatefulSet', 'db', 'image: nginx:1.27', 'replicas: 2'), workload('DaemonSet', 'agent', 'image: nginx:1.27'))}`;
+const CHANGES = [
+  `set image deployment/${LONG_NAME} '*=nginx:1.28'`,
+  "set image statefulset/db '*=nginx:1.28'",
+  `scale deployment/${LONG_NAME} --replicas=9`,
+  'create job report --image=busybox:1.36 -- sleep 2',
+  `set image deployment/${LONG_NAME} '*=nginx:no-such-tag'`,
+  'rollout restart daemonset/agent',
+  `delete deployment ${LONG_NAME}`,
+  'run client --image=busybox:1.36 -- sleep 3600',
+  'delete pod db-0',
+  'drain node-1 --ignore-daemonsets --timeout=15s || true',
+];
+
+test.each(SEEDS.flatMap((seed) => [seed, seed + 5]))(
+  'among up to 40 pods, each name, count and state is that of kubectl (seed %i)',
+  (seed) => {
+    const roll = diceOf(seed * 15_485_863);
+    const options = { seed, addons: false, preset: PRESETS[roll(PRESETS.length)] as string, workers: 1 + roll(6) };
+    const others = ['nginx', 'nginx', 'redis:7', 'busybox:1.36'].map(
+      (image, index) => `kubectl create deployment other${index} --image=${image} --replicas=${roll(index === 3 ? 2 : 8)}`,
+    );
+    const setup = [`REPLICAS=${1 + roll(5)}`, ...others, OWN_WORKLOADS].join('\n');
+    const action = `kubectl ${CHANGES[seed % CHANGES.length]}`;
+    const { cluster, root } = playScenario({ options, setup, action });
+    const flow = flowOf(cluster, root);
+    const sizes = sizesOf(roll);
+    for (const [step, atUs] of [cluster.nowUs, ...flow.steps.map((each) => each.atUs)].entries()) {
+      const picture = cluster.picture(atUs);
+      const tables = tablesAt(cluster, picture.revision);
+      for (const size of sizes) {
+        const scene = { ...size, cluster: shown(picture), nowUs: atUs, flow, step, isUnfolded: size !== sizes[0] && roll(4) === 0 };
+        const painted = paintArchitecture(scene);
+        const where = JSON.stringify({ action, step, ...options, ...size });
+        expect([...flawsOf(scene, painted), ...untruthsOf(painted.parts, tables)], where).toEqual([]);
+        if (size === sizes[0]) expect(painted.plan.height, where).toBe(SMALLEST.height);
+      }
+    }
+  },
+);
 
 test.each(SEEDS)('each of 0 to 200 nodes is drawn, and an opened node has all its pods (seed %i)', (seed) => {
   const roll = diceOf(seed * 104_729);

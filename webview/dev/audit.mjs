@@ -18,7 +18,7 @@ export function sizesOnPage() {
   const texts = [...document.querySelectorAll('kl-cluster-view *')]
     .filter((element) => hasText(element) && isShown(element))
     .map((element) => ({ name: nameOf(element), size: Number.parseFloat(getComputedStyle(element.assignedSlot ?? element).fontSize) }));
-  const targets = [...document.querySelectorAll('button, input, summary, vscode-button, vscode-radio, select, [role=slider]')]
+  const targets = [...document.querySelectorAll('button, input, summary, vscode-button, select, [role=slider]')]
     .filter(isShown)
     .map((/** @type {HTMLElement} */ element) => ({ name: nameOf(element), width: element.offsetWidth, height: element.offsetHeight }));
   return { texts, targets };
@@ -26,7 +26,7 @@ export function sizesOnPage() {
 
 /** Runs in the page. Returns the texts that overlap, or that are outside the panel. */
 export function overlapsOnPage() {
-  const leaves = [...document.querySelectorAll('.top-bar *, .card *, .timeline *, .preview-files *, .picture-tools *')].filter(
+  const leaves = [...document.querySelectorAll('.header *, .card *, .time-bar *, .picture-tools *')].filter(
     (element) =>
       [...element.children].every((child) => child.matches('.left-out')) &&
       element.textContent.trim() !== '' &&

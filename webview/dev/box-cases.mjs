@@ -1,6 +1,7 @@
 // The states of open boxes that `npm run view` checks, and what it does in them as a user.
 import assert from 'node:assert/strict';
 import { shell } from './cluster-stories.mjs';
+import { back, choose } from './frame-actions.mjs';
 
 const pod = { kind: 'pod', name: '', follows: 'deployments/default/web' };
 const tile = '.in-picture svg [data-object^="pods/default/web-"]';
@@ -32,13 +33,13 @@ export const inBoxes = [
       await page.getByRole('button', { name: /^Look inside web-/ }).click();
       await crumb(page, 'Pod web-');
       const { x, y, width, height } = await page.getByRole('slider').boundingBox();
-      await page.mouse.move(x + width / 2, y + height - 28);
+      await page.mouse.move(x + width / 2, y + height / 2);
       await page.mouse.down();
-      await page.mouse.move(x + width / 3, y + height - 28, { steps: 3 });
+      await page.mouse.move(x + width / 3, y + height / 2, { steps: 3 });
       await page.mouse.up();
-      await page.locator('.card').getByRole('button', { name: 'Continue from here' }).waitFor();
+      await page.locator('.clock-chip.replay').waitFor();
       const held = await moment(page);
-      await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+      await back(page);
       await page.locator('kl-application').waitFor();
       assert.deepEqual(await moment(page), held);
     },
@@ -54,11 +55,10 @@ export const inBoxes = [
       await page.getByRole('button', { name: /^Look inside web-/ }).waitFor();
       await page.keyboard.press('o');
       await page.locator('.box-part:focus').waitFor();
-      const parts = await page.locator('.box-part').count();
-      for (let step = 0; step < parts && (await page.locator(':focus').getAttribute('data-id')) !== 'linux'; step++)
-        await page.keyboard.press('ArrowDown');
-      await page.keyboard.press('Enter');
+      await choose(page, 'Linux');
       await page.locator('kl-box text', { hasText: 'What it sees' }).first().waitFor();
+      await page.locator('.box-part').first().press('Escape');
+      await crumb(page, 'Pod web-');
       await page.keyboard.press('Escape');
       await page.locator(`[data-object="${object}"]:focus`).waitFor();
     },

@@ -15,6 +15,7 @@ const actors = {
   endpoints: 'EndpointSlice',
   proxy: 'proxy',
 };
+const phases = (...names) => shell(names.map((name) => `ssh control-plane kubeadm init phase ${name}`).join('; '));
 const firstApp = ['file~first-app.yaml', 'skip~65000'];
 
 /** @type {{ cluster: string, states: ({ name: string, do?: string[] } & Record<string, unknown>)[] }[]} */
@@ -33,6 +34,7 @@ export const stories = [
       { name: 'keys', select: 'etcd', open: true },
       { name: 'node', select: 'nodes/node-1' },
       { name: 'application', tab: 'application' },
+      { name: 'legend', tab: 'application', legend: true },
       { name: 'first-lesson', taught: ['you', 'kubectl', 'api', 'kubelet', 'pod'] },
       { name: 'refused', do: [shell('kubectl create deployment api --image=nginx --as=dev')], step: 'api' },
       { name: 'node-off', do: ['fault~switch-off@node-2', 'skip~12000'] },
@@ -57,7 +59,38 @@ export const stories = [
       { name: 'ha-off', do: ['fault~switch-off@control-plane', 'skip~6000'] },
     ],
   },
-  { cluster: 'preset=bare', states: [{ name: 'bare' }] },
+  {
+    cluster: 'workers=3',
+    states: [
+      {
+        name: 'rollout',
+        do: [
+          shell('for app in cart pay search mail admin; do kubectl create deployment $app --image=nginx --replicas=6; done'),
+          shell('kubectl create deployment web --image=nginx:1.27 --replicas=4'),
+          'skip~30000',
+          shell('kubectl set image deployment/web nginx=nginx:1.28'),
+          'skip~30000',
+        ],
+        step: 8,
+      },
+    ],
+  },
+  {
+    cluster: 'preset=bare',
+    states: [
+      { name: 'bare' },
+      {
+        name: 'build',
+        do: [
+          phases('certs all', 'kubeconfig all', 'etcd local', 'kubelet-start', 'control-plane apiserver', 'mark-control-plane'),
+          phases('control-plane controller-manager --pod-network-cidr=10.244.0.0/16'),
+          shell('kubectl create deployment web --image=nginx --replicas=3'),
+          'skip~40000',
+        ],
+      },
+      { name: 'build-kubelet', do: [phases('control-plane scheduler'), 'skip~30000'] },
+    ],
+  },
 ];
 
 /** The cluster has finished its start, and is paused. */

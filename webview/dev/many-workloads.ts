@@ -72,7 +72,7 @@ function cardsOf(number: number, starting: number): readonly Card[] {
     return { key: `pods/default/${name}-${index}`, name: `${name}-${index}`, state, isOld: false, note: '' };
   });
   const count = `${replicas - Number(starting >= 0)}/${replicas}`;
-  const workload = { room: replicas, pods, podCount: replicas, count, status: '', isFailing: false };
+  const workload = { room: replicas, pods, podCount: replicas, count, status: '' };
   return [
     { ...shared, key: serviceKey(number), role: 'service', kind: 'Service', ports: ['80'] },
     { ...shared, key: workloadKey(number), role: 'workload', kind: 'Deployment', workload },

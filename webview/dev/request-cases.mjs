@@ -1,6 +1,7 @@
 // The states of the picture of a request that `npm run view` checks, and what it does in them as a user.
 import assert from 'node:assert/strict';
 import { shell } from './cluster-stories.mjs';
+import { choose } from './frame-actions.mjs';
 
 const send = (order) => `packet~${JSON.stringify(order)}`;
 const toShop = send({ entrance: 'ingresses/default/shop' });
@@ -51,7 +52,7 @@ const states = [
       await page.locator('.box-part[data-id^="pods/default/web-"]').first().press('Enter');
       await page.locator('.crumb-here', { hasText: 'Pod web-' }).waitFor();
       await page.keyboard.press('Escape');
-      await page.getByRole('button', { name: 'Send again' }).press('Enter');
+      await choose(page, 'Send again');
       await page.getByRole('button', { name: 'Run cluster' }).press('Enter');
       await drawn(page, 'targetPort 3000');
       await page.keyboard.press('Escape');
@@ -64,7 +65,7 @@ const states = [
     packet: false,
     tab: 'application',
     async use(page) {
-      await page.getByRole('button', { name: 'Show a failed request' }).click();
+      await choose(page, 'Show a failed request');
       await drawn(page, '3000 closed');
     },
   },

@@ -168,7 +168,14 @@ export function crashOf({ uid, namespace, name, workload }: PodRow): ProblemRow 
     because: 'container main ended with exit code 1',
     repair: 'Read its log.',
     isNew: false,
-    cause: { name: 'container-crashes', origin: 'program', object: { kind: 'Pod', namespace, name, uid }, field: [], evidence: [] },
+    cause: {
+      name: 'container-crashes',
+      origin: 'program',
+      object: { kind: 'Pod', namespace, name, uid },
+      field: [],
+      evidence: [],
+      checked: [],
+    },
     note: { title: 'The container crashes.' },
   };
 }

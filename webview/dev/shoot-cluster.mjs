@@ -7,14 +7,17 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { ensureChromium } from '../../scripts/lib/chromium.mjs';
+import { inBoxes } from './box-cases.mjs';
 import { hashOf, reach, setLook, shell, stories as mapStories } from './cluster-stories.mjs';
 import { requestStory } from './request-cases.mjs';
 import { servePage } from './serve-page.mjs';
+import { subjectStories } from './subject-stories.mjs';
 import { allWorkloadStates } from './workload-cases.mjs';
 import { whatIfStory } from './what-if-cases.mjs';
 
 const withoutUses = (story) => ({ ...story, states: story.states.filter(({ use }) => use === undefined) });
-const stories = [...mapStories, allWorkloadStates, withoutUses(requestStory), withoutUses(whatIfStory)];
+const boxStory = { cluster: 'workers=2', states: inBoxes };
+const stories = [...mapStories, ...subjectStories, allWorkloadStates, ...[requestStory, whatIfStory, boxStory].map(withoutUses)];
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

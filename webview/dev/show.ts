@@ -15,6 +15,8 @@ export interface Wish {
   readonly select?: string | undefined;
   /** Keeps the packet that was just sent. */
   readonly packet?: boolean;
+  /** Replays the newest refused command. A read is no episode, so only its dot opens it. */
+  readonly refused?: boolean;
   readonly place?: PathPlace;
   readonly open?: boolean;
   readonly box?: BoxAddress;
@@ -22,6 +24,7 @@ export interface Wish {
   readonly whatIf?: { readonly field?: string; readonly value?: string };
   readonly sequence?: boolean;
   readonly text?: boolean;
+  readonly legend?: boolean;
   readonly taught?: readonly PartKind[];
   readonly drill?: boolean;
   readonly atUs?: number | undefined;
@@ -37,9 +40,12 @@ export async function show(view: ClusterView, live: LiveLab | undefined, wish: W
   conductor.setSwitches({ showsSequence: wish.sequence === true });
   const strip = { place: '', title: '', hidesCauses: drill, isPageVisible: true, ...(taught && { taught }) };
   conductor.take({ type: 'lesson', strip: taught || drill ? strip : undefined });
-  if (store.state.isExplained !== (wish.open === true)) conductor.why();
+  conductor.setSwitches({ showsLegend: wish.legend === true });
   if (store.state.lab?.phase !== 'running') return 0;
-  await until(() => (shownRequest(store.state) ? document.querySelector('.breadcrumb') !== null : hasNewestFlow(view, live)));
+  await until(() =>
+    shownRequest(store.state) ? document.querySelector('kl-box,.box-text,kl-sequence') !== null : hasNewestFlow(view, live),
+  );
+  if (wish.refused === true) await showRefused(view, live);
   const steps = shownFlow(store.state)?.steps ?? [];
   const number =
     typeof step === 'number' ? step : steps.find(({ actors: [{ part, name }] }) => part === step || name?.startsWith(step))?.number;
@@ -57,11 +63,19 @@ export async function show(view: ClusterView, live: LiveLab | undefined, wish: W
   });
   if (wish.box !== undefined) {
     conductor.boxes.open(wish.box);
-    await until(() => store.state.opened?.box !== undefined && document.querySelector('kl-lanes') !== null);
+    await until(() => store.state.opened?.box !== undefined && document.querySelector('.box-screen') !== null);
   }
   if (wish.whatIf !== undefined) await showWhatIf(view, wish.whatIf);
+  if (store.state.isExplained !== (wish.open === true)) conductor.toggleExplain();
+  await until(() => store.state.explained === subjectKey(store.state));
   await view.updateComplete;
   return steps.length;
+}
+
+async function showRefused({ conductor, store }: ClusterView, live: LiveLab | undefined): Promise<void> {
+  const root = (await live?.call('actions', { limit: 1 }))?.find(({ kind }) => kind === 'refused')?.root ?? 0;
+  conductor.replays.showAction(root);
+  await until(() => shownFlow(store.state)?.root === root);
 }
 
 async function showWhatIf({ conductor, store }: ClusterView, { field, value }: NonNullable<Wish['whatIf']>): Promise<void> {

@@ -1,6 +1,8 @@
 // The states of the cluster view that `npm run view` checks, and what it does in the view as a user.
 import assert from 'node:assert/strict';
 import { inBoxes } from './box-cases.mjs';
+import { choose } from './frame-actions.mjs';
+import { walkStory } from './random-walk.mjs';
 import { requestStory } from './request-cases.mjs';
 import { hashOf, stories } from './cluster-stories.mjs';
 import { workloadStory } from './workload-cases.mjs';
@@ -54,7 +56,7 @@ const inRunningCluster = [
       await atStep(page, 1);
       await page.locator('.step[aria-label*="kube-proxy"]').waitFor();
       await atStep(page, 2);
-      await page.locator('.replay-title').click();
+      await page.locator('.clock-chip').click();
       await button(page, 'Pause cluster').click();
       await page.locator('kl-architecture').waitFor();
     },
@@ -83,7 +85,7 @@ const inRunningCluster = [
     },
   },
   {
-    name: 'timeline: the keyboard opens an action and steps through it, and the card stays in place',
+    name: 'bar: the keyboard opens an action and steps through it, and the card stays in place',
     async use(page) {
       await page.locator('.mark.action').first().press('Enter');
       await atStep(page, 1);
@@ -93,8 +95,8 @@ const inRunningCluster = [
         await page.locator(`.step[data-number="${number}"]:focus`).waitFor();
         assert.deepEqual(await page.locator('.card').boundingBox(), place);
       }
-      await button(page, 'Live').press('Enter');
-      await page.locator('.timeline:not(.past) :focus').waitFor();
+      await button(page, 'To now').press('Enter');
+      await page.locator('.time-bar.now :focus').waitFor();
     },
   },
   { name: 'requests', do: ['scale~2', 'idle'], prepare: (page) => search(page, 'web') },
@@ -115,13 +117,13 @@ const inRunningCluster = [
     },
   },
   {
-    name: 'timeline: Skip ahead runs to each deadline of a node that is off, and a drag and Continue from here undo it',
+    name: 'bar: Skip ahead runs to each deadline of a node that is off, and a drag and Continue from here undo it',
     async use(page) {
-      await page.getByRole('button', { name: 'Switch off a node' }).press('Enter');
+      await choose(page, 'Switch off a node');
       await button(page, 'Run cluster').click();
       for (const text of ['does not know yet', 'is NotReady']) {
         await answer(page, text);
-        await button(page.locator('.timeline'), 'Skip ahead').press('Enter');
+        await button(page.locator('.time-bar'), 'Skip ahead').press('Enter');
       }
       await answer(page, 'being deleted');
       // Each new mark moves the others.
@@ -134,10 +136,9 @@ const inRunningCluster = [
       await page.mouse.move(x - 10, y + 20, { steps: 3 });
       await page.mouse.up();
       await answer(page, 'as it was');
-      await button(page, 'Continue from here').click();
+      await choose(page, 'Continue from here');
       await page.locator('.card.ok').waitFor();
-      await openMore(page);
-      await page.getByRole('menuitem', { name: 'Return to' }).press('Enter');
+      await choose(page, 'Return to');
       await answer(page, 'being deleted');
     },
   },
@@ -161,8 +162,9 @@ const withProblems = [
           await trace.press('Enter');
           await page.locator('.card[data-number]').waitFor();
         }
-        await page.keyboard.press('Escape');
+        await page.keyboard.press('End');
         await answer(page, 'typo cannot start');
+        await page.keyboard.press('w');
       }
     },
   },
@@ -232,4 +234,5 @@ export const cases = [
   { hash: hashOf(whatIfStory.cluster), states: whatIfStory.states },
   { hash: hashOf(workloadStory.cluster), states: workloadStory.states },
   { hash: hashOf(requestStory.cluster), states: requestStory.states },
+  { hash: hashOf(walkStory.cluster), states: walkStory.states },
 ];

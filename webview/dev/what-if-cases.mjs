@@ -1,6 +1,7 @@
 // The states of a What if that `npm run view` checks, and what it does in them as a user.
 import assert from 'node:assert/strict';
 import { shell } from './cluster-stories.mjs';
+import { choose } from './frame-actions.mjs';
 
 const box = { kind: 'workload', name: 'deployments/default/web' };
 const pod = { kind: 'pod', name: 'default/db-1' };
@@ -38,16 +39,17 @@ const states = [
     box,
     async use(page) {
       const { keyboard } = page;
-      await page.getByRole('button', { name: 'What if?' }).press('Enter');
+      await choose(page, 'What if…');
       await focused(page, '[aria-label^=readinessProbe]');
       await keyboard.press('Tab');
       await keyboard.type('2');
       await keyboard.press('Enter');
-      await page.getByRole('button', { name: 'Write to web.yaml' }).waitFor();
-      await focused(page, '.why-button');
-      await keyboard.press('Home');
+      await page.locator('.panel:has(.clock-chip.copy) .card:not(:has(progress))').waitFor();
+      await focused(page, '.what-if-paper');
+      await page.getByRole('slider').press('Home');
       await page.locator('[aria-valuetext$="As it ran: 4 of 4 ready. What if: 4 of 4 ready"][aria-valuenow="0"]').waitFor();
-      for (const key of ['Tab', 'Tab', 'Enter', 'w']) await keyboard.press(key);
+      await choose(page, 'Write to web.yaml');
+      await keyboard.press('w');
       await page.getByRole('rowheader', { name: 'Failed requests' }).waitFor();
       assert.equal(await page.evaluate(() => globalThis.live.commands.at(-1)), 'write maxUnavailable');
       await keyboard.press('Escape');
@@ -55,7 +57,7 @@ const states = [
       await keyboard.press('Escape');
       await focused(page, '[aria-label^=maxUnavailable]');
       await keyboard.press('Escape');
-      await focused(page, '.what-if-button');
+      await focused(page, '.box-part');
     },
   },
   {

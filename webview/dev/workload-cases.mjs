@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { shell } from './cluster-stories.mjs';
+import { back, choose } from './frame-actions.mjs';
 
 const file = new URL('../../lab-cluster/explain/boxes/testdata/workload-states.yaml', import.meta.url);
 const written = parse(readFileSync(file, 'utf8'), { merge: true, maxAliasCount: -1 });
@@ -36,19 +37,21 @@ const uses = [
       await crumb(page, 'Pod web-');
       await page.getByRole('navigation').getByRole('button', { name: 'Deployment web' }).press('Enter');
       await page.getByRole('button', { name: /requests failed/ }).press('Enter');
-      await page.locator('kl-request-card').waitFor();
+      await page.locator('.step-track.packet').waitFor();
     },
   },
   {
-    name: 'workload: the replay of a scaling steps through its box, and Cluster returns to the map',
+    name: 'workload: the replay of a scaling steps through its box, and Back returns to the tab',
     do: ['no-traffic', 'skip~20000', shell('kubectl -n recreate scale deployment web --replicas 5'), 'skip~20000'],
+    tab: 'application',
     async use(page) {
       await page.evaluate(() => globalThis.view.conductor.replays.showAction(globalThis.view.store.state.flow.root));
       await crumb(page, 'Deployment web');
       const step = await page.evaluate(() => globalThis.view.store.state.subject.number);
       await page.keyboard.press('ArrowRight');
-      await page.locator('.box-card', { hasText: `Step ${step + 1} of` }).waitFor();
-      await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+      await page.locator(`.card[data-number="${step + 1}"]`).waitFor();
+      await back(page);
+      await page.locator('kl-application').waitFor();
       await page.locator(`.card[data-number="${step + 1}"]`).waitFor();
     },
   },
@@ -58,7 +61,8 @@ const uses = [
     async use(page) {
       await page.locator('.in-picture svg [data-object="deployments/recreate/web"]').first().press('Enter');
       await page.getByRole('button', { name: 'Look inside web', exact: true }).click();
-      await page.getByRole('button', { name: 'Start a rollout' }).click();
+      await crumb(page, 'Deployment web');
+      await choose(page, 'Start a rollout');
       await page.locator('kl-box text', { hasText: 'revision 3' }).waitFor();
     },
   },

@@ -1,9 +1,8 @@
-// The strip under the top bar while a lesson runs: the progress, the current task, and its question while the lesson page is hidden.
+// The strip under the header while a lesson runs: the progress, the current task, and its question while the lesson page is hidden.
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import type { LessonStrip } from '../protocol.ts';
 import type { Conductor } from '../store/conductor.ts';
-import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 
 export function lessonStrip(strip: LessonStrip | undefined, conductor: Conductor): TemplateResult | typeof nothing {
@@ -15,16 +14,6 @@ export function lessonStrip(strip: LessonStrip | undefined, conductor: Conductor
     <button class="lesson-task" title="Show the lesson" @click=${conductor.openLesson}>
       <span class="muted">${place}</span><span class="lesson-title ellipsis">${withCode(title)}</span></button>
     ${question === undefined ? nothing : keyed(place, questionForm(question, conductor))}</section>`;
-}
-
-/** Stands in place of the card during a drill or a question. */
-export function hiddenCauses(strip: LessonStrip | undefined): TemplateResult {
-  const reason =
-    strip?.hidesAnswer === true
-      ? 'Predict first. The explanations return after your answer.'
-      : 'During a drill, the causes are hidden until you finish.';
-  return html`<p class="hidden-causes">${icon('clock')}
-    <span>${reason}</span></p>`;
 }
 
 function questionForm({ ask, choices }: NonNullable<LessonStrip['question']>, conductor: Conductor): TemplateResult {
@@ -55,5 +44,4 @@ addStyles(`
 .lesson-strip input{flex:none;appearance:none;width:12px;height:12px;margin:0;border:1px solid var(--mute);border-radius:50%}
 .lesson-strip input:checked{border:4px solid var(--acc)}
 .lesson-strip form button{align-self:end;height:26px;margin-left:auto;padding:0 10px;border:1px solid var(--bd);border-radius:4px;background:var(--vscode-button-background);color:var(--vscode-button-foreground)}
-.hidden-causes{display:flex;gap:8px;margin:0;height:100%;align-items:center;color:var(--mute)}
 `);

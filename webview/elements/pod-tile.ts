@@ -1,26 +1,15 @@
 // The tile of a pod or workload, as the Application picture draws it. A part of the cluster itself is a grey cell.
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
-import { podCellSvg, podTileSvg, type Tile } from '../../lab-cluster/pictures/paint/pod-tile.ts';
+import { podCellSvg, podTileSvg, type Tile } from '../../lab-cluster/pictures/legend/pod-tile.ts';
+import { podState } from '../../lab-cluster/pictures/legend/states.ts';
 import { pictureStyles } from '../../lab-cluster/pictures/paint/styles.ts';
 import type { LoopRow, PodRow } from '../../lab-cluster/index.ts';
 import { ownLook } from '../store/loops.ts';
-import { isWarmingUp, type PodLook, podLook } from '../store/pods.ts';
-import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 
-const states: Readonly<Record<PodLook, Tile['state']>> = {
-  ready: 'ready',
-  notReady: 'not-ready',
-  starting: 'starting',
-  pending: 'starting',
-  broken: 'failing',
-  terminating: 'terminating',
-  ended: 'completed',
-};
-
-export function tileOf(pod: PodRow): Tile {
-  return { look: ownLook(pod), state: isWarmingUp(pod) ? 'not-ready' : states[podLook(pod)], isOld: pod.version === 'old' };
+function tileOf(pod: PodRow): Tile {
+  return { look: ownLook(pod), state: podState(pod), isOld: pod.version === 'old' };
 }
 
 export function podTile(pod: PodRow): TemplateResult {
@@ -35,8 +24,8 @@ export function workloadTile(loop: LoopRow): TemplateResult {
 function workloadState(loop: LoopRow): Tile['state'] {
   const { health, actual, desired } = loop;
   if (health === 'broken') return 'failing';
-  if (health === 'ended') return 'completed';
-  if (actual < desired) return actual > 0 || isWarmingUp(loop) ? 'not-ready' : 'starting';
+  if (health === 'ended') return 'done';
+  if (actual < desired) return 'starting';
   return desired === 0 ? 'none' : 'ready';
 }
 
@@ -45,11 +34,10 @@ function drawn(tile: Tile, isAssumed: boolean): TemplateResult {
   const { look, state, isOld } = tile;
   const isCell = look === undefined && state !== 'failing';
   const classes = `pod-tile ${state} ${look === undefined ? 'system' : `colour-${look.colour}`} ${isOld === true ? 'old' : ''}`;
-  const mark = isAssumed && state !== 'failing' && !isCell ? icon('assumed', 'waves') : nothing;
-  return html`<span class=${classes} aria-hidden="true">${unsafeHTML(isCell ? podCellSvg(tile) : podTileSvg(tile))}${mark}</span>`;
+  const markup = isCell ? podCellSvg(tile) : podTileSvg({ ...tile, isAssumed: isAssumed && state !== 'failing' });
+  return html`<span class=${classes} aria-hidden="true">${unsafeHTML(markup)}</span>`;
 }
 
 addStyles(`${pictureStyles}
-.pod-tile{position:relative;flex:none;width:22px;height:22px;display:inline-grid;place-items:center;vertical-align:top;pointer-events:none}
-.pod-tile .icon.waves{position:absolute;right:-6px;top:-3px;width:10px;height:10px;border-radius:50%;background:var(--bg);color:var(--fg);stroke-width:2}
+.pod-tile{flex:none;width:22px;height:22px;display:inline-grid;place-items:center;vertical-align:top;pointer-events:none}
 `);

@@ -7,7 +7,6 @@ import type { Conductor } from '../store/conductor.ts';
 import { plural } from '../store/format.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
-import { iconButton } from '../theme/toolkit.ts';
 import { shortNamesIn } from './short-name.ts';
 import { ViewElement } from './view-element.ts';
 
@@ -63,12 +62,10 @@ export class RequestList extends ViewElement {
 
   protected override render() {
     const { conductor, found } = this;
-    return html`<section class="requests" aria-labelledby="requests-title" @keydown=${this.#keys}>
+    return html`<section class="requests" aria-label="Past requests" @keydown=${this.#keys}>
       <div class="requests-head">
-        <h2 id="requests-title">Past requests</h2>
         <input type="text" spellcheck="false" aria-label="Search past requests" placeholder="Search, for example: delete web" .value=${this.search}
           @input=${() => conductor.showRequests(this.field.value)}>
-        ${iconButton({ label: 'Close past requests (Esc)', content: icon('close'), act: conductor.closeRequests })}
       </div>
       <p class="muted" role="status">${found === undefined ? 'Searching the trace.' : summary(found.length)}</p>
       ${found === undefined || found.length === 0 ? nothing : html`<ol>${found.map((request, index) => this.#row(request, index))}</ol>`}
@@ -115,10 +112,9 @@ function summary(amount: number): string {
 }
 
 addStyles(`
-kl-requests{display:block}
+kl-requests{display:block;height:100%}
 .requests{height:100%;max-width:960px;display:flex;flex-direction:column;font-size:var(--body);line-height:1.35}
 .requests-head{display:flex;gap:12px;align-items:center;padding:10px 8px 6px 12px}
-.requests h2{font-size:inherit;font-weight:600;margin:0;white-space:nowrap}
 .requests input{flex:1;min-width:0;min-height:26px;padding:2px 6px;font:inherit;border-radius:2px;outline-offset:-1px;color:var(--vscode-input-foreground,var(--fg));background:var(--vscode-input-background,var(--bg));border:1px solid var(--vscode-input-border,var(--quiet))}
 .requests input::placeholder{color:var(--mute)}
 .requests p{margin:0;padding:0 12px 8px;font-size:var(--small)}

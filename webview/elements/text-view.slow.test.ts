@@ -60,7 +60,7 @@ test('of more than 40 pods on a node it lists those that are not ready, and the 
   const pods = (ready: number) =>
     the.stateWith({ ...the.nodes(1), pods: [...the.webPods(ready, 'node-1'), the.webPod('z', 'node-1', the.starting)] });
   await show(view, pods(40));
-  expect(texts('li li')).toEqual(['Wweb-7d9f8c6b5-z, 0 of 1 container ready, ContainerCreating', '40 other pods']);
+  expect(texts('li li')).toEqual(['Wweb-7d9f8c6b5-z, 0 of 1 container ready, starting: ContainerCreating', '40 other pods']);
   await show(view, pods(39));
   expect(texts('li li')).toHaveLength(40);
   await show(view, pods(40));

@@ -23,6 +23,8 @@ import { ViewElement } from './view-element.ts';
 import { loopObject } from '../store/loops.ts';
 import type { Evidence, EvidenceCell } from '../../lab-cluster/pictures/flow-types.ts';
 import { PARTS } from '../../lab-cluster/pictures/part-table.ts';
+import { architectureOf } from '../../lab-cluster/explain/view/architecture/architecture-of.ts';
+import { subjectText } from '../../lab-cluster/pictures/architecture/subjects/shown-subject.ts';
 import { plainText } from '../store/steps.ts';
 
 const maxPods = 40;
@@ -50,7 +52,7 @@ export class TextView extends ViewElement {
     const rolling = rollouts(picture.pods.values());
     const keepScroll = (event: Event) => this.#scroll.keep(event.currentTarget as HTMLElement, conductor);
     return html`<div class="text-view" tabindex="0" role="document" aria-label="The cluster as text" @scroll=${keepScroll}>
-      ${now(state)}${isPast(state) ? nothing : requests(state)}${due(state)}${verdicts(state)}${this.#steps()}
+      ${now(state)}${isPast(state) ? nothing : requests(state)}${due(state)}${verdicts(state)}${this.#steps()}${subject(state)}
       <h2>Workloads</h2>
       <ul>${picture.loops.map((loop) => workload(loop, rolling.get(loop.key)))}</ul>
       <h2>Services</h2>
@@ -75,6 +77,15 @@ export class TextView extends ViewElement {
     const lead = headline && html`<p>${plainText(headline.sentence)} ${headline.caveat}</p>`;
     return html`<h2>Replay “${flow.title}”, ${plural(items.length, 'step')}</h2>${lead}<ol>${items}</ol>`;
   }
+}
+
+/** What the architecture diagram makes room for: the subject of the current step, or a cluster under construction. */
+function subject(state: ViewState): TemplateResult | typeof nothing {
+  const step = shownFlow(state)?.steps[pictureOf(state).step - 1];
+  const shown = step ? step.subject : state.picture.construction;
+  if (shown === undefined || hidesExplanations(state)) return nothing;
+  const items = subjectText(shown, architectureOf(state.picture)).map((text) => html`<li>${text}</li>`);
+  return html`<h2>${step ? `At step ${step.number}` : 'Under construction'}</h2><ul>${items}</ul>`;
 }
 
 function now(state: ViewState): TemplateResult {

@@ -31,7 +31,7 @@ function podFacts({ picture }: ViewData, object: string): Part {
   return section(
     '',
     html`<table>
-      <tr><td>${podWords(pod) || 'Running'}${pod.isAssumed === true && pod.health !== 'broken' ? ', assumed' : ''}</td><td>${ready} of ${containers.length} ${containers.length === 1 ? 'container' : 'containers'} ready</td></tr>
+      <tr><td>${podWords(pod)}${pod.isAssumed === true && pod.health !== 'broken' ? ', assumed' : ''}</td><td>${ready} of ${containers.length} ${containers.length === 1 ? 'container' : 'containers'} ready</td></tr>
       ${containers.map(containerRow)}
       <tr><td class="muted">name</td><td class="monospace"><span class="short-name">${pod.name}</span></td></tr>
       <tr><td class="muted">node, address</td><td class="monospace">${address}</td></tr>

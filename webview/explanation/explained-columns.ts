@@ -1,21 +1,11 @@
-// The parts of the cluster's explanation in the same order for every subject: causes, tables, changes, command and role.
+// The parts of the cluster's explanation in the same order for every subject: causes, role and command, and then tables and changes.
 import { nothing } from 'lit';
 import type { Explanation, Reason } from '../../lab-cluster/index.ts';
 import type { UserActions } from '../store/user-actions.ts';
 import type { ViewData } from '../store/view-data.ts';
 import { progress } from '../theme/toolkit.ts';
 import { assumedPart } from './assumed-part.ts';
-import {
-  causePart,
-  commandPart,
-  diffPart,
-  foldedPart,
-  nextPart,
-  type Part,
-  pipelinePart,
-  reasonsPart,
-  rolePart,
-} from './inspector-parts.ts';
+import { causePart, commandPart, diffPart, nextPart, type Part, pipelinePart, reasonsPart, rolePart } from './inspector-parts.ts';
 import { chainPart, schedulerPart } from './inspector-tables.ts';
 import { isolationParts } from './isolation-part.ts';
 
@@ -45,20 +35,11 @@ export function explainedColumns(
   const history = reasonsPart(reasons, isTrouble, open);
   const asked = commandPart(command, actions.copy);
   const placement = schedulerPart(scheduler, width < 340 ? 'narrow' : 'wide');
-  const rest = [pipelinePart(pipeline), diffPart(diff), rolePart(explanation, analogy, actions.setAnalogy)];
-  if (why === undefined) {
-    return [
-      [assumption, causePart(reasons, open), ...own, history, asked],
-      [placement, chainPart(chain), ...isolationParts(isolation), ...rest],
-    ];
-  }
-  // A problem opens with its cause and its repair. The scheduler's table is evidence only if the scheduler found no node.
-  const isUnplaced = scheduler?.chosen === '';
-  const onNode = foldedPart('Its node, and how it is isolated there', [isUnplaced ? nothing : placement, ...isolationParts(isolation)]);
-  return [
-    [causePart(reasons, open), nextPart(why.next), ...own, assumption, asked],
-    [isUnplaced ? placement : nothing, history, chainPart(chain), onNode, ...rest],
-  ];
+  const role = rolePart(explanation, analogy, actions.setAnalogy);
+  const raw = [placement, chainPart(chain), ...isolationParts(isolation), pipelinePart(pipeline), diffPart(diff)];
+  if (why === undefined) return [[assumption, causePart(reasons, open), ...own, history, role, asked], raw];
+  // A problem opens with its cause and its repair.
+  return [[causePart(reasons, open), nextPart(why.next), ...own, assumption, history, role, asked], raw];
 }
 
 /** For subjects that have little to show before the cluster has answered. */

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Analogy, DiffLine, Explanation, Reason } from '../../lab-cluster/index.ts';
 import { roleText } from '../role-text.ts';
 import { begun, sentence } from '../store/format.ts';
-import { splitAtCode } from '../../lab-cluster/pictures/short-names.ts';
+import { splitAtCode } from '../../lab-cluster/pictures/legend/short-names.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import { iconButton } from '../theme/toolkit.ts';
@@ -53,7 +53,7 @@ export function pipelinePart(pipeline: Explanation['pipeline']): Part {
     return nothing;
   }
   const items = pipeline.map(({ step, text }) => html`<li><span>${step}</span><span class="muted">${text}</span></li>`);
-  return section('Inside the API server', html`<ol class="steps">${items}</ol>`);
+  return foldedPart('Inside the API server', html`<ol class="steps">${items}</ol>`);
 }
 
 /** What is wrong, the most important statement first. */
@@ -78,11 +78,9 @@ function reasonItem(reason: Reason, tone: string, open: (reason: Reason) => void
   return html`<li class=${tone}><button class="why" @click=${() => open(reason)}>${prose(begun(reason.text, []), 'short')}</button></li>`;
 }
 
-/** Details that do not explain the problem. The user can open them. */
-export function foldedPart(title: string, parts: readonly Part[]): Part {
-  return parts.every((part) => part === nothing)
-    ? nothing
-    : section('', html`<details class="folded"><summary>${title}</summary>${parts}</details>`);
+/** Raw material, which the user can unfold. */
+export function foldedPart(title: string, body: unknown): TemplateResult {
+  return html`<details class="section folded"><summary>${icon('next', 'size-12')}${title}</summary>${body}</details>`;
 }
 
 /** What the user can do about a problem. */
@@ -98,7 +96,7 @@ export function diffPart(diff: readonly DiffLine[]): Part {
   }
   const rest = diff.length - maxDiffLines;
   const more = html`<div class="muted">${rest} more ${rest === 1 ? 'line' : 'lines'} in the editor</div>`;
-  return section('Object', html`<div class="code">${diff.slice(0, maxDiffLines).map(diffLine)}${rest > 0 ? more : nothing}</div>`);
+  return foldedPart('The object', html`<div class="code">${diff.slice(0, maxDiffLines).map(diffLine)}${rest > 0 ? more : nothing}</div>`);
 }
 
 /** Spaces are visible in the code, so there are none between these tags. */
@@ -107,13 +105,13 @@ function diffLine({ mark, text }: DiffLine): TemplateResult {
   return html`<div class=${change}><i role=${change === '' ? nothing : 'img'} aria-label=${change === '' ? nothing : change}>${mark}</i>${text}</div>`;
 }
 
-export function commandPart(command: string, copy: (text: string) => void): Part {
+export function commandPart(command: string, copy: (text: string) => void, heading?: string): Part {
   if (command === '') {
     return nothing;
   }
   const title = command.startsWith('kubectl') ? 'Check with kubectl' : 'Check on the node';
   const copyButton = iconButton({ label: 'Copy command', content: icon('copy'), act: () => copy(command) });
-  return section(title, html`<div class="command-line"><span>${command}</span>${copyButton}</div>`);
+  return section(heading ?? title, html`<div class="command-line"><span>${command}</span>${copyButton}</div>`);
 }
 
 export function rolePart({ roleTexts }: Explanation, analogy: Analogy, pick: (analogy: Analogy) => void): Part {
@@ -132,7 +130,7 @@ body[data-vscode-theme-kind^=vscode-high-contrast] :is(.code .added,.code .remov
 body[data-vscode-theme-kind^=vscode-high-contrast] .code .removed{border-left:4px dotted var(--bad)}
 body[data-vscode-theme-kind^=vscode-high-contrast] :is(.code .added,.code .removed) i{left:4px}
 .command-line{display:flex;align-items:flex-start;gap:4px;background:var(--tint);border:1px solid var(--bd);border-radius:4px;padding:0 0 0 8px;font:12px/16px var(--mono)}
-.command-line>span{flex:1;padding:6px 0;overflow-wrap:anywhere}
+.command-line>span{flex:1;white-space:pre-line;padding:6px 0;overflow-wrap:anywhere}
 .steps{list-style:none;margin:0;padding:0}
 .steps li{display:grid;grid-template-columns:20px minmax(0,1fr);position:relative;padding-bottom:8px;overflow-wrap:anywhere}
 .steps li::before{content:"";position:absolute;left:6.5px;top:14px;bottom:-2px;width:1px;background:var(--quiet)}
@@ -144,7 +142,11 @@ body[data-vscode-theme-kind^=vscode-high-contrast] :is(.code .added,.code .remov
 .steps li>*{grid-column:2}
 .steps .why{min-height:24px;margin:-4px 0;padding:4px 0;color:var(--acct)}
 .steps.cause .why{color:var(--fg)}
-.folded>summary{line-height:24px;color:var(--acct);cursor:pointer}
+.inspector .section.folded{margin-top:8px;border-top:1px solid var(--line)}
+.inspector .folded+.section.folded{margin-top:0}
+.folded>summary{display:flex;align-items:center;gap:4px;min-height:26px;list-style:none;cursor:pointer;outline-offset:-2px}
+.folded[open]{padding-bottom:8px}
+.folded[open]>summary .icon{rotate:90deg}
 .steps .why:hover{text-decoration:underline}
 .section .section+.note{margin-top:6px}
 .sentence+.note{margin-top:2px}

@@ -1,10 +1,10 @@
 // The tables of the explanation: how the scheduler rated each node, and the rules that spread the traffic of a Service.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ChainTable, SchedulerTable } from '../../lab-cluster/index.ts';
-import { compareNames } from '../store/picture.ts';
+import { compareNames } from '../../lab-cluster/explain/view/row-order.ts';
 import { nameOf, plural } from '../store/format.ts';
 import { addStyles } from '../theme/styles.ts';
-import { section, type Part } from './inspector-parts.ts';
+import { foldedPart, type Part } from './inspector-parts.ts';
 
 /** How many nodes have room beside the names of plugins. */
 const maxNodes = { wide: 4, narrow: 3 };
@@ -20,8 +20,8 @@ export function schedulerPart(table: SchedulerTable | undefined, room: keyof typ
   const nodes = shownNodes(table, maxNodes[room]);
   const rest = table.nodes.length - nodes.length;
   const heads = nodes.map(({ node }) => html`<th class=${node === chosen ? 'chosen' : ''}>${node}</th>`);
-  return section(
-    chosen === '' ? 'First plugin to reject' : `Why ${chosen}`,
+  return foldedPart(
+    chosen === '' ? 'The first plugin that rejected each node' : `The filters and scores behind ${chosen}`,
     html`${message === '' ? nothing : html`<p class="muted note">${message}</p>`}
       <table class="verdicts"><tr><th>Filter</th>${heads}</tr>${filterRows(table, nodes)}${postFilterRows(table, nodes)}${scoreRows(table, nodes)}</table>
       ${rest > 0 ? html`<p class="muted note">${plural(rest, 'other node')}${chosen === '' ? '' : ', with no higher total'}.</p>` : nothing}`,
@@ -132,7 +132,7 @@ function scoreCell(node: NodeVerdicts, plugin: string, table: SchedulerTable, mo
 
 type ChainRow = ChainTable['rows'][number];
 
-export function chainPart(chain: ChainTable | undefined): Part {
+export function chainPart(chain: ChainTable | undefined, command: Part = nothing): Part {
   if (chain === undefined || chain.rows.length === 0) {
     return nothing;
   }
@@ -144,8 +144,8 @@ export function chainPart(chain: ChainTable | undefined): Part {
     const text = isDrawn ? (row.drawn?.toFixed(2) ?? '') : row.shareBefore === undefined ? '–' : percentText(row.shareBefore);
     return isDrawn || hasBefore ? html`<td class="muted">${text}</td>` : nothing;
   };
-  return section(
-    `Service ${nameOf(chain.service)}, chain KUBE-SVC`,
+  return foldedPart(
+    `The iptables rules of Service ${nameOf(chain.service)}`,
     html`<table>
       <tr><th>Try in order</th><th>chance</th>${extraHead}<th>${hasBefore ? 'now' : 'share'}</th></tr>
       ${rows.map((row, index) => {
@@ -153,7 +153,7 @@ export function chainPart(chain: ChainTable | undefined): Part {
         const endpoint = html`<td class="monospace ${row.chosen ? 'chosen' : ''}">${row.endpoint}</td>`;
         return html`<tr>${endpoint}<td>${chance}</td>${extraCell(row)}<td>${percentText(row.share)}</td></tr>`;
       })}
-    </table>`,
+    </table>${command}`,
   );
 }
 

@@ -91,14 +91,14 @@ describe('the cluster', () => {
       reasons,
       command: 'kubectl logs web',
     });
-    for (const name of ['Next', 'Previous', 'Scheduler', 'web', 'The container', 'Its database']) {
+    for (const name of ['Next', 'Scheduler', 'web', 'The container', 'Its database']) {
       await click(button(name));
       subjects.push(selectedName(view.state) || view.state.subject);
     }
     const now = { kind: 'cluster-now', problem: 0 };
     const cause = { kind: 'cause', span: 7, text: 'its database is down', scene: now };
-    expect(subjects).toEqual([now, now, 'kube-scheduler', the.WEB, the.NEW_POD, cause]);
-    for (const name of ['You applied', 'Open web.yaml', 'Copy command']) await click(button(name));
+    expect(subjects).toEqual([now, 'kube-scheduler', the.WEB, the.NEW_POD, cause]);
+    for (const name of ['You applied', 'Edit web.yaml', 'Copy command']) await click(button(name));
     await inspect(view, the.stateWith(broken, secondProblem));
     await click(button('Open YAML'));
     await inspect(view, the.stateWith(broken));
@@ -108,7 +108,7 @@ describe('the cluster', () => {
       [
         { type: 'openSource', object: the.WEB, file: 'web.yaml', line: 19 },
         { type: 'copy', text: 'kubectl logs web' },
-        { type: 'openYaml', object: the.WEB },
+        { type: 'openYaml', object: the.NEW_POD },
       ],
       ['restart {"process":"kube-scheduler"}'],
     ]);
@@ -168,10 +168,11 @@ describe('an object', () => {
         reasons: causes,
         scheduler: { ...scheduler, chosen } as never,
       });
-      return [texts('.explanation h2'), texts('details h2')];
+      return [texts('.explanation h2'), texts('summary')];
     };
-    expect(await headings('node-1')).toEqual([['Cause', 'What you can do', 'What led to this', 'Why node-1'], ['Why node-1']]);
-    expect(await headings('')).toEqual([['Cause', 'What you can do', 'First plugin to reject', 'What led to this'], []]);
+    const sentences = ['Cause', 'What you can do', 'What led to this'];
+    expect(await headings('node-1')).toEqual([sentences, ['The filters and scores behind node-1']]);
+    expect(await headings('')).toEqual([sentences, ['The first plugin that rejected each node']]);
   });
 
   test('closes a selected Service', async () => {
@@ -336,13 +337,11 @@ describe('a step, a cause and a packet', () => {
   });
 });
 
-test('the explanation has two columns from 560 px on, and keeps its scroll position for its subject', async () => {
+test('the explanation keeps its scroll position for its subject', async () => {
   const view = await connect(the.smallScene);
   const state = the.stateWith({}, objectSubject(the.NEW_POD));
-  await inspect(view, state, {}, 559);
-  expect(texts('.explanation.wide')).toEqual([]);
-  await inspect(view, state, {}, 560);
-  find('.explanation.wide').scrollTop = 80;
+  await inspect(view, state, {});
+  find('.explanation').scrollTop = 80;
   await fire('.explanation', 'scroll');
   await pass(150);
   expect(view.state.scroll.inspector).toEqual({ key: `object ${the.NEW_POD}`, top: 80 });

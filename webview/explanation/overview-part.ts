@@ -102,34 +102,9 @@ function refusalPart(view: ViewData, actions: UserActions) {
   );
 }
 
-const keys = [
-  ['← →', 'step'],
-  ['Shift →', 'forward 10 s'],
-  ['S', 'skip ahead'],
-  ['Space', 'pause'],
-  ['R', 'replay'],
-  ['End', 'live'],
-  ['W', 'explanation'],
-  ['F', 'follow'],
-  ['B', 'bookmark'],
-  ['T', 'text'],
-  ['M', 'menu'],
-  ['/', 'past requests'],
-] as const;
-
-/** The key W has no effect where the explanation is always open. */
-export function keysPart(canExplain: boolean, more: readonly (readonly [string, string])[] = []): TemplateResult {
-  const shown = [...keys, ...more].filter(([key]) => canExplain || key !== 'W');
-  const items = shown.map(([key, what]) => html`<span><kbd>${key}</kbd> ${what}</span> `);
-  return section('Keys', html`<p class="keys muted">${items}</p>`);
-}
-
 addStyles(`
 .facts td:first-child{color:var(--mute);width:96px}
 .inspector .facts td:last-child{text-align:left}
-.keys{margin:0;font-size:12px;line-height:17px;display:flex;flex-wrap:wrap;gap:6px 12px}
-.keys span{white-space:nowrap}
 .needs td:first-child{white-space:nowrap;max-width:150px;overflow:hidden;text-overflow:ellipsis}
 p.refusal{display:flex;gap:6px;margin:0;overflow-wrap:anywhere}
-kbd{font:12px/16px var(--mono);color:var(--fg)}
 `);

@@ -2,8 +2,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { PacketHop, PacketWalk } from '../../lab-cluster/index.ts';
 import { addStyles } from '../theme/styles.ts';
-import { commandPart, type Part, prose, section } from './inspector-parts.ts';
+import { commandPart, foldedPart, nextPart, type Part, prose, section } from './inspector-parts.ts';
 import type { RequestCause } from '../../lab-cluster/pictures/request/cause-types.ts';
+import { mismatchOf } from '../../lab-cluster/pictures/request/connections.ts';
 import { nameOf } from '../store/format.ts';
 import type { UserActions } from '../store/user-actions.ts';
 import { assumedPart } from './assumed-part.ts';
@@ -19,32 +20,30 @@ export function packetColumns(
   const { chain, assumed, flow } = walk;
   const command = chain === undefined ? '' : `iptables -t nat -L ${chain.chain}`;
   const verdict = [failurePart(flow?.path?.failure?.cause, actions), assumedPart(assumed?.texts, assumed?.next)];
-  if ((step?.place?.call ?? 0) > 0) return [[], verdict];
+  if ((step?.place?.call ?? 0) > 0) return [verdict, []];
   return [
-    [...verdict, packetPath(walk)],
-    [chainPart(chain), chain ? silentServerPart() : nothing, addressesPart(walk), commandPart(command, actions.copy)],
+    [...verdict, chain ? silentServerPart() : nothing],
+    [packetPath(walk), chainPart(chain, commandPart(command, actions.copy)), addressesPart(walk)],
   ];
 }
 
-/** The fields and the advice in full, which the card may have cut. */
+/** The advice, and the fields that the card does not set side by side. */
 export function failurePart(cause: RequestCause | undefined, actions: UserActions): Part {
   if (cause === undefined) return nothing;
-  const { label, detail, fields = [], advice, object, alternative } = cause;
+  const { advice, object, alternative } = cause;
   const button = (text: string, act: () => void) => html`<button class="text-button" @click=${act}>${text}</button>`;
+  const fields = mismatchOf(cause) === undefined ? (cause.fields ?? []) : [];
   const cited = fields.map(({ title, name, value }) => html`<p class="note">${title} <span class="monospace">${name}: ${value}</span></p>`);
-  return section(
-    'Cause',
-    html`<p class="sentence"><b>${label}</b>${detail ? `: ${detail}` : ''}</p>${cited}${advice ? html`<p class="sentence">${prose(advice.text)}</p>` : nothing}
-      <div class="links">${alternative && button(alternative.label, () => actions.sendPacket(alternative.order))}
-        ${object && button(`Explain ${nameOf(object)}`, () => actions.selectObject(object))}</div>`,
-  );
+  const links = html`<div class="links">${alternative && button(alternative.label, () => actions.sendPacket(alternative.order))}
+    ${object && button(`Explain ${nameOf(object)}`, () => actions.selectObject(object))}</div>`;
+  return html`${cited.length > 0 ? section('Evidence', cited) : nothing}${nextPart(advice?.text ?? '')}${links}`;
 }
 
 function packetPath(walk: PacketWalk): TemplateResult {
   const out = walk.hops.filter((hop) => hop.direction === 'out');
   const back = walk.hops.filter((hop) => hop.direction === 'back');
-  return html`${section('Path of this packet', html`<ol class="steps packet-steps">${out.map(hopItem)}</ol>`)}
-    ${back.length === 0 ? nothing : section('Return path', html`<ol class="steps packet-steps">${back.map(hopItem)}</ol>`)}`;
+  return html`${foldedPart('The packet, hop by hop', html`<ol class="steps packet-steps">${out.map(hopItem)}</ol>`)}
+    ${back.length === 0 ? nothing : foldedPart('Its way back', html`<ol class="steps packet-steps">${back.map(hopItem)}</ol>`)}`;
 }
 
 function hopItem({ place, title, text, source, destination, rule }: PacketHop): TemplateResult {
@@ -72,7 +71,7 @@ function addressesPart(walk: PacketWalk): TemplateResult | typeof nothing {
     ({ address, what, by }) =>
       html`<tr><td class="monospace">${address}</td><td class="left">${what}</td><td class="muted">${by}</td></tr>`,
   );
-  return rows.length === 0 ? nothing : section('Where the addresses come from', html`<table>${rows}</table>`);
+  return rows.length === 0 ? nothing : foldedPart('Where the addresses come from', html`<table>${rows}</table>`);
 }
 
 addStyles(`

@@ -1,6 +1,6 @@
 // Entry of the code that draws open boxes. It is a script of its own, so that the first paint of the view does not wait for it.
 export { boxFile } from '../../lab-cluster/pictures/inside/box-file.ts';
 export { whatIfFile } from '../../lab-cluster/pictures/inside/what-if/what-if-file.ts';
-export { BoxPanel } from './box-panel.ts';
+export { BoxScreens } from './box-screen.ts';
 export { requestFile } from '../../lab-cluster/pictures/request/request-file.ts';
-export { RequestPanel } from './request/request-panel.ts';
+export { RequestScreens } from './request/request-screen.ts';

@@ -42,7 +42,7 @@ export class BoxPicture extends ViewElement {
         @keydown=${(event: KeyboardEvent) => this.#key(part, event)}></div>`;
     };
     return html`<div class="box-paper kl-dotted" role="group" aria-label=${this.label}
-      aria-description="The up and down keys go from part to part. Enter selects one. Escape returns to the cluster.">
+      aria-description="The up and down keys go from part to part. Enter selects one. Escape goes back.">
       ${paintedSvg(this.painted)}${repeat(parts, ({ id }) => id, handle)}</div>`;
   }
 
@@ -77,7 +77,7 @@ export class BoxPicture extends ViewElement {
     else this.boxes.select(id, place);
   }
 
-  /** Left and right belong to the timeline. */
+  /** Left and right belong to the bar. */
   #key(part: BoxPart, event: KeyboardEvent): void {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
     const { parts } = this.painted;
@@ -97,7 +97,7 @@ export function paintedSvg({ width, height, markup }: Painted): unknown {
 }
 
 addStyles(`
-kl-box{display:block;overflow:clip}
+kl-box{display:block;flex:1;min-height:0;height:100%;overflow:clip}
 .box-paper{position:relative;isolation:isolate;height:100%;overflow:auto;scrollbar-width:thin;transform-origin:0 0}
 .box-paper>svg.kl-picture{display:block;overflow:hidden}
 .box-part{position:absolute;border-radius:8px;cursor:pointer}

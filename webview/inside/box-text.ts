@@ -25,9 +25,9 @@ function textPage(title: string, content: TemplateResult, picture: Painted, boxe
   const links = picture.parts.flatMap(({ label, opens }) =>
     opens === undefined ? [] : [html`<button class="link" @click=${() => boxes.open(opens)}>${label}</button>`],
   );
-  return html`<div class="in-picture box-text"><div class="text-view" tabindex="0" role="region" aria-label="${title} as text">
+  return html`<div class="box-text"><div class="text-view" tabindex="0" role="region" aria-label="${title} as text">
     <h2>${title}</h2>${content}${list('Open', links)}
   </div></div>`;
 }
 
-addStyles('.box-text{position:relative}');
+addStyles('.box-text{position:relative;flex:1;min-height:0;height:100%}');

@@ -9,7 +9,8 @@ import { boxOfCard, selectedName } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
-import { isShortcut } from '../views/keys.ts';
+import { isShortcut } from '../frame/keys.ts';
+import { partNamed } from './named-part.ts';
 import { openButtonSize as size, placeOpenButton } from './open-place.ts';
 
 /** The pointer may cross other parts on its way to the button. */
@@ -79,12 +80,6 @@ export class OpenButton extends ViewElement {
     const address = boxFor(name) ?? boxOfCard(this.view);
     if (address !== undefined) this.conductor.boxes.open(address, partNamed(name)?.getBoundingClientRect());
   };
-}
-
-/** The element of the picture that draws an object or a component. */
-export function partNamed(name: string, within = '.in-picture'): SVGElement | undefined {
-  const value = JSON.stringify(name);
-  return document.querySelector<SVGElement>(`${within} svg [data-object=${value}],${within} svg [data-component=${value}]`) ?? undefined;
 }
 
 /** Without the glow around a pod's tile. */

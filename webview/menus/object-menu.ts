@@ -2,15 +2,14 @@
 // A button with `data-menu-of` opens the menu of that object.
 import { nothing } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { cardChoices } from '../application/card-choices.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { componentChoices } from '../store/fault-choices.ts';
 import { nameOf } from '../store/format.ts';
-import { objectChoices } from '../store/object-choices.ts';
 import type { ViewStore } from '../store/view-store.ts';
 import { shortMenu } from '../theme/short-menu.ts';
 import { addStyles } from '../theme/styles.ts';
 import { type MenuItem, menuList, setOpenMenu } from './menu-list.ts';
+import { objectItems } from './object-items.ts';
 import { ViewElement } from '../elements/view-element.ts';
 
 interface Opened {
@@ -64,20 +63,16 @@ export class ObjectMenu extends ViewElement {
     const component = opener?.dataset['component'];
     const inner = (event as MouseEvent).button === 2 ? undefined : opener?.dataset['inner'];
     const object = inner ?? opener?.dataset['object'] ?? opener?.dataset['menuOf'] ?? '';
-    const items = component === undefined ? this.#itemsOf(object) : componentChoices(this.store.state, component, this.conductor);
+    const items =
+      component === undefined
+        ? objectItems(this.store.state, object, this.conductor)
+        : componentChoices(this.store.state, component, this.conductor);
     if (opener === null || items.length === 0) {
       return;
     }
     event.preventDefault();
     const { left, bottom } = opener.getBoundingClientRect();
     this.opened = { name: component ?? nameOf(object), items, opener, ...(pointer ?? { x: left, y: bottom }) };
-  }
-
-  #itemsOf(object: string): readonly MenuItem[] {
-    const { state } = this.store;
-    if (object === '') return [];
-    const { own, isStored } = cardChoices(state, object, this.conductor);
-    return isStored ? [...objectChoices(state, object, this.conductor), ...own.map((item) => ({ ...item, isRare: true }))] : own;
   }
 
   #hide(): void {

@@ -3,6 +3,7 @@ import type { PacketOrder, SpanId } from '../../lab-cluster/index.ts';
 import type { FaultWish, FromView, ObjectCommand, Source } from '../protocol.ts';
 import type { IconName } from '../theme/icons.ts';
 import type { Evidence, EvidenceCell, Flow, PartKind } from '../../lab-cluster/pictures/flow-types.ts';
+import type { BoxAddress, CardAction } from '../../lab-cluster/pictures/inside/box-types.ts';
 import type { Switches } from './view-data.ts';
 import type { AnswerLink } from '../../lab-cluster/base/text/answer-links.ts';
 import { type Remedy, stepCommand } from '../../lab-cluster/base/text/remedy.ts';
@@ -10,10 +11,10 @@ import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types
 
 export interface Answer {
   readonly icon: IconName;
-  readonly tone: 'ok' | 'bad' | '';
+  readonly tone: 'ok' | 'waiting' | 'bad' | '';
   /** Names are between two asterisks. */
   readonly text: string;
-  /** What the replayed action has changed. It stands above the sentence. */
+  /** What the replayed action has changed. It takes the place of the sentence. */
   readonly lead?: Flow['headline'];
   /** A component's hexagon replaces the icon. */
   readonly badge?: PartKind | 'power' | 'bolt' | undefined;
@@ -21,19 +22,21 @@ export interface Answer {
   readonly step?: { readonly isFolded?: boolean; readonly number: number; readonly of: number; readonly kind: Flow['kind'] };
   /** Its place among the problems. The index counts from 0. */
   readonly problem?: { readonly index: number; readonly of: number };
+  /** That place in words, such as `Problem 2 of 3`. Default: from `problem`. */
+  readonly placeText?: string;
   /** Without it, the three facts are the evidence. */
   readonly evidence?: CardEvidence | undefined;
   readonly note?: string | undefined;
-  /** The note tells what the user's newest action has changed. */
-  readonly isNoteNews?: true;
   /** Follows the sentence, also where the note has no room. */
   readonly caveat?: string | undefined;
-  /** The object whose menu a button opens. */
+  /** The object whose commands the ⋯ menu offers. */
   readonly menuOf?: string;
-  /** Further buttons. */
+  /** What else the user can do. */
   readonly links?: readonly Offer[];
   /** The answer in the manual that explains this kind of problem. */
   readonly reading?: AnswerLink | undefined;
+  /** They come before the facts. */
+  readonly values?: readonly Cell[] | undefined;
   readonly saw: string;
   readonly decided: string;
   readonly wrote: string;
@@ -41,21 +44,20 @@ export interface Answer {
   readonly factTitles?: readonly string[];
   /** The manifest in which the user can solve a problem. */
   readonly repair?: Repair | undefined;
-  /** What a button beside the answer does. */
+  /** The main button, unless a repair is known. */
   readonly offer?: Offer | undefined;
 }
 
 export type CardEvidence = Exclude<Evidence, { readonly cells: unknown }> | { readonly cells: readonly Cell[] };
 
 export interface Cell extends EvidenceCell {
-  readonly badge?: PartKind;
-  /** Follows the title: `0:18 ago`, `in 0:32`. */
+  /** Precedes the value: `0:18 ago`, `in 0:32`. */
   readonly time?: { readonly text: string; readonly isDue: boolean };
-  /** The cell is a button. */
-  readonly button?: { readonly icon: IconName; readonly operation: Operation };
+  /** Follows the value. `wrong` and `right` are for two values that should be equal. */
+  readonly highlight?: { readonly text: string; readonly tone: 'wrong' | 'right' | 'plain' };
 }
 
-export type Offer = Operation & { readonly label: string; readonly tooltip?: string };
+export type Offer = Operation & { readonly label: string; readonly tooltip?: string; readonly icon?: IconName };
 
 /** What a button does. */
 export type Operation =
@@ -75,13 +77,17 @@ export type Operation =
   | { readonly tab: 'cluster' }
   | { readonly manifest: Repair }
   /** The editor does it. */
-  | { readonly ask: Extract<FromView, { readonly type: 'remedy' | 'applyAgain' | 'openRejected' | 'showField' }> }
+  | { readonly ask: Extract<FromView, { readonly type: 'remedy' | 'applyAgain' | 'openRejected' | 'showField' | 'addPart' }> }
   | { readonly fault: FaultWish }
   /** These two take the id of a fault. */
   | { readonly repair: number | 'all' }
   | { readonly report: number }
   | { readonly switches: Switches }
-  | { readonly run: 'why' | 'openSample' }
+  | { readonly run: 'openSample' | 'startCluster' | 'applyPreview' }
+  | { readonly box: BoxAddress }
+  /** The open box has offered it. */
+  | { readonly cardAction: CardAction }
+  | { readonly whatIf: 'choose' | 'run' | 'back' | 'keep' }
   /** These two take the name of a process. */
   | { readonly stop: string }
   | { readonly restart: string };
@@ -108,5 +114,5 @@ export function withRemedy(answer: Answer, remedy: Remedy | undefined): Answer {
 }
 
 export function remedyOffer(remedy: Remedy): Offer {
-  return { label: remedy.label, tooltip: remedy.steps.map(stepCommand).join('\n'), ask: { type: 'remedy', remedy } };
+  return { label: remedy.label, tooltip: remedy.steps.map(stepCommand).join('\n'), icon: 'bolt', ask: { type: 'remedy', remedy } };
 }

@@ -9,7 +9,7 @@ import { needsAttention, overviewText } from './attention.ts';
 import { lastRefusal, stateText, waitingClients } from './cluster-state.ts';
 import { etcdText, etcdVerdict } from './etcd.ts';
 import { outcomeAnswer } from './outcome.ts';
-import { noticesOf } from '../card/notices/notices.ts';
+import { noticesOf } from '../stories/notices/notices.ts';
 import { answerOf } from './subject.ts';
 import type { ViewState } from './view-state.ts';
 import { scalingFlow } from '../dev/written-flows.ts';

@@ -1,12 +1,12 @@
 // What the answer says about the application beyond the cluster's objects: the calls that fail, and what a broken link does to them.
-import type { Diagram, Problem as Note } from '../../lab-cluster/pictures/diagram-types.ts';
-import type { Answer, Offer } from './answer.ts';
+import type { Diagram, Problem as Note, NoteRow } from '../../lab-cluster/pictures/diagram-types.ts';
+import type { Answer, Cell, Offer } from './answer.ts';
 import { knownApplication, noteOf, shownApplication } from './application.ts';
 import { affectedCalls, type FailingCall, failingCalls, failureText } from './calls.ts';
 import { allWorkloads, begun, plural, sentence } from './format.ts';
 import { isSystem } from './loops.ts';
 import { TRAFFIC_TARGETS } from '../../lab-cluster/base/text/object-actions.ts';
-import type { Notice } from '../card/notices/notice.ts';
+import type { Notice } from '../stories/notices/notice.ts';
 import { isMachinery } from './tabs.ts';
 import type { ViewData } from './view-data.ts';
 import { ADVICE } from './facts.ts';
@@ -83,27 +83,41 @@ export function withApplication(view: ViewData, problem: Notice, answer: Answer)
     return { ...answer, offer: answer.offer ?? { label: 'Show in Architecture', tab: 'cluster' } };
   }
   const note = noteOf(application.diagram, problem);
-  // The explanation has the button below the lines of the file.
-  const marked = { ...answer, icon: 'broken', repair: note?.place?.excerpt === undefined ? answer.repair : undefined } as const;
+  const repair = note?.place === undefined ? answer.repair : { object: note.object, source: note.place, line: note.place.line };
+  const marked = { ...answer, icon: 'broken', repair, values: note && valueCells(note) } as const;
   if (note === undefined || problem.link === undefined) return marked;
   const { direct } = affectedCalls(application.diagram, application.traffic, note);
-  const { row, repair } = problem.link;
+  const { row, repair: advice } = problem.link;
   const isWhole = row === undefined || (direct.length === 0 && answer.text.length <= longestWhole);
   const text = isWhole
     ? answer.text
     : `**${row.title}** ${row.state}. ${direct.every(({ from }) => from.key === note.card) ? titleWithName(note) : `Calls from ${callers(direct)} fail.`}`;
   const saw = isWhole ? note.title : sentence(begun(row.because, [problem.object]));
   return direct.length === 0
-    ? { ...marked, text, factTitles: ['Observed', ADVICE], saw, decided: repair }
+    ? { ...marked, text, factTitles: ['Observed', ADVICE], saw, decided: advice }
     : {
         ...marked,
         text,
         factTitles: ['Observed', 'Result', ADVICE],
         saw,
         decided: failureText(sum(direct)),
-        wrote: repair,
+        wrote: advice,
         offer: answer.offer ?? failureOffer(view, direct[0]),
       };
+}
+
+/** The wrong value and its near miss, or the line of the log that names the cause. */
+export function valueCells({ wrong, near, log }: Note): readonly Cell[] {
+  const cell = ({ label, value }: NoteRow, tone: 'wrong' | 'right'): Cell => ({
+    title: label,
+    value: [],
+    highlight: { text: value, tone },
+  });
+  return [
+    ...(wrong === undefined ? [] : [cell(wrong, 'wrong')]),
+    ...(near === undefined ? [] : [cell(near, 'right')]),
+    ...(log === undefined ? [] : [{ title: 'Log', value: [{ code: log }] }]),
+  ];
 }
 
 /** Beside another object's name, "this name" would mean that one. */

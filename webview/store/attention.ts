@@ -3,7 +3,7 @@ import { etcdVerdict, hasLostQuorum } from './etcd.ts';
 import { isSystem, loopObject } from './loops.ts';
 import type { Picture } from './picture.ts';
 import { placeOf } from './places.ts';
-import { podLook, podObject, podWords } from './pods.ts';
+import { podLook, podObject } from './pods.ts';
 import { count, nameOf, plural } from './format.ts';
 import { shownProblems, lastingProblems, ownAssumptions } from './verdicts.ts';
 import type { ViewData } from './view-data.ts';
@@ -61,7 +61,7 @@ export function needsAttention(picture: Picture): readonly Attention[] {
     const same = `${pod.workload} ${look} ${pod.reason}`;
     if (found.length < maxPods && (look === 'broken' || look === 'pending') && !said.has(same) && !listed.has(podObject(pod))) {
       said.add(same);
-      found.push({ object: podObject(pod), process: '', name: pod.name, text: pod.reason || podWords(pod) });
+      found.push({ object: podObject(pod), process: '', name: pod.name, text: pod.reason || pod.healthReason || pod.status });
     }
   }
   return found;

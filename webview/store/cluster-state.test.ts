@@ -6,7 +6,7 @@ import { ordinary } from '../dev/written.ts';
 import { overviewText } from './attention.ts';
 import { applyDelta, emptyPicture } from './picture.ts';
 import { lastRefusal, stateText, waitingClients } from './cluster-state.ts';
-import { refusals } from '../card/notices/refusal.ts';
+import { refusals } from '../stories/notices/refusal.ts';
 import { reduce } from './reduce.ts';
 import { initialState } from './view-state.ts';
 import { initialData, type ViewData } from './view-data.ts';

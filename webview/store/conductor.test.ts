@@ -101,7 +101,7 @@ describe('a replay', () => {
     ['the next step', ({ conductor }) => conductor.stepForward(), 'step 2'],
     ['the step before', ({ conductor }) => conductor.stepBack(), 'step 1'],
     ['an instant', ({ conductor }) => conductor.lookAt(origin), 'cluster-past'],
-    ['the explanation', ({ conductor }) => conductor.why(), 'step 1'],
+    ['the explanation', ({ conductor }) => conductor.toggleExplain(), 'step 1'],
     ['the list of requests', ({ conductor }) => conductor.showRequests(), 'step 1'],
     ['the trace of a step', ({ conductor }) => conductor.showTrace(1), 'step 1'],
     ['the live cluster', ({ conductor }) => conductor.returnToLive(), 'cluster-now'],
@@ -440,6 +440,6 @@ test('the first change is saved at once, and later ones after 0.3 s', async () =
   await pass(300);
   expect(saved()).toEqual({ kind: 'component', component: 'kubectl' });
   view.editor.setState({});
-  view.conductor.why();
+  view.conductor.toggleExplain();
   expect(saved()).toBeUndefined();
 });

@@ -8,6 +8,7 @@ import { isInPicture } from './application.ts';
 import { applicationFeed, clusterFeed, CursorMover } from './cursor-mover.ts';
 import { createFlowLoader } from './data-flow.ts';
 import { createExplainer } from './explainer.ts';
+import { FieldLines } from './field-lines.ts';
 import { bookmark, continueFromHere, goToBookmark, type History, undo } from './history.ts';
 import type { HostLink } from './host-link.ts';
 import { Poller } from './poller.ts';
@@ -16,7 +17,7 @@ import { overviewText, verdictCounts } from './attention.ts';
 import { clusterNow } from './reduce.ts';
 import { loadSaved, saveChanges } from './saved-view.ts';
 import { type BoxPainter, savedPicture } from './saved-picture.ts';
-import { explainsSelection, sceneOf, selectionOf } from './subject.ts';
+import { sceneOf, selectionOf } from './subject.ts';
 import { mayReplayVisit } from './tabs.ts';
 import type { UserActions } from './user-actions.ts';
 import { bookmarksOf, dueOf, type Scroll, type Switches, type ViewData } from './view-data.ts';
@@ -24,7 +25,7 @@ import type { ViewStore } from './view-store.ts';
 import { Replays } from './replays.ts';
 import { Boxes, type CodeLoader } from './boxes.ts';
 import { boxFor } from './opened-box.ts';
-import type { BoxAddress, ManifestPlace } from '../../lab-cluster/pictures/inside/box-types.ts';
+import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
 import { shownRequest } from './shown-request.ts';
 import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types.ts';
 import { createRepeatWatch } from './request-repeats.ts';
@@ -41,6 +42,7 @@ export class Conductor implements UserActions {
   readonly #poller: Poller;
   readonly replays: Replays;
   readonly boxes: Boxes;
+  readonly fieldLines: FieldLines;
   readonly #cursor: CursorMover;
   readonly #application: CursorMover;
   readonly #isRepeat = createRepeatWatch();
@@ -60,6 +62,7 @@ export class Conductor implements UserActions {
     this.#poller = new Poller(store, host);
     this.replays = new Replays(store, host, this.#fail);
     this.boxes = new Boxes(store, host, { fail: this.#fail, stopReplay: () => this.replays.stop(), skipTo: this.skipTo });
+    this.fieldLines = new FieldLines(host, () => store.dispatch({ do: 'switch', part: {} }));
     this.#cursor = new CursorMover(store, clusterFeed(host), this.#fail);
     this.#application = new CursorMover(store, applicationFeed(host), this.#fail);
     this.loadFlows = createFlowLoader(host, (flows) => store.dispatch({ do: 'flows', flows }));
@@ -261,7 +264,8 @@ export class Conductor implements UserActions {
   readonly followSelection = (): void => void this.replays.followSelection().catch(this.#fail);
   readonly stepBack = (): void => this.replays.move(-1);
 
-  get #isReplay(): boolean {
+  /** The bar's buttons then move through a replay, and leave the cluster alone. */
+  get isReplay(): boolean {
     const { state } = this.#store;
     return (
       state.goal.at === 'past' ||
@@ -271,14 +275,14 @@ export class Conductor implements UserActions {
 
   /** In the live cluster it runs one event. */
   readonly stepForward = (): void => {
-    if (this.#isReplay) this.replays.move(1);
+    if (this.isReplay) this.replays.move(1);
     else this.#lab(this.#host.call('step', null));
   };
 
   /** In the past this plays and pauses the replay, otherwise the cluster. */
   readonly playOrPause = (): void => {
     const { lab } = this.#store.state;
-    if (this.#isReplay) {
+    if (this.isReplay) {
       return this.replay();
     }
     if (lab) {
@@ -358,14 +362,13 @@ export class Conductor implements UserActions {
     this.#store.dispatch({ do: 'explain', on: true });
   };
 
-  /** Opens and closes the explanation. */
-  readonly why = (): void => {
+  /** In a box, the cluster explains the box's own object or component. */
+  readonly toggleExplain = (): void => {
     this.replays.stop();
-    const { state } = this.#store;
-    const subject = state.opened?.box?.subject;
-    const on = !(subject === undefined ? state.isExplained : explainsSelection(state));
-    if (on && subject !== undefined) this.select('object' in subject ? { kind: 'object', ...subject } : { kind: 'component', ...subject });
-    this.#store.dispatch({ do: 'explain', on });
+    const { isExplained, opened } = this.#store.state;
+    const subject = isExplained || opened?.whatIf !== undefined ? undefined : opened?.box?.subject;
+    if (subject !== undefined) this.select('object' in subject ? { kind: 'object', ...subject } : { kind: 'component', ...subject });
+    this.#store.dispatch({ do: 'explain', on: !isExplained });
   };
 
   readonly sendPacket = (order: PacketOrder): void => {
@@ -392,6 +395,9 @@ export class Conductor implements UserActions {
     else if ('report' in offer) this.reportFault(offer.report);
     else if ('switches' in offer) this.setSwitches(offer.switches);
     else if ('run' in offer) this[offer.run]();
+    else if ('box' in offer) this.boxes.open(offer.box);
+    else if ('cardAction' in offer) this.boxes.cardAction(offer.cardAction);
+    else if ('whatIf' in offer) this.boxes.whatIfs[offer.whatIf]();
     else if ('stop' in offer) this.kill(offer.stop);
     else this.restart(offer.restart);
   };
@@ -400,7 +406,6 @@ export class Conductor implements UserActions {
     this.boxes.close();
     this.replays.stop();
     this.#store.dispatch({ do: 'scene', scene: { kind: 'packet', walk } });
-    this.#store.dispatch({ do: 'explain', on: false });
   };
 
   async #showFailedRequest(object: string, nearUs: Micros | undefined): Promise<void> {
@@ -408,9 +413,6 @@ export class Conductor implements UserActions {
     if (!walk) throw new Error('No failed request has been recorded here. Send a request or traffic to see its path.');
     this.#showPacket(walk);
   }
-
-  /** `api.yaml:34`, or empty for an object without a file. */
-  readonly findLine = (place: ManifestPlace): Promise<string> => this.#host.findLine(place);
 
   readonly kill = (process: string): void => this.#lab(this.#host.call('kill', { process }));
   readonly restart = (process: string): void => this.#lab(this.#host.call('restart', { process }));
@@ -441,15 +443,28 @@ export class Conductor implements UserActions {
   };
 
   readonly repair = ({ object, source, line }: Repair): void => {
-    if (source === undefined) {
-      this.openYaml(object);
-    } else {
-      this.#host.send({ type: 'openSource', object, file: source.file, line });
-    }
+    if (source === undefined) this.openYaml(object);
+    else if (this.#store.state.preview !== undefined) this.openFile(source.file, line);
+    else this.#host.send({ type: 'openSource', object, file: source.file, line });
   };
 
   /** Closes the error message. */
   readonly closeProblem = (): void => this.#store.dispatch({ do: 'problem', text: '' });
+
+  /** For the links in Explain. They change the subject, and the user wants to read on. */
+  readonly inExplanation: UserActions = Object.assign(Object.create(this) as UserActions, {
+    selectObject: this.explain,
+    selectComponent: this.#thenExplain(this.selectComponent),
+    selectCause: this.#thenExplain(this.selectCause),
+    showProblem: this.#thenExplain(this.showProblem),
+  });
+
+  #thenExplain<Values extends unknown[]>(act: (...values: Values) => void) {
+    return (...values: Values): void => {
+      act(...values);
+      this.#store.dispatch({ do: 'explain', on: true });
+    };
+  }
 
   readonly #fail = (error: unknown): void => {
     this.#store.dispatch({ do: 'problem', text: error instanceof Error ? error.message : String(error) });

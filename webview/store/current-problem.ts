@@ -3,7 +3,7 @@ import type { Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Tab } from '../protocol.ts';
 import { partsOf } from '../subjects/preview.ts';
 import { cardOf, noteOf } from './application.ts';
-import { noticesOf } from '../card/notices/notices.ts';
+import { noticesOf } from '../stories/notices/notices.ts';
 import { isMachinery } from './tabs.ts';
 import type { ViewState } from './view-state.ts';
 import { hidesExplanations } from './hidden-explanations.ts';
@@ -20,6 +20,8 @@ export interface Trouble {
   /** It has the faulty field. */
   readonly object: string;
   readonly namespace: string;
+  /** It is not one of the root causes. */
+  readonly isUncounted?: true;
 }
 
 /** Where the problems of the answer are in the picture, in their order. */
@@ -36,9 +38,9 @@ export function troublesOf(view: ViewState, diagram: Diagram): readonly Trouble[
   return noticesOf(view).map((problem) => {
     const note = noteOf(diagram, problem);
     const card = note === undefined && !isMachinery(problem.object) ? cardOf(diagram, problem.manifest) : undefined;
-    return note === undefined
-      ? { note: undefined, object: problem.manifest, card: card?.key, namespace: card?.namespace ?? '' }
-      : ofNote(note);
+    const trouble =
+      note === undefined ? { note: undefined, object: problem.manifest, card: card?.key, namespace: card?.namespace ?? '' } : ofNote(note);
+    return problem.isCounted ? trouble : { ...trouble, isUncounted: true };
   });
 }
 

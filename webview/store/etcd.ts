@@ -1,8 +1,10 @@
 // Says in words what state etcd and its members are in.
 import type { EtcdMemberRow } from '../../lab-cluster/index.ts';
-import { count, plural } from './format.ts';
+import { plural } from './format.ts';
 import type { Picture } from './picture.ts';
 import { etcdCause } from '../../lab-cluster/explain/judge/machinery.ts';
+
+export { etcdVerdict, memberText } from '../../lab-cluster/explain/view/etcd-words.ts';
 
 type Etcd = Pick<Picture, 'etcd' | 'etcdStatus'>;
 
@@ -13,21 +15,6 @@ export function hasLostQuorum(picture: Etcd): boolean {
 /** A leader that is cut off keeps its role for a moment, but leads no majority. */
 export function leaderOf({ etcd }: Etcd): EtcdMemberRow | undefined {
   return etcd.filter(({ role, absence }) => role === 'leader' && absence === undefined).sort((a, b) => b.term - a.term)[0];
-}
-
-/** Why etcd stores nothing, in one or two words. Empty while it works. */
-export function etcdVerdict(picture: Etcd): string {
-  const cause = etcdCause(picture);
-  return cause === undefined
-    ? ''
-    : { 'no-quorum': 'no quorum', 'no-leader': 'no leader', alarm: picture.etcdStatus.alarms[0] ?? '' }[cause];
-}
-
-/** `follower, term 2, revision 421`. */
-export function memberText({ role, absence, term, index, log }: EtcdMemberRow): string {
-  const missing = log.filter((has) => !has).length;
-  const lag = missing === 0 ? '' : `, lacks ${missing} of the last ${log.length} log entries`;
-  return `${role}${absence === undefined ? '' : `, ${absence}`}, term ${term}, revision ${count(index)}${lag}`;
 }
 
 /** `2 of 3 members are available`. */

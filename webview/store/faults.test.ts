@@ -1,7 +1,7 @@
 // Tests how the picture shows a machine that is off, and the pods of a node that is lost.
 import { expect, test } from 'vitest';
 import type { FaultMark, NodeRow, PodRow } from '../../lab-cluster/index.ts';
-import { withFaults } from './faults.ts';
+import { withFaults } from '../../lab-cluster/explain/view/architecture/with-faults.ts';
 import { emptyPicture, type Picture, podsOn } from './picture.ts';
 import { podWords } from './pods.ts';
 
@@ -34,11 +34,11 @@ function pictureOf(isReady: boolean): Picture {
 test('shows a machine as off while its Node is still Ready', () => {
   const shown = withFaults(pictureOf(true), [off]);
   expect(shown.nodes).toMatchObject([{ ready: 'Unknown', state: 'off, Ready' }]);
-  expect(podsOn(shown, 'node-1').map(podWords)).toEqual(['Node off']);
+  expect(podsOn(shown, 'node-1').map(podWords)).toEqual(['waiting: its node is off']);
 });
 
 test('does not call a pod of the system starting when its node is lost', () => {
-  expect(podsOn(withFaults(pictureOf(false), []), 'node-1').map(podWords)).toEqual(['Not ready']);
+  expect(podsOn(withFaults(pictureOf(false), []), 'node-1').map(podWords)).toEqual(['waiting: its node is not ready']);
 });
 
 test('does not call the pods of a node lost that only has no network plugin', () => {

@@ -1,8 +1,8 @@
 // Finds the instances of a component that runs on several control-plane nodes, and says what they do together.
 import type { ComponentRow } from '../../lab-cluster/index.ts';
+import { apiLoadBalancer, apiServer } from '../../lab-cluster/explain/view/process-names.ts';
 
-export const apiServer = 'kube-apiserver';
-export const apiLoadBalancer = 'api-load-balancer';
+export { apiLoadBalancer, apiServer };
 
 /** Empty if the component has a single process with its own name. */
 export function instancesOf(components: readonly ComponentRow[], component: string): readonly ComponentRow[] {

@@ -5,6 +5,7 @@ import { flowOf } from '../../lab-cluster/cluster/observe/observe-flow.ts';
 import { ScriptRunner } from '../../lab-cluster/features/computer/script-runner.ts';
 import { bootedCluster } from '../../lab-cluster/testing/fixtures/boot.ts';
 import { viewOf } from '../dev/cluster-state.ts';
+import { noticesOf } from '../stories/notices/notices.ts';
 import { boxOfStep } from './opened-box.ts';
 import { answerOf, boxOfCard } from './subject.ts';
 
@@ -14,8 +15,8 @@ test('the card of an old problem opens its pod and replays the newest action, wh
     kubectl expose deployment web --port=80; sleep 60; kubectl scale deployment web --replicas=4; sleep 20`);
   const flow = flowOf(cluster, cluster.newestEpisode);
   const view = { ...viewOf(cluster), flow };
-  expect(answerOf(view)).toMatchObject({ tone: 'bad', isNoteNews: true, links: [{ label: 'Replay your action', replay: flow.root }] });
-  expect(answerOf(view).note).toMatch(/^Your “scale Deployment web”: .*4/);
+  expect(answerOf(view)).toMatchObject({ tone: 'bad', links: [{ label: 'Replay your action', replay: flow.root }] });
+  expect(answerOf(view).note, 'the card tells only one story').toBeUndefined();
   expect(boxOfCard(view)).toEqual({ kind: 'pod', name: 'default/old' });
   const opened = (actor: string) => {
     const step = flow.steps.find(({ actors: [{ name, part }] }) => (name ?? part) === actor);
@@ -33,13 +34,16 @@ test('the card of a stuck rollout says that the old pods are still ready', () =>
   expect(answerOf(viewOf(cluster)).text).toMatch(/cannot start: .* It still has 3 ready pods\.$/);
 });
 
-test('an old problem does not hide that the newest action is stuck on a stopped component', () => {
+test('the stopped component on which the newest action is stuck is listed beside an old problem', () => {
   const cluster = bootedCluster();
   new ScriptRunner(cluster).run(`kubectl run old --image=nginx:nope; sleep 30; kubelab fault apply kill kube-scheduler; sleep 5
     kubectl create deployment web --image=nginx; sleep 30`);
   const flow = flowOf(cluster, cluster.newestEpisode);
   const actions = [{ root: flow.root, title: flow.title, startUs: flow.startUs }];
-  const { text, note } = answerOf({ ...viewOf(cluster), flow, actions });
-  expect(text).toContain('**old**');
-  expect(note).toMatch(/^Your “create Deployment web”: .*scheduler/);
+  const notices = noticesOf({ ...viewOf(cluster), flow, actions }).map(({ text }) => text);
+  expect(notices).toEqual([
+    expect.stringContaining('**old**'),
+    expect.stringContaining('**Scheduler**'),
+    expect.stringContaining('**web** is pending'),
+  ]);
 });

@@ -17,7 +17,7 @@ export interface OpenedBox {
   readonly isOfLesson?: boolean;
   /** It was open before a reload, perhaps in another cluster. */
   readonly isRestored?: boolean;
-  /** The workload from whose box the user came. The breadcrumb leads back to it. */
+  /** The box from which the user came. Back leads to it. */
   readonly via?: BoxLink | undefined;
   readonly isUnfolded?: boolean;
   readonly whatIf?: OpenWhatIf | undefined;
@@ -43,7 +43,6 @@ export interface OpenWhatIf {
   readonly done?: string | undefined;
   /** The handle. Default: at the end. */
   readonly atUs?: number | undefined;
-  readonly showsDetails?: boolean;
 }
 
 export function shownComparison(whatIf: OpenWhatIf | undefined): RunComparison | undefined {
@@ -58,7 +57,7 @@ export function boxFor(name: string): BoxAddress | undefined {
   if (node !== '') return { kind: 'node', name: node };
   if (kind === 'scheduler') return { kind, name: '' };
   if (kind === 'manager') return { kind: 'controller', name: '' };
-  return (kind === 'controller' && key === name) || kind === 'cloud' ? { kind: 'controller', name } : undefined;
+  return (kind === 'controller' && key === name) || kind === 'cloud' || kind === 'driver' ? { kind: 'controller', name } : undefined;
 }
 
 /** The box in which the step happens, with its subject. Undefined if no box would show that subject. */
@@ -68,6 +67,7 @@ export function boxOfStep({ actors: [actor], objects, isVerdict, span, atUs }: F
   const { part, machine } = actor;
   if (isVerdict === true) return boxOfObject(pod ?? objects[0] ?? '');
   if (part === 'scheduler') return { kind: part, name: '', ...follows };
+  if (actor.controller !== undefined) return { kind: 'controller', name: actor.controller, step: { span, atUs } };
   if (part === 'controllers' || part === 'cloud') return { kind: 'controller', name: actor.name ?? '', step: { span, atUs } };
   if ((part === 'pod' || part === 'kubelet') && pod !== undefined) return boxOfObject(pod);
   if (machine === undefined) return undefined;

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import type { PictureDelta, PodRow } from '../../lab-cluster/index.ts';
 import { node, pod } from '../dev/rows.ts';
 import { pictureWith, small } from '../testing/pictures.ts';
-import { applyDelta, compareNames, type Picture, podsOn } from './picture.ts';
+import { applyDelta, type Picture, podsOn } from './picture.ts';
+import { compareNames } from '../../lab-cluster/explain/view/row-order.ts';
 
 const change = (picture: Picture, part: Partial<PictureDelta>) => applyDelta(picture, { revision: 500, timeUs: 0, reset: false, ...part });
 const names = (picture: Picture, on: string) => podsOn(picture, on).map(({ name }) => name);

@@ -1,6 +1,7 @@
 // The data of the picture. Lists that did not change stay identical, so that only changed parts render again.
 import type {
   AssumptionRow,
+  ClusterPicture,
   ComponentRow,
   DueRow,
   EtcdMemberRow,
@@ -15,7 +16,7 @@ import type {
   ProblemRow,
   ServiceRow,
 } from '../../lab-cluster/index.ts';
-import { isSystem } from './loops.ts';
+import { compareNames, groupedByNode } from '../../lab-cluster/explain/view/row-order.ts';
 
 export interface Picture {
   readonly revision: number;
@@ -35,6 +36,7 @@ export interface Picture {
   readonly machines?: readonly MachineRow[] | undefined;
   readonly heartbeats?: Readonly<Record<string, string>> | undefined;
   readonly due?: readonly DueRow[] | undefined;
+  readonly construction?: ClusterPicture['construction'];
   readonly trafficTo?: readonly string[] | undefined;
   readonly problems?: readonly ProblemRow[] | undefined;
   readonly entrance?: string | undefined;
@@ -82,6 +84,7 @@ export function applyDelta(before: Picture, delta: PictureDelta): Picture {
     machines: delta.machines ?? base.machines,
     heartbeats: delta.heartbeats ?? base.heartbeats,
     due: delta.due ?? base.due,
+    construction: delta.construction === null ? undefined : (delta.construction ?? base.construction),
     trafficTo: delta.trafficTo ?? base.trafficTo,
     problems: delta.problems ?? base.problems,
     entrance: delta.entrance ?? base.entrance,
@@ -125,25 +128,7 @@ function applyPods(base: Picture, delta: PictureDelta) {
     touched.add(pod.node);
     all.set(pod.uid, pod);
   }
-  return { all, byNode: regroup(base.podsByNode, all, touched) };
-}
-
-function regroup(before: ReadonlyMap<string, readonly PodRow[]>, all: ReadonlyMap<string, PodRow>, touched: ReadonlySet<string>) {
-  const fresh = new Map<string, PodRow[]>();
-  for (const node of touched) {
-    fresh.set(node, []);
-  }
-  for (const pod of all.values()) {
-    if (!isDrawnWithNode(pod)) {
-      fresh.get(pod.node)?.push(pod);
-    }
-  }
-  const byNode = new Map(before);
-  for (const [node, pods] of fresh) {
-    pods.sort(comparePods);
-    byNode.set(node, pods);
-  }
-  return byNode;
+  return { all, byNode: new Map([...base.podsByNode, ...groupedByNode(all.values(), touched)]) };
 }
 
 /** At another instant, most nodes have the same pods. They get their earlier lists back. */
@@ -174,31 +159,4 @@ function samePod(a: PodRow, b: PodRow | undefined): boolean {
     a.containers.length === b.containers.length &&
     a.containers.every((dot, index) => dot.state === b.containers[index]?.state)
   );
-}
-
-/** kube-proxy is a part of each node in the picture. Its pods are there only while they have a problem. */
-function isDrawnWithNode({ workload, health }: PodRow): boolean {
-  return workload === 'daemonsets/kube-system/kube-proxy' && health === 'ready';
-}
-
-/** Pods of users first, then by owner and name, so that a row moves only for a reason. */
-function comparePods(a: PodRow, b: PodRow): number {
-  const system = Number(isSystem(a)) - Number(isSystem(b));
-  return system || order(a.namespace, b.namespace) || order(a.workload, b.workload) || order(a.name, b.name);
-}
-
-function order(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
-}
-
-/** Sorts node-2 before node-10. */
-export function compareNames(a: string, b: string): number {
-  const [headA, numberA] = splitNumber(a);
-  const [headB, numberB] = splitNumber(b);
-  return order(headA, headB) || numberA - numberB || order(a, b);
-}
-
-function splitNumber(name: string): readonly [string, number] {
-  const match = /^(.*?)(\d+)$/.exec(name);
-  return match === null ? [name, -1] : [match[1] ?? '', Number(match[2])];
 }

@@ -7,6 +7,7 @@ export type PlaceKind =
   | 'manager'
   | 'controller'
   | 'cloud'
+  | 'driver'
   | 'apiserver'
   | 'etcd'
   | 'kubelet'
@@ -97,17 +98,13 @@ const controllerTitles: Readonly<Record<string, string>> = {
   'csi-resizer': 'Disk resizer',
 };
 
-/** Controllers of the cloud controller manager, and of the provider's storage driver. */
+/** Controllers of the cloud controller manager. */
 const cloudControllers = new Set([
   'service-controller',
   'service-lb-controller',
   'cloud-node-controller',
   'cloud-node-lifecycle-controller',
   'node-route-controller',
-  'csi-controller',
-  'csi-provisioner',
-  'csi-attacher',
-  'csi-resizer',
   'cluster-autoscaler',
   'cloud',
 ]);
@@ -161,6 +158,9 @@ function computePlace(component: string): Place {
     return { key: 'etcd', kind: 'etcd', node: '', title: 'etcd' };
   }
   const name = tail === '' ? head : tail;
+  if (name.startsWith('csi-')) {
+    return { key: 'csi-controller', kind: 'driver', node: '', title: 'Disk driver' };
+  }
   if (cloudControllers.has(name)) {
     return {
       key: 'cloud-controller-manager',
@@ -219,6 +219,7 @@ const parts: Readonly<Partial<Record<PlaceKind, PartKind>>> = {
   proxy: 'proxy',
   webhook: 'pod',
   operator: 'pod',
+  driver: 'pod',
 };
 
 /** The part of the architecture diagram that stands for a component. */

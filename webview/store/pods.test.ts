@@ -1,19 +1,18 @@
 // Tests that the state of a pod follows its conditions and not the last state of its containers.
 import { describe, expect, it } from 'vitest';
 import { pod } from '../dev/rows.ts';
-import { podLabel, podLook, podShortWords, podWords } from './pods.ts';
+import { podLabel, podLook, podWords } from './pods.ts';
 
 describe('the look of a pod', () => {
   it('is not ready on a lost node, although its containers were ready in their last status', () => {
-    const lost = pod('web-1', 'node-1', { dots: ['ready'], ready: false, ip: '10.244.1.2' });
+    const lost = pod('web-1', 'node-1', { dots: ['ready'], ready: false, lost: 'node' });
     expect(podLook(lost)).toBe('notReady');
-    expect([podWords(lost), podShortWords(lost)]).toEqual(['Not ready', 'not ready']);
-    expect(podLabel(lost)).toContain('Not ready');
+    expect(podLabel(lost)).toContain('waiting: its node is not ready');
   });
 
-  it('has no text when it is ready', () => {
+  it('has no reason when it is ready', () => {
     const ready = pod('web-1', 'node-1');
-    expect([podLook(ready), podWords(ready), podShortWords(ready)]).toEqual(['ready', '', '']);
+    expect([podLook(ready), podWords(ready)]).toEqual(['ready', 'ready']);
   });
 
   it('shows that a pod is terminating, broken or pending', () => {

@@ -1,7 +1,7 @@
-// The state of a pod in one word, for names, tiles and texts alike.
+// What the texts of the view say about a pod, and how far it has come, which decides what its menu offers.
 import type { PodRow } from '../../lab-cluster/index.ts';
+import { podState, stateWords } from '../../lab-cluster/pictures/legend/states.ts';
 import { plural } from './format.ts';
-import { isSystem } from './loops.ts';
 
 export type PodLook = 'ready' | 'starting' | 'pending' | 'broken' | 'terminating' | 'ended' | 'notReady';
 
@@ -27,40 +27,13 @@ export function podLook(pod: PodRow): PodLook {
   return pod.containers.some((dot) => dot.state === 'running' || dot.state === 'ready') ? 'notReady' : 'starting';
 }
 
-/** The text beside the name. A ready pod has none, so that its address has room. */
-export function podWords(pod: PodRow): string {
-  switch (podLook(pod)) {
-    case 'ready':
-      return '';
-    case 'terminating':
-      return 'Terminating';
-    case 'notReady':
-      return pod.lost === 'machine' ? 'Node off' : pod.status !== 'Running' ? pod.status : isWarmingUp(pod) ? 'Starting' : 'Not ready';
-    case 'starting':
-      return pod.status === 'Pending' ? 'Bound, not started' : pod.status;
-    case 'broken':
-      return pod.healthReason || 'Failing';
-    case 'pending':
-    case 'ended':
-      return pod.status;
-  }
-}
+const lostReasons = { machine: 'its node is off', node: 'its node is not ready' } as const;
 
-/** A short text that adds something to the tile, or empty. */
-export function podShortWords(pod: PodRow): string {
-  switch (podLook(pod)) {
-    case 'broken':
-      return 'failing';
-    case 'starting':
-      return pod.status === 'Pending' ? 'bound' : pod.status === 'ContainerCreating' ? 'starting' : pod.status;
-    case 'notReady':
-      return pod.lost === 'machine' ? 'off' : isWarmingUp(pod) ? 'starting' : 'not ready';
-    case 'ready':
-    case 'terminating':
-    case 'pending':
-    case 'ended':
-      return '';
-  }
+/** The legend's word for its state, and the reason where that says more: `failing: CrashLoopBackOff`. */
+export function podWords(pod: PodRow): string {
+  const state = podState(pod);
+  const reason = pod.lost === undefined ? pod.healthReason || pod.status : lostReasons[pod.lost];
+  return stateWords(state, state === 'ready' || reason === 'Running' ? '' : reason)[0] ?? state;
 }
 
 /** The text for screen readers. */
@@ -68,12 +41,7 @@ export function podLabel(pod: PodRow): string {
   const ready = pod.containers.filter((dot) => dot.state === 'ready').length;
   const words = podWords(pod);
   const version = pod.version === undefined ? '' : `, ${pod.version} version`;
-  return `${pod.name}, ${ready} of ${plural(pod.containers.length, 'container')} ready${words === '' ? '' : `, ${words}`}${version}${pod.isAssumed === true ? ', assumed' : ''}`;
-}
-
-/** A part of the cluster that starts normally, such as the metrics server in its first 20 s. It must not draw the user's eye. */
-export function isWarmingUp(part: Pick<PodRow, 'namespace' | 'health' | 'lost'>): boolean {
-  return part.lost === undefined && isSystem(part) && part.health === 'waiting';
+  return `${pod.name}, ${ready} of ${plural(pod.containers.length, 'container')} ready${words === 'ready' ? '' : `, ${words}`}${version}${pod.isAssumed === true ? ', assumed' : ''}`;
 }
 
 /** `2 old, 1 new` for each workload in a rollout. */

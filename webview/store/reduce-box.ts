@@ -16,12 +16,16 @@ export function reduceBox(state: ViewState, action: BoxAction): ViewState {
   if (lesson?.hidesCauses === true) return state;
   // The old box stays on screen until the new one has arrived.
   const next = { address, box: opened?.box, selected: address.name === opened?.address.name ? opened.selected : undefined };
-  return { ...state, opened: { ...next, via: viaOf(opened, address) }, isExplained: false, requests: { ...requests, isOpen: false } };
+  return { ...state, opened: { ...next, via: viaOf(opened, address) }, showsLegend: false, requests: { ...requests, isOpen: false } };
 }
 
+/** The way only leads inward: from a workload to any other box, and from any box to a pod. So Back never goes in circles. */
 function viaOf(opened: OpenedBox | undefined, { kind, name }: BoxAddress): OpenedBox['via'] {
   if (name === opened?.address.name) return opened.via;
-  return kind !== 'workload' && opened?.box?.kind === 'workload' ? { label: opened.box.title, address: opened.box.address } : undefined;
+  const from = opened?.box;
+  if (from === undefined || kind === 'workload') return undefined;
+  if (from.address.kind === kind) return opened?.via;
+  return from.kind === 'workload' || kind === 'pod' ? { label: from.title, address: from.address } : undefined;
 }
 
 export function lessonBox(strip: LessonStrip | undefined): OpenedBox | undefined {

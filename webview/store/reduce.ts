@@ -6,12 +6,13 @@ import type { LessonStrip, Preview, Tab, ToView } from '../protocol.ts';
 import type { Scene, Selection, Subject } from '../subjects/registry.ts';
 import { applyDelta, emptyPicture } from './picture.ts';
 import { pictureOf, sceneOf, shownFlow } from './subject.ts';
-import { isMachinery, needsDiagram, withChosenTab, withLesson } from './tabs.ts';
+import { isMachinery, mayReplayVisit, needsDiagram, withChosenTab, withLesson } from './tabs.ts';
 import type { Scroll, Switches, Timeline } from './view-data.ts';
 import { initialState, type ViewState } from './view-state.ts';
 import type { Flow } from '../../lab-cluster/pictures/flow-types.ts';
 import { endsTestPod, isPacket } from './episodes.ts';
 import { type BoxAction, lessonBox, reduceBox, withLessonBox } from './reduce-box.ts';
+import { topicOf } from './topic.ts';
 import { shownRequest } from './shown-request.ts';
 import type { PathPlace } from '../../lab-cluster/pictures/request/request-types.ts';
 
@@ -66,7 +67,9 @@ export type Action =
   | { readonly do: 'restore'; readonly part: Partial<ViewState> };
 
 export function reduce(state: ViewState, action: Action): ViewState {
-  const next = action.do === 'box' || action.do === 'openBox' ? reduceBox(state, action) : applyAction(state, action);
+  const changed = action.do === 'box' || action.do === 'openBox' ? reduceBox(state, action) : applyAction(state, action);
+  // Explain never outlives its subject.
+  const next = state.isExplained && topicOf(changed) !== topicOf(state) ? { ...changed, isExplained: false } : changed;
   // An old diagram must not appear when the user returns to its tab.
   const isCurrent = next.preview === undefined && needsDiagram(next) === needsDiagram(state);
   return next.application === undefined || isCurrent ? next : { ...next, application: undefined };
@@ -77,7 +80,7 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
     case 'lab':
       return applyLab(state, action.state);
     case 'picture':
-      return { ...state, picture: applyDelta(state.picture, action.delta), hasPicture: true, cursor: action.cursor };
+      return withPicture({ ...state, cursor: action.cursor }, applyDelta(state.picture, action.delta));
     case 'episode':
       return applyEpisode(state, action.episode);
     case 'actions':
@@ -87,17 +90,18 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
     case 'flow':
       return applyFlow(state, action.flow);
     case 'replay':
-      return applyStep({ ...withoutRequests(state), flow: action.flow, subject: clusterNow, opened: undefined }, action.step);
+      return applyStep({ ...withoutPages(state), flow: action.flow, subject: clusterNow, opened: undefined }, action.step);
     case 'scene':
-      return withSubject(withoutRequests(state), action.scene);
+      // A box is explained through its selection, and stays the subject while the user moves through its time.
+      return (state.isExplained && state.opened?.box ? withScene : withSubject)(withoutPages(state), action.scene);
     case 'step':
-      return applyStep(withoutRequests(state), action.step, action.place);
+      return applyStep(withoutPages(state), action.step, action.place);
     case 'live':
       return withSubject(state, liveScene(state));
     case 'playing':
       return { ...state, playing: action.playing };
     case 'select':
-      return select({ ...withoutRequests(state), underCursor: '' }, action.selection);
+      return select({ ...withoutPages(state), underCursor: '' }, action.selection);
     case 'explained':
       return { ...state, explained: action.key, explanation: action.explanation };
     case 'timeline':
@@ -112,7 +116,7 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
     case 'flows':
       return { ...state, flows: action.flows };
     case 'requests':
-      return { ...state, requests: { isOpen: action.isOpen, search: action.search ?? state.requests.search } };
+      return { ...state, showsLegend: false, requests: { isOpen: action.isOpen, search: action.search ?? state.requests.search } };
     case 'sources':
       return { ...state, sources: action.sources };
     case 'services':
@@ -126,7 +130,7 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
     case 'switch':
       return { ...state, ...action.part };
     case 'textView':
-      return { ...withoutRequests(state), textView: action.on };
+      return { ...withoutPages(state), textView: action.on };
     case 'explain':
       return { ...state, isExplained: action.on };
     case 'scroll':
@@ -151,7 +155,7 @@ function reduceApplication(state: ViewState, action: ApplicationAction): ViewSta
   switch (action.do) {
     case 'tab':
       return {
-        ...withoutRequests(withPreview(withoutPath(state), undefined)),
+        ...withoutPages(withPreview(withoutPath(state), undefined)),
         opened: undefined,
         tabs: withChosenTab(state.tabs, action.tab),
       };
@@ -180,6 +184,13 @@ function reduceApplication(state: ViewState, action: ApplicationAction): ViewSta
   }
 }
 
+/** Only the Architecture picture shows a cluster under construction, so that opens it, unless the user or a lesson has chosen a tab. */
+function withPicture(state: ViewState, picture: ViewState['picture']): ViewState {
+  const isBegun = picture.construction !== undefined && state.picture.construction === undefined;
+  const tabs = isBegun && mayReplayVisit(state.tabs) ? ({ ...state.tabs, tab: 'cluster' } as const) : state.tabs;
+  return { ...state, picture, tabs, hasPicture: true };
+}
+
 function firstDrawing(strip: LessonStrip | undefined): ViewState['drawing'] {
   return strip?.showsSystemPods === true ? { ...initialState.drawing, toggled: ['kube-system'] } : initialState.drawing;
 }
@@ -197,7 +208,7 @@ function withNews(state: ViewState, { delta, traffic, cursor }: Extract<ToView, 
 function withRejection(state: ViewState, rejection: ViewState['rejection']): ViewState {
   if (rejection === undefined) return { ...state, rejection, withdrawn: state.rejection?.after };
   const isNews = rejection.isEdited === false && rejection.after >= (state.lab?.newest ?? 0) && state.preview === undefined;
-  return isNews ? withSubject({ ...withoutRequests(state), rejection }, clusterNow) : { ...state, rejection };
+  return isNews ? withSubject({ ...withoutPages(state), rejection }, clusterNow) : { ...state, rejection };
 }
 
 function visiting(state: ViewState): ViewState {
@@ -212,10 +223,7 @@ function withPreview(state: ViewState, preview: Preview | undefined): ViewState 
   const added = preview.diagram.problems.findIndex(({ key }) => !known.has(key));
   return isSame && added < 0
     ? { ...state, preview }
-    : withSubject(
-        { ...withoutRequests(state), preview, opened: undefined },
-        { kind: 'preview', problem: Math.max(0, added), selected: '' },
-      );
+    : withSubject({ ...withoutPages(state), preview, opened: undefined }, { kind: 'preview', problem: Math.max(0, added), selected: '' });
 }
 
 export const clusterNow = { kind: 'cluster-now', problem: 0 } as const;
@@ -228,9 +236,11 @@ function withSubject(state: ViewState, subject: Subject): ViewState {
   return { ...state, subject, tabs, preview, goal: at, playing: state.playing && step > 0 };
 }
 
-/** The list of past requests would hide what the user wants to see. */
-function withoutRequests(state: ViewState): ViewState {
-  return state.requests.isOpen ? { ...state, requests: { ...state.requests, isOpen: false } } : state;
+/** The list of past requests and the legend would hide what the user wants to see. */
+function withoutPages(state: ViewState): ViewState {
+  return state.requests.isOpen || state.showsLegend
+    ? { ...state, showsLegend: false, requests: { ...state.requests, isOpen: false } }
+    : state;
 }
 
 /** Keeps a selection. */
@@ -250,9 +260,7 @@ function withSeenPacket(state: ViewState, walk: PacketWalk): ViewState {
   const showsOther = shown === undefined ? shownRequest(state) !== undefined : shown.span !== walk.span;
   const isNewer = showsOther && !state.playing;
   if (!isShowingNow(state) && !isNewer) return state;
-  // An explanation that was open for something else would cover the path.
-  const isExplained = state.isExplained && shown !== undefined;
-  return withSubject({ ...state, isExplained }, { kind: 'packet', walk });
+  return withSubject(state, { kind: 'packet', walk });
 }
 
 function select(before: ViewState, selection: Selection | undefined): ViewState {

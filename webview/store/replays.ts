@@ -148,10 +148,11 @@ export class Replays {
     );
   }
 
-  /** The sequence diagram stays if the user has chosen it, and so does the picture of a lesson about something else. */
+  /** The Architecture picture draws a rollout itself. The sequence diagram stays too, and so does the picture of a lesson about something else. */
   #workloadOf({ workload }: Flow): Flow['workload'] {
     const { showsSequence, lesson, tabs } = this.#store.state;
-    const keepsPicture = (tabs.task !== '' || lesson?.taught !== undefined) && lesson?.box?.kind !== 'workload';
+    const hasOwnPicture = tabs.task !== '' || lesson?.taught !== undefined || tabs.tab === 'cluster';
+    const keepsPicture = hasOwnPicture && lesson?.box?.kind !== 'workload';
     return showsSequence || keepsPicture ? undefined : workload;
   }
 
@@ -182,8 +183,7 @@ export class Replays {
       const step = await stepOf(flow);
       if (moves !== this.#moves) return;
       this.#store.dispatch({ do: 'replay', flow, step });
-      if (flow.path !== undefined) this.#store.dispatch({ do: 'explain', on: false });
-      else if (mayReplayVisit(this.#store.state.tabs)) this.#store.dispatch({ do: 'visit' });
+      if (flow.path === undefined && mayReplayVisit(this.#store.state.tabs)) this.#store.dispatch({ do: 'visit' });
       opened?.(flow);
     };
     this.#host

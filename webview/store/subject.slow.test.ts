@@ -114,7 +114,7 @@ describe('the answer', () => {
     broken.runToIdle(60_000_000);
     const state = viewOf(broken);
     const offer = { label: expect.stringContaining('kube-scheduler'), repair: 1 };
-    expect(answerOf(state)).toMatchObject({ text: 'You stopped the **Scheduler**: new pods get no node.', links: [{ report: 1 }, offer] });
+    expect(answerOf(state)).toMatchObject({ text: 'You stopped the **Scheduler**: new pods get no node.', links: [offer, { report: 1 }] });
     const selection = { kind: 'component', component: 'kube-scheduler' } as const;
     expect(answerOf(reduce(state, { do: 'select', selection })).offer).toEqual(offer);
   });

@@ -24,11 +24,6 @@ export function selectionOf({ subject }: Pick<ViewState, 'subject'>): Selection 
   return 'scene' in subject ? subject : undefined;
 }
 
-/** An open box shows the explanation only then. */
-export function explainsSelection(state: ViewState): boolean {
-  return state.isExplained && selectionOf(state) !== undefined;
-}
-
 /** The selected object or component, or empty. */
 export function selectedName(state: Pick<ViewState, 'subject'>): string {
   const selection = selectionOf(state);
@@ -76,11 +71,7 @@ export function answerOf(state: ViewState): Answer {
   return subjectKind(subject).answer(subject, state, explanationOf(state));
 }
 
-export function canClose({ subject }: ViewState): boolean {
-  return subjectKind(subject).canClose;
-}
-
-export function explanationColumns(state: ViewState, options: Pick<ExplanationContext, 'actions' | 'width' | 'canExplain'>): Columns {
+export function explanationColumns(state: ViewState, options: Pick<ExplanationContext, 'actions' | 'width'>): Columns {
   const subject = describedSubject(state);
   const isWaiting = state.explained !== subjectKey(state);
   return subjectKind(subject).explanation(subject, state, { ...options, isWaiting, explanation: explanationOf(state) });

@@ -4,7 +4,7 @@ import type { AssumptionRow, ClusterPicture, ProblemRow } from '../../lab-cluste
 import { texts, values } from '../testing/browser.ts';
 import { openView, withPicture } from '../testing/open-view.ts';
 import * as the from '../testing/pictures.ts';
-import { noticesOf } from '../card/notices/notices.ts';
+import { noticesOf } from '../stories/notices/notices.ts';
 import { troubledTabs } from './current-problem.ts';
 import { answerOf } from './subject.ts';
 import { problemText } from './verdicts.ts';

@@ -39,6 +39,6 @@ export function ownAssumptions({ assumptions = [] }: Picture): readonly Assumpti
 }
 
 /** An assumed result is neither good nor bad, so it loses the tick. A failure keeps its look. The explanation says what is assumed. */
-export function asAssumed(answer: Answer, subject = 'This'): Answer {
+export function asAssumed(answer: Answer, subject = 'That it works'): Answer {
   return answer.tone === 'bad' ? answer : { ...answer, icon: 'assumed', tone: '', text: `${answer.text} ${subject} is only **assumed**.` };
 }

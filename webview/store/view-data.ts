@@ -39,7 +39,7 @@ export interface Application {
 
 export interface ViewData {
   readonly tabs: Tabs;
-  /** It replaces the picture, the card and the timeline. The subject and its moment stay. */
+  /** It replaces the picture. The subject and its moment stay. */
   readonly opened: OpenedBox | undefined;
   /** Read it with `shownApplication`. */
   readonly application: Application | undefined;
@@ -78,15 +78,16 @@ export interface ViewData {
   /** What components have written. It is loaded when the user asks for a data flow. */
   readonly flows: readonly FlowRow[];
   readonly textView: boolean;
-  /** The sequence diagram replaces the architecture diagram, in a panel that has room for only one. */
+  /** The user has opened the sequence diagram. A wide panel keeps the architecture beside it. */
   readonly showsSequence: boolean;
+  readonly showsLegend: boolean;
   readonly showsEveryMessage: boolean;
   readonly showsSystemPods: boolean;
   /** Also the parts that the lesson has not taught yet. */
   readonly showsAllParts: boolean;
   /** The list of past requests replaces the picture. Its search stays while it is closed. */
   readonly requests: { readonly isOpen: boolean; readonly search: string };
-  /** The user opened the explanation: causes, tables and the command. */
+  /** Explain is open. It closes when its subject changes. */
   readonly isExplained: boolean;
   readonly analogy: Analogy;
   readonly lesson: LessonStrip | undefined;
@@ -111,7 +112,7 @@ export interface ViewData {
 }
 
 export type Switches = Partial<
-  Pick<ViewData, 'showsSequence' | 'showsEveryMessage' | 'showsSystemPods' | 'showsAllParts' | 'unfolded' | 'repaired'>
+  Pick<ViewData, 'showsSequence' | 'showsLegend' | 'showsEveryMessage' | 'showsSystemPods' | 'showsAllParts' | 'unfolded' | 'repaired'>
 >;
 
 export const live: Cursor = { at: 'live' };
@@ -141,6 +142,7 @@ export const initialData: ViewData = {
   flows: [],
   textView: false,
   showsSequence: false,
+  showsLegend: false,
   showsEveryMessage: false,
   showsSystemPods: false,
   showsAllParts: false,

@@ -38,7 +38,7 @@ export class WhatIfs {
   /** Returns to the fields, from a run or from its result. */
   readonly back = (): void => {
     this.#stop();
-    this.set({ state: undefined, file: undefined, done: undefined, atUs: undefined, showsDetails: false });
+    this.set({ state: undefined, file: undefined, done: undefined, atUs: undefined });
   };
 
   set(part: Partial<OpenWhatIf>): void {

@@ -7,7 +7,7 @@ import { crashing, starting } from '../testing/pictures.ts';
 import { begun, forkMeans, percent, sentence, span as duration } from './format.ts';
 import { keepEqual, memo } from './memo.ts';
 import { partOf, placeOf } from './places.ts';
-import { podLook, podShortWords, podWords } from './pods.ts';
+import { podLook, podWords } from './pods.ts';
 
 test('each component has a place, a title and a part of the diagram', async () => {
   const names =
@@ -24,25 +24,19 @@ test('each component has a place, a title and a part of the diagram', async () =
   await story.matches(import.meta.dirname, 'places');
 });
 
-const system = { namespace: 'kube-system' };
-
-test.each<[Parameters<typeof pod>[2], string, string, string]>([
-  [{}, 'ready', '', ''],
-  [{ ...crashing, terminating: true }, 'terminating', 'Terminating', ''],
-  [{ ...crashing, lost: 'machine' }, 'notReady', 'Node off', 'off'],
-  [crashing, 'broken', 'CrashLoopBackOff', 'failing'],
-  [{ status: 'Pending', dots: ['waiting'], node: '' }, 'pending', 'Pending', ''],
-  [{ status: 'Pending', dots: ['waiting'] }, 'starting', 'Bound, not started', 'bound'],
-  [starting, 'starting', 'ContainerCreating', 'starting'],
-  [{ status: 'PodInitializing', dots: ['waiting'] }, 'starting', 'PodInitializing', 'PodInitializing'],
-  [{ status: 'Init:0/1', dots: ['running', 'waiting'] }, 'notReady', 'Init:0/1', 'not ready'],
-  [{ dots: ['ready', 'waiting'] }, 'notReady', 'Not ready', 'not ready'],
-  [{ dots: ['running'], ...system }, 'notReady', 'Starting', 'starting'],
-  [{ dots: ['running'], ...system, lost: 'node' }, 'notReady', 'Not ready', 'not ready'],
-  [{ status: 'Succeeded', dots: ['ended'] }, 'ended', 'Succeeded', ''],
-])('a pod with %j looks %s and has the words "%s" and "%s"', (part, ...expected) => {
+test.each<[Parameters<typeof pod>[2], string, string]>([
+  [{}, 'ready', 'ready'],
+  [{ ...crashing, terminating: true, status: 'Terminating', healthReason: '' }, 'terminating', 'stopping: Terminating'],
+  [{ ...crashing, lost: 'machine' }, 'notReady', 'waiting: its node is off'],
+  [crashing, 'broken', 'failing: CrashLoopBackOff'],
+  [{ status: 'Pending', dots: ['waiting'], node: '', isBlocked: true }, 'pending', 'waiting: Pending'],
+  [starting, 'starting', 'starting: ContainerCreating'],
+  [{ status: 'Init:0/1', dots: ['running', 'waiting'] }, 'notReady', 'starting: Init:0/1'],
+  [{ dots: ['ready', 'waiting'] }, 'notReady', 'starting: ContainersNotReady'],
+  [{ status: 'Succeeded', dots: ['ended'], health: 'ended' }, 'ended', 'done: Succeeded'],
+])('a pod with %j looks %s and has the words "%s"', (part, ...expected) => {
   const row = pod('web', 'node-1', part);
-  expect([podLook(row), podWords(row), podShortWords(row)]).toEqual(expected);
+  expect([podLook(row), podWords(row)]).toEqual(expected);
 });
 
 test.each([

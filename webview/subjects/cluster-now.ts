@@ -4,22 +4,24 @@ import { applicationColumns } from '../application/application-columns.ts';
 import { objectActions } from '../explanation/about-object.ts';
 import { etcdColumns } from '../explanation/about-etcd.ts';
 import { explainedColumns } from '../explanation/explained-columns.ts';
-import { forecastPart, keysPart, overview } from '../explanation/overview-part.ts';
+import { forecastPart, overview } from '../explanation/overview-part.ts';
 import { type Answer, plainAnswer, type Repair, restartOffer, withRemedy } from '../store/answer.ts';
 import { withApplication, withFailedRequest, withFailingCalls } from '../store/application-answer.ts';
 import { factText, ADVICE } from '../store/facts.ts';
 import { nameOf } from '../store/format.ts';
 import { outcomeAnswer } from '../store/outcome.ts';
 import { placeOf } from '../store/places.ts';
-import type { Notice } from '../card/notices/notice.ts';
-import { noticesOf } from '../card/notices/notices.ts';
+import type { Notice } from '../stories/notices/notice.ts';
+import { noticesOf, placeAmong } from '../stories/notices/notices.ts';
 import { waitingClients } from '../store/cluster-state.ts';
 import { live, type ViewData } from '../store/view-data.ts';
 import { defineScene } from './subject-kind.ts';
 import type { Episode, Explanation } from '../../lab-cluster/index.ts';
-import { withForecast } from '../card/forecast.ts';
-import { restingAnswer, withReplay } from '../card/resting-answer.ts';
-import { rejectedApply } from '../card/notices/refusal.ts';
+import { constructionColumns } from '../explanation/construction-parts.ts';
+import { constructionAnswer, shownConstruction } from '../stories/construction-answer.ts';
+import { withForecast } from '../stories/forecast.ts';
+import { restingAnswer, withReplay } from '../stories/resting-answer.ts';
+import { rejectedApply } from '../stories/notices/refusal.ts';
 import { problemText } from '../store/verdicts.ts';
 import { boxFor } from '../store/opened-box.ts';
 import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
@@ -32,7 +34,6 @@ export interface ClusterNowSubject {
 
 export const clusterNow = defineScene<ClusterNowSubject>({
   kind: 'cluster-now',
-  canClose: false,
   picture: () => ({ at: live, step: 0, walk: undefined }),
   key(subject, view) {
     const object = problemObject(subject, view);
@@ -44,7 +45,9 @@ export const clusterNow = defineScene<ClusterNowSubject>({
   },
   answer: answerOf,
   explanation(subject, view, context) {
-    const { actions, canExplain } = context;
+    const { actions } = context;
+    const construction = shownConstruction(view);
+    if (construction !== undefined) return constructionColumns(view, construction, actions);
     const ofApplication = applicationColumns(view, shownProblem(subject, view), context);
     if (ofApplication !== undefined) {
       return ofApplication;
@@ -54,7 +57,7 @@ export const clusterNow = defineScene<ClusterNowSubject>({
     const { problems, index } = shownProblem(subject, view);
     const forecast = forecastPart(problems[index]?.fault);
     if (object === '') {
-      return [[forecast, rest], [keysPart(canExplain)]];
+      return [[forecast, rest], []];
     }
     if (placeOf(object).kind === 'etcd') {
       const [first, second] = etcdColumns(view, object, context);
@@ -87,12 +90,18 @@ function problemObject(subject: ProblemNumber, view: ViewData): string {
 function answerOf(subject: ProblemNumber, view: ViewData, explanation?: Explanation): Answer {
   const { problems, index } = shownProblem(subject, view);
   const problem = problems[index];
+  const construction = tellsOfWaiter(view) ? undefined : shownConstruction(view);
+  if (construction !== undefined) return constructionAnswer(view, construction);
   if (tellsOfWaiter(view) || problem === undefined) return outcomeOrWaiting(view);
   const told = withRemedy(problemAnswer(view, problem, index, problems.length), problem.remedy);
   const advised = withApplication(view, problem, withAdvice(told, problem.advice ?? explanation?.why?.next));
-  const answer = { ...withFailedRequest(view, withForecast(view, problem, advised)), reading: problem.reading };
+  const answer = {
+    ...withFailedRequest(view, withForecast(view, problem, advised)),
+    reading: problem.reading,
+    placeText: placeAmong(problems, index),
+  };
   // An Apply that the editor has refused may have no flow.
-  return problem.isRefusal === true && rejectedApply(view) !== undefined ? answer : withReplay(view, answer, problem.manifest);
+  return problem.isRefusal === true && rejectedApply(view) !== undefined ? answer : withReplay(view, answer);
 }
 
 /** A rejected Apply comes first, because only the card tells of it. */
@@ -101,7 +110,7 @@ function tellsOfWaiter(view: ViewData): boolean {
 }
 
 export function boxOfProblem(subject: ProblemNumber, view: ViewData): BoxAddress | undefined {
-  if (tellsOfWaiter(view)) return undefined;
+  if (tellsOfWaiter(view) || shownConstruction(view) !== undefined) return undefined;
   const { problems, index } = shownProblem(subject, view);
   const { fault, object, component } = problems[index] ?? {};
   const name = fault?.pod ?? (object || component);
@@ -128,12 +137,16 @@ function outcomeOrWaiting(view: ViewData): Answer {
 
 function withRepaired({ repaired, lab }: ViewData, answer: Answer): Answer {
   if (repaired === undefined || repaired.root !== lab?.newest) return answer;
-  return { ...answer, note: repaired.text, links: [...(answer.links ?? []), { label: 'Report', report: repaired.id }] };
+  return { ...answer, note: repaired.text, links: [...(answer.links ?? []), { label: 'Show the report', report: repaired.id }] };
 }
 
 /** The traffic of a lesson is part of its task. */
 function withTrafficStop({ picture, lesson }: ViewData, answer: Answer): Answer {
-  const object = picture.trafficTo?.findLast((each) => each !== picture.entrance || answer.evidence === undefined);
+  const isOffered = (object: string) =>
+    [answer.offer, ...(answer.links ?? [])].some(
+      (each) => each && 'command' in each && each.command === 'stopTraffic' && each.object === object,
+    );
+  const object = picture.trafficTo?.findLast((each) => !isOffered(each));
   if (object === undefined || lesson !== undefined) return answer;
   return { ...answer, links: [...(answer.links ?? []), { label: `Stop traffic to ${nameOf(object)}`, command: 'stopTraffic', object }] };
 }
@@ -158,7 +171,10 @@ function problemAnswer(view: ViewData, problem: Notice, index: number, count: nu
     repair: repairOf(view, problem),
   };
   if (problem.link !== undefined) {
-    return { ...answer, factTitles: ['Field', ADVICE], saw: `\`${problem.link.field}\``, decided: problem.link.repair, wrote: '' };
+    const { field, repair, row } = problem.link;
+    // The advice to undo an edit must name that edit, and its field may not be the one that has the mark.
+    const [title, saw] = row?.since === undefined ? ['Field', `\`${field}\``] : ['Since', row.since.sentence];
+    return { ...answer, factTitles: [title, ADVICE], saw, decided: repair, wrote: '' };
   }
   const applied = problem.isRefusal === true ? rejectedApply(view) : undefined;
   if (applied !== undefined) {

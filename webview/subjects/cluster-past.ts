@@ -1,7 +1,7 @@
 // The cluster at an instant in the past, without a step of a request. It needs no explanation from the cluster.
 import type { Micros } from '../../lab-cluster/index.ts';
 import { overview, pastPart } from '../explanation/overview-part.ts';
-import { type Cell, plainAnswer } from '../store/answer.ts';
+import { type Cell, type Offer, plainAnswer } from '../store/answer.ts';
 import type { ViewData } from '../store/view-data.ts';
 import { plural, span } from '../store/format.ts';
 import { shownProblems, problemText } from '../store/verdicts.ts';
@@ -15,7 +15,6 @@ export interface ClusterPastSubject {
 
 export const clusterPast = defineScene<ClusterPastSubject>({
   kind: 'cluster-past',
-  canClose: false,
   picture: ({ timeUs }) => ({ at: { at: 'past', timeUs }, step: 0, walk: undefined }),
   key: () => '',
   question: () => undefined,
@@ -23,8 +22,9 @@ export const clusterPast = defineScene<ClusterPastSubject>({
     ...plainAnswer,
     icon: 'clock',
     text: textOf(timeUs, view),
-    evidence: { cells: cellsAt(timeUs, view) },
-    note: 'Looking changes nothing. “Continue from here” makes this moment the present.',
+    evidence: { cells: cellsAt(view) },
+    note: 'Looking changes nothing.',
+    offer: replayBefore(timeUs, view),
   }),
   explanation: ({ timeUs }, view, { actions }) => [[overview(view, '', actions)], [pastPart(view, timeUs, actions)]],
 });
@@ -37,12 +37,13 @@ function textOf(timeUs: Micros, view: ViewData): string {
   return `This is the cluster as it was ${ago} ago, at revision **${picture.revision}**.${broken}`;
 }
 
-function cellsAt(timeUs: Micros, { picture, actions }: ViewData): readonly Cell[] {
-  const before = actions.findLast(({ startUs }) => startUs <= timeUs);
+function cellsAt({ picture }: ViewData): readonly Cell[] {
   const faults = (picture.faults ?? []).map(({ title }) => title).join('; ');
-  const cells: Cell[] = [{ title: 'State', value: [overviewText(picture)] }];
-  if (faults !== '') cells.push({ title: 'Fault', mark: 'failed', value: [faults] });
-  if (before !== undefined)
-    cells.push({ title: 'Replay', value: [before.title], button: { icon: 'run', operation: { replay: before.root } } });
-  return cells;
+  const state: Cell = { title: 'State', value: [overviewText(picture)] };
+  return faults === '' ? [state] : [state, { title: 'Fault', mark: 'failed', value: [faults] }];
+}
+
+function replayBefore(timeUs: Micros, { actions }: ViewData): Offer | undefined {
+  const before = actions.findLast(({ startUs }) => startUs <= timeUs);
+  return before && { label: 'Replay', tooltip: before.title, replay: before.root };
 }

@@ -6,8 +6,8 @@ import { type Answer, plainAnswer } from '../store/answer.ts';
 import { actingRow } from '../store/instances.ts';
 import { placeOf } from '../store/places.ts';
 import { defineSelection } from './subject-kind.ts';
-import { componentAnswer } from '../card/component-answer.ts';
-import { requestCells } from '../card/resting-answer.ts';
+import { componentAnswer } from '../stories/component-answer.ts';
+import { requestOffer } from '../stories/resting-answer.ts';
 
 export interface ComponentSubject {
   readonly kind: 'component';
@@ -33,7 +33,7 @@ export const component = defineSelection<ComponentSubject>({
     const part = noProcesses[name];
     return part === undefined
       ? componentAnswer(view, name, explanation)
-      : { ...plainAnswer, icon: 'globe', ...part, evidence: { cells: requestCells(view) } };
+      : { ...plainAnswer, icon: 'globe', ...part, offer: requestOffer(view) };
   },
   explanation: ({ component: name }, view, context) =>
     placeOf(name).kind === 'etcd'

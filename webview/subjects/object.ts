@@ -9,7 +9,7 @@ import { nameOf, sentence } from '../store/format.ts';
 import { asAssumed } from '../store/verdicts.ts';
 import type { IconName } from '../theme/icons.ts';
 import { defineSelection } from './subject-kind.ts';
-import { objectCells } from '../card/object-cells.ts';
+import { objectCells } from '../stories/object-cells.ts';
 import { entranceOffers, entrancesPart } from '../explanation/entrances-part.ts';
 
 export interface ObjectSubject {

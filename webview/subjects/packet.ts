@@ -16,7 +16,6 @@ export interface PacketSubject {
 
 export const packet = defineScene<PacketSubject>({
   kind: 'packet',
-  canClose: true,
   picture: ({ walk }) => ({ at: live, step: 0, walk }),
   key: ({ walk }) => `packet ${walk.title}`,
   question: () => undefined,

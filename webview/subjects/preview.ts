@@ -6,6 +6,7 @@ import { assumedPart } from '../explanation/assumed-part.ts';
 import { section } from '../explanation/inspector-parts.ts';
 import type { Preview } from '../protocol.ts';
 import { type Answer, plainAnswer } from '../store/answer.ts';
+import { valueCells } from '../store/application-answer.ts';
 import { cardOf } from '../store/application.ts';
 import { plural } from '../store/format.ts';
 import { noteText } from '../store/verdicts.ts';
@@ -23,7 +24,6 @@ export interface PreviewSubject {
 
 export const preview = defineScene<PreviewSubject>({
   kind: 'preview',
-  canClose: false,
   picture: () => ({ at: live, step: 0, walk: undefined }),
   key: ({ problem, selected }) => `preview ${problem} ${selected}`,
   question: () => undefined,
@@ -39,6 +39,8 @@ export const preview = defineScene<PreviewSubject>({
       problem: { index, of: problems.length },
       factTitles: [ADVICE],
       saw: problem.repair,
+      values: valueCells(problem),
+      repair: problem.place && { object: problem.object, source: problem.place, line: problem.place.line },
     };
   },
   explanation(subject, view, { actions }) {

@@ -1,5 +1,6 @@
 // A step of a request. The picture shows the instant of its result, and the steps up to it.
 import type { Micros, PacketWalk } from '../../lab-cluster/index.ts';
+import { stepState } from '../../lab-cluster/pictures/legend/states.ts';
 import { explainedColumns } from '../explanation/explained-columns.ts';
 import { plainAnswer } from '../store/answer.ts';
 import { defineScene } from './subject-kind.ts';
@@ -23,9 +24,10 @@ export interface StepSubject {
   readonly place?: PathPlace;
 }
 
+const tones = { failing: 'bad', waiting: 'waiting', none: '' } as const;
+
 export const step = defineScene<StepSubject>({
   kind: 'step',
-  canClose: false,
   picture: ({ number, timeUs, walk }) => ({ at: { at: 'past', timeUs }, step: number, walk }),
   key: (subject, view) => `span ${stepOf(subject, view)?.span ?? 0}`,
   question(subject, view) {
@@ -50,7 +52,7 @@ export const step = defineScene<StepSubject>({
         },
       }),
       icon: 'clock',
-      tone: shown.isFailed === true ? 'bad' : '',
+      tone: tones[stepState(shown) ?? 'none'],
       text: markedText(shown.sentence),
       step: { number, of: flow.steps.length, kind: flow.kind, ...(isFolded && { isFolded }) },
       evidence: isFolded ? { cells: [] } : shown.evidence,

@@ -21,13 +21,11 @@ export interface SubjectKind<Data extends SubjectData> {
   answer(subject: Data, view: ViewData, explanation: Explanation | undefined): Answer;
   /** What the explanation shows below the answer. */
   explanation(subject: Data, view: ViewData, context: ExplanationContext): Columns;
-  /** True if the user opened the subject, so that the answer has a button that closes it. */
-  readonly canClose: boolean;
 }
 
 export type Question = LabMethods['explain']['params'];
 
-/** The left column answers the question, the right one has the evidence. In a narrow panel they follow each other. */
+/** The plain sentences that answer the question, and then the raw material. */
 export type Columns = readonly [readonly Part[], readonly Part[]];
 
 export interface ExplanationContext {
@@ -37,8 +35,6 @@ export interface ExplanationContext {
   readonly isWaiting: boolean;
   readonly actions: UserActions;
   readonly width: number;
-  /** The user can open and close the explanation in this panel. */
-  readonly canExplain: boolean;
 }
 
 /** A subject that decides which instant the picture shows, and what is highlighted in it. */
@@ -65,6 +61,6 @@ export function defineScene<Data extends SubjectData>(kind: SceneKind<Data>): Sc
   return kind;
 }
 
-export function defineSelection<Data extends SubjectData>(kind: Omit<SelectionKind<Data>, 'canClose'>): SelectionKind<Data> {
-  return { ...kind, canClose: true };
+export function defineSelection<Data extends SubjectData>(kind: SelectionKind<Data>): SelectionKind<Data> {
+  return kind;
 }

@@ -2,8 +2,9 @@
 import { html } from 'lit';
 import type { Explanation } from '../../lab-cluster/index.ts';
 import { nothing } from '../dev/rows.ts';
-import { answerOf, canClose, subjectKey } from '../store/subject.ts';
+import { subjectKey } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
+import { tabScreen } from '../views/tab-screen.ts';
 import { draw } from './browser.ts';
 import type { View } from './open-view.ts';
 
@@ -11,8 +12,9 @@ import type { View } from './open-view.ts';
 export function inspect({ conductor }: View, state: ViewState, explanation?: Partial<Explanation>, width = 340): Promise<void> {
   const explained = explanation && { explained: subjectKey(state), explanation: { ...nothing, ...explanation } };
   const shown = { ...state, ...explained };
-  return draw(html`<kl-card .conductor=${conductor} .answer=${answerOf(shown)} .canClose=${canClose(shown)}></kl-card>
-    <kl-inspector .conductor=${conductor} .state=${shown} .width=${width}></kl-inspector>`);
+  const { story, explanation: content } = tabScreen({ view: shown, conductor, size: { width: 600, height: 400 }, explainWidth: width }, 0);
+  return draw(html`<kl-card .conductor=${conductor} .story=${story}></kl-card>
+    ${content && html`<kl-explain .conductor=${conductor} .view=${shown} .content=${content} .story=${story}></kl-explain>`}`);
 }
 
 const scene = { kind: 'cluster-now', problem: 0 } as const;

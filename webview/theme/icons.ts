@@ -47,9 +47,13 @@ const shapes = {
   fit: svg`<path d="M2.5 6V2.5H6M10 2.5h3.5V6M13.5 10v3.5H10M6 13.5H2.5V10"/>`,
   flag: svg`<path d="M3.8 14V2.5m0 .5h8.7l-2.2 3 2.2 3H3.8"/>`,
   half: svg`<circle cx="8" cy="8" r="5.2" stroke-width="1.5"/><path d="M8 2.8a5.2 5.2 0 0 0 0 10.4z" fill="currentColor" stroke="none"/>`,
+  dot: svg`<circle cx="8" cy="8" r="4" fill="currentColor" stroke="none"/>`,
+  slash: svg`<circle cx="8" cy="8" r="5.2"/><path d="m4.4 11.6 7.2-7.2"/>`,
   reload: svg`<path d="M12.6 5.2A5.4 5.4 0 1 0 13.4 8M12.8 2v3.4H9.4"/>`,
   external: svg`<path d="M6.5 3.5h-4v10h10v-4M9.5 2.5h4v4M13.5 2.5l-6 6"/>`,
   shield: svg`<path d="M8 1.8 13 3.6V8c0 3-2.2 5-5 6.2C5.2 13 3 11 3 8V3.6z"/>`,
+  'to-end': svg`<path d="M3.5 4 9 8l-5.5 4zM12.5 4v8"/>`,
+  book: svg`<path d="M8 4C6.5 2.8 4 2.8 2 3.2v9.3c2-.4 4.5-.4 6 .8 1.5-1.2 4-1.2 6-.8V3.2C12 2.8 9.5 2.8 8 4v9.3"/>`,
   close: svg`<path d="m4 4 8 8M12 4l-8 8"/>`,
 } satisfies Record<string, SVGTemplateResult>;
 

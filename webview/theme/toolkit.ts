@@ -1,6 +1,5 @@
-// Buttons and choices as templates. To replace the archived webview toolkit, change this file and toolkit-elements.ts.
+// Buttons and the progress ring as templates. To replace the archived webview toolkit, change this file and toolkit-elements.ts.
 import { html, nothing, type TemplateResult } from 'lit';
-import { live } from 'lit/directives/live.js';
 import { addStyles } from './styles.ts';
 
 export interface ButtonOptions {
@@ -37,33 +36,6 @@ export function iconButton(options: IconButtonOptions): TemplateResult {
     aria-label=${name} ?disabled=${disabled} @click=${act}>${content}</vscode-button>`;
 }
 
-export interface Choice {
-  readonly value: string;
-  readonly label: string;
-}
-
-export interface ChoiceOptions {
-  readonly label: string;
-  readonly choices: readonly Choice[];
-  readonly value: string;
-  readonly pick: (value: string) => void;
-  readonly disabled?: boolean;
-}
-
-/** One of a few choices, which are all visible. */
-export function segments(options: ChoiceOptions): TemplateResult {
-  const change = (event: Event) => {
-    const value = (event.target as HTMLElement & { value?: string }).value;
-    if (value !== undefined && value !== options.value) {
-      options.pick(value);
-    }
-  };
-  return html`<vscode-radio-group class="toolkit-segments" aria-label=${options.label} ?disabled=${options.disabled === true}
-    .value=${live(options.value)} @change=${change}>
-    ${options.choices.map((choice) => html`<vscode-radio value=${choice.value}>${choice.label}</vscode-radio>`)}
-  </vscode-radio-group>`;
-}
-
 /** A progress ring. It always has a text. */
 export function progress(label: string): TemplateResult {
   return html`<span class="toolkit-progress"><vscode-progress-ring aria-label=${label}></vscode-progress-ring>${label}</span>`;
@@ -82,13 +54,6 @@ button.toolkit-icon.on:focus-visible{outline:var(--focus) solid var(--vscode-foc
 .toolkit-icon::part(content){display:flex;justify-content:center;align-items:center}
 .toolkit-icon.on{background:var(--tint2);outline:1px solid var(--bd)}
 .toolkit-icon[disabled]{opacity:.4}
-.toolkit-segments{display:flex;height:24px;border-radius:4px;background:var(--tint);outline:1px solid var(--bd);flex:none;width:max-content}
-.toolkit-segments::part(positioning-region){display:flex;flex-direction:row;flex-wrap:nowrap;gap:0}
-.toolkit-segments vscode-radio{transition:none;margin:0;padding:0 8px;height:24px;border-radius:4px;font-size:12px;line-height:20px;color:var(--mute);cursor:pointer;display:flex;align-items:center}
-.toolkit-segments vscode-radio::part(control){display:none}
-.toolkit-segments vscode-radio::part(label){margin:0;padding:0;font:12px/20px var(--vscode-font-family);color:inherit;cursor:pointer}
-.toolkit-segments vscode-radio[aria-checked=true]{background:var(--pressed);color:var(--fg);outline:1px solid var(--ring);outline-offset:-1px}
-.toolkit-segments vscode-radio:focus-visible{outline:var(--focus) solid var(--vscode-focusBorder)}
 .toolkit-progress{display:flex;gap:8px;align-items:center}
 .toolkit-progress vscode-progress-ring{width:16px;height:16px}
 `);

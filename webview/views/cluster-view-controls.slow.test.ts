@@ -3,6 +3,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { labState } from '../dev/scene.ts';
 import { pictureOf, selectedName } from '../store/subject.ts';
 import { button, click, find, fire, measure, pass, press, texts } from '../testing/browser.ts';
+import { choose, offered } from '../testing/frame.ts';
 import { openView, type ViewOptions, withPicture } from '../testing/open-view.ts';
 import * as the from '../testing/pictures.ts';
 
@@ -10,7 +11,7 @@ import * as the from '../testing/pictures.ts';
 const LOW: ViewOptions = { width: 600, height: 400 };
 const diagram = (name: string): unknown => Reflect.get(find('kl-architecture'), name);
 const parts = () =>
-  [...document.querySelectorAll('kl-architecture,kl-sequence,kl-card,kl-inspector,kl-text,kl-requests')]
+  [...document.querySelectorAll('kl-architecture,kl-sequence,kl-card,kl-explain,kl-text,kl-requests')]
     .map(({ localName }) => localName.slice(3))
     .join(' ');
 
@@ -18,9 +19,9 @@ test('the parts follow the size of the panel and what the user has opened', asyn
   const view = await openView(the.smallScene, LOW);
   const seen = [parts()];
   for (const act of [
-    () => click(button('Sequence')),
+    () => choose('Sequence'),
     () => press('w'),
-    () => view.resize(1300, 800),
+    () => view.resize(1800, 800),
     () => press('w'),
     () => press('t'),
     () => press('/'),
@@ -31,11 +32,11 @@ test('the parts follow the size of the panel and what the user has opened', asyn
   expect(seen).toEqual([
     'architecture card',
     'sequence card',
-    'card inspector',
-    'architecture card inspector',
-    'architecture card sequence',
-    'text card sequence',
-    'requests',
+    'sequence explain card',
+    'architecture sequence explain card',
+    'architecture sequence card',
+    'text card',
+    'requests card',
   ]);
 });
 
@@ -45,7 +46,7 @@ test('any click ends the replay of the first action, but no replay that the user
   for (const wish of [{ isFirst: true }, { isAsked: true }] as const) {
     await view.receive({ type: 'showEpisode', episode: the.scaling, ...wish });
     steps.push(diagram('step'));
-    await click('.replay-title');
+    await click('.clock-chip');
     steps.push(diagram('step'));
   }
   expect(steps).toEqual([1, 0, 1, 1]);
@@ -85,7 +86,7 @@ describe('a lesson', () => {
     measure(find('.lesson-room'), { offsetHeight: 100 });
     await view.receive({ type: 'lesson', strip });
     await view.resize(600, 400);
-    expect([texts('form'), diagram('height')]).toEqual([[], 194]);
+    expect([texts('form'), diagram('height')]).toEqual([[], 176]);
   });
 
   test('hides faults and causes during a drill', async () => {
@@ -93,14 +94,14 @@ describe('a lesson', () => {
     await view.receive({ type: 'lesson', strip: { ...strip, hidesCauses: true } });
     await press('w');
     await click(button('More'));
-    expect([parts(), diagram('hidesCauses'), texts('main')[0]?.includes('slow')]).toEqual(['architecture', true, false]);
+    expect([parts(), diagram('hidesCauses'), texts('main')[0]?.includes('slow')]).toEqual(['architecture card', true, false]);
   });
 
   test('hides the sequence diagram and the texts of steps during a drill', async () => {
     const view = await openView(the.smallScene, LOW);
-    const revealing = () => document.querySelectorAll('kl-sequence,.top-bar .switch,.step-track,.text-view ol').length;
-    await click(button('Sequence'));
-    await click(button('Step back'));
+    const revealing = () => document.querySelectorAll('kl-sequence,.step-track,.text-view ol').length;
+    await choose('Sequence');
+    await click(button('Previous'));
     const seen = [revealing()];
     for (const act of [
       () => view.receive({ type: 'lesson', strip: { ...strip, hidesCauses: true } }),
@@ -110,17 +111,18 @@ describe('a lesson', () => {
       await act();
       seen.push(revealing());
     }
-    expect(seen).toEqual([3, 0, 0, 0]);
+    expect(seen).toEqual([2, 0, 0, 0]);
   });
 
   test('names the parts that it has taught, until the user asks for all', async () => {
     const view = await openView(the.smallScene, LOW);
     await view.receive({ type: 'lesson', strip: { ...strip, taught: ['kubectl', 'api'] } });
-    expect([texts('.cell-title'), diagram('taught')]).toEqual([
+    expect([texts('.card dt'), diagram('taught')]).toEqual([
       ['kubectl', 'API server'],
       ['kubectl', 'api'],
     ]);
-    await click(button('Show all'));
+    expect(await offered()).toContain('Show all parts');
+    await choose('Show all parts');
     expect(diagram('taught')).toBeUndefined();
   });
 });
@@ -145,7 +147,7 @@ test('the view waits for the first picture, and takes no keys until a cluster ru
   const view = await openView({ ...the.smallScene, live: undefined, lab: labState({ phase: 'starting' }) }, LOW);
   expect(await press(' ')).toBe(false);
   await view.lab({ phase: 'running' });
-  expect(texts('kl-card,.start-panel')).toEqual(['Connecting to the cluster']);
+  expect(texts('kl-card')).toEqual(['Connecting to the cluster…']);
 });
 
 test('a view that was removed no longer reacts', async () => {
@@ -163,12 +165,12 @@ test('a hidden view renders without waiting for a frame, and a visible one waits
   const view = await openView(the.smallScene, LOW);
   vi.stubGlobal('requestAnimationFrame', (act: () => void) => setTimeout(act, 100));
   await view.lab({ paused: true });
-  expect(texts('.live')).toEqual(['Live']);
+  expect(texts('.clock-chip')).toEqual(['Now']);
   await pass(100);
-  expect(texts('.live')).toEqual(['Paused']);
+  expect(texts('.clock-chip')).toEqual(['Now · paused']);
   vi.spyOn(document, 'hidden', 'get').mockReturnValue(true);
   await view.lab({ paused: false });
-  expect(texts('.live')).toEqual(['Live']);
+  expect(texts('.clock-chip')).toEqual(['Now']);
 });
 
 test('screen readers hear no counts before the first picture', async () => {

@@ -4,6 +4,7 @@ import { HostedLab } from '../../lab-cluster/testing/fixtures/hosted-lab.ts';
 import { deploymentRequest, serviceRequest } from '../dev/live-lab.ts';
 import type { FromView, ToView } from '../protocol.ts';
 import { button, click, enter, fire, pass, press, texts } from '../testing/browser.ts';
+import { choose, offered } from '../testing/frame.ts';
 import { openViewOf } from '../testing/open-view.ts';
 
 async function openOnCluster() {
@@ -59,7 +60,7 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
   await click(button('Replay'));
   await press(' ');
   await wait();
-  expect([texts('.card-lead'), texts('.card-number')]).toEqual([['Deployment web now has 2 ready pods.'], ['1–3']]);
+  expect([texts('.card-sentence'), texts('.card-number')]).toEqual([['Deployment web now has 2 ready pods.'], ['1–3']]);
   await click(button('Unfold'));
   await wait();
   const pods = [];
@@ -69,12 +70,12 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
     await press('ArrowRight');
     await wait();
   }
-  expect(pods).toEqual([0, 0, 0, 0, 2, 2, 2]);
+  expect(pods, 'the step of the scheduler draws only the pod that it places').toEqual([0, 0, 0, 0, 2, 1, 2]);
   await press('End');
   await apply(serviceRequest('web', 'NodePort'), 2000);
   expect(answer()).toBe('Service web sends its traffic to 2 pods.');
   await import('../inside/box-code.ts');
-  await click(button('Send a request'));
+  await choose('Send a request');
   await wait();
   await vi.dynamicImportSettled();
   await wait();
@@ -87,7 +88,7 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
   await press('Escape');
   await apply(deploymentRequest('typo', 1, 'ngnix:1.27'), 5000);
   expect(answer()).toBe('typo cannot start: image ngnix:1.27 does not exist or needs a login.');
-  await click(button('Why?'));
+  await click(button('Explain'));
   expect(texts('.chain li').length).toBeGreaterThan(3);
 });
 
@@ -113,8 +114,8 @@ test('a pod opens, shows the line of a part, runs an action, stays open after it
     { type: 'boxShown', address: { kind: 'pod', name: `default/${name}` } },
     { type: 'showField', place: { object: 'deployments/default/web', path: ['spec', 'template', 'spec', 'containers', 0] } },
   ]);
-  button('Kill', '.card-actions').click();
-  await click(button('Kill', '.card-actions'));
+  button('Kill', '.card').click();
+  await click(button('Kill', '.card'));
   expect(view.asked('cardAction'), 'a double click acts once').toHaveLength(1);
   await wait(20_000);
   expect(view.state.opened?.box).toMatchObject({ restarts: 1 });
@@ -124,12 +125,20 @@ test('a pod opens, shows the line of a part, runs an action, stays open after it
   await wait();
   const { goal } = view.state;
   expect(goal).toEqual({ at: 'past', timeUs: view.state.opened?.box?.atUs });
-  expect(texts('.card-actions button').at(-1)).toBe('Continue from here');
+  expect(await offered()).toContain('Continue from here');
   view.conductor.savePicture();
   const pictures = [{ kind: 'inside', svg: expect.stringContaining(`Pod ${name}</title>`) }];
   await vi.waitFor(() => expect(view.sent().at(-1)).toMatchObject({ pictures }), 20_000);
   await press('Escape');
   expect([await crumb(), view.state.goal]).toEqual(['', goal]);
+});
+
+test('Explain stays open while the user moves through the time of a box', async () => {
+  const { view, crumb, name } = await withPod();
+  await view.receive({ type: 'showBox', box: `pods/default/${name}` });
+  await crumb();
+  for (const key of ['w', 'ArrowLeft', 'End']) await press(key).then(crumb);
+  expect(texts('.explain-head h2')).toEqual([expect.stringMatching(/^About Pod web-/)]);
 });
 
 test('Save Picture refuses a moment at which the open pod did not exist', async () => {
@@ -149,14 +158,14 @@ test('each step of a replay opens the box in which it happens, at its moment', a
   for (const { number, atUs } of view.state.flow?.steps ?? []) {
     view.conductor.goToStep(number);
     await pass();
-    if (texts('.card-open').length === 0) continue;
-    await click('.card-open');
+    if (texts('.main-button')[0] !== 'Look inside') continue;
+    await click('.main-button');
     titles.push(await crumb());
     const { box } = view.state.opened ?? {};
     expect(view.state.goal).toEqual({ at: 'past', timeUs: atUs });
     // A controller goes on to the end of the step's pass.
     expect(box).toMatchObject(box?.kind === 'controller' ? { compare: { tally: { have: 0 } } } : { atUs });
-    await click('.crumb-back');
+    await click(button('Back'));
   }
   expect(titles.join()).toMatch(/^Deployment,ReplicaSet,Scheduler,.*Pod web-/);
 });

@@ -4,6 +4,8 @@ import { counted } from '../../../lab-cluster/base/text/phrases.ts';
 import { announcementOf } from './effect-words.ts';
 import type { Action, Row, State } from './lens-row.ts';
 
+const UNSETTLED: ReadonlySet<string> = new Set(['starting', 'waiting', 'failing', 'stopping']);
+
 interface Difference {
   readonly text: string;
   readonly short?: string;
@@ -36,11 +38,11 @@ export interface ForecastContext {
 /** `forecast` is undefined while the cluster has not answered. */
 export function rowWithForecast(row: Row, forecast: ApplyForecast | undefined, context: ForecastContext): Row {
   const { state } = row;
-  const isGreen = state?.mark === 'ok' || state?.mark === 'assumed';
+  const isGreen = state?.mark === 'ready' || state?.mark === 'done' || state?.mark === 'assumed';
   if (forecast === undefined) return isGreen ? { ...row, state: { ...state, mark: 'loading' } } : row;
   const { objects, failure } = forecast;
   if (failure !== undefined)
-    return state?.command !== undefined && state.mark !== 'bad' && state.mark !== 'busy'
+    return state?.command !== undefined && !UNSETTLED.has(state.mark)
       ? { ...row, state: { ...UNREADABLE, tooltip: context.hidesEffects ? '' : failure } }
       : row;
   const has = (relation: Relation): boolean => objects.some((each) => each.relation === relation);
@@ -71,11 +73,12 @@ function withEffects(row: Row, { objects }: ApplyForecast): Row {
 /** A failure in the cluster stays visible, because the edit may be its repair. */
 function withDifference(row: Row, { text, short = text, tooltip }: Difference, diff: Action): Row {
   const { state } = row;
-  const isBad = state?.mark === 'bad';
+  const isBad = state?.isProblem === true;
   return {
     ...row,
     state: {
-      mark: isBad ? 'bad' : 'differs',
+      mark: isBad ? state.mark : 'differs',
+      isProblem: isBad,
       text,
       short,
       ...(isBad && { long: `${text}, ${state.short ?? state.text}` }),

@@ -15,11 +15,15 @@ export const MORE_COMMAND = 'kubelab.showLensActions';
 /** VS Code drops an ordinary space after an icon. */
 const GAP = '\u00a0';
 
+/** The icons of VS Code that are nearest to the marks of the legend. It has no hourglass. */
 const MARKS = {
-  ok: '$(pass)',
-  busy: '$(sync)',
-  bad: '$(error)',
-  plain: '$(circle-filled)',
+  ready: '$(circle-filled)',
+  starting: '$(color-mode)',
+  waiting: '$(watch)',
+  failing: '$(error)',
+  stopping: '$(circle-slash)',
+  done: '$(pass)',
+  plain: '$(circle-small-filled)',
   absent: '$(circle-outline)',
   loading: '$(loading~spin)',
   differs: '$(diff-modified)',
@@ -39,6 +43,8 @@ export interface Action extends vscode.Command {
 
 export interface State extends Partial<Omit<vscode.Command, 'title'>> {
   readonly mark: keyof typeof MARKS;
+  /** It needs the user's attention. It is failing, or it waits for something that will not come by itself. */
+  readonly isProblem?: boolean;
   readonly text: string;
   /** Replaces the text if there is room. */
   readonly long?: string;
@@ -126,9 +132,9 @@ function layoutOf({ subject, apply, state, suggested, last, menu }: Row, ending:
   const actions = [(has('suggestion') && suggested) || [], last ?? (menu.length > 0 ? more : [])].flat();
   const end = actions.slice(first.length + Number(state !== undefined) - MAX_LENSES);
   if (state === undefined) return [...first, ...end];
-  const { mark, text, short: _short, long: _long, ...link } = state;
+  const { mark, text, short: _short, long: _long, isProblem, ...link } = state;
   const tooltip = [shown.startsWith(text) ? [] : text, link.tooltip ?? []].flat().join('\n');
-  const start = has('icons') || mark === 'bad' ? MARKS[mark] + GAP : '';
+  const start = has('icons') || isProblem ? MARKS[mark] + GAP : '';
   return [...first, { command: '', ...link, title: start + plain(shown), tooltip }, ...end];
 }
 

@@ -88,7 +88,7 @@ test.each(['has no external address', 'selects no pod, because none has the labe
     const lenses = lensesOfRow({
       subject: '',
       apply: [action('Apply')],
-      state: { mark: 'bad', text },
+      state: { mark: 'failing', isProblem: true, text },
       suggested: action('Why?'),
       requests,
       menu: requests,

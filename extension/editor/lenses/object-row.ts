@@ -6,7 +6,7 @@ import type { ObjectRef } from '../../../lab-cluster/clients/kubectl/resources.t
 import type { ManifestOutline } from '../../../lab-cluster/manifests/validation/manifest-types.ts';
 import { shownHealth } from '../../kube/cluster-verdicts.ts';
 import { refOf } from '../../kube/owners.ts';
-import { type Surroundings, summarize, withoutServiceType } from '../../kube/summary.ts';
+import { shownState, summarize, type Surroundings, withoutServiceType } from '../../kube/summary.ts';
 import { assumedLines, problemLines } from '../../kube/verdict-texts.ts';
 import { isSame, rowWithForecast } from './forecast-row.ts';
 import { type Action, createAction, LOADING, type Row, rehearseAction, type State, undoAction, whyAction } from './lens-row.ts';
@@ -133,21 +133,30 @@ function stateOf(presence: Exclude<Presence, 'none'>, context: RowContext): Stat
 
 function storedState(stored: Stored, { hidesCauses }: RowContext): State {
   const { ref, object, problem, assumption, brokenPod } = stored;
-  const { reason, health: status, text: summary } = summarize(object, stored);
+  const { reason, health: status, state, text: summary } = summarize(object, stored);
   const health = shownHealth(status, problem !== undefined, { hidesCauses });
   const counts = summary.replace(/^\d+\/\d+/, object.kind === 'Job' ? '$& succeeded' : '$& ready');
   const text = (withPods.has(ref.plural) ? counts : withoutServiceType(summary)) || 'in the cluster';
   const why = { command: 'kubelab.why', arguments: [ref] };
   const tooltip = problem && problemLines(problem).join('\n');
   if (problem !== undefined && status !== 'bad')
-    return { ...why, mark: 'bad', text: status === 'busy' && problem.note ? text : problem.state, tooltip: tooltip ?? '' };
+    return {
+      ...why,
+      mark: state === 'waiting' ? state : 'failing',
+      isProblem: true,
+      text: status === 'busy' && problem.note ? text : problem.state,
+      tooltip: tooltip ?? '',
+    };
   if (assumption !== undefined && problem === undefined && (status === 'ok' || status === 'plain'))
-    return { ...why, mark: 'assumed', text: `${text}, assumed`, short: text, tooltip: assumedLines(assumption).join('\n') };
+    return { ...why, mark: 'assumed', text, tooltip: assumedLines(assumption).join('\n') };
+  // A drill hides broken links, so a Service with ready pods may still fail.
+  const isProven = health === 'ok' && !(hidesCauses && ref.plural === 'services');
   return {
-    // A drill hides broken links, so a Service with ready pods may still fail.
-    mark: hidesCauses && ref.plural === 'services' && health === 'ok' ? 'plain' : health,
+    mark: shownState(health, state) ?? (isProven ? 'ready' : 'plain'),
+    isProblem: health === 'bad',
     text,
-    short: (status === 'bad' ? summary.replace(/^\d+\/\d+,? /, '') : text).replace(/, .*/, '') || text,
+    // The mark has the state, so a short text keeps the reason.
+    short: (status === 'bad' ? summary.replace(/^\d+\/\d+,? (?:[a-z]+: )?/, '') : text).replace(/, .*/, '') || text,
     command: 'kubelab.describe',
     // The events of the broken pod say what failed; those of its Deployment do not.
     arguments: [status === 'bad' && brokenPod !== undefined ? refOf('pods', brokenPod) : ref],

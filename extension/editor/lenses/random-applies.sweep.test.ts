@@ -117,9 +117,9 @@ test.for(sliceOf('applies', cases, 2))('the CodeLens of a $form is true on $rele
   const settings = { 'kubelab.kubernetes': release, 'kubelab.openClusterViewOnApply': false };
   await withUser({ files, settings }, async (user) => {
     const checksTick = async (): Promise<boolean> => {
-      const hasTick = [...lensRowsOf(user).values()].every((row) => row.some(({ title }) => /\$\(pass\)|1 key/.test(title)));
-      if (hasTick) expect(await runsLine(user, diff)).toBe('0');
-      return hasTick;
+      const isReady = [...lensRowsOf(user).values()].every((row) => row.some(({ title }) => /\$\(circle-filled\)|1 key/.test(title)));
+      if (isReady) expect(await runsLine(user, diff)).toBe('0');
+      return isReady;
     };
     await user.runs('openKubelabTerminal');
     await user.opens(edited);

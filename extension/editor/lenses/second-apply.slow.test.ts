@@ -177,17 +177,17 @@ test('a slow overlay follows its edits while the cluster keeps changing', () =>
     expect(await titlesWhileBusy(user, 4)).toContain('adds 2 pods');
   }));
 
-test('a slow chart leaves most of the time to the cluster, and an edit loses its tick before the answer', () =>
+test('a slow chart leaves most of the time to the cluster, and an edit loses its mark before the answer', () =>
   withUser({ files: { ...demanding, 'notes/values.yaml': 'owner: Kim\nreplicas: 1\n' }, settings }, async (user) => {
     await user.runs('applySource', user.uri('notes'));
     await user.call('skip', { ms: 20_000 });
     await user.opens('notes/values.yaml');
-    expect(await titles(user)).toMatch(/\$\((?:pass|check)\)/);
+    expect(await titles(user)).toMatch(/\$\((?:circle-filled|check)\)/);
     const count = slowDown(user.app.lab, 'forecastRelease');
     const start = performance.now();
     for (let replicas = 1; replicas < 9; replicas++) {
       await user.replaces(`replicas: ${replicas}`, `replicas: ${replicas + 1}`);
-      expect(await titlesWhileBusy(user, 0.75)).not.toMatch(/\$\((?:pass|check)\)/);
+      expect(await titlesWhileBusy(user, 0.75)).not.toMatch(/\$\((?:circle-filled|check)\)/);
     }
     expect(await titlesWhileBusy(user, 6)).toContain('adds 8 pods');
     // The first two calls have no rest before them.

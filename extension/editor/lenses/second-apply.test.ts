@@ -41,7 +41,7 @@ scenario('edited', 'only a text that runs has a tick, and Apply names its effect
   await edits(user, '1.277', '1.27');
 });
 
-test('a click on Apply sends only its manifest, which then gets its tick', () =>
+test('a click on Apply sends only its manifest, which then is marked as ready', () =>
   withUser(
     { files: { 'web.yaml': together(`# The shop\n${deploymentText('web', 1)}`, configMapText('paint')) }, settings },
     async (user) => {
@@ -49,7 +49,7 @@ test('a click on Apply sends only its manifest, which then gets its tick', () =>
       expect(await titles(user)).toContain('not in the cluster');
       await clicksLens(user, '$(play)');
       await user.call('skip', { ms: 20_000 });
-      expect(await titles(user)).toMatch(/\$\(pass\)\s1\/1 ready.*not in the cluster/);
+      expect(await titles(user)).toMatch(/\$\(circle-filled\)\s1\/1 ready.*not in the cluster/);
     },
   ));
 

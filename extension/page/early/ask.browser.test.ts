@@ -47,7 +47,8 @@ test('in the single file, a card, a hover, the terminal and the palette lead to 
   const tab = await openPage((await site()).singleFileUrl + EXAMPLE, { colorScheme: 'dark', viewport: { width: 1280, height: 720 } });
   const { page } = tab;
   await tab.untilTerminalShows('$');
-  await tab.cluster.getByRole('button', { name: 'Learn more' }).click();
+  await tab.cluster.locator('.card.bad .explain-button').click();
+  await tab.cluster.getByRole('button', { name: /^Read: / }).click();
   await untilAddress(tab, ANSWER);
   await page.goBack();
   await tab.editor.getByRole('button', { name: 'Why?' }).waitFor();

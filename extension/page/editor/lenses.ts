@@ -12,11 +12,14 @@ import type * as api from 'vscode';
 const ICONS: Readonly<Record<string, IconName>> = {
   pass: 'check',
   check: 'check',
-  error: 'warning',
+  error: 'broken',
   'diff-modified': 'half',
   globe: 'globe',
   send: 'run',
-  sync: 'clock',
+  watch: 'clock',
+  'circle-filled': 'dot',
+  'color-mode': 'half',
+  'circle-slash': 'slash',
   'loading~spin': 'clock',
 };
 

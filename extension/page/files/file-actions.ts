@@ -20,7 +20,7 @@ const SAMPLES: Readonly<Record<string, readonly [source: string, first?: string]
   'A Deployment with a typo': ['deployment.yaml'],
   'A single pod': ['pod.yaml'],
   'An application in its own namespace': ['my-app.yaml'],
-  'An Ingress controller': ['ingress-nginx.yaml'],
+  'An Ingress controller': ['traefik.yaml'],
   'GPUs and their driver': ['devices/gpu-pods.yaml', 'devices/gpu-driver.yaml'],
   'A metrics adapter for autoscalers': ['metrics-adapter.yaml'],
   'A Helm chart': ['charts/greeter', 'values.yaml'],

@@ -63,10 +63,10 @@ test('the card of a request cuts no long button, and the tree says "now" once be
   await tab.type(
     `kubectl run ${name} --image=nginx --port=80 --expose; kubectl wait --for=condition=Ready pod --all; kubelab packet http://${name}s --from pod/${name}`,
   );
-  const label = tab.cluster.locator('.card-actions .ellipsis', { hasText: `Send to ${name}` });
+  const label = tab.cluster.locator('.main-button .ellipsis', { hasText: `Send to ${name}` });
   expect(await label.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
 
-  await tab.cluster.getByRole('button', { name: 'Live', exact: true }).click();
+  await tab.cluster.getByRole('button', { name: 'To now', exact: true }).click();
   await tab.cluster.locator('.mark.action').first().click();
   // A new manifest makes the tree draw its head again.
   await openText(tab, 'more.yaml', 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: more}\n');

@@ -1,5 +1,6 @@
 // Clicks through a What if in the web app, up to the edit of the file and its undo.
 import { expect, test } from 'vitest';
+import { chooseAction } from '../../test/drive/cluster-page.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
 import { PLAYGROUND, run, startSample } from '../../test/page/pictures/scene.ts';
 import { askAboutRollout } from '../../test/page/what-if-steps.ts';
@@ -11,7 +12,7 @@ test('Write to the file makes one edit that keeps comments, applies nothing, and
   await startSample(tab);
   const before = await tab.copyText();
   await askAboutRollout(tab, 'preStop');
-  await tab.cluster.getByRole('button', { name: 'Write to first-app.yaml' }).click();
+  await chooseAction(tab.cluster, 'Write to first-app.yaml');
   await tab.cluster.getByText('Written to first-app.yaml, but not applied.').waitFor();
   const hook = / +lifecycle:\n +preStop:\n +sleep:\n +seconds: 5\n/;
   const after = await tab.copyText();

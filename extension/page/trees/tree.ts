@@ -27,6 +27,7 @@ export interface RowActions<Node> {
 
 const inks: Readonly<Record<string, string>> = {
   'charts.blue': 'accent',
+  'charts.green': 'ok',
   'charts.yellow': 'warn',
   'charts.red': 'bad',
   errorForeground: 'bad',

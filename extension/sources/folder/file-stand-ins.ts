@@ -24,7 +24,7 @@ export async function withFileStandIns(app: App, file: LackingFile): Promise<rea
   const { objects, needs: all, images } = await readInFolder(app, file);
   const isOpen = (need: Need): boolean => choices.get(needKey(need)) !== 'unused';
   const offered = await lab.call('offerStandIns', { needs: all.filter(isOpen) });
-  const supplied = offered.filter((need) => need.isIngressNginx === true || choices.has(needKey(need)));
+  const supplied = offered.filter((need) => need.controller !== undefined || choices.has(needKey(need)));
   const missing = offered.filter((need) => !supplied.includes(need));
   offerOnce(app, file, missing);
   const used = all.filter(isOpen);

@@ -35,7 +35,7 @@ async function untilEnd(user: User): Promise<void> {
 }
 
 test.each<[string, Record<string, string>, RegExp]>([
-  ['no class', {}, /Installed ingress-nginx/],
+  ['no class', {}, /Installed Traefik/],
   [
     'TLS and the class of a cloud',
     { 'k8s/ingress.yaml': ingress('ingressClassName: alb, tls: [{ hosts: [shop.example], secretName: tls }]') },
@@ -105,6 +105,16 @@ test('a mistake that only a login reveals ends the Apply with the words of kubel
     expect(causes).toMatchObject([{ type: 'mistake', text: expect.stringContaining('refused the login') }]);
     expect(user.transcript.match(/warning: .*/g)).toEqual([expect.stringContaining(`has 1 mistake. ${causes[0]?.text} [Open the Line]`)]);
     expect(user.transcript).not.toContain('is running');
+  });
+});
+
+test('a folder that runs says how many warnings kubelab try has for it', () => {
+  const client = web('acme/shop:1', '          env: [{ name: REDIS_URL, value: "redis://:needless@db:6379" }]\n');
+  const server = together(deploymentText('db', 1, 'redis:7'), flowService('db', 'db', 'ports: [{ port: 6379 }]'));
+  return withUser({ files: { 'k8s/web.yaml': client, 'k8s/db.yaml': server } }, async (user) => {
+    await user.runs('applySource', 'workspace');
+    await untilEnd(user);
+    expect(user.transcript).toMatch(/is running.* It has 1 warning\. .*\[Show Output\]/);
   });
 });
 

@@ -56,7 +56,10 @@ export async function showResult(app: App, folder: RunningFolder): Promise<unkno
     if (mistakes.length > 0) return showWarning(`${title} has ${counted(mistakes.length, 'mistake')}. ${cause?.text}`, ...buttons);
     if (report === undefined || report.outcome === 'not-judged')
       return showInformation(`${title} has started, but kubelab can't tell whether it works. ${cause?.text ?? ''}`.trim(), ...buttons);
-    return showInformation(`${title} is running${isAssumed ? ', with assumptions (≈)' : ''}.`, ...opening);
+    const running = `${title} is running${isAssumed ? ', with assumptions (≈)' : ''}.`;
+    const warnings = report.causes.filter(({ type }) => type === 'warning').length;
+    if (warnings === 0) return showInformation(running, ...opening);
+    return showInformation(`${running} It has ${counted(warnings, 'warning')}.`, ...opening, SHOW_OUTPUT);
   };
   const answer = await show();
   if (answer === OPEN_LINE && place) return showLine(host.uriOf(place.file), place.line, await app.columns.forFiles());

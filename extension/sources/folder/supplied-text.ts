@@ -6,9 +6,10 @@ import type { OfferedNeed } from '../../../lab-cluster/manifests/project/needs/n
 const MAX_LISTED = 4;
 
 export function suppliedSentences(supplied: readonly OfferedNeed[]): readonly string[] {
-  const standIns = supplied.filter(({ isIngressNginx }) => !isIngressNginx);
+  const standIns = supplied.filter(({ controller }) => controller === undefined);
+  const caveats = new Map(supplied.flatMap(({ controller }) => (controller ? [[controller.name, controller.caveat]] : [])));
   return [
-    ...(standIns.length < supplied.length ? ['Installed ingress-nginx, because an Ingress needs a controller.'] : []),
+    ...[...caveats].map(([name, caveat]) => `Installed ${name}, because an Ingress needs a controller.${caveat ? ` ${caveat}.` : ''}`),
     ...(standIns.length > 0 ? [`Added stand-ins (≈) for what a real cluster must provide: ${needList(standIns)}.`] : []),
   ];
 }

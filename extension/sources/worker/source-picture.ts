@@ -1,7 +1,7 @@
 // Draws the Application picture of a chart or an overlay. While the files have an error, it keeps the last valid picture.
 import { counted } from '../../../lab-cluster/base/text/phrases.ts';
 import type { Diagram } from '../../../lab-cluster/pictures/diagram-types.ts';
-import { looksIn } from '../../../lab-cluster/pictures/looks.ts';
+import { looksIn } from '../../../lab-cluster/pictures/legend/looks.ts';
 import { MAX_DRAWN_OBJECTS } from '../../../lab-cluster/manifests/validation/picture/drawn-objects.ts';
 import type { PictureOptions, RenderedSource } from '../../../lab-cluster/manifests/sources/source-types.ts';
 import { failurePlace, MAX_FILE_LINKS, nameIn } from '../file-names.ts';

@@ -25,7 +25,7 @@ export const brokenLink: readonly Step[] = [
       await openSideBar(page, 'Kubelab');
       await expandRow(page, 'default');
       await treeRow(page, /default.*1 problem/).waitFor();
-      await codeLens(page, /≈\s1\/1\sready,\sassumed/).waitFor();
+      await codeLens(page, /≈\s1\/1\sready/).waitFor();
       await runCommand(page, 'Problems: Focus on Problems View');
       const listed = page.locator('.markers-panel .monaco-list-row').filter({ hasText: 'app=cart exists' });
       await listed.first().waitFor();
@@ -38,7 +38,7 @@ export const brokenLink: readonly Step[] = [
       await treeRow(page, /1 problem/)
         .first()
         .waitFor({ state: 'hidden' });
-      await answer.locator('.card-sign .assumed').waitFor();
+      await answer.locator('.card-sign [aria-label=assumed]').waitFor();
       await takeScreenshots(context, '26-assumed');
       await runCommand(page, 'View: Toggle Panel Visibility');
     },

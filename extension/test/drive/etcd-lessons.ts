@@ -1,6 +1,6 @@
 // Takes two lessons with clicks and the terminal: etcd loses its quorum and is restored, and the cluster goes back in time.
 import type { Frame, Page } from 'playwright-core';
-import { clusterPage, clusterView, pastBar, podLabels, returnToLive, timelineButton } from './cluster-page.ts';
+import { clusterPage, clusterView, pastBar, podLabels, returnToLive, chooseAction } from './cluster-page.ts';
 import { answer, inspect, lessonPage, press, startLesson, typeInTerminal, untilText } from './lesson.ts';
 import type { Step } from './step.ts';
 import { runCommand, until } from './workbench-actions.ts';
@@ -19,7 +19,7 @@ const quorum: readonly Step[] = [
       await nextTask(page);
       await typeInTerminal(page, 'clear; kubectl create configmap refused; curl -s 198.51.100.1 | grep title');
       await untilPrinted(page, /etcdserver: request timed out.*Welcome to nginx/s);
-      await (await clusterView(page)).locator('.crumb-back').click();
+      await (await clusterView(page)).locator('.back').click();
       await untilPods(page, 2);
       await inspect(context, '13-no-quorum');
       await nextTask(page);
@@ -85,18 +85,20 @@ const timeTravel: readonly Step[] = [
       await press(await lessonPage(page), /^Run/);
       await untilPods(page, 0);
       const cluster = await lookBeforeLastAction(page);
-      await cluster.getByRole('button', { name: 'More', exact: true }).click();
-      await cluster.getByRole('menuitem', { name: 'Restore etcd to this revision' }).click();
+      await chooseAction(cluster, 'Restore etcd to this revision');
       await nextTask(page);
       await answer(page, 'A bookmark keeps it');
       await typeInTerminal(page, 'kubectl scale deployment web --replicas=6');
       await untilPods(page, 6);
-      await timelineButton(await lookBeforeLastAction(page), 'Continue from here').click();
+      await chooseAction(await lookBeforeLastAction(page), 'Continue from here');
       await pastBar(cluster).waitFor({ state: 'detached' });
       await untilPods(page, 2);
       await inspect(context, '17-fork');
-      // The fork went back to before the answer.
-      await answer(page, 'A bookmark keeps it');
+      // Depending on the timing, the fork has gone back to before the answer.
+      const lesson = await lessonPage(page);
+      const choice = lesson.getByRole('radio', { name: 'A bookmark keeps it' });
+      await choice.or(lesson.getByText('Your prediction:')).waitFor();
+      if (await choice.isVisible()) await answer(page, 'A bookmark keeps it');
       await typeInTerminal(page, 'kubectl scale deployment web --replicas=3');
       await nextTask(page);
       await untilText(await lessonPage(page), 'Task 6 of');

@@ -1,7 +1,7 @@
 // Steps that break a node from the explorer and follow, rewind and repair it in the cluster view.
 // They need the Deployment `web` with 3 pods.
 import assert from 'node:assert/strict';
-import { card, clusterPage, clusterView, pastBar, timelineButton } from './cluster-page.ts';
+import { card, clusterPage, clusterView, pastBar, barButton, chooseAction } from './cluster-page.ts';
 import type { Step } from './step.ts';
 import { giveAnswer, chooseInMenu, expandRow, openSideBar, runCommand, treeRow, treeRowNamed } from './workbench-actions.ts';
 
@@ -26,7 +26,7 @@ export const faults: readonly Step[] = [
     async act({ page, shoot }) {
       const view = await clusterView(page);
       // The countdown must not run out on a slow computer.
-      await timelineButton(view, 'Pause cluster').click();
+      await barButton(view, 'Pause cluster').click();
       const diagram = view.locator('kl-architecture');
       await diagram.getByRole('img', { name: /^NotReady in 0:\d\d/ }).waitFor();
       await card(view, 'the control plane does not know yet').waitFor();
@@ -35,8 +35,8 @@ export const faults: readonly Step[] = [
       await diagram.getByRole('button', { name: 'Skip ahead' }).click();
       await card(view, 'node-1 is NotReady').waitFor();
       await shoot('22-not-ready-dark');
-      await timelineButton(view, 'Skip ahead').click();
-      await timelineButton(view, 'Run cluster').click();
+      await barButton(view, 'Skip ahead').click();
+      await barButton(view, 'Run cluster').click();
       await card(view, 'web has recovered on other nodes. 1 pod on node-1 is being deleted.').waitFor();
       await shoot('22-evicted-dark');
     },
@@ -45,12 +45,12 @@ export const faults: readonly Step[] = [
     name: 'Continue from here makes a moment before the eviction the present, and the menu keeps the old future',
     async act({ page, shoot }) {
       const view = await clusterView(page);
-      await view.locator('.timeline .mark.fault').click();
-      await view.locator('.timeline .step[data-number="2"]').click();
-      await timelineButton(view, 'Continue from here').click();
+      await view.locator('.time-bar .mark.fault').click();
+      await view.locator('.time-bar .step[data-number="2"]').click();
+      await chooseAction(view, 'Continue from here');
       await pastBar(view).waitFor({ state: 'detached' });
       await card(view, /node-1 is (?:off|NotReady)/).waitFor();
-      await view.locator('.timeline .mark.due').first().waitFor();
+      await view.locator('.time-bar .mark.due').first().waitFor();
       await view.getByRole('button', { name: 'More', exact: true }).click();
       await view.getByRole('menuitem', { name: /^Return to/ }).waitFor();
       await shoot('22-continued-dark');

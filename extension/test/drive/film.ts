@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Locator } from 'playwright-core';
-import { timelineButton } from './cluster-page.ts';
+import { barButton } from './cluster-page.ts';
 import { untilDrawn } from './drawn.ts';
 import type { StepContext } from './step.ts';
 
@@ -38,9 +38,9 @@ export class Film {
   /** Takes a frame at each step of the paused replay. */
   async replay(cluster: Frame, seconds: number): Promise<void> {
     const steps = Number(await cluster.locator('.step-track').getAttribute('data-steps'));
-    await cluster.locator('.timeline .step[data-number="1"]').click();
+    await cluster.locator('.time-bar .step[data-number="1"]').click();
     for (let step = 1; step <= steps; step++) {
-      if (step > 1) await timelineButton(cluster, 'Step forward').click();
+      if (step > 1) await barButton(cluster, 'Next').click();
       await cluster.locator(`.card[data-number="${step}"]`).waitFor();
       // The pods of a step arrive after its card.
       await cluster.waitForFunction(() => {

@@ -30,8 +30,7 @@ export const firstApply: readonly Step[] = [
       await editorTab(page, 'Cluster view').waitFor();
       const frame = await clusterView(page);
       await frame.locator('.step-track[data-steps="11"]').waitFor();
-      await frame.getByRole('tab', { name: 'Architecture', selected: true }).waitFor();
-      await frame.getByText('Replay: apply first-app.yaml').waitFor();
+      await frame.locator('.trail', { hasText: /Architecture\s*apply first-app.yaml/ }).waitFor();
       await until(
         'the second step',
         () => currentStep(frame),

@@ -142,7 +142,7 @@ export const firstLesson: readonly Step[] = [
       await press(frame, 'Skip task');
       await press(frame, 'Next task');
       await untilText(frame, 'Task 3 of');
-      // The new task opens a controller, and a click on a tab closes it.
+      // The new task opens a controller, and the trail leads out of it.
       await cluster.locator('.crumb-here').filter({ hasText: 'ReplicaSet' }).waitFor();
       await readyPods(await clusterPage(page), 'web', 3);
     },

@@ -89,7 +89,7 @@ export const insideContainers: readonly Step[] = [
       await chooseInLensMenu(page, 'Why?');
       await frame.getByRole('button', { name: 'Open', exact: true }).first().waitFor();
       await takeAll(context, 'service-selected');
-      await frame.locator('.why-button').click();
+      await frame.locator('.explain-button').click();
       await page.keyboard.press('Escape');
     },
   },

@@ -117,7 +117,7 @@ async function offers(page: Page, label: string, shoot: () => Promise<unknown>):
       .filter({ hasText: /^repli?cas$/ })
       .first(),
   );
-  await inSight((await clusterView(page)).locator('.timeline'));
+  await inSight((await clusterView(page)).locator('.time-bar'));
   await shoot();
   await click(button);
 }

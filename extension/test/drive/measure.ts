@@ -81,7 +81,7 @@ async function countFrames(words: string): Promise<FrameRate> {
   const startMs = await new Promise(requestAnimationFrame);
   let [frames, lastMs, longestMs] = [0, startMs, 0];
   while (document.querySelector('.card-sentence, .answer p')?.textContent?.includes(words) !== true) {
-    if (document.querySelector('.timeline.past') !== null) throw new Error('a replay has interrupted the rollout');
+    if (document.querySelector('.time-bar.replay') !== null) throw new Error('a replay has interrupted the rollout');
     if (lastMs - startMs > 300_000) throw new Error('the rollout has not ended within five minutes');
     const nowMs = await new Promise(requestAnimationFrame);
     [frames, lastMs, longestMs] = [frames + 1, nowMs, Math.max(longestMs, nowMs - lastMs)];

@@ -18,6 +18,12 @@ const SETUP = [
   'kubectl -n shop set resources deploy/web --requests=cpu=64',
   'echo done-$?',
 ].join(' && ');
+const WITHOUT_CONTROLLER = [
+  'kubectl -n shop rollout undo deploy/web',
+  'kubectl -n shop delete ingress door',
+  `kubectl delete -f ${INGRESS_NGINX}`,
+  "kubectl -n shop create ingress gate --rule='shop.example/*=web:80'",
+].join(' && ');
 const DEPLOYMENT_MENU = ['Why?', 'Look inside', 'Follow logs', 'Edit', 'Scale', 'Restart', 'Break it…', 'Delete', 'More'];
 const TERMINAL = '.part.panel .terminal-wrapper.active .xterm';
 
@@ -37,7 +43,7 @@ export const objectActions: readonly Step[] = [
       assert.equal(await treeRowNamed(page, 'ingress-nginx').getAttribute('aria-expanded'), 'false');
       await treeRowNamed(page, 'Events').click();
       await runCommand(page, 'Open Cluster View');
-      await card(await clusterPage(page, 'Application'), 'add a larger node').waitFor();
+      await card(await clusterPage(page, 'Application'), 'Request at most').waitFor();
       await treeRowNamed(page, 'api').click({ button: 'right' });
       const entries = page.locator('.monaco-menu .action-menu-item .action-label');
       await entries.first().waitFor();
@@ -48,7 +54,7 @@ export const objectActions: readonly Step[] = [
       await chooseInMenu(page, treeRowNamed(page, 'api'), 'Follow logs');
       await page.locator(`${TERMINAL} .xterm-rows`, { hasText: '[api-' }).waitFor();
       await shoot('objects-logs');
-      await (await clusterPage(page, 'Application')).locator('.why-button').click();
+      await (await clusterPage(page, 'Application')).locator('.explain-button').click();
       await runCommand(page, 'View: Toggle Panel Visibility');
     },
   },
@@ -78,6 +84,28 @@ export const objectActions: readonly Step[] = [
       await treeRowNamed(page, 'login').waitFor();
       await treeRow(page, /web.*failing/).waitFor();
       assert.equal(await treeRowNamed(page, 'web').getAttribute('aria-expanded'), 'false');
+    },
+  },
+  {
+    name: 'the card of an Ingress without a controller installs Traefik',
+    async act(context) {
+      const { page } = context;
+      await page.setViewportSize({ width: 1280, height: 720 });
+      await runCommand(page, 'Kubelab: Open a Terminal');
+      await page.locator(`${TERMINAL} .xterm-rows`, { hasText: '$' }).waitFor();
+      await page.locator(TERMINAL).click();
+      await page.keyboard.insertText(WITHOUT_CONTROLLER);
+      await page.keyboard.press('Enter');
+      await page.locator(`${TERMINAL} .xterm-rows`, { hasText: 'gate created' }).waitFor();
+      await runCommand(page, 'View: Toggle Panel Visibility');
+      await runCommand(page, 'Open Cluster View');
+      await treeRowNamed(page, 'gate').click();
+      const install = (await clusterPage(page, 'Application')).getByRole('button', { name: 'Install Traefik' });
+      await install.waitFor();
+      await takeScreenshots(context, 'objects-no-controller');
+      await install.click();
+      await treeRow(page, /gate.*198\.51\.100\./).waitFor();
+      await takeScreenshots(context, 'objects-traefik');
     },
   },
 ];

@@ -76,8 +76,8 @@ export const pictures: readonly Step[] = [
     name: 'cluster-view: the step in which the scheduler chooses a node',
     async act(context) {
       const cluster = await clusterPage(context.page);
-      await cluster.locator('.timeline').getByTitle('apply first-app.yaml').click();
-      await cluster.locator('.timeline .step[data-number="6"]').click();
+      await cluster.locator('.time-bar').getByTitle('apply first-app.yaml').click();
+      await cluster.locator('.time-bar .step[data-number="6"]').click();
       await card(cluster, 'The scheduler chose').waitFor();
       await takePicture(context, 'cluster-view');
     },
@@ -116,7 +116,7 @@ export const pictures: readonly Step[] = [
       await codeLens(page, '1/1 ready').first().waitFor();
       await codeLens(page, 'has no endpoints').first().waitFor();
       await card(cluster, 'cache').waitFor();
-      await cluster.locator('[data-open]').first().waitFor();
+      await cluster.locator('[data-problem]').first().waitFor();
       await takePicture(context, 'application');
     },
   },
@@ -169,11 +169,13 @@ async function recordFirstApply(page: Page, film: Film): Promise<void> {
   await film.click(page.locator('.codelens-decoration').filter({ hasText: 'Apply file' }), 1.5);
   await pauseAtStep(cluster, 1);
   await film.replay(cluster, 2);
-  await film.click(button(/^Sequence$/), 0.2);
+  await film.click(button(/^More$/), 0.2);
+  await film.click(cluster.getByRole('menuitem', { name: 'Sequence' }), 0.6);
   await film.frame(4);
-  await button(/^Diagram$/).click();
+  await button(/^Back$/).click();
   await returnToLive(cluster);
-  await film.click(button('Send a request'), 1.5);
+  await film.click(button(/^More$/), 1);
+  await film.click(cluster.getByRole('menuitem', { name: 'Send a request' }), 0.6);
   await button('Send again').waitFor();
   await film.replay(cluster, 1.6);
   await returnToLive(cluster);

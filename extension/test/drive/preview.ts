@@ -20,16 +20,16 @@ export const preview: readonly Step[] = [
       const frame = await clusterPage(page, 'Application');
       await frame.getByText('Preview of books/').waitFor();
       await typeOver(page, '"books"', 'app: boks');
-      const link = frame.locator('[data-open]').filter({ hasText: /entrance\.yaml(?:, line |:)7/ });
-      await link.waitFor();
+      const cross = frame.locator('[aria-roledescription=cross]').first();
+      await cross.waitFor();
       await shoot('27-preview-dark');
       await openFile(page, 'books/server.yaml');
-      await link.click();
+      await cross.press('Enter');
       await editorTab(page, 'entrance.yaml').and(page.locator('.active')).waitFor();
       // VS Code can notice the click in the view late, and then its status bar shows no line.
       await page.locator('.monaco-editor .active-line-number').filter({ hasText: /^7$/ }).first().waitFor();
       await typeOver(page, 'boks', 'app: books');
-      await link.waitFor({ state: 'detached' });
+      await cross.waitFor({ state: 'detached' });
       await page.keyboard.press('Control+s');
       await frame.getByRole('button', { name: 'Apply 2 objects' }).click();
       await frame.getByText('Preview of books/').waitFor({ state: 'hidden' });

@@ -63,7 +63,7 @@ export const runningDeployment: readonly Step[] = [
     },
   },
   {
-    name: 'the button in the row of a pod opens its box, and the breadcrumb leads back',
+    name: 'the button in the row of a pod opens its box, and Back returns',
     async act({ page, shoot }) {
       const frame = await clusterPage(page);
       const [label = ''] = await readyPods(frame, 'web', 3);
@@ -74,7 +74,7 @@ export const runningDeployment: readonly Step[] = [
       await frame.locator(`.crumb-here[title="Pod ${pod}"]`).waitFor();
       await frame.locator('kl-box text').filter({ hasText: 'nginx' }).first().waitFor();
       await shoot('10-inside-dark');
-      await frame.locator('.crumb-back').click();
+      await frame.locator('.back').click();
       await frame.locator('kl-architecture').waitFor();
     },
   },
@@ -110,13 +110,14 @@ export const runningDeployment: readonly Step[] = [
       await card(frame, '200 OK').waitFor();
       await takeScreenshots(context, '12-packet');
       await openExplanation(frame);
+      await frame.getByText('The packet, hop by hop').click();
       await frame
         .getByText(/KUBE-SEP|DNAT/)
         .first()
         .waitFor();
       await context.shoot('12-packet-why-dark');
-      await frame.locator('.why-button').click();
-      await frame.locator('.crumb-back').click();
+      await frame.locator('.explain-button').click();
+      await frame.locator('.back').click();
     },
   },
 ];

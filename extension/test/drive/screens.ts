@@ -87,7 +87,7 @@ export const screenSizes: readonly Step[] = [
       await runCommand(page, 'Send a Request to a Service', 'web');
       await frame.locator('.card-sentence').filter({ hasText: '200 OK' }).waitFor();
       await takeScreens(context, 'packet');
-      await frame.locator('.crumb-back').click();
+      await frame.locator('.back').click();
     },
   },
   {
@@ -131,7 +131,7 @@ export const screenSizes: readonly Step[] = [
       await runCommand(page, 'Search Past Requests');
       await frame.getByRole('textbox').fill('delete crash');
       await frame.getByRole('button', { name: /^ReplicaSet controller ?: delete Pod crash/ }).click();
-      await untilAnswer(page, /ReplicaSet controller.* delet/);
+      await frame.locator('.card-sentence', { hasText: /ReplicaSet controller.* delet/ }).waitFor();
       await returnToLive(frame);
     },
   },

@@ -24,14 +24,14 @@ export const secondApply: readonly Step[] = [
     },
   },
   {
-    name: 'after an edit, the CodeLens has no tick and names the effect of Apply',
+    name: 'after an edit, the CodeLens has no ready mark and names the effect of Apply',
     async act({ page, shoot }) {
-      const tick = page.locator('.codelens-decoration .codicon-pass');
-      await tick.waitFor();
+      const readyMark = page.locator('.codelens-decoration .codicon-circle-filled');
+      await readyMark.waitFor();
       await typeOver(page, 'nginx', 'image: nginx:none');
       await codeLens(page, /will\snot\sstart:\sno\ssuch\stag/).waitFor();
       await codeLens(page, 'edited').waitFor();
-      assert.equal(await tick.count(), 0);
+      assert.equal(await readyMark.count(), 0);
       await shoot('33-edited-dark');
     },
   },

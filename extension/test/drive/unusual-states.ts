@@ -22,7 +22,7 @@ export const unusualStates: readonly Step[] = [
       await expandRow(page, 'Nodes');
       const showsNotReady = (rows: readonly string[]): boolean =>
         rows.some((row) => row.startsWith('node-1 Node, NotReady')) &&
-        rows.some((row) => /^web-\S+ Pod, node NotReady, 1\/1 Running/.test(row));
+        rows.some((row) => /^web-\S+ Pod, node NotReady, 1\/1 ready/.test(row));
       await until('node-1 and its pod are NotReady', () => treeRows(page), showsNotReady);
       await takeScreenshots(context, '20-failure');
       await runCommand(page, 'Restart a Component', 'kubelet/node-1');
@@ -82,7 +82,7 @@ export const unusualStates: readonly Step[] = [
       const frame = await clusterPage(page);
       writeFileSync(path.join(context.folder, 'shop.yaml'), shop());
       await openFile(page, 'shop.yaml');
-      const untilMarked = (title: string) => frame.locator('.timeline').getByTitle(title).waitFor();
+      const untilMarked = (title: string) => frame.locator('.time-bar').getByTitle(title).waitFor();
       await clickLens(page, /^Apply$/);
       await untilMarked('apply ConfigMap settings-0');
       await clickLens(page, 'Apply file (35 objects)');

@@ -1,5 +1,5 @@
 // Steps after the first Apply: they check the tree, the cluster view, its replay, past states and its text view.
-import { card, clusterPage, inOrder, pauseAtStep, returnToLive } from './cluster-page.ts';
+import { card, clusterPage, inOrder, pauseAtStep, returnToLive, chooseAction } from './cluster-page.ts';
 import { expandRow, openSideBar, runCommand, treeRows, until } from './workbench-actions.ts';
 import { type Step, takeScreenshots } from './step.ts';
 
@@ -33,9 +33,9 @@ export const viewsAfterApply: readonly Step[] = [
       const frame = await clusterPage(context.page);
       await runCommand(context.page, 'Replay the Last Action');
       await pauseAtStep(frame, 6);
-      await card(frame, 'The scheduler chose').locator('.evidence tr.chosen').waitFor();
+      await card(frame, 'The scheduler chose').waitFor();
       await takeScreenshots(context, '05-step');
-      await frame.getByRole('button', { name: 'Sequence', exact: true }).click();
+      await chooseAction(frame, 'Sequence');
       const rows = frame.locator('kl-sequence').getByRole('option');
       await until(
         'all components',
@@ -48,7 +48,7 @@ export const viewsAfterApply: readonly Step[] = [
       await frame.getByRole('button', { name: 'Show every message' }).click();
       await rows.nth(15).waitFor();
       await frame.getByRole('button', { name: 'Show only the steps' }).click();
-      await frame.getByRole('button', { name: 'Diagram', exact: true }).click();
+      await frame.locator('.back').click();
       await returnToLive(frame);
     },
   },

@@ -57,7 +57,7 @@ function afterReload(lessons: readonly number[]): Step {
       await untilTerminalShows(page, '$');
       await typeInTerminal(page, 'echo "$(cat note.txt) and $(kubectl get configmap kept -o jsonpath={.data.in})"');
       await untilTerminalShows(page, 'file and cluster');
-      await (await clusterPage(page)).locator('.timeline').waitFor();
+      await (await clusterPage(page)).locator('.time-bar').waitFor();
       await context.shoot('web-reloaded');
       await openSideBar(page, 'Lessons');
       await page

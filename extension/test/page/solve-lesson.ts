@@ -1,4 +1,5 @@
 // Solves a lesson or drill in the page with its own solutions: through its buttons, the editor and the terminal.
+import { chooseAction } from '../drive/cluster-page.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Locator } from 'playwright-core';
 import { lessonAt } from '../../../lab-cluster/command/lesson-folder.ts';
@@ -91,10 +92,8 @@ async function runScript(tab: PageTab, script: string, number: number, passed: L
 /** Like a learner, it speeds the cluster up during a long wait. */
 async function hurry({ cluster }: PageTab, waiting: Promise<unknown>): Promise<void> {
   if (await Promise.race([waiting.then(() => true), sleep(PATIENCE_MS, false)])) return;
-  const speed = cluster.getByRole('combobox', { name: 'Speed' });
-  const isSlow = (await speed.isVisible()) && (await speed.inputValue()) === '1';
-  if (isSlow) await speed.selectOption('10');
+  const isSlow = await cluster.locator('.clock-chip', { hasText: /^\s*Now\s*$/ }).isVisible();
+  if (isSlow) await chooseAction(cluster, 'Speed…', '10×');
   await waiting;
-  // The picture of a request can have opened meanwhile, and has no such control.
-  if (isSlow && (await speed.isVisible())) await speed.selectOption('1');
+  if (isSlow) await chooseAction(cluster, 'Speed…', '1×');
 }

@@ -61,7 +61,7 @@ export const consequences: readonly SuiteTest[] = [
       const document = await openText(deploymentText('typo', 1, 'nginx:1.277'));
       await lensOf(document, /^Apply/);
       await clickLens(document, 'Apply');
-      await lensOf(document, /^0\/1 ready, (?:ErrImagePull|ImagePullBackOff)$/);
+      await lensOf(document, /^0\/1 ready, failing: (?:ErrImagePull|ImagePullBackOff)$/);
       await clickLens(document, '0/1 ready');
       // The event arrives a moment after the status. The description is then updated.
       await until(

@@ -3,7 +3,7 @@ import { jsonPointer } from './json-pointer.ts';
 import { shellWord } from './shell-word.ts';
 
 export interface Remedy {
-  /** For a button: `Install ingress-nginx`. */
+  /** For a button: `Install Traefik`. */
   readonly label: string;
   readonly steps: readonly RemedyStep[];
   /** What the repair destroys. The user must agree first. */
@@ -17,8 +17,7 @@ export interface RemedyTarget {
 }
 
 export type RemedyStep =
-  /** The simulated internet has the manifest. With `minikube`, the address of its node, the add-on of minikube takes its place. */
-  | { readonly do: 'install'; readonly name: string; readonly url: string; readonly minikube?: string }
+  | InstallStep
   | { readonly do: 'create-namespace'; readonly name: string }
   | { readonly do: 'end-fault'; readonly id: number }
   | { readonly do: 'restart' | 'resume' | 'uncordon' | 'delete'; readonly target: RemedyTarget }
@@ -32,13 +31,25 @@ export type RemedyStep =
   | { readonly do: 'patch'; readonly target: RemedyTarget; readonly patch: object }
   | { readonly do: 'undo'; readonly target: RemedyTarget; readonly values: readonly FieldValue[] };
 
+export interface InstallStep {
+  readonly do: 'install';
+  readonly name: string;
+  /** The simulated internet has the manifest. */
+  readonly url: string;
+  /** The same manifest among the sample files, for a real kubectl. */
+  readonly sample?: string | undefined;
+  /** The address of minikube's node. Its `addOn` then takes the place of the manifest. */
+  readonly minikube?: string;
+  readonly addOn?: string;
+}
+
 /** A field with the value that it must get. Without a value, the field is removed. */
 export interface FieldValue {
   readonly path: readonly (string | number)[];
   readonly value?: unknown;
 }
 
-/** How clients reach ingress-nginx: through a load balancer, a node port, or the ports 80 and 443 of one node. */
+/** How clients reach an ingress controller: through a load balancer, a node port, or the ports 80 and 443 of one node. */
 export interface IngressVariant {
   readonly provider: 'cloud' | 'baremetal' | 'kind' | 'minikube';
   /** The node on which it must run. */
@@ -83,7 +94,7 @@ function singularOf(plural: string): string {
 
 /** All names are DNS names, so none needs quotes. */
 export function stepCommand(step: RemedyStep): string {
-  if (step.do === 'install') return step.minikube === undefined ? `kubectl apply -f ${step.url}` : 'minikube addons enable ingress';
+  if (step.do === 'install') return installCommand(step);
   if (step.do === 'create-namespace') return `kubectl create namespace ${step.name}`;
   if (step.do === 'end-fault') return `kubelab fault repair ${step.id}`;
   const { plural, namespace, name } = step.target;
@@ -107,4 +118,9 @@ export function stepCommand(step: RemedyStep): string {
     case 'undo':
       return `kubectl patch ${object} --type=json -p ${shellWord(JSON.stringify(jsonPatchOf(step.values)))}`;
   }
+}
+
+function installCommand({ url, minikube, addOn }: InstallStep): string {
+  if (minikube !== undefined) return `minikube addons enable ${addOn}`;
+  return `kubectl apply -f ${url.startsWith('https://') ? url : shellWord(url)}`;
 }

@@ -2,6 +2,7 @@
 import type { Catalog } from '../../api/catalog.ts';
 import type { ActionMark } from '../../api/shared/requests/action-mark.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
+import type { RequestRecord } from '../../components/network/record/record-types.ts';
 import { episodeTitle } from '../../explain/view/episode.ts';
 import type { SpanRow } from '../../explain/view/picture-types.ts';
 import { storedRow } from '../../explain/view/span-row.ts';
@@ -56,6 +57,15 @@ export function actionName(sources: Sources, entry: ListedEpisode): string | und
 /** For an action without requests. */
 export function typedName(mark: ActionMark): string {
   return `${verbOf(mark)} ${mark.subject ?? ''}`.trim() || mark.command;
+}
+
+/** `curl orders`. A host that only a pod knows may come from a Secret, so it is left out. */
+export function requestLabel({ client, first: { walk, http, request } }: RequestRecord): string {
+  const program = /^(?:curl|wget)\b/i.exec(http?.agent ?? '')?.[0].toLowerCase();
+  const verbs = { order: 'request', traffic: 'request', computer: program ?? 'open', command: client.command?.split(' ')[0] ?? 'request' };
+  const host = client.kind === 'command' ? '' : (http?.host.replace(/:\d+$/, '') ?? '');
+  const service = (walk.chain?.service ?? request.service).replace(/^.*\/|:.*$/g, '');
+  return `${verbs[client.kind]} ${/^[a-z]/.test(host) && !host.includes('localhost') ? host : service}`.trim();
 }
 
 function verbOf({ command }: ActionMark): string {

@@ -4,7 +4,7 @@ import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import { problemsOn } from '../../components/client/settings/component-problems.ts';
 import { containerTable } from '../../components/node/runtime/container-table.ts';
-import { startErrorOf } from '../../explain/judge/container-end.ts';
+import { startErrorOf } from '../../explain/judge/facts/pods/container-end.ts';
 import type { ComponentTrouble } from '../../explain/judge/question.ts';
 
 const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];

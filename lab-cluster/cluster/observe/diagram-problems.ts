@@ -1,5 +1,6 @@
 // Places the problems of the verdicts in the Application picture, and adds a cross to each call that a policy or a closed port stops.
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import type { ObservedName } from '../../base/causes/catalogue.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import { reworded } from '../../base/text/repair-harm.ts';
 import type { Failure } from '../../manifests/application/diagram/problems.ts';
@@ -11,13 +12,14 @@ import { lineKey } from '../../pictures/line-key.ts';
 import type { ProblemRow, Verdicts } from '../../explain/view/picture-types.ts';
 import { OBSERVED } from '../../explain/view/problem-rows.ts';
 import { problemKey } from '../../explain/view/verdict-rows.ts';
-import type { ObservedName } from '../../explain/judge/cause-names.ts';
 import { chainOf } from '../../explain/judge/cause.ts';
 import { SETTLE_US } from './observe-verdicts.ts';
 import type { WhyParts } from './why-source.ts';
 
 export interface FoundProblems {
   readonly problems: readonly (Mistake | Failure)[];
+  /** Those that stand for no root cause. */
+  readonly uncounted?: ReadonlySet<Mistake | Failure>;
   /** Time alone may add or end a problem. */
   readonly dependsOnTime: boolean;
 }
@@ -40,15 +42,18 @@ export function diagramProblems(sources: ProblemSources, timeUs: Micros | undefi
     return found === undefined ? [] : [{ row, found }];
   });
   const roots = new Map(placed.toReversed().map(({ row, found }) => [row.object, found]));
+  const counted = new Set<Mistake | Failure>();
   const problems = placed.flatMap(({ row: { follows, cause }, found }): (Mistake | Failure)[] => {
-    if (found.name !== OBSERVED) return [found];
     const isDropped = chainOf(cause).some(({ name }) => name === 'policy-drops-request');
     const drop = isDropped ? dropped.problems.find(({ object, other }) => [object, other].includes(found.object)) : undefined;
+    if (follows === undefined) counted.add(found.name === OBSERVED ? (drop ?? found) : found);
+    if (found.name !== OBSERVED) return [found];
     if (follows === undefined) return [drop === undefined ? found : { ...found, cause: drop }];
     // The lines show already what a Service or a route leads to.
     return workloadOf(found.object) !== undefined && roots.has(follows) ? [{ ...found, cause: roots.get(follows) }] : [];
   });
-  return { ...dropped, problems: [...new Set([...problems, ...dropped.problems, ...refusingPorts(sources)])] };
+  const all = [...new Set([...problems, ...dropped.problems, ...refusingPorts(sources)])];
+  return { ...dropped, problems: all, uncounted: new Set(all.filter((each) => !counted.has(each))) };
 }
 
 /** A port that an unknown image does not declare is a problem from the first failed call until its repair. */

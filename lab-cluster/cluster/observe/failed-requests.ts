@@ -22,7 +22,7 @@ interface Parts {
 }
 
 /** Simplified: a failure is forgotten after this many later requests in the cluster. */
-const LOOK_BACK_REQUESTS = 10_000;
+export const LOOK_BACK_REQUESTS = 10_000;
 /** kube-proxy writes its rules at most once a second. */
 const PROXY_LAG_US = 2_000_000;
 const DNS_SERVICE = 'kube-system/kube-dns';

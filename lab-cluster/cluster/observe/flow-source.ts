@@ -1,6 +1,7 @@
 // Gives the request flow its view of a cluster.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { podRecords } from '../../components/node/pod-records.ts';
+import { nodeLoads } from '../../components/scheduler/node-loads.ts';
 import { explainDecision } from '../../components/scheduler/explain.ts';
 import type { Cluster } from '../cluster-types.ts';
 import type { FlowSource } from '../../explain/request-flow/flow-source.ts';
@@ -32,6 +33,7 @@ export function flowSource(cluster: Cluster): FlowSource {
     objectAt: <T extends KubeObject>(object: string, timeUs: number) => store.objectAt(object, timeUs) as T | undefined,
     listAt: (plural, timeUs) => store.listAt(plural, timeUs),
     schedulerTable: explainDecision,
+    nodeLoads,
     why: (object, timeUs) => (cluster.faults.hidesCauses ? undefined : cluster.why(object, timeUs < cluster.nowUs ? timeUs : undefined)),
     isAssumed: (pod) =>
       application

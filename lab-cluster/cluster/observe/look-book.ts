@@ -4,7 +4,7 @@ import { controllerOf, type KubeObject } from '../../api/shared/object/object.ts
 import { lookWishOf } from '../../manifests/application/diagram/look-wishes.ts';
 import { POD_PATHS } from '../../manifests/application/workload.ts';
 import type { Look } from '../../pictures/diagram-types.ts';
-import { lookKey, type Looks, type LookWish, newLooks } from '../../pictures/looks.ts';
+import { lookKey, type Looks, type LookWish, newLooks } from '../../pictures/legend/looks.ts';
 import type { ClusterPicture, PodRow } from '../../explain/view/picture-types.ts';
 
 /** Beyond this, the looks of deleted workloads are forgotten. */

@@ -10,7 +10,8 @@ import { shownTitle } from './requests/hidden-names.ts';
 import { inputOfRecord, rootOfRecord } from './requests/record-root.ts';
 import { isTestCommand } from '../wiring/test-pod.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
-import { actionName, typedName } from './action-names.ts';
+import { failureKind } from '../../explain/request-flow/path/request-path.ts';
+import { actionName, requestLabel, typedName } from './action-names.ts';
 
 interface Known extends Partial<ListedEpisode> {
   readonly title?: string;
@@ -76,7 +77,8 @@ function requestRows(parts: ClusterParts, list: EpisodeList): readonly ActionRow
     const row = { root, startUs: span?.startUs ?? request.startUs };
     if (client.kind !== 'traffic') {
       const sent = shownTitle(parts.store, first).replace(/^\w/, (letter) => letter.toLowerCase());
-      return { ...row, kind: 'packet', title: sent, ...sessionOf(parts, list, record) };
+      const result = failureKind(first) === undefined ? {} : ({ hasFailed: true } as const);
+      return { ...row, kind: 'packet', title: sent, label: requestLabel(record), ...result, ...sessionOf(parts, list, record) };
     }
     const title = `failed request to ${client.url ?? (request.asked || request.address)}: ${request.result?.failure}`;
     return { ...row, kind: 'cluster', title, ...(times > 1 && { times }) };

@@ -5,7 +5,7 @@ import { builtInCatalog } from '../../api/catalog.ts';
 import { previewOf } from '../../manifests/application/diagram/testing.ts';
 import { manifest, service, workload } from '../../manifests/application/links/testing.ts';
 import type { Diagram } from '../../pictures/diagram-types.ts';
-import { looksIn } from '../../pictures/looks.ts';
+import { looksIn } from '../../pictures/legend/looks.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
 import type { ClusterPicture } from '../../explain/view/picture-types.ts';
@@ -64,7 +64,7 @@ test('a cluster has the keys and looks of its preview, and shows a stuck rollout
   const [stuck, stuckUs] = [diagramIn('shop'), lab.cluster.nowUs];
   expect(stuck.cards[0]?.workload).toMatchObject({
     count: '2/2',
-    isFailing: true,
+    trouble: 'failing',
     pods: [{ state: 'failing', isOld: false }, ...Array(2).fill({ state: 'ready', isOld: true, note: 'old, 1.27' })],
   });
   expect(stuck.problems).toMatchObject([
@@ -192,9 +192,7 @@ test('the runs of a CronJob are the pods of its card', () => {
   expect(diagramIn('cron').cards[0]?.workload?.count).toBe('no run yet');
   lab.runUntil(() => lab.cluster.picture().loops.some(({ namespace, actual }) => namespace === 'cron' && actual === 1));
   lab.run(2);
-  expect(diagramIn('cron').cards).toMatchObject([
-    { facts: ['* * * * *'], workload: { count: 'completed', pods: [{ state: 'completed' }] } },
-  ]);
+  expect(diagramIn('cron').cards).toMatchObject([{ facts: ['* * * * *'], workload: { count: 'done', pods: [{ state: 'done' }] } }]);
 });
 
 test('a load balancer that gets no address breaks the line from outside after half a minute', () => {

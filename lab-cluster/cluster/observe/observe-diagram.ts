@@ -55,7 +55,7 @@ export class DiagramObserver {
   }
 
   /** The basis may be a little older than the instant. */
-  at(timeUs: Micros | undefined, { application, problems, assumed, broken, hidesCauses }: DiagramBasis): Diagram {
+  at(timeUs: Micros | undefined, { application, problems, uncounted, assumed, broken, hidesCauses }: DiagramBasis): Diagram {
     const { store } = this.#parts;
     const running = this.#running(timeUs, application, hidesCauses ? undefined : broken);
     const slices = grouped(store.listAt<EndpointSlice>('endpointslices', timeUs), ({ metadata }) => [
@@ -63,6 +63,7 @@ export class DiagramObserver {
     ]);
     const observed: Observed = {
       problems,
+      uncounted,
       assumed,
       workload(key, object) {
         return runningFacts(store.objectAt(key, timeUs) ?? object, running(key), { hidesCauses }, application.around);

@@ -6,7 +6,7 @@ import { NETFILTER_SLOT } from '../../base/sim/netfilter.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import type { BoxAddress } from '../../pictures/inside/box-types.ts';
 import type { PodBox } from '../../pictures/inside/pod-types.ts';
-import { lookKey } from '../../pictures/looks.ts';
+import { lookKey } from '../../pictures/legend/looks.ts';
 import { ProxyRuleset } from '../../components/node/kube-proxy/proxy-ruleset.ts';
 import { routedPods } from '../../components/node/kube-proxy/route-records.ts';
 import { forgottenUntil, podRecords } from '../../components/node/pod-records.ts';

@@ -1,9 +1,13 @@
 // Turns the record of a request into what screens and commands display: its path through every tier, and its steps.
 import { findKind } from '../../api/registry.ts';
-import { keyOf } from '../../api/shared/object/object.ts';
+import { type KubeObject, keyOf } from '../../api/shared/object/object.ts';
+import { senderOf } from '../../components/network/current-failures.ts';
 import type { PacketOrder, PacketWalk } from '../../components/network/packet-walk-types.ts';
 import type { RequestRecord } from '../../components/network/record/record-types.ts';
 import type { LoggedRequest } from '../../components/network/request-log.ts';
+import { isBelow } from '../../api/shared/schema/field-path.ts';
+import { safe } from '../../base/text/repair-harm.ts';
+import { chainOf, type CheckedField } from '../../explain/judge/cause.ts';
 import type { WhySource } from '../../explain/judge/question.ts';
 import { judgeEntrance } from '../../explain/judge/request/judge-entrance.ts';
 import { judgeRequest, type RequestFailure, withBreakingEdit } from '../../explain/judge/request/judge-request.ts';
@@ -109,11 +113,27 @@ export function failureOf(cluster: Cluster, request: LoggedRequest, source: WhyS
   return unserved ? { call: request, station: 'route', cause: judgeEntrance(unserved, source) } : judgeRequest(request, source);
 }
 
+/** `why` may know the edit at either end of the call. It counts if the answer rests on the same objects as the cause of the request. */
 function failureWithEdit(cluster: Cluster, request: LoggedRequest, source: WhySource): RequestFailure | undefined {
   const failure = failureOf(cluster, request, source);
-  const key = failure?.cause.blames === 'application' ? failure.cause.object : undefined;
-  const object = key === undefined ? undefined : cluster.objectAt(key, request.startUs);
-  return failure && object ? withBreakingEdit(failure, whyOf(source, object)) : failure;
+  if (failure === undefined || failure.cause.blames === 'request') return failure;
+  const { cause, call } = failure;
+  const stored = (key = ''): readonly KubeObject[] => [cluster.objectAt(key, request.startUs) ?? []].flat();
+  const own = cause.blames === 'application' ? stored(cause.object) : [];
+  const cited = new Set((cause.fields ?? []).flatMap(({ place }) => stored(place?.object)).map(({ metadata }) => metadata.uid));
+  for (const object of [...own, ...stored(`pods/${senderOf(call)}`)]) {
+    const why = whyOf(source, object);
+    const isSameCause =
+      own.includes(object) || chainOf(why.cause).some(({ checked }) => checked.some((each) => cited.has(each.object.uid)));
+    if (why.since !== undefined && isSameCause) return withBreakingEdit(failure, why);
+  }
+  // If an end has a second fault, its answer is about that one. The list of problems has both.
+  const places = (cause.fields ?? []).flatMap(({ place }) => place ?? []);
+  const isCited = ({ object, path }: CheckedField): boolean =>
+    path.length > 0 && places.some((place) => stored(place.object)[0]?.metadata.uid === object.uid && isBelow(place.path, path));
+  const rows = places.length === 0 ? [] : cluster.verdicts().problems;
+  const row = rows.find((each) => each.since !== undefined && chainOf(each.cause).some(({ checked }) => checked.some(isCited)));
+  return row === undefined ? failure : withBreakingEdit(failure, { ...row, repair: safe(row.repair) });
 }
 
 function assumptionsOf(cluster: Cluster, calls: readonly CallFacts[]): PacketWalk['assumed'] {

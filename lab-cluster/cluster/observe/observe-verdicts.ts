@@ -4,12 +4,13 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import type { Application } from '../../manifests/application/application.ts';
+import { grouped } from '../../manifests/application/surroundings.ts';
 import type { ProblemRow, Verdicts } from '../../explain/view/picture-types.ts';
 import { failuresOf } from '../../explain/view/problem-rows.ts';
 import { type JudgedRows, problemKey, verdictRows } from '../../explain/view/verdict-rows.ts';
 import { type Cause, chainOf } from '../../explain/judge/cause.ts';
 import { whyOf } from '../../explain/judge/why.ts';
-import { rootCauses } from './root-causes.ts';
+import { isOfIdlePod, rootCauses } from './root-causes.ts';
 import { createWhySource, type WhyParts } from './why-source.ts';
 
 /** A problem is new until it has lasted this long. */
@@ -64,10 +65,28 @@ export function markedProblems(
   const young = new Set(rows.problems.filter((row) => !settled.has(problemKey(row)) && !hasLasted(row)));
   const shown = new Set(rows.problems.flatMap((row) => (young.has(row) ? [] : [row.object])));
   const leaders = leadersOf(rows, parts.application.at(timeUs));
+  // A mistake in a manifest needs its own repair, but one controller serves all Ingresses.
+  const leaderOf = ({ note, mistake, object }: ProblemRow): string | undefined =>
+    note !== undefined || mistake === 'missing-class' ? leaders.get(object) : undefined;
+  const roots = rows.problems.filter((row) => !young.has(row) && leaderOf(row) === undefined);
+  const firstRows = new Map(roots.toReversed().map((row) => [row.object, row]));
+  const twins = rootsOfSameEdit(roots);
   return rows.problems.map((row) => {
-    const follows = row.note && leaders.get(row.object);
+    const leader = leaderOf(row);
+    const follows = leader === undefined ? twins.get(row) : (twins.get(firstRows.get(leader)) ?? leader);
     return { ...row, isNew: young.has(row) || !shown.has(follows ?? row.object), ...(follows !== undefined && { follows }) };
   });
+}
+
+/** One changed field can break two objects in different ways, such as a Service and its client. The edited object then leads. */
+function rootsOfSameEdit(roots: readonly ProblemRow[]): ReadonlyMap<ProblemRow | undefined, string> {
+  const byField = grouped(roots, ({ since }) => (since ? [JSON.stringify([since.action, since.object, since.place.path])] : []));
+  const leaders = new Map<ProblemRow, string>();
+  for (const same of byField.values()) {
+    const leader = same.find(({ object, since }) => object === since?.object) ?? (same[0] as ProblemRow);
+    for (const row of same) if (row.object !== leader.object) leaders.set(row, leader.object);
+  }
+  return leaders;
 }
 
 /** For each object that only repeats a problem, the object with the root cause. */
@@ -76,7 +95,8 @@ function leadersOf({ problems, findings }: JudgedRows, model: Application): Read
   const troubled = findings.filter(({ key }) => broken.has(key));
   const groups = rootCauses(troubled, model);
   const origins = groups.map(({ root }) => originOf(root.why.cause, model));
-  const ends = new Map(groups.flatMap(({ root }, index) => (origins[index] === undefined ? [[root.object, root.key] as const] : [])));
+  const explaining = groups.filter(({ root }, index) => origins[index] === undefined && !isOfIdlePod(root, model));
+  const ends = new Map(explaining.map(({ root }) => [root.object, root.key]));
   const leaders = new Map<string, string>();
   for (const [index, { root, affected }] of groups.entries()) {
     const leader = ends.get(origins[index] ?? root.object) ?? root.key;

@@ -72,7 +72,7 @@ function editsOf(sources: Sources, entry: ListedEpisode, startUs: Micros, untilU
     const after = before && store.objectAt(key, untilUs);
     return before !== undefined && after?.metadata.uid === before.metadata.uid ? [{ key, before, after }] : [];
   });
-  return { name: command.startsWith('kubectl ') ? `kubectl ${name}` : name, edits };
+  return { name: entry.mark?.typed ?? (command.startsWith('kubectl ') ? `kubectl ${name}` : name), edits };
 }
 
 /** For a client that does not mark its requests. */

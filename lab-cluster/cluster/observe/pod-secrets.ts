@@ -5,7 +5,10 @@ import type { StoreObserver } from './observe-store.ts';
 import { secretTextsOf } from '../../explain/judge/secret-texts.ts';
 import { dataEntriesOf } from '../../api/core/pod/variables/variables.ts';
 
-/** All of its namespace, and every version of those that it uses: a container keeps a value after its Secret has changed or gone. */
+/**
+ * All of its namespace, and every version of those that it uses: a container keeps a value after its Secret has changed or gone.
+ * The list ends with the pod itself, because the names of its images are public.
+ */
 export function secretsAround(store: StoreObserver, subject: KubeObject | undefined, stored: readonly KubeObject[]): readonly KubeObject[] {
   const namespace = subject?.metadata.namespace;
   const names = new Set(subject?.kind === 'Pod' ? usedSecrets(subject as Pod) : []);
@@ -13,7 +16,7 @@ export function secretsAround(store: StoreObserver, subject: KubeObject | undefi
     ...stored.filter(({ metadata }) => metadata.namespace === namespace),
     ...[...names].flatMap((name) => store.versionsOf(`secrets/${namespace}/${name}`).flatMap(({ value }) => value ?? [])),
   ];
-  return [...secrets, ...secrets.flatMap((secret) => servicesNamedIn(store, secret))];
+  return [...secrets, ...secrets.flatMap((secret) => servicesNamedIn(store, secret)), ...(subject?.kind === 'Pod' ? [subject] : [])];
 }
 
 /** The filter shows the host of an address only if it gets the Service of that name. */

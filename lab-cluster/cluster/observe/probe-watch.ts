@@ -10,7 +10,7 @@ import { workloadOf } from '../../manifests/application/workload.ts';
 import type { Cluster } from '../cluster-types.ts';
 import { isLasting } from '../../explain/view/problem-rows.ts';
 import { probeFieldIn } from '../../explain/judge/kubernetes-messages.ts';
-import { mayEndAgain } from '../../explain/judge/pod-restarted.ts';
+import { mayEndAgain } from '../../explain/judge/facts/pods/pod-restarted.ts';
 
 const MAX_WINDOW_SECONDS = 240;
 /** Enough for two grace periods and restarts. */

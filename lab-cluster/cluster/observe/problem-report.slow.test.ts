@@ -41,6 +41,10 @@ describe('with two independent problems', () => {
     expect(problemsIn(lab.runner.run(`kubelab why ${words}`).stdout)).toEqual(['Deployment books']);
   });
 
+  test('the answer about a namespace names each problem once', () => {
+    expect(lab.runner.run('kubelab why namespace/billing').stdout.match(/Deployment books/g)).toHaveLength(1);
+  });
+
   test('JSON has the same facts', () => {
     const books = { namespace: 'billing', name: 'books' };
     expect(JSON.parse(lab.runner.run('kubelab why -n billing --format json').stdout)).toMatchObject({
@@ -60,7 +64,10 @@ describe('with two independent problems', () => {
   test('JSON about one object names its verdict and the faulty field', () => {
     expect(JSON.parse(lab.runner.run('kubelab why deployment/typo --format json').stdout)).toMatchObject({
       verdict: 'broken',
-      cause: { name: 'image-not-pulled' },
+      cause: {
+        name: 'image-not-pulled',
+        checked: [{ object: { kind: 'Pod' }, field: ['spec', 'containers', 0, 'image'], value: 'httpd:2.44' }],
+      },
       place: { object: { kind: 'Deployment', name: 'typo' }, field: ['spec', 'template', 'spec', 'containers', 0, 'image'] },
     });
   });
@@ -99,7 +106,7 @@ kubectl expose deployment menu --port 80 --target-port 8000
 sleep 60
 kubectl patch deployment menu --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/command/1","value":"-listen=:9000"}]'
 sleep 90`);
-  expect(runner.run('kubelab why').stdout).toContain('worked until “kubectl patch');
+  expect(runner.run('kubelab why').stdout).toContain('worked until “kubectl patch deployment menu …”');
   expect(JSON.parse(runner.run('kubelab why --format json').stdout)).toMatchObject({
     problems: [{ object: { kind: 'Service' }, place: { object: { kind: 'Deployment', name: 'menu' } } }],
   });
@@ -111,4 +118,40 @@ kubectl create deployment rota --image=ghcr.io/acme/rota:2 --port 8080
 kubectl set env deployment/rota DB_HOST=shifts DB_PORT=5432
 sleep 60`);
   expect(runner.run('kubelab why').stdout).toMatch(/^! Deployment rota may fail: .*shifts/m);
+});
+
+test('what fails for visitors comes before what is down, and a stuck rollout comes last', () => {
+  const { runner } = started(`
+kubectl create deployment aging --image=nginx:1.27; sleep 30; kubectl set image deployment/aging nginx=nginx:1.277
+kubectl create deployment books --image=postgres:16
+kubectl expose deployment books --port 5432
+kubectl create service nodeport shop --tcp 80
+sleep 120`);
+  expect(problemsIn(runner.run('kubelab why').stdout)).toEqual(['Service shop', 'Deployment books', 'Deployment aging']);
+});
+
+test('a changed port that breaks a Service and its clients is one problem', () => {
+  const { runner } = started(`
+kubectl create deployment cache --image=redis:7
+kubectl expose deployment cache --port 6379
+kubectl create deployment rota --image=ghcr.io/acme/rota:2
+kubectl set env deployment/rota REDIS_URL=redis://cache:6379
+kubectl create deployment pinger --image=redis:7 -- sh -c 'while true; do redis-cli -h cache -p 6379 ping; sleep 5; done'
+sleep 60
+kubectl patch service cache --type=merge -p '{"spec":{"ports":[{"port":6380}]}}'
+sleep 30`);
+  const { stdout } = runner.run('kubelab why');
+  expect(problemsIn(stdout)).toEqual(['Service cache']);
+  expect(stdout).toContain('This also affects Deployment pinger.');
+  expect(stdout).not.toContain('rota may fail');
+});
+
+test('a risk in another namespace is named with it', () => {
+  const { runner } = started(`
+kubectl create namespace staff
+kubectl create deployment rota -n staff --image=ghcr.io/acme/rota:2 --port 8080
+kubectl set env deployment/rota -n staff DB_HOST=shifts
+sleep 60`);
+  expect(runner.run('kubelab why').stdout).toContain('! In namespace staff, Deployment rota may fail');
+  expect(runner.run('kubelab why -n staff').stdout).toContain('! Deployment rota may fail');
 });

@@ -1,6 +1,9 @@
 // Groups broken objects by their cause: a Service in front of a failing Deployment only repeats the Deployment's problem.
+import type { Pod } from '../../api/core/pod/types.ts';
+import { valueAt } from '../../api/shared/schema/field-path.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Application } from '../../manifests/application/application.ts';
+import { controllerWorkloads } from '../../manifests/application/ingress-controller.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import { type Cause, chainOf, isCausedBy, isSameMistake } from '../../explain/judge/cause.ts';
 import type { Why } from '../../explain/judge/why.ts';
@@ -35,13 +38,32 @@ export function rootCauses<T extends Answered>(troubled: readonly T[], applicati
         const isUnusedClaim = to.object.kind === 'PersistentVolumeClaim' && application.mistakesOf(to.object).length === 0;
         if (repeats(from, to, application)) follow(from, to);
         else if (repeats(to, from, application) || isUnusedClaim) follow(to, from);
-        else if (!hasOwnMistake && role !== 'needs' && role !== 'calls') follow(from, to);
+        else if (!hasOwnMistake && role !== 'needs' && role !== 'calls' && !isOfIdlePod(to, application)) follow(from, to);
       }
+    // An Ingress has no link to its controller, but fails with it.
+    for (const to of controllerWorkloads(from.object, application.around).flatMap(({ metadata }) => byUid.get(metadata.uid) ?? []))
+      if (!hasOwnMistake && from.why.cause?.name === to.why.cause?.name) follow(from, to);
   }
+  const unserved = grouped(troubled, (each) => missingControllerOf(each, application));
+  for (const [first, ...others] of unserved.values()) for (const other of others) follow(other, first as T);
   const groups = grouped(troubled, (each) => [rootOf(each).object.metadata.uid]);
   return troubled
     .filter((each) => !leaders.has(each))
     .map((root) => ({ root, affected: (groups.get(root.object.metadata.uid) ?? []).filter((each) => each !== root) }));
+}
+
+/** In a stuck rollout, the old pods still serve. The fault of a new pod then explains no failed request. */
+export function isOfIdlePod({ object, why: { cause } }: Answered, { around }: Application): boolean {
+  const [pod] = cause?.object.kind === 'Pod' ? around.named<Pod>(cause.object) : [];
+  const hasServed = pod?.status.containerStatuses?.some(({ ready, restartCount }) => ready || restartCount > 0);
+  return pod !== undefined && !hasServed && Number(valueAt(object, ['status', 'readyReplicas'])) > 0;
+}
+
+/** All Ingresses that wait for the same controller have one problem. */
+function missingControllerOf({ object, why }: Answered, application: Application): readonly string[] {
+  if (object.kind !== 'Ingress' || why.cause?.mistake?.name !== 'missing-class') return [];
+  const mistake = application.mistakesOf(object).find((each) => isCausedBy(why.cause, each));
+  return mistake?.about === undefined ? [] : [JSON.stringify(mistake.about)];
 }
 
 /** Whether the follower has the cause of the leader, and is not itself the place of that cause. */

@@ -1,9 +1,8 @@
 // Collects which pods call which Services, from the log of requests. It reads only the new requests, and only when asked.
-import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Micros } from '../../base/sim/sim.ts';
-import type { ObjectName } from '../../manifests/application/model-types.ts';
 import type { SeenCall } from '../../manifests/application/surroundings.ts';
 import type { LoggedRequest, RequestLog } from '../../components/network/request-log.ts';
+import { objectNameOf } from '../../manifests/application/object-names.ts';
 import type { StoreObserver } from './observe-store.ts';
 import { RequestEnds } from './requests/request-ends.ts';
 
@@ -51,7 +50,7 @@ export class SeenCalls {
       const [namespace, name] = ends.serviceOf(request)?.split('/') ?? [];
       // A request that reached a Service says nothing once the Service is deleted.
       if (name === undefined || (request.address !== '' && !ends.exists(`services/${namespace}/${name}`))) continue;
-      const call = { from: nameOf(workload), to: { kind: 'Service', namespace, name }, hasFailed: request.outcome !== 'answered' };
+      const call = { from: objectNameOf(workload), to: { kind: 'Service', namespace, name }, hasFailed: request.outcome !== 'answered' };
       // A name that a user has typed says nothing about the pod.
       const needsSetting = request.address === '';
       const isAssumed = request.origin === 'assumed';
@@ -79,8 +78,4 @@ export class SeenCalls {
 
 function isSame({ changes }: Call, outcome: LoggedRequest['outcome']): boolean {
   return (changes.at(-1)?.outcome === 'answered') === (outcome === 'answered');
-}
-
-function nameOf({ kind, metadata: { namespace, name } }: KubeObject): ObjectName {
-  return { kind, namespace, name };
 }

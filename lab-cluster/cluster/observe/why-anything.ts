@@ -1,8 +1,8 @@
 // Answers "why?" for an object, for etcd or for one of its members. The lab method and the simulated shell share it.
 import type { Pod } from '../../api/core/pod/types.ts';
-import { listed } from '../../base/text/phrases.ts';
+import { counted, listed } from '../../base/text/phrases.ts';
 import { inCluster } from '../../base/text/repair-harm.ts';
-import { repairOf } from '../../explain/judge/wording/shared.ts';
+import { repairOf } from '../../explain/judge/wording/absent-component.ts';
 import type { Why } from '../../explain/judge/why.ts';
 import type { Cluster } from '../cluster-types.ts';
 import { whyEtcd, whyMember, withEtcdProblem } from './why-etcd.ts';
@@ -23,7 +23,8 @@ const HIDDEN: Why = {
 
 /**
  * `subject`: `plural/namespace/name` or `plural/name`; also `etcd`, and `etcd/` with the name of a member. With `rejected:` before an
- * object, the answer is about the user's last write to it. With `deleted:`, it is about its end.
+ * object, the answer is about the user's last write to it. With `deleted:`, it is about its end. With `itself:`, the answer
+ * about a namespace leaves out the problems of its objects.
  */
 export function whyAnything(cluster: Cluster, subject: string): Why | undefined {
   if (/^etcd(?:\/|$)/.test(subject) && cluster.faults.hidesCauses && hasRefusedMember(cluster)) return HIDDEN;
@@ -36,7 +37,7 @@ export function whyAnything(cluster: Cluster, subject: string): Why | undefined 
   }
   if (subject.startsWith('deleted:'))
     return cluster.faults.hidesCauses ? undefined : whyDeleted(cluster.parts.kernel, subject.slice('deleted:'.length));
-  const answer = cluster.why(subject);
+  const answer = cluster.why(subject.replace(/^itself:/, ''));
   if (answer !== undefined && cluster.faults.hidesCauses) return HIDDEN;
   if (answer === undefined) return undefined;
   const [plural, name = ''] = subject.split('/');
@@ -46,9 +47,11 @@ export function whyAnything(cluster: Cluster, subject: string): Why | undefined 
 
 /** A namespace itself works while its objects are broken, but the user who asks about it wants to hear of them. */
 function withProblemsInside(why: Why, namespace: string, cluster: Cluster): Why {
-  const inside = cluster.verdicts().problems.filter(({ object, isNew }) => !isNew && object.includes(`/${namespace}/`));
-  const states = inside.map(({ title, state }) => `${title} ${state}`);
-  return states.length === 0 ? why : { ...why, steps: [`${listed([...new Set(states)])}.`, ...why.steps] };
+  const inside = cluster.problemReport(namespace)?.problems ?? [];
+  if (inside.length === 0) return why;
+  const names = new Set(inside.map(({ object }) => `${object.kind} ${object.name}`));
+  const problemsInside = `kubelab found ${counted(inside.length, 'problem')} affecting it, at ${listed([...names])}.`;
+  return { ...why, steps: [problemsInside, ...why.steps] };
 }
 
 /** Such a member has the reason in the log of its container. */

@@ -7,7 +7,7 @@ import type { Application } from '../../manifests/application/application.ts';
 import type { FaultBoard } from '../faults/board.ts';
 import { machineWithout } from '../../components/control-plane/running/chosen-controllers.ts';
 import { notSimulatedOn } from '../../components/client/settings/not-simulated.ts';
-import { senderOf } from '../../components/network/current-failures.ts';
+import { lastGoodRequests, senderOf } from '../../components/network/current-failures.ts';
 import { troubleOf } from '../../components/node/kubelet/trouble.ts';
 import { findInPod } from '../../components/node/pod-records.ts';
 import { failedAttempts, rejectionsIn } from '../../components/scheduler/rejections.ts';
@@ -39,7 +39,7 @@ import { slot } from '../../base/sim/machine.ts';
 import { stoppedPods } from '../../components/node/stopped-pods.ts';
 import type { EpisodeList } from '../inputs/episode-list.ts';
 import { pastActions } from './past-actions.ts';
-import { failedRequestsAt } from './failed-requests.ts';
+import { failedRequestsAt, LOOK_BACK_REQUESTS } from './failed-requests.ts';
 import { kubeletWaitAt, probeFailureAt } from './kubelet-wait.ts';
 
 export interface WhyParts {
@@ -112,8 +112,8 @@ function sourceWithoutRequests(parts: WhyParts, timeUs: Micros | undefined): Why
   const recent = (): Iterable<SpanRecord> => recentSpans(kernel, timeUs);
   const requests = (): readonly SpanRecord[] => requestSpans(kernel, timeUs);
   return {
-    ...recordsAt(kernel, timeUs),
-    ingressVariant: () => ingressVariantOf(parts.machines),
+    ...recordsAt(parts, timeUs),
+    ingressVariant: (isSecond) => ingressVariantOf(parts.machines, isSecond),
     badAnswers: () => badAnswersAt(parts, timeUs ?? kernel.nowUs),
     application: () => (model ??= application.at(timeUs)),
     list: <T extends KubeObject>(plural: string, namespace?: string) =>
@@ -165,10 +165,11 @@ function sourceWithoutRequests(parts: WhyParts, timeUs: Micros | undefined): Why
   };
 }
 
-function recordsAt(kernel: Kernel, timeUs: Micros | undefined): PodHistory {
+function recordsAt({ kernel, requests }: WhyParts, timeUs: Micros | undefined): PodHistory {
   const atUs = timeUs ?? kernel.nowUs;
   let former: readonly FormerPod[] | undefined;
   let refused: ReadonlySet<string> | undefined;
+  let served: ReturnType<typeof lastGoodRequests> | undefined;
   const dated = (): readonly FormerPod[] =>
     [...stoppedPods(kernel).values()]
       .filter((stop) => stop.atUs <= atUs)
@@ -177,6 +178,11 @@ function recordsAt(kernel: Kernel, timeUs: Micros | undefined): PodHistory {
     formerPods: () => (former ??= dated()),
     kubeletWait: (pod) => kubeletWaitAt(kernel, pod, atUs),
     probeFailure: (pod, container, probe) => probeFailureAt(kernel, pod, container, probe, atUs),
+    lastGoodRequestMs(pod, like) {
+      served ??= lastGoodRequests(requests.endedBy(atUs, LOOK_BACK_REQUESTS));
+      const startUs = served(keyOf(pod), like);
+      return startUs === undefined ? undefined : kernel.calendar.dateUs(startUs) / 1000;
+    },
     wasEvictionRefused(pod) {
       refused ??= new Set(
         requestSpans(kernel, timeUs)

@@ -3,7 +3,7 @@ import { controllerOf, type KubeObject } from '../../api/shared/object/object.ts
 import { slot } from '../../base/sim/machine.ts';
 import { type Lifetime, versionAt, type WorkloadSource } from '../../explain/boxes/workload/workload-source.ts';
 import { withoutValuesOf } from '../../explain/judge/hidden-secrets.ts';
-import { lookKey } from '../../pictures/looks.ts';
+import { lookKey } from '../../pictures/legend/looks.ts';
 import type { Cluster } from '../cluster-types.ts';
 import type { ObjectVersion } from './observe-store.ts';
 import { secretsAround } from './pod-secrets.ts';

@@ -1,5 +1,9 @@
 // Decides where steady traffic for a Service, Ingress, Gateway or route enters, and which URLs it asks for. It only reads.
-import type { Pod } from '../../api/core/pod/types.ts';
+import type { Workload } from '../../manifests/application/workload.ts';
+import type { Surroundings } from '../../manifests/application/surroundings.ts';
+import { usesHttps } from '../../manifests/application/entrances/entrances-of.ts';
+import { servingController, workloadsOfController } from '../../manifests/application/ingress-controller.ts';
+import { controllerToInstall, INGRESS_CONTROLLERS } from '../../api/networking/ingress/controllers.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import { GATEWAY_GROUP, type Gateway, gatewayKeyOf, type HttpRoute, type Listener, PROXY_OF } from '../../api/gateway/types.ts';
 import type { Ingress } from '../../api/networking/ingress/types.ts';
@@ -17,7 +21,7 @@ import { adviceSentence, safe } from '../../base/text/repair-harm.ts';
 
 const MAX_URLS = 8;
 
-type Parts = Pick<ClusterParts, 'store' | 'machines'>;
+type Parts = Pick<ClusterParts, 'store' | 'machines' | 'application'>;
 type Route = HttpRoute<{ readonly matches?: readonly RouteMatch[] }>;
 
 export interface TrafficPlan {
@@ -75,15 +79,18 @@ function enterService(parts: Parts, entry: Service, wanted: number | undefined):
   return { entry, urls: [{ scheme: scheme === 'other' ? 'tcp' : scheme, host: entry.metadata.name, port, path: '/' }] };
 }
 
-function enterIngress({ store }: Parts, { metadata, spec, status }: Ingress): Entered | string {
+function enterIngress({ store, application }: Parts, ingress: Ingress): Entered | string {
+  const { metadata, spec, status } = ingress;
   const services = store.listAt<Service>('services');
   // The controller writes the address only after some seconds, and never while its load balancer is pending.
-  const entry = serviceAt(services, status?.loadBalancer?.ingress?.[0]?.ip) ?? controllerService(store.listAt<Pod>('pods'), services);
-  if (entry === undefined)
-    return `No controller serves Ingress ${metadata.name}, so it has no address. ${adviceSentence(safe('Install ingress-nginx first'))}`;
+  const entry = serviceAt(services, status?.loadBalancer?.ingress?.[0]?.ip) ?? controllerService(ingress, application.at().around);
+  if (entry === undefined) {
+    const advice = safe(`Install ${controllerToInstall(ingress)?.name ?? 'the controller of its class'} first`);
+    return `No controller serves Ingress ${metadata.name}, so it has no address. ${adviceSentence(advice)}`;
+  }
   const urlOf = (rule: string | undefined, path = '/'): SteadyUrl => {
     const host = hostFor(rule, entry);
-    const isSecure = spec.tls?.some(({ hosts = [] }) => hosts.some((each) => each === rule || coversHost(each, host))) === true;
+    const isSecure = usesHttps(ingress, host);
     // The plain beginning of a regular expression.
     return { scheme: isSecure ? 'https' : 'http', host, port: isSecure ? 443 : 80, path: /^\/[\w/%~-]*(?:\.\w+)*/.exec(path)?.[0] ?? '/' };
   };
@@ -91,12 +98,13 @@ function enterIngress({ store }: Parts, { metadata, spec, status }: Ingress): En
   return { entry, urls: urls.length === 0 ? [urlOf(undefined)] : urls };
 }
 
-function controllerService(pods: readonly Pod[], services: readonly Service[]): Service | undefined {
-  const controller = pods.find(({ spec }) => spec.containers.some(({ image }) => image?.includes('ingress-nginx/controller')))?.metadata;
-  return services.find(
-    ({ metadata, spec: { selector, ports = [] } }) =>
-      metadata.namespace === controller?.namespace && matchesLabels(selector, controller?.labels) && ports.some(({ port }) => port === 80),
-  );
+/** An Ingress of another class goes to any controller, whose 404 then shows the mistake. */
+function controllerService(ingress: Ingress, around: Surroundings): Service | undefined {
+  const controllers = [servingController(ingress, around) ?? [], INGRESS_CONTROLLERS].flat();
+  const workloads = controllers.flatMap((each) => workloadsOfController(each, around));
+  const selects = ({ metadata, spec: { selector, ports = [] } }: Service, { object, labels }: Workload): boolean =>
+    metadata.namespace === object.metadata.namespace && matchesLabels(selector, labels) && ports.some(({ port }) => port === 80);
+  return workloads.flatMap((workload) => around.ofKind<Service>('Service').filter((service) => selects(service, workload)))[0];
 }
 
 function enterRoute(parts: Parts, route: Route): Entered | string {

@@ -1,5 +1,5 @@
 // Turns the report of a rehearsal into findings for SARIF and GitHub.
-import { meaningOf } from '../../manifests/application/mistake-names.ts';
+import { meaningOf } from '../../base/causes/catalogue.ts';
 import type { RehearsedEffect, Remark, Report } from '../../features/rehearsal/rehearsal-types.ts';
 import { loadRehearsal } from '../../index.ts';
 import type { CiFinding } from '../ci/ci-finding.ts';

@@ -44,6 +44,18 @@ export function currentFailures(requests: readonly LoggedRequest[]): readonly Cu
   return failures;
 }
 
+/** When each pod last sent or received a request that succeeded, at all or with the target of another request. The list is newest first. */
+export function lastGoodRequests(requests: readonly LoggedRequest[]): (pod: string, like?: LoggedRequest) => number | undefined {
+  const times = new Map<string, number>();
+  const keyOf = (pod: string, like?: LoggedRequest): string => (like ? `${pod} ${like.asked || like.address}:${like.port}` : pod);
+  for (const request of requests) {
+    if (hasFailed(request) || request.origin === 'assumed') continue;
+    const keys = [request.pod, senderOf(request) ?? ''].flatMap((pod) => [keyOf(pod), keyOf(pod, request)]);
+    for (const key of keys) if (!times.has(key)) times.set(key, request.startUs);
+  }
+  return (pod, like) => times.get(keyOf(pod, like));
+}
+
 /** A call to localhost is in no log. Only the request that caused it has it. */
 function withLocalCalls(request: LoggedRequest): LoggedRequest | readonly LoggedRequest[] {
   const local = request.calls?.filter(({ via, result }) => via === 'localhost' && result !== undefined);

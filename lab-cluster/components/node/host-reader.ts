@@ -31,6 +31,11 @@ export function isAsInstalled(machine: Machine, path: Bytes): boolean {
   return !hasHostFiles(machine) || inodeAt(hostFiles(machine), path) === inodeAt(installedVolume(machine), path);
 }
 
+/** When the file was last written or moved, in seconds of the calendar. Undefined if it is missing, or if nothing has touched the machine's files. */
+export function changedAtS(machine: Machine, path: Bytes): number | undefined {
+  return hasHostFiles(machine) ? inodeAt(hostFiles(machine), path)?.changedAt : undefined;
+}
+
 /** The files as they were installed. */
 export function installedReader(machine: Machine): HostReader {
   return slot(machine.disk, 'installedReader', () => createInstalledReader(machine));

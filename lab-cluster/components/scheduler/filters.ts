@@ -69,16 +69,19 @@ export function checkWithNominated(
   watch?: FilterWatcher,
 ): Rejection | undefined {
   if (snapshot.nominated.size > 0) {
-    const rivals = snapshot.nominated
-      .get(node.name)
-      ?.filter((rival) => rival.priority >= pod.priority && rival.pod.metadata.uid !== pod.pod.metadata.uid);
-    if (rivals !== undefined && rivals.length > 0) {
+    const rivals = rivalsOn(snapshot, node.name, pod);
+    if (rivals.length > 0) {
       let crowded = { node, filters };
       for (const rival of rivals) crowded = withChange(crowded, rival, 1);
       if (checkNode(crowded.filters, crowded.node) !== undefined) return checkNode(crowded.filters, crowded.node, watch);
     }
   }
   return checkNode(filters, node, watch);
+}
+
+/** The pods that have reserved a place on the node, and that this pod must leave room for. */
+export function rivalsOn({ nominated }: CycleInput['snapshot'], node: string, pod: PodInfo): readonly PodInfo[] {
+  return nominated.get(node)?.filter((rival) => rival.priority >= pod.priority && rival.pod.metadata.uid !== pod.pod.metadata.uid) ?? [];
 }
 
 /** A node and the filters' states, as they would be with other pods. */

@@ -39,7 +39,7 @@ describe('the picture of a pod', () => {
     const [unknown, known] = [boxIn('unknown'), boxIn('plain')].map((pod) => paintBox(pod, USUAL).markup + lanesIn(pod, USUAL).markup);
     expect(known).toMatch(/k[fs]-ok/);
     expect(unknown).not.toMatch(/k[fs]-ok/);
-    expect(unknown).toContain('assumed to run');
+    expect(unknown).toContain('Assumed: how the program of ');
   });
 
   test('does not call a second port of a known program closed', () => {

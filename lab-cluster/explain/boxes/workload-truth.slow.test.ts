@@ -6,10 +6,8 @@ import { podsIn } from '../../pictures/inside/lanes/chart-types.ts';
 import type { Member, WorkloadBox } from '../../pictures/inside/workload/workload-types.ts';
 import { deploymentManifest, jobManifest, workloadManifest } from '../../testing/fixtures/manifests.ts';
 import { apply } from '../../testing/fixtures/flow-scenarios.ts';
-import { paintingFaults, WorkloadLab } from '../../testing/fixtures/workload-boxes.ts';
+import { paintingFaults, type TableRow, WorkloadLab } from '../../testing/fixtures/workload-boxes.ts';
 import { sampleSeeds } from '../../testing/slice.ts';
-
-type Row = Readonly<Record<string, string>>;
 
 const NAME = 'release-with-a-rather-long-name-frontend';
 const STEPS = 12;
@@ -77,12 +75,6 @@ const STORIES = {
     ],
   },
 };
-const GROUPS: Readonly<Record<string, string>> = {
-  pods: 'api/v1',
-  jobs: 'apis/batch/v1',
-  cronjobs: 'apis/batch/v1',
-  horizontalpodautoscalers: 'apis/autoscaling/v2',
-};
 
 const cases = ['1.34', 'latest'].flatMap((kubernetes) =>
   Object.entries(STORIES).flatMap(([plural, story]) =>
@@ -95,7 +87,7 @@ test.each(cases)('$plural on $kubernetes, seed $seed', ({ kubernetes, plural, se
   const lab = new WorkloadLab(`${plural}/${NAME}`, { kubernetes, seed, addons: plural === 'horizontalpodautoscalers' }).play([setup, 20]);
   const moments = Array.from({ length: STEPS }, () => {
     lab.play([`IT=${lab.open}; kubectl ${moves[rng.below(moves.length)]} || true`, [0.013, 0.7, 3.1, 11.3, 41.9][rng.below(5)] ?? 0]);
-    const tables = Object.fromEntries([plural, 'deployments', 'replicasets', 'pods'].map((each) => [each, tableOf(lab, each)]));
+    const tables = Object.fromEntries([plural, 'deployments', 'replicasets', 'pods'].map((each) => [each, lab.table(each)]));
     const { traceHash } = lab.cluster;
     const box = lab.box();
     expect(lab.cluster.traceHash).toBe(traceHash);
@@ -109,20 +101,16 @@ test.each(cases)('$plural on $kubernetes, seed $seed', ({ kubernetes, plural, se
 test('500 pods in a rollout are counted by their state', () => {
   const lab = new WorkloadLab('deployments/web', { workers: 7 });
   const box = lab.play([applied(deploymentManifest('web', 500)), 45, { cardAction: 'Start a rollout' }, 6]).box();
-  expectCounts(box, 'deployments', Object.fromEntries(['deployments', 'replicasets', 'pods'].map((each) => [each, tableOf(lab, each)])));
+  expectCounts(box, 'deployments', Object.fromEntries(['deployments', 'replicasets', 'pods'].map((each) => [each, lab.table(each)])));
   expect(box.lanes.lanes[0]?.chart?.limits.map(({ pods }) => pods)).toEqual([625, 500, 375]);
   expect(paintingFaults(box)).toEqual([]);
 });
 
-/** What kubectl prints, without the time that its request would take. */
-function tableOf({ cluster }: WorkloadLab, plural: string): readonly Row[] {
-  const path = `/${GROUPS[plural] ?? 'apis/apps/v1'}/namespaces/default/${plural}`;
-  const { body } = cluster.read({ method: 'GET', path, headers: { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' } });
-  const { columnDefinitions, rows } = body as unknown as { columnDefinitions: { name: string }[]; rows: { cells: unknown[] }[] };
-  return rows.map(({ cells }) => Object.fromEntries(columnDefinitions.map(({ name }, index) => [name, String(cells[index])])));
-}
-
-function expectCounts({ status, body, lanes, atUs }: WorkloadBox, plural: string, tables: Readonly<Record<string, readonly Row[]>>): void {
+function expectCounts(
+  { status, body, lanes, atUs }: WorkloadBox,
+  plural: string,
+  tables: Readonly<Record<string, readonly TableRow[]>>,
+): void {
   const { pods = [], replicasets = [], deployments = [] } = tables;
   const row = tables[plural]?.[0] ?? {};
   const said = inFull(status.words);
@@ -143,6 +131,6 @@ function expectCounts({ status, body, lanes, atUs }: WorkloadBox, plural: string
   const sets = body.sets.filter(({ name }) => name !== '').map((set) => `${set.name} ${set.wanted}`);
   expect(sets.sort()).toEqual(replicasets.map((set) => `${set['Name']} ${set['Desired']}`).sort());
   const step = lanes.lanes[0]?.chart?.steps.findLast((each) => each.atUs <= atUs);
-  const counted = members.filter(({ state }) => state !== 'terminating').length;
+  const counted = members.filter(({ state }) => state !== 'stopping').length;
   expect(step && [podsIn(step), podsIn(step, ['old', 'new', 'early', 'warming'])]).toEqual([counted, readyPods]);
 }

@@ -6,19 +6,19 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { releaseOfVersion } from '../../api/shared/releases/release.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import { servicesBehind } from '../../manifests/application/assumptions/assumed-backends.ts';
-import type { Assumption } from '../../manifests/application/model-types.ts';
-import { workloadOf } from '../../manifests/application/workload.ts';
-import { containerOf } from './mistakes.ts';
-import { ownedBy, podsBehind } from './owned-pods.ts';
-import { unprovenRestart } from './pod-restarted.ts';
-import type { Finding, Remark, WhySource } from './question.ts';
-import type { WhyAssumption } from './why-types.ts';
-import { sentence } from './words.ts';
 import { assumedFacts, distinctAssumptions } from '../../manifests/application/assumptions/wording/define.ts';
 import { programAssumptions } from '../../manifests/application/assumptions/wording/programs.ts';
-import { mistakeIdentityOf } from './cause.ts';
-import { despiteText, gapText, runAssumptions } from './wording/assumptions.ts';
+import type { Assumption } from '../../manifests/application/model-types.ts';
+import { workloadOf } from '../../manifests/application/workload.ts';
 import { withDistinctKind } from '../view/namesake.ts';
+import { mistakeIdentityOf } from './cause.ts';
+import { unprovenRestart } from './facts/pods/pod-restarted.ts';
+import { containerOf } from './mistakes.ts';
+import { containerNamed, ownedBy, podsBehind } from './owned-pods.ts';
+import { type Finding, isHarmless, type Remark, type WhySource } from './question.ts';
+import type { WhyAssumption } from './why-types.ts';
+import { despiteText, gapText, runAssumptions } from './wording/assumptions.ts';
+import { sentence } from './words.ts';
 
 export type Assumed = Pick<Assumption, 'name' | 'facts' | 'text' | 'summary' | 'next'>;
 
@@ -36,6 +36,16 @@ export function assumptionsOf(stored: KubeObject, source: WhySource): readonly A
     ...ofSchedule(object, source),
   ];
   return distinctAssumptions(all);
+}
+
+/** The assumption that a controller which the simulation does not run looks after the object. */
+export function unsimulatedController(object: KubeObject, source: WhySource): Assumption | undefined {
+  return assumptionsAbout('operator', object, source)[0];
+}
+
+export function assumptionsAbout(topic: Assumption['about'], object: KubeObject, source: WhySource): readonly Assumption[] {
+  const all = source.application().assumptionsOf(object);
+  return all.filter(({ about }) => about === topic);
 }
 
 /** For a workload that has no problem now. */
@@ -67,7 +77,7 @@ export function assumptionsOfAnswer(
     return [entry({ name, facts, text: gapText(finding), next: '' }, true), ...others.map((each) => entry(each, false))];
   }
   const [stated] = finding === undefined ? [...remarks, ...general] : [];
-  const risks = finding === undefined || finding.isHarmless === true ? remarks.filter(({ outcome }) => outcome === 'may-fail') : [];
+  const risks = finding === undefined || isHarmless(finding) ? remarks.filter(({ outcome }) => outcome === 'may-fail') : [];
   return [
     ...general.map((each) => entry(each, each === stated)),
     ...risks.map((risk) => entry({ name: 'despite-risk', facts: factsOfRisk(risk), text: despiteText(risk), next: '' }, risk === stated)),
@@ -107,13 +117,10 @@ function ofSettings(object: KubeObject, source: WhySource): readonly Assumed[] {
 }
 
 function ofContainers(pod: Pod, source: WhySource): readonly Assumed[] {
-  const unknown = source
-    .application()
-    .assumptionsOf(pod)
-    .filter(({ about }) => about === 'image');
+  const unknown = assumptionsAbout('image', pod, source);
   return source.containers(pod).flatMap(({ name, isPlaceholder, limits: [line] }): readonly Assumed[] => {
     if (unknown.some((assumption) => containerOf(assumption) === name)) return [];
-    const container = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((each) => each.name === name);
+    const container = containerNamed(pod, name);
     if (isPlaceholder && container !== undefined)
       return [{ name: 'unknown-program', ...programAssumptions.unknownProgram({ image: container.image, container: name }) }];
     return line === undefined ? [] : [{ name: 'limit', ...runAssumptions.hitLimit({ container: name, line }) }];

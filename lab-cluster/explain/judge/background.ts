@@ -4,28 +4,32 @@ import type { CronJob } from '../../api/batch/cron-job/types.ts';
 import { trueCondition } from '../../api/batch/job/finished.ts';
 import type { Job } from '../../api/batch/job/types.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
-import { toleratesAny, mayRunOn } from '../../api/core/pod/placement.ts';
-import { podCondition, isPodActive } from '../../api/core/pod/readiness.ts';
+import { mayRunOn, toleratesAny } from '../../api/core/pod/placement.ts';
+import { isPodActive, podCondition } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
+import { dataEntriesOf } from '../../api/core/pod/variables/variables.ts';
 import type { RoleBinding } from '../../api/rbac/role-binding/kind.ts';
-import { type KubeObject, controllerOf } from '../../api/shared/object/object.ts';
+import { controllerOf, type KubeObject } from '../../api/shared/object/object.ts';
+import type { ObservedName } from '../../base/causes/catalogue.ts';
+import { MUTABLE } from '../../base/text/immutable-field.ts';
 import { dataOf } from '../../manifests/application/object-data.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
+import { hasTemporaryData } from '../view/deletion-harm.ts';
 import { workloadCounts } from '../view/workload-counts.ts';
 import type { Diagnosed } from './diagnosis.ts';
-import { refusalOf } from './forbidden.ts';
+import { refusalOf } from './facts/forbidden.ts';
+import { podRestarted } from './facts/pods/pod-restarted.ts';
+import { autoscalerOf } from './facts/workloads/autoscaler-idle.ts';
+import { skippedNodes } from './facts/workloads/workload-incomplete.ts';
 import { bindingsOfRole } from './healthy/access.ts';
 import { withoutSecretValues } from './hidden-secrets.ts';
-import { newestEvent, newestWarning, eventDateMs, changeDateMs } from './object-events.ts';
-import { ownedBy, allPodsOf, formerPodsOf, restartsOf, oldestPod } from './owned-pods.ts';
-import { podRestarted } from './pod-restarted.ts';
+import { changeDateMs, eventDateMs, newestEvent, newestWarning } from './object-events.ts';
+import { allPodsOf, formerPodsOf, oldestPod, ownedBy, restartsOf } from './owned-pods.ts';
 import type { WhySource } from './question.ts';
 import { strategyHold } from './revisions/pod-revision.ts';
-import { skippedNodes } from './skipped-nodes.ts';
 import { changedMounts } from './stale-content.ts';
+import type { Why } from './why-types.ts';
 import { backgroundNotes } from './wording/background.ts';
-import { autoscalerOf } from './workload-unscaled.ts';
-import { dataEntriesOf } from '../../api/core/pod/variables/variables.ts';
 
 type Note = Diagnosed | false | undefined;
 
@@ -95,13 +99,11 @@ function changedFiles(pod: Pod, source: WhySource): Note {
 
 /** `kubectl create configmap --from-file` stores a whole file under its name. */
 function fileAsVariable({ metadata: { namespace }, spec }: Pod, source: WhySource): Note {
+  const { around } = source.application();
   for (const { type, object: reference } of spec.containers.flatMap(dataEntriesOf)) {
     if (type !== 'all-keys') continue;
     const { kind, name } = reference;
-    const entries = source
-      .application()
-      .around.named({ kind, namespace, name })
-      .flatMap((object) => [...dataOf(object)]);
+    const entries = around.named({ kind, namespace, name }).flatMap((object) => [...dataOf(object)]);
     const file = entries.find(([key, text]) => key.includes('.') && /^\w+=[^=\n].*\n/m.test(text));
     if (file !== undefined) return backgroundNotes.fileAsVariable({ kind, name, key: file[0] });
   }
@@ -203,4 +205,19 @@ function scheduleNotes(cronJob: CronJob, source: WhySource): readonly Note[] {
     spec.timeZone === undefined && !hour.startsWith('*') && backgroundNotes.noTimeZone(),
     newestEvent(source, cronJob, ['SuccessfulDelete']) && backgroundNotes.deletesJobs({ cronJob }),
   ];
+}
+
+/** These lie in the spec, even if no single field is known. */
+const OF_SPEC: readonly ObservedName[] = ['unschedulable', 'no-node'];
+
+/** Says that a pod without a controller must be created again, if its repair may be a change of its spec. */
+export function recreationNote(object: KubeObject, { cause, place }: Pick<Why, 'cause' | 'place'>): Diagnosed | undefined {
+  if (object.kind !== 'Pod' || controllerOf(object) !== undefined) return undefined;
+  if (cause === undefined || place?.object.kind !== 'Pod' || place.object.uid !== object.metadata.uid) return undefined;
+  const pod = object as Pod;
+  // Before a pod has a node, a missing claim or device is repaired outside it.
+  const isUnfit = OF_SPEC.includes(cause.name) && cause.evidence.length > 0;
+  const isInSpec = pod.spec.nodeName ? place.path[0] === 'spec' : isUnfit;
+  const canChange = MUTABLE['Pod']?.test(place.path.join('.'));
+  return isInSpec && !canChange ? backgroundNotes.needsNewPod({ losesData: hasTemporaryData(pod) }) : undefined;
 }

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { isBelow } from '../../api/shared/schema/field-path.ts';
 import type { Mistake } from '../../manifests/application/model-types.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
+import type { ManifestPlace } from '../../pictures/inside/box-types.ts';
 import type { RequestCause } from '../../pictures/request/cause-types.ts';
 import { containerOf, nearbyMistakes, ownMistakes } from './mistakes.ts';
 import { podsBehind } from './owned-pods.ts';
@@ -43,7 +44,7 @@ export function judgedRequests(
       const fatal = callOf(failure.call, source, isForwarded ? callOf(failed.request, source) : undefined);
       const mistake = citedMistake(cause, fatal);
       const explanation = stateOfService(cause, fatal, ask) ?? { ...callCauses.judged({ because, cause, mistake }), mistake };
-      return { ...failed, cause, fatal, explanation };
+      return { ...failed, cause, fatal, explanation: { ...explanation, cited: citedPlaces(cause), request: failed.request } };
     });
 }
 
@@ -66,25 +67,31 @@ export function isAboutRequest({ cause }: Facts): boolean {
   return cause === 'policy-drops-request' || cause === 'request-lost' || cause === 'request-refused';
 }
 
+function citedPlaces({ fields }: RequestCause): readonly ManifestPlace[] {
+  return fields?.flatMap(({ place }) => place ?? []) ?? [];
+}
+
 /** The mistake of the model in one of the two fields that the cause cites. */
-function citedMistake({ fields, type }: RequestCause, call: FailedCall): Mistake | undefined {
+function citedMistake(cause: RequestCause, call: FailedCall): Mistake | undefined {
   const { sender, service, source } = call;
-  const places = fields?.flatMap(({ place }) => place ?? []) ?? [];
+  const places = citedPlaces(cause);
   const known = [
     ...(sender ? ownMistakes(sender, source) : []),
     ...[sender, service].flatMap((each) => (each ? nearbyMistakes(each, source) : [])),
   ];
   return known
-    .filter(({ name }) => (name === 'egress-blocks-dns') === (type === 'dns-blocked'))
+    .filter(({ name }) => (name === 'egress-blocks-dns') === (cause.type === 'dns-blocked'))
     .find(({ object, path }) => places.some((place) => place.object === addressOf(object) && isBelow(path, place.path)));
 }
 
-/** The field of the pod that the cause suspects. */
-export function suspectField({ fields }: RequestCause, pod: Pod, source: WhySource): Pick<Facts, 'container' | 'field'> {
+/** The field of the pod that the cause suspects, and all fields that it cites. */
+export function suspectField(cause: RequestCause, pod: Pod, source: WhySource): Pick<Facts, 'container' | 'field' | 'cited'> {
   const object = source.application().around.topOwner(pod);
   const spec = [...(workloadOf(object)?.path ?? []), 'spec'];
-  const place = fields?.[0].place;
-  if (place?.object !== addressOf(object) || !isBelow(place.path, spec)) return {};
+  const [place, cited] = [cause.fields?.[0].place, citedPlaces(cause)];
+  if (place?.object !== addressOf(object) || !isBelow(place.path, spec)) return { cited };
   const container = containerOf({ object, path: place.path });
-  return container === undefined ? { field: place.path.slice(spec.length) } : { container, field: place.path.slice(spec.length + 2) };
+  return container === undefined
+    ? { cited, field: place.path.slice(spec.length) }
+    : { cited, container, field: place.path.slice(spec.length + 2) };
 }

@@ -4,8 +4,9 @@ import { servicesBehind } from '../../manifests/application/assumptions/assumed-
 import { absentServicesOf, noServiceClause } from '../../manifests/application/links/address-link.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import { isAboutRequest } from './call-cause.ts';
-import { incomingFindings } from './incoming-requests.ts';
-import { outgoingFindings } from './outgoing-calls.ts';
+import { incomingFindings } from './facts/network/incoming-requests.ts';
+import { outgoingFindings } from './facts/network/outgoing-calls.ts';
+import { linkedObjects } from './mistakes.ts';
 import { podsBehind } from './owned-pods.ts';
 import type { Ask, Finding, Remark, WhySource } from './question.ts';
 import { remarkedCauses } from './wording/remarks.ts';
@@ -15,7 +16,8 @@ const MAX_SERVICES = 5;
 export function callRemarks(object: KubeObject, finding: Finding | undefined, source: WhySource, ask: Ask): readonly Remark[] {
   // A failing probe or a crash can have a failed call behind it.
   const lacksCause =
-    finding === undefined || (finding.symptom !== undefined && finding.cause !== 'call-fails' && !finding.isQuiet && !finding.mistake);
+    finding === undefined ||
+    (finding.symptom !== undefined && finding.cause !== 'call-fails' && finding.symptom.kind !== 'silent' && !finding.mistake);
   const recorded = lacksCause ? recordedFailure(object, source, ask) : undefined;
   const failing = failingServices(object, source, ask);
   if (recorded === undefined) return [...(lacksCause ? absentServices(object, source) : []), ...failing];
@@ -30,16 +32,15 @@ function recordedFailure(object: KubeObject, source: WhySource, ask: Ask): Remar
   const [sent] = pod === undefined ? [] : outgoingFindings(pod, source, ask);
   const found = sent ?? incomingFindings(pod ?? object, source, ask)[0];
   if (found === undefined) return undefined;
-  const facts = { cause: found.cause ?? 'call-fails', subject: pod ?? object, behind: found.behind };
+  const { cause = 'call-fails', behind, cited, request } = found;
+  const facts = { cause, subject: pod ?? object, behind, cited, request };
   return { ...remarkedCauses.failedRequest({ found }), outcome: sent === undefined ? 'note' : 'may-fail', facts };
 }
 
 function failingServices(object: KubeObject, source: WhySource, ask: Ask): readonly Remark[] {
   const application = source.application();
-  const links = application.linksOf(application.around.topOwner(object));
-  const services = new Set(
-    links.flatMap(({ role, targets }) => (role === 'calls' ? targets.filter(({ kind }) => kind === 'Service') : [])),
-  );
+  const called = linkedObjects(application.around.topOwner(object), 'calls', application);
+  const services = new Set(called.filter(({ kind }) => kind === 'Service'));
   return [...services].slice(0, MAX_SERVICES).flatMap((service) => {
     const found = ask(service);
     if (found === undefined || found.isAssumed === true || isAboutRequest(found)) return [];
@@ -55,11 +56,6 @@ function absentServices(object: KubeObject, source: WhySource): readonly Remark[
   const callers = isOfBackend ? servicesBehind(object, around).flatMap((service) => podsBehind(service, source).slice(0, 1)) : [object];
   const [absent] = callers.flatMap((caller) => workloadOf(caller) ?? []).flatMap((workload) => absentServicesOf(workload, around));
   if (absent === undefined) return [];
-  return [
-    {
-      ...remarkedCauses.absentService({ clause: noServiceClause(absent.address, absent.wants.namespace), isOfBackend }),
-      outcome: 'may-fail',
-      facts: { cause: 'call-fails' },
-    },
-  ];
+  const words = remarkedCauses.absentService({ clause: noServiceClause(absent.address, absent.wants.namespace), isOfBackend });
+  return [{ ...words, outcome: 'may-fail', facts: { cause: 'call-fails' } }];
 }

@@ -1,8 +1,9 @@
 // The cause of an object's state as plain data. Code decides from this, and only shows the sentences of an answer.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
+import type { ObservedName } from '../../base/causes/catalogue.ts';
+import type { CauseOrigin } from '../../base/causes/entry.ts';
 import type { Mistake, ObjectName } from '../../manifests/application/model-types.ts';
-import type { CauseOrigin, ObservedName } from './cause-names.ts';
 
 export interface Cause {
   readonly name: ObservedName;
@@ -14,10 +15,21 @@ export interface Cause {
   readonly field: Path;
   /** What Kubernetes or the program has reported. */
   readonly evidence: readonly string[];
+  /** The objects and fields from which the rule has concluded it. */
+  readonly checked: readonly CheckedField[];
   /** The mistake in the manifests that explains it. */
   readonly mistake?: MistakeIdentity | undefined;
   /** What is wrong with the Service that the program calls. */
   readonly behind?: Cause | undefined;
+}
+
+export interface CheckedField {
+  readonly object: ObjectIdentity;
+  /** Empty if the rule has judged the state of the object, and no single field. */
+  readonly path: Path;
+  readonly value?: unknown;
+  /** Why a field comes without its value. */
+  readonly omitted?: 'unset' | 'private' | 'long';
 }
 
 export interface ObjectIdentity extends ObjectName {

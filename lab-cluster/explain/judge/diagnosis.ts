@@ -54,6 +54,16 @@ export function defineCauses<T extends Wording>(wording: T): Causes<T> {
   return Object.fromEntries(causes) as Causes<T>;
 }
 
+type Stated<T extends Wording> = {
+  readonly [Variant in keyof T]: (...evidence: Parameters<T[Variant]>) => Diagnosed<ReturnType<T[Variant]> & Words>;
+};
+
+/** For variants that mostly explain one state. A variant that has another one names it itself. */
+export function defineCausesOf<T extends Wording>(state: string, wording: T): Stated<T> {
+  const stated = Object.entries(wording).map(([variant, describe]) => [variant, (evidence: never) => ({ state, ...describe(evidence) })]);
+  return defineCauses(Object.fromEntries(stated)) as Stated<T>;
+}
+
 /** The same cause, worded with what `show` makes of each text in its evidence. */
 export function withShownEvidence<T extends Diagnosed>(cause: T, show: (text: string) => string): T {
   const { diagnosis } = cause;

@@ -18,6 +18,12 @@ test('a whole message loses long values everywhere, and short ones as words of a
   expect(hidingValuesOf([secret])('sesame ends with 1: “pin=1 at 12 ses…me”')).toBe('*** ends with 1: “pin=*** at 12 …”');
 });
 
+test('a sentence keeps the word password, even if a Secret has that value', () => {
+  const stringData = { first: 'password', second: 'tulip' };
+  const hide = hidingValuesOf([{ kind: 'Secret', metadata: { name: 'login' }, stringData } as unknown as KubeObject]);
+  expect(hide('wrong password for tulip: “password refused”')).toBe('wrong password for ***: “*** refused”');
+});
+
 test.each([
   ['postgres://ann:Tu%40lip7@vault.example.com/shop', 'Tu@lip7 refused by vault.example.com.', '*** refused by ***.'],
   ['host=ledger password=Tulip7', 'ledger.default.svc rejects Tulip7, unlike ledgers', '*** rejects ***, unlike ledgers'],
@@ -29,4 +35,12 @@ test.each([
     { kind: 'Service', metadata: { name: 'cache' } },
   ] as unknown as KubeObject[];
   expect(withoutValuesOf(objects, line)).toBe(expected);
+});
+
+test('a value stays in the name of an image that the pod runs, and nowhere else', () => {
+  const secret = { kind: 'Secret', metadata: { name: 'login' }, stringData: { user: 'tulip' } };
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec: { containers: [{ name: 'web', image: 'tulips/web:1' }] } };
+  expect(withoutValuesOf([secret, pod] as unknown as KubeObject[], 'tulips/web:1 rejects tulip')).toBe('tulips/web:1 rejects ***');
+  const namesake = { ...pod, spec: { containers: [{ name: 'web', image: 'tulip' }] } };
+  expect(withoutValuesOf([secret, namesake] as unknown as KubeObject[], 'wrong password tulip')).toBe('wrong password ***');
 });

@@ -1,5 +1,6 @@
 // The one filter that keeps the values of Secrets out of our own messages, which end up in CI logs and screenshots.
 // Its functions take objects of any kind. The Secrets among them have the values, and the names of the others are public.
+import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { WhySource } from './question.ts';
 import { secretTextsOf } from './secret-texts.ts';
@@ -9,6 +10,8 @@ import { UNREAD_VALUE } from '../../base/text/quoted-input.ts';
 export const HIDDEN = '***';
 /** Shorter values would match by chance. */
 const MIN_CHARACTERS = 4;
+/** Our sentences about logins have these words. A gap in one would garble them, and give the value away. */
+const OWN_WORDS = ['password', 'database', 'user', 'root'];
 
 /** Only for showing a line: the rules read the original. */
 export function withoutSecretValues(line: string, subject: KubeObject, source: WhySource): string {
@@ -25,7 +28,8 @@ export function withoutSecretEvidence<T extends Diagnosed>(cause: T, line: strin
 }
 
 export function withoutValuesOf(objects: readonly KubeObject[], line: string): string {
-  return withoutHosts(objects, without(valuesIn(objects), line));
+  const images = objects.flatMap((each) => (each.kind === 'Pod' ? (each as Pod).spec.containers.map(({ image = '' }) => image) : []));
+  return withoutHosts(objects, without(valuesIn(objects), line, images));
 }
 
 /** For a line that may have been cut with `…` in the middle of a value. */
@@ -44,12 +48,13 @@ export function hidingSecrets(secrets: readonly KubeObject[]): <T extends { read
   return (item) => ({ ...item, text: hiddenInQuotation(values, item.text) });
 }
 
-/** For a whole message of a server or a tool. The objects may be manifests that no server has checked. */
+/** For a whole message. The objects may be manifests that no server has checked. */
 export function hidingValuesOf(objects: readonly KubeObject[]): (text: string) => string {
   // A user named like its database is in the report anyway, and a gap in that name would give the value away.
   const names = new Set(objects.flatMap(({ metadata: { name } }) => [name, ...name.split('-')]));
   const values = valuesIn(objects).filter((value) => !names.has(value));
-  return (text) => without(values, hiddenInQuotation(values, text.replace(UNREAD_VALUE, HIDDEN)));
+  const outsideQuotation = values.filter((value) => !OWN_WORDS.some((word) => word.includes(value)));
+  return (text) => without(outsideQuotation, hiddenInQuotation(values, text.replace(UNREAD_VALUE, HIDDEN)));
 }
 
 /** Whether a value is this host name, or has it as a part, as a URL does. `host` is in lower case. */
@@ -66,11 +71,15 @@ function valuesIn(objects: readonly KubeObject[]): readonly string[] {
   return objects.flatMap((object) => secretTextsOf(object).values);
 }
 
-function without(values: readonly string[], text: string): string {
+/** A gap in one of the `publicNames` would garble it, and give the value away. */
+function without(values: readonly string[], text: string, publicNames: readonly string[] = []): string {
   return values
     .filter((value) => value.length >= MIN_CHARACTERS && text.includes(value))
     .sort((left, right) => right.length - left.length)
-    .reduce((rest, value) => rest.replaceAll(value, HIDDEN), text);
+    .reduce((rest, value) => {
+      const name = publicNames.find((each) => each !== value && each.includes(value) && rest.includes(each));
+      return (name === undefined ? [rest] : rest.split(name)).map((part) => part.replaceAll(value, HIDDEN)).join(name);
+    }, text);
 }
 
 /** The name of a Service is on every screen anyway. */

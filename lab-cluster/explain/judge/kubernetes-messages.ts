@@ -1,14 +1,15 @@
 // Reads the facts that Kubernetes reports only in a message. A message can quote names and paths, so each pattern is a whole phrase.
 import { compareQuantities, isQuantity } from '../../api/shared/quantities/quantity.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
-import type { MistakeName } from '../../manifests/application/mistake-names.ts';
-import type { ObservedName } from './cause-names.ts';
+import type { MistakeName, ObservedName } from '../../base/causes/catalogue.ts';
 
 const SPECIAL_NODE =
   /Insufficient (?!cpu|memory)|cannot allocate all claims|0\/(\d+) .* \1 node\(s\) didn't match (?:Pod|PersistentVolume)'s node affinity/;
 const SECURITY_PROFILE = /(?:seccomp|apparmor) profile[ :]|setup seccomp: /i;
 
 const PHRASES = {
+  /** A program has printed the API server's answer 403. */
+  'access-denied': / is forbidden: User \\?"/,
   'account-missing': /service account/,
   'account-not-found': /serviceaccount "[^"]*" not found/,
   'attribute-missing': /no such key/,
@@ -20,6 +21,8 @@ const PHRASES = {
   'driver-unregistered': /^DRA driver (\S+) is not registered/,
   'env-file-invalid': /^couldn't parse env file|^environment variable key "(.*)" not found/,
   'host-path-missing': /hostPath type check failed/,
+  /** A registry gives the same answer for a private image. */
+  'image-absent': /does not exist|not found|manifest unknown|access to the resource is denied/,
   'image-sub-path': /image subpath "([^"]*)"/,
   'killed-by-liveness': / (\S+) failed liveness probe/,
   'killed-by-probe': /failed (?:liveness|startup) probe/,
@@ -42,11 +45,13 @@ const PHRASES = {
   'quota-request': /, requested: (\S+), used: /,
   'refusing-quota': /(?:exceeded|failed) quota: ([\w.-]+)[,:] /,
   'root-user-set': /breaks non-root policy/,
+  'runtime-missing': /no runtime for "|failed to find runtime handler /,
   'sandbox-out-of-memory': /OOM-killed/,
   'storage-limit': /EmptyDir volume ".*" exceeds the limit|ephemeral local storage usage exceeds|local ephemeral storage limit/,
   'sub-path-is-file': /only directory/,
   'trust-bundle-missing': /ClusterTrustBundle/,
   'unknown-flag': /unknown flag: --([\w-]+)/,
+  'write-conflict': /the object has been modified; please apply your changes/,
 };
 
 export function reports(message: string | undefined, fact: keyof typeof PHRASES): boolean {
@@ -92,26 +97,13 @@ export function missingConfigIn(message: string): { readonly kind: string; reado
   return kind === undefined || name === undefined ? undefined : { kind, name, ...(key && { key }) };
 }
 
-export function isWriteConflict(message: string): boolean {
-  return message.includes('the object has been modified; please apply your changes');
-}
-
-/** Whether a program has printed the API server's answer 403. */
-export function isAccessDenial(line: string): boolean {
-  return / is forbidden: User \\?"/.test(line);
-}
-
-/** A registry gives the same answer for a private image. */
-export function isImageAbsent(message: string): boolean {
-  return /does not exist|not found|manifest unknown|access to the resource is denied/.test(message);
-}
-
 const REPORTS: readonly (readonly [RegExp, ...MistakeName[]])[] = [
   [/Multi-Attach error/, 'disk-shared-by-replicas', 'disk-blocks-update'],
   [PHRASES['quota-exceeded'], 'quota-has-no-room', 'no-room-for-update'],
   [PHRASES['quota-needs-resources'], 'quota-needs-resources'],
   [PHRASES['pod-security'], 'pod-security-violated'],
   [/ (?:usage|ratio) per (?:Container|Pod) is /, 'limit-range-violated'],
+  [/^\w+ probe failed: .*\$[({]?\w/, 'variable-not-expanded'],
 ];
 
 /** The mistakes that can lead to this message. */

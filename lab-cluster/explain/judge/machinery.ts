@@ -4,7 +4,7 @@ import type { ComponentRow, NodeRow } from '../view/picture-types.ts';
 
 interface Member {
   readonly role: EtcdMemberRow['role'];
-  readonly absence?: EtcdMemberRow['absence'];
+  readonly absence?: EtcdMemberRow['absence'] | undefined;
 }
 
 interface Machinery {

@@ -7,15 +7,15 @@ import { parseDateMs } from '../../base/sim/parse-date.ts';
 import { activityOf } from '../../manifests/application/activity.ts';
 import type { Application } from '../../manifests/application/application.ts';
 import { causeKey } from '../../manifests/application/cause-key.ts';
-import type { Mistake } from '../../manifests/application/model-types.ts';
+import type { Link, Mistake } from '../../manifests/application/model-types.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import { isShownAs } from './causes/confirmed-mistakes.ts';
+import { cachedByObject } from './list-index.ts';
 import { podsBehind } from './owned-pods.ts';
-import type { Finding, WhySource } from './question.ts';
+import { type Finding, isHarmless, type WhySource } from './question.ts';
 import { outdatedPod } from './revisions/pod-revision.ts';
-import { specFieldAt, isSameField } from './revisions/spec-changes.ts';
-import { examinedCauses } from './wording/examined.ts';
+import { isSameField, specFieldAt } from './revisions/spec-changes.ts';
 
 /** Probes and memory limits end a container only after a while, so it must have run this long to contradict them. */
 const PROVEN_MS = 300_000;
@@ -50,32 +50,24 @@ function isOfOtherTemplate({ object, path }: Mistake, part: KubeObject): boolean
 function isNewerThan(mistake: Mistake, pod: KubeObject, source: WhySource): boolean {
   const field = pod.kind === 'Pod' ? specFieldAt(mistake) : undefined;
   if (field === undefined || !outdatedPod(pod as Pod, source)?.changes.some((change) => isSameField(change, field))) return false;
-  return !source
-    .application()
-    .mistakesOf(pod)
-    .some((own) => isCopyOf(own, mistake));
+  const own = source.application().mistakesOf(pod);
+  return !own.some((each) => isCopyOf(each, mistake));
 }
 
-/** Links a finding to the mistake as the user has written it: in the workload, and not in its pod. */
-export function withWrittenMistake(finding: Finding, object: KubeObject, source: WhySource): Finding {
-  const mistake = finding.mistake ?? confirmedMistake(finding, object, source);
-  if (mistake === undefined) return finding;
+/** The mistake as the user has written it: in the workload, and not in its pod. */
+export function writtenMistake(mistake: Mistake, object: KubeObject, source: WhySource): Mistake {
   const application = source.application();
   const written = application.mistakesOf(application.around.topOwner(object));
-  return {
-    ...finding,
-    mistake: written.includes(mistake) ? mistake : (written.find((each) => isCopyOf(mistake, each)) ?? mistake),
-    ...(finding.mistake === undefined && mistake.repair.edits !== undefined && examinedCauses.repairedByEdit({ finding, mistake })),
-  };
+  return written.includes(mistake) ? mistake : (written.find((each) => isCopyOf(mistake, each)) ?? mistake);
 }
 
-/** For a question that has found the cause without the model. */
-function confirmedMistake(
-  { cause, container, symptom, isAssumed, isHarmless }: Finding,
+/** The mistake that predicts a cause which a rule has found without the model. */
+export function confirmedMistake(
+  { cause, container, symptom, isAssumed, type }: Finding,
   object: KubeObject,
   source: WhySource,
 ): Mistake | undefined {
-  if (symptom !== undefined || isAssumed || isHarmless || cause === 'starting') return undefined;
+  if (symptom !== undefined || isAssumed || isHarmless({ type }) || cause === 'starting') return undefined;
   const ofClaims =
     cause === 'device-claim-invalid' ? nearbyMistakes(object, source).filter((each) => each.object.kind.startsWith('ResourceClaim')) : [];
   return [...ownMistakes(object, source), ...ofClaims].find(
@@ -120,25 +112,18 @@ function bindingMistakes(account: KubeObject, application: Application): readonl
 }
 
 function policyMistakesBehind(service: KubeObject, application: Application): readonly Mistake[] {
-  const workloads = application.linksOf(service).flatMap(({ role, targets }) => (role === 'selects' ? targets : []));
+  const workloads = linkedObjects(service, 'selects', application);
   const policies = new Set(workloads.flatMap((each) => governorsOf(each, application)).filter(({ kind }) => kind === 'NetworkPolicy'));
   return [...policies].flatMap((policy) => application.mistakesOf(policy)).filter(({ path }) => path.includes('ingress'));
 }
 
-const governors = new WeakMap<Application, ReadonlyMap<string, readonly (readonly [KubeObject, string])[]>>();
+const governorsByUid = cachedByObject((application: Application) => {
+  const governors = GOVERNORS.flatMap((kind) => application.around.ofKind(kind));
+  return grouped(governors, (governor) => linkedObjects(governor, 'governs', application).map(({ metadata }) => metadata.uid));
+});
 
 function governorsOf({ metadata }: KubeObject, application: Application): readonly KubeObject[] {
-  let index = governors.get(application);
-  if (index === undefined) {
-    const pairs = GOVERNORS.flatMap((kind) => application.around.ofKind(kind)).flatMap((governor) =>
-      application
-        .linksOf(governor)
-        .flatMap(({ role, targets }) => (role === 'governs' ? targets : []).map((each) => [governor, each.metadata.uid] as const)),
-    );
-    index = grouped(pairs, ([, uid]) => [uid]);
-    governors.set(application, index);
-  }
-  return [...new Set(index.get(metadata.uid)?.map(([governor]) => governor))];
+  return [...new Set(governorsByUid(application).get(metadata.uid))];
 }
 
 /** A placeholder runs whatever the manifest says, so only a simulated program can contradict a prediction. */
@@ -152,10 +137,8 @@ function isContradicted(mistake: Mistake, object: KubeObject, source: WhySource)
   const isYoung = pod.status.phase === 'Running' && source.dateMs - parseDateMs(pod.status.startTime ?? '') < PROVEN_MS;
   if (isYoung && mistake.stopsPod === 'later') return false;
   const container = containerOf(mistake);
-  const isAssumed = source
-    .application()
-    .assumptionsOf(pod)
-    .some((each) => container === undefined || containerOf(each) === container);
+  const assumptions = source.application().assumptionsOf(pod);
+  const isAssumed = assumptions.some((each) => container === undefined || containerOf(each) === container);
   return !isAssumed && !source.containers(pod).some(({ name, isPlaceholder }) => isPlaceholder && name === (container ?? name));
 }
 
@@ -181,4 +164,9 @@ export function containerOf({ object, path }: Pick<Mistake, 'object' | 'path'>):
   const at = path.findIndex((step) => step === 'containers' || step === 'initContainers');
   const name = at < 0 ? undefined : valueAt(object, [...path.slice(0, at + 2), 'name']);
   return typeof name === 'string' ? name : undefined;
+}
+
+/** The objects to which an object links in this role. */
+export function linkedObjects(object: KubeObject, role: Link['role'], application: Application): readonly KubeObject[] {
+  return application.linksOf(object).flatMap((link) => (link.role === role ? link.targets : []));
 }

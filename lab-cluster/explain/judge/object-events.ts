@@ -2,7 +2,7 @@
 import type { KubeEvent } from '../../api/core/event/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { parseDateMs } from '../../base/sim/parse-date.ts';
-import { isWriteConflict } from './kubernetes-messages.ts';
+import { reports } from './kubernetes-messages.ts';
 import { createListIndex } from './list-index.ts';
 import type { WhySource } from './question.ts';
 
@@ -19,7 +19,7 @@ export function newestEvent(
 }
 
 export function newestWarning(source: WhySource, object: KubeObject): KubeEvent | undefined {
-  return newestOf(source, object, ({ type, message = '' }) => type === 'Warning' && !isWriteConflict(message));
+  return newestOf(source, object, ({ type, message = '' }) => type === 'Warning' && !reports(message, 'write-conflict'));
 }
 
 /** -Infinity without an event. */

@@ -1,13 +1,19 @@
 // Finds the pods that a workload owns, directly or through its ReplicaSets.
 import type { ReplicaSet } from '../../api/apps/replica-set/kind.ts';
+import { claimNameOf } from '../../api/core/pod/claim-name.ts';
 import { isPodReady, lastingStatuses } from '../../api/core/pod/readiness.ts';
+import type { Container } from '../../api/core/pod/spec/container.ts';
+import { allContainers } from '../../api/core/pod/spec/used-features.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import { controllerOf, type KubeObject } from '../../api/shared/object/object.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import { podHealth } from '../view/pod-health.ts';
 import { createListIndex } from './list-index.ts';
-import type { WhySource, FormerPod } from './question.ts';
+import type { FormerPod, WhySource } from './question.ts';
+
+/** These keep a number of pods running. */
+export const REPLICATED_KINDS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController'];
 
 const withController = createListIndex<KubeObject>((object) => controllerOf(object)?.uid);
 
@@ -53,6 +59,10 @@ export function podsOnNode(source: WhySource, node: string): readonly Pod[] {
   return withNode(source.list<Pod>('pods'), node);
 }
 
+export function containerNamed({ spec }: Pod, name: string | undefined): Container | undefined {
+  return allContainers(spec).find((container) => container.name === name);
+}
+
 export function isSidecarOf({ spec }: Pod, container: string): boolean {
   return spec.initContainers?.find(({ name }) => name === container)?.restartPolicy === 'Always';
 }
@@ -73,4 +83,9 @@ export function oldestPod(object: KubeObject, source: WhySource): Pod | undefine
   const running = workloadOf(object) === undefined ? [] : podsBehind(object, source).filter(({ status }) => status.phase === 'Running');
   const older = (one: Pod, other: Pod): Pod => (other.metadata.creationTimestamp < one.metadata.creationTimestamp ? other : one);
   return running.length === 0 ? undefined : running.reduce(older);
+}
+
+/** The names of the claims that the pod mounts. */
+export function claimNamesOf(pod: Pod): readonly string[] {
+  return (pod.spec.volumes ?? []).flatMap((volume) => claimNameOf(pod, volume) ?? []);
 }

@@ -1,7 +1,9 @@
 // Recognises the fields outside a Secret that may hold a login, so that a report names them without their values.
 import { type Path, valueAt } from '../../api/shared/schema/field-path.ts';
 
-const NAME = /pass|pwd|pw\b|secret(?!Name|\w*Ref)|token|key(?!Ref|cloak)|credential|auth|salt|hook|dsn|license|checksum/i;
+/** The directives of nginx that pass a request on are no passwords. */
+const NAME =
+  /pass(?!(?<=(?:proxy|cgi|wsgi|grpc)_pass)\s)|pwd|pw\b|secret(?!Name|\w*Ref)|token|key(?!Ref|cloak)|credential|auth|salt|hook|dsn|license|checksum/i;
 /** A URL with a login or a query, an encrypted value, a long random word, or a password as a short flag. */
 const VALUE = /:\S*@(?!sha256)|\?.*=|ENC\[|\w{24}|(?:^|[\s"])-p/;
 const MAX_WORD = 200;

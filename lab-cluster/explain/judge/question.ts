@@ -4,6 +4,7 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
+import type { ObservedName } from '../../base/causes/catalogue.ts';
 import type { IngressVariant } from '../../base/text/remedy.ts';
 import type { ComponentProblem } from '../../components/client/settings/component-problems.ts';
 import type { CurrentFailure } from '../../components/network/current-failures.ts';
@@ -14,20 +15,24 @@ import type { RejectedNode } from '../../components/scheduler/rejection-types.ts
 import type { Application } from '../../manifests/application/application.ts';
 import type { AssumptionName, Mistake, Outcome } from '../../manifests/application/model-types.ts';
 import type { Phrase } from '../../pictures/flow-terms.ts';
+import type { ManifestPlace } from '../../pictures/inside/box-types.ts';
 import type { RequestCause } from '../../pictures/request/cause-types.ts';
-import type { ObservedName } from './cause-names.ts';
 import type { Advised, Clause, Diagnosed, Words } from './diagnosis.ts';
 
 /** These become the `Cause` of the answer. An object that passes on the finding of another one keeps them. */
 export interface Facts {
   /** Default: that of the question. */
   readonly cause?: ObservedName;
-  /** Default: the object in question. */
+  /** Where it was observed. A rule leaves it out for what it sees at the object in question, and the judge then looks for the cause. */
   readonly subject?: KubeObject;
   /** Default: that of the symptom. */
   readonly container?: string;
   readonly field?: Path;
   readonly mistake?: Mistake | undefined;
+  /** The other fields that the rule has compared. */
+  readonly cited?: readonly ManifestPlace[] | undefined;
+  /** The failed request in which it showed. */
+  readonly request?: LoggedRequest | undefined;
   readonly behind?: Facts | undefined;
   /** What was observed. `causes/` then looks for its cause. */
   readonly symptom?: Symptom;
@@ -44,42 +49,56 @@ export interface ExplainedCause<W = Clause> extends Facts, Diagnosed<W> {
   readonly assumption?: AssumptionName;
   /** Its repair brings this node back. */
   readonly lostNode?: string | undefined;
-  /** Some of the requests to a Gateway or a route still arrive. */
-  readonly isPartial?: boolean;
-  /** The container has recovered. */
-  readonly isPast?: true;
+  /** Default: a failure, which lasts unless the object is still young. */
+  readonly type?: FindingType | undefined;
+}
+
+/** What a finding means for its object. */
+export type FindingType =
   /** A healthy object passes through this state too. */
-  readonly isTransient?: true;
-  /** The failing probe still has time to pass. That counts unless the probe turns out to be wrong. */
-  readonly isEarly?: boolean;
-  /** The probe has reached its threshold, so the pod's age excuses nothing. */
-  readonly hasGivenUp?: true;
-  /** The template has changed where the pod fails, and a rollout replaces the pod. */
-  readonly isSuperseded?: true;
-  /** The rule has found a cause already, so only a sure mistake adds to it. */
-  readonly hasCause?: true;
-  /** The search for the cause is done. Owners pass the finding on. */
-  readonly isExamined?: true;
+  | 'transient'
+  /** A probe fails, but still has time to pass. That excuses it, unless the probe turns out to be wrong. */
+  | 'warming-up'
+  /** A probe has reached its failure threshold, so the pod's age excuses nothing. */
+  | 'probe-exhausted'
   /** No controller has acted yet. If the simulation does not have that controller, the verdict is `assumed`. */
-  readonly awaitsController?: true;
-  /** The pods are ready, so no status shows the problem. Only their sockets, logs or data do. */
-  readonly isQuiet?: true;
-  /** The program has found the problem in its settings or files. */
-  readonly isOfProgram?: true;
+  | 'awaits-controller'
+  /** Some of the requests to a Gateway or a route still arrive. */
+  | 'partial'
+  /** The template has changed where the pod fails, and a rollout replaces the pod. */
+  | 'superseded'
+  /** The container has recovered. */
+  | 'recovered'
+  /** The container recovered so long ago that its restart is no longer a risk. */
+  | 'long-recovered'
   /** The state needs an explanation, but nothing is wrong. */
-  readonly isHarmless?: true;
+  | 'harmless';
+
+export function hasRecovered({ type }: Pick<Finding, 'type'>): boolean {
+  return type === 'recovered' || type === 'long-recovered';
+}
+
+export function isHarmless({ type }: Pick<Finding, 'type'>): boolean {
+  return type === 'harmless' || type === 'long-recovered';
+}
+
+/** Whether something is wrong now, and would be wrong on a real cluster too. */
+export function isFailure(finding: Finding): boolean {
+  return finding.isAssumed !== true && !isHarmless(finding) && !hasRecovered(finding);
 }
 
 export interface Remark extends Diagnosed<Words & Advised> {
   /** `may-fail` leaves the verdict open. */
   readonly outcome: Outcome | 'note';
-
   readonly facts?: Facts;
 }
 
 export interface Symptom {
-  /** `config`: the kubelet cannot create the container. `waiting`: it runs, but does not get on. `refused`: the pod is not created. */
-  readonly kind: 'pull' | 'config' | 'crash' | 'waiting' | 'memory' | 'probe' | 'mount' | 'pending' | 'refused' | 'forbidden';
+  /**
+   * `config`: the kubelet cannot create the container. `waiting`: it runs, but makes no progress. `refused`: the pod is not created.
+   * `silent`: no status shows the problem. The rule has found its cause in a record, so there is nothing to look for.
+   */
+  readonly kind: 'pull' | 'config' | 'crash' | 'waiting' | 'memory' | 'probe' | 'mount' | 'pending' | 'refused' | 'forbidden' | 'silent';
   readonly container?: string;
   /** The last lines of the program, or the message of the kubelet. */
   readonly lines?: readonly string[];
@@ -103,7 +122,7 @@ export interface WhySource extends Partial<PodHistory> {
   listening(pod: Pod): OpenPorts | undefined;
   /** The date of the instant, in ms since 1970. */
   readonly dateMs: number;
-  readonly ingressVariant?: () => IngressVariant;
+  readonly ingressVariant?: (isSecond: boolean) => IngressVariant;
   /** Refused logins and missing start pages that no good answer has followed. */
   readonly badAnswers?: () => readonly BadAnswer[];
   /** The user's latest actions, newest first. */
@@ -148,6 +167,8 @@ export interface PodHistory {
   readonly kubeletWait: (pod: Pod) => KubeletWait | undefined;
   /** The output of the probe, if its newest result is a failure. */
   readonly probeFailure: (pod: Pod, container: string, probe: ProbeKind) => string | undefined;
+  /** When the pod last sent or received a request that succeeded. With `like`, only those to the same target count. */
+  readonly lastGoodRequestMs: (pod: Pod, like?: LoggedRequest) => number | undefined;
   readonly wasEvictionRefused: (pod: Pod) => boolean;
 }
 
@@ -245,8 +266,10 @@ export interface FailedRequest extends CurrentFailure {
 
 /** The call at which a request died, and its cause. */
 export interface RequestDiagnosis {
+  /** The request itself, or one of the calls below it. */
   readonly call: LoggedRequest;
   readonly cause: RequestCause;
+  /** The sentence of the cause as a clause. */
   readonly because?: Phrase;
 }
 

@@ -1,7 +1,6 @@
 // Tests the whole answer of the judge for small sets of objects. A case in testdata/ asks about the first object of its line.
 // The answers are model-labelled. A case without a date has been in its state for a long time.
 import { readdirSync } from 'node:fs';
-import path from 'node:path';
 import { expect, test } from 'vitest';
 import { printPath } from '../../api/shared/schema/field-path.ts';
 import { stepCommand } from '../../base/text/remedy.ts';
@@ -10,8 +9,9 @@ import { readObjectLine } from '../../testing/fixtures/object-line.ts';
 import { flagsOf, type NamedFacts, variantFacts } from '../../testing/fixtures/variant-facts.ts';
 import { type Cause, chainOf } from './cause.ts';
 import { rulingOn } from './settled/ruling.ts';
-import { adviceForFiles } from './short-answer.ts';
+import { adviceForFiles } from './why-types.ts';
 import { type Why, whyOf } from './why.ts';
+import path from 'node:path';
 
 const FOLDER = path.join(import.meta.dirname, 'testdata');
 

@@ -4,21 +4,26 @@ import type { Service } from '../../api/core/service/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { causeKey } from '../../manifests/application/cause-key.ts';
 import { settingsOf } from '../../manifests/application/container-settings.ts';
+import { imageOf } from '../../manifests/application/hazards/reading/image-facts.ts';
+import { mountAt, mountsOf } from '../../manifests/application/hazards/reading/mounts.ts';
+import { usualDataFolder } from '../../manifests/application/hazards/storage/database-folder.ts';
+import { loneDatabaseOf } from '../../manifests/application/lone-database.ts';
 import type { Mistake, Outcome } from '../../manifests/application/model-types.ts';
+import type { Surroundings } from '../../manifests/application/surroundings.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
-import { answerRemarks } from './answers-badly.ts';
+import { restartHarm } from '../view/deletion-harm.ts';
+import { withDistinctKind } from '../view/namesake.ts';
 import { callRemarks } from './call-remarks.ts';
-import { databaseNotes } from './database-remarks.ts';
-import { budgetRemarks } from './eviction-blocked.ts';
+import type { Advised, Diagnosed, Words } from './diagnosis.ts';
+import { budgetRemarks } from './facts/eviction-blocked.ts';
+import { answerRemarks } from './facts/network/answers-badly.ts';
+import { awaitedPort } from './facts/network/service-port-closed.ts';
 import { nearbyMistakes, ownMistakes } from './mistakes.ts';
-import { oldestPod } from './owned-pods.ts';
+import { oldestPod, podsBehind } from './owned-pods.ts';
 import { type Ask, factsChain, type Finding, type Remark, type WhySource } from './question.ts';
 import { restartRemedy } from './remedies.ts';
-import { awaitedPort } from './service-port-closed.ts';
 import { changedMounts, overtakenImage } from './stale-content.ts';
-import { remarkedCauses } from './wording/remarks.ts';
-import { withDistinctKind } from '../view/namesake.ts';
-import { restartHarm } from '../view/deletion-harm.ts';
+import { type Cure, databaseCauses, remarkedCauses } from './wording/remarks.ts';
 
 const MAX_REMARKS = 5;
 
@@ -84,28 +89,56 @@ function staleVariables(pod: Pod, source: WhySource): readonly Remark[] {
     const origin = stale[0]?.[1].source?.object;
     if (origin === undefined) return [];
     const names = stale.map(([name]) => name);
-    const owner = source.application().around.topOwner(pod);
-    return [
-      {
-        ...remarkedCauses.staleVariables({
-          kind: origin.kind,
-          originName: origin.metadata.name,
-          names,
-          containerName: placed.container.name,
-          harm: restartHarm(owner),
-          restart: restartRemedy(owner),
-        }),
-        outcome: 'note',
-      },
-    ];
+    const title = `${origin.kind} ${origin.metadata.name}`;
+    const note = remarkedCauses.staleVariables({ origin: title, names, container: placed.container.name, ...cureFor(pod, source) });
+    return [{ ...note, outcome: 'note' }];
   });
 }
 
-function staleContent(pod: Pod, source: WhySource): readonly Remark[] {
+function cureFor(pod: Pod, source: WhySource): Cure {
   const owner = source.application().around.topOwner(pod);
-  const cure = { harm: restartHarm(owner), restart: restartRemedy(owner) };
+  return { harm: restartHarm(owner), restart: restartRemedy(owner) };
+}
+
+function staleContent(pod: Pod, source: WhySource): readonly Remark[] {
+  const cure = cureFor(pod, source);
   const frozen = changedMounts(pod, source).find(({ mount }) => mount.subPath || mount.subPathExpr);
   const container = overtakenImage(pod, source);
   const notes = [frozen && remarkedCauses.frozenFile({ frozen, ...cure }), container && remarkedCauses.oldImage({ container, ...cure })];
   return notes.flatMap((note) => (note === undefined ? [] : [{ ...note, outcome: 'note' } as const]));
+}
+
+type Note = Diagnosed<Words & Advised>;
+
+/** Notes what a healthy database does with its data. Both layouts suit a test, so they are no warnings and leave the verdict as it is. */
+function databaseNotes(object: KubeObject, source: WhySource): readonly Note[] {
+  return object.kind === 'Service' ? separateData(object as Service, source) : temporaryData(object, source.application().around);
+}
+
+function temporaryData(object: KubeObject, around: Surroundings): readonly Note[] {
+  const workload = workloadOf(object);
+  if (workload === undefined || (workload.spec.restartPolicy ?? 'Always') !== 'Always') return [];
+  return workload.containers.flatMap((placed) => {
+    const { name } = imageOf(placed.container, around);
+    const folder = placed.role === 'main' && placed.container.command === undefined ? usualDataFolder(name) : undefined;
+    const mounts = mountsOf(placed, workload);
+    const held = folder === undefined ? undefined : mountAt(folder, mounts);
+    // A setting may have moved the data to another volume.
+    if (held === undefined || mounts.some(({ volume, isProjected }) => !isProjected && (volume?.emptyDir ?? volume?.image) === undefined))
+      return [];
+    if (held.isProjected) return [];
+    return [databaseCauses.temporaryData({ name, mountName: held.mount.name })];
+  });
+}
+
+function separateData(service: Service, source: WhySource): readonly Note[] {
+  // The clients of a headless Service can choose a pod.
+  if (service.spec.clusterIP === 'None') return [];
+  const pods = podsBehind(service, source).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+  const [first, second] = pods.slice(0, 2).map((pod) => {
+    const workload = workloadOf(pod);
+    return workload && loneDatabaseOf(workload, source.application().around);
+  });
+  if (first === undefined || first.name !== second?.name) return [];
+  return [databaseCauses.separateData({ pods, firstName: first.name })];
 }

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import { latinOfBase64 } from '../../base/text/base64.ts';
 import { utf8Text } from '../../base/text/utf8.ts';
+import { cachedByObject } from './list-index.ts';
 
 interface SecretTexts {
   readonly values: readonly string[];
@@ -18,14 +19,11 @@ const NAMED_PASSWORD =
 const HOST = /(?::\/\/(?:[^\s/]*@)?|\b(?:host|server)=|^(?=[a-z][\w.-]*:\d+$))([\w.-]+)/gi;
 const OWN_HOSTS = ['localhost', '127.0.0.1', '0.0.0.0'];
 
-const known = new WeakMap<KubeObject, SecretTexts>();
+const cachedTexts = cachedByObject(readTexts);
 
 /** Empty for other kinds, and for Helm's record of a release. */
 export function secretTextsOf(object: KubeObject): SecretTexts {
-  if (object.kind !== 'Secret' || valueAt(object, ['type']) === 'helm.sh/release.v1') return NONE;
-  const texts = known.get(object) ?? readTexts(object);
-  known.set(object, texts);
-  return texts;
+  return object.kind !== 'Secret' || valueAt(object, ['type']) === 'helm.sh/release.v1' ? NONE : cachedTexts(object);
 }
 
 function readTexts(secret: KubeObject): SecretTexts {

@@ -1,11 +1,11 @@
 // Finds what a running pod has not picked up: a changed file of a ConfigMap or Secret, or a new image under the same tag.
 import { lastingStatuses } from '../../api/core/pod/readiness.ts';
 import type { Container, VolumeMount } from '../../api/core/pod/spec/container.ts';
-import { allContainers } from '../../api/core/pod/spec/used-features.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import { contentOf } from './causes/failure.ts';
+import { containerNamed } from './owned-pods.ts';
 import type { WhySource } from './question.ts';
 
 export interface ChangedMount {
@@ -19,7 +19,7 @@ export function changedMounts(pod: Pod, source: WhySource): readonly ChangedMoun
   return lastingStatuses(pod).flatMap(({ name: container, state }) => {
     const startedAt = state?.running?.startedAt;
     if (!startedAt) return [];
-    const { volumeMounts = [] } = allContainers(pod.spec).find(({ name }) => name === container) ?? {};
+    const { volumeMounts = [] } = containerNamed(pod, container) ?? {};
     return volumeMounts.flatMap((mount) => {
       const volume = pod.spec.volumes?.find(({ name }) => name === mount.name);
       const content = volume && contentOf(volume);

@@ -4,12 +4,12 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
+import type { ObservedName } from '../../base/causes/catalogue.ts';
 import { parseDateMs } from '../../base/sim/parse-date.ts';
 import { workloadCounts } from '../view/workload-counts.ts';
-import type { ObservedName } from './cause-names.ts';
+import { targetPortsOf } from './facts/network/service-port-closed.ts';
 import { podsBehind } from './owned-pods.ts';
-import type { Facts, Finding, WhySource } from './question.ts';
-import { targetPortsOf } from './service-port-closed.ts';
+import { type Facts, type Finding, hasRecovered, type WhySource } from './question.ts';
 import { isDown } from './settled/workload-state.ts';
 import type { Standing } from './why-types.ts';
 
@@ -33,27 +33,31 @@ const PATIENCE_SECONDS: Readonly<Partial<Record<ObservedName, number>>> = {
 
 /** `hasFault`: an injected fault concerns the object. */
 export function standingOf(finding: Finding, asked: KubeObject, source: WhySource, hasFault = false): Standing {
-  const { cause, mistake, subject = asked } = finding;
+  const { type, cause, mistake, subject = asked } = finding;
   // The autoscaler reports its problem itself.
   if (subject.kind === 'HorizontalPodAutoscaler' && asked.kind !== subject.kind) return 'idle';
-  if (finding.isPast === true) return 'past';
-  if (mistake !== undefined) return 'lasting';
-  if (finding.hasGivenUp !== true && isTransient(finding, subject, source)) return 'transient';
+  if (hasRecovered(finding)) return 'past';
+  if (mistake !== undefined || type === 'superseded') return 'lasting';
+  if (type !== 'probe-exhausted' && isTransient(finding, subject, source)) return 'transient';
   if (cause === 'update-held' || cause === 'eviction-blocked') return 'idle';
   // A container that fails on a lost request has a problem until it runs again.
-  const stillRuns = finding.symptom === undefined || finding.isQuiet === true;
+  const stillRuns = finding.symptom === undefined || finding.symptom.kind === 'silent';
   if (!hasFault && stillRuns && isPastLoss(finding, source)) return 'past';
-  const isSuspended = cause === 'paused' && (subject.kind !== 'Deployment' || hasAllPods(subject));
+  return isIdle(finding, subject, asked) ? 'idle' : 'lasting';
+}
+
+function isIdle({ type, cause }: Finding, subject: KubeObject, asked: KubeObject): boolean {
+  if (type === 'harmless' || cause === 'scaled-to-zero' || cause === 'autoscaler-idle' || cause === 'certificate-pending') return true;
+  if (cause === 'paused') return subject.kind !== 'Deployment' || hasAllPods(subject);
   // A pod that needs the claim has a problem of its own.
-  const onlyWaits = cause === 'autoscaler-idle' || cause === 'certificate-pending' || (isPendingClaim(asked) && cause !== 'terminating');
-  return isSuspended || onlyWaits || cause === 'scaled-to-zero' || finding.isHarmless === true ? 'idle' : 'lasting';
+  return isPendingClaim(asked) && cause !== 'terminating';
 }
 
 /** A cordoned node, a suspended CronJob and a workload with an idle autoscaler do what they were told. Other idle objects do not work yet. */
-export function isWaiting(standing: Standing, asked: KubeObject, { subject, isPast, cause }: Finding): boolean {
+export function isWaiting(standing: Standing, asked: KubeObject, { type, subject, cause }: Finding): boolean {
   const { kind } = asked;
   // After a lost request, only an answered one shows that it works.
-  if (standing === 'past') return isPast !== true || isDown(asked);
+  if (standing === 'past') return !hasRecovered({ type }) || isDown(asked);
   if (standing !== 'idle') return standing === 'transient';
   if (cause === 'eviction-blocked') return true;
   return kind !== 'Node' && kind !== 'CronJob' && (subject?.kind !== 'HorizontalPodAutoscaler' || kind === subject.kind);
@@ -68,8 +72,8 @@ function isPendingClaim(object: KubeObject): boolean {
   return object.kind === 'PersistentVolumeClaim' && valueAt(object, ['status', 'phase']) !== 'Lost';
 }
 
-function isTransient({ cause = 'note', isTransient: isPassing, isEarly }: Finding, subject: KubeObject, { dateMs }: WhySource): boolean {
-  if (isPassing === true || (isEarly === true && cause === 'probe-fails')) return true;
+function isTransient({ cause = 'note', type }: Finding, subject: KubeObject, { dateMs }: WhySource): boolean {
+  if (type === 'transient' || (type === 'warming-up' && cause === 'probe-fails')) return true;
   if (subject.kind === 'Pod' && (subject as Pod).status.containerStatuses?.some(({ restartCount }) => restartCount > 0)) return false;
   const seconds = PATIENCE_SECONDS[cause];
   return seconds !== undefined && dateMs - waitingSinceMs(subject, cause) < seconds * 1000;

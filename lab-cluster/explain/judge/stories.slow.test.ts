@@ -4,7 +4,9 @@ import { sampleSeeds } from '../../testing/slice.ts';
 import { checkStory } from '../../testing/stories/past/judge-properties.ts';
 import { randomStory } from '../../testing/stories/past/random-story.ts';
 
-const stories = sampleSeeds('stories with a past', Number(process.env['KUBELAB_STORIES'] ?? 30)).map(randomStory);
+/** In this one, a partition holds back two harmless edits before the faulty one. */
+const HARD_SEED = 64_707;
+const stories = [HARD_SEED, ...sampleSeeds('stories with a past', Number(process.env['KUBELAB_STORIES'] ?? 30))].map(randomStory);
 
 test.each(stories.map((story) => [story.title, story] as const))(
   'names the fault, and its advice heals the workload in story %s',

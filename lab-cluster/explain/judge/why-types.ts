@@ -73,7 +73,9 @@ export interface BlamedEdit {
   readonly object: string;
   /** The fields that the action has changed. Their values are left out, because one may be secret. */
   readonly fields: readonly Path[];
-  /** `place` has the field that disagrees with them, so the advice is to undo the edit. */
+  /** The first of them, with its object. */
+  readonly place: NonNullable<Why['place']>;
+  /** The answer's `place` has the field that disagrees with them, so the advice is to undo the edit. */
   readonly isOtherSide: boolean;
   /** The object had none of the fields before. */
   readonly isAddition: boolean;
@@ -132,4 +134,9 @@ const STEPS_OF_A_START: ReadonlySet<Cause['name']> = new Set([
 export function isMakingProgress({ verdict, standing, cause }: Why): boolean {
   if (verdict !== 'waiting' || standing !== 'transient' || cause === undefined) return false;
   return STEPS_OF_A_START.has(cause.name) || cause.field[0] === 'startupProbe';
+}
+
+/** Empty if the advice needs the running cluster. */
+export function adviceForFiles({ next, repair }: Why): string {
+  return repair?.forFiles ?? next;
 }

@@ -21,7 +21,7 @@ const PARTS: readonly (readonly [RegExp, PartKind, name?: string])[] = [
   [/^kube-proxy$/, 'proxy'],
   [/^network-agent$/, 'proxy', 'Network agent'],
 ];
-const OF_CLOUD = /^(?:cloud|csi-|cluster-autoscaler|node-route)/;
+const OF_CLOUD = /^(?:cloud|cluster-autoscaler|node-route)/;
 const IN_PODS = /^(?:coredns|metrics-server|gateway-controller|metallb-|operator)/;
 
 const NAMES: Readonly<Record<PartKind, string>> = {
@@ -50,6 +50,8 @@ export function actorOf(tree: SpanTree, span: SpanRow): Actor {
   if (/^etcd(?:-|$)/.test(head))
     return { part: 'etcd', machine, ...((span.kind !== 'commit' || tree.children(span, 'replicate').length > 0) && { name: head }) };
   if (head === 'cloud' && span.object.startsWith('load-balancers/')) return { part: 'balancer' };
+  // The storage driver is no part of Kubernetes or of the cloud controller. Like a webhook, it runs on no node of the picture.
+  if (head.startsWith('csi-')) return { part: 'pod', name: 'Disk driver', controller: head };
   const [, part, name] = PARTS.find(([pattern]) => pattern.test(head)) ?? [];
   if (part !== undefined) return { part, machine, ...(name !== undefined && { name }) };
   if (!IN_PODS.test(head)) return { part: OF_CLOUD.test(head) ? 'cloud' : 'controllers', name: actorTitle(head), machine };

@@ -3,6 +3,8 @@ import type { Application } from '../../manifests/application/application.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Micros, SpanEnd, SpanId } from '../../base/sim/sim.ts';
 import type { PodRecord } from '../../components/node/pod-records.ts';
+import type { CycleInput } from '../../components/scheduler/framework.ts';
+import type { NodeLoad } from '../../components/scheduler/node-loads.ts';
 import type { ExplainSource } from '../view/explain.ts';
 import type { SpanRow } from '../view/picture-types.ts';
 import type { Why } from '../judge/why.ts';
@@ -18,6 +20,8 @@ export interface FlowSource extends Pick<ExplainSource, 'catalog' | 'span' | 'de
   spansFrom(fromUs: Micros, ring: 'foreground' | 'background'): Iterable<SpanRow>;
   /** `pods/default/web` for its key in etcd. */
   objectOfKey(key: string): string | undefined;
+  /** What the scheduler counted on each node when it decided with this input. */
+  nodeLoads(input: CycleInput): readonly NodeLoad[];
   podRecords(uid: string): readonly PodRecord[];
   machineOf(process: string): string | undefined;
   objectAt<T extends KubeObject>(object: string, timeUs: Micros): T | undefined;

@@ -13,7 +13,7 @@ import { plainMessage } from '../../components/apiserver/status-messages.ts';
 import { isImmutable, recreationAdvice } from '../../base/text/immutable-field.ts';
 import { refusalFact } from '../../components/apiserver/refusal-words.ts';
 import { adviceSentence } from '../../base/text/repair-harm.ts';
-import { nearRoleText } from './near-role.ts';
+import { type DeniedAccess, deniedAccess } from './subjects/denied-access.ts';
 
 const STATUS: Readonly<Record<number, string>> = {
   400: 'Bad Request',
@@ -57,8 +57,14 @@ export function refusalOf(tree: SpanTree, serve: SpanRow): { readonly fact?: str
   const message = plainMessage(refusal.status);
   if (fact === undefined || fact === message) return { fact: `it says: ${brief(message, 140).replace(/\.$/, '')}` };
   if (refusal.status.details?.causes?.some(isImmutable)) return { fact, note: adviceSentence(recreationAdvice(pluralOf(serve.object))) };
-  const near = nearRoleText(tree.source, detailOf(tree, serve).denied, serve.startUs);
-  return { fact: fact + near, note: serve.code === 401 ? undefined : brief(message, 140) };
+  const near = denialOf(tree, serve)?.because;
+  return { fact: near ? `${fact}. ${near}` : fact, note: serve.code === 401 ? undefined : brief(message, 140) };
+}
+
+/** Undefined unless the gate Authorize has refused the request with 403. */
+export function denialOf(tree: SpanTree, serve: SpanRow): DeniedAccess | undefined {
+  const { denied } = detailOf(tree, serve);
+  return denied && serve.code === 403 ? deniedAccess(tree.source, denied, serve.startUs, 'request') : undefined;
 }
 
 /** What the gates decided about a request that passed, as clauses. Empty if they only did the usual. */

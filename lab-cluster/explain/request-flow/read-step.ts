@@ -13,12 +13,14 @@ import { detailOf } from './gates.ts';
 import { messageOf } from './messages.ts';
 import { isRead, type SpanTree } from './span-tree.ts';
 import { brief, cell, say, titleOf } from './wording.ts';
-import { nearRoleText } from './near-role.ts';
+import { accessCells, denialClause } from './subjects/access-words.ts';
+import { deniedAccess } from './subjects/denied-access.ts';
 
 interface Answer {
   readonly did: string;
   readonly cells: readonly EvidenceCell[];
   readonly note?: string;
+  readonly subject?: StepDraft['subject'];
   /** The component that the API server asked, and for what. */
   readonly from?: { readonly actor: Actor; readonly what: string };
 }
@@ -26,7 +28,7 @@ interface Answer {
 export function readStep(tree: SpanTree, serve: SpanRow): StepDraft | undefined {
   const answer = fromOthers(tree, serve) ?? aboutUser(tree, serve) ?? fromStore(tree, serve);
   if (answer === undefined) return undefined;
-  const { did, cells, note, from } = answer;
+  const { did, cells, note, from, subject } = answer;
   const api = actorOf(tree, serve);
   const { plural, namespace, name } = targetOf(serve.object, tree.source.catalog);
   return {
@@ -38,6 +40,7 @@ export function readStep(tree: SpanTree, serve: SpanRow): StepDraft | undefined 
     sentence: say`${subjectOf(from?.actor ?? api)} ${did}.`,
     evidence: { cells },
     note,
+    ...(subject && { subject }),
     messages: from
       ? [
           { ...messageOf(tree, serve, `get ${from.what}`), to: from.actor },
@@ -78,10 +81,14 @@ function aboutUser(tree: SpanTree, serve: SpanRow): Answer | undefined {
   const { question, user = '' } = detailOf(tree, serve);
   if (question) {
     const { access, permission } = question;
+    const note = 'RBAC only grants permissions. Whatever no bound role allows is forbidden.';
+    const denial = permission ? undefined : deniedAccess(tree.source, access, serve.startUs, 'question');
+    if (denial)
+      return { did: `answered no, because ${denialClause(denial)}`, cells: accessCells(denial.subject), note, subject: denial.subject };
     return {
-      did: `answered ${permission ? `yes, because ${permissionText(permission, access.user.name)}` : `no, because ${denialText(access)}${nearRoleText(tree.source, access, serve.startUs)}`}`,
+      did: `answered ${permission ? `yes, because ${permissionText(permission, access.user.name)}` : `no, because ${denialText(access)}`}`,
       cells: [cell('User', userText(access.user.name)), cell('Wants to', accessText(access), permission ? 'passed' : 'failed')],
-      note: 'RBAC only grants permissions. Whatever no bound role allows is forbidden.',
+      note,
     };
   }
   const token = tree.facts(serve, tokenIssued);

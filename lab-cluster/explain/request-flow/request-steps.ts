@@ -7,7 +7,8 @@ import { collectionTitle, targetOf } from '../view/titles.ts';
 import { actorName, actorOf, subjectOf } from './actors.ts';
 import type { StepDraft } from './card.ts';
 import { clientWork } from './client-work.ts';
-import { gatesOf, statusText, detailOf, furtherSentences, gateFacts, refusalOf } from './gates.ts';
+import { accessCells, denialClause } from './subjects/access-words.ts';
+import { denialOf, gatesOf, statusText, detailOf, furtherSentences, gateFacts, refusalOf } from './gates.ts';
 import { messageOf, requestVerb } from './messages.ts';
 import { endOf, isRead, type SpanTree, type Write } from './span-tree.ts';
 import { storedValue } from './stored-value.ts';
@@ -63,6 +64,7 @@ export function requestSteps(tree: SpanTree, request: SpanRow, batch: Batch = {}
 export function refusalStep(tree: SpanTree, request: SpanRow, serve: SpanRow): StepDraft {
   const { isRoutine: _isRoutine, change: _change, ...step } = gateStep(tree, request, serve);
   const { fact, note } = refusalOf(tree, serve);
+  const denial = denialOf(tree, serve);
   const isAtGate = step.gates?.some(({ result }) => result === 'refused') === true;
   const cells = [cell('Sent by', actorName(actorOf(tree, request))), cell('Answer', statusText(serve), 'failed')];
   return {
@@ -73,6 +75,11 @@ export function refusalStep(tree: SpanTree, request: SpanRow, serve: SpanRow): S
       change: { about: 'request', type: 'refused', weight: 'refusal', sentence: refusalLine(tree, serve) },
     }),
     ...(!isAtGate && { evidence: { cells } }),
+    ...(denial && {
+      sentence: say`The ${strong('API server')} refused with 403: ${denialClause(denial)}.`,
+      evidence: { cells: accessCells(denial.subject) },
+      subject: denial.subject,
+    }),
     note,
     messages: [...step.messages, replyOf(tree, request, serve, statusText(serve))].map((message) => ({ ...message, timeUs: endOf(serve) })),
     isFailed: true,

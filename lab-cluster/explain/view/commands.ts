@@ -43,10 +43,11 @@ export function spanCommand(span: SpanRow, chain: string, catalog: Catalog): str
     case 'input':
     case 'request':
     case 'serve':
+      if (kind === undefined) return '';
+      // A list, or a create that was refused before its body was read, names only the namespace.
+      if (kind.namespaced && namespace === '' && name !== '*') return `kubectl get ${plural}${namespaceOption(name)}`;
       return name === '*' || name === ''
-        ? kind === undefined
-          ? ''
-          : `kubectl get ${plural}${namespaceOption(namespace)}`
+        ? `kubectl get ${plural}${namespaceOption(namespace)}`
         : objectCommand(span.object, 'get', catalog);
     case 'packet':
       return 'iptables-save -t nat';

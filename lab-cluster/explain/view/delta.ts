@@ -52,6 +52,7 @@ export function createPictureDiffer(): PictureDiffer {
         ...(isSame(before.faults ?? [], picture.faults ?? [], (a, b) => a.id === b.id) ? {} : { faults: picture.faults ?? [] }),
         ...(sameData(before.machines, picture.machines) ? {} : { machines: picture.machines ?? [] }),
         ...(sameData(before.heartbeats, picture.heartbeats) ? {} : { heartbeats: picture.heartbeats ?? {} }),
+        ...(sameData(before.construction, picture.construction) ? {} : { construction: picture.construction ?? null }),
         ...(sameData(before.due, picture.due) ? {} : { due: picture.due ?? [] }),
         ...(String(before.trafficTo ?? []) === String(picture.trafficTo ?? []) ? {} : { trafficTo: picture.trafficTo ?? [] }),
       };

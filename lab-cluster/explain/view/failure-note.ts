@@ -1,10 +1,10 @@
 // Words the note of an observed cause in the Application picture: a short title, and the value to look at.
 import { printedStatus } from '../../api/core/pod/printed-status.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
+import type { ObservedName } from '../../base/causes/catalogue.ts';
 import type { Failure } from '../../manifests/application/diagram/problems.ts';
-import type { ObservedName } from '../judge/cause-names.ts';
 import type { Cause } from '../judge/cause.ts';
-import { crashLine } from '../judge/container-end.ts';
+import { crashLine } from '../judge/facts/pods/container-end.ts';
 import type { WhySource } from '../judge/question.ts';
 import { quoted } from '../judge/words.ts';
 

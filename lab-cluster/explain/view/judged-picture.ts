@@ -32,9 +32,12 @@ export function judgedWorkloads({ pods, loops }: Workloads, states: BrokenStates
 
 function judged<Row extends LoopRow | PodRow>(row: Row, state: string | undefined): Row {
   if ((state !== undefined) === (row.health === 'broken')) return row;
-  if (state === undefined) return kept(row, state, () => ({ ...row, health: 'waiting' }));
+  if (state === undefined) return kept(row, state, () => ({ ...row, health: 'waiting', ...('uid' in row && { hasFailed: true }) }));
+  // A pod that has not run a container yet has not failed. Something keeps it from starting.
+  const isBlocked = 'uid' in row && row.containers.every((dot) => dot.state === 'waiting');
   // The tile of a pod has room for one word.
-  return kept(row, state, () => ({ ...row, health: 'broken', healthReason: 'uid' in row ? row.healthReason || 'Failing' : state }));
+  const healthReason = 'uid' in row ? row.healthReason || 'Failing' : state;
+  return kept(row, state, () => ({ ...row, health: 'broken', healthReason, ...(isBlocked && { isBlocked }) }));
 }
 
 const keptRows = new WeakMap<object, { readonly state: string | undefined; readonly row: object }>();

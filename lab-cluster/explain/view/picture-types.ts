@@ -3,6 +3,7 @@
 import type { WebhookDetail } from '../../api/admissionregistration/webhook-detail.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
 import type { Failure } from '../../manifests/application/diagram/problems.ts';
+import type { Construction } from '../../pictures/architecture/subjects/construction-types.ts';
 import type { Look } from '../../pictures/diagram-types.ts';
 import type { ChainTable } from '../../components/network/packet-walk-types.ts';
 import type { SchedulerTable } from '../../components/scheduler/table-types.ts';
@@ -81,6 +82,10 @@ export interface PodRow {
   readonly health: Health;
   /** Kubernetes' reason why the pod is not ready, such as `ImagePullBackOff` or `ContainerCreating`. Empty for a ready pod. */
   readonly healthReason: string;
+  /** It needs something else first, such as a node. */
+  readonly isBlocked?: true;
+  /** Its status reports a failure, although the judge expects that to pass. */
+  readonly hasFailed?: true;
   readonly ready: boolean;
   readonly terminating: boolean;
   readonly containers: readonly ContainerDot[];
@@ -88,6 +93,8 @@ export interface PodRow {
   readonly ip: string;
   /** Topmost owner as `plural/namespace/name`, or empty. */
   readonly workload: string;
+  /** The ReplicaSet or Job between the pod and its workload, in the same form. */
+  readonly owner?: string;
   /** Whether the pod has the current template of its workload. Absent while all pods of the workload have it. */
   readonly version?: 'old' | 'new';
   /** The colour and symbol of its workload. */
@@ -262,6 +269,8 @@ export interface ClusterPicture extends Partial<Verdicts> {
   readonly due?: readonly DueRow[];
   /** The objects that get steady traffic. Only the live picture has them. */
   readonly trafficTo?: readonly string[];
+  /** While bare machines lack a part of the cluster. Only the live picture has it, and a drill does not. */
+  readonly construction?: Construction;
 }
 
 /** The changes since the picture that was sent before. Changed rows are complete, and replace the row with the same uid or key. */
@@ -288,6 +297,8 @@ export interface PictureDelta extends Partial<Verdicts> {
   readonly due?: readonly DueRow[];
   /** The objects that get steady traffic. Only the live picture has them. */
   readonly trafficTo?: readonly string[];
+  /** Null when the construction has ended. */
+  readonly construction?: Construction | null;
 }
 
 /** One step of the trace, with all texts filled in. */
@@ -357,6 +368,10 @@ export interface ActionRow {
   readonly isRefused?: true;
   /** kubectl did it for a test pod, whose request is the real action. */
   readonly isIncidental?: true;
+  /** Of a request: the user's verb and its target, such as `curl orders`. */
+  readonly label?: string;
+  /** Of a request: it got an error, or no answer. */
+  readonly hasFailed?: true;
   /** Of a request: the exec, port-forward or login in which the user sent it. */
   readonly session?: SpanId;
   readonly startUs: Micros;

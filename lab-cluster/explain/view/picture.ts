@@ -1,17 +1,17 @@
 // Builds the picture of a cluster at one time from the stored objects and running processes. Unchanged objects give the identical
 // rows again, so delta.ts can compare rows by identity.
+import { isPodActive, isPodReady, podCondition } from '../../api/core/pod/readiness.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
 import type { ReplicaSet } from '../../api/apps/replica-set/kind.ts';
 import type { CronJob } from '../../api/batch/cron-job/types.ts';
 import type { Job } from '../../api/batch/job/types.ts';
 import type { KubeEvent } from '../../api/core/event/types.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
-import { isPodActive, isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
 import { type KubeObject, controllerOf } from '../../api/shared/object/object.ts';
-import { type FailedProbe, failedProbeOf } from './failed-probe.ts';
+import { type PodWarning, podWarningOf } from './pod-warning.ts';
 import { jobRows } from './job-row.ts';
 import { type Unready, type Workload, countUnready, loopRow } from './loop-row.ts';
 import { type NodeLoad, addLoad, emptyLoad, nodeRow } from './node-row.ts';
@@ -21,7 +21,7 @@ import { podRow } from './pod-row.ts';
 import { podVersions } from './pod-version.ts';
 import { readyByService, serviceRow } from './service-row.ts';
 import { type OwnerIndex, ownerIndex, workloadOf } from './workload.ts';
-import { changesSinceCreation } from '../judge/revisions/edited-template.ts';
+import { changesSinceCreation } from '../judge/revisions/pod-revision.ts';
 import { listsBy } from '../../pictures/layout/lists.ts';
 
 /** The objects at one revision, sorted by key, with data that is not in etcd: running processes and etcd members. */
@@ -52,12 +52,12 @@ export function buildPicture(input: PictureInput): ClusterPicture {
   const unready = new Map<string, Unready>();
   const loads = new Map<string, NodeLoad>();
   const stored = [...input.pods];
-  const probes = stored.some(isRunningUnready) ? failedProbes(input.events()) : NONE;
+  const warnings = stored.some(mayHaveWarning) ? podWarnings(input.events()) : NONE;
   const workloads = [...input.workloads];
   const workloadOfPod = stored.map((pod) => workloadOf(pod, owners));
   const versions = podVersions(stored, workloadOfPod, { workloads, replicaSets: owners.ReplicaSet.values() });
   const pods = stored.map((pod, index) => {
-    const row = podRow(pod, workloadOfPod[index] ?? '', probes.get(pod.metadata.uid), versions[index], input.release);
+    const row = podRow(pod, workloadOfPod[index] ?? '', warnings.get(pod.metadata.uid), versions[index], input.release);
     countUnready(unready, row, pod.status.phase === 'Failed');
     if (row.node !== '') addLoad(loadOf(loads, row.node), pod);
     return row;
@@ -79,21 +79,22 @@ export function buildPicture(input: PictureInput): ClusterPicture {
   };
 }
 
-const NONE: ReadonlyMap<string, FailedProbe> = new Map();
+const NONE: ReadonlyMap<string, PodWarning> = new Map();
 
-function isRunningUnready(pod: Pod): boolean {
-  return pod.status.phase === 'Running' && pod.metadata.deletionTimestamp === undefined && !isPodReady(pod);
+function mayHaveWarning(pod: Pod): boolean {
+  const isCreating = pod.status.phase === 'Pending' && podCondition(pod, 'PodReadyToStartContainers')?.status === 'False';
+  return (pod.status.phase === 'Running' || isCreating) && pod.metadata.deletionTimestamp === undefined && !isPodReady(pod);
 }
 
 /** By the UID of the pod. */
-function failedProbes(events: Iterable<KubeEvent>): ReadonlyMap<string, FailedProbe> {
-  const probes = new Map<string, FailedProbe>();
+function podWarnings(events: Iterable<KubeEvent>): ReadonlyMap<string, PodWarning> {
+  const warnings = new Map<string, PodWarning>();
   for (const event of events) {
     const { uid } = event.involvedObject;
-    const failed = failedProbeOf(event);
-    if (uid !== undefined && failed !== undefined) probes.set(uid, failed);
+    const failed = podWarningOf(event);
+    if (uid !== undefined && failed !== undefined) warnings.set(uid, failed);
   }
-  return probes;
+  return warnings;
 }
 
 function loadOf(loads: Map<string, NodeLoad>, node: string): NodeLoad {

@@ -89,12 +89,12 @@ test.each<[string, string, string, Pod]>([
   ['ended', 'Succeeded', 'it has finished its work', pod({ phase: 'Succeeded' })],
   ['ended', 'Terminating', 'it is being deleted, even when it fails', pod(waits('CrashLoopBackOff'), { deleted: true })],
 ])('a pod is %s (%s) when %s', (health, healthReason, _when, one) => {
-  expect(podHealth(one)).toEqual({ health, healthReason });
+  expect(podHealth(one)).toMatchObject({ health, healthReason });
 });
 
 test('a pod that waits for the pods it evicts is waiting', () => {
   const status: PodStatus = { ...unscheduled('Unschedulable'), nominatedNodeName: 'node-2' };
-  expect(podHealth(pod(status, { nodeName: '' }))).toEqual({ health: 'waiting', healthReason: 'Pending' });
+  expect(podHealth(pod(status, { nodeName: '' }))).toEqual({ health: 'waiting', healthReason: 'Pending', isBlocked: true });
 });
 
 test('a server that keeps ending without an error is broken', () => {
@@ -106,4 +106,11 @@ test('a failing startup probe breaks a pod only after it has given up', () => {
   const probe = { message: 'Startup probe failed: connection refused', at: '2026-01-01T00:00:20Z' };
   const after = (restartCount: number): string => podHealth(pod(notReady(5, { ...runsSince10, restartCount })), probe).health;
   expect([after(0), after(1)]).toEqual(['waiting', 'broken']);
+});
+
+test('a pod whose volume cannot be mounted is blocked until it has its sandbox', () => {
+  const warning = { isOfMount: true, message: 'configmap "a" not found', at: '2026-01-01T00:00:10Z' } as const;
+  const isBlocked = (status: 'True' | 'False') =>
+    podHealth(pod({ phase: 'Pending', conditions: [{ type: 'PodReadyToStartContainers', status }] }), warning).isBlocked;
+  expect([isBlocked('False'), isBlocked('True')]).toEqual([true, undefined]);
 });

@@ -4,33 +4,45 @@ import { isPodReady, podCondition } from '../../api/core/pod/readiness.ts';
 import { restartsAfter } from '../../api/core/pod/spec/restart-rules.ts';
 import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import { dateOf } from '../../base/sim/calendar.ts';
-import { FAILED_PROBE, type FailedProbe } from './failed-probe.ts';
+import { FAILED_PROBE, type PodWarning } from './pod-warning.ts';
 import type { Health } from './picture-types.ts';
 
 export interface PodHealth {
   readonly health: Health;
   /** Kubernetes' own reason, such as `ImagePullBackOff`; empty for a ready pod. */
   readonly healthReason: string;
+  /** It needs something else first: a node, a volume, a gate, or a sign of life from its node. */
+  readonly isBlocked?: true;
 }
 
 /** Waiting reasons of a container that is starting normally. All other waiting reasons report a failed attempt. */
 const ORDINARY_WAITS: ReadonlySet<string> = new Set(['', 'ContainerCreating', 'PodInitializing']);
 
-/** `failedProbe`: from the events about the pod, since its status does not tell a failing container from a starting one. */
-export function podHealth(pod: Pod, failedProbe?: FailedProbe): PodHealth {
+/** `warning`: from the events about the pod, since its status does not tell a failing container from a starting one. */
+export function podHealth(pod: Pod, warning?: PodWarning): PodHealth {
   const { metadata, status } = pod;
   if (metadata.deletionTimestamp !== undefined || status.phase === 'Succeeded')
     return { health: 'ended', healthReason: printedStatus(pod) };
   if (status.phase === 'Failed') return broken(status.reason ?? failureOf(pod) ?? printedStatus(pod));
   const unscheduled = schedulingFailure(pod);
-  if (unscheduled !== undefined) return broken(unscheduled);
+  if (unscheduled !== undefined) return { ...broken(unscheduled), isBlocked: true };
   const failure = failureOf(pod);
   if (failure !== undefined) return broken(failure);
   if (keepsEnding(pod)) return broken('CrashLoopBackOff');
   if (isPodReady(pod)) return { health: 'ready', healthReason: '' };
-  if (hasLostReadiness(pod) || (failedProbe !== undefined && concernsNow(pod, failedProbe))) return broken(FAILED_PROBE);
+  if (hasLostReadiness(pod) || (warning !== undefined && concernsNow(pod, warning))) return broken(FAILED_PROBE);
   const word = printedStatus(pod);
-  return { health: 'waiting', healthReason: word === 'Running' ? (podCondition(pod, 'Ready')?.reason ?? 'ContainersNotReady') : word };
+  const healthReason = word === 'Running' ? (podCondition(pod, 'Ready')?.reason ?? 'ContainersNotReady') : word;
+  return { health: 'waiting', healthReason, ...(isHeldBack(pod, warning) && { isBlocked: true }) };
+}
+
+/** The scheduler has put the pod aside, a volume is missing, or a readiness gate or a silent node keeps its ready containers out of use. */
+function isHeldBack(pod: Pod, warning: PodWarning | undefined): boolean {
+  if (!pod.spec.nodeName) return podCondition(pod, 'PodScheduled')?.status === 'False';
+  // The kubelet creates the sandbox only after it has mounted all volumes.
+  if (warning?.isOfMount && pod.status.phase === 'Pending') return podCondition(pod, 'PodReadyToStartContainers')?.status !== 'True';
+  const { containerStatuses = [] } = pod.status;
+  return containerStatuses.length > 0 && containerStatuses.every(({ ready }) => ready);
 }
 
 function broken(healthReason: string): PodHealth {
@@ -97,7 +109,8 @@ function hasLostReadiness(pod: Pod): boolean {
 }
 
 /** Whether the failed probe is about a running container. A container that started later has not been probed yet. */
-function concernsNow(pod: Pod, { at, message }: FailedProbe): boolean {
+function concernsNow(pod: Pod, { at, message, isOfMount }: PodWarning): boolean {
+  if (isOfMount) return false;
   return (pod.status.containerStatuses ?? []).some(({ ready, state, restartCount }) => {
     // A startup probe is meant to fail for a while. It has given up only when the container was restarted.
     if (message.startsWith('Startup probe') && restartCount === 0) return false;

@@ -3,9 +3,10 @@ import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import { printedStatus } from '../../api/core/pod/printed-status.ts';
 import { isPodReady, podCondition } from '../../api/core/pod/readiness.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
-import { FAILED_PROBE, type FailedProbe } from './failed-probe.ts';
+import { FAILED_PROBE, type PodWarning } from './pod-warning.ts';
 import type { ContainerDot, PodRow } from './picture-types.ts';
 import { containerFailure, podHealth } from './pod-health.ts';
+import { ownerOf } from './workload.ts';
 
 interface Known {
   readonly row: PodRow;
@@ -16,27 +17,28 @@ interface Known {
 const rows = new WeakMap<Pod, Known>();
 
 /** Returns the same row for the same pod, as long as its workload, its version and the failure of its probe do not change. */
-export function podRow(pod: Pod, workload: string, failedProbe?: FailedProbe, version?: PodRow['version'], release?: Release): PodRow {
+export function podRow(pod: Pod, workload: string, warning?: PodWarning, version?: PodRow['version'], release?: Release): PodRow {
   const known = rows.get(pod);
-  if (known?.row.workload === workload && known.row.version === version && known.release === release && isSame(known, pod, failedProbe))
+  if (known?.row.workload === workload && known.row.version === version && known.release === release && isSame(known, pod, warning))
     return known.row;
-  const plain = makeRow(pod, workload, failedProbe, release);
+  const plain = makeRow(pod, workload, warning, release);
   const row = version === undefined ? plain : { ...plain, version };
-  rows.set(pod, { row, failure: failedProbe?.message, release });
+  rows.set(pod, { row, failure: warning?.message, release });
   return row;
 }
 
 /** A repeated probe failure updates the event, but does not change the row. */
-function isSame({ row, failure }: Known, pod: Pod, failedProbe: FailedProbe | undefined): boolean {
-  if (failure !== failedProbe?.message) return false;
-  return failedProbe === undefined || podHealth(pod, failedProbe).health === row.health;
+function isSame({ row, failure }: Known, pod: Pod, warning: PodWarning | undefined): boolean {
+  if (failure !== warning?.message) return false;
+  return warning === undefined || podHealth(pod, warning).health === row.health;
 }
 
-function makeRow(pod: Pod, workload: string, failedProbe: FailedProbe | undefined, release: Release | undefined): PodRow {
+function makeRow(pod: Pod, workload: string, warning: PodWarning | undefined, release: Release | undefined): PodRow {
   const { metadata, spec, status } = pod;
   const word = printedStatus(pod, release);
-  const health = podHealth(pod, failedProbe);
-  const isUnhealthy = health.healthReason === FAILED_PROBE && failedProbe !== undefined;
+  const health = podHealth(pod, warning);
+  const isUnhealthy = health.healthReason === FAILED_PROBE && warning !== undefined && !warning.isOfMount;
+  const owner = ownerOf(pod);
   const statuses = status.containerStatuses ?? [];
   return {
     uid: metadata.uid,
@@ -57,7 +59,8 @@ function makeRow(pod: Pod, workload: string, failedProbe: FailedProbe | undefine
     restarts: statuses.reduce((sum, each) => sum + each.restartCount, 0),
     ip: status.podIP ?? '',
     workload,
-    reason: isUnhealthy ? failedProbe.message : reasonOf(pod, word),
+    ...(owner !== workload && { owner }),
+    reason: isUnhealthy ? warning.message : reasonOf(pod, word),
   };
 }
 

@@ -8,7 +8,9 @@ import { failureNote } from './failure-note.ts';
 import type { ProblemRow } from './picture-types.ts';
 import { isCausedBy } from '../judge/cause.ts';
 import type { WhySource } from '../judge/question.ts';
-import type { Why } from '../judge/why.ts';
+import { breakingEdit } from '../judge/revisions/breaking-edit.ts';
+import { type Why, whyOf } from '../judge/why.ts';
+import { blamedEdit, undoAdvice, undoRemedy } from '../judge/wording/breaking-edit.ts';
 import { sentence } from '../judge/words.ts';
 import { causeKey } from '../../manifests/application/cause-key.ts';
 import { mistakeRemedy } from '../judge/remedies.ts';
@@ -49,11 +51,21 @@ export function problemRows(stored: KubeObject, why: Why | undefined, sources: R
     said.add(causeKey(mistake));
     const cause = mistake === blamed ? why?.cause : undefined;
     const remedy = mistake === blamed ? why?.remedy : sources.source && mistakeRemedy(mistake, sources.source);
-    return [{ ...named, mistake: name, path, state, because, repair: sentence(repair.text), cause, ...(remedy && { remedy }) }];
+    const edit = mistake === blamed || why === undefined ? undefined : editBehind(mistake, sources.source);
+    return [{ ...named, mistake: name, path, state, because, repair: sentence(repair.text), cause, ...(remedy && { remedy }), ...edit }];
   });
   const observed = why !== undefined && blamed === undefined && isLasting(why) ? observedRow(stored, why, sources) : undefined;
   const all = observed === undefined ? rows : [{ ...named, ...observed }, ...rows];
   return all.map((row) => withReading(withBlamedEdit(row, why), stored.kind));
+}
+
+/** The answer names only the edit behind its own cause. Without this, a further mistake would blame a field that nobody has changed. */
+function editBehind(mistake: Mistake, source: WhySource | undefined): Partial<ProblemRow> | undefined {
+  const edit = source && breakingEdit(mistake.object, { cause: 'mistake', mistake }, source, whyOf);
+  if (source === undefined || edit === undefined) return undefined;
+  const remedy = undoRemedy(edit, source);
+  const advice = edit.isOtherSide ? undoAdvice(edit, source, mistake.repair) : mistake.repair;
+  return { since: blamedEdit(edit, source), repair: sentence(advice.text), ...(remedy && { remedy }) };
 }
 
 function withBlamedEdit(row: ProblemRow, why: Why | undefined): ProblemRow {

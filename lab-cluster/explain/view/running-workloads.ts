@@ -5,7 +5,7 @@ import { MAX_TILES, portText, roomOf } from '../../manifests/application/diagram
 import { grouped, type Surroundings } from '../../manifests/application/surroundings.ts';
 import { POD_PATHS } from '../../manifests/application/workload.ts';
 import type { PodState, PodTile, WorkloadFacts } from '../../pictures/diagram-types.ts';
-import { FAILED_PROBE } from './failed-probe.ts';
+import { podState } from '../../pictures/legend/states.ts';
 import type { ClusterPicture, LoopRow, PodRow } from './picture-types.ts';
 import { workloadCounts } from './workload-counts.ts';
 
@@ -54,7 +54,7 @@ export function runningFacts(
   { hidesCauses }: { readonly hidesCauses: boolean },
   around: Surroundings,
 ): WorkloadFacts {
-  const broken = loop === undefined ? pods.find(({ row }) => row.health === 'broken')?.row : loop.health === 'broken' ? loop : undefined;
+  const trouble = troubleOf(loop, pods);
   const hasVersions = pods.some(({ row }) => row.version === 'old') && new Set(pods.map(({ pod }) => imagesOf(pod))).size > 1;
   const isRolling = pods.some(({ row }) => row.version === 'old');
   const { updated, toUpdate } = workloadCounts(object);
@@ -68,19 +68,34 @@ export function runningFacts(
     pods: shown(pods).map((each) => tileOf(each, changed)),
     podCount: pods.length,
     count: countOf(object, loop, pods),
-    status: broken?.healthReason || remark || progress || portText(object, around),
-    isFailing: broken !== undefined,
+    status: trouble?.reason || remark || progress || portText(object, around),
+    trouble: trouble?.state,
   };
+}
+
+interface Trouble {
+  readonly state: NonNullable<WorkloadFacts['trouble']>;
+  readonly reason: string;
+}
+
+function troubleOf(loop: LoopRow | undefined, pods: readonly RunningPod[]): Trouble | undefined {
+  const firstThatIs = (state: PodState): PodRow | undefined => pods.find(({ row }) => podState(row) === state)?.row;
+  const [failing, waiting] = [firstThatIs('failing'), firstThatIs('waiting')];
+  if (loop?.health === 'ready') return undefined;
+  if (waiting !== undefined && failing === undefined) return { state: 'waiting', reason: waiting.healthReason };
+  if (loop === undefined) return failing && { state: 'failing', reason: failing.healthReason };
+  if (loop.health !== 'broken') return undefined;
+  return { state: 'failing', reason: failing !== undefined && waiting !== undefined ? failing.healthReason : loop.healthReason };
 }
 
 function countOf(object: KubeObject, loop: LoopRow | undefined, pods: readonly RunningPod[]): string {
   if (loop === undefined) {
-    if (pods.length > 0 && pods.every(({ pod }) => pod.status.phase === 'Succeeded')) return 'completed';
+    if (pods.length > 0 && pods.every(({ pod }) => pod.status.phase === 'Succeeded')) return 'done';
     return `${pods.filter(({ row }) => row.ready).length}/${object.kind === 'Pod' ? Math.max(1, pods.length) : workloadCounts(object).wanted}`;
   }
   if (object.kind === 'CronJob' && loop.desired === 0) return 'no run yet';
   const isDone = (object.kind === 'Job' || object.kind === 'CronJob') && loop.health === 'ready';
-  return isDone ? 'completed' : `${loop.actual}/${loop.desired}`;
+  return isDone ? 'done' : `${loop.actual}/${loop.desired}`;
 }
 
 /** New pods come before old ones, and each keeps its place among them. */
@@ -101,19 +116,11 @@ function shown(pods: readonly RunningPod[]): readonly RunningPod[] {
 }
 
 function tileOf({ row, pod }: RunningPod, changed: number | undefined): PodTile {
-  const state = stateOf(row);
+  const state = podState(row);
   const image = changed === undefined ? undefined : pod.spec.containers[changed]?.image;
   const version = [row.version, image && versionOf(image)].filter(Boolean).join(', ');
-  const words: Partial<Record<PodState, string>> = { ready: version, 'not-ready': 'not ready', failing: row.healthReason };
+  const words: Partial<Record<PodState, string>> = { ready: version, waiting: row.healthReason, failing: row.healthReason };
   return { key: podKey(row), name: row.name, state, isOld: row.version === 'old', note: words[state] ?? state };
-}
-
-function stateOf({ terminating, health, healthReason, status }: PodRow): PodState {
-  if (terminating) return 'terminating';
-  if (health === 'ended') return 'completed';
-  if (health === 'ready') return 'ready';
-  if (health === 'broken') return healthReason === FAILED_PROBE ? 'not-ready' : 'failing';
-  return status === 'Running' ? 'not-ready' : 'starting';
 }
 
 function imagesOf({ spec }: Pod): string {

@@ -6,7 +6,7 @@ const PROCESSES: Readonly<Record<string, string>> = {
   'kube-scheduler': 'Scheduler',
   'kube-controller-manager': 'Controller manager',
   'cloud-controller-manager': 'Cloud controller manager',
-  'csi-controller': 'Storage driver',
+  'csi-controller': 'Disk driver',
   'cluster-autoscaler': 'Cluster autoscaler',
   'cloud-node-lifecycle-controller': 'Cloud node lifecycle',
   'csi-provisioner': 'Disk provisioner',

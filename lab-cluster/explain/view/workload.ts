@@ -30,7 +30,13 @@ export function workloadOf(object: KubeObject, owners: OwnerIndex): string {
     const above = found && controllerOf(found);
     if (above !== undefined) return `${pluralOf(above)}/${namespace}/${above.name}`;
   }
-  return `${pluralOf(owner)}/${namespace}/${owner.name}`;
+  return ownerOf(object);
+}
+
+/** The object's own controller, in the same form. */
+export function ownerOf(object: KubeObject): string {
+  const owner = controllerOf(object);
+  return owner === undefined ? '' : `${pluralOf(owner)}/${object.metadata.namespace ?? ''}/${owner.name}`;
 }
 
 function pluralOf(owner: OwnerReference): string {

@@ -1,11 +1,9 @@
 // What a caller asks about a change, and the report that it gets.  The report is plain data, and `--format json` prints it.
+import type { NameIn } from '../../base/causes/catalogue.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import type { Advice } from '../../base/text/repair-harm.ts';
 import type { SourceFiles } from '../../clients/rendering/rendering.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
-import type { effectNames } from '../../manifests/application/cause-names.ts';
-import type { changeReasons } from '../../manifests/application/change-names.ts';
-import type { CauseName } from '../../manifests/application/mistake-names.ts';
 import type { ObjectName } from '../../manifests/application/model-types.ts';
 import type { ProjectRequest } from '../../manifests/project/project-types.ts';
 import type { MadeUpValue } from '../../manifests/project/values/made-up-uses.ts';
@@ -61,7 +59,7 @@ export interface EnvironmentReport {
   readonly shared: readonly string[];
   /** The workloads that came up in neither version, so that no harm could show there. */
   readonly notRun: readonly ObjectName[];
-  /** The Ingresses and routes of the new version with a rule that no request got through. */
+  /** The Ingresses and routes of the new version with a rule that no request got through, and the entrances with a workload that got none. */
   readonly untriedRoutes: readonly ObjectName[];
   /** Those of the new version, each with its one verdict. */
   readonly workloads: readonly { readonly object: ObjectName; readonly verdict: Verdict }[];
@@ -107,7 +105,7 @@ export const effectTitles = {
 
 export type EffectKind = keyof typeof effectTitles;
 
-export type Reason = (typeof changeReasons)[number] | keyof typeof effectNames | CauseName;
+export type Reason = NameIn<'change' | 'effect' | 'check' | 'test' | 'remark'>;
 
 export interface ChangeEffect {
   readonly kind: EffectKind;

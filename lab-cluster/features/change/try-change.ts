@@ -2,13 +2,14 @@
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { hidingValuesOf } from '../../explain/judge/hidden-secrets.ts';
+import { objectNameOf } from '../../manifests/application/object-names.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import { deliveryOf, TOOL_NAMES } from '../../manifests/project/delivery/detect.ts';
 import { cached } from '../../manifests/project/files/listing.ts';
 import { namespaceNote } from '../../manifests/project/project-notes.ts';
 import type { Project, ProjectApplication } from '../../manifests/project/project-types.ts';
 import { isNamed, type Release, releaseOf } from '../../manifests/project/release.ts';
-import { objectNameOf, type Written } from '../try/trial.ts';
+import type { Written } from '../try/trial.ts';
 import { needsToTry } from '../try/try-project.ts';
 import type { ChangeReport, ChangeRequest, ChangeResult, EnvironmentReport, NotJudged, Side } from './change-types.ts';
 import { withChartNotes } from './charts/chart-effects.ts';

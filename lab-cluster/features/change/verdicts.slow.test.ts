@@ -84,3 +84,22 @@ test.each([
 ])('the headline has a tick if %s', async (_, old, next) => {
   expect(await headlinesOf(old, next)).toEqual([expect.stringMatching(/^✓ No harm found: /), '### ✅ kubelab: No harm found']);
 });
+
+test('a repair that can destroy data gives way to the previous value of the field', async () => {
+  const { effects } = await triedChange(plain(postgres(16, '/var/lib/postgresql/data')), plain(postgres(16, '/var/lib/postgresql/old')));
+  const advice = effects.filter(({ fails }) => fails).map((effect) => effect.advice);
+  expect(advice.map(({ harm }) => harm)).toEqual(['none']);
+});
+
+test('only a workload that would fail at its restart loses the advice to restart it', async () => {
+  const reader = (name: string, key: string, value: string): string =>
+    manifest('v1 ConfigMap', name, `data: {${key}: "${value}"}`) +
+    web({ name, container: `env: [{name: MODE, valueFrom: {configMapKeyRef: {name: ${name}, key: mode}}}]` }).replace(
+      /---\napiVersion: v1.*/s,
+      '',
+    );
+  const [old, next] = [reader('api', 'mode', '1') + reader('site', 'mode', '1'), reader('api', 'style', '1') + reader('site', 'mode', '2')];
+  const { effects } = await triedChange(plain(old), plain(next));
+  const restarted = effects.filter(({ advice }) => advice.text.includes('rollout restart')).map(({ object }) => object?.name);
+  expect(restarted).toEqual(['site']);
+});

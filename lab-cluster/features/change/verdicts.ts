@@ -1,7 +1,8 @@
 // Gives each object one verdict, and decides what the report shows beside it. The rules in `effects/` know nothing of each other.
+import { NO_ADVICE } from '../../base/text/repair-harm.ts';
 import type { ObjectName } from '../../manifests/application/model-types.ts';
+import { nameKey } from '../../manifests/application/object-names.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
-import { nameKey } from '../try/trial.ts';
 import { type ChangeEffect, type EnvironmentReport, type Reason, type Verdict, verdicts } from './change-types.ts';
 
 /** What a verdict makes untrue or pointless. A program that does not start does not start without its data either. */
@@ -25,7 +26,8 @@ interface Claim {
 
 export function withVerdicts(report: EnvironmentReport): EnvironmentReport {
   const claims: readonly Claim[] = [
-    ...report.effects.map(claimOf),
+    // A removed route says nothing about the routes that remain.
+    ...report.effects.filter(({ reason }) => reason !== 'route-removed').map(claimOf),
     ...report.notJudged.map(({ objects }): Claim => ({ verdict: 'not-judged', subjects: objects })),
     ...report.workloads.map(({ object, verdict }) => ({ verdict, subjects: [object] })),
   ];
@@ -35,9 +37,16 @@ export function withVerdicts(report: EnvironmentReport): EnvironmentReport {
     subjects.length > 0 && subjects.every((each) => OVERRULES[verdictOf(each)]?.includes(kind));
   const isShown = (effect: ChangeEffect): boolean =>
     isCertain(effect) || !isOverruled(effect.kind, claimOf(effect).subjects, effect.fails ? byStrong : byAll);
+  // A restart is no cure for old configuration if the new one fails.
+  const late = report.effects.filter(({ kind }) => kind === 'fails-at-restart');
+  const failing = new Set(late.flatMap((effect) => [...claimOf(effect).subjects, ...effect.others]).map(nameKey));
+  const withSafeAdvice = (effect: ChangeEffect): ChangeEffect => {
+    const wouldFail = effect.kind === 'old-configuration' && effect.others.some((user) => failing.has(nameKey(user)));
+    return wouldFail ? { ...effect, advice: NO_ADVICE } : effect;
+  };
   return {
     ...report,
-    effects: report.effects.filter(isShown).map(({ subjects: _subjects, isLogin: _isLogin, ...effect }) => effect),
+    effects: report.effects.filter(isShown).map(({ subjects: _subjects, isLogin: _isLogin, ...effect }) => withSafeAdvice(effect)),
     notJudged: report.notJudged.filter(({ objects }) => !isOverruled('not-judged', objects, byStrong)),
     workloads: report.workloads.map(({ object }) => ({ object, verdict: byAll(object) })),
   };

@@ -7,6 +7,7 @@ import { workloadSuccessors } from '../../manifests/application/successors.ts';
 import { type Workload, workloadOf } from '../../manifests/application/workload.ts';
 import type { Step } from '../../manifests/project/delivery/step-types.ts';
 import type { Release } from '../../manifests/project/release.ts';
+import { changedFields } from '../forecast/changed-fields.ts';
 import { gradeOf } from '../runner/answers.ts';
 import type { Runner } from '../runner/runner.ts';
 import type { ChangeRequest, EnvironmentReport, Side } from './change-types.ts';
@@ -150,19 +151,27 @@ export class ChangeWatcher {
     const isUntouched = (object: KubeObject): boolean => namesakeIn(before, object) === object;
     // An untouched workload that failed may recover.
     const moving = objects().filter((each) => !isUntouched(each) || before.rulings.get(idOf(each))?.ruling.state !== 'well');
-    await this.#request.runner.run({ objects: moving });
+    await this.#request.runner.run({ objects: moving, hasNewFiles: steps.some((step) => updatesMountedFiles(step, before)) });
     const known = { ...this.#start, steps, after: snapshotOf(cluster, next, objects()) };
     const stored = [before, known.after].flatMap(({ model }) => model.around.ofKind('Secret'));
-    const hide = hidingValuesOf([...previous.manifests, ...next.manifests, ...steps.flatMap((step) => manifestOf(step) ?? []), ...stored]);
+    const withValues = [...previous.manifests, ...next.manifests, ...steps.flatMap((step) => manifestOf(step) ?? []), ...stored];
     const successors = workloadSuccessors(workloadsIn(before), workloadsIn(known.after));
     return {
       ...known,
       changes: objectChanges({ ...known, control: this.#request.control }),
       successors,
-      hide,
+      hide: hidingValuesOf(withValues),
       projects: this.#request.projects,
     };
   }
+}
+
+function updatesMountedFiles(step: Step, before: Snapshot): boolean {
+  if (step.type !== 'updated' || !['ConfigMap', 'Secret'].includes(step.before.kind)) return false;
+  if (changedFields(step.before, step.after).every(([first]) => first === 'metadata')) return false;
+  const mounts = ({ object }: Workload): boolean =>
+    before.model.linksOf(object).some(({ path, targets }) => path.includes('volumes') && targets.map(idOf).includes(idOf(step.before)));
+  return workloadsIn(before).some(mounts);
 }
 
 function workloadsIn({ rulings }: Snapshot): readonly Workload[] {

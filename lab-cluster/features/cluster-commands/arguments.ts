@@ -44,8 +44,10 @@ export interface FlowArguments extends ClusterArguments {
   readonly isUnfolded?: true;
   /** The file for the sequence diagram. */
   readonly sequence: string | undefined;
-  /** The file for the picture of a request. */
+  /** The file for the picture of a request, or for the architecture diagram of another action. */
   readonly picture?: string;
+  /** The step that the architecture diagram shows. */
+  readonly step?: number;
 }
 
 export interface TrafficArguments extends ClusterArguments {
@@ -108,7 +110,7 @@ const CLUSTER_FLAGS = ['--kubeconfig', '--context'];
 
 const COMMANDS = {
   why: { flags: ['--format', '--picture', '--namespace', '-n'], parse: whyArguments },
-  flow: { flags: ['--format', '--sequence', '--picture'], parse: flowArguments },
+  flow: { flags: ['--format', '--sequence', '--picture', '--step'], parse: flowArguments },
   packet: { flags: ['--from', '--port', '--host', '--path', '--count', '--picture', '--namespace', '-n'], parse: packetArguments },
   traffic: { flags: ['--rate', '--path', '--port', '--namespace', '-n'], parse: trafficArguments },
   machine: { flags: [], parse: machineArguments },
@@ -163,8 +165,11 @@ function flowArguments([word, other]: readonly string[], values: Values): FlowAr
   if (format !== 'text' && format !== 'json') return `--format takes text or json, not "${format}"`;
   if (choice === 'list' && sequence !== undefined) return '--sequence draws one action: name its ID instead of list';
   const picture = values.get('--picture');
-  if (choice === 'list' && picture !== undefined) return '--picture draws one request: name its ID instead of list';
+  if (choice === 'list' && picture !== undefined) return '--picture draws one action: name its ID instead of list';
   if (sequence !== undefined && picture !== undefined) return 'flow writes one file: use --sequence or --picture';
+  const step = wholeNumber(values.get('--step') ?? '');
+  if (values.has('--step') && !step) return `--step takes the number of a step, not "${values.get('--step')}"`;
+  if (step && picture === undefined) return '--step chooses what --picture draws, so add --picture FILE';
   const unfolded = values.has('--all') && ({ isUnfolded: true } as const);
   return (
     otherFormat(picture) ?? {
@@ -173,6 +178,7 @@ function flowArguments([word, other]: readonly string[], values: Values): FlowAr
       format,
       sequence,
       ...unfolded,
+      ...(step && { step }),
       ...(picture && { picture }),
       ...clusterArguments(values),
     }

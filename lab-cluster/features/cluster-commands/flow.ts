@@ -5,16 +5,20 @@ import { sequenceFile } from '../../pictures/sequence/sequence-file.ts';
 import { actorText, elapsedText, sentenceText } from '../../pictures/sequence/texts.ts';
 import type { ActionRow } from '../../explain/view/picture-types.ts';
 import type { FlowArguments } from './arguments.ts';
-import { pathPicture, withPathPicture } from './path-picture.ts';
+import { flowPicture } from './flow-picture.ts';
 import { type Asking, call, jsonLines, type Printed } from './questions.ts';
 
 const NO_ACTION = 'nothing has been done in this cluster yet. Try it with: kubectl create deployment web --image=nginx';
 const PAUSED_READ = 'your latest read has no flow, because the cluster was paused';
 
-export function* flow({ choice, format, sequence, picture, isUnfolded }: FlowArguments, columns: number | undefined): Asking<Printed> {
+export function* flow(
+  { choice, format, sequence, picture, step, isUnfolded }: FlowArguments,
+  columns: number | undefined,
+): Asking<Printed> {
+  const still = picture === undefined ? {} : { stillOf: step ?? 0 };
   const { actions, chosen, nowUs, isBusy, missesRead } = yield* call(
     'chooseFlow',
-    choice === 'list' ? { isList: true } : choice === 'latest' ? {} : { root: choice },
+    choice === 'list' ? { isList: true } : { ...still, ...(choice !== 'latest' && { root: choice }) },
   );
   if (choice === 'list') {
     const listed = actions.toReversed();
@@ -29,6 +33,7 @@ export function* flow({ choice, format, sequence, picture, isUnfolded }: FlowArg
         : `no action has the ID ${choice}, or it is too old. "kubelab flow list" shows the IDs`,
     );
   const file = sequence === undefined ? {} : { svg: { path: sequence, text: sequenceFile([chosen.flow]) } };
+  const drawn = picture === undefined ? undefined : flowPicture(chosen, picture, step);
   const isEarlier = choice === 'latest' && missesRead;
   const notes = isEarlier ? [`This is an earlier action: ${PAUSED_READ}.`] : [];
   if (format === 'json')
@@ -42,7 +47,7 @@ export function* flow({ choice, format, sequence, picture, isUnfolded }: FlowArg
       }),
       exitCode: 0,
       ...file,
-      ...pathPicture(chosen.flow, picture),
+      ...(drawn && { svg: drawn.svg }),
     };
   const change = chosen.action.kind === 'read' && choice === 'latest' ? actions.find(({ kind }) => kind === 'change') : undefined;
   const lines = [
@@ -54,7 +59,7 @@ export function* flow({ choice, format, sequence, picture, isUnfolded }: FlowArg
     ...(change === undefined ? [] : [`For your latest change (${change.title}): kubelab flow ${change.root}`]),
     ...(sequence === undefined ? [] : [`Wrote the sequence diagram to ${sequence}.`]),
   ];
-  return withPathPicture({ lines, exitCode: 0, ...file }, chosen.flow, picture);
+  return drawn ? { lines: [...lines, drawn.line], exitCode: 0, svg: drawn.svg } : { lines, exitCode: 0, ...file };
 }
 
 function listLines(actions: readonly ActionRow[], nowUs: number): readonly string[] {

@@ -4,7 +4,7 @@ import type { PacketHop, PacketOrder } from '../../components/network/packet-wal
 import { flowLines } from '../../pictures/flow-lines.ts';
 import type { Flow } from '../../pictures/flow-types.ts';
 import type { PacketArguments } from './arguments.ts';
-import { withPathPicture } from './path-picture.ts';
+import { withPathPicture } from './flow-picture.ts';
 import { type Asking, call, type Printed } from './questions.ts';
 import { customResourceOf, keyOf, mustExist, type Target, targetOf } from './targets.ts';
 

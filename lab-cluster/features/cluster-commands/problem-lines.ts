@@ -1,6 +1,6 @@
 // Formats the list of root causes for the terminal.
 import { counted, listed } from '../../base/text/phrases.ts';
-import type { ProblemReport, RootProblem } from '../../cluster/observe/problem-report.ts';
+import type { ProblemReport, Risk, RootProblem } from '../../cluster/observe/problem-report.ts';
 import type { ObjectIdentity } from '../../explain/judge/cause.ts';
 import { remedyLines } from './why-lines.ts';
 
@@ -10,7 +10,7 @@ const MAX_NAMES = 8;
 export function problemLines({ problems, risks, down, waiting, assumed }: ProblemReport, namespace?: string): readonly string[] {
   const names = (objects: readonly ObjectIdentity[]): string => titlesOf(objects, namespace);
   const notes = [
-    ...risks.map(({ sentence }) => `! ${sentence}`),
+    ...risks.flatMap((risk) => riskLines(risk, namespace)),
     ...(down.length === 0 ? [] : [`Not running: ${listed(down, MAX_NAMES)}. So the state of some objects may be out of date.`]),
     ...(waiting.length === 0 ? [] : [`Not working yet: ${names(waiting)}.`]),
     ...(assumed.length === 0 ? [] : [`Only assumed to work: ${names(assumed)}.`]),
@@ -27,6 +27,12 @@ function linesOf(problem: RootProblem, namespace: string | undefined): readonly 
   const edit = since === undefined ? [] : [`  ${since.sentence}`];
   const others = affected.length === 0 ? [] : [`  This also affects ${titlesOf(affected, namespace)}.`];
   return [`✗ ${titlesOf([object], namespace)} ${text}`, ...edit, ...others, ...advice, ...remedyLines(problem)];
+}
+
+function riskLines({ object, sentence, since, remedy }: Risk, asked = 'default'): readonly string[] {
+  const { namespace = asked } = object;
+  const edit = since === undefined ? [] : [`  ${since.sentence}`, ...remedyLines({ ...(remedy && { remedy }) })];
+  return [`! ${namespace === asked ? '' : `In namespace ${namespace}, `}${sentence}`, ...edit];
 }
 
 /** An object of another namespace is named with it. */

@@ -20,7 +20,8 @@ ${CLUSTER_FLAGS}
 
 Exits with 1 if the object or the namespace does not exist, and otherwise with 0.`;
 
-const FLOW_USAGE = `kubelab flow [ID|list] [--all] [--format text|json] [--sequence FILE] [--picture FILE] [--kubeconfig FILE] [--context NAME]
+const FLOW_USAGE = `kubelab flow [ID|list] [--all] [--format text|json] [--sequence FILE] [--picture FILE] [--step N]
+  [--kubeconfig FILE] [--context NAME]
 
 Prints what your latest action changed, and then the steps that the cluster view replays. An action is a change, a read
 such as "kubectl get" or "kubectl logs", or a request to a Service or pod. The command only reads.
@@ -30,7 +31,8 @@ such as "kubectl get" or "kubectl logs", or a request to a Service or pod. The c
   --all              unfolds the routine first steps: kubectl, the API server and etcd
   --format FORMAT    text or json (default: text)
   --sequence FILE    also draws the steps as a sequence diagram, in SVG
-  --picture FILE     also draws the path of a request, in SVG
+  --picture FILE     also draws the path of a request, or the architecture at one step of another action, in SVG
+  --step N           the step that --picture draws (default: the one that decided the action)
 ${CLUSTER_FLAGS}
 
 Exits with 0 if it printed the steps or the list, even if a step failed. Otherwise it exits with 1.`;

@@ -1,7 +1,7 @@
 // The JSON of `kubelab why`. Scripts rely on these fields, so each is named here.
 import { type Remedy, stepCommand } from '../../base/text/remedy.ts';
-import type { ProblemReport, RootProblem } from '../../cluster/observe/problem-report.ts';
-import type { Cause, ObjectIdentity } from '../../explain/judge/cause.ts';
+import type { ProblemReport, Risk, RootProblem } from '../../cluster/observe/problem-report.ts';
+import type { Cause, CheckedField, ObjectIdentity } from '../../explain/judge/cause.ts';
 import type { Why } from '../../explain/judge/why.ts';
 
 /** During a drill, there is no report. */
@@ -10,7 +10,7 @@ export function reportJson(report: ProblemReport | undefined): object {
   const { problems, risks, down, waiting, assumed } = report;
   return {
     problems: problems.map(problemJson),
-    risks: risks.map(({ object, sentence }) => ({ object: objectJson(object), sentence })),
+    risks: risks.map(riskJson),
     down,
     waiting: waiting.map(objectJson),
     assumed: assumed.map(objectJson),
@@ -22,7 +22,7 @@ export function answerJson({ verdict, text, cause, place, since, steps, assumed,
     verdict,
     sentence: text,
     cause: cause && causeJson(cause),
-    place: place && placeJson(place),
+    place: place && placeJson(since?.isOtherSide ? since.place : place),
     since: since && editJson(since),
     facts: steps,
     assumptions: assumed,
@@ -31,11 +31,11 @@ export function answerJson({ verdict, text, cause, place, since, steps, assumed,
   };
 }
 
-function problemJson({ object, text, mistake, cause, place, since, affected, next, remedy }: RootProblem): object {
+function problemJson({ object, text, cause, place, since, affected, next, remedy }: RootProblem): object {
   return {
     object: objectJson(object),
     sentence: `${object.kind} ${object.name} ${text}`,
-    cause: cause === undefined ? mistakeJson(object, mistake) : causeJson(cause),
+    cause: causeJson(cause),
     place: placeJson(place),
     since: since && editJson(since),
     affects: affected.map(objectJson),
@@ -44,15 +44,33 @@ function problemJson({ object, text, mistake, cause, place, since, affected, nex
   };
 }
 
-/** The cause of an object's further mistake, which only its manifest shows. */
-function mistakeJson(object: ObjectIdentity, warning: string): object {
-  return { name: 'mistake', origin: 'manifest', warning, observedAt: objectJson(object), evidence: [] };
+function riskJson({ object, sentence, cause, since, remedy }: Risk): object {
+  return {
+    object: objectJson(object),
+    sentence,
+    cause: cause && causeJson(cause),
+    since: since && editJson(since),
+    commands: commandsOf(remedy),
+  };
 }
 
-function causeJson({ name, origin, mistake, object, container, evidence, behind }: Cause): object {
+function causeJson({ name, origin, mistake, object, container, evidence, checked, behind }: Cause): object {
   // `kubelab check` reports the same mistake under this name.
   const warning = mistake?.name;
-  return { name, origin, warning, observedAt: objectJson(object), container, evidence, behind: behind && causeJson(behind) };
+  return {
+    name,
+    origin,
+    warning,
+    observedAt: objectJson(object),
+    container,
+    evidence,
+    checked: checked.map(checkedJson),
+    behind: behind && causeJson(behind),
+  };
+}
+
+function checkedJson({ object, path, value, omitted }: CheckedField): object {
+  return { object: objectJson(object), field: path, value, omitted };
 }
 
 function editJson({ action, object, fields, sentence }: NonNullable<Why['since']>): object {

@@ -26,7 +26,9 @@ export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
   const target = targetOf(word, namespace, custom);
   const collection = custom === undefined ? target.resource.plural : `${custom.plural}.${custom.group}`;
   const object = `${collection}/${keyOf(target)}`;
-  const answer = yield* call('why', { object });
+  const isNamespace = collection === 'namespaces';
+  // The answer about a namespace ends with the whole list of its problems.
+  const answer = yield* call('why', { object: isNamespace ? `itself:${object}` : object });
   try {
     if (answer === undefined) yield* mustExist(target);
   } catch (error) {
@@ -34,7 +36,6 @@ export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
     return yield* whyMissing({ target, object, error }, picture);
   }
   const rejected = yield* call('why', { object: `rejected:${object}` });
-  const isNamespace = collection === 'namespaces';
   const report = isNamespace ? yield* call('problemReport', { namespace: target.name }) : undefined;
   if (format === 'json') {
     const facts = { ...(answer && answerJson(answer)), rejectedWrite: rejected?.text, ...(isNamespace && reportJson(report)) };

@@ -1,8 +1,7 @@
 // Proves repairs by further rounds: first all together, and then each alone, as far as a limit of work allows.
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import { listed } from '../../base/text/phrases.ts';
-import { changedMount } from './causes/changed-mount.ts';
-import { causes } from './causes/registry.ts';
+import { canBeIgnored } from './causes/cause.ts';
 import type { ProvenRepair } from './rehearsal-types.ts';
 import { joined, planText, type RepairPlan } from './repairs/repair.ts';
 import type { Merged, Round, Rounds } from './rounds.ts';
@@ -107,7 +106,7 @@ function refutes(trial: Trial, seen: Merged, finding: Merged): boolean {
 /** A known finding is new in a further scenario: a looser budget can turn a blocked drain into an outage. */
 function isNew({ first }: Trial, seen: Merged): boolean {
   // These gaps only show once their workload runs. But a repair can move a mount.
-  if (causes.some((cause) => cause.canBeIgnored && cause !== changedMount && cause.name === seen.cause)) return false;
+  if (seen.verdict === 'not-judged' && canBeIgnored(seen.cause) && seen.cause !== 'changed-mount') return false;
   const known = first.seen.find(({ key }) => key === seen.key);
   if (known === undefined) return true;
   return (

@@ -1,10 +1,11 @@
 // Rehearses an application: runs each scenario with each variation, proves the repairs, and writes the report.
 import { nearestName } from '../../api/shared/names/nearest-name.ts';
 import { chosenRelease, releaseTitle } from '../../api/shared/releases/choice.ts';
+import { meaningOf } from '../../base/causes/catalogue.ts';
+import { ignorableNames, isIgnorable, nameInEntry } from '../../base/causes/ignored.ts';
 import { invariant } from '../../base/sim/invariant.ts';
 import { listed } from '../../base/text/phrases.ts';
 import { hidingValuesOf } from '../../explain/judge/hidden-secrets.ts';
-import { ignorableNames, isIgnorable, meaningOf, nameInEntry } from '../../manifests/application/mistake-names.ts';
 import { definitionsIn, explainRefusal, refusalText } from '../../manifests/project/refused-file.ts';
 import { Release } from '../../manifests/project/release.ts';
 import { assumptionsOf } from './assumptions.ts';

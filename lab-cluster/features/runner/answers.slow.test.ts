@@ -139,8 +139,30 @@ describe('logins', () => {
     expect((await tried(files)).causes).toMatchObject([{ type: 'warning', text: expect.stringContaining('no user') }]);
   });
 
-  test('Redis without a password accepts a client that has one', async () => {
-    expect((await tried(application({ REDIS_HOST: 'db', REDIS_PASSWORD: 'unused' }, 'redis:7', 6379, ''))).causes).toEqual([]);
+  test('a password for a Redis that has none is a warning, because only some clients stop', async () => {
+    const files = application({ REDIS_HOST: 'db', REDIS_PASSWORD: 'first123' }, 'redis:7', 6379, 'args: [«--requirepass, first123|»]');
+    expect((await tried(files)).causes).toMatchObject([{ type: 'warning', text: expect.stringContaining('Redis has no password') }]);
+    expect((await changed(files)).lines).toContain('may-fail worse-answer api');
+  });
+
+  test('a needless password does not hide that Redis then asks for another one', async () => {
+    const files = application({ REDIS_URL: 'redis://:first123@db:6379' }, 'redis:7', 6379, 'args: [«|--requirepass, other456»]');
+    expect((await changed(files)).lines).toContain('!fails-now worse-answer api');
+  });
+
+  test('a Redis without a password accepts any password for the user default', async () => {
+    expect((await tried(application({ REDIS_URL: 'redis://default:first123@db:6379' }, 'redis:7', 6379, ''))).causes).toEqual([]);
+  });
+
+  test('a client that two databases refuse gets both causes', async () => {
+    const client = { DATABASE_URL: 'postgres://postgres:other456@db/postgres', REDIS_URL: 'redis://cache:6379' };
+    const files = [
+      ...application(client, 'postgres:16', 5432, variables({ POSTGRES_PASSWORD: 'first123' })),
+      flowWorkload('cache', { image: 'redis:7', container: 'args: [--requirepass, first123]' }),
+      flowService('cache', 'cache', 'ports: [{ port: 6379 }]'),
+    ];
+    const products = (await tried(files)).causes.map(({ text }) => /(\w+) refused the login/.exec(text)?.[1]);
+    expect(products).toEqual(['PostgreSQL', 'Redis']);
   });
 
   test('a change warns if Redis gets a password, and the address in an argument has none', async () => {
@@ -157,6 +179,43 @@ describe('logins', () => {
 
   test('a client whose settings have no password may have one in its code', async () => {
     expect(await tried(postgres('jdbc:postgresql://db/postgres'))).toMatchObject({ outcome: 'passed', causes: [] });
+  });
+});
+
+describe('workloads that share their requests', () => {
+  const answering = (name: string, status: number): readonly string[] => [
+    flowManifest('ConfigMap', name, `data: { default.conf: "server { listen 80; return ${status}; }" }`),
+    flowWorkload(name, {
+      container: 'volumeMounts: [{ name: settings, mountPath: /etc/nginx/conf.d }]',
+      pod: `volumes: [{ name: settings, configMap: { name: ${name} } }]`,
+    }),
+  ];
+  const both = (blue: number, green: number): readonly string[] => [...answering('blue', blue), ...answering('green', green)];
+  const shared = (files: readonly string[], spec = ''): readonly string[] => [
+    ...files.map((text) => text.replaceAll(/app: (?:blue|green)/g, '$&, tier: web')),
+    flowManifest('Service', 'web', `spec: { selector: { tier: web }, ports: [{ port: 80 }], ${spec} }`),
+  ];
+
+  test.each([
+    [404, 502],
+    [502, 404],
+  ])('behind one Service, the answers %i and %i fail', async (blue, green) => {
+    expect((await tried(shared(both(blue, green)))).requests).toMatchObject([{ answer: '502 Bad Gateway', result: 'broken' }]);
+  });
+
+  test('a workload that no request reaches costs the tick', async () => {
+    expect((await tried(shared(both(200, 200)))).requests).toMatchObject([{ result: 'works' }]);
+    expect((await tried(shared(both(200, 200), 'sessionAffinity: ClientIP'))).requests).toMatchObject([{ result: 'assumed' }]);
+  });
+
+  test.each([
+    [200, 502],
+    [502, 200],
+  ])('behind the weights of an HTTPRoute, the answers %i and %i fail', async (blue, green) => {
+    const rule = '{ backendRefs: [{ name: blue, port: 80 }, { name: green, port: 80 }] }';
+    const route = flowManifest(`${GATEWAY} HTTPRoute`, 'shop', `spec: { parentRefs: [{ name: door }], rules: [${rule}] }`);
+    const { requests } = await tried([...both(blue, green), flowService('blue', 'blue'), flowService('green', 'green'), route]);
+    expect(requests).toMatchObject([{ answer: '502 Bad Gateway' }]);
   });
 });
 

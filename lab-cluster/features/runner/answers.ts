@@ -1,5 +1,7 @@
-// Judges the answer to a request: how bad it is, why, and whether a real cluster would surely give it too.
+// Judges an object, or the answer to a request: how bad it is, why, and whether a real cluster would surely give it too.
 import type { Pod } from '../../api/core/pod/types.ts';
+import { INGRESS_NGINX } from '../../api/networking/ingress/controllers.ts';
+import type { Ingress } from '../../api/networking/ingress/types.ts';
 import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
 import { INVENTED } from '../../api/shared/object/stand-in.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
@@ -9,10 +11,13 @@ import type { LoggedRequest } from '../../components/network/logged-request.ts';
 import { failureAt, type RequestFailure } from '../../explain/judge/request/judge-request.ts';
 import { objectNamed } from '../../explain/judge/request/failed-call.ts';
 import { isOfRedirect, redirectLoop, redirectToClosedPort } from '../../explain/judge/request/redirects.ts';
+import { type InstalledFiles, type Ruled, rulingOn } from '../../explain/judge/settled/ruling.ts';
 import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import type { Application } from '../../manifests/application/application.ts';
+import { controllerWorkloads } from '../../manifests/application/ingress-controller.ts';
 import type { ClientLogin } from '../../manifests/application/logins.ts';
 import { kindKeyOf } from '../../manifests/application/surroundings.ts';
+import { traefikOf } from '../../manifests/application/traefik.ts';
 import type { RequestCause } from '../../pictures/request/cause-types.ts';
 import { sentenceText } from '../../pictures/sequence/texts.ts';
 import { parseUrl } from '../../unix/http/url.ts';
@@ -20,7 +25,7 @@ import type { ServerFault } from '../../unix/network.ts';
 import type { CallProbe, EntranceProbe, Probe } from './probes.ts';
 import type { Answer } from './requests.ts';
 
-/** `unverified`: a status from 400 to 499, which a sound server may give, or a redirect out of the cluster. */
+/** `unverified`: a status from 400 to 499, which a sound server may give, a redirect out of the cluster, or a needless password. */
 export const GRADES = ['good', 'unverified', 'failed'] as const;
 type Grade = (typeof GRADES)[number];
 
@@ -29,6 +34,8 @@ type Sender = Pick<EntranceProbe, 'type' | 'object'> | CallProbe;
 
 export interface Failure {
   readonly cause: RequestCause;
+  /** The request itself, or the call below it that has failed. */
+  readonly call: LoggedRequest;
   /** The cause as a clause without an end. */
   readonly because: string;
   /** The field to correct, as far as it is known. */
@@ -42,6 +49,12 @@ const OF_SIMULATION = ['policy-drop', 'source-range', 'tls-failed', 'no-controll
 /** An unknown program may have other pages, ports and protocols than its manifest shows. */
 const OF_PROGRAM = ['no-page', 'path-not-rewritten', 'port-closed', 'wrong-protocol'];
 
+/** What the judge says about a stored object, now or at an earlier instant. Undefined if it is gone. */
+export function ruledOn(cluster: Cluster, key: string, files?: InstalledFiles, timeUs?: number): Ruled | undefined {
+  const [object, why] = [cluster.objectAt(key, timeUs), cluster.why(key, timeUs)];
+  return object && why && { object, why, ruling: rulingOn(object, why, cluster.parts.application.at(timeUs), files) };
+}
+
 export function requestOf({ last }: Answer): LoggedRequest {
   return last.record.first.request;
 }
@@ -49,14 +62,36 @@ export function requestOf({ last }: Answer): LoggedRequest {
 export function gradeOf(answer: Answer): Grade {
   const { result, loss, fault } = requestOf(answer);
   if (answer.unfollowed !== undefined) return answer.unfollowed.reason === 'loop' ? 'failed' : 'unverified';
-  if (result?.status.startsWith('4')) return 'unverified';
+  if (isRuleIgnored(requestOf(answer))) return 'failed';
+  if (result?.status.startsWith('4') || isNeedlessPassword(fault)) return 'unverified';
   const isRefused = fault?.type === 'login' || fault?.type === 'database';
   return loss !== undefined || result?.failure || isRefused ? 'failed' : 'good';
 }
 
 /** Whether the answer counts against the application by itself. A call without a connection doesn't, as the program may never make it. */
 export function isFailure({ type }: Probe, answer: Answer): boolean {
-  return gradeOf(answer) === 'failed' && (type === 'entrance' || requestOf(answer).fault !== undefined);
+  const { fault } = requestOf(answer);
+  return isNeedlessPassword(fault) || (gradeOf(answer) === 'failed' && (type === 'entrance' || fault !== undefined));
+}
+
+/** Traefik answers 404 where a rule matches that it cannot use. Another scheme may work, and few controllers ignore a default backend. */
+function isRuleIgnored({ result, choice, calls = [], fault }: LoggedRequest): boolean {
+  const mayWork = fault?.type === 'setting' && (fault.setting === 'other entry point' || fault.setting === 'default backend');
+  return result?.status.startsWith('404') === true && choice?.backend !== undefined && calls.length === 0 && !mayWork;
+}
+
+/** The Service that has answered in place of the one that the asked rule of an Ingress names. A canary shares its rule on purpose. */
+export function unexpectedBackend({ object, entrance }: EntranceProbe, { sent: [first] }: Answer): string | undefined {
+  const { backend, weight, route, match } = first.record.first.request.choice ?? {};
+  const isCanary = weight !== undefined || `${INGRESS_NGINX.annotationPrefix}canary` in (object.metadata.annotations ?? {});
+  // An Exact rule and a Prefix rule can have the same path, and so the same first request.
+  const isTwin = route?.key === keyOf(object) && match?.path === entrance.request.path;
+  if (object.kind !== 'Ingress' || typeof backend !== 'string' || entrance.detail === '' || isCanary || isTwin) return undefined;
+  return backend === `${object.metadata.namespace}/${entrance.detail}` ? undefined : backend.replace(/^.*\//, '');
+}
+
+function isNeedlessPassword(fault: ServerFault | undefined): boolean {
+  return fault?.type === 'login' && fault.reason === 'needless password';
 }
 
 /** In a few words, such as `200 OK`, `refused` or `connected`. */
@@ -87,7 +122,7 @@ function judged(cluster: Cluster, probe: Sender, found: RequestFailure, grade: G
   const path = probe.type === 'call' ? (probe.login?.path ?? probe.address.setting.path) : [];
   const place = cause.fix && blamed ? { object: blamed, path: cause.fix.place.path } : { object: probe.object, path };
   const because = sentenceText(found.because ?? cause.sentence);
-  return { cause, because, place, certainty: certaintyOf(probe, grade, found, cluster.parts.application.at(call.startUs)) };
+  return { cause, call, because, place, certainty: certaintyOf(probe, grade, found, cluster.parts.application.at(call.startUs)) };
 }
 
 /** The judge's cause of an answer that is not good. */
@@ -117,9 +152,12 @@ function certaintyOf(probe: Sender, grade: Grade, { cause, call }: RequestFailur
   const [object = probe.object] = model.around.named({ kind: kindKeyOf(probe.object), ...probe.object.metadata });
   const behind = objectsBehind(object, model);
   const assumptions = model.assumptionsOf(object);
-  if (type === 'unknown' || behind.some((each) => each.metadata.annotations?.[INVENTED] !== undefined)) return 'unknown';
+  const ofProxies = controllerWorkloads(object, model.around).flatMap((proxy) => objectsBehind(proxy, model));
+  if (type === 'unknown' || [...behind, ...ofProxies].some(({ metadata }) => metadata.annotations?.[INVENTED] !== undefined))
+    return 'unknown';
   if (isOfRedirect(cause)) return assumptions.some(({ name }) => name === 'ignored-setting') ? 'likely' : 'proven';
   if (probe.type === 'call' && probe.address.use === 'mention') return 'likely';
+  if (isOfGuessedController(call, object, model)) return 'likely';
   if (type === 'policy-drop' && isSentBy(call, behind, model)) return 'proven';
   // The real client may know the password, or have an address that is allowed.
   if (type === 'server-setting' && grade === 'unverified') return 'likely';
@@ -127,10 +165,17 @@ function certaintyOf(probe: Sender, grade: Grade, { cause, call }: RequestFailur
   return dependsOnProgram || OF_SIMULATION.includes(type) ? 'likely' : 'proven';
 }
 
+/** Other controllers don't have the settings of Traefik, and nothing in the files has asked for it. */
+function isOfGuessedController({ choice, fault }: LoggedRequest, entry: KubeObject, { around }: Application): boolean {
+  const isOfProxy = choice !== undefined && fault?.type === 'setting' && entry.kind === 'Ingress';
+  return isOfProxy && traefikOf(entry as Ingress, around)?.isGuessed === true;
+}
+
 function certaintyOfLogin({ evidence }: ClientLogin, fault: ServerFault, { around }: Application): Failure['certainty'] {
   if (evidence === 'guessed') return 'unknown';
-  // Many programs create their database, and a Job or an init container may create a user.
-  if (evidence === 'likely' || fault.type !== 'login') return 'likely';
+  // Many programs create their database, and some Redis clients ignore the error for a needless password.
+  if (evidence === 'likely' || fault.type !== 'login' || isNeedlessPassword(fault)) return 'likely';
+  // A Job or an init container may create a user.
   const setsUp = ({ spec }: Pod): boolean => spec.restartPolicy !== 'Always' || Boolean(spec.initContainers?.length);
   return fault.reason === 'unknown user' && around.ofKind<Pod>('Pod').some(setsUp) ? 'likely' : 'proven';
 }

@@ -23,8 +23,17 @@ export class TrialInstaller extends Installer {
   readonly #clock: Clock;
   readonly #ownObjects: ReadonlySet<string>;
 
-  /** Create it when the cluster has started, and before it gets stand-ins. */
-  constructor(cluster: Cluster, api: KubeApi, clock: Clock = cluster) {
+  /** Create it when the cluster has started, and before it gets stand-ins. It waits only through `runUntil`. */
+  constructor(cluster: Cluster, api: KubeApi, runUntil: Clock['runUntil']) {
+    const clock = {
+      get dateMs() {
+        return cluster.dateMs;
+      },
+      get nowUs() {
+        return cluster.nowUs;
+      },
+      runUntil,
+    };
     super(api, clock);
     const { objects } = cluster.parts.application.at().around;
     this.#api = api;

@@ -1,4 +1,5 @@
 // Lists the requests that show whether an application works: one to each entrance, and one along each known link between workloads.
+import { controllerIn } from '../../api/networking/ingress/controllers.ts';
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
@@ -17,7 +18,6 @@ import { type ClientLogin, loginAt } from '../../manifests/application/logins.ts
 import { grouped, kindKeyOf, type Surroundings } from '../../manifests/application/surroundings.ts';
 import { type Workload, workloadOf } from '../../manifests/application/workload.ts';
 import type { Entrance } from '../../pictures/request/entrance-types.ts';
-import { type Answer, answersTo } from './requests.ts';
 
 export type Probe = EntranceProbe | CallProbe;
 
@@ -43,17 +43,6 @@ export interface CallProbe {
 }
 
 const MAX_RULES = 8;
-/** A program can make calls after its answer. They must not meet what the caller does next. */
-const AFTERMATH_US = 1_000_000;
-
-/** Calls come after the requests of visitors, because a program may set up its database for its first visitor. */
-export function ask<P extends Probe>(cluster: Cluster, probes: readonly P[]): ReadonlyMap<P, Answer> {
-  const ordersOf = (type: Probe['type']): ReadonlyMap<P, PacketOrder> =>
-    new Map(probes.filter((probe) => probe.type === type).map((probe) => [probe, probe.order]));
-  const answers = new Map([...answersTo(cluster, ordersOf('entrance')), ...answersTo(cluster, ordersOf('call'))]);
-  if (answers.size > 0) cluster.runUntil(cluster.nowUs + AFTERMATH_US);
-  return answers;
-}
 
 /** The requests of visitors: to the routes and open Services, or else to all Services. Then each login to a database. */
 export function mainProbes(objects: readonly KubeObject[], cluster: Cluster): readonly Probe[] {
@@ -123,7 +112,9 @@ function entriesIn(objects: readonly KubeObject[], model: Application): readonly
     ({ spec }) => spec.clusterIP !== 'None' && spec.type !== 'ExternalName',
   );
   const open = services.filter((service) => /^(?:NodePort|LoadBalancer)$/.test(service.spec.type ?? '') || routed.has(keyOf(service)));
-  const entries = [...ofKind('Ingress', 'HTTPRoute'), ...open.filter((service) => !isSwitchedOff(service, model))];
+  // The bare address of an ingress controller matches no rule.
+  const isOfController = (service: Service): boolean => workloadsBehind(service, model).some(({ spec }) => controllerIn(spec.containers));
+  const entries = [...ofKind('Ingress', 'HTTPRoute'), ...open.filter((each) => !isSwitchedOff(each, model) && !isOfController(each))];
   return entries.length > 0 ? entries : services.filter((service) => !isSwitchedOff(service, model));
 }
 
@@ -132,7 +123,7 @@ function isSwitchedOff(service: Service, model: Application): boolean {
   return servers.length > 0 && servers.every(({ object }) => workloadState(object) === 'off');
 }
 
-function workloadsBehind(service: Service, model: Application): readonly Workload[] {
+export function workloadsBehind(service: Service, model: Application): readonly Workload[] {
   return model.linksOf(service).flatMap(({ targets }) => targets.flatMap((target) => workloadOf(target) ?? []));
 }
 

@@ -15,6 +15,8 @@ export interface Answer {
   readonly last: SentRequest;
   /** Set if the last answer is a redirect that was not followed. `outside`: the cluster doesn't serve that address. */
   readonly unfollowed?: { readonly reason: 'loop' | 'outside'; readonly url: string };
+  /** Another workload could get this request, but none of its repeats went there. */
+  readonly hasMissedWorkload?: true;
 }
 
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);

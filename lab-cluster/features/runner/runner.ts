@@ -8,7 +8,7 @@ import type { DeliverOptions, Step } from '../../manifests/project/delivery/step
 import type { Release } from '../../manifests/project/release.ts';
 import { TrialInstaller } from './install.ts';
 import { withSubstitutes } from './substitutes.ts';
-import { storeKeyOf, untilJudged, untilSettled, untilStarted, type Watched, workloadsOf } from './waiting.ts';
+import { storeKeyOf, untilFilesArrive, untilJudged, untilSettled, untilStarted, type Watched, workloadsOf } from './waiting.ts';
 
 export interface RunOptions {
   /** The run goes on when the result has resolved. */
@@ -20,6 +20,15 @@ export interface Goal {
   readonly text: string;
   readonly limitUs?: number;
   isMet(cluster: Cluster): boolean;
+}
+
+interface WaitOptions {
+  /** Default: those that it has installed. */
+  readonly objects?: readonly KubeObject[];
+  /** A ConfigMap or Secret that running pods mount has changed. */
+  readonly hasNewFiles?: boolean;
+  /** Restarts the workloads whose commands the simulation cannot judge, and returns how many there were. */
+  readonly skipCommands?: () => Promise<number>;
 }
 
 const STEP_SECONDS = 5;
@@ -43,15 +52,7 @@ export class Runner {
     this.#cluster = cluster;
     this.#options = options;
     this.api = new ClusterApi(cluster);
-    this.installer = new TrialInstaller(cluster, this.api, {
-      get dateMs() {
-        return cluster.dateMs;
-      },
-      get nowUs() {
-        return cluster.nowUs;
-      },
-      runUntil: (us) => this.#runUntil(us),
-    });
+    this.installer = new TrialInstaller(cluster, this.api, (us) => this.#runUntil(us));
   }
 
   /** Installs as much of the release as the cluster accepts. `adapt` gives a manifest its stand-ins. */
@@ -78,13 +79,11 @@ export class Runner {
     this.applied.set(storeKeyOf(this.#cluster, stored), stored);
   }
 
-  /**
-   * Runs until the workloads have settled and each one can be judged. Default: those that it has installed.
-   * `skipCommands` restarts the workloads whose commands the simulation cannot judge, and returns how many there were.
-   */
-  async run({ objects, skipCommands }: { objects?: readonly KubeObject[]; skipCommands?: () => Promise<number> } = {}): Promise<void> {
+  /** Runs until the workloads have settled and each one can be judged. */
+  async run({ objects, hasNewFiles = false, skipCommands }: WaitOptions = {}): Promise<void> {
     const keys = objects?.map((each) => storeKeyOf(this.#cluster, each)) ?? [...this.applied.keys()];
     const watched = { cluster: this.#cluster, keys, stepSeconds: STEP_SECONDS };
+    if (hasNewFiles) await this.#pass(watched, untilFilesArrive());
     for (let round = 0; ; round++) {
       await this.#pass(watched, untilSettled(watched));
       await this.#pass(watched, untilStarted(watched));

@@ -44,3 +44,15 @@ test('supplies only what the cluster lacks, and spreads labels over its zones', 
       .join('');
   expect([values('pool'), values('stand-in.kubelab.example/hostname')]).toEqual(['aaabbb', 'nas']);
 });
+
+test('gives an Ingress without hints the controller that the cluster already runs', async () => {
+  const cluster = createCluster({ workers: 1, addons: false });
+  bootToIdle(cluster);
+  const api = new ClusterApi(cluster);
+  const needsOfIngress = (text: string) => needsOf({ manifests: readObjects(text).objects, namespace: 'default' });
+  const addOns = async () =>
+    (await missingNeeds(api, needsOfIngress(flowIngress('web', 'web')))).flatMap((need) => need.standIn.addOn ?? []);
+  expect(await addOns()).toEqual(['Traefik']);
+  await supplyNeeds(api, needsOfIngress(flowIngress('old', 'web', 'ingressClassName: nginx')), cluster);
+  expect(await addOns()).toEqual(['ingress-nginx']);
+});

@@ -1,4 +1,11 @@
 // Gives a cluster the stand-ins for the needs of an application, through ordinary API requests. It never replaces an object.
+import { workloadOf } from '../../manifests/application/workload.ts';
+import {
+  controllerIn,
+  DEFAULT_CLASS_ANNOTATION,
+  INGRESS_CONTROLLERS,
+  type IngressController,
+} from '../../api/networking/ingress/controllers.ts';
 import type { CustomResourceDefinition } from '../../api/apiextensions/custom-resource-definition/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { NODE_STAND_INS } from '../../api/shared/object/stand-in.ts';
@@ -9,6 +16,7 @@ import { untilEstablished } from '../../clients/kubectl/apply-definitions.ts';
 import { isFailure, type KubeApi } from '../../clients/kubectl/kube-api.ts';
 import { readObjects } from '../../clients/kubectl/read-objects.ts';
 import { collectionPath, objectPath, RestMapper } from '../../clients/kubectl/resources.ts';
+import { forRunningController } from '../../manifests/project/needs/ingress-needs.ts';
 import type { Need, StandInManifest } from '../../manifests/project/needs/need-types.ts';
 import { standInManifests } from '../../manifests/project/needs/stand-ins.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
@@ -17,7 +25,6 @@ import { loadDownloads } from '../../components/network/downloads/load-downloads
 
 const DEVICES_PER_NODE = '1000';
 const ZONES = 3;
-const IS_DEFAULT = 'ingressclass.kubernetes.io/is-default-class';
 
 /** Leaves out what the cluster has. A need that changes a manifest stays, if the change can help. */
 export async function missingNeeds(api: KubeApi, needs: readonly Need[]): Promise<readonly Need[]> {
@@ -30,7 +37,9 @@ export async function missingNeeds(api: KubeApi, needs: readonly Need[]): Promis
     if (label !== undefined) return nodes.some(({ metadata }) => metadata.labels?.[label[0]] === label[1]);
     if (kind === 'device') return nodes.some((node) => valueAt(node, ['status', 'capacity', name]) !== undefined);
     if (kind === 'IngressClass' && name === '')
-      return (await itemsOf(api, '/apis/networking.k8s.io/v1/ingressclasses')).some(({ metadata }) => metadata.annotations?.[IS_DEFAULT]);
+      return (await itemsOf(api, '/apis/networking.k8s.io/v1/ingressclasses')).some(
+        ({ metadata }) => metadata.annotations?.[DEFAULT_CLASS_ANNOTATION],
+      );
     const user = neededBy[0]?.object;
     if (kind === 'CustomResourceDefinition') return user !== undefined && (await mapper.find(user.apiVersion, user.kind)) !== undefined;
     const resource = first && (await mapper.find(first.apiVersion, first.kind));
@@ -39,7 +48,8 @@ export async function missingNeeds(api: KubeApi, needs: readonly Need[]): Promis
   };
   const missing: Need[] = [];
   for (const need of needs) if (!(await has(need))) missing.push(need);
-  return missing;
+  const [running] = missing.some(({ kind }) => kind === 'IngressClass') ? await runningControllers(api) : [];
+  return missing.map((need) => forRunningController(need, running));
 }
 
 /** Returns the API server's message for each stand-in that it has rejected. Apply the user's manifests through `withStandIns` afterwards. */
@@ -47,8 +57,9 @@ export async function supplyNeeds(api: KubeApi, needs: readonly Need[], { parts 
   const missing = await missingNeeds(api, needs);
   const addOns = new Set(missing.flatMap(({ standIn }) => standIn.addOn ?? []));
   if (addOns.has('gatewayController')) addOns.add('gatewayKinds');
-  const variant = ingressVariantOf(parts.machines);
-  const ofAddOns = [...addOns].flatMap((name) => readObjects(loadDownloads()[name](variant)).objects as readonly StandInManifest[]);
+  const texts = [...addOns].flatMap((name) => (name === 'gatewayKinds' || name === 'gatewayController' ? loadDownloads()[name]() : []));
+  texts.push(...(await absentControllers(api, addOns, parts)));
+  const ofAddOns = texts.flatMap((text) => readObjects(text).objects as readonly StandInManifest[]);
   const all = [...standInManifests(missing), ...ofAddOns.filter(({ kind }) => kind !== 'IngressClass')];
   // The user's own Namespace comes later, and adds its labels.
   const spaces = [...new Set(all.flatMap(({ metadata }) => metadata.namespace ?? []))];
@@ -58,6 +69,20 @@ export async function supplyNeeds(api: KubeApi, needs: readonly Need[], { parts 
   const errors = [...(await createAbsent(api, early)), ...(await createAbsent(api, late))];
   await equipNodes(api, missing);
   return errors;
+}
+
+/** The manifests of the wanted ingress controllers that the cluster does not run yet. */
+async function absentControllers(api: KubeApi, wanted: ReadonlySet<string>, { machines }: Cluster['parts']): Promise<readonly string[]> {
+  const controllers = INGRESS_CONTROLLERS.filter(({ name }) => wanted.has(name));
+  const running = controllers.length === 0 ? [] : await runningControllers(api);
+  return controllers
+    .filter((each) => !running.includes(each))
+    .map(({ name }, index) => loadDownloads().ingressController(name, ingressVariantOf(machines, running.length + index > 0)));
+}
+
+async function runningControllers(api: KubeApi): Promise<readonly IngressController[]> {
+  const deployments = await itemsOf(api, '/apis/apps/v1/deployments');
+  return deployments.flatMap((each) => controllerIn(workloadOf(each)?.spec.containers) ?? []);
 }
 
 async function createAbsent(api: KubeApi, manifests: readonly StandInManifest[]): Promise<readonly string[]> {

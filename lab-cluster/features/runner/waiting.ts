@@ -34,6 +34,7 @@ const MAX_JOB_SECONDS = 300;
 const MAX_POD_SECONDS = 600;
 const MAX_SECONDS = 3_600;
 const RECHECK_SECONDS = 30;
+const FILE_REFRESH_SECONDS = 90;
 const ATTEMPT_SECONDS = 10;
 
 /** Waits until no controller has anything left to do. */
@@ -49,6 +50,11 @@ export function untilProgramsRun(watched: Watched): Wait<WaitEnd> {
   const containers = (): readonly ContainerRecord[] =>
     cluster.parts.machines.nodes.flatMap((machine) => [...containerTable(machine).containers.values()]);
   return until(watched, () => !containers().some(isStarting));
+}
+
+/** The kubelet brings the new data of a ConfigMap or Secret into a running pod within this time. */
+export function* untilFilesArrive(): Wait {
+  yield FILE_REFRESH_SECONDS;
 }
 
 /** Gives programs the time to start and to crash. */

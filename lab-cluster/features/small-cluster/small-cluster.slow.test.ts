@@ -35,7 +35,7 @@ test('the user sees a deleted pod end, and a new one start', () => {
   const [name = ''] = readyIn(cluster.advance(0));
   const deleted = cluster.deletePod(name);
   expect(deleted).toMatchObject({ command: `kubectl delete pod ${name}`, hasDeleted: true, isSettled: false });
-  expect(deleted.pods.find((pod) => pod.name === name)?.state).toBe('terminating');
+  expect(deleted.pods.find((pod) => pod.name === name)?.state).toBe('stopping');
   const frames = untilSettled();
   expect(frames.filter(({ pods }) => pods.some(({ state }) => state === 'starting')).length).toBeGreaterThan(7);
   expect(readyIn(frames.at(-1))).toHaveLength(5);

@@ -56,7 +56,7 @@ export class SmallCluster {
 
   /** Ignores a pod that has gone meanwhile. */
   deletePod(name: string): SmallClusterFrame {
-    if (this.#overview.pods.some((pod) => pod.name === name && pod.state !== 'terminating')) {
+    if (this.#overview.pods.some((pod) => pod.name === name && pod.state !== 'stopping')) {
       this.#type(`kubectl delete pod ${name}`);
       this.#hasDeleted = true;
       this.#holdMs = HOLD_MS;

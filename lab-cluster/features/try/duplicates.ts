@@ -4,11 +4,12 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../api/shared/schema/field-path.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import { isMap } from '../../clients/kubectl/values.ts';
+import { objectNameOf } from '../../manifests/application/object-names.ts';
 import { isAccepted } from '../../manifests/project/accepted.ts';
 import { isChart } from '../../manifests/project/installer.ts';
 import { isNamed, isNamespace, type ReleasePart } from '../../manifests/project/release.ts';
 import { defineWording, type Found } from './finding.ts';
-import { identityOf, isDelivered, objectNameOf, type Written } from './trial.ts';
+import { identityOf, isDelivered, type Written } from './trial.ts';
 
 interface Copy {
   readonly part: ReleasePart;

@@ -3,6 +3,7 @@ import { NEEDS_IPV6 } from '../../api/core/service/ip-families.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { ObjectName } from '../../manifests/application/model-types.ts';
 import { imageOf } from '../../manifests/application/hazards/reading/image-facts.ts';
+import { objectNameOf } from '../../manifests/application/object-names.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import { hasPlaceholder } from '../../manifests/application/placeholders.ts';
 import { isSops } from '../../manifests/application/sops.ts';
@@ -11,7 +12,7 @@ import type { FilePlace } from '../../manifests/project/project-types.ts';
 import { explainRefusal, type FileProblem, problemsOfPart, type RefusedFile, refusalText } from '../../manifests/project/refused-file.ts';
 import { isNamed, type ReleasePart } from '../../manifests/project/release.ts';
 import { defineWording, type Found } from './finding.ts';
-import { objectNameOf, type Rejection, type Trial, type Written } from './trial.ts';
+import type { Rejection, Trial, Written } from './trial.ts';
 
 const diagnoses = defineWording({
   fileProblem: ({ problem }: { problem: FileProblem }) => ({ text: problem.sentence }),

@@ -19,7 +19,7 @@ export interface Found extends Omit<TryCause, keyof Words> {
 }
 
 /** The warnings that explain a failed request. */
-export const ABOUT_REQUESTS = /port|service|selector|protocol|loopback|^ingress-|^broken$/;
+export const ABOUT_REQUESTS = /port|service|selector|protocol|loopback|^ingress-|^route-taken$|^broken$/;
 
 export function defineWording<T extends Wording<Words>>(wording: T): Causes<Words, T> {
   return causesOf<Words, T>(wording);

@@ -47,7 +47,7 @@ test('counts a predicted and observed failure once, also where the two have diff
   );
 });
 
-test('counts a cause once where another object or a probe shows it', async () => {
+test('counts a cause once where another object shows it, and does not guess that a failed call is why a probe fails', async () => {
   const busybox = (script: string, more = ''): string => `command: [sh, -c, "${script}"]${more}`;
   const { causes } = await triedFiles({
     'app.yaml': [
@@ -68,6 +68,7 @@ test('counts a cause once where another object or a probe shows it', async () =>
     ],
   });
   expect(causes.map(({ name, objects }) => `${name}: ${objects.map(({ kind }) => kind).join()}`).toSorted()).toEqual([
+    'broken: Deployment',
     'node-resolver: Deployment',
     'policy-has-service-port: NetworkPolicy,Ingress',
   ]);

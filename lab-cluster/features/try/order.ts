@@ -4,13 +4,15 @@ import { valueAt } from '../../api/shared/schema/field-path.ts';
 import { dataReferencesOf } from '../../manifests/application/references.ts';
 import { kindsWithPods, workloadOf } from '../../manifests/application/workload.ts';
 import { stringAt } from '../../clients/kubectl/values.ts';
+import { objectNameOf } from '../../manifests/application/object-names.ts';
 import { isChart } from '../../manifests/project/installer.ts';
 import { isClusterWide } from '../../manifests/project/needs/definition-needs.ts';
 import { isNamed, type ReleasePart } from '../../manifests/project/release.ts';
+import { lateNamespacesIn } from '../runner/order.ts';
 import { duplicateCauses } from './duplicates.ts';
 import { defineWording, type Found } from './finding.ts';
 import { ownerCauses } from './owner-causes.ts';
-import { isDelivered, linesOfField, objectNameOf, type Written } from './trial.ts';
+import { isDelivered, linesOfField, type Written } from './trial.ts';
 
 /**
  * `after-start`: hooks that expect a running application. `dry-run`: webhooks and aggregated APIs, whose server is mostly a
@@ -74,24 +76,24 @@ function failureAt({ kind, metadata }: KubeObject): string {
 }
 
 function lateDefinitions(written: Written, objects: readonly KubeObject[]): readonly Found[] {
-  return objects.flatMap((object, index): readonly Found[] => {
-    if (stageOf(object) !== 'definitions') return [];
-    const { name } = object.metadata;
-    const warning = (cause: Pick<Found, 'name' | 'text' | 'advice'>): readonly Found[] => [
-      { ...cause, type: 'warning', places: linesOfField(written, object, []), objects: [] },
-    ];
-    if (object.kind !== 'Namespace') {
-      const user = objects.find(
-        ({ kind, apiVersion }) => kind === valueAt(object, ['spec', 'names', 'kind']) && name.endsWith(`.${apiVersion.split('/')[0]}`),
-      );
-      return user === undefined ? [] : warning({ name: 'late-definition', ...diagnoses.lateDefinition({ user }) });
-    }
-    const spaceOf = (other: KubeObject): string | undefined =>
-      other.kind === 'Namespace' ? other.metadata.name : isClusterWide(other, written.model.around) ? undefined : other.metadata.namespace;
-    const first = objects.slice(0, index).find((other) => spaceOf(other) === name);
-    if (first === undefined || first.kind === 'Namespace' || /^(?:default$|kube-)/.test(name)) return [];
-    return warning({ name: 'late-namespace', ...diagnoses.lateNamespace({ first, name }) });
+  const warning = (object: KubeObject, cause: Pick<Found, 'name' | 'text' | 'advice'>): Found => ({
+    ...cause,
+    type: 'warning',
+    places: linesOfField(written, object, []),
+    objects: [],
   });
+  const namespaceOf = (each: KubeObject): string | undefined =>
+    isClusterWide(each, written.model.around) ? undefined : each.metadata.namespace;
+  const ofNamespaces = lateNamespacesIn(objects, namespaceOf).map(({ object, first }) =>
+    warning(object, { name: 'late-namespace', ...diagnoses.lateNamespace({ first, name: object.metadata.name }) }),
+  );
+  const definitions = objects.filter((each) => each.kind === 'CustomResourceDefinition' && stageOf(each) === 'definitions');
+  const ofKinds = definitions.flatMap((object) => {
+    const kind = valueAt(object, ['spec', 'names', 'kind']);
+    const user = objects.find((each) => each.kind === kind && object.metadata.name.endsWith(`.${each.apiVersion.split('/')[0]}`));
+    return user === undefined ? [] : warning(object, { name: 'late-definition', ...diagnoses.lateDefinition({ user }) });
+  });
+  return [...ofNamespaces, ...ofKinds];
 }
 
 /** helm waits for a pre-install hook before it creates the chart's other objects. */

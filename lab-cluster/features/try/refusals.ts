@@ -1,13 +1,14 @@
 // Reports what helm or kubectl would not install, although the API server accepts each object.
 import type { KubeObject, ObjectMeta } from '../../api/shared/object/object.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
+import { objectNameOf } from '../../manifests/application/object-names.ts';
 import { isAccepted } from '../../manifests/project/accepted.ts';
 import { type Installer, isChart } from '../../manifests/project/installer.ts';
 import { isClusterWide } from '../../manifests/project/needs/definition-needs.ts';
 import { isNamed, type ReleasePart } from '../../manifests/project/release.ts';
 import { entryFileOf } from '../../manifests/sources/source-of.ts';
 import { defineWording, type Found } from './finding.ts';
-import { identityOf, isDelivered, linesOfField, objectNameOf, type Written } from './trial.ts';
+import { identityOf, isDelivered, linesOfField, type Written } from './trial.ts';
 
 const diagnoses = defineWording({
   releaseNotStored: ({ problem }: { problem: string }) => ({ text: `helm install fails, because it cannot store the release: ${problem}` }),

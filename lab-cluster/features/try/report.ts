@@ -1,11 +1,14 @@
 // Makes the report of a try that has settled.
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { isIgnored } from '../../base/causes/ignored.ts';
 import { imageOf } from '../../manifests/application/hazards/reading/image-facts.ts';
-import { isIgnored } from '../../manifests/application/mistake-names.ts';
 import type { AssumptionName, ObjectName } from '../../manifests/application/model-types.ts';
 import { grouped, kindKeyOf } from '../../manifests/application/surroundings.ts';
 import { kindsWithPods, workloadOf } from '../../manifests/application/workload.ts';
 import { matchText } from '../../manifests/project/images/match-text.ts';
+import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
+import type { Need } from '../../manifests/project/needs/need-types.ts';
+import { askedController } from '../../manifests/project/needs/ingress-needs.ts';
 import { needText } from '../../manifests/project/needs/need-text.ts';
 import { demandOf } from '../../manifests/project/needs/room.ts';
 import { mayHaveMore } from '../../manifests/project/needs/survey.ts';
@@ -19,11 +22,14 @@ import { type Found, reportedCause } from './finding.ts';
 import { withoutMadeUpFailures } from './made-up-causes.ts';
 import { orderCauses, stageOf } from './order.ts';
 import { sendRequests } from './requests.ts';
-import { type Answer, answersOf, runCauses } from './run-causes.ts';
-import { isDelivered, nameKey, objectNameOf, type Trial } from './trial.ts';
+import { answersOf, runCauses } from './run-causes.ts';
+import { isDelivered, type Trial } from './trial.ts';
 import type { TryCause, TryReport, WorkloadResult } from './try-types.ts';
 import { sharedAssumptions } from '../../explain/judge/settled/shared-assumptions.ts';
 import { hidingSecrets } from '../../explain/judge/hidden-secrets.ts';
+import type { Ruled } from '../../explain/judge/settled/ruling.ts';
+import { nameKey, objectNameOf } from '../../manifests/application/object-names.ts';
+import { storeKeyOf } from '../runner/waiting.ts';
 
 /** The report has these in fields of their own. */
 const LISTED: readonly AssumptionName[] = [
@@ -48,7 +54,8 @@ export function reportOf(trial: Trial, given: Pick<TryReport, 'room' | 'until'>)
     ...encodingCauses(trial),
   ];
   const { requests, causes: ofRequests } = sendRequests(trial, answers, known);
-  const causes = mergedCauses([...known, ...ofRequests]).toSorted((a, b) => Number(a.name === 'doubtful') - Number(b.name === 'doubtful'));
+  const open = known.filter((cause) => !ofRequests.some((seen) => confirms(seen, cause)));
+  const causes = mergedCauses([...open, ...ofRequests]).toSorted((a, b) => Number(a.name === 'doubtful') - Number(b.name === 'doubtful'));
   const workloads = workloadResults(trial, answers, causes);
   const has = (wanted: TryCause['type']): boolean => causes.some(({ type }) => type === wanted);
   const tried = project.applications.filter(({ alternativeTo }) => alternativeTo === undefined);
@@ -78,17 +85,28 @@ export function reportOf(trial: Trial, given: Pick<TryReport, 'room' | 'until'>)
         keys,
         madeFrom,
         neededBy: distinct(need.neededBy.map(({ object }) => objectNameOf(object))),
+        caveat: caveatOf(need),
       };
     }),
     ...given,
   };
 }
 
+/** A failed request has turned the warning into a mistake. */
+function confirms(seen: Found, { type, name, objects }: Found): boolean {
+  return type === 'warning' && seen.type === 'mistake' && name !== 'broken' && seen.name === name && deepEqual(seen.objects, objects);
+}
+
+function caveatOf(need: Need): string | undefined {
+  const controller = askedController(need);
+  return controller?.caveat ?? (controller && need.name === '' ? `kubelab has tried the Ingresses with ${controller.name}` : undefined);
+}
+
 function distinct(objects: readonly ObjectName[]): readonly ObjectName[] {
   return [...new Map(objects.map((object) => [nameKey(object), object])).values()];
 }
 
-function assumes({ why }: Answer, wanted: AssumptionName): boolean {
+function assumes({ why }: Ruled, wanted: AssumptionName): boolean {
   return why.assumptions?.some(({ name }) => name === wanted) === true;
 }
 
@@ -105,15 +123,15 @@ function mergedCauses(causes: readonly Found[]): readonly TryCause[] {
     }));
 }
 
-function workloadResults(trial: Trial, answers: readonly Answer[], causes: readonly TryCause[]): readonly WorkloadResult[] {
+function workloadResults(trial: Trial, answers: readonly Ruled[], causes: readonly TryCause[]): readonly WorkloadResult[] {
   const causesOf = grouped(causes, ({ objects }) => objects.map(nameKey));
   const { release, model } = trial;
   const filled = release.parts.flatMap(({ source, manifests }) => (source.leftOut?.some((gap) => !mayHaveMore([gap])) ? manifests : []));
   const isFilled = (object: KubeObject): boolean => filled.some((manifest) => release.isManifestOf(manifest, objectNameOf(object)));
   const hasMadeUpValues = (name: ObjectName): boolean =>
     filled.length > 0 && model.around.named(name).some((object) => objectsBehind(object, model).some(isFilled));
-  const byKey = new Map(answers.map((answer) => [answer.key, answer]));
-  const resultOf = (name: ObjectName, state: string, object?: KubeObject, answer?: Answer): WorkloadResult => {
+  const byKey = new Map(answers.map((answer) => [storeKeyOf(trial.cluster, answer.object), answer]));
+  const resultOf = (name: ObjectName, state: string, object?: KubeObject, answer?: Ruled): WorkloadResult => {
     const types = (causesOf.get(nameKey(name)) ?? []).map(({ type }) => type);
     const given = {
       hasMistake: types.includes('mistake'),
@@ -147,7 +165,7 @@ function needsLargeNode(object: KubeObject): boolean {
 
 function assumedIn(
   trial: Trial,
-  answers: readonly Answer[],
+  answers: readonly Ruled[],
 ): Pick<TryReport, 'imageMatches' | 'unknownImages' | 'notRun' | 'storedKinds' | 'assumptions'> {
   const [{ project }, { around }, { release }] = [trial.request, trial.model, trial];
   const containers = around.objects.flatMap((object) => workloadOf(object)?.containers ?? []).map(({ container }) => container);

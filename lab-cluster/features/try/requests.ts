@@ -1,20 +1,25 @@
 // Asks the application as the runner does, and gives each failed request its cause and its line.
+import { classNameOf } from '../../api/networking/ingress/controllers.ts';
+import type { Ingress } from '../../api/networking/ingress/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { ANSWER_CAUSES, LOGIN_CAUSES } from '../../base/causes/catalogue.ts';
+import { isIgnored } from '../../base/causes/ignored.ts';
 import type { LoggedRequest } from '../../components/network/request-log.ts';
-import { ANSWER_CAUSES, LOGIN_CAUSES } from '../../explain/judge/cause-names.ts';
 import { chainOf } from '../../explain/judge/cause.ts';
 import { isOfRedirect } from '../../explain/judge/request/redirects.ts';
+import type { Ruled } from '../../explain/judge/settled/ruling.ts';
+import { servingController } from '../../manifests/application/ingress-controller.ts';
 import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import { hasFinding, type Why } from '../../explain/judge/why-types.ts';
-import { isIgnored } from '../../manifests/application/mistake-names.ts';
+import { nameKey, objectNameOf } from '../../manifests/application/object-names.ts';
 import { parseUrl } from '../../unix/http/url.ts';
-import { answerText, type Failure, failureIn, gradeOf, isFailure, requestOf } from '../runner/answers.ts';
-import { ask, type EntranceProbe, answersItself, mainProbes, type Probe } from '../runner/probes.ts';
+import { answerText, type Failure, failureIn, gradeOf, isFailure, requestOf, unexpectedBackend } from '../runner/answers.ts';
+import { ask } from '../runner/ask.ts';
+import { type EntranceProbe, answersItself, mainProbes, type Probe } from '../runner/probes.ts';
 import type { Answer as Reply } from '../runner/requests.ts';
 import { ABOUT_REQUESTS, defineWording, type Found } from './finding.ts';
 import { withoutMadeUpFailures } from './made-up-causes.ts';
-import type { Answer } from './run-causes.ts';
-import { linesOfField, linesOfName, nameKey, objectNameOf, type Trial } from './trial.ts';
+import { linesOfField, linesOfName, type Trial } from './trial.ts';
 import type { RequestResult } from './try-types.ts';
 
 const diagnoses = defineWording({
@@ -22,6 +27,10 @@ const diagnoses = defineWording({
   requestFailed: ({ url, reply, failure }: { url: string; reply: Reply; failure: Failure }) => ({
     text: `The request to ${url} fails (${answerText(reply)}): ${failure.because}.`,
     advice: failure.certainty === 'proven' ? adviceOf(failure) : '',
+  }),
+  otherRule: ({ url, probe, backend, rule }: { url: string; probe: EntranceProbe; backend: string; rule: string | undefined }) => ({
+    text: `The request to ${url} reaches Service ${backend} instead of ${probe.entrance.detail}, because the controller prefers another rule.`,
+    advice: `Compare the rules for this host${rule === undefined ? '' : `. ${rule}`}`,
   }),
   loginFailed: ({ client, failure }: { client: KubeObject; failure: Failure }) => ({
     text: `${client.kind} ${client.metadata.name} ${failure.certainty === 'proven' ? 'cannot' : 'may be unable to'} use its database: ${failure.because}.`,
@@ -32,7 +41,7 @@ const diagnoses = defineWording({
 /** `causes` are those of the failed requests that none of `known` explains. */
 export function sendRequests(
   trial: Trial,
-  answers: readonly Answer[],
+  answers: readonly Ruled[],
   known: readonly Found[],
 ): { readonly requests: readonly RequestResult[]; readonly causes: readonly Found[] } {
   const { cluster } = trial;
@@ -40,21 +49,23 @@ export function sendRequests(
   const whys = new Map(answers.map(({ object, why }) => [object, why]));
   const isWanted = ({ object }: Probe): boolean => hasFinding(whys.get(object) as Why) || answersItself(object, live);
   const causes = [...known];
+  // A client can have several databases, so one refused login does not explain another.
+  const logins: Found[] = [];
   const requests = new Map<string, RequestResult>();
   for (const [probe, reply] of ask(cluster, mainProbes([...whys.keys()], cluster).filter(isWanted))) {
-    if (probe.type === 'call') causes.push(...refusedLogin(trial, probe, reply, causes));
+    if (probe.type === 'call') logins.push(...refusedLogin(trial, probe, reply, causes));
     else if (requestOf(reply).loss?.type !== 'noController') {
-      const result = { entry: objectNameOf(probe.object), url: urlOf(probe, reply), answer: answerText(reply) };
+      const result = { entry: objectNameOf(probe.object), url: urlOf(probe, reply), answer: answerOf(probe, reply) };
       const judged = judge({ trial, answers, probe, reply, why: whys.get(probe.object) as Why, url: result.url }, causes);
       requests.set(`${nameKey(result.entry)} ${result.url}`, { ...result, result: judged });
     }
   }
-  return { requests: [...requests.values()], causes: causes.slice(known.length) };
+  return { requests: [...requests.values()], causes: [...causes.slice(known.length), ...logins] };
 }
 
 interface Asked {
   readonly trial: Trial;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly Ruled[];
   readonly probe: EntranceProbe;
   readonly reply: Reply;
   /** What the judge said about the entrance before the request. */
@@ -66,24 +77,44 @@ interface Asked {
 function judge(asked: Asked, causes: Found[]): RequestResult['result'] {
   const { trial, probe, reply, why, url } = asked;
   const grade = gradeOf(reply);
-  if (grade === 'good') return why.verdict === 'works' && !hasFinding(why) ? 'works' : 'assumed';
+  const backend = unexpectedBackend(probe, reply);
+  if (backend !== undefined) return judgeOtherRule(asked, backend, causes);
+  if (grade === 'good') return why.verdict === 'works' && !hasFinding(why) && !reply.hasMissedWorkload ? 'works' : 'assumed';
   const [revealed] = withoutMadeUpFailures(trial, [badAnswer(trial, requestOf(reply)) ?? []].flat());
   if (revealed !== undefined && !causes.some((each) => isSameProblem(each, revealed))) causes.push(revealed);
   if (revealed?.type === 'mistake') return 'broken';
   const failure = failureIn(trial.cluster, probe, reply);
-  // Only the real program knows its paths and users.
-  if (failure === undefined || (grade === 'unverified' && !hasFinding(why))) return 'assumed';
+  // Only the real program knows its paths and users, unless the Ingress has asked for a rewrite that its controller ignores.
+  const lacksRewrite = failure?.cause.type === 'path-not-rewritten' && failure.cause.blames === 'application';
+  if (failure === undefined || (grade === 'unverified' && !hasFinding(why) && !lacksRewrite)) return 'assumed';
+  const isMistake = failure.certainty === 'proven' && (grade === 'failed' || lacksRewrite);
   const related = isOfRedirect(failure.cause) ? [] : causesOnItsWay(asked, causes);
-  if (related.length > 0) return related.some(({ type }) => type === 'mistake') ? 'broken' : 'not-judged';
-  const isMistake = failure.certainty === 'proven' && grade === 'failed';
-  const kind = isMistake ? { type: typeOf(trial, probe.object), name: 'broken' } : ({ type: 'limit', name: 'outside-simulation' } as const);
+  if (related.some(({ type }) => type === 'mistake')) return 'broken';
+  if (related.length > 0 && !(lacksRewrite && isMistake)) return 'not-judged';
+  const name = lacksRewrite ? 'ingress-annotation-of-nginx' : 'broken';
+  const kind = isMistake ? { type: typeOf(trial, probe.object), name } : ({ type: 'limit', name: 'outside-simulation' } as const);
   causes.push({ ...kind, ...diagnoses.requestFailed({ url, reply, failure }), ...placed(trial, probe, failure) });
   return kind.type === 'mistake' ? 'broken' : 'not-judged';
 }
 
+/** The answer says nothing about the asked rule, because another one has taken the request. */
+function judgeOtherRule(asked: Asked, backend: string, causes: Found[]): RequestResult['result'] {
+  const { trial, probe, reply, url } = asked;
+  const related = causesOnItsWay(asked, causes);
+  if (related.some(({ type }) => type === 'mistake')) return 'broken';
+  const ingress = probe.object as Ingress;
+  const winner = trial.cluster.objectAt(`ingresses/${reply.sent[0].record.first.request.choice?.route?.key}`) as Ingress | undefined;
+  // One stand-in may serve two classes that have their own controllers in the real cluster.
+  if (related.length > 0 || winner === undefined || classNameOf(winner) !== classNameOf(ingress)) return 'assumed';
+  const rule = servingController(ingress, trial.cluster.parts.application.at().around)?.precedence;
+  const where = { places: linesOfField(trial, ingress, ['spec', 'rules']).slice(0, 1), objects: [objectNameOf(ingress)] };
+  causes.push({ type: 'warning', name: 'ingress-rule-ignored', ...diagnoses.otherRule({ url, probe, backend, rule }), ...where });
+  return 'assumed';
+}
+
 /** The cause of a caller that fails on this entrance also explains its request. */
 function causesOnItsWay({ trial, answers, probe: { object } }: Asked, causes: readonly Found[]): readonly Found[] {
-  const failsOnIt = ({ why, ruling }: Answer): boolean =>
+  const failsOnIt = ({ why, ruling }: Ruled): boolean =>
     ruling.state === 'broken' && chainOf(why.cause?.behind).some((cause) => cause.object.uid === object.metadata.uid);
   const callers = answers.filter(failsOnIt).map((each) => each.object);
   const names = new Set([...objectsBehind(object, trial.cluster.parts.application.at()), ...callers].map(objectNameOf).map(nameKey));
@@ -101,6 +132,7 @@ function refusedLogin(trial: Trial, probe: Probe, reply: Reply, causes: readonly
     name: 'broken',
     ...diagnoses.loginFailed({ client: probe.object, failure }),
     ...placed(trial, probe, failure),
+    identity: [nameKey(objectNameOf(probe.object)), probe.order.url],
   };
   return causes.some((each) => isSameProblem(each, { ...found, type: 'mistake' }))
     ? []
@@ -144,6 +176,11 @@ function placed(trial: Trial, { object }: Probe, { place }: Failure): Pick<Found
 
 function adviceOf({ cause: { advice } }: Failure): string {
   return advice?.forFiles ?? advice?.text ?? '';
+}
+
+function answerOf(probe: EntranceProbe, reply: Reply): string {
+  const backend = unexpectedBackend(probe, reply);
+  return answerText(reply) + (backend === undefined ? '' : ` from Service ${backend}`);
 }
 
 /** A Service goes by its name, and a rule without a host by a star. */

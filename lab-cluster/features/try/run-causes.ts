@@ -1,8 +1,11 @@
 // Gives the rulings of the judge their lines and their names in the report, and applies what the user has chosen to ignore.
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { standInTexts } from '../../api/shared/object/stand-in.ts';
+import { absentServicesOf, noServiceClause } from '../../manifests/application/links/address-link.ts';
+import { isIgnored } from '../../base/causes/ignored.ts';
 import { sharedCauseKey } from '../../manifests/application/cause-key.ts';
-import { isIgnored } from '../../manifests/application/mistake-names.ts';
 import type { Mistake } from '../../manifests/application/model-types.ts';
+import { kindKeyOf } from '../../manifests/application/surroundings.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import { isAccepted } from '../../manifests/project/accepted.ts';
 import { doubtText } from '../../manifests/project/needs/need-text.ts';
@@ -10,16 +13,13 @@ import type { Need } from '../../manifests/project/needs/need-types.ts';
 import { mayHaveMore } from '../../manifests/project/needs/survey.ts';
 import { releaseNameOf } from '../../manifests/sources/source-of.ts';
 import { rootCauses } from '../../cluster/observe/root-causes.ts';
-import { causeKeyOf, type Ruled, type Ruling, rulingOn } from '../../explain/judge/settled/ruling.ts';
-import { adviceForFiles } from '../../explain/judge/short-answer.ts';
-import type { Why } from '../../explain/judge/why-types.ts';
+import { causeKeyOf, type Ruled, type Ruling } from '../../explain/judge/settled/ruling.ts';
+import { adviceForFiles, type Why } from '../../explain/judge/why-types.ts';
+import { nameKey, objectNameOf } from '../../manifests/application/object-names.ts';
+import { ruledOn } from '../runner/answers.ts';
 import { consequencesOf } from './consequences.ts';
 import { defineWording, type Found } from './finding.ts';
-import { linesOfField, linesOfName, liveObjects, nameKey, objectNameOf, type Trial, type Written } from './trial.ts';
-
-export interface Answer extends Ruled {
-  readonly key: string;
-}
+import { linesOfField, linesOfName, type Trial, type Written } from './trial.ts';
 
 const TYPES: Readonly<Record<Ruling['state'], Found['type']>> = {
   well: 'warning',
@@ -46,23 +46,23 @@ const diagnoses = defineWording({
     const effect = isSure || mistake.outcome === 'can-hang' ? mistake.state : 'may fail';
     return { text: `${object.kind} ${object.metadata.name} ${effect}: ${mistake.because}.`, advice: mistake.repair.text };
   },
+  hostInSecret: ({ object, clause }: { object: KubeObject; clause: string }) => ({
+    text: `${object.kind} ${object.metadata.name} may fail: ${clause}.`,
+    advice: 'Correct the host in the Secret, unless your cluster has that Service',
+  }),
   doubtfulService: ({ object, need }: { object: KubeObject; need: Need }) => ({
     text: `${object.kind} ${object.metadata.name} may fail: ${doubtText(need)}.`,
     advice: 'Correct the name, unless your cluster has that Service',
   }),
 });
 
-export function answersOf(trial: Trial): readonly Answer[] {
-  const live = trial.cluster.parts.application.at();
+export function answersOf(trial: Trial): readonly Ruled[] {
   const files = { model: trial.model, isWhole: trial.request.project.applications.every(({ leftOut }) => !mayHaveMore(leftOut)) };
-  return liveObjects(trial).flatMap(([key, object]) => {
-    const why = trial.cluster.why(key);
-    return why === undefined ? [] : [{ key, object, why, ruling: rulingOn(object, why, live, files) }];
-  });
+  return [...trial.applied.keys()].flatMap((key) => ruledOn(trial.cluster, key, files) ?? []);
 }
 
 /** `earlier`: the errors of the files. An object that only misses a rejected one is added to that cause. */
-export function runCauses(trial: Trial, answers: readonly Answer[], earlier: readonly Found[]): readonly Found[] {
+export function runCauses(trial: Trial, answers: readonly Ruled[], earlier: readonly Found[]): readonly Found[] {
   const written = trial.model.around.objects.flatMap((object) => trial.model.mistakesOf(object));
   const causes = [...earlier];
   const shown = new Set<string>();
@@ -82,7 +82,7 @@ export function runCauses(trial: Trial, answers: readonly Answer[], earlier: rea
     .filter((mistake) => !keysOf(mistake).some((key) => shown.has(key)) && !isSwitchedOff(trial, mistake))
     .toSorted((a, b) => Number(a.outcome === 'can-hang') - Number(b.outcome === 'can-hang'))
     .map((mistake) => predictedCause(trial, mistake, broken));
-  return withPredictions([...causes, ...recoveries(trial, answers), ...doubtfulNeeds(trial)], predicted);
+  return withPredictions([...causes, ...recoveries(trial, answers), ...doubtfulNeeds(trial), ...hostsInSecrets(trial)], predicted);
 }
 
 function keysOf(mistake: Mistake): readonly string[] {
@@ -101,7 +101,7 @@ function warningsFrom({ model }: Written, mistake: Mistake, failing: Found['obje
 }
 
 /** A container that has recovered fails no try, but the user should know what ended it. */
-function recoveries(trial: Trial, answers: readonly Answer[]): readonly Found[] {
+function recoveries(trial: Trial, answers: readonly Ruled[]): readonly Found[] {
   return answers
     .filter((answer) => answer.ruling.state === 'recovered' && answer.why.cause?.mistake === undefined && !isTolerated(trial, answer))
     .map((answer) => ({ ...causeOf(trial, answer), objects: [objectNameOf(answer.object)] }));
@@ -136,7 +136,7 @@ function isSwitchedOff({ release, request }: Written, { name, object, path }: Pi
   return isAccepted({ name, object: objectNameOf(object), field: path }, { release, ignored: request.ignored });
 }
 
-function causeOf(trial: Trial, answer: Answer): Omit<Found, 'objects'> {
+function causeOf(trial: Trial, answer: Ruled): Omit<Found, 'objects'> {
   const { object, why } = answer;
   const { mistake, state } = answer.ruling;
   const place = mistake === undefined ? why.place : { object: objectNameOf(mistake.object), path: mistake.path };
@@ -165,7 +165,7 @@ function hasLongGuessedName({ release }: Written, { metadata: { name } }: KubeOb
   });
 }
 
-function isTolerated(written: Written, { object, ruling: { mistake } }: Answer): boolean {
+function isTolerated(written: Written, { object, ruling: { mistake } }: Ruled): boolean {
   return mistake === undefined ? isIgnored('broken', object.metadata.name, written.request.ignored) : isSwitchedOff(written, mistake);
 }
 
@@ -200,5 +200,24 @@ function doubtfulNeeds(written: Written): readonly Found[] {
           objects: [objectNameOf(object)],
         }),
       ),
+  );
+}
+
+/** A host in a Secret cannot be named as a need, and gets no stand-in. An operator names its Services after its custom object. */
+function hostsInSecrets(written: Written): readonly Found[] {
+  const { around } = written.model;
+  const custom = around.objects.filter((object) => kindKeyOf(object) !== object.kind).map(({ metadata }) => `${metadata.name}-`);
+  const workloads = around.objects.flatMap((object) => workloadOf(object) ?? []);
+  return workloads.flatMap((workload) =>
+    absentServicesOf(workload, around).flatMap(({ address, wants }): readonly Found[] => {
+      const { object } = workload;
+      const { isSecret, source, path } = address.setting;
+      const name = 'missing-service';
+      if (!isSecret || source === undefined || standInTexts(source.object).length > 0) return [];
+      if (custom.some((start) => `${wants.name}-`.startsWith(start)) || isSwitchedOff(written, { name, object, path })) return [];
+      const words = diagnoses.hostInSecret({ object, clause: noServiceClause(address, undefined) });
+      const where = { field: path, places: linesOfField(written, object, path), objects: [objectNameOf(object)] };
+      return [{ type: 'warning', name, identity: [nameKey(objectNameOf(source.object)), source.key], ...words, ...where }];
+    }),
   );
 }

@@ -1,11 +1,10 @@
 // Lays the report of a try out as one screen. The sections give up their last items until all fit.
 import { counted, listed } from '../../base/text/phrases.ts';
-import type { ObjectName } from '../../manifests/application/model-types.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import { needRows } from './need-rows.ts';
-import { nameKey } from './trial.ts';
 import type { Result, TryCause, TryReport } from './try-types.ts';
 import { chosenRelease, releaseTitle } from '../../api/shared/releases/choice.ts';
+import { nameKey, titleOf } from '../../manifests/application/object-names.ts';
 
 type Tone = 'plain' | 'faint' | 'strong' | 'actor' | 'good' | 'risky' | 'bad';
 
@@ -94,6 +93,7 @@ function sectionsOf(report: TryReport, width: number): readonly Section[] {
     cells: [url, answer, titleOf(entry)],
   }));
   const needs = needRows(report, width === Infinity ? 'long' : 'short');
+  const caveats = new Set(report.needs.flatMap(({ caveat }) => caveat ?? []));
   const labelWidth = Math.max(...needs.map(({ label }) => label.length)) + 2;
   return [
     {
@@ -116,9 +116,12 @@ function sectionsOf(report: TryReport, width: number): readonly Section[] {
     {
       title: 'Your cluster needs',
       weight: 4,
-      items: needs.map(({ label, names }) => [
-        { lead: [piece(`  ${label.padEnd(labelWidth)}`, 'actor')], body: [piece(fitted(names, width - labelWidth))] },
-      ]),
+      items: [
+        ...needs.map(({ label, names }) => [
+          { lead: [piece(`  ${label.padEnd(labelWidth)}`, 'actor')], body: [piece(fitted(names, width - labelWidth))] },
+        ]),
+        ...[...caveats].map((text) => [{ lead: [piece('  ')], body: [piece(`${text}.`, 'faint')] }]),
+      ],
     },
   ];
 }
@@ -130,10 +133,6 @@ export function fitted(names: readonly string[], width: number): string {
   let count = Math.min(names.length, Math.max(1, width));
   while (count > 1 && textOf(count).length > width) count--;
   return textOf(count);
-}
-
-function titleOf({ kind, name }: ObjectName): string {
-  return `${kind} ${name}`;
 }
 
 interface ResultRow {

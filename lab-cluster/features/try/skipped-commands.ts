@@ -1,18 +1,21 @@
 // Starts a workload again without a command that the simulation cannot judge, so that the rest of the application is still tried.
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import type { Ruled } from '../../explain/judge/settled/ruling.ts';
 import { isDown } from '../../explain/judge/settled/workload-state.ts';
 import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import { sentence } from '../../explain/judge/words.ts';
 import { imageOf } from '../../manifests/application/hazards/reading/image-facts.ts';
+import { nameKey, objectNameOf } from '../../manifests/application/object-names.ts';
 import type { PlacedContainer } from '../../manifests/application/workload.ts';
 import { containerOf, OWN_COMMANDS, restartAs, withoutCommand } from '../runner/restart.ts';
 import type { Runner } from '../runner/runner.ts';
+import { workloadsOf } from '../runner/waiting.ts';
 import { defineWording, type Found } from './finding.ts';
-import { type Answer, answersOf, runCauses } from './run-causes.ts';
-import { liveObjects, nameKey, objectNameOf, type Trial } from './trial.ts';
+import { answersOf, runCauses } from './run-causes.ts';
+import type { Trial } from './trial.ts';
 
 const diagnoses = defineWording({
-  triedWithout: ({ object, skip, answer }: { object: KubeObject; skip: PlacedContainer; answer: Answer }) => {
+  triedWithout: ({ object, skip, answer }: { object: KubeObject; skip: PlacedContainer; answer: Ruled }) => {
     const reason = `was tried without ${skip.role === 'init' ? 'its init container' : 'the command and probes of container'} ${skip.container.name}, which kubelab cannot judge: ${answer.why.short?.because}`;
     return { text: sentence(`${object.kind} ${object.metadata.name} ${reason}`) };
   },
@@ -31,7 +34,7 @@ export async function skipUnjudgedCommands(trial: Trial, { api }: Runner): Promi
 export function unjudgedCommands(
   trial: Trial,
 ): readonly { readonly object: KubeObject; readonly skip: PlacedContainer; readonly warning: Found }[] {
-  if (!liveObjects(trial).some(([, object]) => isDown(object))) return [];
+  if (!workloadsOf({ cluster: trial.cluster, keys: [...trial.applied.keys()] }).some(({ object }) => isDown(object))) return [];
   const answers = answersOf(trial);
   const causes = runCauses(trial, answers, []);
   const live = trial.cluster.parts.application.at();
@@ -51,7 +54,7 @@ export function unjudgedCommands(
 }
 
 /** An unknown image is assumed to work in any case. The main container of a known one stays as it is. */
-function skipFor({ object, why }: Answer, { model }: Trial): PlacedContainer | undefined {
+function skipFor({ object, why }: Ruled, { model }: Trial): PlacedContainer | undefined {
   const name = why.cause?.origin === 'cluster' || why.cause?.name === 'not-ready' ? undefined : why.cause?.container;
   const placed = containerOf(object, name);
   if (placed === undefined || !isDown(object)) return undefined;

@@ -7,6 +7,7 @@ import { stringAt } from '../../clients/kubectl/values.ts';
 import type { Need } from '../../manifests/project/needs/need-types.ts';
 import type { Release, ReleasePart } from '../../manifests/project/release.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
+import { objectNameOf } from '../../manifests/application/object-names.ts';
 import type { Found } from './finding.ts';
 import type { FileLine, TryRequest } from './try-types.ts';
 
@@ -33,14 +34,6 @@ export interface Rejection {
   readonly message: string;
 }
 
-export function objectNameOf({ kind, metadata: { namespace, name } }: KubeObject): ObjectName {
-  return { kind, namespace, name };
-}
-
-export function nameKey({ kind, namespace, name }: ObjectName): string {
-  return `${kind}/${namespace}/${name}`;
-}
-
 /** The same for all manifests of one object, also with stand-ins. */
 export function identityOf(manifest: unknown, release: Release): string {
   const metadata = valueAt(manifest, ['metadata']);
@@ -62,15 +55,4 @@ export function linesOfField(written: Written, object: KubeObject, field: Path):
 export function linesOfName({ release, request }: Written, object: ObjectName, field: Path): readonly FileLine[] {
   const place = release.placeOf(object, field) ?? release.placeOf({ ...object, kind: 'Rollout' }, field);
   return place === undefined ? [] : [{ file: request.showPath(place.path), line: place.line }];
-}
-
-/** The user's objects as they are now. A Job may be gone. */
-export function liveObjects({
-  applied,
-  cluster,
-}: Pick<Trial, 'applied' | 'cluster'>): readonly (readonly [key: string, object: KubeObject])[] {
-  return [...applied.keys()].flatMap((key) => {
-    const object = cluster.objectAt(key);
-    return object === undefined ? [] : [[key, object] as const];
-  });
 }

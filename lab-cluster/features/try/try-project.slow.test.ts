@@ -117,11 +117,11 @@ test('does not blame the user for a made-up value, a slow Job, or a policy that 
       job('long', 'sleep 9000'),
       workload('web'),
       service('web'),
-      ingress('web', 'web', 'ingressClassName: traefik'),
+      ingress('web', 'web', 'ingressClassName: kong'),
       manifest(
         'NetworkPolicy',
         'web',
-        'spec: { podSelector: { matchLabels: { app: web } }, ingress: [{ from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: traefik } } }] }] }',
+        'spec: { podSelector: { matchLabels: { app: web } }, ingress: [{ from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kong } } }] }] }',
       ),
       service('fixed', 'web', 'ipFamilies: [IPv6], ports: [{ port: 80 }]'),
       service('other, namespace: tools', 'dashboard'),

@@ -89,4 +89,6 @@ export interface ReportedNeed extends ObjectName {
   readonly keys?: readonly string[] | undefined;
   readonly madeFrom?: ObjectName | undefined;
   readonly neededBy: readonly ObjectName[];
+  /** A sentence about its ingress controller: that it is retired, or which one kubelab has tried. */
+  readonly caveat?: string | undefined;
 }

@@ -5,6 +5,6 @@ import { defineMethod } from './method.ts';
 
 export const chooseFlow = defineMethod({
   name: 'chooseFlow',
-  params: { root: optional(whole), isList: optional(flag) },
+  params: { root: optional(whole), isList: optional(flag), stillOf: optional(whole) },
   run: ({ cluster }, choice) => chosenFlow(cluster, choice),
 });

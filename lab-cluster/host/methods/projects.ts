@@ -1,5 +1,6 @@
 // The methods with which the editor reads a project, and prepares the cluster for it. Reading can take seconds and needs no cluster, so
 // the editor does that in a separate worker.
+import { INGRESS_CONTROLLERS } from '../../api/networking/ingress/controllers.ts';
 import { apiForAction, type KubeApi } from '../../clients/kubectl/kube-api.ts';
 import type { ProjectRequest } from '../../manifests/project/project-types.ts';
 import { type ImageDefinition, type KubeObject, loadTry, type ObjectList } from '../../index.ts';
@@ -83,9 +84,12 @@ export const withStandIns = defineMethod({
 
 export const addOnManifest = defineMethod({
   name: 'addOnManifest',
-  params: { url: text, minikube: optional(text) },
-  run: (_lab, { url, minikube: address }) =>
-    address === undefined ? (loadDownloads().find(url) ?? '') : loadDownloads().ingressController({ provider: 'minikube', address }),
+  params: { name: optional(text), url: text, minikube: optional(text) },
+  run(_lab, { name, url, minikube: address }) {
+    const controller = INGRESS_CONTROLLERS.find((each) => each.name === name);
+    if (controller === undefined || address === undefined) return loadDownloads().find(url) ?? '';
+    return loadDownloads().ingressController(controller.name, { provider: 'minikube', address });
+  },
 });
 
 /** All its changes are inputs, so they are saved, and a rewind runs them again. Returns a message for each rejected stand-in. */

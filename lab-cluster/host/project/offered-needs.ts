@@ -2,6 +2,7 @@
 import { standInTexts } from '../../api/shared/object/stand-in.ts';
 import { isFailure, type KubeApi } from '../../clients/kubectl/kube-api.ts';
 import { objectPath, RestMapper } from '../../clients/kubectl/resources.ts';
+import { askedController } from '../../manifests/project/needs/ingress-needs.ts';
 import { assumptionText, doubtText, needText } from '../../manifests/project/needs/need-text.ts';
 import type { Need, OfferedNeed, Use } from '../../manifests/project/needs/need-types.ts';
 import { loadTry } from '../../features/try/load-try.ts';
@@ -33,12 +34,14 @@ export async function offeredNeeds(api: KubeApi, needs: readonly Need[]): Promis
   return offers;
 }
 
-function offerOf(need: Need): Pick<OfferedNeed, 'line' | 'isIngressNginx'> {
+function offerOf(need: Need): Pick<OfferedNeed, 'line' | 'controller'> {
   const { kind, name, standIn, doubt } = need;
   if (kind !== 'IngressClass' || standIn.addOn === undefined)
     return { line: `${needText(need)}${doubt === undefined ? '' : ` (${doubtText(need)})`}` };
-  const line = `the ingress controller${name && ` of the class ${name}`} (ingress-nginx does its work)`;
-  return name === '' || name === 'nginx' ? { line, isIngressNginx: true } : { line };
+  const line = `the ingress controller${name && ` of the class ${name}`} (${standIn.addOn} does its work)`;
+  const asked = askedController(need);
+  if (asked === undefined) return { line };
+  return { line, controller: { name: asked.name, ...(asked.caveat && { caveat: asked.caveat }) } };
 }
 
 export function hasStandIn({ kind, neededBy, standIn: { manifests = [], addOn, label } }: Need): boolean {

@@ -1,7 +1,7 @@
 // Draws a folder for the editor's preview, from the same objects as `kubelab draw`.
 import { counted } from '../../base/text/phrases.ts';
 import type { Diagram } from '../../pictures/diagram-types.ts';
-import { looksIn } from '../../pictures/looks.ts';
+import { looksIn } from '../../pictures/legend/looks.ts';
 import { MAX_DRAWN_OBJECTS } from '../../manifests/validation/picture/drawn-objects.ts';
 import { filesDiagram } from '../../manifests/validation/picture/files-diagram.ts';
 import { projectObjects } from '../../manifests/project/project-picture.ts';

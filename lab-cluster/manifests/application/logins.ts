@@ -1,6 +1,7 @@
 // Reads from a client's settings how it logs in to a database that the simulation runs. Pure.
 import { INVENTED } from '../../api/shared/object/stand-in.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
+import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
 import type { DatabaseLogin, DatabaseProduct } from '../../unix/network.ts';
 import { type Address, addressesOf } from './addresses.ts';
 import { type ContainerSettings, type Setting, settingsOf } from './container-settings.ts';
@@ -18,6 +19,8 @@ export interface ClientLogin {
    * `guessed`: the client or the database may well have credentials that the files don't show.
    */
   readonly evidence: 'stated' | 'likely' | 'guessed';
+  /** The settings give or suggest the user. Otherwise it is the usual one. */
+  readonly hasUser: boolean;
 }
 
 export type LoginPart = 'user' | 'password' | 'database';
@@ -86,7 +89,7 @@ export function loginAt(client: Workload, address: Address, servers: readonly Wo
     database: name?.text ?? (product === 'PostgreSQL' ? 'postgres' : ''),
   };
   const evidence = hasUnreadAccounts(database) ? 'guessed' : evidenceOf({ user, password }, address, settings, product);
-  return { login, evidence, path: password?.path ?? address.setting.path };
+  return { login, evidence, hasUser: user !== undefined || product === 'Redis', path: password?.path ?? address.setting.path };
 }
 
 function isUnresolved(text: string): boolean {
@@ -105,10 +108,14 @@ function isSame(a: Setting, b: Setting): boolean {
   return a.text === b.text && a.path.join() === b.path.join();
 }
 
+/** Undefined unless the simulation runs a database for this image. */
+export function databaseOf(image: ImageDefinition | undefined): DatabaseProduct | undefined {
+  return SERVERS.find(([, name]) => name.test(image?.server?.join(' ') ?? ''))?.[0];
+}
+
 function databasesIn(server: Workload, around: Surroundings): readonly Database[] {
   return server.containers.flatMap((placed) => {
-    const program = placed.role === 'main' ? imageOf(placed.container, around).definition?.server?.join(' ') : undefined;
-    const product = SERVERS.find(([, name]) => name.test(program ?? ''))?.[0];
+    const product = placed.role === 'main' ? databaseOf(imageOf(placed.container, around).definition) : undefined;
     return product === undefined ? [] : [{ product, settings: settingsOf(server, placed, around) }];
   });
 }

@@ -1,9 +1,9 @@
 // What the model of an application says about objects: their links, their mistakes, and what the simulation only assumes. Plain data.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
+import type { MistakeName } from '../../base/causes/catalogue.ts';
 import type { Advice } from '../../base/text/repair-harm.ts';
 import type { NoteRow } from '../../pictures/diagram-types.ts';
-import type { MistakeName } from './mistake-names.ts';
 import type { DerivedParts } from './wording.ts';
 
 export interface ObjectName {
@@ -48,7 +48,7 @@ export type LinkState =
 
 /** A broken link, or a valid manifest that will fail or can hang. Never a matter of style. */
 export interface Mistake {
-  /** The name with which users switch the warning off: `selector-matches-nothing`. It is in `mistake-names.ts`. */
+  /** The name with which users switch the warning off: `selector-matches-nothing`. It is in the catalogue of causes. */
   readonly name: MistakeName;
   readonly outcome: Outcome;
   /** Begins the warning, where the usual words for the outcome do not fit. */

@@ -1,14 +1,14 @@
 // Checks the failing manifests and the working twin of each warning. testing/rule-pairs.slow.test.ts also runs them in a cluster.
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { namesIn } from '../../base/causes/catalogue.ts';
 import { reportOf } from '../../testing/fixtures/model-report.ts';
 import { findingsIn, readPairs } from '../../testing/fixtures/rule-pairs.ts';
-import { mistakeNames } from './mistake-names.ts';
 
 const pairs = readPairs();
 
 test('each warning has a pair', () => {
-  expect([...new Set(pairs.map(({ name }) => name))].sort()).toEqual(Object.keys(mistakeNames).sort());
+  expect([...new Set(pairs.map(({ name }) => name))].sort()).toEqual(namesIn('check').toSorted());
 });
 
 test('each pair says either what the cluster shows, or why it shows nothing', () => {

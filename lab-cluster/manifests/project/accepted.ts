@@ -1,6 +1,6 @@
 // Decides whether the user accepts a finding: with `--ignore`, or with the comments that also switch warnings off.
 import type { Path } from '../../api/shared/schema/field-path.ts';
-import { isIgnored } from '../application/mistake-names.ts';
+import { isIgnored } from '../../base/causes/ignored.ts';
 import type { ObjectName } from '../application/model-types.ts';
 import { splitDocuments } from '../../clients/kubectl/yaml-text.ts';
 import { MARK, switchesIn } from '../validation/warnings/switches.ts';

@@ -25,6 +25,23 @@ export function addApiServer(sheet: Sheet): void {
   });
 }
 
+export function gateX(sheet: Sheet, name: Gate['name']): number {
+  return gateRow(sheet).middles[GATES.indexOf(name)] ?? 0;
+}
+
+function gateRow({ plan: { hub }, scene: { measure } }: Sheet) {
+  const isLarge = hasGateRow(hub);
+  const widths = GATES.map((name) => measure(name, 11, isLarge ? 'strong' : 'regular'));
+  const total = widths.reduce((sum, width) => sum + width);
+  // Gates are evenly spaced if their names allow it.
+  const weight = isLarge ? Math.min(1, Math.max(0, (4 * total) / hub.width - 2.4)) : 1;
+  const gap = (hub.width - 12 - total * weight) / 4;
+  const middles = widths.map((own, index) =>
+    widths.slice(0, index).reduce((x, width) => x + width * weight + gap, hub.x + 6 + (own * weight + gap) / 2),
+  );
+  return { widths, middles, gap };
+}
+
 function paintGates(sheet: Sheet, pen: Pen, { strength }: Appearance): void {
   const { current, steps, plan } = sheet;
   const { hub, axisY } = plan;
@@ -33,14 +50,7 @@ function paintGates(sheet: Sheet, pen: Pen, { strength }: Appearance): void {
   const resultOf = (name: Gate['name']): Gate['result'] => gates?.find((gate) => gate.name === name)?.result ?? 'not reached';
   const isFaint = strength === 'faint' || (sheet.scene.taught !== undefined && current === undefined);
   const isLarge = hasGateRow(hub);
-  const widths = GATES.map((name) => pen.measure(name, 11, isLarge ? 'strong' : 'regular'));
-  const total = widths.reduce((sum, width) => sum + width);
-  // Gates are evenly spaced if their names allow it.
-  const weight = isLarge ? Math.min(1, Math.max(0, (4 * total) / hub.width - 2.4)) : 1;
-  const gap = (hub.width - 12 - total * weight) / 4;
-  const middles = widths.map((own, index) =>
-    widths.slice(0, index).reduce((x, width) => x + width * weight + gap, hub.x + 6 + (own * weight + gap) / 2),
-  );
+  const { widths, middles, gap } = gateRow(sheet);
   if (isLarge) {
     const ink = isFaint ? 'faintLine' : strength === 'calm' || current?.gates ? 'storeLow' : current ? 'store' : 'storeLine';
     paintArrow(pen, walk(hub.x + 2, axisY, { x: hub.right - 2 }), { ink, width: 1.4, head: 0 });

@@ -2,7 +2,8 @@
 import type { Look } from '../diagram-types.ts';
 import type { Flow, PartKind } from '../flow-types.ts';
 import type { Measure } from '../layout-types.ts';
-import type { Tile } from '../paint/pod-tile.ts';
+import type { Tile } from '../legend/pod-tile.ts';
+import type { Construction } from './subjects/construction-types.ts';
 
 export interface Version {
   readonly names: readonly string[];
@@ -35,14 +36,18 @@ export interface ShownPod {
   /** `pods/namespace/name` */
   readonly key: string;
   readonly workload: string;
-  readonly names: readonly string[];
+  /** The object that controls it. A pod without one is its own owner. */
+  readonly owner: string;
+  /** Its state in the words of the legend. */
+  readonly words: readonly string[];
   /** Its state, or else its address. */
   readonly notes: readonly string[];
   readonly label: string;
   readonly tile: Tile;
   /** Its machine is off, or its node is not ready. */
   readonly isLost: boolean;
-  readonly isAssumed: boolean;
+  /** Only while its workload has pods of two templates. */
+  readonly version: 'old' | 'new' | undefined;
   /** It is drawn only while it acts, is selected, or its node is opened. */
   readonly isHidden: boolean;
 }
@@ -67,6 +72,12 @@ export interface ShownMachine {
   /** How much is left of what a waiting pod lacks. Empty while no pod lacks CPU or memory. */
   readonly free: readonly string[];
   readonly requestedPercent: { readonly cpu: number; readonly memory: number };
+}
+
+/** What stands beside the name of a machine. `ok` has a green dot, `absent` is plain, and `chosen` also lights up the frame. */
+export interface Status {
+  readonly status: readonly string[];
+  readonly tone: ShownMachine['tone'] | 'good' | 'chosen';
 }
 
 export interface Countdown {
@@ -101,6 +112,7 @@ export interface Architecture {
   readonly countdowns: readonly Countdown[];
   /** By workload. */
   readonly looks: ReadonlyMap<string, Look | undefined>;
+  readonly construction: Construction | undefined;
   readonly hidesCauses: boolean;
 }
 
@@ -117,6 +129,8 @@ export interface ArchitectureScene {
   readonly selected?: string | undefined;
   /** The node that shows all its pods. */
   readonly opened?: string | undefined;
+  /** The user has unfolded the strips that a subject folds the parts of the nodes into. */
+  readonly isUnfolded?: boolean | undefined;
   /** All other parts are faint. */
   readonly taught?: readonly PartKind[] | undefined;
   readonly canSkip?: boolean | undefined;

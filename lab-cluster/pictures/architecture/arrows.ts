@@ -5,6 +5,7 @@ import { paintArrow } from '../paint/marks.ts';
 import { at, backwards } from './area.ts';
 import { paintSign } from './component-box.ts';
 import { isDecider, routeOf, uplinkOf } from './routes.ts';
+import { isOnNode } from './seating.ts';
 import type { Sheet } from './sheet.ts';
 
 export interface Arrow {
@@ -21,6 +22,7 @@ export function wayOf(path: Path): string {
 
 /** In the order of time, with one arrow for each way and direction. */
 export function arrowsOfStep(sheet: Sheet, step: FlowStep): readonly Arrow[] {
+  if (sheet.subject?.drawsActorOf(step)) return [];
   const arrows = new Map<string, Arrow>();
   for (const message of step.messages.flatMap((each) => withRepeats(each, step))) {
     const { from, to, revision, labels } = message;
@@ -56,7 +58,10 @@ export function shownArrows(sheet: Sheet): readonly Arrow[] {
   const all = sheet.steps.flatMap((step) => arrowsOfStep(sheet, step));
   const current = all.filter(({ isCurrent }) => isCurrent);
   const earlier = new Map<string, Arrow>();
-  for (const arrow of all) {
+  // The way around a subject's band is long, so only the current step draws it.
+  const isDetour = ({ message: { from, to } }: Arrow): boolean =>
+    sheet.plan.band !== undefined && [from, to].some(({ part }) => isOnNode(part));
+  for (const arrow of all.filter((each) => !isDetour(each))) {
     const way = wayOf(arrow.path);
     if (!earlier.has(way) || isDecider(arrow.message.from.part)) earlier.set(way, arrow);
   }
@@ -108,5 +113,7 @@ function beside({ path, message }: Arrow): Path {
   if (path.length > 4) return path;
   const across = isDecider(message.to.part) ? 12 : 8;
   const down = 4.5 * Math.sign((last.x - first.x) * (last.y - first.y));
-  return path.map((point) => at(point.x - across, point === first || point === last ? point.y : point.y + down));
+  // The way to a pod without a known node ends sideways.
+  const end = path.at(-2)?.y === last.y ? at(last.x, last.y + down) : at(last.x - across, last.y);
+  return [...path.slice(0, -1).map((point) => at(point.x - across, point === first ? point.y : point.y + down)), end];
 }

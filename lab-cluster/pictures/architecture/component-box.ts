@@ -2,15 +2,19 @@
 import type { PartKind } from '../flow-types.ts';
 import { grown } from '../layout/boxes.ts';
 import type { Box, Point } from '../layout-types.ts';
+import { paintHexagon, type Strength } from '../legend/shapes.ts';
 import type { Icon } from '../paint/icons.ts';
 import type { Ink, Role } from '../paint/inks.ts';
-import { longestThatFits, paintHexagon, type Strength } from '../paint/marks.ts';
+import { longestThatFits } from '../paint/marks.ts';
 import type { Pen, Style } from '../paint/pen.ts';
 import { firstThatFits, type Run, shortened } from '../paint/words.ts';
 import { PARTS } from '../part-table.ts';
 import type { Process, Version } from './architecture-types.ts';
 import { type Area, at } from './area.ts';
+import { isOnNode } from './seating.ts';
 import type { Sheet } from './sheet.ts';
+import { socketLook } from './socket-look.ts';
+import { BUILD_PARTS } from './subjects/construction-types.ts';
 import { type Anchor, paintVersion } from './version-tag.ts';
 
 export type TextLook = Omit<Run, 'text'>;
@@ -70,7 +74,7 @@ export function addComponent(sheet: Sheet, wish: BoxWish, draw: (pen: Pen, look:
   const key = `${wish.role ? process.key : kind} ${machine ?? ''}`.trim();
   sheet.add('bodies', { key, role: 'card', box, label, component: process.key }, (pen) => {
     pen.solids.push(box);
-    draw(pen, appearanceOf(sheet, pen, wish));
+    draw(pen, socketAppearance(sheet, pen, wish) ?? appearanceOf(sheet, pen, wish));
     if (process.key === sheet.scene.selected) paintSelection(pen, box, kind === 'client' || kind === 'balancer' ? box.height / 2 : 8);
   });
 }
@@ -161,6 +165,24 @@ export function paintCrown(pen: Pen, centre: Point): void {
   pen.icon('crown', centre, 'paper', { size: 10, width: 2.2 });
 }
 
+/** Undefined unless the cluster is under construction, and lacks this part. */
+function socketAppearance({ cluster: { construction } }: Sheet, pen: Pen, { kind, process, machine }: BoxWish): Appearance | undefined {
+  const part = BUILD_PARTS.find((each) => each === kind);
+  if (construction === undefined || part === undefined || process.state === 'up') return undefined;
+  const node = isOnNode(kind) ? machine : undefined;
+  // An add-on starts only on the machines that have joined.
+  const isStarting = construction.parts[part] === 'starting' && (node === undefined || node === construction.machine);
+  const { ink, ...look } = socketLook(construction, part, node, isStarting ? 'starting' : 'absent');
+  return {
+    ...look,
+    role: PARTS[kind].role,
+    strength: 'faint',
+    halo: undefined,
+    version: undefined,
+    paintIcon: (centre, size) => paintHexagon(pen, kind, centre, ink, { size, strength: 'absent' }),
+  };
+}
+
 function appearanceOf(sheet: Sheet, pen: Pen, wish: BoxWish): Appearance {
   const { kind, process, machine, news = [], jobs = PARTS[kind].jobs } = wish;
   const { state, trouble, standing } = process;
@@ -169,7 +191,8 @@ function appearanceOf(sheet: Sheet, pen: Pen, wish: BoxWish): Appearance {
   const strength = state !== 'up' && wished !== 'acting' ? 'faint' : rests ? 'calm' : wished;
   const own = wish.role ?? PARTS[kind].role;
   const role = own === 'run' && strength === 'acting' ? 'lit' : own;
-  const fails = strength === 'acting' && sheet.current?.isFailed === true;
+  // A scheduler that finds no node works well. The nodes say what they lack.
+  const fails = strength === 'acting' && sheet.current?.isFailed === true && !(sheet.subject && kind === 'scheduler');
   const isStopped = state === 'down' && trouble !== '';
   const isFaint = strength === 'faint';
   const usual = bodyOf(kind, role, strength);
@@ -205,6 +228,7 @@ function bodyOf(kind: PartKind, role: Role, strength: Strength): Style {
       return { fill: role === 'run' ? 'onMachine' : `${role}Face`, stroke: `${role}Rim` };
     case 'calm':
       return { fill: `${role}Calm`, stroke: `${role}Low` };
+    case 'absent':
     case 'faint':
       return { fill: 'paper', stroke: 'quiet', dashes: '3 3' };
   }

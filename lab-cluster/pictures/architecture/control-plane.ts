@@ -127,7 +127,7 @@ function addDecider(sheet: Sheet, kind: 'controllers' | 'scheduler' | 'cloud', b
     reserved: reserved && reserved + 2,
     besideName: machine === undefined && component.instances.length > 1 && !sheet.cluster.cloud ? MARKS_WIDTH : 0,
     names: hasTwoLines ? PARTS[kind].names : [...acting, ...PARTS[kind].names],
-    news: [...(hasTwoLines ? acting : []), ...waiting, ...standing],
+    news: [...(sheet.subject?.newsOf(kind) ?? []), ...(hasTwoLines ? acting : []), ...waiting, ...standing],
     jobs: process.standing === 'standby' ? ['standby'] : PARTS[kind].jobs,
   });
   if (reserved > 0) addQueue(sheet, box);

@@ -44,7 +44,7 @@ export function addCountdown(sheet: Sheet): void {
   });
   if (!canSkip) return;
   const button = areaAt(box.right - buttonWidth - 3, box.y + 3, buttonWidth, 16);
-  sheet.add('marks', { key: 'skip', role: 'button', box: button, label: 'Skip ahead' }, (pen) =>
+  sheet.add('marks', { key: 'skip', role: 'button', box: button, label: 'Skip ahead', hover: '' }, (pen) =>
     pen.group({ data: ['action', 'skip'] }, () => {
       pen.solids.push(button);
       pen.hitArea(button);

@@ -1,4 +1,4 @@
-// The one layout of the architecture diagram. It knows the size and the machines, never the step, so a replay moves nothing.
+// The one layout of the architecture diagram. It knows the size and the machines, never the step. subject-plan.ts makes room in it.
 import { type Area, areaAt } from './area.ts';
 import { type NodeRowPlan, planNodes } from './node-plan.ts';
 
@@ -37,7 +37,11 @@ export interface FloorPlan extends NodeRowPlan {
   readonly planes: readonly [PlanePlan, ...PlanePlan[]];
   /** What kubectl and the nodes connect to: the API server, or the load balancer of several. */
   readonly hub: Area;
+  /** The room of a subject between the control plane and the nodes. With it, the parts of each node fold into a strip. */
+  readonly band: Area | undefined;
   readonly row: Area;
+  /** Whether the client and the load balancer are drawn. */
+  readonly hasTraffic: boolean;
   readonly client: Area;
   readonly balancer: Area;
   /** The heights of three horizontal lines: through the gates, to the nodes, and from the load balancer. */
@@ -104,7 +108,9 @@ export function floorPlan(size: { readonly width: number; readonly height: numbe
     control,
     planes,
     hub,
+    band: undefined,
     row,
+    hasTraffic: true,
     client: band('traffic', LEFT, clientWidth),
     balancer: band('traffic', Math.max(row.midX - balancerWidth / 2, LEFT + clientWidth + 38), balancerWidth),
     axisY,

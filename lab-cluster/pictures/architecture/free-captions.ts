@@ -1,13 +1,14 @@
 // The texts that stand between the components. They are painted last, each in the longest wording that finds a free place.
 import { grown, overlaps } from '../layout/boxes.ts';
 import type { Box, Point } from '../layout-types.ts';
+import { assumedWords } from '../legend/assumed-foot.ts';
 import { boxAt, contains, segmentsOf } from '../paint/geometry.ts';
 import { type Run, widthOf } from '../paint/words.ts';
 import { at } from './area.ts';
 import type { Arrow } from './arrows.ts';
 import { BAD, JOB, type TextLook, WARNING } from './component-box.ts';
 import { podCount } from './machine-frame.ts';
-import { shownPods } from './node-pods.ts';
+import { objectName, shownPods } from './node-pods.ts';
 import { isDecider, spokeOf } from './routes.ts';
 import type { Sheet } from './sheet.ts';
 
@@ -35,23 +36,35 @@ export function addCaptions(sheet: Sheet, arrows: readonly Arrow[]): void {
   // Right after the number of a step, the title would read as a count of nodes.
   const apart: Places = (width) =>
     [at(right - 8 - width, row.y - 9)].filter(({ x, y }) => !sheet.current || sheet.isFree(boxAt(x - 16, y - 6, 16, 12)));
-  addCaption(sheet, 'nodes', hasOnlyWorkers ? ['Worker nodes', 'Nodes'] : ['Nodes'], title, apart);
+  if (plan.band === undefined) addCaption(sheet, 'nodes', hasOnlyWorkers ? ['Worker nodes', 'Nodes'] : ['Nodes'], title, apart);
   const corner: Places = (width) => [
     at(cluster.cloud ? row.right - 2 - width : balancer.right + 10, balancer.midY + (cluster.cloud ? 10 : 0)),
   ];
+  const assumed = assumedWordings(sheet);
   const faults = cluster.outsideFaults;
   const troubles = [faults.map(({ title }) => title).join('; '), faults.map(({ badge }) => badge).join(', '), `${faults.length} faults`];
   if (faults.length > 0) addCaption(sheet, 'outside', troubles, BAD, corner);
-  else if (sheet.isTaught('balancer')) addCaption(sheet, 'origin', cluster.balancer.origin, JOB, corner);
+  else if (plan.hasTraffic && assumed.length > 0) addCaption(sheet, 'assumed', assumed, JOB, corner);
+  else if (plan.hasTraffic && sheet.isTaught('balancer')) addCaption(sheet, 'origin', cluster.balancer.origin, JOB, corner);
   if (plan.isSplit && !cluster.isEtcdExternal && cluster.etcd.instances.some(({ standing }) => standing === 'leader'))
     addRaftCaption(sheet);
 }
 
+/** What the ≈ on a tile stands for. Empty if no tile has it. */
+function assumedWordings({ open }: Sheet): readonly string[] {
+  const marked = open.flatMap(({ pods }) => pods.filter(({ tile, isHidden }) => tile.isAssumed && !isHidden));
+  const programs = [...new Set(marked.map(({ workload, key }) => objectName(workload || key)))];
+  return programs.length === 0 ? [] : [...assumedWords({ programs }), 'Assumed program', 'assumed'].map((text) => `≈ ${text}`);
+}
+
 function addCaption(sheet: Sheet, key: string, wordings: readonly string[], look: TextLook, places: Places): boolean {
-  const { row, control, planes } = sheet.plan;
+  const { row, band, control, planes } = sheet.plan;
+  const taken = band ? [row, grown(band, 4)] : [row];
   const frames = [control, ...planes.map(({ frame }) => frame)];
   const isClear = (box: Box): boolean =>
-    !overlaps(row, box) && frames.every((frame) => contains(frame, box) || !overlaps(frame, box)) && sheet.isFree(box);
+    !taken.some((area) => overlaps(area, box)) &&
+    frames.every((frame) => contains(frame, box) || !overlaps(frame, box)) &&
+    sheet.isFree(box);
   for (const text of wordings) {
     const runs: readonly Run[] = [{ size: 11, ...look, text }];
     const width = widthOf(sheet.scene.measure, runs);
@@ -68,7 +81,9 @@ function addCaption(sheet: Sheet, key: string, wordings: readonly string[], look
   return false;
 }
 
-function placesBeside({ plan }: Sheet, { path, message }: Arrow): Places {
+function placesBeside(sheet: Sheet, { path, message }: Arrow): Places {
+  const { plan } = sheet;
+  const plane = sheet.planeOf(message.from);
   const segments = segmentsOf(path).filter(([a, b]) => Math.abs(a.x - b.x) + Math.abs(a.y - b.y) > 10);
   // The end at the API server is shared with other arrows, so the other end comes first.
   if (message.from.part === 'api') segments.reverse();
@@ -82,7 +97,11 @@ function placesBeside({ plan }: Sheet, { path, message }: Arrow): Places {
       // At the right, it may have to follow some numbers.
       const [left, right] = [[at(a.x - 8 - width, y)], [8, 29, 50, 71].map((by) => at(a.x + by, y))];
       if (isDecider(message.to.part)) return left;
-      return isDecider(message.from.part) ? [...right, ...left] : right;
+      const sender = message.from.part;
+      if (!isDecider(sender)) return right;
+      // Below another component, the label would read as that component's.
+      const others = (['controllers', 'scheduler', 'cloud'] as const).flatMap((part) => (part === sender ? [] : (plane[part] ?? [])));
+      return [...right, ...left].filter(({ x }) => !others.some((box) => box.x < x + width / 4 && x + (3 * width) / 4 < box.right));
     });
 }
 

@@ -5,21 +5,17 @@ import type { Ink } from '../paint/inks.ts';
 import { longestThatFits } from '../paint/marks.ts';
 import { type Pen, placeOf, type Style } from '../paint/pen.ts';
 import { widthOf } from '../paint/words.ts';
-import type { ShownMachine } from './architecture-types.ts';
+import type { ShownMachine, Status } from './architecture-types.ts';
 import { type Area, at } from './area.ts';
 import { BAD, JOB, nameThatFits, STRONG, type TextLook, WARNING } from './component-box.ts';
 import type { Sheet } from './sheet.ts';
-
-export interface Status {
-  readonly status: readonly string[];
-  readonly tone: ShownMachine['tone'] | 'chosen';
-}
 
 export const STATUS_LOOKS: Readonly<Record<Status['tone'], TextLook>> = {
   ok: JOB,
   warn: WARNING,
   bad: BAD,
   absent: JOB,
+  good: { ink: 'okText', face: 'strong' },
   chosen: { ink: 'litText', face: 'strong' },
 };
 
@@ -47,7 +43,8 @@ export function machineFacts(sheet: Sheet, machine: ShownMachine) {
 }
 
 /** In the scheduler's step, the score replaces the state. While a pod finds no room, what is free replaces a good state. */
-export function statusOf({ current }: Sheet, machine: ShownMachine): Status {
+export function statusOf({ current, subject }: Sheet, machine: ShownMachine): Status {
+  if (subject) return withOwnState(machine, subject.noteOf(machine) ?? countOfPods(machine));
   const result = current?.scores?.find(({ node }) => node === machine.name);
   if (result === undefined && machine.tone === 'ok') return { tone: 'ok', status: [...machine.free, ...machine.status] };
   if (result === undefined || machine.tone === 'bad') return machine;
@@ -56,9 +53,22 @@ export function statusOf({ current }: Sheet, machine: ShownMachine): Status {
   return { status, tone: isChosen ? 'chosen' : 'absent' };
 }
 
+function countOfPods({ pods }: ShownMachine): Status {
+  return { tone: 'absent', status: [podCount(pods.filter(({ isHidden }) => !isHidden).length)] };
+}
+
+/** The note of a subject never hides that a node is broken. A warning gives way only to a note that has a colour of its own. */
+function withOwnState(machine: ShownMachine, note: Status): Status {
+  const { tone, status } = machine;
+  if (tone === 'absent') return machine;
+  if (tone === 'ok' || (tone !== 'bad' && note.tone !== 'absent')) return note;
+  return { tone, status: [...note.status.slice(0, 1).map((words) => `${status[0]}, ${words}`), ...status] };
+}
+
 export function frameStyle(sheet: Sheet, machine: ShownMachine, fill: Ink): Style {
   if (machine.outage === 'off') return { fill: 'paper', stroke: 'bad', width: 1.5, dashes: '5 4' };
   if (statusOf(sheet, machine).tone === 'chosen') return { fill, stroke: 'litActive', width: 1.8 };
+  if (machine.tone === 'absent' && sheet.cluster.construction) return { fill, stroke: 'runRim' };
   if (machine.tone === 'absent') return { fill: 'frame', stroke: 'quiet', dashes: '4 4' };
   return machine.tone === 'ok' ? { fill, stroke: 'runRim' } : { fill, stroke: machine.tone, width: 1.3 };
 }

@@ -85,7 +85,7 @@ function openedNode(frame: Area, { isTall }: Form): NodePlan {
 }
 
 /** Takes the grid with the largest cells. Cells with room for a name are twice as wide as high. */
-function cellsOf(fold: Area, count: number): readonly Area[] {
+export function cellsOf(fold: Area, count: number): readonly Area[] {
   const [width, height] = [fold.width - 10, fold.height - 27];
   const sizeWith = (columns: number): number => Math.min(width / columns / 1.9, height / Math.ceil(count / columns));
   let columns = 1;

@@ -3,10 +3,14 @@ import { grown } from '../layout/boxes.ts';
 import type { Ink } from '../paint/inks.ts';
 import { longestThatFits } from '../paint/marks.ts';
 import type { Pen } from '../paint/pen.ts';
-import { CELL, paintCell, paintTile, TILE } from '../paint/pod-tile.ts';
+import { CELL, paintCell, paintTile, paintTileIn, TILE, type Tile } from '../legend/pod-tile.ts';
+import { fittedName, nameForms, withShortNames } from '../legend/short-names.ts';
+import { STATES } from '../legend/states.ts';
+import { shadesOf } from '../legend/tones.ts';
+import type { Run } from '../paint/words.ts';
 import type { ShownMachine, ShownPod } from './architecture-types.ts';
 import { type Area, areaAt, at } from './area.ts';
-import { BAD, JOB, nameThatFits, paintBody, paintSelection, STRONG, WARNING } from './component-box.ts';
+import { JOB, paintBody, paintSelection, STRONG, type TextLook, WARNING } from './component-box.ts';
 import { timeLeft } from './countdown.ts';
 import { podCount } from './machine-frame.ts';
 import { actorsIn, type Sheet } from './sheet.ts';
@@ -18,7 +22,6 @@ const PITCH = TILE + 3;
 const CELL_PITCH = CELL + 2;
 /** More pods are cells if their tiles have no room. */
 const MAX_FEW_PODS = 24;
-const ROUND_CELL = 'm0 4a4 4 0 0 1 8 0a4 4 0 0 1-8 0';
 const SQUARE_CELL = 'm2 0h4q2 0 2 2v4q0 2-2 2h-4q-2 0-2-2v-4q0-2 2-2';
 const MIN_NAMED_WIDTH = 104;
 
@@ -26,6 +29,11 @@ const MIN_NAMED_WIDTH = 104;
 export function shownPods({ cast, scene }: Sheet, pods: readonly ShownPod[], { showsAll = false } = {}): readonly ShownPod[] {
   const others = pods.filter(({ key, isHidden }) => !cast.has(key) && (showsAll || !isHidden || key === scene.selected));
   return [...pods.filter(({ key }) => cast.has(key)), ...others];
+}
+
+/** How many pods have room with their names. */
+export function namedPlaces({ width, height }: Area): number {
+  return Math.max(1, Math.max(1, Math.floor(height / PITCH)) * Math.floor(width / MIN_NAMED_WIDTH));
 }
 
 export function addPods(sheet: Sheet, machine: ShownMachine, room: Area): void {
@@ -41,7 +49,7 @@ export function addPods(sheet: Sheet, machine: ShownMachine, room: Area): void {
   };
   sheet.tiles.set(machine.name, new Map());
   if (pods.length === 0) return addEmptyPlace(sheet, machine, room);
-  if (pods.length === 1 || pods.length <= rows * Math.floor(room.width / MIN_NAMED_WIDTH)) {
+  if (pods.length <= namedPlaces(room)) {
     const across = Math.ceil(pods.length / rows);
     const place = grid(pods.length, across, room.width / across, Math.min(32, room.height / Math.ceil(pods.length / across)));
     for (const [index, pod] of pods.entries()) addPod(sheet, machine, pod, place(index));
@@ -69,13 +77,13 @@ export function paintCells(pen: Pen, pods: readonly ShownPod[], room: Area): voi
   const places = Math.max(0, across * Math.floor((room.height + 2) / CELL_PITCH));
   // Ready pods of one colour share a path, because a thousand elements would slow a rollout down.
   const batches = new Map<Ink, string>();
-  for (const [index, { tile, isLost }] of pods.slice(0, places).entries()) {
+  for (const [index, { tile }] of pods.slice(0, places).entries()) {
     const { x, y } = at(room.x + (index % across) * CELL_PITCH, room.y + Math.floor(index / across) * CELL_PITCH);
     if (index === places - 1 && pods.length > places) pen.path(`M${Math.round(x + 1)} ${Math.round(y + 4)}h6m-3-3v6`, { stroke: 'text' });
     else if (tile.state === 'ready' && tile.look) {
-      const ink: Ink = `${tile.isOld ? 'old' : 'fill'}${tile.look.colour}`;
-      batches.set(ink, `${batches.get(ink) ?? ''}M${Math.round(x)} ${Math.round(y)}${tile.isOld ? ROUND_CELL : SQUARE_CELL}`);
-    } else paintCell(pen, at(Math.round(x), Math.round(y)), isLost ? { state: 'failing' } : tile);
+      const ink: Ink = `fill${tile.isOld ? 0 : tile.look.colour}`;
+      batches.set(ink, `${batches.get(ink) ?? ''}M${Math.round(x)} ${Math.round(y)}${SQUARE_CELL}`);
+    } else paintCell(pen, at(Math.round(x), Math.round(y)), tile);
   }
   for (const [fill, steps] of batches) pen.path(steps, { fill, stroke: 'edge', width: 0.4 });
 }
@@ -99,41 +107,65 @@ function addPod(sheet: Sheet, machine: ShownMachine, pod: ShownPod, place: Area)
       paintBody(pen, hasWords ? grown(box, 1) : grown(tile, 3), 8, { body, halo: 'litHalo' });
     }
     paintTile(pen, tile, pod.tile, GRADIENTS);
-    if (!pod.tile.look && pod.tile.state !== 'failing' && pod.tile.state !== 'completed')
+    if (!pod.tile.look && ['ready', 'starting', 'stopping'].includes(pod.tile.state))
       pen.icon('pod', at(tile.midX, tile.midY), 'muted', { size: 13 });
-    const radius = pod.tile.isOld ? TILE / 2 : 6;
-    if (pod.isLost) pen.rect(tile, radius, { stroke: 'bad', width: 2 });
-    if (selected && (selected === key || selected === workload)) paintSelection(pen, tile, radius);
-    if (pod.isAssumed) {
-      pen.disc(at(tile.right - 2, tile.y + 1), 5, { fill: 'paper' });
-      pen.icon('assumed', at(tile.right - 2, tile.y + 1), 'text', { size: 9, width: 2 });
-    }
-    if (hasWords) paintPodWords(sheet, pen, pod, areaAt(tile.right + 5, place.y, place.right - tile.right - 5, place.height));
+    if (selected && (selected === key || selected === workload)) paintSelection(pen, tile, 6);
+    const x = tile.right + gapAfter(pod.tile);
+    if (hasWords) paintPodWords(sheet, pen, pod, areaAt(x, place.y, place.right - x, place.height));
   });
+}
+
+/** The space between a tile and its name. The ≈ on a corner sticks out into it. */
+export function gapAfter({ isAssumed }: Tile): number {
+  return isAssumed ? 8 : 5;
 }
 
 function paintPodWords(sheet: Sheet, pen: Pen, pod: ShownPod, room: Area): void {
   const due = sheet.cluster.countdowns.find(({ kind, objects }) => (kind === 'eviction' || kind === 'retry') && objects.includes(pod.key));
   const left = due ? timeLeft(sheet, due) : '';
   const isEvicted = due?.kind === 'eviction';
-  const retries = due ? [`${pod.notes[0]}, next try in ${left}`, `${pod.notes[0]}, ${left}`] : [];
-  const look = isEvicted
-    ? room.width < 30
-      ? ({ ink: 'warnText' } as const)
-      : WARNING
-    : pod.isLost || pod.tile.state === 'failing'
-      ? BAD
-      : JOB;
-  const note = longestThatFits(pen.measure, isEvicted ? [`evicted in ${left}`, left] : [...retries, ...pod.notes], room.width, look);
+  const retries = due ? pod.notes.slice(0, 2).flatMap((note) => [`${note}, next try in ${left}`, `${note}, ${left}`]) : [];
+  const wordings = isEvicted ? [`evicted in ${left}`, left] : [...retries, ...pod.notes];
+  const ownLook = pod.tile.state === 'ready' ? JOB : stateLook(pod);
+  const look: TextLook = isEvicted ? { ...WARNING, ...(room.width < 30 && { face: 'regular' }) } : ownLook;
+  const note = longestThatFits(pen.measure, wordings, room.width, look);
   const role = sheet.current && actorsIn(sheet.current).find((actor) => actor.part === 'pod' && actor.pod === pod.key)?.name;
-  const names = role && !pod.key.endsWith(`/${role}`) ? [role, ...pod.names] : pod.names;
+  const own = objectName(pod.key);
+  const names = [...(role && role !== own ? [role] : []), `Pod ${own}`, `Pod ${withShortNames(own)}`, ...nameForms(own).slice(1), own];
   if (room.width < 76) {
     const name = longestThatFits(pen.measure, [...names, 'Pod'], room.width, STRONG);
     pen.text(look !== JOB && note.length > 0 ? note : name, room.x, room.midY);
     return;
   }
-  pen.text(nameThatFits(pen, names, room.width - 1, STRONG), room.x, room.midY - (note.length > 0 ? 6 : 0));
+  pen.text(podName(pen, pod, names, room.width - 1), room.x, room.midY - (note.length > 0 ? 6 : 0));
   pen.text(note, room.x, room.midY + 6.3);
+}
+
+/** The colour of the pod's state in the legend. */
+export function stateLook({ tile: { state } }: ShownPod): TextLook {
+  if (state === 'planned' || state === 'none' || STATES[state].tone === 'idle') return JOB;
+  return { ink: shadesOf(STATES[state].tone).text, face: 'strong' };
+}
+
+function podName(pen: Pen, { key }: ShownPod, names: readonly string[], width: number): readonly Run[] {
+  const whole = longestThatFits(pen.measure, names, width, STRONG);
+  return whole.length > 0 ? whole : fittedName(pen.measure, { text: objectName(key), size: 11, ...STRONG }, width);
+}
+
+/** A tile of less than the usual size has no room for a symbol of two letters. */
+export function paintSmallTile(pen: Pen, box: Area, tile: Tile): void {
+  const { look } = tile;
+  const isCramped = look !== undefined && look.symbol.length > 1 && box.width < TILE;
+  paintTileIn(pen, box, isCramped ? { ...tile, look: { ...look, symbol: '' } } : tile, GRADIENTS);
+}
+
+/** For a list of one workload's pods. In a narrow one all names lose their start, so that the lines look alike. */
+export function listedName({ measure }: Pen, { key }: ShownPod, width: number): readonly Run[] {
+  return fittedName(measure, { text: objectName(key), size: 11, ...STRONG }, width < 90 ? Math.min(width, 58) : width, 'in-workload');
+}
+
+export function objectName(object: string): string {
+  return object.slice(object.lastIndexOf('/') + 1);
 }
 
 function addEmptyPlace(sheet: Sheet, machine: ShownMachine, room: Area): void {
@@ -173,14 +205,14 @@ function addAllCells(sheet: Sheet, machine: ShownMachine, pods: readonly ShownPo
   let pitch = PITCH;
   while (pitch > 2 && Math.floor(room.width / pitch) * Math.floor(room.height / pitch) < pods.length) pitch--;
   const across = Math.floor(room.width / pitch);
-  for (const [index, { key, label, tile, isLost }] of pods.entries()) {
+  for (const [index, { key, label, tile }] of pods.entries()) {
     const size = (CELL * pitch) / CELL_PITCH;
     const box = areaAt(Math.round(room.x + 2) + (index % across) * pitch, room.y + Math.floor(index / across) * pitch, size, size);
     sheet.tiles.get(machine.name)?.set(key, box);
     sheet.add('bodies', { key, role: 'card', box, label, object: key }, (pen) => {
       pen.solids.push(box);
       pen.raw(`<g transform="translate(${box.x} ${box.y}) scale(${pitch / CELL_PITCH})">`);
-      paintCell(pen, at(0, 0), isLost ? { state: 'failing' } : tile);
+      paintCell(pen, at(0, 0), tile);
       pen.raw('</g>');
       if (key === sheet.scene.selected || actsNow(sheet, key)) paintSelection(pen, box, 3);
     });

@@ -2,22 +2,30 @@
 import { around, boxAt } from '../paint/geometry.ts';
 import { longestThatFits } from '../paint/marks.ts';
 import type { Pen } from '../paint/pen.ts';
-import type { ShownMachine } from './architecture-types.ts';
+import type { ShownMachine, Status } from './architecture-types.ts';
 import { type Area, areaAt, at } from './area.ts';
 import { addBox, JOB, nameThatFits, paintSign, STRONG } from './component-box.ts';
-import { frameStyle, machineFacts, machineNames, paintFrame, paintHeader, paintStatus, type Status, statusOf } from './machine-frame.ts';
+import { frameStyle, machineFacts, machineNames, paintFrame, paintHeader, paintStatus, statusOf } from './machine-frame.ts';
 import type { NodePlan } from './node-plan.ts';
 import { addPods, paintCells, shownPods } from './node-pods.ts';
+import { addStrip } from './node-strip.ts';
 import { isFailing, isOnNode } from './seating.ts';
 import { actorsIn, type Sheet } from './sheet.ts';
+import type { ShownSubject } from './subjects/shown-subject.ts';
 import { paintVersion } from './version-tag.ts';
 
-export function addNodes(sheet: Sheet): void {
+export function addNodes(sheet: Sheet, shown: ShownSubject | undefined): void {
   const { nodes, fold, cells, row } = sheet.plan;
-  for (const [index, machine] of sheet.open.entries()) addNode(sheet, machine, nodes[index] as NodePlan);
-  if (fold) addFold(sheet, fold);
+  for (const [index, machine] of sheet.open.entries()) {
+    if (shown) addNodeOfSubject(sheet, shown, machine, nodes[index] as NodePlan);
+    else addNode(sheet, machine, nodes[index] as NodePlan);
+  }
+  if (fold) addFold(sheet, fold, shown?.painter.foldNoteOf?.(shown.subject, sheet.folded));
   const acting = new Set((sheet.current ? actorsIn(sheet.current) : []).flatMap(({ part, machine }) => (isOnNode(part) ? [machine] : [])));
-  for (const [index, machine] of sheet.folded.entries()) addCell(sheet, machine, cells[index] as Area, acting);
+  for (const [index, machine] of sheet.folded.entries()) {
+    const pods = shown?.painter.podsInCell?.(shown.subject, machine) ?? shownPods(sheet, machine.pods);
+    addCell(sheet, machine, pods, cells[index] as Area, acting);
+  }
   if (nodes.length > 0) return;
   const label = 'This cluster has no nodes, so no pod can run.';
   sheet.add('frames', { key: 'no nodes', role: 'frame', box: row, label }, (pen) => {
@@ -25,6 +33,17 @@ export function addNodes(sheet: Sheet): void {
     pen.rect(row, 11, { fill: 'frame', stroke: 'quiet', dashes: '4 4' });
     pen.text([{ text: label, ...JOB }], row.midX, row.midY, 'middle');
   });
+}
+
+function addNodeOfSubject(sheet: Sheet, { subject, painter }: ShownSubject, machine: ShownMachine, node: NodePlan): void {
+  const { frame, kubelet, pods } = node;
+  sheet.add('frames', { key: `node ${machine.name}`, box: frame, ...machineFacts(sheet, machine) }, (pen) => {
+    const line = areaAt(frame.x + 10, (frame.y + kubelet.y) / 2 + 1, frame.width - 19, 0);
+    paintFrame(sheet, pen, machine, frame, 'machine');
+    paintHeader(pen, machineNames(machine.name), statusOf(sheet, machine), line);
+  });
+  if (sheet.subject?.room.hasStrip !== false) addStrip(sheet, machine, node);
+  painter.paintBody?.(sheet, subject, machine, pods);
 }
 
 function addNode(sheet: Sheet, machine: ShownMachine, node: NodePlan): void {
@@ -86,10 +105,11 @@ function paintMeter(pen: Pen, box: Area, names: readonly string[], percent: numb
   pen.rect(boxAt(box.x, box.bottom - 3, (box.width * Math.min(100, percent)) / 100, 3), 1.5, { fill: percent >= 90 ? 'warn' : 'run' });
 }
 
-function addFold(sheet: Sheet, fold: Area): void {
+function addFold(sheet: Sheet, fold: Area, note: Status | undefined): void {
   const { length } = sheet.folded;
   const names = [`${length} more ${length === 1 ? 'node' : 'nodes'}`, `${length} more`];
-  const status = foldStatus(sheet.folded);
+  const own = foldStatus(sheet.folded);
+  const status = own.tone === 'bad' ? own : (note ?? own);
   sheet.add('frames', { key: 'fold', role: 'frame', box: fold, label: `${names[0]}: ${status.status[0]}` }, (pen) => {
     const line = areaAt(fold.x + 10, fold.y + (sheet.plan.isTall ? 13 : 11), fold.width - 19, 0);
     pen.rect(fold, 11, { fill: 'machine', stroke: 'runRim' });
@@ -118,9 +138,14 @@ function foldStatus(machines: readonly ShownMachine[]): Status {
   return { tone: 'ok', status: machines.length > 2 ? ['All ready', 'Ready'] : ['Ready'] };
 }
 
-function addCell(sheet: Sheet, machine: ShownMachine, box: Area, acting: ReadonlySet<string | undefined>): void {
+function addCell(
+  sheet: Sheet,
+  machine: ShownMachine,
+  pods: ShownMachine['pods'],
+  box: Area,
+  acting: ReadonlySet<string | undefined>,
+): void {
   sheet.add('bodies', { key: `node ${machine.name}`, box, ...machineFacts(sheet, machine) }, (pen) => {
-    const pods = shownPods(sheet, machine.pods);
     const radius = Math.min(6, box.height / 4);
     const fails = isFailing(machine);
     const style = frameStyle(sheet, machine, fails ? 'badLabel' : 'runCalm');
@@ -135,6 +160,7 @@ function addCell(sheet: Sheet, machine: ShownMachine, box: Area, acting: Readonl
         paintVersion(pen, machine.kubelet.version, at(box.right - 3, box.y + 9), box.width - used - 11, 'end');
       return paintCells(pen, pods, areaAt(box.x + 5, box.y + 16.5, box.width - 9, box.height - 18.5));
     }
+    if (sheet.subject?.choosesPods && pods.length > 0 && box.height >= 10) return paintChosenPods(pen, names, pods, box);
     if (fails) return pen.icon('cross', at(box.midX, box.midY), 'bad', { size: Math.min(14, box.height + 2), width: 2.4 });
     const name = box.height >= 13 ? longestThatFits(pen.measure, names.slice(box.width < 56 ? -1 : 0), box.width - 2) : [];
     const hasBar = name.length === 0 || box.height >= 17;
@@ -149,4 +175,11 @@ function addCell(sheet: Sheet, machine: ShownMachine, box: Area, acting: Readonl
     );
     if (hasBar && done.length > 0) pen.rect(bar, 1, { fill: `fill${done[0]?.tile.look?.colour ?? 0}` });
   });
+}
+
+/** In a small cell, the pods of the subject matter more than the name of the node. */
+function paintChosenPods(pen: Pen, names: readonly string[], pods: ShownMachine['pods'], box: Area): void {
+  const name = box.height >= 13 ? longestThatFits(pen.measure, names.slice(-1), box.width - 14) : [];
+  const used = pen.text(name, box.x + 2.5, box.midY);
+  paintCells(pen, pods, areaAt(box.x + used + 4, box.midY - 4, box.width - used - 5, 8));
 }

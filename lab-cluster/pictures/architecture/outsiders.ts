@@ -1,6 +1,6 @@
 // Paints what has no machine in the diagram: the user with kubectl, the client with the load balancer, and a pod on an unknown node.
+import { paintHexagon } from '../legend/shapes.ts';
 import { around, boxAt } from '../paint/geometry.ts';
-import { paintHexagon } from '../paint/marks.ts';
 import { at } from './area.ts';
 import { addBox, addComponent, nameThatFits, paintBody, STRONG } from './component-box.ts';
 import { actorsIn, isGuest, type Sheet } from './sheet.ts';
@@ -26,8 +26,8 @@ export function addUser(sheet: Sheet): void {
 }
 
 export function addGuest(sheet: Sheet): void {
-  const { guest: box, current, steps } = sheet;
-  const actor = steps.flatMap(actorsIn).findLast(isGuest);
+  const { guest: box, current } = sheet;
+  const actor = sheet.componentSteps.flatMap(actorsIn).findLast(isGuest);
   if (box === undefined || actor === undefined || current === undefined) return;
   const name = actor.name ?? 'Pod';
   sheet.add('marks', { key: 'guest', role: 'card', box, label: `${name}: its node is unknown in this replay` }, (pen) => {
@@ -42,6 +42,7 @@ export function addGuest(sheet: Sheet): void {
 
 export function addTraffic(sheet: Sheet): void {
   const { plan, cluster } = sheet;
+  if (!plan.hasTraffic) return;
   // The cloud works while the pods start, so it can finish before its step.
   const later = sheet.current && sheet.scene.flow?.steps.slice(sheet.steps.length);
   const isAhead = later?.some(({ address }) => address !== undefined && cluster.balancer.addresses.includes(address));

@@ -2,7 +2,7 @@
 import type { FlowStep } from '../flow-types.ts';
 import type { Path } from '../paint/geometry.ts';
 import { HUES } from '../paint/inks.ts';
-import { tileGradients } from '../paint/pod-tile.ts';
+import { tileGradients } from '../legend/pod-tile.ts';
 import type { Part } from '../paint/scene.ts';
 import type { ArchitectureScene } from './architecture-types.ts';
 import { addArrows, arrowsOfStep, shownArrows } from './arrows.ts';
@@ -17,6 +17,7 @@ import { addGuest, addTraffic, addUser } from './outsiders.ts';
 import { routeOf } from './routes.ts';
 import { Sheet } from './sheet.ts';
 import { addNumbers } from './step-numbers.ts';
+import { type ShownSubject, shownSubject } from './subjects/shown-subject.ts';
 import { addWires } from './wires.ts';
 
 export interface PaintedArchitecture {
@@ -32,12 +33,14 @@ export interface PaintedArchitecture {
 }
 
 export function paintArchitecture(scene: ArchitectureScene): PaintedArchitecture {
-  const sheet = new Sheet(scene);
+  const shown = shownSubject(scene);
+  const sheet = new Sheet(scene, shown?.layout);
   sheet.add('frames', { key: 'definitions', role: 'decoration' }, (pen) => pen.raw(tileGradients(HUES, GRADIENTS) + HATCH));
   addUser(sheet);
   addControlPlane(sheet);
   addCountdown(sheet);
-  addNodes(sheet);
+  addNodes(sheet, shown);
+  if (shown) addBand(sheet, shown);
   addGuest(sheet);
   addTraffic(sheet);
   const arrows = shownArrows(sheet);
@@ -53,4 +56,12 @@ export function paintArchitecture(scene: ArchitectureScene): PaintedArchitecture
       (step === sheet.current ? arrows.filter(({ isCurrent }) => isCurrent) : arrowsOfStep(sheet, step)).map(({ path }) => path),
     heartbeatPath: (machine) => (sheet.nodeOf(machine) ? routeOf(sheet, { part: 'kubelet', machine }, { part: 'api' }) : []),
   };
+}
+
+function addBand(sheet: Sheet, { subject, painter }: ShownSubject): void {
+  const { band } = sheet.plan;
+  if (band === undefined) return;
+  const label = painter.text(subject, sheet.cluster).join(' ');
+  sheet.add('frames', { key: 'subject', role: 'frame', box: band, label, hover: '' }, (pen) => pen.hitArea(band));
+  painter.paintBand(sheet, subject, band);
 }

@@ -1,13 +1,14 @@
 // The way between any two actors. Standing links, arrows and beads all use it, so they lie on each other.
 import type { Actor } from '../flow-types.ts';
 import type { Path } from '../paint/geometry.ts';
-import { type Area, areaAt, backwards, joined, walk } from './area.ts';
+import { type Area, areaAt, at, backwards, joined, walk } from './area.ts';
 import type { NodePlan } from './node-plan.ts';
 import { isOnNode } from './seating.ts';
 import { isGuest, type Sheet } from './sheet.ts';
 
 /** Empty for work inside a component, and if one end is not in the diagram. */
 export function routeOf(sheet: Sheet, from: Actor, to: Actor): Path {
+  if (!sheet.plan.hasTraffic && [from, to].some(({ part }) => part === 'client' || part === 'balancer')) return [];
   const path = fixedRoute(sheet, from, to) ?? backwards(fixedRoute(sheet, to, from) ?? freeRoute(sheet, to, from));
   return path.length > 1 ? path : [];
 }
@@ -29,7 +30,7 @@ export function uplinkOf({ plan }: Sheet, api: Area): Path {
 }
 
 function fixedRoute(sheet: Sheet, from: Actor, to: Actor): Path | undefined {
-  const { you, kubectl, hub, axisY, trunkY, client, balancer, planes, width } = sheet.plan;
+  const { you, kubectl, hub, axisY, client, balancer, planes, width } = sheet.plan;
   const { cloud } = planes[0];
   if (isGuest(to)) return toGuest(sheet, from);
   if (isDecider(from.part) && to.part === 'api') {
@@ -39,8 +40,7 @@ function fixedRoute(sheet: Sheet, from: Actor, to: Actor): Path | undefined {
   }
   if ((from.part === 'api' || from.part === 'kubectl') && isOnNode(to.part)) {
     const rest = fromTrunk(sheet, to);
-    const start = from.part === 'api' ? walk(hub.midX + 2, hub.bottom, { y: trunkY }) : walk(kubectl.midX, kubectl.bottom, { y: trunkY });
-    return rest.length === 0 ? [] : joined(start, rest);
+    return rest.length === 0 ? [] : joined(toTrunk(sheet, from), rest);
   }
   switch (`${from.part} ${to.part}`) {
     case 'you kubectl':
@@ -67,11 +67,21 @@ function fixedRoute(sheet: Sheet, from: Actor, to: Actor): Path | undefined {
   }
 }
 
+/** From the API server or kubectl down to the line above the nodes. It goes around the band of a subject. */
+function toTrunk({ plan }: Sheet, { part }: Actor): Path {
+  const { hub, kubectl, control, band, trunkY } = plan;
+  const fromHub = walk(band ? hub.right - 34 : hub.midX + 2, hub.bottom);
+  const [start = at(0, 0)] = part === 'api' ? fromHub : walk(kubectl.midX, kubectl.bottom);
+  if (band === undefined) return walk(start.x, start.y, { y: trunkY });
+  return walk(start.x, start.y, { y: control.bottom + 6 }, { x: band.right + 5 }, { y: trunkY });
+}
+
 function toGuest(sheet: Sheet, from: Actor): Path {
-  const { guest, plan } = sheet;
-  const start = from.part === 'api' ? walk(plan.hub.midX + 2, plan.hub.bottom) : backwards(fromTrunk(sheet, from));
+  const { guest } = sheet;
+  const start = from.part === 'api' ? toTrunk(sheet, from) : backwards(fromTrunk(sheet, from));
   const last = start.at(-1);
-  return guest && last ? joined(start, walk(last.x, guest.midY, { x: guest.x })) : [];
+  if (guest === undefined || last === undefined) return [];
+  return joined(start, walk(last.x, guest.midY, { x: last.x > guest.right ? guest.right : guest.x }));
 }
 
 function toStore(sheet: Sheet, server: Actor): Path {
@@ -90,18 +100,19 @@ function aroundApiServer(sheet: Sheet, member: Actor): Path {
 }
 
 function pipeTo(sheet: Sheet, { machine }: Actor): Path {
-  const { balancer, pipeY, fold } = sheet.plan;
-  const end = sheet.nodeOf(machine)?.proxy ?? (sheet.cellOf(machine) && fold);
+  const { balancer, pipeY, fold, band } = sheet.plan;
+  const end = sheet.nodeOf(machine)?.[band ? 'frame' : 'proxy'] ?? (sheet.cellOf(machine) && fold);
   if (end === undefined) return [];
   const offset = end.midX - balancer.midX;
   const x = Math.abs(offset) < 56 ? end.midX : balancer.midX + 44 * Math.sign(offset);
   return walk(x, balancer.y, { y: pipeY }, { x: end.midX }, { y: end.bottom });
 }
 
-/** The short ways inside a node. */
+/** The short ways inside a node. A strip has no room for them. */
 function nearRoute(sheet: Sheet, from: Actor, to: Actor): Path | undefined {
   const [node, other] = [sheet.nodeOf(sheet.machineOf(from)), sheet.nodeOf(sheet.machineOf(to))];
   if (node === undefined || node !== other) return undefined;
+  if (sheet.plan.band) return [];
   const { kubelet, runtime, proxy, pods, dropX } = node;
   const { isTall } = sheet.plan;
   const pair = `${from.part} ${to.part}`;
@@ -137,6 +148,7 @@ function fromBelow(sheet: Sheet, actor: Actor): Path {
   const machine = sheet.machineOf(actor);
   const node = sheet.nodeOf(machine);
   if (node === undefined) return fold && sheet.cellOf(machine) ? walk(fold.x + 20, y, { y: fold.bottom }) : [];
+  if (sheet.plan.band) return walk(node.frame.x + 26, y, { y: node.frame.bottom });
   if (actor.part === 'proxy') return walk(node.proxy.x + 26, y, { y: node.proxy.bottom });
   const tile = tileOf(sheet, node, actor);
   if (actor.part === 'pod' && !isTall && node.pods.bottom - tile.bottom < 18) return walk(tile.midX, y, { y: tile.bottom + 1 });
@@ -148,6 +160,7 @@ function fromTrunk(sheet: Sheet, actor: Actor): Path {
   const machine = sheet.machineOf(actor);
   const node = sheet.nodeOf(machine);
   if (node === undefined) return fold && sheet.cellOf(machine) ? walk(fold.x + 25, trunkY, { y: fold.y }) : [];
+  if (sheet.plan.band) return walk(node.dropX, trunkY, { y: node.frame.y });
   if (actor.part === 'kubelet') return walk(node.dropX, trunkY, { y: node.kubelet.y });
   return joined(walk(node.dropX, trunkY, { y: node.frame.y + 11 }, { x: node.gutterX }), fromGutter(sheet, node, actor));
 }

@@ -27,7 +27,8 @@ export function isFailing({ tone, pods }: ShownMachine): boolean {
   return tone === 'bad' || pods.some(({ tile, isLost, isHidden }) => !isHidden && (isLost || tile.state === 'failing'));
 }
 
-export function seat(scene: ArchitectureScene, current: FlowStep | undefined): Seating {
+/** `openNodes` are those that the step's subject is about. */
+export function seat(scene: ArchitectureScene, current: FlowStep | undefined, openNodes: readonly string[] = []): Seating {
   const { cluster, selected, flow } = scene;
   const steps = current ? (flow?.steps ?? []) : [];
   const leading = (step: FlowStep): readonly string[] => {
@@ -40,7 +41,8 @@ export function seat(scene: ArchitectureScene, current: FlowStep | undefined): S
   const acting = steps.flatMap((step) => [...leading(step), ...chosen(step)]);
   const planes = cluster.planes.filter(({ hasKubelet }) => hasKubelet);
   const hasRoom = cluster.workers.length === 0 || planes.length + cluster.workers.length <= FEW_NODES;
-  const guests = planes.filter((each) => hasRoom || acting.includes(each.name) || each.name === scene.opened || holds(each, selected));
+  const needed = [...acting, ...openNodes, scene.opened];
+  const guests = planes.filter((each) => hasRoom || needed.includes(each.name) || holds(each, selected));
   const all = [...guests, ...cluster.workers];
   const opened = all.filter(({ name }) => name === scene.opened);
   const plan = floorPlan(scene, {
@@ -54,6 +56,7 @@ export function seat(scene: ArchitectureScene, current: FlowStep | undefined): S
   const wishes = [
     ...opened,
     ...all.filter((each) => holds(each, selected)),
+    ...named([...new Set(openNodes)]),
     ...named(acting),
     ...all.filter(({ tone }) => tone === 'bad'),
     ...all.filter(isFailing),

@@ -1,16 +1,17 @@
 // One painting of the diagram: it collects the parts in layers, and knows how strongly each component is drawn.
 import type { Actor, FlowStep, PartKind } from '../flow-types.ts';
 import { overlaps } from '../layout/boxes.ts';
-import type { Box } from '../layout-types.ts';
+import type { Box, Point } from '../layout-types.ts';
+import type { Strength } from '../legend/shapes.ts';
 import { boxAt, contains } from '../paint/geometry.ts';
-import type { Strength } from '../paint/marks.ts';
 import { Pen } from '../paint/pen.ts';
 import type { Part } from '../paint/scene.ts';
-import type { Architecture, ArchitectureScene, ShownMachine } from './architecture-types.ts';
+import type { Architecture, ArchitectureScene, ShownMachine, Status } from './architecture-types.ts';
 import { type Area, areaAt } from './area.ts';
 import type { FloorPlan, PlanePlan } from './floor-plan.ts';
 import type { NodePlan } from './node-plan.ts';
 import { seat } from './seating.ts';
+import { type Room, withRoom } from './subject-plan.ts';
 import { withVerdictPlace } from './verdict-place.ts';
 
 const LAYERS = ['frames', 'wires', 'bodies', 'arrows', 'marks'] as const;
@@ -20,7 +21,20 @@ type Layer = (typeof LAYERS)[number];
 /** The controllers that wait for these countdowns. */
 const WAITERS: Readonly<Record<string, string>> = { 'not-ready': 'Node lifecycle controller', eviction: 'Taint eviction controller' };
 
+/** What the rest of the diagram needs to know about the subject of the step. */
+export interface SubjectLayout {
+  readonly room: Room;
+  readonly hasTraffic: boolean;
+  readonly openNodes: readonly string[];
+  /** The cells of folded nodes show only the pods that the subject is about. */
+  readonly choosesPods: boolean;
+  noteOf(machine: ShownMachine): Status | undefined;
+  newsOf(part: PartKind): readonly string[];
+  drawsActorOf(step: FlowStep): boolean;
+}
+
 export class Sheet {
+  readonly subject: SubjectLayout | undefined;
   readonly scene: ArchitectureScene;
   readonly cluster: Architecture;
   readonly plan: FloorPlan;
@@ -35,26 +49,35 @@ export class Sheet {
   readonly guest: Area | undefined;
   /** Where each pod was painted, by node and pod. */
   readonly tiles = new Map<string, Map<string, Area>>();
+  /** Where the subject wants the number of a step, by that number. */
+  readonly numberPlaces = new Map<number, Point>();
   readonly #acting: readonly Actor[];
   readonly #involved: readonly Actor[];
   readonly #added: (readonly [Layer, Part])[] = [];
 
-  constructor(scene: ArchitectureScene) {
+  constructor(scene: ArchitectureScene, subject?: SubjectLayout) {
+    this.subject = subject;
     this.scene = scene;
     this.cluster = scene.cluster;
     this.steps = scene.flow?.steps.slice(0, scene.step ?? 0).map((step) => withVerdictPlace(scene.cluster, step)) ?? [];
     this.current = this.steps.at(-1);
-    const { plan, open, folded } = seat(scene, this.current);
-    this.plan = plan;
+    const { plan, open, folded } = seat(scene, this.current, subject?.openNodes);
+    this.plan = subject ? withRoom(plan, { ...subject, isUnfolded: scene.isUnfolded === true }) : plan;
     this.open = open;
     this.folded = folded;
     const waiter = scene.cluster.countdowns.map(({ kind }) => WAITERS[kind]).find(Boolean);
-    this.#acting = this.current?.actors ?? (waiter ? [{ part: 'controllers', name: waiter }] : []);
-    this.#involved = this.steps.flatMap(actorsIn);
+    const acting = this.current?.actors ?? (waiter ? [{ part: 'controllers', name: waiter } as const] : []);
+    this.#acting = this.current && subject?.drawsActorOf(this.current) ? [] : acting;
+    this.#involved = this.componentSteps.flatMap(actorsIn);
     const all = this.current ? (scene.flow?.steps ?? []) : [];
-    const guestY = plan.trunkY + 1;
+    const guestY = this.plan.trunkY + 1;
     this.guest = all.flatMap(actorsIn).some(isGuest) ? areaAt(plan.row.right - 86, guestY - 10, 86, 20) : undefined;
     this.cast = new Set(all.flatMap((step) => [step.objects[0], ...actorsIn(step).map(({ pod }) => pod)]));
+  }
+
+  /** The steps up to the current one, without those whose actor stands in the subject's band. */
+  get componentSteps(): readonly FlowStep[] {
+    return this.steps.filter((step) => !this.subject?.drawsActorOf(step));
   }
 
   /** From back to front. */
@@ -67,9 +90,10 @@ export class Sheet {
     return this.#added.map(([, part]) => part).filter(({ label, role }) => label !== '' && role !== 'line' && role !== 'caption');
   }
 
-  add(layer: Layer, facts: Parameters<Pen['part']>[0], draw: (pen: Pen) => void): void {
+  /** A part that shows its whole label needs no `hover`. */
+  add(layer: Layer, { hover, ...facts }: Parameters<Pen['part']>[0] & { readonly hover?: string }, draw: (pen: Pen) => void): void {
     const pen = new Pen(this.scene.measure);
-    pen.group({ hover: facts.label ?? '' }, () => draw(pen));
+    pen.group({ hover: hover ?? facts.label ?? '' }, () => draw(pen));
     this.#added.push([layer, pen.part(facts)]);
   }
 

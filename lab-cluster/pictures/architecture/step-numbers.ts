@@ -9,6 +9,9 @@ import { at } from './area.ts';
 import { hasGateRow } from './floor-plan.ts';
 import { spokeOf } from './routes.ts';
 import { isGuest, type Sheet } from './sheet.ts';
+import { stepState } from '../legend/states.ts';
+
+const INKS = { failing: 'bad', waiting: 'warn', done: 'lit' } as const;
 
 const PITCH = 21;
 const MAX_IN_API_SERVER = 3;
@@ -33,7 +36,7 @@ export function addNumbers(sheet: Sheet): void {
     const sentence = `${sentenceText(step.sentence)} ${step.caveat ?? ''}`.trim();
     const earlier = pile.length === 0 ? '' : ` Earlier here: ${pile.map((each) => `step ${each.step.number}`).join(', ')}.`;
     const box = around(centre, 9);
-    const ink = step.isFailed ? 'bad' : 'lit';
+    const ink = INKS[stepState(step) ?? 'done'];
     const label = sheet.cluster.hidesCauses ? `Step ${step.number}` : `Step ${step.number}: ${sentence}${earlier}`;
     sheet.add('marks', { key: `step ${step.number}`, role: 'button', box, label }, (pen) =>
       pen.group({ data: ['step', String(step.number)] }, () => {
@@ -46,7 +49,9 @@ export function addNumbers(sheet: Sheet): void {
 }
 
 /** An actor that has no place, such as the kubelet of a deleted node, has its number on the trunk. */
-function slotsOfStep(sheet: Sheet, { actors }: FlowStep): readonly Point[] {
+function slotsOfStep(sheet: Sheet, { actors, number }: FlowStep): readonly Point[] {
+  const wished = sheet.numberPlaces.get(number);
+  if (wished) return [wished];
   for (const actor of actors) {
     const slots = actor.part === actors[0].part ? slotsOf(sheet, actor) : [];
     if (slots.length > 0) return slots;
@@ -55,7 +60,7 @@ function slotsOfStep(sheet: Sheet, { actors }: FlowStep): readonly Point[] {
 }
 
 function slotsOf(sheet: Sheet, actor: Actor): readonly Point[] {
-  const { you, kubectl, hub, axisY, client, balancer, isSplit } = sheet.plan;
+  const { you, kubectl, hub, axisY, client, balancer, isSplit, hasTraffic } = sheet.plan;
   const plane = sheet.planeOf(actor);
   const { api, etcd } = plane;
   const bothSides = (x: number, y: number): readonly Point[] => [at(x, y - 16), at(x, y + 16)];
@@ -83,9 +88,9 @@ function slotsOf(sheet: Sheet, actor: Actor): readonly Point[] {
       return [...run(x + 16, box.right - 7, y), ...run(x - 28, box.x + (actor.part === 'scheduler' ? 48 : 2), y, -1)];
     }
     case 'client':
-      return run(client.right + 17, balancer.x - 16, client.midY);
+      return hasTraffic ? run(client.right + 17, balancer.x - 16, client.midY) : [];
     case 'balancer':
-      return run(balancer.right + 18, balancer.right + 62, balancer.midY);
+      return hasTraffic ? run(balancer.right + 18, balancer.right + 62, balancer.midY) : [];
     default:
       return nodeSlots(sheet, actor);
   }

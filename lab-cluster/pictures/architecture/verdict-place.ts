@@ -2,7 +2,7 @@
 import type { Actor, FlowStep } from '../flow-types.ts';
 import type { Architecture, ShownPod } from './architecture-types.ts';
 
-const UNREADY: readonly ShownPod['tile']['state'][] = ['failing', 'starting', 'not-ready'];
+const UNREADY: readonly ShownPod['tile']['state'][] = ['failing', 'starting', 'waiting'];
 
 export function withVerdictPlace(cluster: Architecture, step: FlowStep): FlowStep {
   const { state, trouble } = cluster.controllers;

@@ -27,7 +27,7 @@ export function addWires(sheet: Sheet, arrows: readonly Arrow[]): void {
   sheet.add('wires', { key: 'wires', role: 'line' }, (pen) => {
     // Wires share their trunk, so those that work lie on top.
     for (const { path, role, works, edge, ...style } of wires.sort((a, b) => Number(a.works) - Number(b.works))) {
-      if (path.length === 0 || covered.has(wayOf(path))) continue;
+      if (path.length === 0 || covered.has(wayOf(path)) || (!works && sheet.cluster.construction)) continue;
       pen.solids.push(...boxesAlong(path, 0.7));
       const idle: ArrowStyle = { ...style, ink: 'faintLine', width: 1.2, head: Math.min(5.5, style.head ?? 5.5) };
       const live: ArrowStyle = { width: 1.4, ...style, ink: sheet.current ? `${role}Low` : `${role}Line` };
@@ -37,7 +37,7 @@ export function addWires(sheet: Sheet, arrows: readonly Arrow[]): void {
     }
     for (const { name, outage } of sheet.open) {
       const node = outage && sheet.nodeOf(name);
-      if (!node) continue;
+      if (!node || sheet.plan.band) continue;
       const drop = walk(node.dropX, sheet.plan.trunkY + 8, { y: node.kubelet.y });
       paintArrow(pen, drop, { ink: outage === 'weak' ? 'warn' : 'bad', line: 'dashed', head: 0 });
     }
@@ -94,7 +94,7 @@ function nodeWires(sheet: Sheet, { name, kubelet, runtime, proxy, outage, isIsol
     { ...pipe, works: pipe.works && !isIsolated, width: 3, head: 7.5 },
   ];
   const node = sheet.nodeOf(name);
-  if (node === undefined) return outer;
+  if (node === undefined || sheet.plan.band) return outer;
   const rules = walk(
     node.dropX,
     node.frame.y + 2,

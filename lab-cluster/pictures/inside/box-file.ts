@@ -1,6 +1,6 @@
 // An open box as an SVG file that stands alone: its picture, its sentence and its lanes.
+import { paintHexagon } from '../legend/shapes.ts';
 import { boxAt } from '../paint/geometry.ts';
-import { paintHexagon } from '../paint/marks.ts';
 import { Pen } from '../paint/pen.ts';
 import { wrapped } from '../paint/words.ts';
 import { sentenceText } from '../sequence/texts.ts';

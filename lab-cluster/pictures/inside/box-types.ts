@@ -87,11 +87,11 @@ export interface BoxBase {
   readonly atUs: number;
   /** The last crumb, with the full name: `Pod web-66d47686b4-5g6g7`, `ReplicaSet`. */
   readonly title: string;
-  /** The crumb before it: a pod's node. */
+  /** The box around it, such as a pod's node. The ⋯ menu leads there. */
   readonly parent?: BoxLink | undefined;
   /** The last crumb chooses among these. */
   readonly choices?: readonly BoxLink[] | undefined;
-  /** What Why? explains and the small map marks: `plural/namespace/name`, or the process of a component. */
+  /** What Explain is about: `plural/namespace/name`, or the process of a component. */
   readonly subject: { readonly object: string } | { readonly component: string };
   readonly point: Point;
 }

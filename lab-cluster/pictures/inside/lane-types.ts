@@ -1,4 +1,5 @@
 // The history of an open box, as lanes on one time scale. Plain data; all times are virtual microseconds.
+import type { StateTone } from '../legend/states.ts';
 import type { Role } from '../paint/inks.ts';
 import type { ManifestPlace } from './box-types.ts';
 import type { PodChart } from './lanes/chart-types.ts';
@@ -6,8 +7,8 @@ import type { PodChart } from './lanes/chart-types.ts';
 /** Wordings of one text, the longest first. The painter takes the first that fits, and screen readers get the longest. */
 export type Words = string | readonly string[];
 
-/** A role, or a state. `idle` is over, absent or not yet there. `assumed` is not simulated. Both are dashed and grey. */
-export type Tone = Role | 'good' | 'warn' | 'bad' | 'idle' | 'assumed';
+/** The colour of a role, or of a state. */
+export type Tone = Role | StateTone;
 
 export interface Said {
   readonly words: Words;

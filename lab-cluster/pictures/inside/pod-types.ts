@@ -1,6 +1,7 @@
 // What is inside one pod at one moment, without any position. Plain data, which never has the value of a Secret.
 // Times are microseconds of the simulation. States and counts are those of the pod's status, as `kubectl describe` shows them.
 import type { Look } from '../diagram-types.ts';
+import type { LiveState } from '../legend/states.ts';
 import type { PodHistory, PodPoint, ProbeName, ProgramFault } from './pod-history-types.ts';
 import type { BoxBase } from './box-types.ts';
 
@@ -23,6 +24,7 @@ export interface PodBox extends BoxBase {
   readonly ready: number;
   readonly total: number;
   readonly restarts: number;
+  readonly state: LiveState;
   readonly life: 'unscheduled' | 'active' | 'finished' | 'terminating' | 'deleted';
   readonly restartPolicy: string;
   readonly verdict: 'works' | 'broken' | 'waiting' | 'assumed';

@@ -2,9 +2,9 @@
 import type { Card } from '../diagram-types.ts';
 import type { Box } from '../layout-types.ts';
 
-export const RING = 14;
-/** The height above a workload for the name of a ring before it. */
-export const RING_NAME = 22;
+export const SMALL_PILL = { width: 22, height: 14 } as const;
+/** The height above a workload for the name of a small pill before it. */
+export const SMALL_PILL_NAME = 22;
 /** The height of a pill, and of a workload, route or custom object in the form `row`. */
 export const ROW = 28;
 /** The height of a workload or route at the level Pods. */
@@ -14,7 +14,8 @@ export const DESCRIBED = { row: 38, pill: 42, card: 74 } as const;
 /** Data in the forms `row` (icon and name) and `card` (with its kind below). */
 export const DATA_ROW = 24;
 export const DATA_CARD = 42;
-export const SERVICE_CARD = { width: 132, height: 98 } as const;
+/** A Service at the level Labels, with its selector. */
+export const LARGE_PILL = { width: 140, height: 68 } as const;
 /** A workload at the level Labels: its head with name and image, a row for each pod, and its foot. */
 export const LABELS = { head: 50, row: 28, foot: 24, mostRows: 6 } as const;
 /** Tags stand on the top border, from the right. They reach this far above it, or above the fence. */
@@ -40,7 +41,19 @@ export function pillText(card: Card): string {
 
 /** The two lines of a described pill: `Service frontend`, and `LoadBalancer :80`. */
 export function pillLines(card: Card): readonly [string, string] {
-  return [`${card.kind} ${card.name}`, `${card.serviceType ?? ''} ${pillPorts(card)}`.trim()];
+  // `NodePort :80` would read as the number of the node port.
+  const ports = card.serviceType === 'NodePort' ? pillPorts(card).replace(/^:/, 'for port ') : pillPorts(card);
+  return [`${card.kind} ${card.name}`, `${card.serviceType ?? ''} ${ports}`.trim()];
+}
+
+/** The second line of a large pill, the longest wording first: `ClusterIP, port 80 → 8080`. */
+export function portWords(card: Card): readonly string[] {
+  const { serviceType = '', facts, ports = [] } = card;
+  const fact = facts.find((text) => text.startsWith('port')) ?? facts.find((text) => text !== serviceType);
+  if (fact === undefined) return [serviceType];
+  const port = ports.length > 1 ? `${fact} +${ports.length - 1}` : fact;
+  const brief = serviceType === 'NodePort' ? [] : [`${serviceType} ${port.replace(/^port /, ':')}`];
+  return [`${serviceType}, ${port}`, ...brief, port];
 }
 
 function pillPorts({ ports: [port, ...others] = [] }: Card): string {

@@ -30,7 +30,7 @@ describe('a fresh layout', () => {
     );
     expect(new Set(stack.map((card) => centreOf(card).x)).size).toBe(1);
     expect(stack.toSorted((a, b) => a.y - b.y)).toEqual(stack);
-    expect(at(layout, 'redis-cart').y - bottomOf(at(layout, 'cartservice'))).toBe(6);
+    expect(at(layout, 'redis-cart').y - bottomOf(at(layout, 'cartservice'))).toBe(5);
   });
 
   test('picks the most detailed level that fits', () => {

@@ -20,7 +20,7 @@ function disturbed(diagram: Diagram, seed: number): Diagram {
   ]);
   const known = new Set([...diagram.cards, ...diagram.lines].map(({ key }) => key));
   const scaled = diagram.cards.map((card) =>
-    card.workload ? { ...card, workload: { ...card.workload, room: 9, isFailing: true } } : card,
+    card.workload ? { ...card, workload: { ...card.workload, room: 9, trouble: 'failing' as const } } : card,
   );
   const added = news.cards
     .filter(({ key }) => !known.has(key))

@@ -42,7 +42,7 @@ function cardFor(short: string): Card {
   const key = keyOf(short);
   const [plural = '', namespace = '', name = 'Outside'] = key.split('/');
   const [role, kind] = KINDS[plural] ?? ['outside', 'Outside'];
-  const workload = { room: 2, pods: [], podCount: 0, count: '0/1', status: '', isFailing: false };
+  const workload = { room: 2, pods: [], podCount: 0, count: '0/1', status: '' };
   const card = { key, role, kind, namespace, name, presence: 'exists', facts: [], labels: [], tags: [], assumed: [] } as const;
   return { ...card, ...(role === 'workload' && { workload }), ...(role === 'service' && { ports: ['8080'] }) };
 }

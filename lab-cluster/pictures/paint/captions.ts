@@ -1,8 +1,8 @@
-// The small texts beside lines and cards: rates, the names of rings, the settings that name calls, and why a card is dashed.
+// The small texts beside lines and cards: rates, the names of small pills, the settings that name calls, and why a card is dashed.
 // Each takes free space or is left out.
 import type { Card, LineTraffic } from '../diagram-types.ts';
 import { grown, moved } from '../layout/boxes.ts';
-import { callersText, DESCRIBED } from '../layout/card-sizes.ts';
+import { callersText, DESCRIBED, LARGE_PILL } from '../layout/card-sizes.ts';
 import { most } from '../layout/lists.ts';
 import type { Box, PlacedCard, Point } from '../layout-types.ts';
 import { isCall } from '../line-key.ts';
@@ -36,11 +36,11 @@ export function rateParts(situation: Situation, paper: Paper): readonly Part[] {
   for (const { shown, traffic } of rated.sort((a, b) => b.traffic.failed - a.traffic.failed)) {
     const own = pieceOf(shown.trunk, shown.shared, Infinity);
     const counts = { ...traffic, isDoubtful: doubtful.has(shown.line.to) };
-    // A ring is so small that a text beside it still belongs to its line.
-    const ring = traffic.failed === 0 ? [situation.placed.get(shown.line.to) ?? []].flat().filter(({ form }) => form === 'ring') : [];
+    // A small pill is so short that a text beside it still belongs to its line.
+    const pill = traffic.failed === 0 ? [situation.placed.get(shown.line.to) ?? []].flat().filter(({ form }) => form === 'small-pill') : [];
     const found = ratePart(situation, paper, shown.line.key, counts, (width, height) => [
       ...spotsBeside(own, width, height, 6),
-      ...ring.flatMap((box) => spotsAround(box, width, height)),
+      ...pill.flatMap((box) => spotsAround(box, width, height)),
     ]);
     if (found.length === 0 && traffic.failed > 0) crowded.add(shown.line.to);
     parts.push(...found);
@@ -100,7 +100,7 @@ function ratePart(
   const bad: Run = { text: share, ink: 'badText', face: isPartly ? 'strong' : 'regular' };
   const whole =
     failed === 0
-      ? muted(`${rate}, ${traffic.isDoubtful ? 'result assumed' : share}`)
+      ? muted(traffic.isDoubtful ? `${rate} ≈` : `${rate}, ${share}`)
       : [{ text: `${rate}, `, ink: isPartly ? 'text' : 'badText' } as const, bad];
   const forms = [
     ...(isPartly ? [{ runs: whole, hasBar: true }] : []),
@@ -176,7 +176,7 @@ export function settingParts(situation: Situation, paper: Paper): readonly Part[
 export function callerParts(situation: Situation, paper: Paper): readonly Part[] {
   return situation.layout.cards.flatMap((box) => {
     const card = situation.cards.get(box.key);
-    if (box.users === undefined || card?.role !== 'service' || box.form === 'card') return [];
+    if (box.users === undefined || card?.role !== 'service' || box.height >= LARGE_PILL.height) return [];
     if (callersInPill(situation.measure, card, box).length > 0) return [];
     const runs = muted(callersText(box.users));
     const width = widthOf(situation.measure, runs);
@@ -186,24 +186,24 @@ export function callerParts(situation: Situation, paper: Paper): readonly Part[]
   });
 }
 
-/** A ring has no room for the name of its Service. In a crowd, the name is shortened. */
-export function ringNameParts(situation: Situation, paper: Paper): readonly Part[] {
+/** A small pill has no room for the name of its Service. In a crowd, the name is shortened. */
+export function serviceNameParts(situation: Situation, paper: Paper): readonly Part[] {
   const { layout, cards, placed, linesFrom, filteredOut, measure } = situation;
-  return layout.cards.flatMap((ring) => {
-    const card = ring.form === 'ring' ? cards.get(ring.key) : undefined;
+  return layout.cards.flatMap((pill) => {
+    const card = pill.form === 'small-pill' ? cards.get(pill.key) : undefined;
     if (card === undefined || filteredOut.has(card.key)) return [];
-    const workload = placed.get(linesFrom.get(card.key)?.[0]?.to ?? '') ?? ring;
+    const workload = placed.get(linesFrom.get(card.key)?.[0]?.to ?? '') ?? pill;
     const name: Run = { text: card.name, ink: `line${hueOf(card)}` };
     const whole = [[...muted('Service '), name], [name]];
     const cut = CUT_NAME_WIDTHS.map((width) => shortened(measure, [name], width));
     const attempts = [
-      [spotsAtRing, whole],
+      [spotsAtPill, whole],
       [spotsOverWorkload, whole],
-      [spotsNearRing, [[name], ...cut]],
+      [spotsNearPill, [[name], ...cut]],
     ] as const;
     for (const [spotsFor, forms] of attempts) {
       for (const runs of forms) {
-        const parts = textPart(situation, paper, `name ${card.key}`, runs, spotsFor(widthOf(measure, runs), ring, workload));
+        const parts = textPart(situation, paper, `name ${card.key}`, runs, spotsFor(widthOf(measure, runs), pill, workload));
         if (parts.length > 0) return parts;
       }
     }
@@ -211,20 +211,20 @@ export function ringNameParts(situation: Situation, paper: Paper): readonly Part
   });
 }
 
-function spotsAtRing(width: number, ring: Box): readonly Box[] {
-  const right = ring.x + ring.width;
-  const beside = [right + 6, ring.x - 6 - width].map((x) => boxAt(x, ring.y + 1, width, 12));
-  return [...beside, ...[ring.y - 16, ring.y + ring.height + 4].map((y) => boxAt(right - width, y, width, 12))];
+function spotsAtPill(width: number, pill: Box): readonly Box[] {
+  const right = pill.x + pill.width;
+  const beside = [right + 6, pill.x - 6 - width].map((x) => boxAt(x, pill.y + 1, width, 12));
+  return [...beside, ...[pill.y - 16, pill.y + pill.height + 4].map((y) => boxAt(right - width, y, width, 12))];
 }
 
-/** Slightly higher places pass the marks on a workload's corner, and a line that enters the ring from the side. */
-function spotsNearRing(width: number, ring: Box): readonly Box[] {
-  return [0, 4, 8, 14].flatMap((rise) => spotsAtRing(width, moved(ring, 0, -rise)));
+/** Slightly higher places pass the marks on a workload's corner, and a line that enters the pill from the side. */
+function spotsNearPill(width: number, pill: Box): readonly Box[] {
+  return [0, 4, 8, 14].flatMap((rise) => spotsAtPill(width, moved(pill, 0, -rise)));
 }
 
 /** Below its workload, the name would seem to belong to the next one. */
-function spotsOverWorkload(width: number, ring: Box, workload: Box): readonly Box[] {
-  return [16, 26, 33].flatMap((rise) => [ring.x, workload.x + 12].map((x) => boxAt(x, workload.y - rise, width, 12)));
+function spotsOverWorkload(width: number, pill: Box, workload: Box): readonly Box[] {
+  return [16, 26, 33].flatMap((rise) => [pill.x, workload.x + 12].map((x) => boxAt(x, workload.y - rise, width, 12)));
 }
 
 export function presenceParts(situation: Situation, paper: Paper): readonly Part[] {

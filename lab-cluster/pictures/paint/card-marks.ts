@@ -3,6 +3,7 @@ import type { Card } from '../diagram-types.ts';
 import { grown } from '../layout/boxes.ts';
 import { CARD, FENCE, hasFence, ROW, TAG_RISE } from '../layout/card-sizes.ts';
 import type { Box, PlacedCard } from '../layout-types.ts';
+import { paintStateMark } from '../legend/state-marks.ts';
 import { boxAt, centreOf } from './geometry.ts';
 import type { Pen } from './pen.ts';
 import type { Situation } from './situation.ts';
@@ -65,35 +66,23 @@ export function isMarkedElsewhere({ linesFrom, cards }: Situation, card: Card): 
 
 /** Returns its left edge. */
 function paintAssumed(pen: Pen, situation: Situation, card: Card, box: PlacedCard): number {
-  const places = assumedPlaces(situation, card, box);
+  const places = assumedPlaces(box);
   const isFree = (place: Box): boolean => !situation.occupied.some(grown(place, -1.5), (key) => key !== card.key);
   const avoidsCards = (place: Box): boolean =>
     !situation.occupied.some(grown(place, -1.5), (key) => key !== card.key && situation.placed.has(key));
-  const mark = places.find(isFree) ?? places.find((place) => place.width === place.height && avoidsCards(place)) ?? places[0];
-  const hasWord = mark.width > mark.height;
-  pen.group({ hover: ['Assumed:', ...card.assumed].join('\n') }, () => {
-    paintAssumedMark(pen, mark);
-    if (hasWord) pen.text([{ text: 'assumed', ink: 'muted' }], mark.x + 19, mark.y + 9);
-  });
+  const mark = places.find(isFree) ?? places.find(avoidsCards) ?? places[0];
+  pen.group({ hover: ['Assumed:', ...card.assumed].join('\n') }, () => paintStateMark(pen, 'assumed', centreOf(mark), mark.width / 2));
   pen.solids.push(mark);
   return mark.x;
 }
 
 /** Best first. */
-function assumedPlaces({ layout, measure }: Situation, card: Card, box: PlacedCard): readonly [Box, ...Box[]] {
+function assumedPlaces(box: PlacedCard): readonly [Box, ...Box[]] {
   const right = box.x + box.width;
   const small = (x: number, y: number): Box => boxAt(x, y, 14, 14);
-  if (box.form === 'ring')
+  if (box.form === 'small-pill')
     return [small(box.x - 3, box.y - 13), small(box.x - 3, box.y + 13), small(box.x - 12, box.y - 7), small(box.x - 13, box.y)];
   if (box.height < CARD) return [small(right - 9, box.y - (box.height < ROW ? 8 : 7)), small(right - 6, box.y - 3)];
-  const round = boxAt(right - 12, box.y - 9, HEIGHT, HEIGHT);
-  const width = measure('assumed', 12, 'regular') + 26;
-  const hasWord = layout.level === 'labels' && card.role === 'workload' && card.tags.length === 0;
-  return hasWord ? [boxAt(right - 8 - width, box.y - TAG_RISE, width, HEIGHT), round] : [round, small(right - 7, box.y - 3)];
-}
-
-export function paintAssumedMark(pen: Pen, mark: Box): void {
-  pen.rect(mark, mark.height / 2, { fill: 'paper', stroke: 'quiet' });
-  const centre = mark.width > mark.height ? { x: mark.x + 10, y: mark.y + 9 } : centreOf(mark);
-  pen.icon('assumed', centre, 'text', mark.height < HEIGHT ? { size: 10, width: 1.7 } : { size: 12, width: 1.5 });
+  const inset = box.form === 'pill' ? 10 : 0;
+  return [boxAt(right - 10 - inset, box.y - 7, 16, 16), small(right - 7, box.y - 3)];
 }

@@ -1,11 +1,12 @@
 // What the cards of workloads and of other objects share: the head with icon and name, and the chip of a label.
 import type { Card } from '../diagram-types.ts';
 import type { Box } from '../layout-types.ts';
+import { fittedName } from '../legend/short-names.ts';
 import { boxAt } from './geometry.ts';
 import { iconOf } from './icons.ts';
 import type { Ink } from './inks.ts';
 import type { Pen } from './pen.ts';
-import { firstThatFits, type Run, shortened, widthOf } from './words.ts';
+import { firstThatFits, type Run, widthOf } from './words.ts';
 
 export const CHIP_PADDING = 5;
 
@@ -32,7 +33,7 @@ export function paintHead(pen: Pen, card: Card, line: Box, { iconInk, size = 12,
 export function nameRuns({ measure }: Pen, card: Card, name: Run, width: number): readonly Run[] {
   const others = /^and (\d+) more$/.exec(card.facts[0] ?? '')?.[1];
   const count = others === undefined ? [] : muted(` +${others}`);
-  return [...shortened(measure, [name], width - widthOf(measure, count)), ...count];
+  return [...fittedName(measure, name, width - widthOf(measure, count)), ...count];
 }
 
 export function muted(text: string): readonly Run[] {

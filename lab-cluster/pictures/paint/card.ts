@@ -3,13 +3,14 @@ import type { Card } from '../diagram-types.ts';
 import { grown } from '../layout/boxes.ts';
 import { CARD, FENCE, hasFence } from '../layout/card-sizes.ts';
 import type { PlacedCard } from '../layout-types.ts';
+import { ABSENT, paintShape, type Shape, shapeOf } from '../legend/shapes.ts';
 import { isMarkedElsewhere, paintFence, paintMarks } from './card-marks.ts';
 import { cardLines } from './card-words.ts';
 import { createMemory } from './memory.ts';
-import { paintObject } from './object-card.ts';
+import { paintObjectCard } from './object-card.ts';
 import { Pen, type Style } from './pen.ts';
 import type { Part } from './scene.ts';
-import { hueOf, type Situation } from './situation.ts';
+import { hueOf, problemState, type Situation } from './situation.ts';
 import { paintWorkload } from './workload-card.ts';
 
 const remembered = createMemory<Part>();
@@ -25,7 +26,7 @@ function inputsOf(situation: Situation, card: Card): readonly unknown[] {
     selected && (isOwn(card) || card.standsFor?.includes(selected) || card.tags.some(isOwn) || card.workload?.pods.some(isOwn));
   const inputs: unknown[] = [card, layout, measure, diagram.source, hidesCauses, isSelected ? selected : ''];
   inputs.push(situation.filteredOut.has(card.key), isMarkedElsewhere(situation, card));
-  inputs.push(...(problemsOf.get(card.key) ?? []));
+  for (const problem of problemsOf.get(card.key) ?? []) inputs.push(problem, problemState(situation, problem));
   for (const tag of card.tags) inputs.push(problems.some(({ object }) => object === tag.key));
   for (const line of (card.role === 'service' ? linesFrom : linesTo).get(card.key) ?? []) {
     if (line.role === 'selects') inputs.push(line, ...(problemsOnLine.get(line.key) ?? []));
@@ -36,19 +37,19 @@ function inputsOf(situation: Situation, card: Card): readonly unknown[] {
 function paintCard(situation: Situation, card: Card, box: PlacedCard): Part {
   const pen = new Pen(situation.measure, { isGrey: situation.filteredOut.has(card.key) });
   const lines = cardLines(situation, card);
-  const radius = radiusOf(card, box);
+  const shape = shapeOf(card.kind);
+  const radius = shape === 'pill' ? box.height / 2 : 8;
   const style = bodyOf(situation, card, box);
   pen.solids.push(hasFence(card) ? grown(box, FENCE) : box);
   pen.group({ hover: [...lines, ...card.assumed.map((text) => `Assumed: ${text}`)].join('\n') }, () => {
     if (box.height < 24) pen.hitArea(box);
     if (hasFence(card)) paintFence(pen, box, radius);
-    const halo = style.stroke === 'bad' ? 'badHalo' : undefined;
-    if (halo !== undefined) pen.rect(grown(box, 4), radius + 4, { fill: halo, opacity: 0.12 });
-    else if (style.fill !== 'paper' && !pen.isGrey) pen.shadow(box, radius);
-    pen.rect(box, radius, style);
+    if (style.stroke === 'bad') paintShape(pen, outlineOf(shape), grown(box, 4), { fill: 'badHalo', opacity: 0.12 });
+    else if (style.fill !== 'paper' && shape !== 'signpost' && !pen.isGrey) pen.shadow(box, radius);
+    paintShape(pen, shape, box, style);
     const isSelected = situation.selected === card.key || card.standsFor?.includes(situation.selected ?? '');
-    if (isSelected) pen.rect(grown(box, 4), radius + 4, { stroke: 'strong', width: 2 });
-    if (card.workload === undefined) paintObject(pen, situation, card, box);
+    if (isSelected) paintShape(pen, outlineOf(shape), grown(box, shape === 'stack' ? 6 : 4), { stroke: 'strong', width: 2 });
+    if (card.workload === undefined) paintObjectCard(pen, situation, card, box);
     else paintWorkload(pen, { situation, card, facts: card.workload, box });
   });
   paintMarks(pen, situation, card, box);
@@ -56,11 +57,9 @@ function paintCard(situation: Situation, card: Card, box: PlacedCard): Part {
   return pen.part({ key: `card ${card.key}`, role: 'card', label, object: card.key });
 }
 
-function radiusOf(card: Card, box: PlacedCard): number {
-  if (box.form === 'ring' || box.form === 'pill') return box.height / 2;
-  if (card.role === 'service') return Math.min(22, box.height / 2);
-  if (card.role === 'workload') return box.form === 'row' ? 9 : 10;
-  return isLow(card, box) ? 5 : 8;
+/** The shape of a halo or of the selection around a card. */
+function outlineOf(shape: Shape): Shape {
+  return shape === 'pill' || shape === 'signpost' ? shape : 'box';
 }
 
 function isLow(card: Card, box: PlacedCard): boolean {
@@ -69,19 +68,19 @@ function isLow(card: Card, box: PlacedCard): boolean {
 
 function bodyOf(situation: Situation, card: Card, box: PlacedCard): Style {
   const usual = usualBody(situation, card, box);
-  const width = box.form === 'ring' ? 2 : 1.5;
-  if (situation.problemsOf.has(card.key)) return { ...usual, stroke: 'bad', width };
-  return usual;
+  const states = (situation.problemsOf.get(card.key) ?? []).map((problem) => problemState(situation, problem));
+  if (states.length === 0) return usual;
+  return { ...usual, stroke: states.includes('failing') ? 'bad' : 'warn', width: 1.5 };
 }
 
 function usualBody({ diagram }: Situation, card: Card, box: PlacedCard): Style {
   const hue = hueOf(card);
-  if (card.presence === 'missing') return { fill: 'paper', stroke: 'edge', dashes: '4 3' };
-  if (card.presence === 'elsewhere') return { fill: 'paper', stroke: 'edge', dashes: '1.5 2.5' };
-  if (box.form === 'ring') return { fill: 'paper', stroke: `line${hue}`, width: 2 };
+  if (card.presence === 'missing') return ABSENT;
+  if (card.presence === 'elsewhere') return { ...ABSENT, dashes: '1.5 2.5' };
+  if (box.form === 'small-pill') return { fill: 'paper', stroke: `line${hue}`, width: 1.5 };
   if (card.presence === 'planned' || (diagram.source === 'files' && card.role === 'outside'))
     return { fill: 'paper', stroke: `line${hue}` };
-  if (card.workload?.isFailing) return { fill: 'raised', stroke: 'edge' };
+  if (card.workload?.trouble) return { fill: 'raised', stroke: 'edge' };
   if (card.role === 'workload') return { fill: `face${hue}`, stroke: `rim${hue}` };
-  return { fill: isLow(card, box) ? 'paper' : 'raised', stroke: 'quiet' };
+  return { fill: isLow(card, box) ? 'paper' : 'raised', stroke: 'soft0' };
 }

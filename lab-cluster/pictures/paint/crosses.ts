@@ -1,13 +1,15 @@
 // The red crosses: where each problem has one, and how it looks.
+import { upperFirst } from '../../base/text/phrases.ts';
 import type { Problem } from '../diagram-types.ts';
 import { overlaps } from '../layout/boxes.ts';
 import { listsBy } from '../layout/lists.ts';
 import type { Point } from '../layout-types.ts';
+import { paintStateMark } from '../legend/state-marks.ts';
 import { around, centreOf, pair, type Path } from './geometry.ts';
 import type { ShownLine } from './lines.ts';
 import { Pen } from './pen.ts';
 import type { Part } from './scene.ts';
-import type { Situation } from './situation.ts';
+import { problemState, type Situation } from './situation.ts';
 
 export interface Cross {
   readonly problem: Problem;
@@ -32,31 +34,29 @@ export function crossesOf(situation: Situation, lines: readonly ShownLine[]): re
     }
     const card = [problem.card, problem.object, line?.from, line?.to].flatMap((key) => situation.placed.get(key ?? '') ?? [])[0];
     if (card === undefined) return [];
-    const inset = card.form === 'pill' || (card.form === 'card' && situation.cards.get(card.key)?.role === 'service') ? 3 : -1;
-    return [{ problem, at: card.form === 'ring' ? centreOf(card) : { x: card.x + inset, y: card.y - 1 }, radius: 8 }];
+    const inset = card.form === 'pill' ? Math.round(card.height / 9) : -1;
+    return [
+      { problem, at: card.form === 'small-pill' ? centreOf(card) : { x: card.x + inset, y: card.y + Math.max(-1, inset - 4) }, radius: 8 },
+    ];
   });
 }
 
 /** Problems at the same place share a cross. */
-export function crossParts({ measure }: Situation, crosses: readonly Cross[]): readonly Part[] {
+export function crossParts(situation: Situation, crosses: readonly Cross[]): readonly Part[] {
   return [...listsBy(crosses, ({ at }) => pair(at)).values()].flatMap((together) => {
     const [first] = together;
     if (first === undefined) return [];
     const { problem, at, radius } = first;
-    const pen = new Pen(measure);
+    const pen = new Pen(situation.measure);
+    const state = problemState(situation, problem);
     pen.group({ hover: together.map((cross) => cross.problem.sentence).join('\n'), data: ['problem', problem.key] }, () => {
       pen.hitArea(around(at, radius));
-      pen.rect(around(at, radius + (radius > 8 ? 6 : 3)), 16, { fill: 'badHalo', opacity: 0.25 });
+      if (state === 'failing') pen.rect(around(at, radius + (radius > 8 ? 6 : 3)), 16, { fill: 'badHalo', opacity: 0.25 });
       if (radius > 8) pen.rect(around(at, radius + 2), 12, { fill: 'paper' });
-      paintCross(pen, at, radius);
+      paintStateMark(pen, state, at, radius);
     });
     pen.solids.push(around(at, radius));
-    const label = `Broken: ${together.map((cross) => cross.problem.title).join(' ')}`;
+    const label = `${upperFirst(state)}: ${together.map((cross) => cross.problem.title).join(' ')}`;
     return [pen.part({ key: `cross ${problem.key}`, role: 'cross', label, problem: problem.key })];
   });
-}
-
-export function paintCross(pen: Pen, at: Point, radius: number): void {
-  pen.rect(around(at, radius), radius, { fill: 'bad' });
-  pen.icon('cross', at, 'paper', { size: radius + 4, width: 2.4 });
 }

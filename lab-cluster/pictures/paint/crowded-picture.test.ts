@@ -1,4 +1,4 @@
-// In a picture with hardly any free space, a broken link still has its rate and a note that points at it.
+// In a picture with hardly any free space, a broken link still has its rate and a label that points at it.
 import { expect, test } from 'vitest';
 import type { Problem } from '../diagram-types.ts';
 import { overlaps } from '../layout/boxes.ts';
@@ -29,13 +29,13 @@ const traffic = {
 const parts = paint({ diagram, traffic, layout: layOut(diagram, ROOMS[0]), measure: ROOMS[0].measure, currentProblem: problem.key });
 const textsOf = (key: string) => parts.filter((part) => part.key.startsWith(key)).map(({ texts }) => texts.map(({ text }) => text));
 
-test('the rates of the entrance and of the failing call stand beside their rings', () => {
-  expect(textsOf('rate')).toEqual([['10/s'], ['75 %', 'fail']]);
+test('the rates of the entrance and of the failing call stand beside their Services', () => {
+  expect(textsOf('rate')).toEqual([['10/s'], ['10/s', '75 %', 'fail']]);
   expect(audit(parts)).toEqual([]);
 });
 
-test('the note keeps both values, and points at a call that is red from there to the cross', () => {
-  expect(textsOf('note')).toEqual([['The selector matches no pod.', 'Selector', 'app=cart', '1 pod', 'app=cartservice']]);
+test('the label points at a call that is red from there to the cross', () => {
+  expect(textsOf('note')).toEqual([['The selector matches no pod']]);
   const leader = parts.find(({ role }) => role === 'note')?.solids.slice(1) ?? [];
   const call = parts.find(({ key }) => key === `line ${lineKey(keyOf('checkoutservice'), service)}`);
   expect(call?.solids.some((segment) => leader.some((box) => overlaps(box, segment)))).toBe(true);

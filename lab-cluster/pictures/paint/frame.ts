@@ -2,7 +2,7 @@
 import { counted } from '../../base/text/phrases.ts';
 import { FRAME_TITLE } from '../layout/card-sizes.ts';
 import type { Frame } from '../layout-types.ts';
-import { paintCross } from './crosses.ts';
+import { paintStateMark } from '../legend/state-marks.ts';
 import { boxAt } from './geometry.ts';
 import { Pen } from './pen.ts';
 import type { Part } from './scene.ts';
@@ -14,8 +14,9 @@ export function framePart(situation: Situation, frame: Frame): Part {
   // A namespace that could not grow has a second frame.
   const earlier = situation.layout.frames.filter((other) => other.namespace === namespace).indexOf(frame);
   const pen = new Pen(situation.measure);
-  const hidden = isFolded ? situation.problems.filter((problem) => problem.namespace === namespace).length : 0;
-  const stroke = hidden > 0 ? 'bad' : isFolded || situation.diagram.source === 'files' ? 'quiet' : 'hairline';
+  const crosses = isFolded ? situation.problems.filter((problem) => problem.namespace === namespace) : [];
+  const hidden = crosses.filter(({ isUncounted }) => !isUncounted).length;
+  const stroke = crosses.length > 0 ? 'bad' : isFolded || situation.diagram.source === 'files' ? 'quiet' : 'hairline';
   pen.rect(frame, isFolded ? 9 : 14, { fill: 'frame', stroke });
   const y = frame.y + (isFolded ? frame.height / 2 : FRAME_TITLE / 2 + 1);
   const indent = situation.isSaved ? 12 : 26;
@@ -29,7 +30,7 @@ export function framePart(situation: Situation, frame: Frame): Part {
     if (!situation.isSaved) pen.icon(isFolded ? 'right' : 'down', { x: frame.x + 15, y }, 'muted');
     pen.text(name, frame.x + indent, y);
   });
-  if (hidden > 0) paintCross(pen, { x: frame.x + frame.width, y: frame.y }, 7);
+  if (crosses.length > 0) paintStateMark(pen, 'failing', { x: frame.x + frame.width, y: frame.y }, 7);
   pen.solids.push(isFolded ? frame : boxAt(handle.x, y - 8, handle.width, 16));
   return pen.part({
     key: `frame ${namespace}${earlier > 0 ? ` ${earlier}` : ''}`,

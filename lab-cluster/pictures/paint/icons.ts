@@ -8,6 +8,7 @@ function ring(x: number, y: number, radius: number, height = radius): string {
 export const ICONS = {
   cross: 'm4.5 4.5 7 7m0-7-7 7',
   tick: 'M3.2 8.4 6.6 12l6.4-7.6',
+  hourglass: 'M4 2.5h8M4 13.5h8M5 2.5c0 4 6 7 6 11M11 2.5c0 4-6 7-6 11',
   down: 'm4.5 6.5 3.5 3.5 3.5-3.5',
   right: 'm6.5 4.5 3.5 3.5-3.5 3.5',
   fork: 'M2 11.5h12M4 11.5c4 0 2-7 6-7h4',
@@ -47,6 +48,8 @@ export const ICONS = {
   proxy: 'M8 14V9L3 4M8 9l5-5M3 7.3V4h3.3M13 7.3V4H9.7',
   balancer: 'M8 10V2.5M2.5 3.5V7h11V3.5M5 10h6v3.5H5z',
   client: `${ring(8, 8, 6)}M2 8h12M8 2c-3.5 3-3.5 9 0 12 3.5-3 3.5-9 0-12`,
+  network: `${ring(8, 3.5, 1.6)}${ring(3.5, 12, 1.6)}${ring(12.5, 12, 1.6)}M7.2 5 4.3 10.5M8.8 5l2.9 5.5M5.2 12h5.6`,
+  dns: 'M2 3h6.5L14 8l-5.5 5H2zM5 8h.1',
   node: 'M2 3h12v4H2zM2 9h12v4H2zM4.5 5h.1M4.5 11h.1',
   power: 'M8 2v6M4.7 4.3a5.2 5.2 0 1 0 6.6 0',
   pause: 'M5.5 3.5v9M10.5 3.5v9',

@@ -76,6 +76,7 @@ function plainInks(theme: Theme) {
   const tint = (colour: string, percent: number): string => (isHighContrast ? background : mix(colour, percent, background));
   const strong = isHighContrast ? foreground : mix(foreground, isLight ? 50 : 45, isLight ? '#000000' : '#ffffff');
   const role = (name: Role): string => ROLE_COLOURS[name][isLight ? 'light' : 'dark'];
+  const starting = isLight ? '#1668dc' : '#5aa9ff';
   const onRole = isLight ? '#ffffff' : '#10161c';
   return {
     paper: background,
@@ -107,6 +108,10 @@ function plainInks(theme: Theme) {
     requestFace: tint(role('traffic'), isLight ? 10 : 13),
     ok: green,
     okText: isLight ? mix(green, 78, '#000000') : green,
+    starting,
+    startingText: mix(starting, 85, strong),
+    startingSoft: tint(starting, 18),
+    startingRim: rim(starting),
     warn: yellow,
     warnText: isLight ? '#7a5400' : '#e5c04a',
     warnFace: tint(yellow, 10),
@@ -157,8 +162,6 @@ function hueInks({ isLight, isHighContrast, background, blue, mix }: Theme, fill
     soft: faded(line, fill === NEUTRAL ? 68 : 48, line),
     chip: faded(fill, 24, background),
     tileRim: mix(line, 70, fill),
-    old: mix(fill, 40, NEUTRAL),
-    oldRim: mix(line, 40, NEUTRAL),
     glow: isHighContrast ? CLEAR : fill,
   };
 }

@@ -49,7 +49,7 @@ export interface ShownLine {
 }
 
 export const DOTS = '0.1 3.4';
-export const UNUSED: Stroke = { stroke: 'edge', width: 1.5, dashes: '3 4' };
+const UNUSED: Stroke = { stroke: 'edge', width: 1.5, dashes: '3 4' };
 const GAP = 4.5;
 const TIP = 5;
 

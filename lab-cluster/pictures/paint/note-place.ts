@@ -44,6 +44,8 @@ interface Search {
   readonly space: Space;
   readonly texts: readonly NoteText[];
   readonly anchors: readonly Anchor[];
+  /** The length that looks best between a cross and its note. */
+  readonly bestLeader: number;
   readonly longestLeader: number;
   /** The leader may have one corner. */
   readonly mayTurn: boolean;
@@ -102,7 +104,7 @@ function bestAt(search: Search, anchor: Anchor, known: Found | undefined): Found
 }
 
 /** Ever longer, until a card or a text is in the way. */
-function* leadersFrom({ space, longestLeader }: Search, { at, radius, cost }: Anchor, direction: Point) {
+function* leadersFrom({ space, bestLeader, longestLeader }: Search, { at, radius, cost }: Anchor, direction: Point) {
   const along = (by: number): Point => ({ x: at.x + direction.x * by, y: at.y + direction.y * by });
   let [checked, crossings] = [radius + 3, 0];
   for (let length = radius + 9; length <= longestLeader; length += length < 80 ? 6 : 12) {
@@ -110,8 +112,7 @@ function* leadersFrom({ space, longestLeader }: Search, { at, radius, cost }: An
     if (space.some(stretch, (kind) => kind === 'body')) return;
     if (space.some(stretch, (kind) => kind === 'line') && ++crossings > MAX_CROSSINGS) return;
     checked = length + 3;
-    // A leader of about 16 looks better than none.
-    const reach = radius > 0 ? Math.abs(length - radius - 21) : length;
+    const reach = radius > 0 ? Math.abs(length - radius - bestLeader) : length;
     yield { start: along(radius), end: along(length), cost: cost + reach + crossings * COSTS.crossesLine };
   }
 }
@@ -119,7 +120,8 @@ function* leadersFrom({ space, longestLeader }: Search, { at, radius, cost }: An
 /** What all boxes at this end of a leader have in common. One test rejects most places. */
 function coreAt(end: Point, direction: Point, { width, height }: NoteText): Box {
   if (direction.x === 0) return boxAt(end.x - CORNER, direction.y > 0 ? end.y : end.y - height, 2 * CORNER, height);
-  return boxAt(direction.x > 0 ? end.x : end.x - width, end.y - CORNER, width, 2 * CORNER);
+  const corner = Math.min(CORNER, height / 2);
+  return boxAt(direction.x > 0 ? end.x : end.x - width, end.y - corner, width, 2 * corner);
 }
 
 interface Offset {
@@ -130,10 +132,12 @@ interface Offset {
 
 /** The middle of the border is best. */
 function offsetsAlong(direction: Point, { width, height }: NoteText): readonly Offset[] {
-  const span = (direction.x === 0 ? width : height) - 2 * CORNER;
+  const side = direction.x === 0 ? width : height;
+  const corner = Math.min(CORNER, side / 2);
+  const span = side - 2 * corner;
   const steps = Math.max(2, Math.round(span / 12));
   return Array.from({ length: steps + 1 }, (_, step) => ({
-    offset: Math.round(CORNER + (span * step) / steps),
+    offset: Math.round(corner + (span * step) / steps),
     cost: Math.abs(step / steps - 0.5) * 6,
   }));
 }

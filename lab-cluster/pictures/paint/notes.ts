@@ -1,18 +1,20 @@
-// The notes of problems: which of them get one, what each may point at, and its balloon.
+// The notes of problems: which of them get one, and what each may point at. A note is a short label in the view, and a balloon in a file.
 import type { Problem } from '../diagram-types.ts';
 import { bottomOf, grown, rightOf } from '../layout/boxes.ts';
 import { FENCE, hasFence } from '../layout/card-sizes.ts';
 import type { Box, Point } from '../layout-types.ts';
+import { stateInk } from '../legend/tones.ts';
 import type { Cross } from './crosses.ts';
 import type { Paper } from './free-space.ts';
-import { boxAt, boxesAlong, distance, distanceTo, pair, type Path, pieceOf, rounded, segmentsOf, towards } from './geometry.ts';
+import { boxesAlong, distance, distanceTo, lengthOf, pair, type Path, pieceOf, rounded, segmentsOf, towards } from './geometry.ts';
+import type { Ink } from './inks.ts';
 import type { ShownLine } from './lines.ts';
 import { createMemory } from './memory.ts';
 import { type Anchor, DOWN, LEFT, loosePlace, type NotePlace, notePlace, placeBelow, RIGHT, UP } from './note-place.ts';
-import { type NoteText, noteTexts, paintNoteText } from './note-text.ts';
+import { labelTexts, noteTexts, paintNoteText } from './note-text.ts';
 import { Pen } from './pen.ts';
 import type { Part } from './scene.ts';
-import type { Situation } from './situation.ts';
+import { problemState, type Situation } from './situation.ts';
 
 /** More notes would hide the application. The other problems keep their crosses. */
 const MAX_NOTES = 8;
@@ -39,14 +41,13 @@ export function notesOf(situation: Situation, paper: Paper, crosses: readonly Cr
 }
 
 function placedNotes(situation: Situation, paper: Paper, crosses: readonly Cross[]): Notes {
-  const { problems, isSaved, currentProblem } = situation;
+  const { problems, isSaved } = situation;
   const crossOf = new Map(crosses.map((cross) => [cross.problem, cross]));
-  const wanted = isSaved
-    ? problems
-    : problems.filter((problem) => crossOf.has(problem) || problem.key === currentProblem).slice(0, MAX_NOTES);
+  const wanted = isSaved ? problems : problems.filter((problem) => crossOf.has(problem)).slice(0, MAX_NOTES);
   const pointedAt = new Map<string, Point>();
   const parts = wanted.flatMap((problem) => {
-    const place = placeOf(situation, paper, problem, crossOf.get(problem));
+    const cross = crossOf.get(problem);
+    const place = isSaved ? balloonPlace(situation, paper, problem, cross) : cross && labelPlace(situation, paper, cross);
     if (place === undefined) return [];
     const part = notePart(situation, problem, place);
     for (const box of part.solids) paper.space.add(box);
@@ -56,34 +57,43 @@ function placedNotes(situation: Situation, paper: Paper, crosses: readonly Cross
   return { parts, pointedAt };
 }
 
-function placeOf(situation: Situation, { space, area, lines }: Paper, problem: Problem, cross: Cross | undefined): NotePlace | undefined {
-  const { measure, isSaved = false } = situation;
-  const texts = noteTexts(measure, problem, { isSaved });
+/** Without room, a problem has only its cross. */
+function labelPlace(situation: Situation, { space, area, lines }: Paper, cross: Cross): NotePlace | undefined {
+  const isCurrent = cross.problem.key === situation.currentProblem;
+  const anchors = anchorsOf(situation, cross, lines);
+  const search = {
+    space,
+    texts: labelTexts(situation.measure, cross.problem, stateInk(problemState(situation, cross.problem))),
+    preferred: area,
+    within: grown(area, -2),
+    mayUseCorner: true,
+    bestLeader: 9,
+  };
+  const near = notePlace({ ...search, anchors, mayTurn: isCurrent, longestLeader: isCurrent ? 160 : 60 });
+  if (near !== undefined || !isCurrent) return near;
+  return notePlace({ ...search, anchors: farAnchorsOf(situation, cross, lines), mayTurn: false, longestLeader: 120 });
+}
+
+function balloonPlace(
+  situation: Situation,
+  { space, area, lines }: Paper,
+  problem: Problem,
+  cross: Cross | undefined,
+): NotePlace | undefined {
+  const { measure } = situation;
   const anchors = cross ? anchorsOf(situation, cross, lines) : [];
-  const isNeeded = isSaved || problem.key === situation.currentProblem;
-  const search = { space, texts, anchors, preferred: area, mayTurn: isNeeded };
-  const inside = isSaved ? undefined : notePlace({ ...search, longestLeader: isNeeded ? 240 : 200, within: grown(area, -2) });
-  const rowCount = texts[0]?.rows.length ?? 0;
-  if (inside && (!isNeeded || inside.text.rows.length > 0 || rowCount === 0)) return inside;
-  if (cross && !isSaved) {
-    const small = noteTexts(measure, problem, { isSaved, isCramped: true }).filter(({ rows }) => !isNeeded || rows.length === rowCount);
-    const all = [...anchors, ...farAnchorsOf(situation, cross, lines)];
-    const cramped = { texts: small, anchors: all, mayTurn: false, mayUseCorner: true, longestLeader: 120, within: grown(area, -2) };
-    const pointing = notePlace({ ...search, ...cramped });
-    if (pointing) return pointing;
-  }
-  if (!isNeeded) return undefined;
-  // The values say more than a leader does, and a note in view says more than one beyond the edge.
-  const named = noteTexts(measure, problem, { isSaved, isCramped: true, subject: subjectOf(situation, problem) });
-  const looseAmong = (forms: readonly NoteText[]): NotePlace | undefined =>
-    forms.reduce<NotePlace | undefined>((found, text) => found ?? loosePlace(space, text, cross?.at ?? area, area), undefined);
-  const visible = isSaved
-    ? undefined
-    : (looseAmong(named.filter(({ rows }) => rows.length > 0)) ?? inside ?? looseAmong(named.filter(({ rows }) => rows.length === 0)));
-  // The view grows only to the right and down.
-  const within = isSaved ? undefined : boxAt(area.x + 2, area.y + 2, Infinity, Infinity);
-  const place = visible ?? notePlace({ ...search, longestLeader: 400, within });
-  return place ?? (named[0] && ((isSaved ? looseAmong(named.slice(0, 1)) : undefined) ?? placeBelow(space, named[0], area)));
+  const pointing = notePlace({
+    space,
+    texts: noteTexts(measure, problem),
+    anchors,
+    preferred: area,
+    mayTurn: true,
+    bestLeader: 21,
+    longestLeader: 400,
+  });
+  if (pointing !== undefined) return pointing;
+  const [named] = noteTexts(measure, problem, subjectOf(situation, problem));
+  return named && (loosePlace(space, named, cross?.at ?? area, area) ?? placeBelow(space, named, area));
 }
 
 function subjectOf({ cards }: Situation, { object }: Problem): string {
@@ -164,22 +174,30 @@ function anchorsAlong(path: readonly Point[], cost: number): readonly Anchor[] {
   return anchors;
 }
 
-function notePart({ measure }: Situation, problem: Problem, { text, box, leader }: NotePlace): Part {
+function notePart(situation: Situation, problem: Problem, { text, box, leader }: NotePlace): Part {
+  const { measure, isSaved } = situation;
   const pen = new Pen(measure);
   const rows = [problem.wrong, problem.near].flatMap((row) => (row ? [`${row.label} ${row.value}`] : []));
-  pen.solids.push(box);
+  pen.solids.push(box, ...boxesAlong(leader ?? [], 1));
   pen.group({ hover: [problem.sentence, ...rows, problem.repair].join('\n').trim(), data: ['problem', problem.key] }, () => {
-    pen.shadow(box, 8);
-    pen.rect(box, 8, { fill: 'badFace', stroke: 'bad' });
-    if (leader) paintPointer(pen, leader, box);
-    paintNoteText(pen, problem, text, box);
+    if (isSaved) paintBalloon(pen, box, leader);
+    else paintLabelBack(pen, box, leader ?? [], stateInk(problemState(situation, problem)));
+    paintNoteText(pen, text, box);
   });
-  return pen.part({
-    key: `note ${problem.key}`,
-    role: 'note',
-    label: [problem.title, problem.log ?? [], rows.join(', ')].flat().join(' ').trim(),
-    problem: problem.key,
-  });
+  // In the view, the cross is the stop for the keyboard.
+  return pen.part({ key: `note ${problem.key}`, role: 'note', problem: problem.key });
+}
+
+/** A label right beside its cross needs no leader. */
+function paintLabelBack(pen: Pen, box: Box, leader: Path, stroke: Ink): void {
+  pen.rect(box, 4, { fill: 'paper' });
+  if (lengthOf(leader) > 12) pen.path(rounded(leader, 6), { stroke });
+}
+
+function paintBalloon(pen: Pen, box: Box, leader: Path | undefined): void {
+  pen.shadow(box, 8);
+  pen.rect(box, 8, { fill: 'badFace', stroke: 'bad' });
+  if (leader) paintPointer(pen, leader, box);
 }
 
 function paintPointer(pen: Pen, leader: Path, box: Box): void {
@@ -196,5 +214,4 @@ function paintPointer(pen: Pen, leader: Path, box: Box): void {
     room < 1 ? corner(9, 0) : corner(inwards, sign * (Math.min(before, after) < 1 ? 9 : 6.5 + inwards));
   pen.path(`M${side(before, -1, 1.5)}L${pair(tip)}L${side(after, 1, 1.5)}z`, { fill: 'badFace' });
   pen.path(`M${side(before, -1, 0.5)}L${pair(tip)}L${side(after, 1, 0.5)}${rounded([...leader.slice(0, -1), tip], 6)}`, { stroke: 'bad' });
-  pen.solids.push(...boxesAlong(leader, 1));
 }

@@ -1,9 +1,11 @@
 // The inside of the cards that have no pods: Outside, routes, Services, data and custom objects.
 import type { Card } from '../diagram-types.ts';
-import { CARD, callersText, DATA_CARD, DESCRIBED, pillLines, pillText, usersText } from '../layout/card-sizes.ts';
 import type { Measure, PlacedCard } from '../layout-types.ts';
+import { rightOf } from '../layout/boxes.ts';
+import { callersText, CARD, DATA_CARD, DESCRIBED, LARGE_PILL, pillLines, pillText, portWords, usersText } from '../layout/card-sizes.ts';
+import { shapeOf, textArea } from '../legend/shapes.ts';
+import { fittedName, shortKind } from '../legend/short-names.ts';
 import { CHIP_PADDING, muted, paintChip, paintHead } from './card-pieces.ts';
-import { shortKind } from './card-words.ts';
 import { boxAt, centreOf } from './geometry.ts';
 import { iconOf } from './icons.ts';
 import type { Ink } from './inks.ts';
@@ -13,26 +15,27 @@ import { comparedRuns, firstThatFits, type Run, shortened, widthOf } from './wor
 
 const MIN_PILL_TEXT = 48;
 
-export function paintObject(pen: Pen, situation: Situation, card: Card, box: PlacedCard): void {
+export function paintObjectCard(pen: Pen, situation: Situation, card: Card, box: PlacedCard): void {
   const isColoured = card.role === 'service' && card.look !== undefined;
   const iconInk: Ink = situation.problemsOf.has(card.key) ? 'bad' : isColoured ? `line${hueOf(card)}` : 'muted';
-  if (box.form === 'ring') return;
+  if (box.form === 'small-pill') return pen.icon('service', centreOf(box), iconInk, { size: 11, width: 1.6 });
+  if (box.form === 'pill' && box.height >= LARGE_PILL.height) return paintLargePill(pen, situation, card, box);
   if (box.form === 'pill' && box.height >= DESCRIBED.pill) return paintDescribedPill(pen, card, box, iconInk);
   if (box.form === 'pill') return paintPill(pen, card, box, iconInk);
-  if (card.role === 'service' && box.height > CARD) return paintService(pen, situation, card, box, iconInk);
   const kind = shortKind(card.kind);
   const users = box.users === undefined ? [] : [muted(usersText(box.users)), muted(`× ${box.users}`)];
-  const head = (y: number) => boxAt(box.x + 8, y, box.width - 15, 0);
+  const inner = textArea(shapeOf(card.kind), box);
+  const head = (y: number) => boxAt(box.x + 8, y, rightOf(inner) - box.x - 9, 0);
   const { y } = centreOf(box);
   if (box.height < DATA_CARD) return void paintHead(pen, card, head(y), { iconInk, asides: users.length > 0 ? users : [muted(kind)] });
   if (box.height >= CARD && card.facts.length > 0) {
-    paintHead(pen, card, { ...head(box.y + 19), width: box.width - 17 }, { iconInk, asides: [muted(kind)] });
-    return paintFacts(pen, card, box);
+    paintHead(pen, card, head(box.y + 19), { iconInk, asides: [muted(kind)] });
+    return paintFacts(pen, card, { ...box, width: rightOf(inner) + 8 - box.x });
   }
   paintHead(pen, card, head(y - 8), { iconInk, asides: users });
   const fact = card.presence === 'missing' ? 'missing' : card.facts[0];
-  const below = firstThatFits(pen.measure, fact === undefined ? [] : [muted(`${kind}, ${fact}`)], box.width - 36);
-  pen.text(below.length > 0 ? below : shortened(pen.measure, muted(kind), box.width - 36), box.x + 30, y + 8);
+  const below = firstThatFits(pen.measure, fact === undefined ? [] : [muted(`${kind}, ${fact}`)], rightOf(inner) - box.x - 28);
+  pen.text(below.length > 0 ? below : shortened(pen.measure, muted(kind), rightOf(inner) - box.x - 28), box.x + 30, y + 8);
 }
 
 function paintPill(pen: Pen, card: Card, box: PlacedCard, iconInk: Ink): void {
@@ -84,23 +87,29 @@ function countOf(facts: readonly string[]): number {
   return facts.reduce((sum, fact) => sum + Number(/^(\d+) more$/.exec(fact)?.[1] ?? 1), 0);
 }
 
-function paintService(pen: Pen, situation: Situation, card: Card, box: PlacedCard, iconInk: Ink): void {
+function paintLargePill(pen: Pen, situation: Situation, card: Card, box: PlacedCard): void {
+  const { measure } = pen;
+  const { x, y } = centreOf(box);
+  const name: Run = { text: card.name, ink: card.presence === 'missing' ? 'muted' : 'strong', face: 'strong', size: 13 };
+  const title = firstThatFits(measure, [[...muted(`${card.kind} `), name]], box.width - 32);
+  pen.text(title.length > 0 ? title : fittedName(measure, name, box.width - 32), x, y - 19, 'middle');
+  const own = card.presence === 'missing' ? ['does not exist'] : portWords(card);
+  const { users } = box;
+  const facts = (users === undefined ? own : own.map((text) => `${callersText(users)}, ${text}`)).map(muted);
+  const whole = firstThatFits(measure, facts, box.width - 12);
+  pen.text(whole.length > 0 ? whole : shortened(measure, facts.at(-1) ?? [], box.width - 12), x, y - 2, 'middle');
+  paintSelector(pen, situation, card, box);
+}
+
+function paintSelector(pen: Pen, situation: Situation, card: Card, box: PlacedCard): void {
   const { x, y } = centreOf(box);
   const problems = situation.problemsOf.get(card.key) ?? [];
-  paintHead(pen, card, boxAt(box.x + 12, y - 30, box.width - 24, 0), { iconInk, size: 13, asides: [muted(card.kind)] });
-  pen.text(shortened(pen.measure, [{ text: card.serviceType ?? '' }], box.width - 14), x, y - 10, 'middle');
-  const fact = card.presence === 'missing' ? 'does not exist' : (card.facts.find((text) => text.startsWith('port')) ?? card.facts[0] ?? '');
-  const morePorts = (card.ports?.length ?? 0) > 1 ? ` +${(card.ports?.length ?? 0) - 1}` : '';
-  const facts = [box.users === undefined ? '' : callersText(box.users), fact + morePorts].filter(
-    (each) => each !== '' && each !== card.serviceType,
-  );
-  pen.text(shortened(pen.measure, muted(facts.join(', ')), box.width - 14), x, y + 7, 'middle');
   const wrong = problems.find(({ path }) => path.includes('selector'));
   const text = card.labels.find((label) => wrong?.wrong?.value.includes(label) && !wrong.near?.value.includes(label)) ?? card.labels[0];
   if (text === undefined) return;
   const matches = situation.linesFrom.get(card.key)?.some((line) => line.role === 'selects' && !line.isBroken) && !situation.hidesCauses;
   const more = card.labels.length > 1 ? muted(` +${card.labels.length - 1}`) : [];
-  const room = box.width - 20 - 2 * CHIP_PADDING - widthOf(pen.measure, more);
+  const room = box.width - 34 - 2 * CHIP_PADDING - widthOf(pen.measure, more);
   const fits = widthOf(pen.measure, [{ text, face: 'mono' }]) <= room;
   const cut = (label: string): string => (fits ? label : label.replace(/^[^=]*\//, '…/'));
   const styled: readonly Run[] = wrong
@@ -109,10 +118,10 @@ function paintService(pen: Pen, situation: Situation, card: Card, box: PlacedCar
   const runs = shortened(pen.measure, styled, room);
   const width = widthOf(pen.measure, runs) + 2 * CHIP_PADDING;
   const left = x - (width + widthOf(pen.measure, more)) / 2;
-  paintChip(pen, runs, left, y + 29, wrong ? 'badLabel' : matches ? `chip${hueOf(card)}` : 'label');
+  paintChip(pen, runs, left, y + 18, wrong ? 'badLabel' : matches ? `chip${hueOf(card)}` : 'label');
   pen.text(
     more.map((run) => ({ ...run, text: run.text.trim() })),
     left + width + 3,
-    y + 29,
+    y + 18,
   );
 }

@@ -4,9 +4,9 @@ import type { Card, PodState } from '../diagram-types.ts';
 import type { PlacedCard } from '../layout-types.ts';
 import { lineKey } from '../line-key.ts';
 import { audit } from './audit.ts';
-import { legend } from './legend.ts';
+import { fileLegend } from './file-legend.ts';
 import { paint } from './paint.ts';
-import { podCellSvg, podTileSvg } from './pod-tile.ts';
+import { podCellSvg, podTileSvg } from '../legend/pod-tile.ts';
 import type { Part, Scene } from './scene.ts';
 import { KEYS, podOf, shop, workloadOf } from './testing.ts';
 
@@ -48,11 +48,11 @@ describe('cards', () => {
   });
 
   test('each state of a pod differs in more than its colour', () => {
-    const states: readonly PodState[] = ['ready', 'not-ready', 'starting', 'failing', 'terminating', 'completed'];
+    const states: readonly PodState[] = ['ready', 'waiting', 'starting', 'failing', 'stopping', 'done'];
     const look = { colour: 1, symbol: 'W' } as const;
-    const tiles = [...states.map((state) => ({ look, state })), { look, state: 'ready', isOld: true } as const];
+    const tiles = states.map((state) => ({ look, state }));
     for (const svgOf of [podTileSvg, podCellSvg]) {
-      expect(new Set(tiles.map((tile) => svgOf(tile).replaceAll(/ class="[^"]*"/g, ''))).size).toBe(7);
+      expect(new Set(tiles.map((tile) => svgOf(tile).replaceAll(/ class="[^"]*"/g, ''))).size).toBe(6);
     }
   });
 
@@ -64,9 +64,9 @@ describe('cards', () => {
     expect(part?.texts.map(({ text }) => text)).toEqual(['+80', 'web', '99/100']);
   });
 
-  test('a failing workload shows the start of a reason that is too long, and its count', () => {
+  test('a failing workload drops a reason that is too long, and keeps its state and its count', () => {
     const card = workloadOf('mailer', 1, [podOf('a', 'failing')], {}, 'CreateContainerConfigError');
-    expect(textsOf(alone(card, 'card', 160, 56), `card ${card.key}`)).toEqual(['CreateContainer…', 'mailer', '0/1']);
+    expect(textsOf(alone(card, 'card', 160, 56), `card ${card.key}`)).toEqual(['0/1 · failing', 'mailer', 'Deployment']);
   });
 
   test('a card that stands for others counts them', () => {
@@ -144,7 +144,7 @@ describe('lines', () => {
     const back = { key: 'back', from: KEYS.db, to: KEYS.webService, role: 'calls', evidence: 'named', label: '' } as const;
     const diagram = { ...shop.diagram, cards, lines: [...shop.diagram.lines, back] };
     const rateWith = (failed: number) => textsOf({ diagram, traffic: { [named]: busy, back: { ...busy, failed } } }, `rate ${named}`);
-    expect([rateWith(0), rateWith(9)]).toEqual([['20/s, none fail'], ['20/s, result assumed']]);
+    expect([rateWith(0), rateWith(9)]).toEqual([['20/s, none fail'], ['20/s ≈']]);
   });
 
   test('without room at a failing line, its target shows the rate', () => {
@@ -169,55 +169,32 @@ describe('notes', () => {
     return { layout: { ...shop.layout, height, frames: [], cards: cards.slice(0, 5), lines: lines.slice(0, 4) } };
   };
 
-  test('a note has its title, the wrong value, the near miss and a link', () => {
-    expect(textsOf({}, 'note selector')).toEqual([
-      'The selector matches no pod.',
-      'Selector',
-      'app=bd',
-      '2 pods',
-      'app=db',
-      'db.yaml, line 7',
-    ]);
-    expect(partOf({}, 'note secret')?.targets.map(({ kind, key, label }) => [kind, key, label])).toEqual([['open', 'secret', 'Open YAML']]);
+  test('in the view a cross has only a short label, because the card has the rest', () => {
+    expect(textsOf({}, 'note selector')?.join(' ')).toBe('The selector matches no pod');
   });
 
-  test.each([
-    ['“no such file”', ['“no such file”']],
-    [
-      `“${'12:00:00 '.repeat(30)}no such file”`,
-      [expect.stringMatching(/^“… 12:00:00 /), expect.any(String), expect.stringMatching(/file”$/)],
-    ],
-  ])('the note of a crash quotes the end of its log line %#', (log, lines) => {
-    const problems = shop.diagram.problems.map((problem) => ({ ...problem, log, near: undefined }));
-    const room = { x: 0, y: 0, width: 1200, height: 900 };
-    expect(textsOf({ diagram: { ...shop.diagram, problems }, room }, 'note selector')?.slice(1, -3)).toEqual(lines);
+  test('in a saved picture a note has its title, the wrong value, the near miss and the file', () => {
+    const texts = ['The selector matches no pod.', 'Selector', 'app=bd', '2 pods', 'app=db', 'db.yaml, line 7'];
+    expect(textsOf({ isSaved: true }, 'note selector')).toEqual(texts);
   });
 
-  test('without room the near miss goes first', () => {
-    expect(textsOf(within(232), 'note selector')).toEqual(['The selector matches no pod.', 'Selector', 'app=bd', 'db.yaml, line 7']);
-  });
-
-  test('without any room only the current note stays, beyond the edge', () => {
-    const problems = shop.diagram.problems.map((problem) => ({ ...problem, title: problem.title.repeat(4), near: undefined }));
-    const tight = { ...shop, ...within(200), diagram: { ...shop.diagram, problems } };
+  test('without room for its label, a problem keeps its cross', () => {
+    const problems = shop.diagram.problems.map((problem) => ({ ...problem, title: problem.title.repeat(4) }));
+    const tight = { ...within(200), diagram: { ...shop.diagram, problems }, currentProblem: 'selector' };
     expect(keysOf(tight, 'note')).toEqual([]);
-    const scene = { ...tight, currentProblem: 'selector' };
-    expect(keysOf(scene, 'note')).toEqual(['note selector']);
-    const { y = 0, height = 0 } = partOf(scene, 'note selector')?.box ?? {};
-    expect(y + height).toBeGreaterThan(240);
-    expect(audit(paint(scene))).toEqual([]);
+    expect(keysOf(tight, 'cross')).toContain('cross selector');
   });
 
-  test('a current problem without a card gets a note that names its object', () => {
+  test('in a saved picture, a problem without a card gets a note that names its object', () => {
     const problems = shop.diagram.problems.slice(0, 1).map((problem) => ({ ...problem, line: undefined, object: 'roles/shop/reader' }));
-    expect(textsOf({ diagram: { ...shop.diagram, problems }, currentProblem: 'selector' }, 'note selector')?.[0]).toBe('roles/reader');
+    expect(textsOf({ diagram: { ...shop.diagram, problems }, isSaved: true }, 'note selector')?.[0]).toBe('roles/reader');
   });
 
   test('a drill shows no note, no cross, no red outline and no line to the near miss', () => {
     const scene = { ...shop, hidesCauses: true, currentProblem: 'selector' };
     expect(paint(scene).flatMap(({ key, markup }) => (markup.includes('-bad') ? [key] : []))).toEqual([`card ${KEYS.mailer}`]);
     expect(keysOf(scene, 'line')).not.toContain(`line ${lineKey(KEYS.dbService, KEYS.db)}`);
-    expect(legend(scene, 2000).markup).not.toContain('broken');
+    expect(fileLegend(scene, 2000).markup).not.toContain('>failing<');
   });
 });
 

@@ -1,7 +1,7 @@
 // Paints a scene as parts of pure SVG, for the view and for saved files. An unchanged part has unchanged markup.
 import { boundsOf, grown } from '../layout/boxes.ts';
 import { beadParts } from './beads.ts';
-import { callerParts, presenceParts, rateParts, ringNameParts, settingParts } from './captions.ts';
+import { callerParts, presenceParts, rateParts, serviceNameParts, settingParts } from './captions.ts';
 import { cardPart } from './card.ts';
 import { crossesOf, crossParts } from './crosses.ts';
 import { framePart } from './frame.ts';
@@ -11,7 +11,7 @@ import { HUES } from './inks.ts';
 import { linePart, redBackTo, shownLines } from './lines.ts';
 import { notesOf } from './notes.ts';
 import { Pen } from './pen.ts';
-import { tileGradients } from './pod-tile.ts';
+import { tileGradients } from '../legend/pod-tile.ts';
 import type { Part, Scene } from './scene.ts';
 import { situationOf } from './situation.ts';
 
@@ -34,7 +34,7 @@ export function paint(scene: Scene): readonly Part[] {
   // What comes first gets the room. Rates change most often, so they come after the notes.
   const { parts: notes, pointedAt } = notesOf(situation, paper, crosses);
   const below = [...ground, ...(pointedAt.size === 0 ? plainLines : lines.map((line) => linePart(situation, redBackTo(line, pointedAt))))];
-  const captions = [callerParts, rateParts, ringNameParts, presenceParts, settingParts].flatMap((partsOf) => partsOf(situation, paper));
+  const captions = [callerParts, rateParts, serviceNameParts, presenceParts, settingParts].flatMap((partsOf) => partsOf(situation, paper));
   return [...below, ...beadParts(situation, lines), ...cards, ...captions, ...notes, ...marks];
 }
 

@@ -16,7 +16,7 @@ export interface Style {
   readonly opacity?: number;
 }
 
-type DataName = 'object' | 'problem' | 'open' | 'fold' | 'component' | 'step' | 'span' | 'action' | 'edge' | 'part';
+type DataName = 'object' | 'problem' | 'fold' | 'component' | 'step' | 'span' | 'action' | 'edge' | 'part';
 
 interface Group {
   readonly hover?: string;
@@ -93,7 +93,8 @@ export class Pen {
     const width = widthOf(this.measure, runs);
     const left = anchor === 'start' ? x : anchor === 'middle' ? x - width / 2 : x - width;
     const size = runs[0]?.size ?? 12;
-    const spans = runs.map((run) => `<tspan class="${this.#classesOf(run)}">${escapeXml(run.text)}</tspan>`);
+    const ownSize = (run: Run): string => ((run.size ?? 12) === size ? '' : ` font-size="${run.size ?? 12}"`);
+    const spans = runs.map((run) => `<tspan class="${this.#classesOf(run)}"${ownSize(run)}>${escapeXml(run.text)}</tspan>`);
     const extras = `${anchor === 'start' ? '' : ` text-anchor="${anchor}"`}${size === 12 ? '' : ` font-size="${size}"`}`;
     this.raw(`<text x="${short(x)}" y="${short(y + size * 0.355)}"${extras}>${spans.join('')}</text>`);
     this.#texts.push({ text, box: boxAt(left, y - size / 2, width, size) });
@@ -146,7 +147,7 @@ export class Pen {
   #shown(ink: Ink): Ink {
     if (!this.isGrey) return ink;
     if (/^(?:face\d|raised)$/.test(ink)) return 'paper';
-    if (/^(?:fill|old|chip)\d$/.test(ink)) return 'greyTile';
+    if (/^(?:fill|chip)\d$/.test(ink)) return 'greyTile';
     return /\d$|^(?:edge|waiting)$/.test(ink) ? 'quiet' : ink;
   }
 }

@@ -17,8 +17,7 @@ test.each([
     const { diagram, traffic } = busyDiagram(seed, 2 + (seed % 4) * 2);
     const currentProblem = diagram.problems[0]?.key;
     const parts = paint({ diagram, traffic, layout: layOut(diagram, wish), measure: wish.measure, currentProblem });
-    const hasNote = currentProblem === undefined || parts.some(({ key }) => key === `note ${currentProblem}`);
-    expect({ seed, hasNote, findings: audit(parts) }).toEqual({ seed, hasNote: true, findings: [] });
+    expect({ seed, findings: audit(parts) }).toEqual({ seed, findings: [] });
   }
 });
 

@@ -33,7 +33,7 @@ function website(...images: readonly string[]): Diagram {
 
 test.each([510, 1000])('a small application names its kinds and its image in a width of %i', (width) => {
   expect(textsOf(sceneOf(website('nginx:1.27'), width, 472))).toEqual(
-    expect.arrayContaining(['Service', 'LoadBalancer', 'Deployment', 'image nginx:1.27', 'Pod web-0', '2/2 pods ready']),
+    expect.arrayContaining(['Service web', 'LoadBalancer', 'Deployment', 'image nginx:1.27', 'Pod web-0', '2/2 pods ready']),
   );
 });
 
@@ -90,7 +90,7 @@ test.each([
   }
 });
 
-test.each([300, 452])('rings with long names are named beside the marks of assumed workloads in 505 × %i', (height) => {
+test.each([300, 452])('small pills with long names are named beside the marks of assumed workloads in 505 × %i', (height) => {
   const plain = diagramFor([
     'outside > ingresses/door > :bookshop-frontend',
     'ingresses/door > :bookshop-backend > :bookshop-database',
@@ -98,7 +98,7 @@ test.each([300, 452])('rings with long names are named beside the marks of assum
     'migration > :bookshop-database',
   ]);
   const scene = sceneOf({ ...plain, cards: plain.cards.map((card) => ({ ...card, assumed: ['The image is unknown.'] })) }, 505, height);
-  const names = scene.layout.cards.filter(({ form }) => form === 'ring').map(({ key }) => `name ${key}`);
+  const names = scene.layout.cards.filter(({ form }) => form === 'small-pill').map(({ key }) => `name ${key}`);
   const parts = paint(scene);
   expect(names).not.toEqual([]);
   expect(names.filter((name) => !parts.some(({ key }) => key === name))).toEqual([]);

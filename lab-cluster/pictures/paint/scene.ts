@@ -9,7 +9,7 @@ export interface Scene {
   readonly traffic?: Traffic | undefined;
   /** The key of a card, a pod or a tag. */
   readonly selected?: string | undefined;
-  /** The key of a problem. Its note is always painted, and calls that do not lead to it fade. */
+  /** The key of a problem. Its label gets its room first, and calls that do not lead to it fade. */
   readonly currentProblem?: string | undefined;
   /** Cards turn grey unless their name, kind, label or pod has this text. */
   readonly filter?: string | undefined;
@@ -21,7 +21,7 @@ export interface Scene {
   readonly isSaved?: boolean | undefined;
 }
 
-/** Clicks find `data-object`, `data-problem`, `data-open` (the problem of a note's link) and `data-fold` in the markup. */
+/** Clicks find `data-object`, `data-problem` and `data-fold` in the markup. */
 export interface Part {
   readonly key: string;
   readonly role: 'decoration' | 'frame' | 'line' | 'card' | 'cross' | 'note' | 'caption' | 'button';
@@ -42,8 +42,8 @@ export interface Part {
 }
 
 export interface Target {
-  /** The key of `open` is a problem, and that of `fold` a namespace. */
-  readonly kind: 'pod' | 'tag' | 'open' | 'fold';
+  /** The key of `fold` is a namespace. */
+  readonly kind: 'pod' | 'tag' | 'fold';
   readonly key: string;
   readonly label: string;
   readonly box: Box;

@@ -54,6 +54,11 @@ export function situationOf(scene: Scene): Situation {
   };
 }
 
+/** The problem of a workload whose pods only lack a node or a volume is `waiting`. A broken link is always `failing`. */
+export function problemState({ cards }: Situation, { line, card }: Problem): 'waiting' | 'failing' {
+  return line === undefined && cards.get(card ?? '')?.workload?.trouble === 'waiting' ? 'waiting' : 'failing';
+}
+
 export function hueOf(card: Card | undefined): Hue {
   return card?.look?.colour ?? 0;
 }

@@ -22,8 +22,7 @@ export const pictureStyles = `${inkRules()}${TEXT_RULES}
 .kl-picture{user-select:none;text-rendering:geometricPrecision}
 .kl-tile{flex:none;display:block}
 .kl-mono{font-family:var(--vscode-editor-font-family,monospace)}
-.kl-picture :is([data-object],[data-problem],[data-open],[data-fold],[data-component],[data-step],[data-action],[data-part]){cursor:pointer}
-.kl-picture [data-open]:hover text{text-decoration:underline}
+.kl-picture :is([data-object],[data-problem],[data-fold],[data-component],[data-step],[data-action],[data-part]){cursor:pointer}
 .kl-dotted{background:radial-gradient(var(--kl-dots) 1px,transparent 1.2px) 2px 2px/20px 20px}
 .kl-squared{background:linear-gradient(var(--kl-squares) 1px,transparent 0) 0 0/20px 20px,linear-gradient(90deg,var(--kl-squares) 1px,transparent 0) 0 0/20px 20px}
 .kl-beads{display:none;pointer-events:none}

@@ -23,7 +23,7 @@ export function workloadOf(name: string, colour: Look['colour'], pods: readonly 
     podCount: pods.length,
     count,
     status,
-    isFailing: pods.some(({ state }) => state === 'failing'),
+    trouble: pods.some(({ state }) => state === 'failing') ? ('failing' as const) : undefined,
   };
   const look = { colour, symbol: name.charAt(0).toUpperCase() };
   return cardOf(`deployments/shop/${name}`, 'workload', 'Deployment', { look, labels: [`app=${name}`], workload, ...more });
@@ -163,7 +163,7 @@ export function busyDiagram(
 ): { readonly diagram: Diagram; readonly traffic: Traffic } {
   const plain = randomDiagram(seed, workloads);
   const dice = diceOf(stateSeed);
-  const states: readonly PodState[] = ['ready', 'ready', 'ready', 'not-ready', 'starting', 'failing', 'terminating', 'completed'];
+  const states: readonly PodState[] = ['ready', 'ready', 'ready', 'waiting', 'starting', 'failing', 'stopping', 'done'];
   const busy = plain.cards.map((card): Card => {
     const assumed = dice(3) === 0 ? ['The image is unknown.'] : [];
     if (card.workload === undefined) return { ...card, assumed };

@@ -1,7 +1,6 @@
 // Checks how texts are shortened, wrapped and compared.
 import { describe, expect, test } from 'vitest';
 import { rateWords } from './captions.ts';
-import { podNames } from './card-words.ts';
 import { difference, shortened, wrapped } from './words.ts';
 
 const measure = (text: string): number => 10 * Array.from(text).length;
@@ -41,10 +40,5 @@ describe('words', () => {
     [6, 6, 0.1, 'timed out', '6/min, all time out'],
   ])('words %d requests of which %d failed', (total, failed, perSecond, failure, expected) => {
     expect(rateWords({ total, failed, perSecond, failure }).join(', ')).toBe(expected);
-  });
-
-  test('each short name of a pod keeps its end, and shows that it is shortened', () => {
-    expect(podNames('frontend-6d4cf56db6-x2kqp')).toEqual(['frontend-…-x2kqp', 'fronte…-x2kqp', 'fro…-x2kqp', '…-x2kqp']);
-    expect(podNames('db-0')).toEqual(['db-0']);
   });
 });

@@ -1,13 +1,17 @@
 // The inside of a workload's card in its three forms: one row, a tile for each pod, and a row for each pod.
-import type { Card, PodTile, WorkloadFacts } from '../diagram-types.ts';
+import type { Card, PodState, PodTile, WorkloadFacts } from '../diagram-types.ts';
 import { grown } from '../layout/boxes.ts';
 import { DESCRIBED, imageText, kindAndImage, LABELS, podRowsIn } from '../layout/card-sizes.ts';
 import type { Box, PlacedCard, Point } from '../layout-types.ts';
+import { nameForms } from '../legend/short-names.ts';
+import { stateWords } from '../legend/states.ts';
+import { stateInk } from '../legend/tones.ts';
 import { CHIP_PADDING, muted, nameRuns, paintChip, paintHead } from './card-pieces.ts';
-import { podLabel, podNames, readyCount } from './card-words.ts';
-import { boxAt, pair } from './geometry.ts';
+import { podLabel, readyCount, statusWords } from './card-words.ts';
+import { boxAt } from './geometry.ts';
+import type { Ink } from './inks.ts';
 import type { Pen } from './pen.ts';
-import { CELL, paintCell, paintTile, TILE } from './pod-tile.ts';
+import { CELL, paintCell, paintTile, TILE } from '../legend/pod-tile.ts';
 import { hueOf, type Situation } from './situation.ts';
 import { comparedRuns, firstThatFits, type Run, shortened, widthOf } from './words.ts';
 
@@ -23,7 +27,9 @@ const TILE_STEP = TILE + 3;
 const CELL_STEP = CELL + 3;
 
 /** The one tile of a row shows the first of these states that a pod has. */
-const TELLING_STATES = ['failing', 'ready', 'not-ready', 'starting', 'planned', 'terminating', 'completed'];
+const ROW_STATES: readonly PodState[] = ['failing', 'waiting', 'ready', 'starting', 'planned', 'stopping', 'done'];
+/** Without room for all pods, those with a low rank stay. */
+const RANKS: Readonly<Record<PodState, number>> = { failing: 1, waiting: 2, starting: 3, ready: 3, planned: 3, stopping: 4, done: 4 };
 
 export function paintWorkload(pen: Pen, workload: Workload): void {
   if (workload.box.form !== 'card') paintRow(pen, workload);
@@ -40,8 +46,7 @@ export function podRows(situation: Situation, facts: WorkloadFacts, box: PlacedC
 /** Keeps the order. Without room for all, the selected and the failing pods stay. */
 function chosenPods({ selected }: Situation, pods: readonly PodTile[], room: number): readonly PodTile[] {
   if (pods.length <= room) return pods;
-  const rank = (pod: PodTile): number =>
-    pod.key === selected ? 0 : pod.state === 'failing' ? 1 : /terminating|completed/.test(pod.state) ? 3 : 2;
+  const rank = (pod: PodTile): number => (pod.key === selected ? 0 : RANKS[pod.state]);
   const kept = new Set([...pods].sort((a, b) => rank(a) - rank(b)).slice(0, room));
   return pods.filter((pod) => kept.has(pod));
 }
@@ -50,18 +55,15 @@ function paintRow(pen: Pen, { situation, card, facts, box }: Workload): void {
   const y = box.y + box.height / 2;
   const isDescribed = box.height >= DESCRIBED.row;
   const corner = { x: box.x + (isDescribed ? 5 : 3), y: y - TILE / 2 };
-  const state = TELLING_STATES.find((one) => facts.pods.some((pod) => pod.state === one));
+  const state = ROW_STATES.find((one) => facts.pods.some((pod) => pod.state === one));
   const alike = facts.pods.filter((pod) => pod.state === state);
   const pod = alike.find(({ isOld }) => !isOld) ?? alike[0];
-  const isStack = facts.podCount > 1 && pod?.state === 'ready';
-  if (isStack)
-    pen.path(`M${pair({ x: corner.x + TILE + 1, y: y - 8.5 })}q1.6 1.4 1.6 4v9q0 2.6-1.6 4`, { stroke: `line${hueOf(card)}`, width: 1.5 });
   paintTile(pen, corner, { look: card.look, state: pod?.state ?? 'none', isOld: pod?.isOld });
   const marked = facts.pods.find(({ key }) => key === situation.selected);
-  if (marked && marked.key !== card.key) paintRing(pen, situation, marked, boxAt(corner.x + 1, corner.y + 1, TILE - 2, TILE - 2), 5);
+  if (marked && marked.key !== card.key) paintSelection(pen, situation, marked, boxAt(corner.x + 1, corner.y + 1, TILE - 2, TILE - 2), 5);
   const name: Run = { text: card.name, ink: 'strong', face: 'strong' };
-  const [left, right] = [corner.x + (isStack ? 30 : 28), box.x + box.width - 6];
-  const counts = countsOf(facts).map((text): readonly Run[] => [{ text, ink: facts.isFailing ? 'badText' : 'muted' }]);
+  const [left, right] = [corner.x + 28, box.x + box.width - 6];
+  const counts = countsOf(facts).map((text): readonly Run[] => [{ text, ink: inkOf(card, facts) }]);
   if (isDescribed) {
     pen.text(nameRuns(pen, card, name, right - left), left, y - 6);
     const taken = pen.text(firstThatFits(pen.measure, counts, right - left - 1), right - 1, y + 8, 'end');
@@ -75,12 +77,21 @@ function paintRow(pen: Pen, { situation, card, facts, box }: Workload): void {
 }
 
 /** Longest first. One healthy pod needs no count. A bare number never stands for "2/3", because it would hide the missing pod. */
-function countsOf({ count, podCount, status, isFailing }: WorkloadFacts): readonly string[] {
+function countsOf(facts: WorkloadFacts): readonly string[] {
+  const { count, podCount } = facts;
   const [, ready, wanted] = /^(\d+)\/(\d+)$/.exec(count) ?? [];
-  const reason = isFailing && status !== '' ? [status] : [];
+  const reason = facts.trouble === undefined ? [] : statusWords(facts).map((text) => (podCount > 1 ? `${count} · ${text}` : text));
   if (ready !== wanted) return [...reason, count];
   if (podCount === 1) return reason;
   return [...reason, count, ready ?? String(podCount)];
+}
+
+/** The ink of its count and its trouble. Only a workload whose pods are all ready is green, and never an assumed one. */
+function inkOf({ assumed }: Card, { trouble, pods, count }: WorkloadFacts): Ink {
+  if (trouble !== undefined) return stateInk(trouble);
+  const [ready, wanted] = count.split('/');
+  const isReady = ready === wanted && pods.length > 0 && pods.every(({ state }) => state === 'ready');
+  return isReady && assumed.length === 0 ? stateInk('ready') : 'muted';
 }
 
 function paintTiles(pen: Pen, workload: Workload): void {
@@ -100,26 +111,25 @@ function paintTiles(pen: Pen, workload: Workload): void {
     for (const [index, pod] of facts.pods.entries()) paintPod(pen, workload, pod, { x: end + index * step, y: y - TILE / 2 });
     end += Math.max(1, facts.pods.length) * step;
   }
-  const count: Run = { text: facts.count, ink: 'muted' };
+  const count: Run = { text: facts.count, ink: inkOf(card, facts) };
   const isDescribed = box.height >= DESCRIBED.card;
   const kind = card.kind === 'Pod' && card.presence === 'planned' ? muted(card.kind) : before({ text: card.kind, ink: 'muted' }, count);
   // A long image gets the whole line, so that its tag can be read.
   const hasBoth = isDescribed && pen.measure(kindAndImage(card), 12, 'regular') <= box.width - 18;
   const usual = hasBoth ? podCounts(card, facts) : [kind];
-  const status = statusOf(card, facts);
-
-  // The start of a reason says more than none.
-  const left = right - end - 3 - (isHeadFull ? countWidth : 0);
-  const [reason] = status && facts.isFailing && left >= 64 ? shortened(pen.measure, [status], left) : [];
-  const choices = status ? [before(status, count), ...(reason ? [isHeadFull ? before(reason, count) : [reason]] : [])] : usual;
-  const foot = firstThatFits(pen.measure, [...choices, [count]], right - end - 3);
+  const statuses = statusesOf(card, facts);
+  // The count moves to the head if that has room, so that the foot can keep the reason.
+  const withStatus = statuses.flatMap((status) => {
+    if (facts.trouble === undefined) return [before(status, count)];
+    return [[count, { ...count, text: ' · ' }, status], ...(isHeadFull ? [] : [[status]])];
+  });
+  const foot = firstThatFits(pen.measure, [...(statuses.length > 0 ? withStatus : usual), [count]], right - end - 3);
   pen.text(foot, right, y, 'end');
   const lacksCount = !usual.includes(foot) && !foot.some(({ text }) => text.endsWith(count.text));
-  const asides: (readonly Run[])[] = lacksCount
-    ? [[count], ...countsOf({ ...facts, status: '' }).map(muted)]
-    : status && !reason && !foot.includes(status)
-      ? [[status]]
-      : [];
+  const lacksStatus = !statuses.some((status) => foot.includes(status));
+  const asides: (readonly Run[])[] = [];
+  if (lacksCount) asides.push([count], ...countsOf({ ...facts, trouble: undefined }).map(muted));
+  else if (lacksStatus) asides.push(...statuses.map((status) => [status]));
   if (!hasBoth && foot !== kind) asides.push(muted(card.kind));
   paintHead(pen, card, boxAt(box.x + 9, box.y + 3, box.width - 19, 23), { iconInk: `line${hueOf(card)}`, asides });
   if (isDescribed)
@@ -127,25 +137,29 @@ function paintTiles(pen: Pen, workload: Workload): void {
 }
 
 /** Longest first: `3/3 pods ready`, `3/3 ready`. */
-function podCounts({ kind }: Card, { count }: WorkloadFacts): readonly (readonly Run[])[] {
+function podCounts(card: Card, facts: WorkloadFacts): readonly (readonly Run[])[] {
+  const { count } = facts;
   const plain = readyCount(count);
-  return (plain === count || kind === 'Pod' ? [plain] : [`${count} ${count.endsWith('/1') ? 'pod' : 'pods'} ready`, plain]).map(muted);
+  const texts = plain === count || card.kind === 'Pod' ? [plain] : [`${count} ${count.endsWith('/1') ? 'pod' : 'pods'} ready`, plain];
+  return texts.map((text) => [{ text, ink: facts.trouble ? 'muted' : inkOf(card, facts) }]);
 }
 
 function before(first: Run, second: Run): readonly Run[] {
   return [first, { ...second, text: `\u2002${second.text}` }];
 }
 
-/** A port is no news beside the tiles. */
-function statusOf(card: Card, { status, isFailing }: WorkloadFacts): Run | undefined {
-  const text = status === '' || /^ports? /.test(status) ? (card.kind === 'CronJob' ? card.facts[0] : undefined) : status;
-  return text === undefined ? undefined : { text, ink: isFailing ? 'badText' : 'muted' };
+/** The longest first. A port is no news beside the tiles. */
+function statusesOf(card: Card, facts: WorkloadFacts): readonly Run[] {
+  const { status, trouble } = facts;
+  if (trouble !== undefined) return statusWords(facts).map((text) => ({ text, ink: stateInk(trouble) }));
+  if (status !== '' && !/^ports? /.test(status)) return muted(status);
+  return card.kind === 'CronJob' && card.facts[0] !== undefined ? muted(card.facts[0]) : [];
 }
 
 function paintPod(pen: Pen, { situation, card }: Workload, pod: PodTile, corner: Point): void {
   const box = boxAt(corner.x, corner.y, TILE, TILE);
   asPod(pen, pod, grown(box, 1), () => paintTile(pen, corner, { ...pod, look: card.look }));
-  if (pod.key !== card.key) paintRing(pen, situation, pod, box, pod.isOld ? TILE / 2 : 6);
+  if (pod.key !== card.key) paintSelection(pen, situation, pod, box, 6);
 }
 
 /** A planned pod is no object yet, so a click on it chooses its workload. */
@@ -157,7 +171,7 @@ function asPod(pen: Pen, pod: PodTile, box: Box, draw: () => void): void {
   });
 }
 
-function paintRing(pen: Pen, { selected }: Situation, pod: PodTile, box: Box, radius: number): void {
+function paintSelection(pen: Pen, { selected }: Situation, pod: PodTile, box: Box, radius: number): void {
   if (pod.key !== selected) return;
   pen.rect(grown(box, 3), radius + 3, { stroke: 'strong', width: 2 });
 }
@@ -171,7 +185,7 @@ function paintCells(pen: Pen, { situation, card }: Workload, pods: readonly PodT
   for (const [index, pod] of shown.entries()) {
     const box = boxAt(area.x + Math.floor(index / rows) * CELL_STEP, area.y + (index % rows) * CELL_STEP, CELL, CELL);
     asPod(pen, pod, box, () => paintCell(pen, box, { ...pod, look: card.look }));
-    paintRing(pen, situation, pod, grown(box, -1), 2);
+    paintSelection(pen, situation, pod, grown(box, -1), 2);
   }
   const end = area.x + Math.ceil(shown.length / rows) * CELL_STEP;
   if (shown.length >= total) return end;
@@ -198,7 +212,9 @@ function paintPodRows(pen: Pen, workload: Workload): void {
     paintTile(pen, { x: box.x + 9, y: middle - TILE / 2 }, { look: card.look, state: 'none' });
     pen.text(shortened(pen.measure, muted('no pods'), box.width - 47), box.x + 37, middle);
   }
-  const status: readonly Run[] = [{ text: facts.status || (card.facts[0] ?? ''), ink: facts.isFailing ? 'badText' : 'muted' }];
+  const statuses = footStatuses(card, facts);
+  const fitting = firstThatFits(pen.measure, statuses, right - left - widthOf(pen.measure, muted(facts.count)) - 8);
+  const status = fitting.length > 0 ? fitting : (statuses.at(-1) ?? []);
   const count = firstThatFits(pen.measure, podCounts(card, facts), right - left - widthOf(pen.measure, status) - 8);
   const start = left + 8 + pen.text(count.length > 0 ? count : shortened(pen.measure, muted(facts.count), right - left), left, y);
   const others = facts.pods.filter((pod) => !rows.some((row) => row.pod === pod));
@@ -206,6 +222,14 @@ function paintPodRows(pen: Pen, workload: Workload): void {
     const width = Math.min(right - start, others.length < facts.podCount - rows.length ? Infinity : others.length * CELL_STEP - 3);
     paintCells(pen, workload, others, boxAt(right - width, y - CELL / 2, width, CELL_STEP), facts.podCount - rows.length);
   } else pen.text(shortened(pen.measure, status, right - start), right, y, 'end');
+}
+
+/** The rows of the pods have the word of the state, so the foot may have the reason alone. */
+function footStatuses(card: Card, facts: WorkloadFacts): readonly (readonly Run[])[] {
+  const { trouble, status, podCount } = facts;
+  if (trouble === undefined) return [muted(status || (card.facts[0] ?? ''))];
+  const texts = statusWords(facts).toSpliced(1, 0, ...(podCount > 0 ? [status] : []));
+  return texts.map((text) => [{ text, ink: stateInk(trouble) }]);
 }
 
 function imageRuns({ measure }: Pen, card: Card, width: number): readonly Run[] {
@@ -223,20 +247,42 @@ function paintPodRow(pen: Pen, workload: Workload, pod: PodTile, y: number): voi
   asPod(pen, pod, row, () => {
     if (situation.selected === pod.key && pod.key !== card.key) pen.rect(row, 8, { stroke: 'strong', width: 2 });
     paintTile(pen, { x: box.x + 9, y: y - TILE / 2 }, { ...pod, look: card.look });
-    const names = podNames(pod.name).map((text): readonly Run[] => [{ text, face: 'mono' }]);
-    // The name gives way to a note. A generated one also gives way to a label that a Service asks for.
+    const names = nameForms(pod.name, pod.key === card.key ? 'alone' : 'in-workload').map((text): readonly Run[] => [
+      { text, face: 'mono' },
+    ]);
+    const notes = podNotes(pod, facts);
+    // A generated name gives way to a label that a Service asks for.
     const isGenerated = /-[a-z0-9]{5}$/.test(pod.name) && pod.name !== card.name;
-    const yields = pod.note !== '' || (isGenerated && situation.linesTo.get(card.key)?.some(({ role }) => role === 'selects'));
-    const room =
-      right - left - 6 - (yields ? Math.min(widthOf(pen.measure, names.at(-1) ?? []), 80) : widthOf(pen.measure, names[0] ?? []));
-    const note: Run = { text: pod.note, ink: pod.state === 'failing' ? 'badText' : 'muted' };
-    let used = 0;
-    if (pod.note === '') used = paintLabel(pen, workload, pod, boxAt(right - room, y, room, 0));
-    else if (pod.note !== facts.status || facts.podCount > 1) used = pen.text(shortened(pen.measure, [note], room), right, y, 'end');
+    const yields = isGenerated && situation.linesTo.get(card.key)?.some(({ role }) => role === 'selects');
+    const kept = yields ? Math.min(widthOf(pen.measure, names.at(-1) ?? []), 80) : widthOf(pen.measure, names[0] ?? []);
+    const room = right - left - 6 - kept;
+    const used =
+      notes.length === 0
+        ? paintLabel(pen, workload, pod, boxAt(right - room, y, room, 0))
+        : pen.text(noteBeside(pen, notes, names, right - left - 6), right, y, 'end');
     const width = right - left - (used && used + 6);
     const name = firstThatFits(pen.measure, [[...POD, ...(names[0] ?? [])], ...names], width);
     pen.text(name.length > 0 ? name : shortened(pen.measure, names[0] ?? [], width), left, y);
   });
+}
+
+/** A note loses its details before the name loses more than its hash. */
+function noteBeside(
+  { measure }: Pen,
+  notes: readonly (readonly Run[])[],
+  names: readonly (readonly Run[])[],
+  width: number,
+): readonly Run[] {
+  const usual = widthOf(measure, names.at(-2) ?? names[0] ?? []);
+  const beside = firstThatFits(measure, notes, width - usual);
+  return beside.length > 0 ? beside : firstThatFits(measure, notes.slice(-1), width - Math.min(80, widthOf(measure, names.at(-1) ?? [])));
+}
+
+/** The longest first. The foot of the card has the reason of its only pod. */
+function podNotes({ state, note }: PodTile, { status, podCount }: WorkloadFacts): readonly (readonly Run[])[] {
+  if (state === 'ready' || state === 'planned') return note === '' ? [] : [muted(note), muted(note.replace(/,.*/, ''))];
+  const reason = note === status && podCount === 1 ? '' : note;
+  return stateWords(state, reason).map((text) => [{ text, ink: stateInk(state) }]);
 }
 
 /** The label that a Service asks for. It has the workload's colour if the pod is an endpoint. Returns the width. */

@@ -1,6 +1,7 @@
 // Reads the calls of a path: who sent and received each, how far it came, and which of them one picture follows.
+import type { RequestCause } from './cause-types.ts';
 import type { Call, Candidate, PathPlace, PathPod, RequestPath, Station } from './request-types.ts';
-import { isTrouble } from '../inside/kit/tones.ts';
+import { isTrouble } from '../legend/tones.ts';
 import { answerTone } from './wording.ts';
 
 export interface Connection extends Call {
@@ -70,4 +71,9 @@ export function reaches({ failure }: RequestPath, call: Connection, station: Sta
 
 export function isOnlyLookup({ lookup, packet, service, host, pods }: Call): boolean {
   return lookup !== undefined && (packet ?? service ?? host) === undefined && pods.every(({ role }) => role !== 'chosen');
+}
+
+/** The two fields of a cause, if they should be equal. Only those are set side by side. */
+export function mismatchOf(cause: RequestCause | undefined): RequestCause['fields'] {
+  return cause?.fields?.[1].isContext ? undefined : cause?.fields;
 }

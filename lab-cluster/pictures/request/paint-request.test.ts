@@ -56,14 +56,46 @@ test('further nodes share a lane, and further pods fold by their reason', () => 
   );
 });
 
-test('a policy drops in amber, and the pod behind it receives nothing', () => {
+test('pods of another workload are not folded into the count of the first', () => {
+  const pods = [madeUpPod('web-1', 'node-2'), madeUpPod('canary-1', 'node-2', { role: 'candidate' })];
+  expect(textsOf(single({ pods }))).toContain('canary: 1 ready');
+});
+
+test('a folded connection names the pods of another workload', () => {
+  const pods = [madeUpPod('web-1', 'node-2'), ...['web-2', 'canary-1'].map((name) => madeUpPod(name, 'node-2', { role: 'candidate' }))];
+  const path = madeUpPath([madeUpCall('web', { pods }), madeUpCall('db', { parent: 0 })]);
+  expect(textsOf(path, { call: 1 })).toEqual(expect.arrayContaining(['web-1 +1', 'canary: 1 ready']));
+});
+
+test('many workloads on one node each keep their own count', () => {
+  const others = ['a-1', 'b-1', 'c-1', 'd-1', 'd-2'].map((name) => madeUpPod(name, 'node-2', { role: 'candidate' }));
+  const texts = textsOf(single({ pods: [madeUpPod('web-1', 'node-2'), ...others] }));
+  expect(texts).toEqual(expect.arrayContaining(['a: 1 ready', 'b: 1 ready', '1 × c', '2 × d']));
+});
+
+test('a shortened name of a pod shows that something is left out', () => {
+  expect(textsOf(single({ pods: [madeUpPod('web-7d9f8c6b5-x2kqp', 'node-2')] }))).toContain('web-…-x2kqp');
+});
+
+test('a packet does not pass through a headless Service', () => {
+  const lookup = {
+    asked: 'web',
+    tries: [],
+    addresses: ['10.244.2.18'],
+    record: { kind: 'headless', service: 'services/shop/web' },
+  } as const;
+  const texts = textsOf(single({ lookup, service: undefined }), undefined, { width: 1000 });
+  expect([texts.includes('Service web'), texts.includes('DNS (headless): 10.244.2.18')]).toEqual([false, true]);
+});
+
+test('a drop by a policy is failing, and the pod behind it receives nothing', () => {
   const ingress = { policies: ['networkpolicies/shop/web'], result: 'dropped', admits: 'only from app=api' } as const;
   const path = single(
     { ingress, answer: { kind: 'silent' } },
     { failure: { call: 0, station: 'ingress', cause: madeUpCause('dropped', { blames: 'policy' }) } },
   );
   expect(auditPath(path)).toEqual({ faults: [], receivers: [], cross: { call: 0, station: 'ingress' } });
-  expect(paint(path).markup).not.toMatch(/k[sf]-bad/);
+  expect(paint(path).markup).not.toMatch(/k[sf]-warn/);
 });
 
 test('a request that finds no way in has its cross outside the nodes', () => {
@@ -77,7 +109,8 @@ test('what is assumed is never green', () => {
     madeUpCall('web', { answer: { kind: 'assumed', status: '200 OK' } }),
     madeUpCall('db', { parent: 0, assumedFrom: 'DB_HOST' }),
   ]);
-  expect(textsOf(path)).toEqual(expect.arrayContaining(['200 OK, assumed', 'assumed from DB_HOST', 'db: assumed']));
+  expect(textsOf(path)).toEqual(expect.arrayContaining(['≈ 200 OK', '≈ named in DB_HOST', 'db: ≈ answered']));
+  expect(textsOf(path).filter((text) => /assumed/i.test(text))).toEqual(['Assumed: how the program of web behaves']);
   expect(paint(path).markup).not.toMatch(/k[sf]-ok/);
   expect(paint(path).receivers).toEqual(['pods/shop/web-0']);
 });

@@ -1,9 +1,10 @@
 // Paints the path of a request, with one connection open. It tries ever smaller forms until one fits the room.
 import { Canvas, MUTED } from '../inside/kit/canvas.ts';
+import { withAssumedFoot } from '../inside/kit/foot.ts';
 import type { Painted, Room } from '../inside/painted-types.ts';
 import { lengthOf, type Path, rounded, short } from '../paint/geometry.ts';
 import { HUES } from '../paint/inks.ts';
-import { tileGradients } from '../paint/pod-tile.ts';
+import { tileGradients } from '../legend/pod-tile.ts';
 import { chainThrough, connectionsOf, decidingPlace, isOnlyLookup } from './connections.ts';
 import { headAbove, paintHead } from './paint/head.ts';
 import { paintBlock, TILE_PREFIX } from './paint/paint-block.ts';
@@ -15,6 +16,7 @@ import { type Plan, planOf } from './paint/plan.ts';
 import { requestLines } from './request-text.ts';
 import type { PathPlace, RequestPath } from './request-types.ts';
 import type { Framing } from './rows/row-types.ts';
+import { assumedPathWords } from './wording.ts';
 
 export interface RequestRoom extends Room {
   /** A bead retraces the open connection, or the answers. */
@@ -34,6 +36,10 @@ const BEAD_PX_PER_SECOND = 220;
 
 /** Without a place, the deciding connection is open. */
 export function paintRequest(path: RequestPath, wanted: PathPlace | undefined, room: RequestRoom): PaintedRequest {
+  return withAssumedFoot(room, assumedPathWords(path), (above) => paintPath(path, wanted, above));
+}
+
+function paintPath(path: RequestPath, wanted: PathPlace | undefined, room: RequestRoom): PaintedRequest {
   const place = wanted !== undefined && wanted.call in path.calls ? wanted : decidingPlace(path);
   const call = connectionsOf(path)[place.call];
   const lines = requestLines(path);

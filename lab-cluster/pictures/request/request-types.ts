@@ -1,5 +1,6 @@
 // The path of one request through every tier. Plain data, which the picture, the steps, the sequence and the commands display.
 // Objects are named `plural/namespace/name`. All facts are those at the time of the request.
+import type { PodState } from '../diagram-types.ts';
 import type { RequestCause } from './cause-types.ts';
 
 export interface RequestPath {
@@ -85,6 +86,8 @@ export interface PathPod {
 export interface Candidate extends PathPod {
   /** `skipped`: selected, but no endpoint for this request. `unselected`: its labels nearly match. */
   readonly role: 'chosen' | 'candidate' | 'skipped' | 'unselected';
+  /** Absent for a pod that is ready. */
+  readonly state?: PodState | undefined;
   /** `not ready`, `terminating`, `on another node`, `app=test` */
   readonly reason?: string | undefined;
   /** The new connections that it got from the user's repeats of this request. */

@@ -1,8 +1,8 @@
 // The short words and the tones that the picture of a request and its text share.
 import { periodText } from '../inside/amounts.ts';
 import type { Tone } from '../inside/lane-types.ts';
-import { withShortNames } from '../short-names.ts';
-import type { RequestCause } from './cause-types.ts';
+import { assumedWords } from '../legend/assumed-foot.ts';
+import { withShortNames } from '../legend/short-names.ts';
 import type { Call, CallAnswer, ForwardedPath, PathEntry, PathLookup, PathRoute, RequestPath } from './request-types.ts';
 
 export const ENTRIES: Readonly<Record<PathEntry['kind'], { readonly name: string; readonly means: string }>> = {
@@ -27,11 +27,11 @@ export const LOOKUP_RESULTS: Readonly<Record<PathLookup['tries'][number]['code']
 const ANSWERS: Readonly<Record<CallAnswer['kind'], { readonly brief: string; readonly whole: string; readonly tone: Tone }>> = {
   answered: { brief: 'answered', whole: 'Answered', tone: 'good' },
   connected: { brief: 'connected', whole: 'Connected', tone: 'good' },
-  assumed: { brief: 'assumed', whole: 'Answer assumed', tone: 'assumed' },
-  pending: { brief: 'waiting', whole: 'No answer yet', tone: 'idle' },
+  assumed: { brief: '≈', whole: '≈ Answered', tone: 'assumed' },
+  pending: { brief: 'waiting', whole: 'No answer yet', tone: 'warn' },
   error: { brief: 'error', whole: 'Error', tone: 'bad' },
   refused: { brief: 'refused', whole: 'Connection refused', tone: 'bad' },
-  silent: { brief: 'no answer', whole: 'No answer', tone: 'warn' },
+  silent: { brief: 'no answer', whole: 'No answer', tone: 'bad' },
   unresolved: { brief: 'unresolved', whole: 'Name not resolved', tone: 'bad' },
 };
 
@@ -40,9 +40,9 @@ export function bareName(object: string): string {
   return object.slice(object.lastIndexOf('/') + 1);
 }
 
-/** Without the hash of its ReplicaSet. */
+/** An ellipsis stands for the hash of its ReplicaSet. */
 export function podName(object: string): string {
-  return withShortNames(bareName(object)).replace('…-', '');
+  return withShortNames(bareName(object));
 }
 
 export function routeKind({ object }: PathRoute): string {
@@ -69,8 +69,22 @@ export function answerTone({ answer, assumedFrom }: Call): Tone {
 /** The longest first. */
 export function answerWords(call: Call): readonly string[] {
   const { kind, status } = call.answer;
-  if (answerTone(call) === 'assumed') return ['assumed'];
+  if (answerTone(call) === 'assumed') return ['≈ answered', '≈'];
   return status === undefined ? [ANSWERS[kind].brief] : [status, status.replace(/ .*/, '')];
+}
+
+/** Whether an answer came back, also a bad one. */
+export function hasAnswer(call: Call): boolean {
+  return call.answer.kind !== 'silent' && call.answer.kind !== 'pending' && answerTone(call) !== 'assumed';
+}
+
+/** The foot of the picture, the longest wording first. Empty if nothing is assumed. */
+export function assumedPathWords({ calls }: RequestPath): readonly string[] {
+  const unknown = calls.filter(({ answer, port }) => answer.kind === 'assumed' || port?.isAssumed);
+  const receivers = unknown.flatMap(({ pods }) => pods.filter(({ role }) => role === 'chosen').map(({ workload }) => workload));
+  const programs = [...new Set(receivers.filter((name) => name !== ''))];
+  if (programs.length > 0) return assumedWords({ programs });
+  return unknown.length > 0 || calls.some(({ assumedFrom }) => assumedFrom) ? ['Assumed: a part of this request'] : [];
 }
 
 /** What the client received, and a remark on it. */
@@ -81,12 +95,8 @@ export function receivedWords({ calls: [{ answer, protocol }], client }: Request
   if (client.hasFalseReply) return { result: 'Simulated reply', remark: 'a real ping gets none' };
   const { kind, status, firstLine, tookUs } = answer;
   const whole = kind === 'refused' && protocol === 'icmp' ? 'Unreachable' : ANSWERS[kind].whole;
-  const result = status !== undefined && kind === 'assumed' ? `${status}, assumed` : (status ?? whole);
+  const result = status !== undefined && kind === 'assumed' ? `≈ ${status}` : (status ?? whole);
   if (firstLine && firstLine !== status) return { result, remark: `“${firstLine}”` };
   if (kind === 'silent' && tookUs) return { result, remark: `after ${periodText(tookUs)}` };
   return { result, remark: client.exitCode ? `exit code ${client.exitCode}` : '' };
-}
-
-export function causeTone({ blames }: RequestCause): 'warn' | 'bad' {
-  return blames === 'policy' ? 'warn' : 'bad';
 }

@@ -1,7 +1,8 @@
 // Paints the head, the bands and the legend of a sequence diagram. Each part begins at y = 0, so a view can paint only those in sight.
+import { paintHexagon } from '../legend/shapes.ts';
 import { boxAt } from '../paint/geometry.ts';
 import type { Ink } from '../paint/inks.ts';
-import { type ArrowStyle, paintArrow, paintHexagon, paintNumber } from '../paint/marks.ts';
+import { type ArrowStyle, paintArrow, paintNumber } from '../paint/marks.ts';
 import { Pen } from '../paint/pen.ts';
 import type { Part } from '../paint/scene.ts';
 import { type Run, shortened, widthOf } from '../paint/words.ts';

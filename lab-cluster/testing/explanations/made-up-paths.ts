@@ -58,7 +58,7 @@ export function madeUpPath([first = madeUpCall('web'), ...others]: readonly Call
 }
 
 export function madeUpCause(label: string, more: Partial<RequestCause> = {}): RequestCause {
-  return { type: 'madeUp', blames: 'application', label, sentence: [`The cause is: ${label}.`], ...more };
+  return { type: 'unknown', blames: 'application', label, sentence: [`The cause is: ${label}.`], ...more };
 }
 
 const NAMES = ['web', 'api', 'db', 'wordpress', 'ingress-nginx-controller', 'my-release-kube-prometheus-stack-alertmanager'];

@@ -11,6 +11,7 @@ const EXCEPTIONS = {
   'the real one takes the word as data': ': [ [[ echo expr false let nologin printf test true',
   'the real builtin has no options': 'bg break builtin continue eval exit fg getopts return shift times',
   'it knows all flags of the real one': 'kubectl',
+  'it refuses to start, like the real one': 'traefik-proxy',
   'only kubelab has it': 'gateway-proxy kubelab not-simulated script-server traffic',
 };
 /** Only a node may read the kernel's log, whatever the options are. */

@@ -59,14 +59,25 @@ export function* disagreements(cluster: Cluster, answers: readonly Answer[]): Ge
     const isInPicture = isRoot && !/^(?:kube-system)?$/.test(object.metadata.namespace ?? '');
     if (
       isInPicture &&
-      !drawn.some((each) => each.object === key || each.object === row.elsewhere?.object || each.sentence.includes(row.because))
+      !drawn.some(
+        (each) =>
+          each.object === key ||
+          each.effects?.includes(key) ||
+          each.object === row.elsewhere?.object ||
+          each.sentence.includes(row.because),
+      )
     )
       yield `the picture lacks: ${why.text}`;
   }
   // The picture marks the faulty field, even in an object that works. It also marks a blocked call, which an answer names as a risk.
   if (!answers.some(({ why }) => why.isProblem))
     for (const { sentence } of drawn)
-      if (!answers.some(({ object, why }) => why.hasRisk && sentence.startsWith(`${object.kind} ${object.metadata.name} `)))
+      if (
+        !answers.some(
+          ({ object, why }) =>
+            (why.hasRisk || why.verdict === 'assumed') && why.cause && sentence.startsWith(`${object.kind} ${object.metadata.name} `),
+        )
+      )
         yield `only the picture shows: ${sentence}`;
   const red = brokenStates(verdicts);
   for (const { namespace, name } of cluster.picture().pods) {

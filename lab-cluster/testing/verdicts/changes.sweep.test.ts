@@ -13,15 +13,21 @@ function tried({ release }: Pair, from: readonly string[], to: string): ReturnTy
   return triedChange({ ...config, 'app.yaml': yamlOf(from) }, { 'app.yaml': to });
 }
 
-test.each(sliceOf('pairs that a change breaks', cases, 11))('the change to the broken twin names its mistake: %s', async (_, pair) => {
-  const { effects, lines } = await tried(pair, pair.working, yamlOf(pair.failing));
-  const reasons = effects.flatMap(({ kind, reason }) => (kind === 'repaired' ? [] : reason));
-  const isNamed = (name: string): boolean => reasons.some((reason) => reason === name);
-  const files = { '.kubelab/config.yaml': ['namespace: shop'], 'app.yaml': [yamlOf(pair.failing)] };
-  // In a running cluster, try may have another name for it than check.
-  const names = isNamed(pair.name) ? [pair.name] : (await triedFiles(files)).causes.map(({ name }) => name);
-  expect(names.filter(isNamed), `${names} in ${lines.join('; ')}`).not.toEqual([]);
-});
+/** Its change also removes a route, which must not hide the warning. */
+const always = cases.filter(([title]) => title === 'route-taken');
+
+test.each([...new Set([...always, ...sliceOf('pairs that a change breaks', cases, 11)])])(
+  'the change to the broken twin names its mistake: %s',
+  async (_, pair) => {
+    const { effects, lines } = await tried(pair, pair.working, yamlOf(pair.failing));
+    const reasons = effects.flatMap(({ kind, reason }) => (kind === 'repaired' ? [] : reason));
+    const isNamed = (name: string): boolean => reasons.some((reason) => reason === name);
+    const files = { '.kubelab/config.yaml': ['namespace: shop'], 'app.yaml': [yamlOf(pair.failing)] };
+    // In a running cluster, try may have another name for it than check.
+    const names = isNamed(pair.name) ? [pair.name] : (await triedFiles(files)).causes.map(({ name }) => name);
+    expect(names.filter(isNamed), `${names} in ${lines.join('; ')}`).not.toEqual([]);
+  },
+);
 
 test.each(sliceOf('pairs that a change repairs', cases, 11))(
   'the quick fix, or else the working twin, does no unannounced harm: %s',

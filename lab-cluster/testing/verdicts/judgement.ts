@@ -55,7 +55,7 @@ function clusterWith(yaml: string, kubernetes: string): Cluster {
   const cluster = bootedCluster({ addons: true, workers: 2, kubernetes });
   const downloads = loadDownloads();
   const controllers = [
-    ...(yaml.includes('kind: Ingress') ? [downloads.ingressController()] : []),
+    ...(yaml.includes('kind: Ingress') ? [downloads.ingressController('ingress-nginx')] : []),
     ...(yaml.includes('gateway.networking') ? [downloads.gatewayKinds(), downloads.gatewayController()] : []),
   ];
   const runner = new ScriptRunner(cluster);

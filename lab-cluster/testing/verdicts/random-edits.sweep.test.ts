@@ -1,47 +1,55 @@
-// Changes random fields of working applications, and compares the answer of "why?" with what a visitor gets.
-import { expect, test } from 'vitest';
-import type { KubeObject } from '../../api/shared/object/object.ts';
-import { stepCommand } from '../../base/text/remedy.ts';
-import { ScriptRunner } from '../../features/computer/script-runner.ts';
-import { answerText, causeOf } from '../../features/runner/answers.ts';
-import { ask, entranceProbes } from '../../features/runner/probes.ts';
-import type { Answer } from '../../features/runner/requests.ts';
-import { bootedCluster } from '../fixtures/boot.ts';
-import { INSTALL_INGRESS } from '../random-applications.ts';
+// Changes random fields of working applications, and tests four properties of the diagnosis.
+// KUBELAB_EDITS=500 runs 500 seeds, and KUBELAB_EDITS=20@300 runs 20 from seed 300 on.
+import { afterAll, expect, test } from 'vitest';
+import { BASE_RELEASE, NEWEST_RELEASE } from '../../api/shared/releases/release.ts';
 import { sampleSeeds, sliceOf } from '../slice.ts';
+import { differentCauses, differentCausesOfTry, falseEvidence, wrongBlame } from './edit-properties.ts';
+import { EditedCluster } from './edited-cluster.ts';
 import { randomEdit } from './random-edits.ts';
 
-const seeds = sliceOf('random edits', sampleSeeds('random edits', Number(process.env['KUBELAB_APPLICATIONS'] ?? 60)));
+const [count = 16, first] = process.env['KUBELAB_EDITS']?.split('@').map(Number) ?? [];
+/** Each has two faults that hide each other, or a cause that is easy to get wrong. */
+const HARD_SEEDS = [1011, 1059, 1099, 1118, 1191, 1192, 1249, 1276, 1407, 1455, 1472, 1485, 2117, 2428, 2446];
+const drawn =
+  first === undefined ? [...HARD_SEEDS, ...sampleSeeds('random edits', count)] : Array.from({ length: count }, (_, index) => first + index);
+const cases = sliceOf('random edits', drawn).map((seed) => {
+  const { minor: kubernetes } = seed % 2 === 0 ? BASE_RELEASE : NEWEST_RELEASE;
+  return { seed, kubernetes, ...randomEdit(seed) };
+});
 
-const listOf = (items: readonly KubeObject[]): string => JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
-const pageOf = (answer: Answer): readonly unknown[] => [answerText(answer), answer.last.response?.body];
+const outcomes = { repaired: [] as number[], unrepaired: [] as number[] };
 
-test.each(seeds.map((seed) => ({ seed, ...randomEdit(seed) })))('after an edit of $title (seed $seed)', (edit) => {
-  const cluster = bootedCluster({ addons: true });
-  const runner = new ScriptRunner(cluster, { files: { 'before.json': listOf(edit.before), 'after.json': listOf(edit.after) } });
-  if (edit.hasIngress) runner.run(INSTALL_INGRESS);
-  expect(runner.run('kubectl apply -f before.json && sleep 100').exitCode).toBe(0);
-  const entrance = edit.hasIngress ? 'ingresses/default/shop' : 'services/default/front';
-  const probes = entranceProbes(cluster.objectAt(entrance) as KubeObject).slice(0, 1);
-  const visit = (): Answer => [...ask(cluster, probes).values()][0] as Answer;
-  const original = pageOf(visit());
-  expect(cluster.problemReport()?.problems, 'the application works at first').toEqual([]);
+afterAll(() => {
+  const { repaired, unrepaired } = outcomes;
+  const broken = repaired.length + unrepaired.length;
+  const share = Math.round((100 * repaired.length) / Math.max(1, broken));
+  process.stdout.write(
+    `${broken} of ${cases.length} edits broke the application. Typed advice repaired ${repaired.length} (${share} %).\n`,
+  );
+  if (unrepaired.length > 0) process.stdout.write(`The seeds without a repair are ${unrepaired.join(', ')}.\n`);
+});
 
-  runner.run('kubectl apply -f after.json; sleep 150');
-  const failure = causeOf(cluster, visit());
-  runner.run('sleep 5');
-  const { problems = [], risks = [] } = cluster.problemReport() ?? {};
-  if (failure?.cause.blames === 'application') {
-    expect(cluster.why(entrance)?.cause, 'why knows of the failed request').toBeDefined();
-    expect([...problems, ...risks], 'the list has its cause').not.toEqual([]);
+test.each(cases)('diagnoses the edit of $title (seed $seed, $kubernetes)', async (edit) => {
+  const lab = new EditedCluster(edit, edit.kubernetes);
+  lab.applyEdit();
+  const isBroken = !lab.worksAsBefore();
+  const request = lab.trace();
+  const answer = lab.run('kubelab why');
+  const violations = {
+    sameCause: [...differentCauses(lab, request)],
+    changedField: [...wrongBlame(lab, edit, request)],
+    storedEvidence: [...falseEvidence(lab, edit, request)],
+    originalAnswer: [] as string[],
+  };
+  if (isBroken) {
+    const { commands, listed, isRepaired } = lab.followAdvice();
+    // `why` may not know of a fault, but it must not name another one than `try`.
+    if (isRepaired || (listed.length > 0 && edit.changed.length === 1))
+      violations.sameCause.push(...(await differentCausesOfTry(listed, edit, edit.kubernetes)));
+    outcomes[isRepaired ? 'repaired' : 'unrepaired'].push(edit.seed);
+    // The second of two faults may have no typed advice.
+    const mayBeLeft = commands.length < edit.changed.length;
+    if (!isRepaired && !mayBeLeft) violations.originalAnswer.push(`it still fails after ${commands.join('; ')}`);
   }
-
-  const changed = edit.changed.map(({ object }) => object.metadata.name);
-  const blamed = problems.flatMap(({ since }) => since?.object.split('/').at(-1) ?? []);
-  expect(changed, 'only an edited object is blamed for an edit').toEqual(expect.arrayContaining(blamed));
-
-  const undo = problems.find(({ since, remedy }) => since !== undefined && remedy !== undefined)?.remedy;
-  if (undo === undefined || changed.length > 1) return;
-  runner.run([...undo.steps.map(stepCommand), 'sleep 150'].join('\n'));
-  expect(pageOf(visit()), 'the advice brings back the original answer').toEqual(original);
+  expect(violations, answer).toEqual({ sameCause: [], changedField: [], storedEvidence: [], originalAnswer: [] });
 });

@@ -21,6 +21,8 @@ export interface HttpRequest {
   readonly client: Bytes;
   /** The server's own port. */
   readonly port: number;
+  /** Set if the connection uses TLS. Empty if the client named no server. */
+  readonly serverName?: string | undefined;
   /** A proxy tells it which route it chose. */
   readonly carried?: CarriedRequest | undefined;
 }
@@ -81,7 +83,7 @@ export function* serveHttp(worker: Process, connection: Connection, server: Http
       return;
     }
     const { body } = yield* reader.body(head.headers, { isResponse: false });
-    const request = parseRequest(head, body, connection, port);
+    const request = { ...parseRequest(head, body, connection, port), serverName: hello.serverName };
     yield* worker.work(20 + (body.length >> 10));
     const response = hello.isRefused ? plainToHttpsPort : yield* server.handle(request, worker);
     if (LOOP_CLIENTS.userAgent.test(headerOf(head.headers, 'user-agent') ?? '')) worker.countAtLeast(LOOP_CLIENTS.cpuUs);

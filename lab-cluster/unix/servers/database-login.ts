@@ -16,7 +16,7 @@ export function* logIn(connection: Connection, login: DatabaseLogin): Task<void>
       // Only a command that reads data needs a login.
       return void (yield* command(connection, [login.user, login.password, login.database || 'test', 'db.getCollectionNames()']));
     case 'Redis':
-      return yield* logInToRedis(connection, login);
+      return void (yield* command(connection, redisLogin(login)));
   }
 }
 
@@ -28,11 +28,9 @@ function* logInToMysql(connection: Connection, { user, password, database }: Dat
   }
 }
 
-/** Simplified: a server without a password accepts any client, although some clients stop when their password is not needed. */
-function* logInToRedis(connection: Connection, { password }: DatabaseLogin): Task<void> {
-  const reply = yield* command(connection, ['PING']);
-  const isRefused = typeof reply === 'object' && 'error' in reply;
-  if (isRefused && password !== '') yield* command(connection, ['AUTH', password]);
+function redisLogin({ user, password }: DatabaseLogin): readonly string[] {
+  if (password === '') return ['PING'];
+  return user === '' ? ['AUTH', password] : ['AUTH', user, password];
 }
 
 function* command(connection: Connection, words: readonly string[]): Task<Reply> {

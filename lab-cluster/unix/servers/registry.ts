@@ -22,6 +22,7 @@ import { redis } from './redis/redis.ts';
 import { scriptServer } from './script-server.ts';
 import { mysql } from './sql/mysql.ts';
 import { postgres } from './sql/postgres.ts';
+import { traefik } from './traefik/traefik.ts';
 import { traffic } from './traffic.ts';
 import { whoami } from './whoami.ts';
 import { wordpress } from './wordpress.ts';
@@ -48,6 +49,7 @@ export const servers: readonly Tool[] = [
   rabbitmq,
   redis,
   scriptServer,
+  traefik,
   traffic,
   webhookCertgen,
   whoami,

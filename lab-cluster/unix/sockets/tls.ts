@@ -19,6 +19,8 @@ export interface Accepted {
   readonly received: Bytes;
   /** The port expects TLS, and the client did not begin it. */
   readonly isRefused: boolean;
+  /** Set if the client has begun TLS. Empty if it named no server. */
+  readonly serverName?: string;
 }
 
 /** Finds the certificate for the server name that a client asks for. The name is empty if the client has only an address. */
@@ -71,7 +73,7 @@ export function* acceptTls(connection: Connection, use: TlsUse, { certificateOf,
   const shown = certificate && offered === undefined ? { ...certificate, pem: undefined } : certificate;
   const more = `${MARK}${toBytes(JSON.stringify(shown ?? null))}${version === NEWEST ? '' : MARK + version}`;
   yield* connection.write(name === undefined ? TLS_HELLO.server : recordOf(TLS_HELLO.server, more));
-  return { received: received.slice(end), isRefused: false };
+  return { received: received.slice(end), isRefused: false, serverName: name ?? '' };
 }
 
 /** False: the server does not speak TLS. */

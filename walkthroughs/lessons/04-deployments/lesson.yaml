@@ -16,10 +16,13 @@ start: |
   sleep 10
 tasks:
   - title: Roll out a new version
-    inside: deployment/web whole
+    picture: cluster
     open: web.yaml
     reveal: "image:"
-    text: "Release nginx 1.28: change `web.yaml`, and click **Apply**. In the picture, pods of the old version turn round and grey."
+    text: |
+      Release nginx 1.28: change `web.yaml`, and click **Apply**. In the picture, pods of the old version turn grey.
+
+      It's over in a few seconds, so click **Play** below the picture afterwards. The replay shows the old and the new pods side by side, one step at a time.
     analogy: deployment-controller
     question:
       given: A Deployment runs four pods with nginx 1.27, and updates them gradually. You change the image's **tag**, the version after the colon.

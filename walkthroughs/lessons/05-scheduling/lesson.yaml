@@ -56,7 +56,7 @@ tasks:
     solution: |
       # Answer the question, and wait for the pod.
       sleep 3
-    explanation: The scheduler first **filters** out the nodes where the pod does not fit. If several are left, it **scores** them and takes the best. It counts what pods have requested, even if they use much less.
+    explanation: The scheduler first **filters** out the nodes where the pod does not fit. If several are left, it **scores** them and takes the best. It counts what pods have requested, even if they use much less. To see how full each node was, click the newest dot below the picture, and go to the step *Scheduler*.
     trace: { object: pods, labels: app=report }
 
   - title: Ask for more
@@ -91,7 +91,7 @@ tasks:
         mistake: sed 's/"1"/300m/' report.yaml | kubectl apply -f -
       - say: Run `kubectl set resources deployment report --requests=cpu=3`.
     solution: kubectl set resources deployment report --requests=cpu=3
-    explanation: The change is valid, so the API server stored it. But no node passed the scheduler's filter, and the pod stays `Pending`.
+    explanation: The change is valid, so the API server stored it. But no node passed the scheduler's filter, and the pod stays `Pending`. Click the newest dot below the picture, and go to the last step. The request sticks out of every node.
     trace: { object: pods, labels: app=report }
 
   - title: Find out why it waits

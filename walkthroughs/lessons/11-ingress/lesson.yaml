@@ -39,7 +39,7 @@ tasks:
       - title: The Ingress site exists
         object: ingress/site
       - title: You have looked at it
-        printed: 'site\s+nginx|Ingress Class:|ingressClassName"?:'
+        printed: 'site\s+(traefik|nginx)|Ingress Class:|ingressClassName"?:'
         wanted: the Ingress site
     hints:
       - when: { all: [{ printed: "No resources found" }, { object: ingress/site, count: 0 }] }
@@ -54,28 +54,30 @@ tasks:
 
   - title: Install a controller
     text: |
-      That program is an **ingress controller**: a web server in a pod, which forwards requests as the Ingresses say. Install one:
+      Your rules are written down, but nothing reads them yet. You need a web server that receives every request, looks up the matching rule, and passes the request on. That program is an **ingress controller**, and it runs in a pod like any other application.
+
+      There are several to choose from. Let's install **Traefik**:
 
       ```sh
-      kubectl apply -f ingress-nginx.yaml
+      kubectl apply -f traefik.yaml
       ```
 
       It comes with a Service of type `LoadBalancer`, for which the cloud creates one load balancer. Wait a few seconds, until your Ingress has an address.
 
-      The project ingress-nginx was retired in March 2026, and gets no more fixes. Many clusters still run it. For a new one, choose another controller, or see the lesson *Gateway API*.
+      Many clusters and guides still use another controller, ingress-nginx, but it was retired in March 2026, and Traefik ignores its annotations.
     goals:
       - title: The Ingress has an address
         object: ingress/site
         where: object.status.loadBalancer.ingress.size() > 0
         wanted: an address
     hints:
-      - when: { object: ingress/site, where: "object.spec.ingressClassName != 'nginx'" }
-        say: A controller serves only the Ingresses of its class. Set `ingressClassName` back to `nginx`.
-        mistake: "sed 's/Name: nginx/Name: traefik/' ingress.yaml | kubectl apply -f - -f ingress-nginx.yaml"
-      - say: "Run `kubectl apply -f ingress-nginx.yaml`, and wait for the controller's pod."
-    solution: kubectl apply -f ingress-nginx.yaml
-    explanation: The controller found the Ingress by its `ingressClassName`. It wrote the address of its own load balancer into the Ingress's status.
-    trace: { object: pods, namespace: ingress-nginx }
+      - when: { all: [{ object: ingress/site, where: "object.spec.ingressClassName != 'traefik'" }, { object: ingressclass/traefik }] }
+        say: Your Ingress names another controller's class, so Traefik leaves it alone. Set `ingressClassName` back to `traefik`.
+        mistake: "sed 's/Name: traefik/Name: nginx/' ingress.yaml | kubectl apply -f - -f traefik.yaml"
+      - say: "Run `kubectl apply -f traefik.yaml`, and wait for the controller's pod."
+    solution: kubectl apply -f traefik.yaml
+    explanation: The controller recognised your Ingress by its `ingressClassName`. Then it wrote the address of its own load balancer into the Ingress's status.
+    trace: { object: pods, namespace: traefik }
 
   - title: Visit the shop
     text: |
@@ -150,8 +152,11 @@ tasks:
       - when:
           object: ingress/site
           where: "object.spec.rules.exists(r, r.http.paths.exists(p, !(p.backend.service.name in ['shop', 'cart', 'blog'])))"
-        say: No Service has the name in your new path, so the controller answers 503. Write `cart`.
+        say: No Service has the name in your new path. Traefik skips such a path, so the request goes to `/`, and the shop answers. Write `cart`.
         mistake: "(cat ingress.yaml; tail -7 ingress.yaml | sed 's|path: /|path: /cart|; s/shop/carts/') | kubectl apply -f -"
+      - when: { object: ingress/site, has: { spec: { rules: [{ http: { paths: [{ path: /cart/ }] } }] } } }
+        say: Traefik compares paths letter by letter, so `/cart/` doesn't match a request for `/cart`. Remove the last slash.
+        mistake: "(cat ingress.yaml; tail -7 ingress.yaml | sed 's|path: /|path: /cart/|; s/shop/cart/') | kubectl apply -f -"
       - say: "Add a second item to `paths`, with `path: /cart` and `name: cart`. Both `- path` lines must begin in the same column."
     solution: |
       vi ingress.yaml <<'DIFF'
@@ -196,7 +201,7 @@ tasks:
             object: ingresses,
             where: "object.spec.rules.exists(r, r.http.paths.exists(p, !(p.backend.service.name in ['shop', 'cart', 'blog']) || p.backend.service.port.number != 80))",
           }
-        say: A rule names a Service or port that does not exist, so the controller answers 503. Use the Service `blog` with port 80.
+        say: A rule names a Service or port that doesn't exist. Traefik skips that rule, and answers 404 if no other one matches. Use the Service `blog` with port 80.
         mistake: kubectl create ingress blog --rule='blog.example/*=blog:8080'
       - when:
           {
@@ -210,8 +215,8 @@ tasks:
       kubectl create ingress blog --rule='blog.example/*=blog:80'
       sleep 3
       curl -sS -H 'Host: blog.example' 198.51.100.1
-    explanation: One controller combines the rules of all its Ingresses. Three applications now share one load balancer and one address.
-    exam: An Ingress without a class gets the default one, if the cluster has one. To be sure, add `--class=nginx` to the command.
+    explanation: One controller combines the rules of all its Ingresses. Three applications now share one load balancer and one address. Hosts and paths are about all that an Ingress can route by. For more, such as sending a tenth of your users to a new version, there is its successor, which you'll meet in the lesson *Gateway API*. Traefik can serve both, so you can keep your controller when you switch.
+    exam: An Ingress without a class gets the default one, if the cluster has one. To be sure, look up the name with `kubectl get ingressclass`, and add it to the command, as in `--class=traefik`.
 
   - title: Serve it over HTTPS
     optional: true
@@ -262,7 +267,7 @@ tasks:
         -addext subjectAltName=DNS:shop.example
       kubectl create secret tls shop-tls --cert=tls.crt --key=tls.key
       vi ingress.yaml <<'DIFF'
-       ingressClassName: nginx
+       ingressClassName: traefik
       +tls:
       +  - hosts: [shop.example]
       +    secretName: shop-tls
@@ -271,11 +276,11 @@ tasks:
       sleep 3
       curl -sS --cacert tls.crt https://shop.example \
         --resolve shop.example:443:198.51.100.1
-    explanation: The controller chose the certificate by the host name, and passed the request to the pod as plain HTTP. The Secret must be in the namespace of the Ingress. With `kubectl create ingress`, add `,tls=shop-tls` to the rule.
-    exam: A server also decides which TLS versions it accepts. In nginx, `ssl_protocols TLSv1.3;` allows only the newest, so `curl --tls-max 1.2` fails.
+    explanation: The controller chose the certificate by the host name, and passed the request to the pod as plain HTTP. The Secret must be in the namespace of the Ingress. With `kubectl create ingress`, add `,tls=shop-tls` to the rule. Plain HTTP still works too, because Traefik doesn't redirect it to HTTPS unless you configure that.
+    exam: A server also decides which TLS versions it accepts. In the web server nginx, for example, `ssl_protocols TLSv1.3;` allows only the newest, so `curl --tls-max 1.2` fails.
     trace: { object: ingress/site }
 review:
   - An Ingress routes HTTP requests to Services, by host and path.
   - It does nothing until you install an ingress controller.
   - The controller runs in pods behind one load balancer, and answers 404 if no rule matches.
-  - "The newer Gateway API has the same idea: you write routes, and a controller serves them."
+  - "The newer Gateway API has the same idea: you write routes, and a controller serves them. Traefik can serve both."

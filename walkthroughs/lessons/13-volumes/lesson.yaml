@@ -76,6 +76,7 @@ tasks:
     trace: { object: pods, labels: app=counter }
 
   - title: Claim a disk
+    picture: cluster
     open: claim.yaml
     text: |
       A **PersistentVolumeClaim** asks for storage that is independent of any pod. This one asks for 1 GiB. `ReadWriteOnce` means that one node at a time can use it.
@@ -101,11 +102,11 @@ tasks:
       kubectl apply -f claim.yaml
       sleep 1
       kubectl describe pvc counter-data
-    explanation: "`Pending` is not an error here. A **StorageClass** says how disks are made, and this cluster's default class waits for the first pod. It can then create the disk where that pod runs. A claim chooses another class with `storageClassName`. The picture draws a claim when a pod uses it."
+    explanation: "`Pending` is not an error here. A **StorageClass** says how disks are made, and this cluster's default class waits for the first pod. It can then create the disk where that pod runs. A claim chooses another class with `storageClassName`. Click the newest dot below the picture, and go to the last step: the volume and the disk are dashed, because they don't exist yet."
     trace: { object: pvc/counter-data }
 
   - title: Use the claim
-    inside: deployment/counter
+    picture: cluster
     open: counter.yaml
     reveal: emptyDir
     text: |
@@ -154,7 +155,7 @@ tasks:
       kubectl apply -f counter.yaml
       kubectl rollout status deployment/counter
       kubectl get pvc,pv
-    explanation: The scheduler chose a node. The cloud's storage driver then created a disk and attached it to that node, and the kubelet mounted it. The claim is now `Bound` to this PersistentVolume.
+    explanation: The scheduler chose a node. The cloud's disk driver then created a disk and attached it to that node, and the kubelet mounted it. The claim is now `Bound` to this PersistentVolume. Click the newest dot below the picture to watch this, one link at a time.
     trace: { object: pods, labels: app=counter }
 
   - title: Replace the pod again

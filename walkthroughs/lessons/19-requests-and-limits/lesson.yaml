@@ -162,6 +162,7 @@ tasks:
     trace: { object: pod/leak }
 
   - title: Set the resources yourself
+    picture: cluster
     open: queue.yaml
     text: |
       Write a pod `queue` with `redis:7.4`, and apply it:
@@ -202,7 +203,7 @@ tasks:
       +        limits: { memory: 128Mi }
       DIFF
       kubectl apply -f queue.yaml
-    explanation: This is a common choice. A node can take CPU back by slowing a program down, but must end it to get its memory back.
+    explanation: This is a common choice. A node can take CPU back by slowing a program down, but must end it to get its memory back. To see what your requests reserve on the node, click the newest dot below the picture, and go to the step *Scheduler*.
 
   - title: Measure, and then set
     optional: true

@@ -32,7 +32,7 @@ tasks:
         mistake: kubectl get pods
       - say: Click **Run** beside the command. The error is the expected result.
     solution: kubectl get pods --as jane || true
-    explanation: With role-based access control, **RBAC**, everything is forbidden until a rule allows it. The error names what a rule needs, which is the verb, the resource and the API group.
+    explanation: With role-based access control, **RBAC**, everything is forbidden until a rule allows it. The error names what a rule needs, which is the verb, the resource and the API group. Click the red dot below the picture to see what Jane lacks. The dashed boxes are what you will create next.
 
   - title: Write down a rule
     open: role.yaml

@@ -75,7 +75,7 @@ tasks:
     solution: |
       # In the editor, first drag the timeline to before 0:55.
       kubectl get pods
-    explanation: The cluster went on while you looked. **Live** returns to the present.
+    explanation: The cluster went on while you looked. **To now** returns to the present.
 
   - title: Undo one object
     text: |
@@ -134,11 +134,11 @@ tasks:
   - title: Fork and share
     text: |
       1. Type `kubectl scale deployment web --replicas=6` in the terminal.
-      2. Drag the timeline to just before that command's dot, and click **Continue from here**. If that takes back your answer, give it again.
+      2. Drag the timeline to just before that command's dot, and choose **⋯ > Continue from here**. If that takes back your answer, give it again.
       3. Look for the six pods in the picture, and under **⋯ > All bookmarks**.
       4. On this new timeline, scale `web` to 3 instead.
     question:
-      given: You scale `web` to six pods. Then you drag the simulation's timeline to just before that command, and click **Continue from here**. That is a *fork*.
+      given: You scale `web` to six pods. Then you drag the simulation's timeline to just before that command, and choose **Continue from here**. That is a *fork*.
       ask: What becomes of the cluster with six pods?
       choices:
         - text: It is lost, as after a rewind
@@ -155,7 +155,7 @@ tasks:
     hints:
       - say: After the fork, run `kubectl scale deployment web --replicas=3`.
     solution: |
-      # In the editor, first scale to 6, drag the timeline back, and click "Continue from here".
+      # In the editor, first scale to 6, drag the timeline back, and choose "Continue from here".
       kubectl scale deployment web --replicas=3
     explanation: "**⋯ > Return to the timeline you left** brings the six pods back. To share a timeline, run **Kubelab: Save or Share… > Save Session to a File**. With **Kubelab: Save or Share… > Open a Session File**, a colleague gets the same cluster and its past. The file also holds your Secrets."
 

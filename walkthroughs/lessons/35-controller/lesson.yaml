@@ -237,7 +237,7 @@ tasks:
         kubectl get deployment shop
     goals:
       - title: The controller has seen a change
-        printed: "changed: website"
+        all: [{ printed: "changed: website" }, { object: websites.lab.example/shop, has: { spec: { replicas: 5 } } }]
         wanted: the change that the controller saw
       - title: The Website shop asks for 5 pods, and reports 5
         object: websites.lab.example/shop
@@ -264,6 +264,9 @@ review:
   - Owner references let the garbage collector clean up.
   - The controller reports in `status`, through a subresource.
 earlier:
+  0.28.0:
+    tasks[5].goals[0].all: null
+    tasks[5].goals[0].printed: "changed: website"
   0.26.0:
     misuse: Reacting only to changes. A controller that was stopped has missed some, so it must first list what exists.
     tasks[5].question: null

@@ -5,7 +5,7 @@ problem: A claim usually gets a new, empty disk, which is deleted with it. But s
 docs: { title: Persistent Volumes, url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/ }
 minutes: 10
 cluster: { kubernetes: latest, workers: 2 }
-picture: application
+picture: cluster
 start: |
   ssh node-2 'mkdir -p /mnt/archive; echo "Sales have doubled" > /mnt/archive/report.txt'
   kubectl apply -f setup/
@@ -87,7 +87,7 @@ tasks:
       +  accessModes: [ReadWriteOnce]
       DIFF
       kubectl apply -f claim.yaml
-    explanation: The claim now names its volume in `volumeName`, and the volume names its claim in `claimRef`. The scheduler followed the volume to node-2. Here, `manual` is just a word that both share, and needs no StorageClass object.
+    explanation: The claim now names its volume in `volumeName`, and the volume names its claim in `claimRef`. The scheduler followed the volume to node-2. Here, `manual` is just a word that both share, and needs no StorageClass object. Click the newest dot below the picture to follow the claim to its folder.
     trace: { object: pods, labels: app=reader }
 
   - title: Claim it again

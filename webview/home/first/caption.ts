@@ -3,7 +3,7 @@ import type { SmallClusterFrame } from '../protocol.ts';
 
 export function captionOf({ pods, replicas }: Pick<SmallClusterFrame, 'pods' | 'replicas'>): readonly [string, string] {
   const ready = pods.filter(({ state }) => state === 'ready').length;
-  const starting = pods.filter(({ state, node }) => state !== 'ready' && state !== 'terminating' && node !== '');
+  const starting = pods.filter(({ state, node }) => state !== 'ready' && state !== 'stopping' && node !== '');
   if (ready >= replicas) return [`${replicas} again.`, 'Kubernetes keeps what you asked for.'];
   if (starting.length === 0)
     return ['You deleted a pod.', ['No pod is left to answer.', 'The other one still answers.'][ready] ?? 'The others still answer.'];

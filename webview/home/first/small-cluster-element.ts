@@ -5,7 +5,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
 import { paintOverview, type PlacedPod } from '../../../lab-cluster/pictures/overview/paint-overview.ts';
-import { podTileSvg, TILE } from '../../../lab-cluster/pictures/paint/pod-tile.ts';
+import { podTileSvg, TILE } from '../../../lab-cluster/pictures/legend/pod-tile.ts';
 import { reducedMotion } from '../../elements/view-element.ts';
 import { drawingMeasure } from '../../theme/measure.ts';
 import { addStyles } from '../../theme/styles.ts';
@@ -77,7 +77,7 @@ export class SmallClusterElement extends PictureElement {
   #podButton({ name, node, state, box }: PlacedPod): TemplateResult {
     const place = `left:${box.x}px;top:${box.y}px;width:${box.width}px;height:${box.height}px;--scale:${box.width / TILE}`;
     const label = `Delete the pod ${name} on ${node} (${state})`;
-    return html`<button class="small-pod" data-state=${state} .style=${place} title=${label} aria-disabled=${state === 'terminating'}
+    return html`<button class="small-pod" data-state=${state} .style=${place} title=${label} aria-disabled=${state === 'stopping'}
       @click=${() => this.#delete(name)}>${unsafeHTML(podTileSvg({ look: this.#frame?.look, state }))}</button>`;
   }
 

@@ -1,6 +1,6 @@
 // The scenes of the cluster view.
 import type { Frame } from 'playwright-core';
-import { card, openExplanation, pastBar, returnToLive } from '../../drive/cluster-page.ts';
+import { card, openExplanation, pastBar, returnToLive, chooseAction } from '../../drive/cluster-page.ts';
 import { SHOP } from '../../drive/shop.ts';
 import { deploymentText, serviceText, together } from '../../manifests.ts';
 import type { PageTab } from '../driver.ts';
@@ -54,7 +54,7 @@ export const clusterScenes: Readonly<Record<string, Scene>> = {
     window: [WIDTH, 780],
     async act(tab) {
       const view = await replayedStep(tab, 8);
-      await view.getByRole('button', { name: 'Sequence', exact: true }).click();
+      await chooseAction(view, 'Sequence');
       return [pane(tab, 'picture')];
     },
   },
@@ -67,7 +67,7 @@ export const clusterScenes: Readonly<Record<string, Scene>> = {
       await tab.pane.getByRole('button', { name: '2/2 ready' }).waitFor();
       await card(view, '8111').waitFor();
       await openExplanation(view);
-      return [view.locator('.explanation'), view.locator('.timeline')];
+      return [pane(tab, 'picture')];
     },
   },
   application: {
@@ -79,7 +79,7 @@ export const clusterScenes: Readonly<Record<string, Scene>> = {
       await run(tab, 'kubectl wait --for=condition=Available deployment --all');
       const view = await liveView(tab, 'Application');
       await card(view, 'orders').waitFor();
-      await view.locator('[data-open]').first().waitFor();
+      await view.locator('[data-problem]').first().waitFor();
       return [pane(tab, 'picture')];
     },
   },
@@ -103,8 +103,8 @@ export const clusterScenes: Readonly<Record<string, Scene>> = {
     async act(tab) {
       await startSample(tab);
       const view = await liveView(tab, 'Architecture');
-      await view.getByRole('button', { name: 'Send a request' }).click();
-      await view.getByRole('button', { name: 'Send 10' }).click();
+      await chooseAction(view, 'Send a request');
+      await chooseAction(view, 'Send 10');
       await view.locator('kl-box text', { hasText: / of 1\d: / }).waitFor();
       return [pane(tab, 'picture')];
     },
@@ -129,7 +129,7 @@ export const clusterScenes: Readonly<Record<string, Scene>> = {
       await run(tab, 'kubectl set image deployment/web nginx=nginx:1.28; sleep 10');
       await run(tab, 'kubectl delete deployment web; sleep 3');
       const view = await liveView(tab, 'Application');
-      const deletion = view.locator('.timeline .mark').last();
+      const deletion = view.locator('.time-bar .mark').last();
       const { x = 0, y = 0 } = (await deletion.boundingBox()) ?? {};
       await deletion.hover();
       await tab.page.mouse.down();
@@ -196,8 +196,8 @@ async function liveView(tab: PageTab, name: 'Application' | 'Architecture'): Pro
 async function replayedStep(tab: PageTab, step: number): Promise<Frame> {
   await startSample(tab);
   const view = await liveView(tab, 'Architecture');
-  await view.locator('.timeline').getByTitle('first-app.yaml').click();
-  await view.locator(`.timeline .step[data-number="${step}"]`).click();
+  await view.locator('.time-bar').getByTitle('first-app.yaml').click();
+  await view.locator(`.step-track .step[data-number="${step}"]`).click();
   await view.locator(`.card[data-number="${step}"]`).waitFor();
   return view;
 }

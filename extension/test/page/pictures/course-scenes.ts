@@ -31,7 +31,7 @@ export const courseScenes: Readonly<Record<string, Scene>> = {
     window: [1120, 820],
     async act(tab) {
       await run(tab, 'kubectl apply -f service.yaml');
-      await tab.cluster.locator('[data-open]').first().waitFor();
+      await tab.cluster.locator('[data-problem]').first().waitFor();
       await tab.type('kubectl exec client -- curl -sS web');
       await tab.untilTerminalShows('exit code 7');
       await tab.cluster.locator('kl-box text', { hasText: 'Connection refused' }).waitFor();

@@ -1,5 +1,6 @@
 // What a scene of the manual's pictures is, and the steps that several scenes share.
 import type { Frame, Locator } from 'playwright-core';
+import { showTab } from '../../drive/cluster-page.ts';
 import type { PageTab } from '../driver.ts';
 
 export interface Scene {
@@ -34,7 +35,7 @@ export async function largeView(tab: PageTab, name: 'Application' | 'Architectur
 }
 
 export async function viewTab({ cluster }: PageTab, name: 'Application' | 'Architecture'): Promise<Frame> {
-  await cluster.getByRole('tab', { name }).click();
+  await showTab(cluster.locator('kl-cluster-view'), name);
   const frame = await (await cluster.owner().elementHandle()).contentFrame();
   if (frame === null) throw new Error('The cluster view has no frame.');
   return frame;

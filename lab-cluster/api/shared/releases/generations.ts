@@ -86,6 +86,10 @@ export const CORRECTIONS = {
   BoundedSizes: { since: 7 },
   /** Before, PostgreSQL gave a syntax error for ADD COLUMN IF NOT EXISTS and DROP COLUMN IF EXISTS. */
   ConditionalColumns: { since: 7 },
+  /** Before, a Redis without a password answered AUTH with WRONGPASS, and then refused that client. */
+  NeedlessRedisPassword: { since: 7 },
+  /** Before, Traefik served only Gateways. Without them, it answered every request with its 404 text and the status 200. */
+  TraefikIngresses: { since: 7 },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 export const NEWEST_GENERATION = Math.max(...Object.values(CORRECTIONS).map(({ since }) => since));

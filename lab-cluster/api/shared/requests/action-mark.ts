@@ -4,6 +4,7 @@ import type { ApiRequest } from './request.ts';
 const HEADER = 'kubelab-action';
 /** Histories up to 0.21 have this one, for files, helm and a few commands. */
 const FILE_HEADER = 'kubelab-file';
+const TYPED_HEADER = 'kubelab-typed';
 const MAX_TEXT = 80;
 
 export interface ActionMark {
@@ -13,6 +14,8 @@ export interface ActionMark {
   readonly command: string;
   /** What follows the command in the name. Default: the objects of the requests. */
   readonly subject?: string | undefined;
+  /** For an edit: the command as the user typed it, with `…` in place of its values. */
+  readonly typed?: string | undefined;
   /** If the action sends manifests: how many. Those that have not changed cause no write. */
   readonly objects?: number | undefined;
   /** The request prepares the action, and the user has not named its object. */
@@ -22,26 +25,27 @@ export interface ActionMark {
 /** Replaces an earlier mark. */
 export function withActionMark(request: ApiRequest, mark: ActionMark | undefined): ApiRequest {
   if (mark === undefined) return request;
-  const { id, command, subject = '', objects = '', isStandIn } = mark;
+  const { id, command, subject = '', objects = '', isStandIn, typed } = mark;
   const value = [id, command, objects, isStandIn ? 'stand-in' : '', subject].join('|');
-  return { ...request, headers: { ...request.headers, [HEADER]: value } };
+  return { ...request, headers: { ...request.headers, [HEADER]: value, ...(typed !== undefined && { [TYPED_HEADER]: typed }) } };
 }
 
 /** Separates a request from its mark. A malformed header counts as no mark. */
 export function splitActionMark(marked: ApiRequest): { readonly request: ApiRequest; readonly mark: ActionMark | undefined } {
-  const { [HEADER]: own, [FILE_HEADER]: file, ...headers } = marked.headers ?? {};
+  const { [HEADER]: own, [FILE_HEADER]: file, [TYPED_HEADER]: typed, ...headers } = marked.headers ?? {};
   if (own === undefined && file === undefined) return { request: marked, mark: stockMark(marked) };
-  return { request: { ...marked, headers }, mark: own === undefined ? fileMark(String(file)) : ownMark(String(own)) };
+  return { request: { ...marked, headers }, mark: own === undefined ? fileMark(String(file)) : ownMark(String(own), typed) };
 }
 
 /** A mark may come from a file, a link or another program. Its texts become one short line each. */
 export function checkedMark(value: unknown): ActionMark | undefined {
-  const { id, command, subject, objects, isStandIn } = (value ?? {}) as Readonly<Record<string, unknown>>;
+  const { id, command, subject, typed, objects, isStandIn } = (value ?? {}) as Readonly<Record<string, unknown>>;
   if (typeof id !== 'string' || id === '' || typeof command !== 'string') return undefined;
   return {
     id: shortLine(id),
     command: shortLine(command),
     ...(typeof subject === 'string' && subject !== '' && { subject: shortLine(subject) }),
+    ...(typeof typed === 'string' && typed !== '' && { typed: shortLine(typed) }),
     ...(typeof objects === 'number' && objects > 0 && { objects }),
     ...(isStandIn === true && { isStandIn }),
   };
@@ -51,9 +55,9 @@ export function shortLine(text: string, most = MAX_TEXT): string {
   return (text.length > most ? `${text.slice(0, most - 1)}…` : text).replace(/[\p{Cc}\p{Cf}]/gu, ' ');
 }
 
-function ownMark(value: string): ActionMark | undefined {
+function ownMark(value: string, typed: unknown): ActionMark | undefined {
   const [id, command, objects, role, ...subject] = value.split('|');
-  return checkedMark({ id, command, subject: subject.join('|'), objects: Number(objects), isStandIn: role === 'stand-in' });
+  return checkedMark({ id, command, typed, subject: subject.join('|'), objects: Number(objects), isStandIn: role === 'stand-in' });
 }
 
 function fileMark(value: string): ActionMark | undefined {

@@ -12,6 +12,8 @@ const UNLISTED = /^kubectl (?:config|completion|explain|kuberc|kustomize|plugin|
 const MAY_CHANGE_NOTHING = /^kubectl (?:annotate|cordon|delete|drain|edit|label|rollout undo|set \w+|uncordon)$/;
 /** These write another object than the one that the user names. */
 const OF_ANOTHER_OBJECT = /^kubectl (?:auth can-i|autoscale|debug|drain|exec|expose|port-forward)$/;
+/** `why` quotes these when their edit has broken something. */
+const EDITS = /^kubectl (?:annotate|apply|edit|label|patch|replace|rollout undo|set \w+)$/;
 const ONLY_PRINTING = ['dry-run', 'local', 'list', 'help'];
 const OBJECT_WORD = /^\w[\w.,:/-]*$/;
 const SENSITIVE = /secret|token|passw|literal|env\b/i;
@@ -46,6 +48,7 @@ export class TypedAction {
     const files = [flags['kustomize'], flags['filename']].flat().filter((file) => typeof file === 'string');
     const subject = files.flatMap(fileTitle).join(', ') || undefined;
     this.#mark = { ...this.#mark, subject, command: withDecidingFlag(command, flags) };
+    if (EDITS.test(command)) this.#mark = { ...this.#mark, typed: this.#typedLine(files) };
     this.#isToldIfUnchanged = MAY_CHANGE_NOTHING.test(command) && !ONLY_PRINTING.some((flag) => given.has(flag));
   }
 
@@ -74,6 +77,14 @@ export class TypedAction {
   fail(output: string): void {
     if (output === '' || this.#isEndTold || UNLISTED.test(this.#mark.command) || this.#words[0] === '__complete') return;
     this.#link.endAction?.({ mark: this.#asTyped, error: this.#withoutValues(output) });
+  }
+
+  /** It keeps the typed words that are the command, a name or a plain path. Each run of other words becomes one `…`. */
+  #typedLine(files: readonly string[]): string {
+    const paths = files.filter((file) => fileTitle(file)[0] === file || file === '-');
+    const shown = new Set([...this.#mark.command.split(' '), ...this.#names, ...paths, '-f', '-k']);
+    const words = this.#words.map((word) => (shown.has(word) ? word : '…'));
+    return ['kubectl', ...words.filter((word, index) => word !== '…' || words[index - 1] !== '…')].join(' ');
   }
 
   get #asTyped(): ActionMark {

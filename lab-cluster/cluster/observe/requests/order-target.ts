@@ -11,7 +11,7 @@ import type { ClusterParts } from '../../cluster-types.ts';
 import { enterTarget } from '../../traffic/traffic-plan.ts';
 import { ROUTE_PLURALS } from './request-ends.ts';
 
-type Parts = Pick<ClusterParts, 'store' | 'machines'>;
+type Parts = Pick<ClusterParts, 'store' | 'machines' | 'application'>;
 
 /** In the result, `entrance` is an Ingress or a route. A pod resolves the host of a URL itself. */
 export function withTarget(parts: Parts, given: PacketOrder, url: Url | undefined): PacketOrder {

@@ -14,7 +14,7 @@ import type { ClusterParts } from '../../cluster-types.ts';
 import { localNode } from '../../presets/local-cluster.ts';
 import { planNodePort, planOrder, senderOf } from '../outside-ports.ts';
 
-export type WayParts = Pick<ClusterParts, 'store' | 'machines' | 'kernel'>;
+export type WayParts = Pick<ClusterParts, 'application' | 'store' | 'machines' | 'kernel'>;
 
 export interface OrderWay extends Pick<RecordedClient, 'detour'> {
   readonly planned: Planned;

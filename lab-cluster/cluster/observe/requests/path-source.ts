@@ -5,7 +5,7 @@ import { slot } from '../../../base/sim/machine.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import { withoutCutValuesOf } from '../../../explain/judge/hidden-secrets.ts';
 import type { PathSource } from '../../../explain/request-flow/path/path-source.ts';
-import { lookKey } from '../../../pictures/looks.ts';
+import { lookKey } from '../../../pictures/legend/looks.ts';
 import type { Cluster } from '../../cluster-types.ts';
 import { localNode } from '../../presets/local-cluster.ts';
 import { flowSource } from '../flow-source.ts';

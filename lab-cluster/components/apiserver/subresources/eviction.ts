@@ -11,7 +11,7 @@ import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import { ownHeaders } from '../../../api/shared/requests/release.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
-import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
+import { coversPod } from '../../../api/policy/pod-disruption-budget/covers-pod.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
@@ -112,10 +112,9 @@ function* evictPod(call: ResourceCall, server: Server, pod: Pod, options: Delete
   return refused === undefined ? yield* deletePod(call, server, pod, options) : { ok: false, status: refused };
 }
 
-/** A null selector matches no pods, and an empty one all pods of the namespace. */
 function budgetsOf(server: Server, pod: Pod): PodDisruptionBudget[] {
   const all = server.cache.of(podDisruptionBudgets).list(pod.metadata.namespace, () => true);
-  return all.filter(({ spec }) => spec.selector !== undefined && matchesSelector(spec.selector, pod.metadata.labels));
+  return all.filter((budget) => coversPod(budget, pod));
 }
 
 function mayLoseUnready({ spec, status }: PodDisruptionBudget): boolean {

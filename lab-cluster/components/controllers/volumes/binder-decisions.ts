@@ -58,7 +58,10 @@ function obstacleWords(obstacle: ClaimObstacle, wish: Wish): Words {
     case 'noVolume':
       return { because, note: 'Without a StorageClass, nothing creates a volume for the claim.' };
     case 'noClass':
-      return { because, note: `There is no StorageClass ${wish.storageClass} that could create a volume.` };
+      return {
+        because: `no free volume fits it, and StorageClass ${wish.storageClass} does not exist`,
+        note: 'Only a StorageClass can create a volume for the claim.',
+      };
     case 'noProvisioner':
       return { because, note: `The provisioner ${obstacle.provisioner} creates no volumes.` };
     case 'absent':

@@ -1,17 +1,16 @@
 // The manifests of well-known add-ons, by their usual URLs. Each is a short stand-in, and the same for every version in the URL.
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
-import type { IngressVariant } from '../../../base/text/remedy.ts';
 import { metricsServer } from '../../addons/metrics-server.ts';
 import { releasedPackage } from '../../client/package-file.ts';
 import { etcdRelease } from './etcd-release.ts';
-import { manifests } from '../generated/manifests.ts';
+import { ingressController, publishedNginx } from './ingress-controllers.ts';
+import { textOf, withoutDefault } from './manifest-text.ts';
 
 const RELEASE = 'releases/(?:latest/download|download/[^/]+)';
 const RAW = 'raw.githubusercontent.com';
 const REF = '(?:refs/\\w+/)?[^/]+';
 const CALICO = `(?:${RAW}/projectcalico/calico/${REF}|(?:docs.projectcalico.org|projectcalico.docs.tigera.io)(?:/archive)?(?:/v[^/]+)?)/manifests`;
 const INGRESS = `${RAW}/kubernetes/ingress-nginx/${REF}/deploy/static/provider`;
-const AS_DEFAULT = '  annotations:\n    ingressclass.kubernetes.io/is-default-class: "true"';
 const NOTICE = '# A short stand-in of kubelab for the manifest at this URL, the same for every version. It is not for real clusters.\n';
 
 /** A pattern for the URL without its scheme, in which a dot is a dot, and the text. */
@@ -26,10 +25,13 @@ const DOWNLOADS: readonly (readonly [string, () => string])[] = [
     `github.com/kubernetes-sigs/metrics-server/${RELEASE}/components.yaml`,
     () => metricsServer.objects.map((each) => yamlText(each)).join('---\n'),
   ],
-  [`${INGRESS}/cloud/deploy.yaml`, ingressNginx],
-  [`${INGRESS}/kind/deploy.yaml`, () => ingressController({ provider: 'kind' })],
-  ['kind.sigs.k8s.io/examples/ingress/deploy-ingress-nginx.yaml', () => ingressController({ provider: 'kind' })],
-  [`${INGRESS}/baremetal/deploy.yaml`, () => ingressController({ provider: 'baremetal' })],
+  [`${INGRESS}/cloud/deploy.yaml`, publishedNginx],
+  [`${INGRESS}/kind/deploy.yaml`, () => ingressController('ingress-nginx', { provider: 'kind' })],
+  ['kind.sigs.k8s.io/examples/ingress/deploy-ingress-nginx.yaml', () => ingressController('ingress-nginx', { provider: 'kind' })],
+  [`${INGRESS}/baremetal/deploy.yaml`, () => ingressController('ingress-nginx', { provider: 'baremetal' })],
+  ...(['cloud', 'baremetal', 'kind'] as const).map(
+    (provider) => [`kubelab.example/traefik/${provider}.yaml`, () => ingressController('Traefik', { provider })] as const,
+  ),
   [`${RAW}/metallb/metallb/${REF}/config/manifests/metallb-native.yaml`, metalLb],
   [`github.com/kubernetes-sigs/gateway-api/${RELEASE}/standard-install.yaml`, () => textOf('crds')],
   [`${RAW}/rancher/local-path-provisioner/${REF}/deploy/local-path-storage.yaml`, () => withoutDefault(textOf('local-path-storage'))],
@@ -75,23 +77,6 @@ export const downloads = {
   gatewayController: (): string => textOf('controller'),
 };
 
-function ingressController({ provider, node, address = 'localhost' }: IngressVariant = { provider: 'cloud' }): string {
-  if (provider === 'cloud') return textOf('ingress-nginx');
-  if (provider === 'baremetal') return ingressNginx().replace('type: LoadBalancer', 'type: NodePort');
-  return ingressOnNode(address)
-    .replace('kind: IngressClass\nmetadata:', provider === 'minikube' ? `$&\n${AS_DEFAULT}` : '$&')
-    .replace(/^ {6}containers:/m, node === undefined ? '$&' : `      nodeSelector: {kubernetes.io/hostname: ${node}}\n$&`);
-}
-
-function textOf(name: string): string {
-  return manifests[name] ?? '';
-}
-
-/** The projects' own manifests leave the choice of a default class to the user. */
-function withoutDefault(text: string): string {
-  return text.replace(/ {2}annotations:\n.*is-default-class.*\n/, '').replace(' Its StorageClass is the default one.', '');
-}
-
 /** The tutorial on kubernetes.io applies one object at a time. */
 function gpuDriverPart(kind: string): string {
   return (
@@ -99,35 +84,6 @@ function gpuDriverPart(kind: string): string {
       .split('---\n')
       .find((object) => object.includes(`\nkind: ${kind}\n`)) ?? ''
   );
-}
-
-/** Adds to the sample what guides rely on: a label to wait for, and the ConfigMap with the controller's settings. */
-function ingressNginx(): string {
-  const metadata = { name: 'ingress-nginx-controller', namespace: 'ingress-nginx' };
-  return withoutDefault(textOf('ingress-nginx'))
-    .replace(/^ {8}app.kubernetes.io\/name: .*\n/m, '$&        app.kubernetes.io/component: controller\n')
-    .replace('resources: [services,', '$& configmaps,')
-    .replace('apiVersion: apps/v1', `${yamlText({ apiVersion: 'v1', kind: 'ConfigMap', metadata })}---\n$&`)
-    .replace(/^( +- )--controller-class=.*/m, `$&\n$1--configmap=${metadata.namespace}/${metadata.name}`);
-}
-
-/**
- * The controller listens on the ports 80 and 443 of its node, and also serves Ingresses without a class.
- * Simplified: it prefers a node with the label ingress-ready, and then the control plane. Real versions need that label, or take any node.
- */
-function ingressOnNode(address: string): string {
-  const role = 'node-role.kubernetes.io/control-plane';
-  const preferred = (key: string, weight: number): object => ({ weight, preference: { matchExpressions: [{ key, operator: 'Exists' }] } });
-  const placement = yamlText({
-    affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [preferred('ingress-ready', 100), preferred(role, 50)] } },
-    tolerations: [{ key: role, effect: 'NoSchedule' }],
-  });
-  return ingressNginx()
-    .replace('type: LoadBalancer', 'type: NodePort')
-    .replace('spec:\n  selector:\n    matchLabels:', 'spec:\n  strategy:\n    type: Recreate\n  selector:\n    matchLabels:')
-    .replace(/^( +)containerPort: (\d+)$/gm, '$&\n$1hostPort: $2')
-    .replace(/^( +- )--publish-service=.*/m, `$1--publish-status-address=${address}\n$1--watch-ingress-without-class=true`)
-    .replace(/^ {6}containers:/m, `${placement.replace(/^(?=.)/gm, '      ')}$&`);
 }
 
 /** The sample is the last version with a ConfigMap. This one reads custom resources. */

@@ -73,6 +73,10 @@ test('Traefik is a controller only with its option, and refuses a port that is n
   expect(lab.why('gateways', 'default/traefik')).toContain('no entry point has the port 80; there are 8000');
 });
 
+test('an HTTP listener of Traefik takes no request with TLS', () => {
+  expect(lab.run(`curl -sk https://${lab.addressOf('traefik')}:80/web`)).toContain('404 page not found');
+});
+
 test('the job of Envoy Gateway creates its Secret, and its proxies follow their EnvoyProxy and end with their Gateway', () => {
   expect(lab.run('kubectl -n infra get job/certs secret/envoy-gateway')).toMatch(/certs +Complete.*envoy-gateway +kubernetes.io\/tls/s);
   const parametersRef = { group: 'gateway.envoyproxy.io', kind: 'EnvoyProxy', namespace: 'default', name: 'own' };

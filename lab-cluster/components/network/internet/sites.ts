@@ -46,6 +46,7 @@ const sites: readonly Site[] = [
   website('raw.githubusercontent.com', '192.0.2.113', onlyHttps('raw.githubusercontent.com')),
   website('docs.projectcalico.org', '192.0.2.114', onlyHttps('docs.projectcalico.org')),
   website('projectcalico.docs.tigera.io', '192.0.2.115', onlyHttps('projectcalico.docs.tigera.io')),
+  website('kubelab.example', '192.0.2.116', onlyHttps('kubelab.example')),
   website('pkgs.k8s.io', '192.0.2.150'),
   website('download.docker.com', '192.0.2.151'),
   nameServer('dns.google', '8.8.8.8'),

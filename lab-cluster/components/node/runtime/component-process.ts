@@ -8,6 +8,8 @@ import type { Context } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { filesOf } from '../../../unix/files/volume-files.ts';
 import type { ComponentName, ImageDefinition } from '../images/image-definition.ts';
+import { unlistedImage } from '../images/unlisted-image.ts';
+import { isBefore, versionOf } from '../images/versions.ts';
 import { FilledVolume, hasHostFiles, hostFiles, podVolumes } from '../pod-volumes.ts';
 import type { ComponentContainer, ComponentProcess, ComponentSocket } from './component-types.ts';
 import { type ContainerRecord, logOf } from './container-table.ts';
@@ -49,11 +51,7 @@ export function definitionFor(
 ): ImageDefinition {
   if (image.server?.[0] === 'wordpress' && !isCorrected(sim, 'WordPressPorts'))
     return { ...image, configuredBy: image.configuredBy.filter((path) => path !== '/etc/apache2/ports.conf') };
-  if (image.onlyWith !== undefined) {
-    const forms = new Set([image.onlyWith, `${image.onlyWith}=true`].map((form) => form.toLowerCase()));
-    const { server: _, component: __, ...plain } = image;
-    return [...config.command, ...config.args].some((word) => forms.has(word.toLowerCase())) ? image : plain;
-  }
+  if (image.onlyWith !== undefined) return withOption(sim, image, config);
   if (CONTROL_PLANE.has(image.component) && image.component !== undefined && components?.isNeeded(image.component, sandbox) === true) {
     // It writes its log itself.
     const { server: _, ...rest } = image;
@@ -62,6 +60,18 @@ export function definitionFor(
   if (image.server === undefined || image.component === undefined || components?.isNeeded(image.component, sandbox) !== true) return image;
   const { server: _, ...rest } = image;
   return rest;
+}
+
+/** Without the option `onlyWith`, neither the server nor the component runs. Only Traefik's server has other work. */
+function withOption(sim: Daemon['sim'], image: ImageDefinition, { command, args, image: name }: ContainerConfig): ImageDefinition {
+  const forms = new Set([`${image.onlyWith}`, `${image.onlyWith}=true`].map((form) => form.toLowerCase()));
+  const isPassed = [...command, ...args].some((word) => forms.has(word.toLowerCase()));
+  const { server, component: _, ...plain } = image;
+  if (server?.[0] !== 'traefik-proxy') return isPassed ? image : plain;
+  if (!isCorrected(sim, 'TraefikIngresses')) return isPassed ? { ...image, server: ['gateway-proxy', '--flavour=traefik'] } : plain;
+  // Simplified: release 1 has other options, so it runs like an unknown image.
+  if (isBefore(versionOf(image, name), '2')) return unlistedImage(image.repository);
+  return isPassed ? image : { ...plain, server };
 }
 
 /** Call this when the container runs. */

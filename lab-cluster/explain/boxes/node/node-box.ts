@@ -8,6 +8,7 @@ import { capacityText } from '../../../pictures/inside/amounts.ts';
 import type { Capacity, NodeBox, NodePod } from '../../../pictures/inside/node/node-types.ts';
 import { addLoad, emptyLoad, type NodeLoad } from '../../view/node-row.ts';
 import type { NodeRow, PodRow } from '../../view/picture-types.ts';
+import { judgedState } from '../../view/judged-state.ts';
 import { MAX_LEAD_US } from '../machine-source.ts';
 import { outageLanes } from '../outage-lanes.ts';
 import { callLanes } from './node-lanes.ts';
@@ -73,8 +74,10 @@ export function readNode(source: NodeSource, address: BoxAddress): NodeBox {
     { name: product.process, process: processes.runtime },
     { name: 'kube-proxy', process: processes.proxy },
   ];
+  const assumed = placed.filter((_, index) => facts.pods[index]?.isAssumed).map(({ row }) => row.workload.split('/').at(-1) || row.name);
   return {
     ...facts,
+    assumedPrograms: assumed.length > 0 ? [...new Set(assumed)] : undefined,
     // The Node object learns of an outage only later.
     status:
       outage && outage.badge !== 'proxy' && facts.status.tone === 'good'
@@ -114,15 +117,18 @@ function placedPods(source: NodeSource, follows: string | undefined): readonly P
 
 function podOf(source: NodeSource, { pod, row, load }: Placed, isOff: boolean): NodePod {
   const key = keyOf(pod);
-  const verdict = source.why(`pods/${key}`)?.verdict;
-  const unjudged = row.health === 'broken' && verdict !== undefined ? 'waiting' : row.health;
+  const why = source.why(`pods/${key}`);
+  const judged = judgedState(pod, why);
+  // The status of a pod is out of date while its machine is off.
+  const state = isOff && judged !== 'stopping' && judged !== 'done' ? 'waiting' : judged;
   return {
     key,
     name: row.name,
     look: row.look,
     status: row.status,
-    isReady: row.ready,
-    health: isOff ? 'lost' : verdict === 'broken' || (verdict === 'assumed' && row.health === 'ready') ? verdict : unjudged,
+    state,
+    isLost: isOff,
+    isAssumed: state === 'ready' && why?.verdict === 'assumed',
     cpu: load.cpuMilli > 0 ? capacityText('cpu', load.cpuMilli) : undefined,
     ip: row.ip,
     isOnBridge: !isOff && row.ip !== '' && pod.spec.hostNetwork !== true && !isPodTerminal(pod),

@@ -5,7 +5,7 @@ import { keyOf } from '../../../api/shared/object/object.ts';
 import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
 import type { Period, PodDeletion, PodHistory } from '../../../pictures/inside/pod-history-types.ts';
 import type { PodPort, PodService } from '../../../pictures/inside/pod-types.ts';
-import { targetPortsOf } from '../../judge/service-port-closed.ts';
+import { targetPortsOf } from '../../judge/facts/network/service-port-closed.ts';
 import { containerPath } from './manifest-paths.ts';
 import { covers, earliest, lastEnd } from './periods.ts';
 import { type PodFacts, recordsOf } from './pod-facts.ts';

@@ -6,6 +6,7 @@ import type { Look } from '../../../pictures/diagram-types.ts';
 import type { BoxAddress } from '../../../pictures/inside/box-types.ts';
 import type { PodBox, PodContainer } from '../../../pictures/inside/pod-types.ts';
 import { podHealth } from '../../view/pod-health.ts';
+import { judgedState } from '../../view/judged-state.ts';
 import { blamedField } from './blamed-field.ts';
 import { editsOf } from './config-edit.ts';
 import { containerAt } from './containers.ts';
@@ -44,6 +45,7 @@ export function podBoxOf(facts: PodFacts, address: BoxAddress, look: Look | unde
     status: isGone(facts) ? 'Deleted' : printedStatus(pod, facts.release),
     ready: isGone(facts) ? 0 : ready,
     restarts: Number.parseInt(printedRestarts(pod, 0), 10),
+    state: stateOf(facts),
     life: stageOf(facts),
     restartPolicy: pod.spec.restartPolicy ?? 'Always',
     verdict: facts.why?.verdict ?? verdictOfStatus(facts, containers),
@@ -59,6 +61,12 @@ export function podBoxOf(facts: PodFacts, address: BoxAddress, look: Look | unde
     history: historyOf(facts, { lives, services, edits, present }),
   };
   return { ...parts, ...pointOf(facts, parts) };
+}
+
+function stateOf(facts: PodFacts): PodBox['state'] {
+  if (isGone(facts)) return 'stopping';
+  const state = judgedState(facts.pod, facts.why);
+  return facts.isNodeLost && state !== 'stopping' && state !== 'done' ? 'waiting' : state;
 }
 
 function stageOf(facts: PodFacts): PodBox['life'] {

@@ -302,3 +302,19 @@ both-revisions-lack-claims:
     - 20
     - kubectl set image deployment/web web=nginx:1.28
     - 5
+restarted-by-probe:
+  open: deployments/web
+  steps:
+    - <<: *web
+      spec:
+        replicas: 1
+        selector: *selector
+        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "nginx:1.27", livenessProbe: {httpGet: {path: /alive, port: 80}}}]}}
+    - 75
+outage-has-ended:
+  open: deployments/web
+  steps:
+    - {<<: *web, spec: {<<: *web-spec, strategy: {type: Recreate}}}
+    - 20
+    - *update
+    - 15

@@ -8,6 +8,7 @@ import { counted } from '../../../base/text/phrases.ts';
 import { periodText } from '../../../pictures/inside/amounts.ts';
 import type { LaneBar, LaneMark } from '../../../pictures/inside/lane-types.ts';
 import type { Column, ColumnBase, FieldChange, Member } from '../../../pictures/inside/workload/workload-types.ts';
+import { STATES } from '../../../pictures/legend/states.ts';
 import { SECOND_US } from '../pod/pod-facts.ts';
 import { skipAction } from '../pod/point/situation.ts';
 import { type CronRun, cronRuns, nextCronRuns } from './cron-runs.ts';
@@ -153,16 +154,16 @@ function memberOf({ source, isAssumed, workload }: Situation<CronJob>, life: Lif
   if (end === 'Complete')
     return {
       ...named,
-      state: 'completed',
-      status: isAssumed ? { words: ['complete (assumed)', '≈ complete'], tone: 'assumed' } : { words: 'complete', tone: 'good' },
+      state: 'done',
+      status: { words: 'done', tone: isAssumed ? 'assumed' : STATES.done.tone },
     };
   if (end !== undefined) return { ...named, state: 'failing', status: { words: 'failed', tone: 'bad' } };
   if (isGone) {
     const hasSuccessor = runs.some((run) => run.job !== undefined && Math.abs(run.job.createdUs - life.goneUs) < SECOND_US);
     return {
       ...named,
-      state: 'terminating',
-      status: { words: hasSuccessor && workload.spec.concurrencyPolicy === 'Replace' ? 'replaced' : 'deleted', tone: 'warn' },
+      state: 'stopping',
+      status: { words: hasSuccessor && workload.spec.concurrencyPolicy === 'Replace' ? 'replaced' : 'deleted', tone: STATES.stopping.tone },
     };
   }
   // The older Jobs of a pile have the same template.

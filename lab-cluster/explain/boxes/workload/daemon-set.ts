@@ -86,7 +86,9 @@ function messageOf(situation: Situation<DaemonSet>, fitting: number, nodes: numb
   if (isUpdating(situation) && strategyHold(workload) === undefined) {
     const surge = maxSurge(workload, fitting);
     const limit = surge || maxUnavailable(workload, fitting);
-    const unready = situation.pods.filter(({ member, phase }) => !member.isOld && (phase === 'starting' || phase === 'failing')).length;
+    const unready = situation.pods.filter(
+      ({ member, phase }) => !member.isOld && ['starting', 'waiting', 'failing'].includes(phase),
+    ).length;
     if (unready > limit)
       return {
         sentence: ['The update waits for ', { strong: counted(unready, 'new pod') }, '.'],

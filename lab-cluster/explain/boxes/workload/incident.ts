@@ -5,7 +5,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { LaneMoment, Words } from '../../../pictures/inside/lane-types.ts';
 import { SECOND_US } from '../pod/pod-facts.ts';
-import { phaseAt, type PodPhase } from './pod-lives.ts';
+import { phaseAt, type PodPhase, restartTimes } from './pod-lives.ts';
 import type { Situation } from './situation.ts';
 import { templateDifferences } from './template-fields.ts';
 import { specVersions, type TimeWindow, type WorkloadSource } from './workload-source.ts';
@@ -17,7 +17,9 @@ export interface Incident extends TimeWindow {
 /** A change after this long without one begins a new incident. */
 const QUIET_US = 120 * SECOND_US;
 const TRAFFIC_GAP_US = 30 * SECOND_US;
-const UNSETTLED: ReadonlySet<PodPhase> = new Set(['starting', 'warming', 'failing'] as const);
+/** More marks would cover the chart. The status line counts all restarts. */
+const MAX_RESTARTS = 8;
+const UNSETTLED: ReadonlySet<PodPhase> = new Set(['starting', 'waiting', 'warming', 'failing'] as const);
 
 /** An action joins the incident before it while a pod is still unsettled, or within `joinUs` of its last change. */
 export function incidentOf(situation: Situation, joinUs: number, due?: LaneMoment): Incident {
@@ -28,7 +30,9 @@ export function incidentOf(situation: Situation, joinUs: number, due?: LaneMomen
     ...actionMoments(situation),
     ...(trafficUs === undefined ? [] : [{ atUs: trafficUs, words: 'traffic', tone: 'traffic' } as const]),
   ];
+  const restarts = lives.flatMap(restartTimes).sort((a, b) => a - b);
   const changes = [
+    ...restarts.map((timeUs) => ({ atUs: timeUs })),
     ...lives.flatMap(({ phases }) => phases.filter(({ phase }, index) => phase !== 'gone' || phases[index - 1]?.phase !== 'stopping')),
     ...requests.filter(({ hasFailed }) => hasFailed),
   ];
@@ -54,7 +58,9 @@ export function incidentOf(situation: Situation, joinUs: number, due?: LaneMomen
     return { fromUs: Math.floor(fromUs), toUs: Math.ceil(Math.min(nextUs - 1, startUs + lengthUs * 1.06)) };
   });
   const window = windows.findLast(({ fromUs }) => fromUs <= atUs) ?? { fromUs: atUs, toUs: atUs + SECOND_US };
-  return withMoments(source, window, actions, window === windows.at(-1) ? due : undefined);
+  const shown = restarts.filter((timeUs) => timeUs >= window.fromUs && timeUs <= window.toUs).slice(-MAX_RESTARTS);
+  const marks = shown.map((timeUs): LaneMoment => ({ atUs: timeUs, words: 'restarted', tone: 'bad' }));
+  return withMoments(source, window, [...actions, ...marks], window === windows.at(-1) ? due : undefined);
 }
 
 /** The scale reaches what is due, unless that would squeeze the past into a corner. */

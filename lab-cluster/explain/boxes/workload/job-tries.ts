@@ -8,6 +8,7 @@ import { isFailed, isTracked } from '../../../components/controllers/job/job-pod
 import { periodText } from '../../../pictures/inside/amounts.ts';
 import type { Words } from '../../../pictures/inside/lane-types.ts';
 import type { JobTry } from '../../../pictures/inside/workload/workload-types.ts';
+import { STATES } from '../../../pictures/legend/states.ts';
 import type { PodLife } from './pod-lives.ts';
 import type { Situation } from './situation.ts';
 import { versionAt } from './workload-source.ts';
@@ -59,12 +60,10 @@ export function backOffsOf({ source, workload, lives }: Situation<Job>, ends: re
 export function endedTry({ source, isAssumed }: Situation<Job>, { life, pod, hasFailed }: PodEnd): JobTry {
   const { name, deletionTimestamp } = pod.metadata;
   const failure = deletionTimestamp === undefined ? (pod.status.reason ?? exitWords(versionAt(life, source.atUs) ?? pod)) : 'deleted';
-  const success = isAssumed
-    ? ({ words: ['exit 0 (assumed)', '≈ exit 0'], tone: 'assumed' } as const)
-    : ({ words: 'exit 0', tone: 'good' } as const);
+  const success = { words: 'exit 0', tone: isAssumed ? 'assumed' : STATES.done.tone } as const;
   return {
     ...{ title: `Pod ${name}`, name, hasEnded: true, opens: { kind: 'pod', name: keyOf(pod) } },
-    state: hasFailed ? 'failing' : 'completed',
+    state: hasFailed ? 'failing' : 'done',
     status: hasFailed ? { words: failure, tone: 'bad' } : success,
   };
 }

@@ -4,6 +4,7 @@ import type { Job } from '../../../api/batch/job/types.ts';
 import { counted } from '../../../base/text/phrases.ts';
 import type { Lane, LaneMark, LaneMoment, Said } from '../../../pictures/inside/lane-types.ts';
 import type { Counter, JobBody, JobTry } from '../../../pictures/inside/workload/workload-types.ts';
+import { STATES } from '../../../pictures/legend/states.ts';
 import { minutesLeft } from '../../../pictures/time-left.ts';
 import { SECOND_US } from '../pod/pod-facts.ts';
 import { skipAction } from '../pod/point/situation.ts';
@@ -53,7 +54,7 @@ function statusOf({ workload: job, why, isAssumed }: Situation<Job>): Said {
   const { completions = 1, suspend, parallelism = 1, template } = job.spec;
   const end = finishedCondition(job);
   const done = `${job.status.succeeded ?? 0} of ${completions} done`;
-  if (end?.type === 'Complete') return { words: `${done} · Complete`, tone: isAssumed ? 'assumed' : 'good' };
+  if (end?.type === 'Complete') return { words: `${done} · Complete`, tone: isAssumed ? 'assumed' : STATES.done.tone };
   const reason = end?.reason === 'DeadlineExceeded' ? `deadline of ${job.spec.activeDeadlineSeconds} s` : end?.reason;
   if (end) return { words: [`${done} · Failed: ${reason}`, `${done} · Failed`], tone: 'bad' };
   if (suspend) return { words: `${done} · suspended`, tone: 'warn' };
@@ -78,7 +79,7 @@ function bodyOf(situation: Situation<Job>, { ends, backOffs, waiting, restarts }
         {
           title: 'The next pod',
           name: '',
-          state: 'starting',
+          state: 'none',
           status: { words: `in ${minutesLeft(waiting.toUs - source.atUs)}`, tone: 'warn' },
           hasEnded: false,
           wait: waiting.words || undefined,
@@ -120,7 +121,7 @@ function lanesOf(situation: Situation<Job>, { ends, backOffs }: Course): Reading
   const finished = source.life.versions.find(({ value }) => finishedCondition(value));
   const isComplete = finishedCondition(source.life.last)?.type === 'Complete';
   const closing: readonly LaneMoment[] = finished
-    ? [{ atUs: finished.timeUs, words: isComplete ? 'complete' : 'failed', tone: isComplete ? good : 'bad' }]
+    ? [{ atUs: finished.timeUs, words: isComplete ? 'done' : 'failed', tone: isComplete ? STATES.done.tone : 'bad' }]
     : [];
   const retryUs = backOffs.find(({ toUs }) => toUs > source.nowUs)?.toUs;
   const toUs = Math.ceil(fromUs + Math.max(4 * SECOND_US, (finished?.timeUs ?? source.nowUs) - fromUs) * 1.06);
@@ -143,7 +144,8 @@ function lanesOf(situation: Situation<Job>, { ends, backOffs }: Course): Reading
   const summary: Said | undefined = job.status.failed ? { words: `${job.status.failed} failed`, tone: 'bad' } : undefined;
   const bars = lives.flatMap((life) =>
     phaseBars(life, {
-      starting: { tone: 'idle', words: 'starting' },
+      starting: { tone: 'starting', words: 'starting' },
+      waiting: { tone: 'warn', words: 'waiting' },
       ready: { tone: life.last.status.phase === 'Succeeded' ? good : 'run', words: 'runs' },
       failing: { tone: 'bad', words: life.last.status.phase === 'Failed' ? 'failed' : 'failing' },
     }),

@@ -6,16 +6,25 @@ import {
 import { isRollingUpdate, maxSurge, maxUnavailable } from '../../../components/controllers/deployment/deployment-math.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { type ChartLimit, type ChartStep, type PodChart, podsIn, type Stripe } from '../../../pictures/inside/lanes/chart-types.ts';
+import {
+  type ChartLimit,
+  type ChartRestart,
+  type ChartStep,
+  type PodChart,
+  podsIn,
+  type Stripe,
+} from '../../../pictures/inside/lanes/chart-types.ts';
 import { isOfRevision } from '../../judge/revisions/pod-revision.ts';
 import type { Workload } from '../../view/loop-row.ts';
 import { workloadCounts } from '../../view/workload-counts.ts';
-import { minReadySecondsOf, type PodLife, type PodPhase, revisionsAt } from './pod-lives.ts';
+import { minReadySecondsOf, phaseAt, type PodLife, type PodPhase, readyRestarts, revisionsAt } from './pod-lives.ts';
 import type { WorkloadRequest } from './workload-requests.ts';
 import { inWindow, type TimeWindow, type WorkloadSource } from './workload-source.ts';
 
 const FIELDS = ['maxSurge', 'replicas', 'maxUnavailable'] as const;
-const NO_PODS: ChartStep['counts'] = { old: 0, new: 0, early: 0, warming: 0, 'old-unready': 0, starting: 0, failing: 0 };
+/** More marks would cover each other. */
+const MAX_RESTARTS = 100;
+const NO_PODS: ChartStep['counts'] = { old: 0, new: 0, early: 0, warming: 0, 'old-unready': 0, starting: 0, waiting: 0, failing: 0 };
 
 /** A pod is new if it has the template that is the newest at the end of the window. */
 export function podChart(
@@ -26,10 +35,10 @@ export function podChart(
 ): PodChart {
   const [newest] = revisionsAt(source, window.toUs);
   const refusals = lastEarlyRefusals(requests);
-  const changes = lives.flatMap((life) => {
-    const isOld = newest !== undefined && !life.versions.some(({ value }) => isOfRevision(value, newest));
-    return stripesOf(life, isOld, refusals.get(life) ?? -1).map((each, index, all) => ({ ...each, before: all[index - 1]?.stripe }));
-  });
+  const isOld = (life: PodLife): boolean => newest !== undefined && !life.versions.some(({ value }) => isOfRevision(value, newest));
+  const changes = lives.flatMap((life) =>
+    stripesOf(life, isOld(life), refusals.get(life) ?? -1).map((each, index, all) => ({ ...each, before: all[index - 1]?.stripe })),
+  );
   const all: ChartStep[] = [{ atUs: -1, counts: NO_PODS }];
   for (const { atUs, stripe, before } of changes.sort((a, b) => a.atUs - b.atUs)) {
     if (stripe === before) continue;
@@ -40,11 +49,23 @@ export function podChart(
     all.push({ atUs, counts });
   }
   const steps = inWindow(all, window);
-  const limits = FIELDS.flatMap((field) => limitOf(source, field, window) ?? []);
+  const hasRollout = steps.some((step) => podsIn(step, ['old', 'old-unready']) > 0);
+  const limits = FIELDS.filter((field) => hasRollout || field === 'replicas').flatMap((field) => limitOf(source, field, window) ?? []);
   const levels = limits.flatMap((limit) => [limit.pods, ...limit.levels.map(({ pods = 0 }) => pods)]);
   const readyWord = source.workload.kind.endsWith('Job') ? 'running' : minReadySecondsOf(source.workload) > 0 ? 'available' : 'ready';
   const top = steps.reduce((most, step) => Math.max(most, podsIn(step)), Math.max(1, ...levels));
-  return { colour: source.look?.colour ?? 0, steps, limits, top, readyWord };
+  const restarts = restartsOf([...lives.filter(isOld), ...lives.filter((life) => !isOld(life))], window);
+  return { colour: source.look?.colour ?? 0, steps, limits, top, readyWord, ...(restarts.length > 0 && { restarts }) };
+}
+
+/** `lives` are in the order of the stack, with the old pods first. */
+function restartsOf(lives: readonly PodLife[], { fromUs, toUs }: TimeWindow): readonly ChartRestart[] {
+  const all = lives.flatMap((life, index) => readyRestarts(life).map((atUs) => ({ atUs, index })));
+  const shown = all.filter(({ atUs }) => atUs >= fromUs && atUs <= toUs).sort((a, b) => a.atUs - b.atUs);
+  return shown.slice(-MAX_RESTARTS).map(({ atUs, index }) => ({
+    atUs,
+    level: lives.slice(0, index).filter((life) => phaseAt(life, atUs) === 'ready').length,
+  }));
 }
 
 /** The number of pods that each field means. Recreate and OnDelete have no limits. */
@@ -82,8 +103,8 @@ function lastEarlyRefusals(requests: readonly WorkloadRequest[]): ReadonlyMap<Po
 
 function stripesOf({ phases }: PodLife, isOld: boolean, refusedUs: number): readonly { atUs: number; stripe: Stripe | undefined }[] {
   const stripes: Partial<Record<PodPhase, Stripe>> = isOld
-    ? { ready: 'old', warming: 'warming', starting: 'old-unready', failing: 'old-unready' }
-    : { ready: 'new', warming: 'warming', starting: 'starting', failing: 'failing' };
+    ? { ready: 'old', warming: 'warming', starting: 'old-unready', waiting: 'old-unready', failing: 'old-unready' }
+    : { ready: 'new', warming: 'warming', starting: 'starting', waiting: 'waiting', failing: 'failing' };
   return phases.flatMap(({ atUs, phase }, index) => {
     const stripe = stripes[phase];
     const isEarly = phase === 'ready' && refusedUs > atUs && refusedUs < (phases[index + 1]?.atUs ?? Infinity);

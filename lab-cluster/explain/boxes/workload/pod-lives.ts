@@ -4,12 +4,13 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { type Revision, revisionsOf } from '../../../clients/kubectl/revisions.ts';
+import { totalOf } from '../../../pictures/layout/lists.ts';
 import { podHealth } from '../../view/pod-health.ts';
 import { SECOND_US } from '../pod/pod-facts.ts';
 import { type Lifetime, versionAt, type WorkloadSource } from './workload-source.ts';
 
 /** `warming`: ready for less than minReadySeconds. `gone`: deleted, or no longer the workload's. */
-export type PodPhase = 'starting' | 'warming' | 'ready' | 'failing' | 'stopping' | 'succeeded' | 'failed' | 'gone';
+export type PodPhase = 'starting' | 'waiting' | 'warming' | 'ready' | 'failing' | 'stopping' | 'succeeded' | 'failed' | 'gone';
 
 export interface PodLife extends Lifetime<Pod> {
   /** Each lasts until the next one. */
@@ -47,6 +48,22 @@ export function phaseAt({ phases }: PodLife, timeUs: number): PodPhase {
   return phases.findLast(({ atUs }) => atUs <= timeUs)?.phase ?? 'gone';
 }
 
+export function restartsIn({ status: { initContainerStatuses = [], containerStatuses = [] } }: Pod): number {
+  return totalOf([...initContainerStatuses, ...containerStatuses], ({ restartCount }) => restartCount);
+}
+
+/** When the status has counted another restart of a container. Without a readiness probe, the pod can stay ready through it. */
+export function restartTimes({ versions }: PodLife): readonly number[] {
+  return versions.flatMap(({ timeUs, value }, index) =>
+    restartsIn(value) > restartsIn(versions[index - 1]?.value ?? value) ? timeUs : [],
+  );
+}
+
+/** The restarts through which the pod stayed ready. Its phases do not show them. */
+export function readyRestarts(life: PodLife): readonly number[] {
+  return restartTimes(life).filter((atUs) => phaseAt(life, atUs - 1) === 'ready' && phaseAt(life, atUs) === 'ready');
+}
+
 /** Newest first. Empty for a kind without revisions. */
 export function revisionsAt(source: WorkloadSource, timeUs: number): readonly Revision[] {
   const { workload } = source;
@@ -81,8 +98,10 @@ function phaseOf(pod: Pod, before: PodPhase | undefined): PodPhase {
   // The phase of a pod follows a moment after its last container has succeeded.
   const isDone = pod.spec.restartPolicy !== 'Always' && containerStatuses.some(({ state }) => state?.terminated?.exitCode === 0);
   if (isDone && before !== undefined) return before;
+  const { health, isBlocked } = podHealth(pod);
+  if (isBlocked) return 'waiting';
   const keepsFailing = before === 'failing' && containerStatuses.some(({ ready, restartCount }) => ready || restartCount > 0);
-  return before === 'ready' || keepsFailing || podHealth(pod).health === 'broken' ? 'failing' : 'starting';
+  return before === 'ready' || keepsFailing || health === 'broken' ? 'failing' : 'starting';
 }
 
 function availableUs({ life, calendar }: WorkloadSource, pod: Pod, timeUs: number): number {

@@ -3,14 +3,18 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { counted } from '../../../base/text/phrases.ts';
 import type { Said } from '../../../pictures/inside/lane-types.ts';
 import type { FieldChange } from '../../../pictures/inside/workload/workload-types.ts';
+import { totalOf } from '../../../pictures/layout/lists.ts';
+import { periodText } from '../../../pictures/inside/amounts.ts';
+import { type LiveState, STATES } from '../../../pictures/legend/states.ts';
 import { isOfRevision, strategyHold } from '../../judge/revisions/pod-revision.ts';
 import { conditionOf, type Workload } from '../../view/loop-row.ts';
 import { workloadCounts } from '../../view/workload-counts.ts';
-import { minReadySecondsOf, phaseAt } from './pod-lives.ts';
+import { minReadySecondsOf, phaseAt, restartsIn } from './pod-lives.ts';
 import { isCounted, type Situation } from './situation.ts';
 import { changedFields } from './template-fields.ts';
 import type { WorkloadRequest } from './workload-requests.ts';
-import type { TimeWindow } from './workload-source.ts';
+import { SECOND_US } from '../pod/pod-facts.ts';
+import { type TimeWindow, versionAt } from './workload-source.ts';
 
 /** A controller creates the next pod within this time. */
 const REPLACEMENT_US = 2_000_000;
@@ -38,6 +42,7 @@ export function countsStatus(situation: Situation): Said {
   const available = Number(valueAt(workload, ['status', workload.kind === 'DaemonSet' ? 'numberAvailable' : 'availableReplicas']) ?? 0);
   const counts = isComplete ? `${ready} of ${wanted} ready` : `${wanted} wanted · ${ready} ready`;
   const hasTimedOut = conditionOf((workload as Workload).status.conditions, 'Progressing')?.reason === 'ProgressDeadlineExceeded';
+  const restarts = totalOf(situation.pods, ({ pod }) => restartsIn(pod));
   const state = [
     valueAt(workload, ['spec', 'strategy', 'type']) === 'Recreate' && 'Recreate',
     hold === 'on-delete' && 'OnDelete',
@@ -48,6 +53,7 @@ export function countsStatus(situation: Situation): Said {
   const further = [
     minReadySecondsOf(workload) > 0 && `${available} available`,
     isRolling(situation) && isUpdatedCurrent && `${updated} new`,
+    restarts > 0 && counted(restarts, 'restart'),
   ];
   const wordings = [
     [counts, ...further, ...state],
@@ -55,10 +61,20 @@ export function countsStatus(situation: Situation): Said {
     [`${ready}/${wanted} ready`, ...state],
   ];
   const fine = wanted === 0 ? 'idle' : isAssumed ? 'assumed' : 'good';
+  const isFine = isComplete && hold !== 'paused' && why?.verdict !== 'waiting';
   return {
     words: wordings.map((parts) => parts.filter(Boolean).join(' · ')),
-    tone: why?.verdict === 'broken' ? 'bad' : isComplete && hold !== 'paused' && why?.verdict !== 'waiting' ? fine : 'warn',
+    tone: isFine && why?.verdict !== 'broken' ? fine : STATES[unfinishedState(situation)].tone,
   };
+}
+
+/** The worst state of its pods. Without one in trouble or on its way, the judge decides. */
+export function unfinishedState({ pods, why }: Situation): LiveState {
+  const has = (state: LiveState): boolean => pods.some(({ member }) => member.state === state);
+  if (has('failing')) return 'failing';
+  if (has('waiting')) return 'waiting';
+  if (why?.verdict === 'broken') return 'failing';
+  return has('starting') || pods.some(({ phase }) => phase === 'warming') ? 'starting' : 'waiting';
 }
 
 /** From the template of an old pod to the newest one. Empty without an update. */
@@ -70,10 +86,33 @@ export function updateFields(situation: Situation): readonly FieldChange[] {
   return newest && old ? changedFields(situation, newest.template, old.template) : [];
 }
 
-/** Undefined unless requests have failed in the window, up to the moment. */
+/** Undefined unless requests have failed in the window up to the moment, or an outage has ended there. */
 export function lossNote(situation: Situation, { fromUs }: TimeWindow): string | undefined {
   const failed = situation.requests.filter(({ hasFailed, atUs }) => hasFailed && atUs >= fromUs && atUs <= situation.source.atUs);
-  return failed.length === 0 ? undefined : `${counted(failed.length, 'request')} failed${whereFailed(situation, failed)}.`;
+  if (failed.length > 0) return `${counted(failed.length, 'request')} failed${whereFailed(situation, failed)}.`;
+  const outageUs = outageLength(situation, fromUs);
+  return outageUs < SECOND_US ? undefined : `No pod was ready for ${periodText(outageUs)}.`;
+}
+
+/** The total of the gaps between ready pods that have ended in the window. The first start and a scale to 0 are no outage. */
+function outageLength({ lives, source }: Situation, fromUs: number): number {
+  const periods = lives
+    .flatMap(({ phases }) =>
+      phases.flatMap(({ atUs, phase }, index) =>
+        phase === 'ready' || phase === 'warming' ? { startUs: atUs, endUs: phases[index + 1]?.atUs ?? Infinity } : [],
+      ),
+    )
+    .sort((a, b) => a.startUs - b.startUs);
+  const idleTimes = source.life.versions.filter(({ value }) => valueAt(value, ['spec', 'replicas']) === 0).map(({ timeUs }) => timeUs);
+  const wasScaledToZero = (gapUs: number, endUs: number): boolean =>
+    valueAt(versionAt(source.life, gapUs), ['spec', 'replicas']) === 0 || idleTimes.some((timeUs) => timeUs > gapUs && timeUs < endUs);
+  let [totalUs, servedUntilUs] = [0, periods[0]?.endUs ?? 0];
+  for (const { startUs, endUs } of periods) {
+    const isInWindow = startUs >= fromUs && startUs <= source.atUs;
+    if (startUs > servedUntilUs && isInWindow && !wasScaledToZero(servedUntilUs, startUs)) totalUs += startUs - servedUntilUs;
+    servedUntilUs = Math.max(servedUntilUs, endUs);
+  }
+  return totalUs;
 }
 
 /** The words that follow "failed", or none if the requests have nothing in common. */

@@ -6,10 +6,12 @@ import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.
 import { keyOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import type { Revision } from '../../../clients/kubectl/revisions.ts';
 import type { Point, CardAction } from '../../../pictures/inside/box-types.ts';
-import type { Lanes } from '../../../pictures/inside/lane-types.ts';
+import type { Lanes, Tone, Words } from '../../../pictures/inside/lane-types.ts';
 import type { Member, WorkloadBox } from '../../../pictures/inside/workload/workload-types.ts';
+import { STATES, stateWords } from '../../../pictures/legend/states.ts';
 import { isOfRevision } from '../../judge/revisions/pod-revision.ts';
 import type { Why, WhyAssumption } from '../../judge/why-types.ts';
+import { judgedState } from '../../view/judged-state.ts';
 import { phaseAt, type PodLife, podLives, type PodPhase, revisionsAt } from './pod-lives.ts';
 import { requestsTo, servicesBefore, type WorkloadRequest } from './workload-requests.ts';
 import { versionAt, type WorkloadSource } from './workload-source.ts';
@@ -79,7 +81,7 @@ export function situationOf<T extends KubeObject>(source: WorkloadSource<T>): Si
       isServed: served.has(uid),
       opens: { kind: 'pod', name: keyOf(pod) },
     };
-    judged.set(life, { pod, phase, member, life: phase === 'starting' && state.state === 'failing' ? withFailedStart(life, atUs) : life });
+    judged.set(life, { pod, phase, member, life: phase === 'starting' ? withJudgedStart(life, atUs, state.state) : life });
   }
   const lives = recorded.map((life) => judged.get(life)?.life ?? life);
   const isAssumed = [why, ...samples.values()].some((each) => each?.verdict === 'assumed');
@@ -89,7 +91,7 @@ export function situationOf<T extends KubeObject>(source: WorkloadSource<T>): Si
 }
 
 export function isCounted({ phase }: Pick<PresentPod, 'phase'>): boolean {
-  return phase === 'starting' || phase === 'warming' || phase === 'ready' || phase === 'failing';
+  return phase === 'starting' || phase === 'waiting' || phase === 'warming' || phase === 'ready' || phase === 'failing';
 }
 
 function servedPods(source: WorkloadSource, service: Service | undefined): ReadonlySet<string | undefined> {
@@ -99,30 +101,36 @@ function servedPods(source: WorkloadSource, service: Service | undefined): Reado
   return new Set(ready.map(({ targetRef }) => targetRef?.uid));
 }
 
-/** The status of a pod does not tell a failing probe from a slow start, but the judge does. */
-function withFailedStart(life: PodLife, atUs: number): PodLife {
+/** The status of a pod does not tell a failing probe or a missing volume from a slow start, but the judge does. */
+function withJudgedStart(life: PodLife, atUs: number, phase: Member['state']): PodLife {
+  if (phase !== 'failing' && phase !== 'waiting') return life;
   const current = life.phases.findLast((each) => each.atUs <= atUs);
-  return { ...life, phases: life.phases.map((each) => (each === current ? { ...each, phase: 'failing' } : each)) };
+  return { ...life, phases: life.phases.map((each) => (each === current ? { ...each, phase } : each)) };
 }
 
-function stateOf(pod: Pod, phase: PodPhase, printed: string, why: Why | undefined): Pick<Member, 'state' | 'status'> {
-  const isBroken = why?.verdict === 'broken';
-  const isAssumed = why?.verdict === 'assumed';
-  const fine = (word: string): Member['status'] =>
-    isAssumed ? { words: [`${word} (assumed)`, `≈ ${word}`], tone: 'assumed' } : { words: word, tone: 'good' };
-  if (phase === 'stopping')
-    return { state: 'terminating', status: isBroken ? { words: 'Terminating', tone: 'bad' } : { words: 'stopping' } };
-  if (phase === 'succeeded') return { state: 'completed', status: fine('done') };
-  if (phase === 'ready' || phase === 'warming') {
-    if (isBroken) return { state: 'failing', status: { words: ['ready, but failing', 'failing'], tone: 'bad' } };
-    if (phase === 'warming') return { state: 'ready', status: { words: ['ready, not yet available', 'just ready'], tone: 'warn' } };
-    return { state: 'ready', status: fine(pod.spec.restartPolicy === 'Always' ? 'ready' : 'running') };
+function stateOf(pod: Pod, phase: PodPhase, printed: string, why: Why | undefined): Pick<Member, 'state' | 'status' | 'reason'> {
+  const state = judgedState(pod, why);
+  const said = (words: Words, tone: Tone = STATES[state].tone) => ({ state, status: { words, tone } });
+  const fine = why?.verdict === 'assumed' ? 'assumed' : undefined;
+  const isReady = phase === 'ready' || phase === 'warming';
+  switch (state) {
+    case 'stopping':
+      return why?.verdict === 'broken' ? said(stateWords(state, 'stuck'), 'bad') : said(state);
+    case 'done':
+      return said(state, fine);
+    case 'ready':
+      if (phase === 'warming') return said(['ready, not yet available', 'just ready'], 'starting');
+      return said(pod.spec.restartPolicy === 'Always' ? state : 'running', fine);
+    case 'starting':
+      return said(state);
+    case 'waiting':
+    case 'failing':
+      if (isReady) return said(['ready, but failing', state]);
+      return { ...said(stateWords(state, reasonOf(pod, printed))), reason: reasonOf(pod, printed) };
   }
-  if (phase === 'starting' && !isBroken && printed !== 'SchedulingGated')
-    return { state: 'starting', status: { words: 'starting', tone: 'warn' } };
-  const words =
-    printed === 'Running' ? 'not ready' : pod.spec.nodeName || printed !== 'Pending' ? printed : ['Pending: no node', 'no node'];
-  return isBroken || phase === 'failed'
-    ? { state: 'failing', status: { words, tone: 'bad' } }
-    : { state: 'not-ready', status: { words, tone: 'warn' } };
+}
+
+function reasonOf(pod: Pod, printed: string): string {
+  if (printed === 'Running') return 'not ready';
+  return printed === 'Pending' && !pod.spec.nodeName ? 'no node' : printed;
 }

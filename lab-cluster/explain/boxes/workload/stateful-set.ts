@@ -118,7 +118,6 @@ function columnOf(situation: Situation<StatefulSet>, ordinal: Ordinal, { isMarke
   const base = set.spec.volumeClaimTemplates?.length ? claimOf(situation, ordinal) : present && storageOf(present.pod);
   const shared = {
     name,
-    symbol: number < 100 ? String(number) : '',
     isMarked,
     base: base && isMarked && keepsClaims(ordinal) ? { ...base, link: 'same claim' } : base,
   };

@@ -23,7 +23,9 @@ export function patchAction(
 export function deletionAction({ pods, workload }: Situation): CardAction | undefined {
   const active = pods.filter(isCounted);
   const old = active.filter(({ member }) => member.isOld);
-  const held = old.find(({ member }) => member.state === 'failing') ?? (strategyHold(workload) === 'on-delete' ? old.at(-1) : undefined);
+  const held =
+    old.find(({ member }) => member.state === 'failing' || member.state === 'waiting') ??
+    (strategyHold(workload) === 'on-delete' ? old.at(-1) : undefined);
   const pod = (held ?? active.at(-1))?.pod;
   if (pod === undefined) return undefined;
   const cardAction = deleteAction({ pod, owner: workload });

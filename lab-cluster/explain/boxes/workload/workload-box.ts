@@ -8,15 +8,16 @@ import { controllerOf } from '../../../api/shared/object/object.ts';
 import { upperFirst } from '../../../base/text/phrases.ts';
 import type { BoxAddress, Point } from '../../../pictures/inside/box-types.ts';
 import type { Notice, WorkloadBox } from '../../../pictures/inside/workload/workload-types.ts';
+import type { AssumedObjects } from '../../../pictures/legend/assumed-foot.ts';
 import type { Icon } from '../../../pictures/paint/icons.ts';
-import { withShortNames } from '../../../pictures/short-names.ts';
-import { hasFinding, type Why } from '../../judge/why-types.ts';
+import { withShortNames } from '../../../pictures/legend/short-names.ts';
+import { hasFinding, type Why, type WhyAssumption } from '../../judge/why-types.ts';
 import { readAutoscaler, type Scaling } from './autoscaler.ts';
 import { readCronJob } from './cron-job.ts';
 import { readDaemonSet } from './daemon-set.ts';
 import { readDeployment } from './deployment.ts';
 import { readJob } from './job.ts';
-import { isUpdating } from './rollout-words.ts';
+import { isUpdating, unfinishedState } from './rollout-words.ts';
 import { type Reading, type Situation, situationOf, type Message } from './situation.ts';
 import { readStatefulSet } from './stateful-set.ts';
 import { specVersions, type WorkloadSource } from './workload-source.ts';
@@ -39,6 +40,8 @@ const TOLD_OF_THE_POD: readonly Cause['name'][] = [
   'no-provisioner',
   'volume-not-mounted',
 ];
+const OF_PROGRAMS: readonly WhyAssumption['name'][] = ['unknown-image', 'stand-in-image', 'built-image', 'unknown-program'];
+const OF_SURROUNDINGS: readonly WhyAssumption['name'][] = ['stand-in', 'substitute', 'unsimulated-controller'];
 const TONES = { works: 'plain', waiting: 'waiting', broken: 'bad', assumed: 'assumed' } as const;
 /** Each healthy rollout has findings that pass. The picture names one only when no pod has changed for this long. */
 const STALLED_US = 15 * SECOND_US;
@@ -69,6 +72,7 @@ export function workloadBoxOf(source: WorkloadSource, address: BoxAddress, scali
     cardActions,
   };
   const owner = controllerOf(workload);
+  const assumed = assumedOf(situation, why);
   return {
     ...{ kind: 'workload', address, atUs, object, look, icon, point },
     title: `${workload.kind} ${workload.metadata.name}`,
@@ -79,7 +83,8 @@ export function workloadBoxOf(source: WorkloadSource, address: BoxAddress, scali
     subject: { object: subject },
     autoscaler: scaling?.object,
     status: reading.status,
-    notice: noticeOf(situation, why) ?? noticeOf(situation, situation.why) ?? assumedPodsNotice(situation),
+    notice: noticeOf(situation, why) ?? noticeOf(situation, situation.why) ?? assumed.notice,
+    assumed: assumed.foot,
     body: reading.body,
     lanes: { ...reading.lanes, atUs, nowUs },
   };
@@ -100,15 +105,7 @@ function hasNews({ source: { atUs, life }, lives }: Situation, why: Why): boolea
 
 function noticeOf(situation: Situation, why: Why | undefined): Notice | undefined {
   const { source } = situation;
-  // A doubt about a finding makes no sense without that finding.
-  const assumption = why?.verdict === 'assumed' && why.short?.limit === undefined ? why.assumptions?.[0] : undefined;
-  if (why === undefined || !hasNews(situation, why)) {
-    // The one line of an update stays after it, so that the picture does not jump. Why? has the whole assumption.
-    const line = assumption?.name === 'unknown-image' && situation.revisions.length > 1 ? assumedPodsNotice(situation) : undefined;
-    return (
-      line ?? (assumption && { words: [assumption.text, assumption.summary].map((text) => asSentence(source, text)), tone: 'assumed' })
-    );
-  }
+  if (why === undefined || !hasNews(situation, why)) return undefined;
   const { because = why.because, cause, headline, limit, foreseen } = why.short ?? {};
   // The scheduler's message names no label, taint or amount.
   const step = why.steps[why.outcome === undefined ? 0 : 1];
@@ -120,18 +117,26 @@ function noticeOf(situation: Situation, why: Why | undefined): Notice | undefine
   const brief = [cause, headline].map((text) => text && (limit ? `${text} (perhaps only in this simulation)` : text));
   return {
     words: [foreseen, detailed, ...held, ofPod, because, ...brief].flatMap((text) => (text ? asSentence(source, text) : [])),
-    tone: why.verdict === 'broken' ? 'bad' : 'warn',
+    tone: unfinishedState({ ...situation, why }) === 'failing' && why.verdict === 'broken' ? 'bad' : 'warn',
     place: why.place?.object.uid === source.workload.metadata.uid ? { object: source.object, path: why.place.path } : undefined,
   };
 }
 
-/** While the workload is on its way, only its pods have a verdict that names the assumption. */
-function assumedPodsNotice({ podAssumption, why, pods }: Situation): Notice | undefined {
-  if (why?.cause?.name === 'not-simulated' && pods.some(({ phase }) => phase === 'failing'))
-    return { words: 'Kubelab cannot run this program, so its pods fail here. They may work in a real cluster.', tone: 'assumed' };
-  if (podAssumption === undefined) return undefined;
-  const reason = podAssumption.name === 'unknown-image' ? 'Kubelab does not know the image' : 'Not everything is simulated';
-  return { words: `${reason}, so the pods' state is assumed (≈).`, tone: 'assumed' };
+/** An assumption is said once: at the foot, or in the head if it takes a sentence of its own. */
+function assumedOf(situation: Situation, why: Why | undefined): { readonly foot?: AssumedObjects; readonly notice?: Notice } {
+  const { podAssumption, workload, pods, source } = situation;
+  if (situation.why?.cause?.name === 'not-simulated' && pods.some(({ phase }) => phase === 'failing'))
+    return {
+      notice: { words: 'Kubelab cannot run this program, so its pods fail here. They may work in a real cluster.', tone: 'assumed' },
+    };
+  // A doubt about a finding makes no sense without that finding.
+  const own = why?.verdict === 'assumed' && why.short?.limit === undefined ? why.assumptions?.[0] : undefined;
+  // While the workload is on its way, only its pods have a verdict that names the assumption.
+  const assumption = own ?? podAssumption;
+  if (assumption === undefined) return {};
+  if (OF_PROGRAMS.includes(assumption.name)) return { foot: { programs: [workload.metadata.name] } };
+  if (own === undefined || OF_SURROUNDINGS.includes(own.name)) return { foot: { programs: [], others: 1 } };
+  return { notice: { words: [own.text, own.summary].map((text) => asSentence(source, text)), tone: 'assumed' } };
 }
 
 /** The picture has the cause, so the card says what it means. */
@@ -142,7 +147,7 @@ function findingMessage(situation: Situation, why: Why | undefined, kind: string
   const advice = why.verdict === 'broken' && situation.lives.length === 0 ? why.repair : undefined;
   const note = asSentence(source, advice === undefined ? why.short.headline : advice.text);
   const old = situation.pods.filter(({ member }) => member.isOld);
-  const oldFailToo = old.length > 0 && old.every(({ member }) => member.state === 'failing');
+  const oldFailToo = old.length > 0 && old.every(({ member }) => member.state === 'failing' || member.state === 'waiting');
   if (why.outcome !== undefined)
     return {
       sentence: [{ strong: why.outcome }],

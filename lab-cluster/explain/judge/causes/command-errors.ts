@@ -1,5 +1,5 @@
 // Reads the errors about a command line: the program is missing or cannot be executed, or it rejects an option.
-import { commandCauses } from '../wording/command-errors.ts';
+import { commandCauses } from '../wording/read-errors.ts';
 import { type Failure, hasKnownFiles, mountedAt, pathsIn, type Reading } from './failure.ts';
 
 /** The forms of the container runtime, and of shells. */
@@ -8,28 +8,22 @@ const NOT_FOUND = [/exec:? "([^"]+)": (?:executable file not found|stat .*no suc
 export function missingProgram(line: string, failure: Failure): Reading | undefined {
   const program = NOT_FOUND.map((form) => form.exec(line)?.[1]).find((name) => name !== undefined);
   if (program === undefined || mountedAt(program, failure) !== undefined) return undefined;
-  if (program.startsWith('-')) return commandCauses.optionAsCommand();
-  if (/\s/.test(program)) return commandCauses.commandInOneItem();
-  if (!hasKnownFiles(failure)) return { ...commandCauses.unknownImage({ image: failure.container.image, program }), isAssumed: true };
-  if (/(?:^|\/)bash$/.test(program)) return commandCauses.noBash({ image: failure.container.image, program });
-  return commandCauses.noProgram({ image: failure.container.image, program });
+  const { container } = failure;
+  // No image has a program whose name is an option or a whole command line. The model names these mistakes.
+  if (/^-|\s/.test(program) || hasKnownFiles(failure)) return commandCauses.noProgram({ container, program });
+  return { ...commandCauses.unknownImage({ container, program }), isAssumed: true };
 }
 
 export function unexecutable(line: string, failure: Failure): Reading | undefined {
-  const path = pathsIn(line).at(-1) ?? '';
-  const volume = mountedAt(path, failure)?.volume;
-  if (/exec format error/i.test(line)) {
-    return volume === undefined ? commandCauses.wrongArchitecture() : commandCauses.noShebang({ path });
-  }
+  const path = pathsIn(line).at(-1);
   if (/(?:\^M|\\r|\r)['"]?: (?:bad interpreter|no such file|(?:command )?not found)/i.test(line)) return commandCauses.windowsLineEnds();
+  if (path === undefined) return undefined;
+  if (/exec format error/i.test(line)) return commandCauses.unknownFormat({ path });
+  const volume = mountedAt(path, failure)?.volume;
   const files = volume?.configMap ?? volume?.secret;
-  if (volume === undefined || files === undefined || !/permission denied$/i.test(line)) return undefined;
-  if (
-    ((files.defaultMode ?? 0o644) & 0o111) !== 0 ||
-    !line.toLowerCase().endsWith(`${path.toLowerCase()}${line.includes('"') ? '"' : ''}: permission denied`)
-  )
-    return undefined;
-  return commandCauses.notExecutable({ volume });
+  const isDenied = [path, `${path}"`].some((end) => line.toLowerCase().endsWith(`${end.toLowerCase()}: permission denied`));
+  if (volume === undefined || files === undefined || !isDenied) return undefined;
+  return ((files.defaultMode ?? 0o644) & 0o111) === 0 ? commandCauses.notExecutable({ volume }) : undefined;
 }
 
 const UNKNOWN_OPTION =
@@ -41,9 +35,7 @@ export function unknownOption(line: string, { container }: Failure): Reading | u
   for (const field of ['args', 'command'] as const) {
     const words = container[field] ?? [];
     const at = words.findIndex((word) => word.startsWith('-') && word.replace(/^-+/, '').split(/[= ]/)[0] === name);
-    if (at < 0) continue;
-    if (/^[\w.-]+ /.test(words[at] ?? '')) return commandCauses.optionWithValue({ field, at, containerName: container.name });
-    return commandCauses.unknownOption({ field, at, containerName: container.name, image: container.image, name });
+    if (name !== undefined && at >= 0) return commandCauses.rejectedOption({ container, field, at, name });
   }
   return undefined;
 }

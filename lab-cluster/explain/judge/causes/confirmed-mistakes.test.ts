@@ -1,6 +1,6 @@
 // Tests which fields of a mistake can explain a symptom that has shown at a known field.
 import { expect, test } from 'vitest';
-import type { MistakeName } from '../../../manifests/application/mistake-names.ts';
+import type { MistakeName } from '../../../base/causes/catalogue.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { readObjectLine } from '../../../testing/fixtures/object-line.ts';
 import { isAtOtherField } from './confirmed-mistakes.ts';

@@ -3,7 +3,9 @@ import type { Container, VolumeMount } from '../../../api/core/pod/spec/containe
 import type { Volume } from '../../../api/core/pod/spec/volume.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
-import type { Ask, ExplainedCause, WhySource } from '../question.ts';
+import { definitionOf } from '../../../manifests/application/assumptions/known-image.ts';
+import type { Diagnosed } from '../diagnosis.ts';
+import type { Ask, ExplainedCause, Facts, WhySource } from '../question.ts';
 
 export interface Failure {
   readonly pod: Pod;
@@ -21,6 +23,13 @@ export interface Reading extends Pick<ExplainedCause, 'diagnosis' | 'cause' | 'f
 
 /** Undefined if the line is no message of its family, or the manifest does not explain it. */
 export type Reader = (line: string, failure: Failure) => Reading | undefined;
+
+/** The cause of a symptom. */
+export interface Explanation {
+  /** These replace the facts of the observation. */
+  readonly facts: Facts;
+  readonly reason: Diagnosed;
+}
 
 export interface Mounted {
   readonly mount: VolumeMount;
@@ -52,8 +61,8 @@ function innermostMount(path: string, { volumeMounts = [] }: Container): VolumeM
 
 /** Whether the simulation knows all programs and files of the container's image. */
 export function hasKnownFiles({ container, source }: Failure): boolean {
-  const found = source.application().around.images.find(container.image ?? '');
-  return found !== undefined && 'definition' in found && found.definition.contents !== 'any' && found.definition.project === undefined;
+  const image = definitionOf(container, source.application().around);
+  return image !== undefined && image.contents !== 'any' && image.project === undefined;
 }
 
 /** The ConfigMap or Secret whose keys are the files of a volume. */

@@ -1,50 +1,53 @@
 // Reads the errors of file systems: permission denied, read-only file system, no such file, and errors in a configuration file.
+import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { definitionOf } from '../../../manifests/application/assumptions/known-image.ts';
-import { fileCauses } from '../wording/file-errors.ts';
+import { fileCauses, type User } from '../wording/file-errors.ts';
 import { contentOf, type Failure, type Mounted, mountedAt, pathsIn, type Reading } from './failure.ts';
+
+/** Root needs these to change the files of other users. */
+const FILE_CAPABILITIES = ['CHOWN', 'DAC_OVERRIDE', 'FOWNER'];
 
 export function deniedWrite(line: string, failure: Failure): Reading | undefined {
   const [path] = pathsIn(line);
   if (path === undefined || !/permission denied|not writable|EACCES|operation not permitted/i.test(line)) return undefined;
   const { pod, container } = failure;
   const user = userOf(failure);
+  if (user === undefined) return lacksFileCapability(container) ? fileCauses.capabilitiesDropped({ path }) : undefined;
   const mounted = mountedAt(path, failure);
-  if (user === undefined) {
-    if (container.securityContext?.capabilities?.drop === undefined) return undefined;
-    return fileCauses.capabilitiesDropped({ path });
+  if (mounted === undefined) return fileCauses.deniedInImage({ container, user, path });
+  const { volume } = mounted;
+  const files = volume.configMap ?? volume.secret;
+  if (files !== undefined) {
+    const mode = files.items?.find((item) => path.endsWith(`/${item.path}`))?.mode ?? files.defaultMode ?? 0o644;
+    return (mode & 0o004) === 0 ? fileCauses.modeTooStrict({ volume, user, path }) : undefined;
   }
-  if (mounted === undefined) {
-    return fileCauses.imageNotWritable({ image: container.image, user, path });
-  }
-  const { mount, volume } = mounted;
-  if (contentOf(volume) !== undefined) return fileCauses.modeTooStrict({ volumeName: volume.name, user, path });
-  if (volume.hostPath === undefined && pod.spec.securityContext?.fsGroup === undefined)
-    return fileCauses.noFsGroup({ volumeName: volume.name, mountPath: mount.mountPath, user });
-  return fileCauses.otherOwner({ volumeName: volume.name, mountPath: mount.mountPath, user });
+  // Every user may write to an emptyDir, and the other kinds are read-only.
+  if ((volume.emptyDir ?? volume.projected ?? volume.downwardAPI ?? volume.image) !== undefined) return undefined;
+  return fileCauses.otherOwner({ mounted, user, hasFsGroup: pod.spec.securityContext?.fsGroup !== undefined });
+}
+
+function lacksFileCapability({ securityContext }: Container): boolean {
+  const { drop = [], add = [] } = securityContext?.capabilities ?? {};
+  return FILE_CAPABILITIES.some((name) => (drop.includes('ALL') || drop.includes(name)) && !add.includes(name));
 }
 
 /** Undefined for root, and if the user is unknown. */
-function userOf({ pod, container, source }: Failure): { uid: number; isOfImage: boolean } | undefined {
+function userOf({ pod, container, source }: Failure): User | undefined {
   const set = container.securityContext?.runAsUser ?? pod.spec.securityContext?.runAsUser;
-  if (set !== undefined) return set === 0 ? undefined : { uid: set, isOfImage: false };
-  const found = source.application().around.images.find(container.image ?? '');
-  const uid = found !== undefined && 'definition' in found ? found.definition.user?.uid : undefined;
-  return uid === undefined || uid === 0 ? undefined : { uid, isOfImage: true };
+  const uid = set ?? definitionOf(container, source.application().around)?.user?.uid;
+  return uid === undefined || uid === 0 ? undefined : { uid, isOfImage: set === undefined };
 }
 
 export function readOnlyWrite(line: string, failure: Failure): Reading | undefined {
   if (!/read-only file system|EROFS/i.test(line)) return undefined;
   const [path = ''] = pathsIn(line);
   const mounted = mountedAt(path, failure);
-  const content = mounted && contentOf(mounted.volume);
-  if (mounted !== undefined && content !== undefined)
-    return fileCauses.readOnlyContent({ mountPath: mounted.mount.mountPath, kind: content.kind, contentName: content.name });
-  if (mounted?.volume.image !== undefined) return fileCauses.readOnlyImage({ volumeName: mounted.volume.name });
-  if (mounted?.mount.readOnly === true || mounted?.volume.persistentVolumeClaim?.readOnly === true)
-    return fileCauses.readOnlyMount({ volumeName: mounted.volume.name });
-  if (mounted !== undefined || failure.container.securityContext?.readOnlyRootFilesystem !== true) return undefined;
-  return fileCauses.readOnlyRoot({ path });
+  if (mounted === undefined)
+    return failure.container.securityContext?.readOnlyRootFilesystem === true ? fileCauses.readOnlyRoot({ path }) : undefined;
+  const { mount, volume } = mounted;
+  if ((contentOf(volume) ?? volume.image) !== undefined) return fileCauses.readOnlyContent(mounted);
+  return mount.readOnly === true || volume.persistentVolumeClaim?.readOnly === true ? fileCauses.readOnlyMount(mounted) : undefined;
 }
 
 export function missingFile(line: string, failure: Failure): Reading | undefined {
@@ -58,22 +61,25 @@ export function missingFile(line: string, failure: Failure): Reading | undefined
   return undefined;
 }
 
-function folderInsteadOfFile(path: string, { mount, volume }: Mounted, failure: Failure): Reading | undefined {
-  if (mount.mountPath !== path) return undefined;
-  const files = filesOf({ mount, volume }, failure);
-  if (!mount.subPath) return fileCauses.mountedAsFolder({ volumeName: volume.name, path });
-  if (files === undefined || files.includes(mount.subPath)) return undefined;
-  return fileCauses.wrongSubPath({ volumeName: volume.name, subPath: mount.subPath, files });
+function folderInsteadOfFile(path: string, mounted: Mounted, failure: Failure): Reading | undefined {
+  const { mountPath, subPath } = mounted.mount;
+  if (mountPath !== path) return undefined;
+  if (!subPath) return fileCauses.mountedAsFolder(mounted);
+  const files = filesOf(mounted, failure);
+  return files === undefined || files.includes(subPath) ? undefined : fileCauses.wrongSubPath({ mounted, files });
 }
 
 function hiddenFile(path: string, mounted: Mounted, failure: Failure): Reading | undefined {
-  const { mount, volume } = mounted;
-  const name = path.slice(mount.mountPath.replace(/\/$/, '').length + 1);
+  const name = nameInVolume(path, mounted);
   const files = filesOf(mounted, failure);
   if (name === '' || files?.includes(name) === true) return undefined;
-  if (volume.image !== undefined) return fileCauses.notInImageVolume({ reference: volume.image.reference, volumeName: volume.name, name });
-  const isTemporary = volume.emptyDir !== undefined;
-  return fileCauses.hiddenByVolume({ files, name, volumeName: volume.name, mountPath: mount.mountPath, isTemporary });
+  return mounted.volume.image === undefined
+    ? fileCauses.notInVolume({ mounted, name, files })
+    : fileCauses.notInImageVolume({ mounted, name });
+}
+
+function nameInVolume(path: string, { mount }: Mounted): string {
+  return path.slice(mount.mountPath.replace(/\/$/, '').length + 1);
 }
 
 /** Undefined unless the volume is a ConfigMap or Secret that exists. */
@@ -91,16 +97,12 @@ export function faultyFile(line: string, failure: Failure): Reading | undefined 
     const content = mounted && contentOf(mounted.volume);
     const number = /^(?::|",? line |: line )(\d+)/.exec(line.slice(line.indexOf(path) + path.length)) ?? /\bline (\d+)/.exec(line);
     if (mounted === undefined || content === undefined || number === null) continue;
-    const file = mounted.mount.subPath || path.slice(mounted.mount.mountPath.replace(/\/$/, '').length + 1);
+    const file = mounted.mount.subPath || nameInVolume(path, mounted);
     const key = (mounted.volume.configMap ?? mounted.volume.secret)?.items?.find((item) => item.path === file)?.key ?? file;
-    const lineNumber = Number(number[1]);
-    const isIncluded = /not allowed here/.test(line) && path.includes('/conf.d/');
-    if (!isIncluded)
-      return {
-        ...fileCauses.faultyLine({ lineNumber, key, kind: content.kind, contentName: content.name }),
-        ...(isNginxRefusal(line, failure) && { cause: 'config-invalid' }),
-      };
-    return { ...fileCauses.notAllowedInConfD({ lineNumber, key, kind: content.kind, contentName: content.name }), cause: 'config-invalid' };
+    const place = { content, key, line: Number(number[1]) };
+    if (!isNginxRefusal(line, failure)) return fileCauses.faultyLine(place);
+    const isIncluded = line.includes('not allowed here') && path.includes('/conf.d/');
+    return { ...(isIncluded ? fileCauses.notAllowedInConfD(place) : fileCauses.faultyLine(place)), cause: 'config-invalid' };
   }
   return undefined;
 }

@@ -1,6 +1,7 @@
 // Reads the errors of the network. The message only shows that a call has failed, and the record of that call has the cause.
+import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
 import { isAboutRequest, type JudgedRequest } from '../call-cause.ts';
-import { failedCallsOf, isSilentLoss } from '../outgoing-calls.ts';
+import { failedCallsOf, isSilentLoss } from '../facts/network/outgoing-calls.ts';
 import type { Ask } from '../question.ts';
 import { networkCauses } from '../wording/network-errors.ts';
 import type { Failure, Reading } from './failure.ts';
@@ -28,10 +29,10 @@ function shortLookUp(line: string, { pod, source }: Failure): Reading | undefine
 export function noConnection(line: string, failure: Failure): Reading | undefined {
   if (!NO_CONNECTION.test(line)) return undefined;
   if (!/\b(?:localhost|127\.0\.0\.1)\b/.test(line)) return reportedCall(line, failure);
-  // A connection within the pod has no record.
-  const { containers, initContainers = [] } = failure.pod.spec;
-  const hasSidecar = containers.length > 1 || initContainers.some(({ restartPolicy }) => restartPolicy === 'Always');
-  return hasSidecar ? undefined : networkCauses.localhost();
+  // A connection within the pod has no record. A closed port refuses it at once, and never lets it time out.
+  const { pod } = failure;
+  const isAlone = lastingContainers(pod).length === 1 && pod.spec.hostNetwork !== true;
+  return isAlone && !/timed out/i.test(line) ? networkCauses.localhost() : undefined;
 }
 
 /** The call that the line names, or else the program's last one. */
@@ -57,12 +58,13 @@ function readingOf(call: JudgedRequest | undefined, ask: Ask): Reading | undefin
   return { ...explanation, cause: 'call-fails', behind, ...(cause.type === 'outside-host' && { isAssumed: true }) };
 }
 
-export function takenPort(line: string, { pod, container }: Failure): Reading | undefined {
+export function takenPort(line: string, { pod, container, source }: Failure): Reading | undefined {
   const port = /:(\d{2,5})\b(?![.:]\d)/.exec(line.replace(/\d\d:\d\d:\d\d/g, ''))?.[1];
   if (/bind|listen/i.test(line) && /permission denied/i.test(line) && Number(port) < 1024) return networkCauses.privilegedPort({ port });
   if (!/address (?:already )?in use|EADDRINUSE/i.test(line)) return undefined;
-  const others = pod.spec.containers.filter(({ name }) => name !== container.name).map(({ name }) => name);
-  if (others.length > 0) return networkCauses.portTakenInPod({ port, others });
-  if (pod.spec.hostNetwork !== true) return undefined;
-  return networkCauses.portTakenOnNode({ port, nodeName: pod.spec.nodeName });
+  if (pod.spec.hostNetwork === true) return networkCauses.portTakenOnNode({ port, pod });
+  const others = lastingContainers(pod).flatMap(({ name }) => (name === container.name ? [] : [name]));
+  const { open, loopback = [] } = source.listening(pod) ?? {};
+  const isFree = port !== undefined && open !== undefined && ![...open, ...loopback].includes(Number(port));
+  return others.length === 0 || isFree ? undefined : networkCauses.portTakenInPod({ port, others });
 }

@@ -1,8 +1,10 @@
 // Finds the cause of a container's failure from what it printed, and from the requests that it sent.
 import type { Pod } from '../../../api/core/pod/types.ts';
+import type { ObservedName } from '../../../base/causes/catalogue.ts';
 import { definitionOf } from '../../../manifests/application/assumptions/known-image.ts';
-import type { ObservedName } from '../cause-names.ts';
-import { refusalOf } from '../forbidden.ts';
+import { refusalOf } from '../facts/forbidden.ts';
+import { withoutSecretEvidence } from '../hidden-secrets.ts';
+import { containerNamed } from '../owned-pods.ts';
 import type { Ask, Symptom, WhySource } from '../question.ts';
 import { programCauses } from '../wording/read-errors.ts';
 import { missingProgram, unexecutable, unknownOption } from './command-errors.ts';
@@ -10,8 +12,6 @@ import { type Failure, mountedAt, mountFieldOf, pathsIn, type Reader, type Readi
 import { deniedWrite, faultyFile, missingFile, readOnlyWrite } from './file-errors.ts';
 import { lostRequest, noConnection, takenPort, unknownHost } from './network-errors.ts';
 import { failedProbe } from './probe-errors.ts';
-import { unwrittenFile } from './unwritten-file.ts';
-import { withoutSecretEvidence } from '../hidden-secrets.ts';
 
 /** The exact ones first: many messages also name a file and a line. */
 const READERS: readonly (readonly [Reader, ObservedName])[] = [
@@ -39,13 +39,13 @@ const AFTER_LIMIT = /: (?:command )?not found$|probe failed with statuscode/;
 
 export function causeInErrors(pod: Pod, symptom: Symptom, source: WhySource, ask: Ask): Reading | undefined {
   const { container: name, lines = [] } = symptom;
-  const container = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((each) => each.name === name);
+  const container = containerNamed(pod, name);
   if (container === undefined) return undefined;
   const failure = { pod, container, source, ask };
   const limits = source.containers(pod).find((each) => each.name === name)?.limits ?? [];
   for (const line of lines.toReversed()) {
     if (limits.some((limit) => line.includes(limit)))
-      return { ...LIMITED, endsAtLimit: symptom.kind === 'crash' && line === tellingLine(lines) };
+      return { ...LIMITED, endsAtLimit: symptom.kind === 'crash' && line === errorLine(lines) };
     if (limits.length > 0 && AFTER_LIMIT.test(line)) return unprintedLimit(limits);
     // A probe's message is about the container itself, also if it has the words of another error.
     const readers = /^\w+ probe /.test(line) ? PROBE_READERS : READERS;
@@ -84,8 +84,7 @@ function unprintedLimit([limit]: readonly string[]): Reading | undefined {
 
 /** The real image may pass a probe that its placeholder fails, and may have a file that a script misses. */
 function unknownProgram({ kind, lines = [] }: Symptom, { pod, container, source }: Failure): Reading | undefined {
-  const found = source.application().around.images.find(container.image ?? '');
-  if (found === undefined || 'missing' in found || found.definition.isUnlisted !== true) return undefined;
+  if (definitionOf(container, source.application().around)?.isUnlisted !== true) return undefined;
   const isPlaceholder = source.containers(pod).some((each) => each.name === container.name && each.isPlaceholder);
   if (kind === 'probe' ? !isPlaceholder : !/no such file|can't open/i.test(lines.at(-1) ?? '')) return undefined;
   return { ...programCauses.unknownImage({ image: container.image }), isAssumed: true };
@@ -94,7 +93,29 @@ function unknownProgram({ kind, lines = [] }: Symptom, { pod, container, source 
 /** Programs often print a usage text, a stack trace or the rest of a response after their error. */
 const ERROR = /error|fatal|emerg|panic|denied|forbidden|cannot|can't|unable|fail|not found|no such|unknown|refused|invalid|kubelab /i;
 
-export function tellingLine(lines: readonly string[]): string {
+export function errorLine(lines: readonly string[]): string {
   const errors = lines.filter((line) => ERROR.test(line) && !/(?:aborting|"(?:status|reason)": "\w+",?)$/i.test(line));
   return errors.at(-1) ?? lines.at(-1) ?? '';
+}
+
+/** A placeholder writes no files. A container that misses a file in a volume shared with one may work with the real image. */
+function unwrittenFile(line: string, failure: Failure): Reading | undefined {
+  const { pod, container, source } = failure;
+  const volumes = new Set(volumesWithMissingFile(line, failure));
+  for (const other of [...(pod.spec.initContainers ?? []), ...pod.spec.containers]) {
+    if (other.name === container.name || other.command !== undefined) continue;
+    const mount = other.volumeMounts?.find(({ name, readOnly }) => volumes.has(name) && readOnly !== true);
+    if (mount === undefined || definitionOf(other, source.application().around)?.isUnlisted !== true) continue;
+    return { ...programCauses.unknownWriter({ image: other.image, mountName: mount.name }), isAssumed: true };
+  }
+  return undefined;
+}
+
+/** The names of the volumes that may lack the file. A web server's status does not name the folder. */
+function volumesWithMissingFile(line: string, failure: Failure): readonly string[] {
+  const paths = /no such file|can't open/i.test(line) ? pathsIn(line) : [];
+  const named = paths.flatMap((path) => mountedAt(path, failure)?.mount ?? []);
+  const mounts = /statuscode: 40[34]/.test(line) ? (failure.container.volumeMounts ?? []) : named;
+  const writable = (failure.pod.spec.volumes ?? []).filter(({ emptyDir, persistentVolumeClaim }) => emptyDir ?? persistentVolumeClaim);
+  return mounts.flatMap(({ name }) => (writable.some((volume) => volume.name === name) ? [name] : []));
 }

@@ -2,21 +2,17 @@
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { ServiceAccount } from '../../../api/core/service-account/kind.ts';
 import type { RoleBinding } from '../../../api/rbac/role-binding/kind.ts';
-import type { PolicyRule, Subject } from '../../../api/rbac/rules-and-subjects.ts';
-import { findKind } from '../../../api/registry.ts';
+import type { Subject } from '../../../api/rbac/rules-and-subjects.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { LabelSelector } from '../../../api/shared/selectors/label-selector.ts';
 import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
-import { named, type Summary, titles, usedBy } from './summary.ts';
-import { ownersOf } from './users.ts';
+import type { AnyRole } from '../facts/near-grant.ts';
 import { createListIndex } from '../list-index.ts';
 import type { WhySource } from '../question.ts';
-
-interface AnyRole extends KubeObject {
-  readonly rules?: readonly PolicyRule[] | null;
-}
+import { named, type Summary, titles, usedBy } from './summary.ts';
+import { ownersOf } from './users.ts';
 
 const MAX_RULES = 4;
 
@@ -45,7 +41,7 @@ export function bindingSummary(binding: RoleBinding, source: WhySource): Summary
   const scope = namespace === undefined ? 'in the whole cluster' : `only in the namespace ${namespace}`;
   return {
     state: `gives ${kind} ${name} to ${subjectsOf([binding])}, ${scope}`,
-    facts: role === undefined ? [] : [...ruleFacts(role), ...(namespace === undefined ? [] : outOfReach(role))],
+    facts: role === undefined ? [] : ruleFacts(role),
   };
 }
 
@@ -87,23 +83,12 @@ function ruleFacts({ rules }: AnyRole): readonly string[] {
   const all = (rules ?? []).map(({ verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] }) => {
     const targets = resources.includes('*') ? 'all resources' : listed([...resources, ...nonResourceURLs]);
     const isPlain = apiGroups.includes('*') || (apiGroups.join('') === '' && !resources.includes('*'));
-    const groups = isPlain
-      ? ''
-      : ` in ${named(
-          'API group',
-          apiGroups.map((group) => group || '""'),
-        )}`;
+    const groupNames = apiGroups.map((group) => group || '""');
+    const groups = isPlain ? '' : ` in ${named('API group', groupNames)}`;
     const names = resourceNames.length === 0 ? '' : `, only with ${named('name', resourceNames)}`;
     return `It allows ${verbs.includes('*') ? 'all verbs' : listed(verbs, 8)} on ${targets}${groups}${names}`;
   });
   return all.length > MAX_RULES ? [...all.slice(0, MAX_RULES), `The role has ${counted(all.length - MAX_RULES, 'more rule')}`] : all;
-}
-
-/** A request for one Namespace counts as a request inside it. */
-function outOfReach({ rules }: AnyRole): readonly string[] {
-  const resources = new Set((rules ?? []).flatMap((rule) => rule.resources ?? []));
-  const wide = [...resources].filter((name) => name !== 'namespaces' && findKind(name)?.namespaced === false);
-  return wide.length === 0 ? [] : [`Only a ClusterRoleBinding can grant access to ${listed(wide)}, which are in no namespace`];
 }
 
 function includes(aggregate: KubeObject, { metadata }: KubeObject): boolean {

@@ -1,7 +1,6 @@
 // Summarises claims, volumes and their classes, with what happens to the data.
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
-import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
@@ -11,78 +10,76 @@ import { isDefaultClass, type StorageClass } from '../../../api/storage/storage-
 import { listed } from '../../../base/text/phrases.ts';
 import { inCluster } from '../../../base/text/repair-harm.ts';
 import { volumeOfOtherClass } from '../../../manifests/application/links/claim-storage.ts';
-import { type Summary, titles, usedBy } from './summary.ts';
-import { ownersOf } from './users.ts';
+import { grouped, type Surroundings } from '../../../manifests/application/surroundings.ts';
 import { createListIndex } from '../list-index.ts';
 import { newestEvent } from '../object-events.ts';
+import { claimNamesOf } from '../owned-pods.ts';
 import type { WhySource } from '../question.ts';
 import { quoted } from '../words.ts';
-import { grouped, type Surroundings } from '../../../manifests/application/surroundings.ts';
+import { type Summary, titles, usedBy } from './summary.ts';
+import { ownersOf } from './users.ts';
 
 const ofClass = createListIndex<PersistentVolumeClaim>(({ spec }) => spec.storageClassName);
 
-export function claimSummary(claim: PersistentVolumeClaim, source: WhySource): Summary {
-  const { spec, status, metadata } = claim;
-  const { around } = source.application();
-  const pods = around.index(podsByClaim).get(keyOf(claim)) ?? [];
-  if (status.phase !== 'Bound')
-    return { state: `is pending until the scheduler chooses a node for ${titles(pods) || 'a pod that mounts it'}`, isWaiting: true };
-  const [size, wanted] = [status.capacity?.['storage'], spec.resources?.requests?.['storage']];
-  if (size !== undefined && wanted !== undefined && compareQuantities(size, wanted) < 0)
-    return { state: `asks for ${wanted}, and still has ${size}`, facts: [growthOf(claim, source)], isWaiting: true };
-  const [volume] = around.named<PersistentVolume>({ kind: 'PersistentVolume', name: spec.volumeName ?? '' });
-  const users = pods.length === 0 ? 'no pod mounts it' : `is mounted by ${titles(ownersOf(pods, source))}`;
-  const isProvisioned = volume?.metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined;
-  const spare = isProvisioned ? volumeOfOtherClass(claim, around) : undefined;
-  const owner = metadata.ownerReferences?.[0];
-  return {
-    state: `is bound to ${size === undefined ? 'a volume' : `a volume of ${size}`}, and ${users}`,
-    facts: [
-      volume && fateOf(volume),
-      owner && `It is deleted together with ${owner.kind} ${owner.name}`,
-      size !== undefined &&
-        wanted !== undefined &&
-        compareQuantities(size, wanted) > 0 &&
-        `It asks for ${wanted}, but a claim always gets a whole volume`,
-      sharingOf(claim, volume, pods),
-      spare && `Its volume was created for it. The free PersistentVolume ${spare.metadata.name} lacks its class ${storageClassOf(claim)}`,
-    ],
-  };
-}
-
-export function volumeSummary(volume: PersistentVolume): Summary {
-  const { metadata, spec, status } = volume;
-  const claim = spec.claimRef && `${spec.claimRef.namespace}/${spec.claimRef.name}`;
-  const offer = `offers ${spec.capacity?.['storage']} with ${listed(spec.accessModes ?? [])}`;
-  const place = spec.hostPath && `Its data is in ${spec.hostPath.path} on the node of each pod, and does not move to another node`;
-  if (status.phase === 'Bound') return { state: `${offer}, and is bound to the claim ${claim}`, facts: [fateOf(volume), place] };
-  if (status.phase !== 'Released') {
-    const takers = spec.storageClassName ? `of the class ${spec.storageClassName}` : 'without a class';
-    const use = claim === undefined ? `is free for a claim ${takers}` : `is reserved for the claim ${claim}`;
-    return { state: `${offer}, and ${use}`, facts: [place] };
-  }
-  const released = `is Released: its claim ${claim} was deleted`;
-  if (spec.persistentVolumeReclaimPolicy !== 'Retain') return { state: `${released}, and its data is to be deleted too`, isWaiting: true };
-  return {
-    state: `${released}, and no new claim can bind it, even with the same name`,
-    facts: ['The reclaim policy Retain keeps its data, and spec.claimRef still has the UID of the old claim'],
-    next: inCluster('To offer it to the next claim with its data', `kubectl patch pv ${metadata.name} -p '{"spec":{"claimRef":null}}'`),
-  };
-}
-
-export function storageClassSummary(own: StorageClass, source: WhySource): Summary {
-  const isManual = own.provisioner === 'kubernetes.io/no-provisioner';
-  const claims = ofClass(source.list('persistentvolumeclaims'), own.metadata.name);
-  return {
-    state: `${isManual ? 'creates no volumes' : `asks ${own.provisioner} for volumes`}, and ${usedBy(claims, 'claim')}`,
-    facts: [
-      isDefaultClass(own) && 'It is marked as the default for claims that name no class',
-      own.volumeBindingMode === 'WaitForFirstConsumer' && 'Its claims stay Pending until a pod uses them',
-      !isManual && own.reclaimPolicy !== 'Retain' && 'The volumes that it creates are deleted with their claims',
-      own.allowVolumeExpansion !== true && 'Its claims cannot grow, because allowVolumeExpansion is off',
-    ],
-  };
-}
+export const storageSummaries = {
+  PersistentVolumeClaim(claim: PersistentVolumeClaim, source: WhySource): Summary {
+    const { spec, status, metadata } = claim;
+    const { around } = source.application();
+    const pods = around.index(podsByClaim).get(keyOf(claim)) ?? [];
+    if (status.phase !== 'Bound')
+      return { state: `is pending until the scheduler chooses a node for ${titles(pods) || 'a pod that mounts it'}`, isWaiting: true };
+    const [size, wanted] = [status.capacity?.['storage'], spec.resources?.requests?.['storage']];
+    const surplus = size === undefined || wanted === undefined ? 0 : compareQuantities(size, wanted);
+    if (surplus < 0) return { state: `asks for ${wanted}, and still has ${size}`, facts: [growthOf(claim, source)], isWaiting: true };
+    const [volume] = around.named<PersistentVolume>({ kind: 'PersistentVolume', name: spec.volumeName ?? '' });
+    const users = pods.length === 0 ? 'no pod mounts it' : `is mounted by ${titles(ownersOf(pods, source))}`;
+    const spare = isProvisioned(volume) ? volumeOfOtherClass(claim, around) : undefined;
+    const owner = metadata.ownerReferences?.[0];
+    return {
+      state: `is bound to ${size === undefined ? 'a volume' : `a volume of ${size}`}, and ${users}`,
+      facts: [
+        volume && fateOf(volume),
+        owner && `It is deleted together with ${owner.kind} ${owner.name}`,
+        surplus > 0 && `It asks for ${wanted}, but a claim always gets a whole volume`,
+        sharingOf(claim, volume, pods),
+        spare && `Its volume was created for it. The free PersistentVolume ${spare.metadata.name} lacks its class ${storageClassOf(claim)}`,
+      ],
+    };
+  },
+  PersistentVolume(volume: PersistentVolume): Summary {
+    const { metadata, spec, status } = volume;
+    const claim = spec.claimRef && `${spec.claimRef.namespace}/${spec.claimRef.name}`;
+    const offer = `offers ${spec.capacity?.['storage']} with ${listed(spec.accessModes ?? [])}`;
+    const place = spec.hostPath && `Its data is in ${spec.hostPath.path} on the node of each pod, and does not move to another node`;
+    if (status.phase === 'Bound') return { state: `${offer}, and is bound to the claim ${claim}`, facts: [fateOf(volume), place] };
+    if (status.phase !== 'Released') {
+      const takers = spec.storageClassName ? `of the class ${spec.storageClassName}` : 'without a class';
+      const use = claim === undefined ? `is free for a claim ${takers}` : `is reserved for the claim ${claim}`;
+      return { state: `${offer}, and ${use}`, facts: [place] };
+    }
+    const released = `is Released: its claim ${claim} was deleted`;
+    if (spec.persistentVolumeReclaimPolicy !== 'Retain')
+      return { state: `${released}, and its data is to be deleted too`, isWaiting: true };
+    return {
+      state: `${released}, and no new claim can bind it, even with the same name`,
+      facts: ['The reclaim policy Retain keeps its data, and spec.claimRef still has the UID of the old claim'],
+      next: inCluster('To offer it to the next claim with its data', `kubectl patch pv ${metadata.name} -p '{"spec":{"claimRef":null}}'`),
+    };
+  },
+  StorageClass(own: StorageClass, source: WhySource): Summary {
+    const isManual = own.provisioner === 'kubernetes.io/no-provisioner';
+    const claims = ofClass(source.list('persistentvolumeclaims'), own.metadata.name);
+    return {
+      state: `${isManual ? 'creates no volumes' : `asks ${own.provisioner} for volumes`}, and ${usedBy(claims, 'claim')}`,
+      facts: [
+        isDefaultClass(own) && 'It is marked as the default for claims that name no class',
+        own.volumeBindingMode === 'WaitForFirstConsumer' && 'Its claims stay Pending until a pod uses them',
+        !isManual && own.reclaimPolicy !== 'Retain' && 'The volumes that it creates are deleted with their claims',
+        own.allowVolumeExpansion !== true && 'Its claims cannot grow, because allowVolumeExpansion is off',
+      ],
+    };
+  },
+};
 
 function sharingOf({ spec }: PersistentVolumeClaim, volume: PersistentVolume | undefined, pods: readonly Pod[]): string | undefined {
   const nodes = [...new Set(pods.flatMap((pod) => pod.spec.nodeName || []))].sort();
@@ -107,8 +104,9 @@ function growthOf(claim: PersistentVolumeClaim, source: WhySource): string | und
 
 function podsByClaim(around: Surroundings): ReadonlyMap<string, readonly Pod[]> {
   const pods = around.ofKind<Pod>('Pod').filter((pod) => !isPodTerminal(pod));
-  return grouped(pods, (pod) => {
-    const names = new Set(pod.spec.volumes?.flatMap((volume) => claimNameOf(pod, volume) ?? []));
-    return [...names].map((name) => `${pod.metadata.namespace}/${name}`);
-  });
+  return grouped(pods, (pod) => [...new Set(claimNamesOf(pod))].map((name) => `${pod.metadata.namespace}/${name}`));
+}
+
+function isProvisioned(volume: PersistentVolume | undefined): boolean {
+  return volume?.metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined;
 }

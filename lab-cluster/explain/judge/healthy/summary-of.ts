@@ -1,75 +1,64 @@
 // Says what an object without a problem holds, and who uses it.
-import type { KubeObject } from '../../../api/shared/object/object.ts';
-import type { Summary } from './summary.ts';
-import type { WhySource } from '../question.ts';
+import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { kindKeyOf } from '../../../manifests/application/surroundings.ts';
-import { workloadOf } from '../../../manifests/application/workload.ts';
+import { POD_PATHS } from '../../../manifests/application/workload.ts';
+import { customState } from '../../view/custom-state.ts';
+import { newestWarning } from '../object-events.ts';
+import type { WhySource } from '../question.ts';
+import { quoted } from '../words.ts';
 import { accountSummary, bindingSummary, roleSummary } from './access.ts';
-import {
-  admissionBindingSummary,
-  admissionPolicySummary,
-  classSummary,
-  definitionSummary,
-  deviceClaimSummary,
-  deviceSliceSummary,
-  leaseSummary,
-  namespaceSummary,
-  nodeSummary,
-  prioritySummary,
-  signingRequestSummary,
-  webhooksSummary,
-} from './cluster-parts.ts';
+import { clusterSummaries } from './cluster-parts.ts';
 import { configSummary } from './config.ts';
-import { autoscalerSummary, budgetSummary, limitRangeSummary, quotaSummary } from './limits.ts';
+import { limitSummaries } from './limits.ts';
 import { policySummary } from './network-policy.ts';
-import { otherSummary } from './other-kinds.ts';
-import { endpointsSummary, gatewaySummary, ingressSummary, routeSummary, serviceSummary, sliceSummary } from './routing.ts';
-import { claimSummary, storageClassSummary, volumeSummary } from './storage.ts';
+import { routingSummaries } from './routing.ts';
+import { storageSummaries } from './storage.ts';
+import { named, type Summary, titles } from './summary.ts';
+import { usersOf } from './users.ts';
 import { workloadSummary } from './workload.ts';
 
 const SUMMARIES: Readonly<Record<string, (object: never, source: WhySource) => Summary>> = {
   ConfigMap: configSummary,
   Secret: configSummary,
-  PersistentVolumeClaim: claimSummary,
-  PersistentVolume: volumeSummary,
-  StorageClass: storageClassSummary,
   Role: roleSummary,
   ClusterRole: roleSummary,
   RoleBinding: bindingSummary,
   ClusterRoleBinding: bindingSummary,
   ServiceAccount: accountSummary,
   NetworkPolicy: policySummary,
-  Service: serviceSummary,
-  EndpointSlice: sliceSummary,
-  Endpoints: endpointsSummary,
-  Ingress: ingressSummary,
-  HTTPRoute: routeSummary,
-  Gateway: gatewaySummary,
-  ResourceQuota: quotaSummary,
-  LimitRange: limitRangeSummary,
-  PodDisruptionBudget: budgetSummary,
-  HorizontalPodAutoscaler: autoscalerSummary,
-  Node: nodeSummary,
-  Namespace: namespaceSummary,
-  PriorityClass: prioritySummary,
-  RuntimeClass: classSummary(['handler'], 'Pod', 'runtimeClassName'),
-  IngressClass: classSummary(['spec', 'controller'], 'Ingress', 'ingressClassName'),
-  GatewayClass: classSummary(['spec', 'controllerName'], 'Gateway', 'gatewayClassName'),
-  ResourceClaim: deviceClaimSummary,
-  ResourceSlice: deviceSliceSummary,
-  CustomResourceDefinition: definitionSummary,
-  MutatingWebhookConfiguration: webhooksSummary,
-  ValidatingWebhookConfiguration: webhooksSummary,
-  MutatingAdmissionPolicy: admissionPolicySummary,
-  ValidatingAdmissionPolicy: admissionPolicySummary,
-  MutatingAdmissionPolicyBinding: admissionBindingSummary,
-  ValidatingAdmissionPolicyBinding: admissionBindingSummary,
-  Lease: leaseSummary,
-  CertificateSigningRequest: signingRequestSummary,
+  ...clusterSummaries,
+  ...limitSummaries,
+  ...routingSummaries,
+  ...storageSummaries,
 };
 
 export function summaryOf(object: KubeObject, source: WhySource): Summary {
   if (object.metadata.deletionTimestamp !== undefined) return { state: 'is being deleted' };
-  if (workloadOf(object) !== undefined) return workloadSummary(object, source);
-  return SUMMARIES[kindKeyOf(object)]?.(object as never, source) ?? otherSummary(object, source);
+  const kind = kindKeyOf(object);
+  if (POD_PATHS.has(kind)) return workloadSummary(object, source);
+  return SUMMARIES[kind]?.(object as never, source) ?? otherSummary(object, source);
+}
+
+const ENVELOPE = ['apiVersion', 'kind', 'metadata', 'status'];
+
+/** Summarises an object of a kind without a summary of its own, only by what it has stored. */
+function otherSummary(object: KubeObject, source: WhySource): Summary {
+  const spec = valueAt(object, ['spec']);
+  const fields = Object.keys(typeof spec === 'object' && spec !== null ? spec : object).filter((field) => !ENVELOPE.includes(field));
+  const { text, problem } = customState(object);
+  const [users, owner] = [usersOf(object, source), controllerOf(object)];
+  const warning = newestWarning(source, object)?.message;
+  const parts = [
+    text === '' ? `sets ${named('field', fields)}` : `reports ${text}`,
+    ...(owner === undefined ? [] : [`belongs to ${owner.kind} ${owner.name}`]),
+    ...(users.length === 0 ? [] : [`is used by ${titles(users)}`]),
+  ];
+  return {
+    state: object.kind === 'Event' ? 'only records what happened to another object' : parts.join(', and '),
+    facts: [
+      problem && `Its status says ${quoted(problem)}`,
+      warning && `Its last warning was ${quoted(warning)}. kubelab does not know whether that still holds`,
+    ],
+  };
 }

@@ -3,23 +3,19 @@ import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import type { LabelSelector } from '../../../api/shared/selectors/label-selector.ts';
-import { createListIndex } from '../list-index.ts';
-import type { WhySource } from '../question.ts';
 import type { Application } from '../../../manifests/application/application.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
-
-type Users = ReadonlyMap<string, readonly KubeObject[]>;
+import { cachedByObject, createListIndex } from '../list-index.ts';
+import type { WhySource } from '../question.ts';
 
 const inNamespace = createListIndex<KubeObject>(({ metadata }) => metadata.namespace);
-const known = new WeakMap<readonly KubeObject[], Users>();
+const usersAmong = cachedByObject(indexed);
 
 /** The objects of its namespace that link to it. A workload stands for its pods, also for those of an earlier template. */
 export function usersOf({ metadata: { namespace = '', uid } }: KubeObject, source: WhySource): readonly KubeObject[] {
   const application = source.application();
   const neighbours = inNamespace(application.around.objects, namespace);
-  const users = known.get(neighbours) ?? indexed(neighbours, application);
-  known.set(neighbours, users);
-  return ownersOf(users.get(uid) ?? [], source);
+  return ownersOf(usersAmong(neighbours, application).get(uid) ?? [], source);
 }
 
 export function ownersOf(objects: readonly KubeObject[], source: WhySource): readonly KubeObject[] {
@@ -32,7 +28,7 @@ export function selectedPods({ metadata }: KubeObject, selector: LabelSelector, 
   return selected.flatMap(({ object }) => (object.kind === 'Pod' ? [object as Pod] : [])).filter((pod) => !isPodTerminal(pod));
 }
 
-function indexed(objects: readonly KubeObject[], application: Application): Users {
+function indexed(objects: readonly KubeObject[], application: Application): ReadonlyMap<string, readonly KubeObject[]> {
   const written = objects.filter((each) => application.around.topOwner(each) === each);
   const owned = objects.filter((each) => each.kind === 'Pod' && controllerOf(each) !== undefined);
   const revisionOf = (pod: KubeObject): string => `${controllerOf(pod)?.uid} ${pod.metadata.labels?.['controller-revision-hash']}`;

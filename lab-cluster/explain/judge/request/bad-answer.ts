@@ -1,22 +1,22 @@
 // Why did a server that accepted the connection give a bad answer, or none? Most simulated servers report their reason.
-import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { controllerIn, INGRESS_NGINX, type IngressController } from '../../../api/networking/ingress/controllers.ts';
 import { inCluster, safe } from '../../../base/text/repair-harm.ts';
 import { decodeUtf8 } from '../../../base/text/utf8.ts';
 import type { RefusingSetting } from '../../../unix/network.ts';
 import { brief, say, strong } from '../../request-flow/wording.ts';
 import { wordsOf } from '../diagnosis.ts';
-import { programFault } from '../program-fault.ts';
+import { programFault } from '../facts/pods/program-fault.ts';
 import { inNamespace } from '../words.ts';
-import { denyingAnnotation, ignoredRewriteOf } from './annotations.ts';
-import { cite, citeAddress, kindAndName, observed, unlessSecret } from './citations.ts';
-import { chosenRoute, type FailedCall } from './failed-call.ts';
+import { ignoredRewriteOf, mistakenSetting, rewriteOfNginx } from './annotations.ts';
+import { context, cite, citeAddress, kindAndName, observed, unlessSecret } from './citations.ts';
+import { backendOf, chosenRoute, type FailedCall, objectNamed } from './failed-call.ts';
 import { hiddenPage } from './hidden-page.ts';
 import { refusedByDatabase } from './logins.ts';
 import type { Citation, FaultOf, Reason } from './reason.ts';
 import { routeRules } from './route-rules.ts';
 import { unrouted } from './routes.ts';
 
-const NGINX = 'nginx.ingress.kubernetes.io/';
+const NGINX = INGRESS_NGINX.annotationPrefix;
 
 /** The label, the clause, and the annotations with which an Ingress makes the setting. */
 const SETTINGS: Readonly<Record<RefusingSetting, readonly [string, string, ...string[]]>> = {
@@ -29,11 +29,26 @@ const SETTINGS: Readonly<Record<RefusingSetting, readonly [string, string, ...st
     'denylist-source-range',
   ],
   password: ['password needed', 'the Ingress demands a valid user and password', 'auth-type'],
-  annotation: ['rule not usable', 'the controller cannot use an annotation of the Ingress, or its Secret'],
+  annotation: ['rule not usable', 'the controller cannot use an annotation of the Ingress, or what it names'],
   'rate limit': ['too many requests', 'the client exceeds the server’s limit_req'],
   method: ['method not allowed', 'the server gives files only for GET and HEAD'],
   cycle: ['rewrite loop', 'the server’s rewrite or try_files leads in a circle'],
   return: ['configured answer', 'a return directive of the server sets this status'],
+  'other entry point': ['other scheme or port', 'a rule matches, but its Ingress is not served with this scheme on this port'],
+  'unknown entry point': ['no such entry point', 'the Ingress names no entry point that the proxy has'],
+  'external name': ['rule ignored', 'the proxy ignores a rule that leads to a Service of the type ExternalName'],
+  'default backend': ['no rule', 'no rule matches, and the proxy uses only one default backend, from an Ingress without rules'],
+  'backend certificate': ['backend not trusted', 'the proxy speaks HTTPS to this backend, and needs a certificate that it can verify'],
+};
+
+/** No other request would get a better answer. */
+const OF_APPLICATION: readonly RefusingSetting[] = ['annotation', 'cycle', 'unknown entry point', 'external name', 'backend certificate'];
+
+const ADVICE: Readonly<Partial<Record<RefusingSetting, string>>> = {
+  'body size': `Set the annotation ${NGINX}proxy-body-size to a larger size`,
+  'other entry point': 'Switch between http:// and https://, or change the annotations router.tls and router.entrypoints',
+  'backend certificate':
+    'If the pod speaks plain HTTP, use a Service port that is neither 443 nor named https. Otherwise give the proxy a ServersTransport',
 };
 
 export function badAnswer(call: FailedCall): Reason {
@@ -52,7 +67,7 @@ export function badAnswer(call: FailedCall): Reason {
     case 'protocol':
       return wrongProtocol(call, fault);
     case 'setting':
-      return (fault.setting === 'annotation' ? denyingAnnotation(call) : undefined) ?? demandedAnswer(call, fault);
+      return mistakenSetting(call, fault.setting) ?? demandedAnswer(call, fault);
     case undefined:
       return unexplained(call);
   }
@@ -108,6 +123,8 @@ function forwardedPath(call: FailedCall, got: string): Reason | undefined {
       advice: safe('Check the path of the URL, and the rewrite'),
     };
   if (rule.path === '/') return undefined;
+  const foreign = rewriteOfNginx(object, call.source);
+  if (foreign !== undefined) return { ...foreign, type: 'path-not-rewritten', label: 'no such page' };
   const ignored = ignoredRewriteOf(object);
   if (ignored !== undefined)
     return {
@@ -122,17 +139,31 @@ function forwardedPath(call: FailedCall, got: string): Reason | undefined {
     type: 'path-not-rewritten',
     detail: `the pod gets ${shown}; no rewrite removes the prefix`,
     because: say`${kindAndName(object)} passes on the whole path ${strong(shown)}, and the application has no page there`,
-    fields: [cite(object, rule.pathField, rule.path), observed('The application has', 'no page at', shown)],
-    advice: safe(
-      `If the application expects no prefix, remove it with ${object.kind === 'Ingress' ? 'the annotation rewrite-target' : 'a URLRewrite filter'}`,
-    ),
+    fields: [cite(object, rule.pathField, rule.path), context('The application has', 'no page at', shown)],
+    advice: safe(`If the application expects no prefix, remove it with ${controllerOf(parent)?.rewriting ?? 'a URLRewrite filter'}`),
   };
+}
+
+/** The ingress controller that has routed this call. */
+function controllerOf(call: FailedCall | undefined): IngressController | undefined {
+  return call?.request.choice?.route?.kind === 'Ingress' ? (controllerIn(call.receiver?.spec.containers) ?? INGRESS_NGINX) : undefined;
+}
+
+/** The annotation with which the user chooses the protocol between the controller and its backend. */
+function protocolSetting(call: FailedCall | undefined): { readonly citation: Citation; readonly name: string } | undefined {
+  const controller = controllerOf(call);
+  if (call === undefined || controller === undefined) return undefined;
+  const { kind, annotation } = controller.backendProtocol;
+  const object = kind === 'Ingress' ? chosenRoute(call) : objectNamed(kind, backendOf(call), call.around);
+  const key = controller.annotationPrefix + annotation;
+  const value = object?.metadata.annotations?.[key] ?? (kind === 'Ingress' ? 'HTTP (default)' : 'not set');
+  return object && { citation: cite(object, ['metadata', 'annotations', key], value, annotation), name: annotation };
 }
 
 function wrongProtocol(call: FailedCall, { expected, got }: FaultOf<'protocol'>): Reason {
   const route = call.parent && chosenRoute(call.parent);
   const isWeb = expected === 'HTTP' || expected === 'HTTPS';
-  const annotation = route?.kind === 'Ingress' && isWeb ? citeAnnotation(route, 'backend-protocol', 'HTTP (default)') : undefined;
+  const setting = isWeb ? protocolSetting(call.parent) : undefined;
   return {
     type: 'wrong-protocol',
     station: 'server',
@@ -141,36 +172,29 @@ function wrongProtocol(call: FailedCall, { expected, got }: FaultOf<'protocol'>)
     label: 'wrong protocol',
     detail: `got ${got}, but this port speaks ${expected}`,
     because: say`the ${route ? 'proxy' : 'client'} speaks ${strong(got)}, but this port expects ${strong(expected)}`,
-    fields: [annotation ?? citeAddress(call, 'protocol', got), observed('The server expects', 'protocol', expected)],
-    advice: safe(annotation ? `Set the annotation backend-protocol to ${expected}` : `Use a client for ${expected}, or another port`),
+    fields: [setting?.citation ?? citeAddress(call, 'protocol', got), observed('The server expects', 'protocol', expected)],
+    advice: safe(setting ? `Set the annotation ${setting.name} to ${expected}` : `Use a client for ${expected}, or another port`),
   };
 }
 
 function demandedAnswer(call: FailedCall, { setting }: FaultOf<'setting'>): Reason {
   const [label, clause, ...names] = SETTINGS[setting];
   const route = chosenRoute(call);
-  const name = names.find((each) => route?.metadata.annotations?.[NGINX + each] !== undefined);
+  const advice = route?.kind === 'Ingress' ? ADVICE[setting] : undefined;
+  const annotations = route?.metadata.annotations ?? {};
+  const key = names.map((name) => NGINX + name).find((each) => each in annotations);
+  const suspect = route && key ? cite(route, ['metadata', 'annotations', key], annotations[key] ?? '') : undefined;
   return {
     type: 'server-setting',
     station: route ? 'route' : 'server',
     object: route ?? call.receiver,
-    blames: setting === 'annotation' || setting === 'cycle' ? 'application' : 'request',
+    blames: OF_APPLICATION.includes(setting) ? 'application' : 'request',
     label,
     detail: clause,
     because: say`${clause}`,
-    advice:
-      setting === 'body size' && route?.kind === 'Ingress'
-        ? safe(`Set the annotation ${NGINX}proxy-body-size to a larger size`)
-        : undefined,
-    fields:
-      route && name
-        ? [citeAnnotation(route, name, ''), observed('The request got', 'status', call.request.result?.status ?? '')]
-        : undefined,
+    advice: advice === undefined ? undefined : safe(advice),
+    fields: [suspect, context('The request got', 'status', call.request.result?.status ?? '')],
   };
-}
-
-function citeAnnotation(ingress: KubeObject, name: string, unset: string): Citation {
-  return cite(ingress, ['metadata', 'annotations', NGINX + name], ingress.metadata.annotations?.[NGINX + name] ?? unset, name);
 }
 
 function unexplained({ request: { result }, receiver, source }: FailedCall): Reason {

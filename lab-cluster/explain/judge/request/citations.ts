@@ -1,14 +1,18 @@
 // Cites the fields of manifests for the card of a failed request, without the values of Secrets.
+import type { ContainerPort } from '../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service, ServicePort } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
+import type { Advice } from '../../../base/text/repair-harm.ts';
 import { type Setting, settingsOf } from '../../../manifests/application/container-settings.ts';
 import { allAddressesOf } from '../../../manifests/application/links/address-link.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
-import { brief } from '../../request-flow/wording.ts';
+import { brief, say } from '../../request-flow/wording.ts';
 import { HIDDEN, withoutSecretValues } from '../hidden-secrets.ts';
+import type { WhySource } from '../question.ts';
+import { mistakeRemedy } from '../remedies.ts';
 import type { FailedCall } from './failed-call.ts';
 import type { Citation, Reason } from './reason.ts';
 
@@ -36,13 +40,21 @@ export function observed(title: string, name: string, value: string | number): C
   return { title, name, value: String(value) };
 }
 
+/** For a fact that explains the suspect, but is no value that it should equal. */
+export function context(title: string, name: string, value: string): Citation {
+  return { title, name, value, isContext: true };
+}
+
 /** A part of the address that was called, at the setting that has this address, if any. */
 export function citeAddress(call: FailedCall, name: string, value: string | number): Citation {
   const { sender, request, around, author } = call;
   const workload = author === 'application' && sender ? workloadOf(sender) : undefined;
   const hosts = [request.asked, request.address, request.via, call.service?.metadata.name];
   const setting = workload && allAddressesOf(workload, around).find(({ host }) => hosts.includes(host))?.setting;
-  return sender && setting ? citeSetting(call, { ...setting, name, pod: sender }, String(value)) : observed('The request has', name, value);
+  const isImplied = name === 'port' && !setting?.text.includes(String(value));
+  return sender && setting && !isImplied
+    ? citeSetting(call, { ...setting, name, pod: sender }, String(value))
+    : observed('The request has', name, value);
 }
 
 export function citeSetting(call: FailedCall, { source, pod, path, name }: Variable, value: string): Citation {
@@ -72,7 +84,8 @@ function sendersOf({ sender, parent }: FailedCall): readonly (Pod | undefined)[]
 }
 
 function fieldName(path: Path): string {
-  const name = String(path.findLast((step) => typeof step === 'string'));
+  // The port of an Ingress is in the field port.number.
+  const name = String(path.findLast((step) => typeof step === 'string' && step !== 'number'));
   return path.includes('annotations') ? name.replace('nginx.ingress.kubernetes.io/', '') : name;
 }
 
@@ -80,27 +93,43 @@ export function citePort(service: Service, port: ServicePort, field: 'port' | 't
   return cite(service, ['spec', 'ports', (service.spec.ports ?? []).indexOf(port), field], port[field] ?? '');
 }
 
+type DeclaredPort = ContainerPort & { readonly path: Path };
+
 /** The container ports of a pod, each with its path. */
-export function declaredPorts({ spec }: Pod): readonly {
-  readonly number: number;
-  readonly name: string | undefined;
-  readonly hostPort: number | undefined;
-  readonly path: Path;
-}[] {
+export function declaredPorts({ spec }: Pod): readonly DeclaredPort[] {
   return (['containers', 'initContainers'] as const).flatMap((list) =>
     (spec[list] ?? []).flatMap(({ ports = [] }, container) =>
-      ports.map(({ containerPort, name, hostPort }, index) => ({
-        number: containerPort,
-        name,
-        hostPort,
-        path: ['spec', list, container, 'ports', index],
-      })),
+      ports.map((port, index) => ({ ...port, path: ['spec', list, container, 'ports', index] })),
     ),
   );
 }
 
 /** The two rows of its note. */
 export function citeMistake({ object, path, note }: Mistake): Reason['fields'] {
-  const { wrong, near } = note ?? {};
-  return [wrong && cite(object, path, wrong.value), near && observed('In the cluster', near.label, near.value)];
+  const { wrong, near, field = { object, path } } = note ?? {};
+  return [wrong && cite(field.object, field.path, wrong.value), near && observed('In the cluster', near.label, near.value)];
+}
+
+/** The parts of a reason that the model has found already. A request and "why?" then give the same words and the same repair. */
+export function fromMistake(mistake: Mistake, source: WhySource): Omit<Reason, 'type' | 'station' | 'label'> {
+  const { object, state, because } = mistake;
+  return {
+    blames: 'application',
+    object,
+    detail: because,
+    because: say`${kindAndName(object)} ${state}: ${because}`,
+    fields: citeMistake(mistake),
+    advice: adviceOf(mistake, source),
+  };
+}
+
+/** The repair of a mistake, without its edits, which can have the value of a Secret. */
+export function adviceOf(mistake: Mistake, source: WhySource): Advice {
+  const { edits: _edits, ...advice } = mistake.repair;
+  return { ...advice, remedy: advice.remedy ?? mistakeRemedy(mistake, source) };
+}
+
+export function mistakeIn(object: KubeObject, name: Mistake['name'], source: WhySource): Mistake | undefined {
+  const mistakes = source.application().mistakesOf(object);
+  return mistakes.find((each) => each.name === name);
 }

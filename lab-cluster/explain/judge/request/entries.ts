@@ -10,8 +10,8 @@ import { safe } from '../../../base/text/repair-harm.ts';
 import { serviceHostOf } from '../../../manifests/application/links/service-host.ts';
 import { say, strong } from '../../request-flow/wording.ts';
 import { wordsOf } from '../diagnosis.ts';
-import { isMinikube, serviceWithoutAddress } from '../service-without-address.ts';
-import { cite, citeAddress, citePod, declaredPorts, kindAndName, observed } from './citations.ts';
+import { isMinikube, serviceWithoutAddress } from '../facts/network/service-without-endpoints.ts';
+import { context, cite, citeAddress, citePod, declaredPorts, kindAndName, observed } from './citations.ts';
 import { type FailedCall, sendTo } from './failed-call.ts';
 import type { LossOf, Reason } from './reason.ts';
 import { routeRules } from './route-rules.ts';
@@ -94,7 +94,7 @@ export function pendingBalancer({ source }: FailedCall, service: Service): Reaso
     label: 'address pending',
     detail: found?.because ?? 'the load balancer has no address yet',
     because: say`${kindAndName(service)} has ${strong('no external address')}${found ? `: ${found.because}` : ''}`,
-    fields: [cite(service, ['spec', 'type'], 'LoadBalancer'), observed('Its status has', 'EXTERNAL-IP', '<pending>')],
+    fields: [cite(service, ['spec', 'type'], 'LoadBalancer'), context('Its status has', 'EXTERNAL-IP', '<pending>')],
     advice: found?.next,
   };
 }
@@ -157,7 +157,7 @@ function otherHostPort(
   const all = pods.flatMap((pod) => declaredPorts(pod).flatMap(({ hostPort, ...each }) => (hostPort ? [{ ...each, hostPort, pod }] : [])));
   const here = all.filter(({ pod }) => pod.spec.nodeName === node);
   if (here.some(({ hostPort }) => hostPort === port)) return undefined;
-  const meant = all.find(({ hostPort }) => hostPort === port) ?? here.find(({ number }) => number === port);
+  const meant = all.find(({ hostPort }) => hostPort === port) ?? here.find(({ containerPort }) => containerPort === port);
   if (meant === undefined) return undefined;
   const { pod, hostPort, path } = meant;
   const { name } = call.around.topOwner(pod).metadata;

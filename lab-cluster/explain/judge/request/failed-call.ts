@@ -7,6 +7,7 @@ import { keyOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
 import type { LoggedRequest } from '../../../components/network/request-log.ts';
 import { serviceHostOf } from '../../../manifests/application/links/service-host.ts';
+import type { Link } from '../../../manifests/application/model-types.ts';
 import type { Surroundings } from '../../../manifests/application/surroundings.ts';
 import type { AlternativeRequest } from '../../../pictures/request/cause-types.ts';
 import type { WhySource } from '../question.ts';
@@ -88,4 +89,9 @@ export function lacksKubeProxy(node: string, source: WhySource): boolean {
 /** Whether a server made the call in order to answer the request. A proxy's call is the request itself, on its next hop. */
 export function isLaterCall({ request: call }: FailedCall, request: LoggedRequest): boolean {
   return call !== request && (request.choice === undefined || request.calls?.includes(call) !== true);
+}
+
+export function selectorLink(service: Service, source: WhySource): Link | undefined {
+  const links = source.application().linksOf(service);
+  return links.find(({ role }) => role === 'selects');
 }

@@ -4,7 +4,7 @@ import { safe } from '../../../base/text/repair-harm.ts';
 import { filesOf, mountAt, mountsOf, sourceName } from '../../../manifests/application/hazards/reading/mounts.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { say, strong } from '../../request-flow/wording.ts';
-import { citePod, observed } from './citations.ts';
+import { context, citePod } from './citations.ts';
 import type { FailedCall } from './failed-call.ts';
 import type { FaultOf, Reason } from './reason.ts';
 
@@ -34,7 +34,7 @@ export function hiddenPage(call: FailedCall, { file, path, reason }: FaultOf<'fi
     because: page
       ? say`the mount of ${volume} ${strong('hides')} the image\u2019s ${mount.at}, and has no ${strong(page)}`
       : say`the mount of ${volume} puts ${strong('a folder')} in place of ${mount.at}`,
-    fields: [citePod(call, receiver, [...mount.path, 'mountPath'], mount.at), observed(upperFirst(volume), 'files', content)],
+    fields: [citePod(call, receiver, [...mount.path, 'mountPath'], mount.at), context(upperFirst(volume), 'files', content)],
     advice: safe(
       mount.isProjected ? `Mount single files with subPath${page && `, or add the key ${page}`}` : 'Put the page into the volume',
     ),

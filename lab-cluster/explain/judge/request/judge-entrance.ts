@@ -1,22 +1,21 @@
 // Why does no proxy serve an Ingress or a route? It has no controller, another class, or a Gateway that rejects it.
 import type { Ingress } from '../../../api/networking/ingress/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { MistakeName } from '../../../base/causes/catalogue.ts';
 import { listed } from '../../../base/text/phrases.ts';
-import type { Advice } from '../../../base/text/repair-harm.ts';
-import type { MistakeName } from '../../../manifests/application/mistake-names.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import type { RequestCause } from '../../../pictures/request/cause-types.ts';
 import { say, strong } from '../../request-flow/wording.ts';
 import type { WhySource } from '../question.ts';
-import { mistakeRemedy } from '../remedies.ts';
 import { whyOf } from '../why.ts';
-import { cite, citeMistake, kindAndName } from './citations.ts';
+import { adviceOf, cite, fromMistake, kindAndName, mistakeIn } from './citations.ts';
 import { type Reason, requestCauseOf } from './reason.ts';
 
 const LABELS: Readonly<Partial<Record<MistakeName, string>>> = {
   'missing-gateway': 'no such Gateway',
   'missing-reference-grant': 'no ReferenceGrant',
   'route-not-accepted': 'route not accepted',
+  'ingress-rule-ignored': 'rule ignored',
   'ingress-path-is-literal': 'path is not a pattern',
 };
 
@@ -27,7 +26,7 @@ export function judgeEntrance(object: KubeObject, source: WhySource): RequestCau
 
 export function unservedRoute(object: KubeObject, source: WhySource): Reason {
   const mistakes = source.application().mistakesOf(object);
-  const ofClass = object.kind === 'Ingress' ? wrongClass(object as Ingress, mistakes, source) : undefined;
+  const ofClass = object.kind === 'Ingress' ? wrongClass(object as Ingress, source) : undefined;
   const mistake = mistakes.find(({ name }) => name in LABELS);
   const found = ofClass ?? (mistake && mistakenRoute(mistake, source));
   if (found !== undefined) return found;
@@ -45,33 +44,16 @@ export function unservedRoute(object: KubeObject, source: WhySource): Reason {
 }
 
 export function mistakenRoute(mistake: Mistake, source: WhySource): Reason {
-  const { name, object, state, because } = mistake;
-  return {
-    type: 'route-rejected',
-    station: 'route',
-    blames: 'application',
-    object,
-    label: LABELS[name] ?? 'rule not served',
-    detail: because,
-    because: say`${kindAndName(object)} ${state}: ${because}`,
-    fields: citeMistake(mistake),
-    advice: adviceOf(mistake, source),
-  };
+  return { ...fromMistake(mistake, source), type: 'route-rejected', station: 'route', label: LABELS[mistake.name] ?? 'rule not served' };
 }
 
-/** Without its edits, which can have the value of a Secret. */
-export function adviceOf(mistake: Mistake, source: WhySource): Advice {
-  const { edits: _edits, ...advice } = mistake.repair;
-  return { ...advice, remedy: advice.remedy ?? mistakeRemedy(mistake, source) };
-}
-
-function wrongClass(ingress: Ingress, mistakes: readonly Mistake[], source: WhySource): Reason | undefined {
+function wrongClass(ingress: Ingress, source: WhySource): Reason | undefined {
   const link = source
     .application()
     .linksOf(ingress)
     .find(({ wants }) => wants.kind === 'IngressClass');
   if (link === undefined || link.state === 'whole') return undefined;
-  const mistake = mistakes.find(({ name }) => name === 'missing-class');
+  const mistake = mistakeIn(ingress, 'missing-class', source);
   const wanted = link.wants.name;
   const common = { station: 'route', blames: 'application', object: ingress, advice: mistake && adviceOf(mistake, source) } as const;
   const classes = source.list('ingressclasses');
@@ -94,8 +76,8 @@ function wrongClass(ingress: Ingress, mistakes: readonly Mistake[], source: WhyS
     ...common,
     type: 'wrong-class',
     label: wanted === '' ? 'no ingress class' : 'wrong ingress class',
-    detail: `the Ingress has ${own}; the controller serves ${names}`,
-    because: say`${kindAndName(ingress)} has ${strong(own)}, and the controller serves only ${strong(names)}`,
+    detail: `the Ingress has ${own}; the cluster has ${names}`,
+    because: say`${kindAndName(ingress)} has ${strong(own)}, and the cluster has only ${classes.length === 1 ? 'the class' : 'the classes'} ${strong(names)}`,
     fields: [cite(ingress, link.path, wanted || 'not set'), cite(first, ['metadata', 'name'], first.metadata.name)],
   };
 }

@@ -1,25 +1,18 @@
 // Says where a recorded request died, and why.
 import { hasFailed } from '../../../components/network/current-failures.ts';
 import type { LoggedRequest } from '../../../components/network/request-log.ts';
-import type { Phrase } from '../../../pictures/flow-terms.ts';
-import type { RequestCause } from '../../../pictures/request/cause-types.ts';
 import type { Station } from '../../../pictures/request/request-types.ts';
 import { say } from '../../request-flow/wording.ts';
-import type { WhySource } from '../question.ts';
+import type { RequestDiagnosis, WhySource } from '../question.ts';
 import type { Why } from '../why-types.ts';
 import { badAnswer } from './bad-answer.ts';
 import { callOf } from './failed-call.ts';
 import { lostConnection } from './lost-connection.ts';
-import { closingCall, proxyLoop } from './proxy-loop.ts';
 import { type Reason, requestCauseOf } from './reason.ts';
+import { closingCall, proxyLoop } from './redirects.ts';
 
-export interface RequestFailure {
-  /** The request itself, or one of the calls below it. */
-  readonly call: LoggedRequest;
+export interface RequestFailure extends RequestDiagnosis {
   readonly station: Station;
-  readonly cause: RequestCause;
-  /** The sentence of the cause as a clause. */
-  readonly because?: Phrase;
 }
 
 /** `source` has the objects at the time of the request. Undefined if the client got a good answer, or still waits. */
@@ -42,14 +35,18 @@ export function failureAt(call: LoggedRequest, reason: Reason): RequestFailure {
 }
 
 /** Adds what `why` knows about the object at fault: the edit that broke it, and how to undo that. */
-export function withBreakingEdit(failure: RequestFailure, { since, repair, remedy }: Why): RequestFailure {
+export function withBreakingEdit(
+  failure: RequestFailure,
+  { since, repair, remedy }: Pick<Why, 'since' | 'repair' | 'remedy'>,
+): RequestFailure {
   if (since === undefined) return failure;
   const { cause } = failure;
-  const [path = []] = since.fields;
-  const advice = since.isOtherSide ? repair : cause.advice;
-  const fix = since.isOtherSide ? { label: 'Edit the changed field', place: { object: since.object, path } } : cause.fix;
-  const sentence = say`${cause.sentence} ${since.sentence}`;
-  return { ...failure, cause: { ...cause, sentence, fix, advice: advice && { ...advice, remedy: advice.remedy ?? remedy } } };
+  const place = { object: since.object, path: since.place.path };
+  const isOtherSide = since.isOtherSide || (cause.fix !== undefined && cause.fix.place.object !== place.object);
+  const advice = isOtherSide ? repair : cause.advice;
+  const fix = isOtherSide ? { label: 'Edit the changed field', place } : cause.fix;
+  const words = { sentence: say`${cause.sentence} ${since.sentence}`, apart: { own: cause.sentence, since: since.sentence } };
+  return { ...failure, cause: { ...cause, ...words, fix, advice: advice && { ...advice, remedy: advice.remedy ?? remedy } } };
 }
 
 /** The call that made the server's own answer fail. A server that has got a good answer since has overcome it. */

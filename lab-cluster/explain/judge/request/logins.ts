@@ -32,6 +32,13 @@ export function refusedByDatabase(call: FailedCall, fault: FaultOf<'login' | 'da
       because: say`Redis is in ${strong('protected mode')}, and refuses other pods`,
       advice: safe('Set requirepass, or protected-mode no'),
     };
+  if (reason === 'needless password')
+    return {
+      ...refused,
+      detail: 'it has no password',
+      because: say`Redis ${strong('has no password')}, so it answers the client's password with an error, and many clients then give up`,
+      advice: safe('Start Redis with --requirepass, or remove the password from the client'),
+    };
   const user = unlessSecret(call, fault.user);
   const isUnknown = reason === 'unknown user';
   const detail = isUnknown ? `no user “${user}”` : `${reason}${user && ` for ${user}`}`;

@@ -1,5 +1,6 @@
 // Why was no connection made? The end of the packet's way chooses the rule that explains it.
 import type { KubeNode } from '../../../api/core/node/types.ts';
+import type { Service } from '../../../api/core/service/types.ts';
 import { isInRange } from '../../../base/sim/address.ts';
 import { verdictText, type WalkEnd } from '../../../components/network/walk-words.ts';
 import type { Station } from '../../../pictures/request/request-types.ts';
@@ -44,15 +45,13 @@ const SUMMARIES: Readonly<Partial<Record<WalkEnd['type'], Summary>>> = {
 
 export function lostConnection(call: FailedCall, loss: WalkEnd): Reason {
   if (loss.type === 'policy') return policyDrop(call, loss);
-  if (loss.query !== undefined) return unansweredQuery(call);
+  if (loss.query !== undefined || loss.type === 'noNameServer') return unansweredQuery(call);
   return explainedLoss(call, loss) ?? summarised(loss);
 }
 
 function explainedLoss(call: FailedCall, loss: WalkEnd): Reason | undefined {
   const { service } = call;
   switch (loss.type) {
-    case 'noNameServer':
-      return unansweredQuery(call);
     case 'unknownName':
     case 'noAddress':
       return unknownName(call, loss.name);
@@ -66,25 +65,32 @@ function explainedLoss(call: FailedCall, loss: WalkEnd): Reason | undefined {
     case 'unannounced':
     case 'noArp':
       return internalAddress(call) ?? (service && withoutEndpoint(call, service));
-    case 'localClosed':
-      return service && closedLocalPort(call, service, loss);
-    case 'pending':
-      return service && pendingBalancer(call, service);
-    case 'sourceRanges':
-      return service && outsideSourceRanges(service, loss.source);
-    case 'noHealthyNode':
-    case 'noReadyPod':
-      return service && withoutEndpoint(call, service);
     case 'nodeClosed':
       if (service !== undefined) return refusedByService(call, service, loss);
       return call.request.protocol === 'icmp' ? undefined : closedNodePort(call, loss);
     case 'noRule':
       return unreachableNode(call, loss.address) ?? (service && refusedByService(call, service, loss));
+    default:
+      return service && lossAtService(call, service, loss);
+  }
+}
+
+function lossAtService(call: FailedCall, service: Service, loss: WalkEnd): Reason | undefined {
+  switch (loss.type) {
+    case 'localClosed':
+      return closedLocalPort(call, service, loss);
+    case 'pending':
+      return pendingBalancer(call, service);
+    case 'sourceRanges':
+      return outsideSourceRanges(service, loss.source);
+    case 'noHealthyNode':
+    case 'noReadyPod':
+      return withoutEndpoint(call, service);
     case 'noPort':
     case 'noListener':
     case 'noRealServer':
     case 'rule':
-      return service && refusedByService(call, service, loss);
+      return refusedByService(call, service, loss);
     default:
       return undefined;
   }

@@ -2,17 +2,19 @@
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
-import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { harmful, inCluster, safe } from '../../../base/text/repair-harm.ts';
 import { serviceHostOf } from '../../../manifests/application/links/service-host.ts';
-import type { Surroundings } from '../../../manifests/application/surroundings.ts';
+import { lookUp } from '../../../manifests/application/look-up.ts';
 import { say, strong } from '../../request-flow/wording.ts';
-import { cite, citeAddress, citePod, kindAndName, observed, unlessSecret } from './citations.ts';
+import { adviceOf, cite, citeAddress, citePod, kindAndName, mistakeIn, observed, unlessSecret } from './citations.ts';
 import { withoutEndpoint } from './endpoints.ts';
 import { unknownHost } from './entries.ts';
 import { type FailedCall, objectNamed, selectedPods, sendTo } from './failed-call.ts';
 import type { Reason } from './reason.ts';
+
+/** Every reason of this file is at the station `lookup`. */
+type Lookup = Omit<Reason, 'station'>;
 
 const NAMESPACE = ['metadata', 'namespace'];
 const DNS_SERVICE = 'kube-system/kube-dns';
@@ -21,24 +23,21 @@ const CLUSTER_SUFFIX = /(?:\.svc)?(?:\.cluster(?:\.local)?)?\.?$/;
 export function unknownName(call: FailedCall, name: string): Reason {
   const { sender } = call;
   const host = name.toLowerCase().replace(/\.$/, '');
-  if (sender === undefined) return unknownHost(call, host) ?? outsideHost(call, host);
+  if (sender === undefined) return unknownHost(call, host) ?? { ...outsideHost(call, host), station: 'lookup' };
   const reason = unknownToPod(call, sender, host);
   const hasBetterName = reason.alternative !== undefined;
   const bypass = hasBetterName ? bypassedDns(call, sender) : undefined;
   // The better name alone would not help.
-  return bypass ? { ...bypass, detail: `${bypass.detail}; also, ${reason.detail}` } : reason;
+  return { ...(bypass ? { ...bypass, detail: `${bypass.detail}; also, ${reason.detail}` } : reason), station: 'lookup' };
 }
 
-function unknownToPod(call: FailedCall, sender: Pod, host: string): Reason {
+function unknownToPod(call: FailedCall, sender: Pod, host: string): Lookup {
   const { around } = call;
   const meaning = serviceHostOf(host, sender.metadata.namespace, around);
   const [service] = meaning === undefined ? [] : around.named<Service>(meaning.wants);
-  if (service !== undefined) {
-    const reason = meaning?.isMalformed
-      ? undefined
-      : (otherResolver(call, sender) ?? withoutRecord(call, service, meaning?.isOfPod === true));
-    return reason ?? misspelt(call, host, service, `${service.metadata.name}.${service.metadata.namespace}.svc.cluster.local`);
-  }
+  if (service !== undefined && meaning?.isMalformed)
+    return misspelt(call, host, service, `${service.metadata.name}.${service.metadata.namespace}.svc.cluster.local`);
+  if (service !== undefined) return otherResolver(call, sender) ?? withoutRecord(call, service, meaning?.isOfPod === true);
   const ofPod = misnamedPod(call, sender, host);
   if (ofPod !== undefined) return ofPod;
   if (meaning === undefined && host.replace(CLUSTER_SUFFIX, '') === host) return outsideHost(call, host);
@@ -48,8 +47,8 @@ function unknownToPod(call: FailedCall, sender: Pod, host: string): Reason {
   return absentService(call, host, wanted.name, wanted.namespace);
 }
 
-/** The name begins with the hostname of a pod, but its headless Service does not follow. */
-function misnamedPod(call: FailedCall, sender: Pod, host: string): Reason | undefined {
+/** The name begins with the hostname of a pod, but the name of its Service does not follow. */
+function misnamedPod(call: FailedCall, sender: Pod, host: string): Lookup | undefined {
   const [hostname, ...rest] = host.replace(CLUSTER_SUFFIX, '').split('.');
   const isNamed = ({ metadata, spec }: Pod): boolean =>
     spec.hostname === hostname && spec.subdomain !== undefined && (rest.length < 2 || rest.at(-1) === metadata.namespace);
@@ -59,7 +58,7 @@ function misnamedPod(call: FailedCall, sender: Pod, host: string): Reason | unde
   if (pod === undefined) return undefined;
   const { namespace } = pod.metadata;
   const { subdomain = '' } = pod.spec;
-  const common = { type: 'no-such-name', station: 'lookup', blames: call.author } as const;
+  const common = { type: 'no-such-name', blames: call.author } as const;
   const service = objectNamed<Service>('Service', `${namespace}/${subdomain}`, call.around);
   if (service === undefined)
     return {
@@ -69,25 +68,25 @@ function misnamedPod(call: FailedCall, sender: Pod, host: string): Reason | unde
       because: say`pod ${pod.metadata.name} would get its name from Service ${strong(subdomain)}, which does not exist`,
       advice: safe(`Create a headless Service ${subdomain} that selects the pod`),
     };
-  if (service.spec.clusterIP !== 'None') return withoutRecord(call, service, true);
   const shown = unlessSecret(call, host);
   const right = [hostname, subdomain, ...(namespace === sender.metadata.namespace ? [] : [namespace])].join('.');
   return {
     ...common,
     label: 'no such name',
     detail: `the pod is ${right}, after its Service`,
-    because: say`the DNS name of a pod includes its headless Service: ${strong(right)}, not ${strong(shown)}`,
+    because: say`the DNS name of a pod includes its Service: ${strong(right)}, not ${strong(shown)}`,
     fields: [citeAddress(call, 'host', shown), cite(service, ['metadata', 'name'], subdomain)],
     advice: safe(`Use the name ${right}`),
   };
 }
 
-function absentService(call: FailedCall, host: string, name: string, namespace: string | undefined): Reason {
+function absentService(call: FailedCall, host: string, name: string, namespace: string | undefined): Lookup {
   const { source, around } = call;
   const services = source.list<Service>('services', namespace).filter(({ metadata }) => metadata.name !== 'kubernetes');
   const names = services.map(({ metadata }) => metadata.name);
   const isNamesake = (pod: Pod): boolean => [pod, around.topOwner(pod)].some(({ metadata }) => metadata.name === name);
-  const near = nearestName(name, names) ?? names.find((each) => each.split('-').includes(name));
+  const found = lookUp({ kind: 'Service', namespace, name }, around);
+  const near = found.is === 'missing' ? found.near?.name : undefined;
   const meant =
     services.find((each) => selectedPods(each, source).some(isNamesake)) ?? services.find(({ metadata }) => metadata.name === near);
   if (meant !== undefined)
@@ -96,7 +95,6 @@ function absentService(call: FailedCall, host: string, name: string, namespace: 
   const hasPods = source.list<Pod>('pods', namespace).some(isNamesake);
   return {
     type: 'no-such-name',
-    station: 'lookup',
     blames: call.author,
     label: 'no such Service',
     detail: hasPods ? `${shown} has pods, but no Service` : `no Service is named ${shown}`,
@@ -106,18 +104,10 @@ function absentService(call: FailedCall, host: string, name: string, namespace: 
   };
 }
 
-function misspelt(call: FailedCall, host: string, service: Service, right: string): Reason {
+function misspelt(call: FailedCall, host: string, service: Service, right: string): Lookup {
   const shown = unlessSecret(call, host);
-  if (host === right)
-    return {
-      ...unansweredQuery(call),
-      label: 'no DNS record',
-      detail: 'the Service exists, but DNS does not know it',
-      because: say`${kindAndName(service)} exists, but the DNS server has ${strong('no record')} for it`,
-    };
   return {
     type: 'no-such-name',
-    station: 'lookup',
     blames: call.author,
     label: 'no such name',
     detail: `the Service is ${right}, not ${shown}`,
@@ -133,7 +123,7 @@ function otherNamespace(
   sender: Pod,
   service: Service,
   asked: { readonly host: string; readonly namespace: string },
-): Reason {
+): Lookup {
   const { name, namespace = '' } = service.metadata;
   const isShort = !asked.host.includes('.');
   const suspect = isShort
@@ -141,7 +131,6 @@ function otherNamespace(
     : citeAddress(call, 'namespace', asked.namespace);
   return {
     type: 'other-namespace',
-    station: 'lookup',
     blames: call.author,
     label: 'other namespace',
     detail: `${name} is in ${namespace}, not in ${asked.namespace}`,
@@ -156,10 +145,9 @@ function otherNamespace(
   };
 }
 
-function outsideHost(call: FailedCall, host: string): Reason {
+function outsideHost(call: FailedCall, host: string): Lookup {
   return {
     type: 'outside-host',
-    station: 'lookup',
     blames: 'unknown',
     label: 'unknown host',
     detail: 'not a Service, and not on the simulated internet',
@@ -168,19 +156,18 @@ function outsideHost(call: FailedCall, host: string): Reason {
 }
 
 /** Undefined if the pod asks CoreDNS, by its dnsPolicy or its dnsConfig. */
-function bypassedDns(call: FailedCall, sender: Pod): Reason | undefined {
+function bypassedDns(call: FailedCall, sender: Pod): Lookup | undefined {
   const address = objectNamed<Service>('Service', DNS_SERVICE, call.around)?.spec.clusterIP ?? '';
   return sender.spec.dnsConfig?.nameservers?.includes(address) ? undefined : otherResolver(call, sender);
 }
 
-function otherResolver(call: FailedCall, sender: Pod): Reason | undefined {
+function otherResolver(call: FailedCall, sender: Pod): Lookup | undefined {
   const { hostNetwork, dnsPolicy = 'ClusterFirst' } = sender.spec;
   const right = hostNetwork === true ? 'ClusterFirstWithHostNet' : 'ClusterFirst';
   if (dnsPolicy === right || dnsPolicy === 'ClusterFirstWithHostNet') return undefined;
   const setting = dnsPolicy === 'ClusterFirst' ? 'hostNetwork' : `dnsPolicy ${dnsPolicy}`;
   return {
     type: 'other-resolver',
-    station: 'lookup',
     blames: 'application',
     object: sender,
     label: 'not the cluster’s DNS',
@@ -191,30 +178,30 @@ function otherResolver(call: FailedCall, sender: Pod): Reason | undefined {
   };
 }
 
-/** The Service exists, but the name stands for something else: a host, or pods. */
-function withoutRecord(call: FailedCall, service: Service, isOfPod: boolean): Reason | undefined {
-  const { externalName, clusterIP = '' } = service.spec;
-  const common = { type: 'no-such-name', station: 'lookup', object: service } as const;
-  if (externalName) return brokenAlias(service, externalName, call.around);
-  const empty = clusterIP === 'None' ? withoutEndpoint(call, service) : undefined;
+/** The Service exists, and the pod asks the cluster's DNS. */
+function withoutRecord(call: FailedCall, service: Service, isOfPod: boolean): Lookup {
+  const { externalName, clusterIP } = service.spec;
+  if (externalName) return brokenAlias(call, service, externalName);
+  const empty = clusterIP === 'None' || isOfPod ? withoutEndpoint(call, service) : undefined;
   if (empty?.type === 'not-ready' && selectedPods(service, call.source).some((pod) => pod === call.sender)) return unreadyPeers(service);
-  if (empty !== undefined || !isOfPod) return empty && { ...empty, station: 'lookup' };
-  if (clusterIP !== 'None')
-    return {
-      ...common,
-      blames: call.author,
-      label: 'Service not headless',
-      detail: 'pods get names from a headless Service',
-      because: say`pods get their names from a ${strong('headless')} Service, and ${service.metadata.name} has a cluster IP`,
-      fields: [cite(service, ['spec', 'clusterIP'], clusterIP), observed('Names of pods need', 'clusterIP', 'None')],
-      advice: harmful('downtime', 'Create the Service again with clusterIP: None'),
-    };
+  if (empty !== undefined) return empty;
+  if (isOfPod) return unnamedPod(call, service);
+  return {
+    ...unansweredQuery(call),
+    label: 'no DNS record',
+    detail: 'the Service exists, but DNS does not know it',
+    because: say`${kindAndName(service)} exists, but the DNS server has ${strong('no record')} for it`,
+  };
+}
+
+function unnamedPod(call: FailedCall, service: Service): Lookup {
   const { name } = service.metadata;
   const pods = selectedPods(service, call.source).filter(isPodReady);
   const misplaced = pods.find(({ spec }) => spec.hostname === call.request.asked.split('.')[0] && spec.subdomain !== name);
   const named = pods.flatMap(({ spec }) => (spec.subdomain === name ? (spec.hostname ?? []) : []));
   return {
-    ...common,
+    type: 'no-such-name',
+    object: service,
     blames: call.author,
     label: 'no such pod name',
     detail: named.length > 0 ? `${name} has only ${listed(named, 3)}` : `no pod has serviceName or subdomain ${name}`,
@@ -225,32 +212,32 @@ function withoutRecord(call: FailedCall, service: Service, isOfPod: boolean): Re
   };
 }
 
-function unreadyPeers(service: Service): Reason {
+function unreadyPeers(service: Service): Lookup {
   return {
     type: 'not-ready',
-    station: 'lookup',
     blames: 'application',
     object: service,
     label: 'no ready pod',
     detail: 'only ready pods get a DNS name',
-    because: say`the headless ${kindAndName(service)} gives names ${strong('only to ready pods')}`,
+    because: say`${service.spec.clusterIP === 'None' ? 'the headless ' : ''}${kindAndName(service)} gives names ${strong('only to ready pods')}`,
     advice: safe('If its pods must find each other before they are ready, set publishNotReadyAddresses: true in the Service'),
   };
 }
 
-function brokenAlias(service: Service, alias: string, around: Surroundings): Reason {
+function brokenAlias({ around, source }: FailedCall, service: Service, alias: string): Lookup {
+  const mistake = mistakeIn(service, 'missing-service', source);
   const isAddress = /^[\d.]+$/.test(alias);
   const isMistake = isAddress || serviceHostOf(alias, service.metadata.namespace, around) !== undefined;
   const what = isMistake ? 'is not a full DNS name that exists' : 'is not on the simulated internet';
   return {
     type: isMistake ? 'no-such-name' : 'outside-host',
-    station: 'lookup',
     blames: isMistake ? 'application' : 'unknown',
     object: service,
     label: 'alias not found',
     detail: `externalName ${alias} ${isAddress ? 'is an address, not a name' : 'does not resolve'}`,
     because: say`${kindAndName(service)} is an alias of ${strong(alias)}, which ${what}`,
     fields: [cite(service, ['spec', 'externalName'], alias), undefined],
+    advice: mistake && adviceOf(mistake, source),
   };
 }
 
@@ -258,16 +245,16 @@ export function unansweredQuery(call: FailedCall): Reason {
   const { sender, around, source } = call;
   const service = objectNamed<Service>('Service', DNS_SERVICE, around);
   const isReady = service !== undefined && selectedPods(service, source).some(isPodReady);
-  return (
-    (sender && bypassedDns(call, sender)) ?? {
-      type: 'dns-down',
-      station: 'lookup',
-      blames: 'unknown',
-      object: service,
-      label: 'DNS does not answer',
-      detail: isReady ? 'CoreDNS is ready, but gave no answer' : 'Service kube-dns has no ready CoreDNS pod',
-      because: say`the DNS query got ${strong('no answer')}${isReady ? '' : ', because Service kube-dns has no ready pod'}`,
-      advice: inCluster('Check CoreDNS', 'kubectl get pods -n kube-system -l k8s-app=kube-dns'),
-    }
-  );
+  const bypass = sender && bypassedDns(call, sender);
+  if (bypass !== undefined) return { ...bypass, station: 'lookup' };
+  return {
+    type: 'dns-down',
+    station: 'lookup',
+    blames: 'unknown',
+    object: service,
+    label: 'DNS does not answer',
+    detail: isReady ? 'CoreDNS is ready, but gave no answer' : 'Service kube-dns has no ready CoreDNS pod',
+    because: say`the DNS query got ${strong('no answer')}${isReady ? '' : ', because Service kube-dns has no ready pod'}`,
+    advice: inCluster('Check CoreDNS', 'kubectl get pods -n kube-system -l k8s-app=kube-dns'),
+  };
 }

@@ -13,12 +13,10 @@ import { allowsPeer, allowsPort, type PolicyRule, rulesOf } from '../../../manif
 import type { Surroundings } from '../../../manifests/application/surroundings.ts';
 import type { AlternativeRequest } from '../../../pictures/request/cause-types.ts';
 import { say, strong } from '../../request-flow/wording.ts';
-import { cite, citePod, kindAndName, observed } from './citations.ts';
+import { context, cite, citePod, kindAndName, observed } from './citations.ts';
 import { type FailedCall, objectNamed } from './failed-call.ts';
-import { droppedPort, nearestMismatch, type PolicyMismatch } from './policy-mismatch.ts';
-import type { Citation, LossOf, Reason } from './reason.ts';
-
-type Drop = LossOf<'policy'>;
+import { type Drop, droppedPort, nearestMismatch, type PolicyMismatch } from './policy-mismatch.ts';
+import type { Citation, Reason } from './reason.ts';
 
 export function policyDrop(call: FailedCall, drop: Drop): Reason {
   const policies = drop.policies.flatMap((key) => objectNamed<NetworkPolicy>('NetworkPolicy', key, call.around) ?? []);
@@ -30,27 +28,31 @@ export function policyDrop(call: FailedCall, drop: Drop): Reason {
     return { ...blockedQuery(drop, object), ...(hasRuleForPort && { fields }) };
   }
   const [found, admitted] = (fields ?? []).map((field) => field && [field.name, field.value].join(isLabel(field) ? '=' : ' '));
-  const hasRules = policies.some(({ spec }) => spec[drop.side]?.length);
+  const deniesAll = object !== undefined && nearest === undefined;
   const other = drop.side === 'ingress' ? drop.source : `${drop.address}:${drop.port}`;
   const mismatch = found && admitted ? `admits ${admitted}, not ${found}` : `no ${drop.side} rule admits ${other}`;
-  const clause = nearest && fields?.[1] ? `it admits ${admitted}, but ${differenceText(drop, nearest)}` : `it denies all ${drop.side}`;
-  const isNeeded = call.author === 'application';
-  const areFine = !isNeeded && [call.sender, call.receiver].every((pod) => pod !== undefined && isPodReady(pod));
+  const clause = nearest ? `it admits ${admitted}, but ${differenceText(drop, nearest)}` : mismatch;
+
   return {
     type: 'policy-drop',
     station: drop.side,
     blames: 'policy',
     object,
     label: 'dropped',
-    detail: hasRules ? mismatch : `the policy denies all ${drop.side}`,
-    because: say`a NetworkPolicy ${strong('dropped this connection')}${isNeeded ? ', which the application needs' : ''}${areFine ? '. Both pods are fine' : ''}`,
-    summary: say`${policyName(nearest?.policy ?? object)} dropped the connection: ${clause}`,
+    detail: deniesAll ? `the policy denies all ${drop.side}` : mismatch,
+    because: say`a NetworkPolicy ${strong('dropped this connection')}${dropRemark(call)}`,
+    summary: say`${policyName(nearest?.policy ?? object)} dropped the connection: ${deniesAll ? `it denies all ${drop.side}` : clause}`,
     fields,
     advice: safe(
       (nearest && (adviceOnAddress(call, drop, nearest) ?? adviceOnRule(drop, nearest))) ?? `To allow it, add an ${drop.side} rule`,
     ),
     alternative: drop.side === 'ingress' ? fromAdmittedPod(call, drop, policies) : undefined,
   };
+}
+
+function dropRemark({ author, sender, receiver }: FailedCall): string {
+  if (author === 'application') return ', which the application needs';
+  return [sender, receiver].every((pod) => pod !== undefined && isPodReady(pod)) ? '. Both pods are fine' : '';
 }
 
 function policyName(policy: NetworkPolicy | undefined): string {
@@ -92,7 +94,7 @@ function blockedQuery({ side }: Drop, policy: NetworkPolicy | undefined): Reason
     detail: `no ${side} rule allows UDP 53 to CoreDNS`,
     because: say`a NetworkPolicy ${strong('dropped the DNS query')}, so the pod cannot resolve any name`,
     summary: say`${policyName(policy)} dropped the DNS query: no ${side} rule allows UDP port 53 to CoreDNS`,
-    fields: [policy && cite(policy, ['spec', side], 'no rule for DNS'), observed('DNS needs', 'port', 'UDP 53 in kube-system')],
+    fields: [policy && cite(policy, ['spec', side], 'no rule for DNS'), context('DNS needs', 'port', 'UDP 53 in kube-system')],
     advice: safe('Allow port 53 to CoreDNS, with UDP and TCP'),
   };
 }

@@ -3,16 +3,19 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { NetworkPolicy, NetworkPolicyPeer } from '../../../api/networking/network-policy/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
-import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
+import { type Labels, matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import { isInRange } from '../../../base/sim/address.ts';
-import { allowsPort, type PolicyRule, type Port, rulesOf } from '../../../manifests/application/hazards/network/policy-reach.ts';
+import {
+  allowsPort,
+  NAMESPACE_NAME,
+  type PolicyRule,
+  type Port,
+  rulesOf,
+} from '../../../manifests/application/hazards/network/policy-reach.ts';
 import { declaredPorts } from './citations.ts';
 import type { LossOf } from './reason.ts';
 
-export const NAMESPACE_LABEL = 'kubernetes.io/metadata.name';
-
-type Drop = LossOf<'policy'>;
-type Labels = Readonly<Record<string, string>>;
+export type Drop = LossOf<'policy'>;
 
 type Difference =
   | { readonly type: 'port' }
@@ -68,7 +71,7 @@ export function nearestMismatch(drop: Drop, { policies, pods, namespaces }: Poli
 }
 
 export function droppedPort({ port, protocol }: Drop, receiver: Pod | undefined): Port {
-  const name = receiver && declaredPorts(receiver).find(({ number }) => number === port)?.name;
+  const name = receiver && declaredPorts(receiver).find(({ containerPort }) => containerPort === port)?.name;
   return { number: port, protocol: protocol.toUpperCase(), name };
 }
 
@@ -98,7 +101,7 @@ function differencesFrom(
   const differences: Difference[] = [];
   const ofNamespace = unmatchedLabel(namespaceSelector, namespaceLabels);
   const isElsewhere = namespaceSelector === undefined && pod.metadata.namespace !== policy.metadata.namespace;
-  if (isElsewhere || ofNamespace?.key === NAMESPACE_LABEL) differences.push({ type: 'namespace', pod });
+  if (isElsewhere || ofNamespace?.key === NAMESPACE_NAME) differences.push({ type: 'namespace', pod });
   else if (ofNamespace !== undefined) differences.push({ type: 'namespace label', pod, ...ofNamespace });
   const ofPod = unmatchedLabel(podSelector, pod.metadata.labels);
   if (ofPod !== undefined) differences.push({ type: 'label', pod, ...ofPod });

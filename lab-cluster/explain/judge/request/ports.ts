@@ -5,10 +5,10 @@ import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import { say, strong } from '../../request-flow/wording.ts';
+import { assumptionsAbout, assumptionsOf } from '../assumptions.ts';
 import { whyOf } from '../why.ts';
-import { cite, citeAddress, citeMistake, citePod, citePort, declaredPorts, kindAndName, observed } from './citations.ts';
+import { cite, citeAddress, citePod, citePort, declaredPorts, fromMistake, kindAndName, mistakeIn, observed } from './citations.ts';
 import { type FailedCall, objectNamed, selectedPods, sendTo } from './failed-call.ts';
-import { adviceOf } from './judge-entrance.ts';
 import type { Citation, LossOf, Reason } from './reason.ts';
 
 export function closedPort(call: FailedCall, loss: LossOf<'podClosed' | 'loopback'>): Reason {
@@ -30,40 +30,33 @@ export function closedPort(call: FailedCall, loss: LossOf<'podClosed' | 'loopbac
       because: say`the request uses ${strong('UDP')}, but the process listens on ${strong('TCP')}`,
     };
   if (pod === undefined || open.length === 0) return { ...common, ...withoutServer(call, pod, port) };
-  const declared = declaredPorts(pod).find(({ number }) => open.includes(number));
-  const right = declared?.number ?? open[0] ?? 0;
+  return { ...common, ...atOtherPort(call, pod, port, open) };
+}
+
+function atOtherPort(call: FailedCall, pod: Pod, port: number, open: readonly number[]): Omit<Reason, 'type' | 'station'> {
+  const declared = declaredPorts(pod).find(({ containerPort }) => open.includes(containerPort));
+  const right = declared?.containerPort ?? open[0] ?? 0;
   const ports = listed(open.map(String), 3);
-  const isAssumed = hasUnknownImage(pod, call);
+  const isAssumed = assumptionsOf(pod, call.source).length > 0;
   const listens = isAssumed ? 'is assumed to listen' : 'listens';
   const actual = declared
     ? citePod(call, pod, [...declared.path, 'containerPort'], right)
     : observed('The process', `${listens} on`, ports);
-  const target = targetOf(call, pod, port, declared?.number);
+  const target = targetOf(call, pod, port, declared?.containerPort);
   const sends = target && call.service ? `${kindAndName(call.service)} sends` : 'the request goes';
   const isHeadless = call.service?.spec.clusterIP === 'None' && target === undefined;
-  const blames = target ? 'application' : call.author;
   const repair = target ? `Set ${target.name} to ${right}` : `Use port ${right}`;
-  return {
-    ...common,
-    label: isAssumed ? `${port} assumed closed` : common.label,
-    blames: isAssumed ? 'unknown' : blames,
+  const found = {
     object: target ? call.service : pod,
     detail: isHeadless
       ? `a headless Service maps no ports; use ${right}`
       : `${target?.name ?? 'port'} ${port}, but it ${listens} on ${ports}`,
     because: say`${sends} to ${strong(String(port))}, but the process ${listens} on ${strong(ports)}`,
     fields: [target ?? citeAddress(call, 'port', port), actual],
-    advice: safe(
-      isAssumed ? `${repair} if the real program listens there. If it listens on ${port}, declare that port in the container` : repair,
-    ),
-  };
-}
-
-function hasUnknownImage(pod: Pod, { source }: FailedCall): boolean {
-  return source
-    .application()
-    .assumptionsOf(pod)
-    .some(({ about }) => about === 'image');
+  } as const;
+  if (!isAssumed) return { ...found, label: `${port} closed`, blames: target ? 'application' : call.author, advice: safe(repair) };
+  const advice = safe(`${repair} if the real program listens there. If it listens on ${port}, declare that port in the container`);
+  return { ...found, label: `${port} assumed closed`, blames: 'unknown', advice };
 }
 
 /** The field that has led the request to this port. Undefined if the client has chosen the port itself. */
@@ -75,7 +68,9 @@ function targetOf(call: FailedCall, pod: Pod, port: number, declaredOpen: number
   const numbered = ports.filter(({ targetPort }) => targetPort === port);
   const used = numbered.find((each) => each.port === request.port) ?? numbered[0];
   if (used !== undefined) return citePort(service, used, 'targetPort');
-  const named = declaredPorts(pod).find(({ number, name }) => number === port && ports.some(({ targetPort }) => targetPort === name));
+  const named = declaredPorts(pod).find(
+    ({ containerPort, name }) => containerPort === port && ports.some(({ targetPort }) => targetPort === name),
+  );
   const naming = ports.find(({ targetPort }) => targetPort === named?.name);
   // If the pod declares its open port too, the Service has chosen the wrong name.
   if (naming !== undefined && declaredOpen !== undefined) return citePort(service, naming, 'targetPort');
@@ -84,21 +79,10 @@ function targetOf(call: FailedCall, pod: Pod, port: number, declaredOpen: number
 
 function withoutServer(call: FailedCall, pod: Pod | undefined, port: number): Omit<Reason, 'type' | 'station' | 'label'> {
   const { source, service, around } = call;
-  const broad =
-    service &&
-    source
-      .application()
-      .mistakesOf(service)
-      .find(({ name }) => name === 'selector-too-broad');
-  if (pod !== undefined && broad !== undefined)
-    return {
-      blames: 'application',
-      object: service,
-      detail: `the selector also matches ${around.topOwner(pod).metadata.name}`,
-      because: say`${kindAndName(broad.object)} ${broad.state}: ${broad.because}`,
-      fields: citeMistake(broad),
-      advice: adviceOf(broad, source),
-    };
+  const owner = pod && around.topOwner(pod);
+  const broad = service && mistakeIn(service, 'selector-too-broad', source);
+  if (owner !== undefined && broad?.other === owner)
+    return { ...fromMistake(broad, source), detail: `the selector also matches ${owner.metadata.name}` };
   const subject = pod === undefined ? 'the pod' : `pod ${pod.metadata.name}`;
   if (service !== undefined && pod?.metadata.deletionTimestamp !== undefined)
     return {
@@ -108,10 +92,16 @@ function withoutServer(call: FailedCall, pod: Pod | undefined, port: number): Om
       because: say`${subject} is ${strong('shutting down')}, but still got this request`,
       advice: safe('Add a preStop hook that sleeps a few seconds, so that requests stop before the server does'),
     };
-  const why = pod && whyOf(source, pod);
+  return silentPod(call, pod, subject, port);
+}
+
+/** The pod is meant to get the request, but listens on no port. */
+function silentPod(call: FailedCall, pod: Pod | undefined, subject: string, port: number): Omit<Reason, 'type' | 'station' | 'label'> {
+  const why = pod && whyOf(call.source, pod);
   const problem = why?.isProblem === true ? why.short?.headline : undefined;
   // Of several containers without ports, kubelab cannot tell which one is the server.
-  if (pod !== undefined && !problem && declaredPorts(pod).length === 0 && pod.spec.containers.length > 1 && hasUnknownImage(pod, call))
+  const hasUnknownImage = pod !== undefined && assumptionsAbout('image', pod, call.source).length > 0;
+  if (hasUnknownImage && !problem && declaredPorts(pod).length === 0 && pod.spec.containers.length > 1)
     return {
       blames: 'unknown',
       object: pod,

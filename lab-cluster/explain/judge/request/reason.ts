@@ -5,59 +5,13 @@ import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { upperFirst } from '../../../base/text/phrases.ts';
 import type { WalkEnd } from '../../../components/network/walk-words.ts';
 import type { Phrase } from '../../../pictures/flow-terms.ts';
+import type { ManifestPlace } from '../../../pictures/inside/box-types.ts';
 import type { CitedField, RequestCause } from '../../../pictures/request/cause-types.ts';
 import type { Station } from '../../../pictures/request/request-types.ts';
 import type { ServerFault } from '../../../unix/network.ts';
 import { brief, say } from '../../request-flow/wording.ts';
 
-type ReasonType =
-  | 'no-such-name'
-  | 'other-namespace'
-  | 'outside-host'
-  | 'other-resolver'
-  | 'dns-blocked'
-  | 'dns-down'
-  | 'internal-address'
-  | 'no-load-balancer'
-  | 'no-entrance'
-  | 'local-policy'
-  | 'source-range'
-  | 'no-controller'
-  | 'wrong-class'
-  | 'route-rejected'
-  | 'no-rule'
-  | 'missing-service'
-  | 'path-not-rewritten'
-  | 'missing-service-port'
-  | 'ping-to-service'
-  | 'stale-rules'
-  | 'no-selector'
-  | 'selector-mismatch'
-  | 'no-pods'
-  | 'not-ready'
-  | 'missing-port-name'
-  | 'policy-drop'
-  | 'network-down'
-  | 'port-closed'
-  | 'loopback-only'
-  | 'localhost'
-  | 'wrong-protocol'
-  | 'tls-failed'
-  | 'login-refused'
-  | 'unknown-database'
-  | 'mount-hides-page'
-  | 'empty-volume'
-  | 'no-page'
-  | 'unreadable-page'
-  | 'server-setting'
-  | 'proxy-loop'
-  | 'redirect-loop'
-  | 'redirect-to-closed-port'
-  | 'program-fault'
-  | 'unknown';
-
-export interface Reason extends Pick<RequestCause, 'blames' | 'label' | 'detail' | 'advice' | 'alternative'> {
-  readonly type: ReasonType;
+export interface Reason extends Pick<RequestCause, 'type' | 'blames' | 'label' | 'detail' | 'advice' | 'alternative'> {
   readonly station: Station;
   /** A clause without an end. It does not begin with a name, because it may get a capital letter. */
   readonly because: Phrase;
@@ -66,7 +20,7 @@ export interface Reason extends Pick<RequestCause, 'blames' | 'label' | 'detail'
   /** The suspect, and what it disagrees with. They are shown only together. */
   readonly fields?: readonly [Citation | undefined, Citation | undefined] | undefined;
   /** The field to correct, if that is not the suspect. */
-  readonly toFix?: Citation;
+  readonly toFix?: Citation | undefined;
   readonly object?: KubeObject | undefined;
 }
 
@@ -102,6 +56,11 @@ export function requestCauseOf(reason: Reason): RequestCause {
 
 function plainField({ place, ...field }: Citation): CitedField {
   return { ...field, place: place && { object: addressOf(place.object), path: place.path } };
+}
+
+/** The fields of an object as the evidence of a finding. */
+export function citing(object: KubeObject, ...paths: readonly Path[]): { readonly cited: readonly ManifestPlace[] } {
+  return { cited: paths.map((path) => ({ object: addressOf(object), path })) };
 }
 
 export function addressOf(object: KubeObject): string {

@@ -1,15 +1,15 @@
 // Why did an ingress controller or the proxy of a Gateway answer by itself? No rule matched, or the rule has no backend.
+import { controllerIn } from '../../../api/networking/ingress/controllers.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import type { Path } from '../../../api/shared/schema/field-path.ts';
+import { isBelow } from '../../../api/shared/schema/field-path.ts';
 import { coversHost } from '../../../base/text/host-names.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
-import { imageOf } from '../../../manifests/application/hazards/reading/image-facts.ts';
-import { nearMisses } from '../../../manifests/application/near-miss.ts';
+import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { brief, say, strong } from '../../request-flow/wording.ts';
-import { cite, citePort, kindAndName, observed, unlessSecret } from './citations.ts';
+import { cite, kindAndName, observed, unlessSecret } from './citations.ts';
 import { withoutEndpoint } from './endpoints.ts';
 import { backendOf, chosenRoute, type FailedCall, objectNamed } from './failed-call.ts';
 import { mistakenRoute, unservedRoute } from './judge-entrance.ts';
@@ -21,16 +21,37 @@ const NO_RULE = { type: 'no-rule', station: 'route', blames: 'request' } as cons
 
 export function unrouted(call: FailedCall): Reason | undefined {
   const route = chosenRoute(call);
-  return route === undefined ? withoutRule(call) : withoutBackend(call, route);
+  if (route !== undefined) return withoutBackend(call, route);
+  const reason = withoutRule(call);
+  return (reason.type === 'no-rule' ? customRoute(call) : undefined) ?? reason;
+}
+
+/** The real controller also reads routes of its own kind, so it may have a rule for the request. */
+function customRoute({ receiver, around }: FailedCall): Reason | undefined {
+  const kind = controllerIn(receiver?.spec.containers)?.customRoute;
+  const [object] = kind === undefined ? [] : around.objects.filter((each) => each.kind === kind);
+  return (
+    object && {
+      type: 'unknown',
+      station: 'route',
+      blames: 'unknown',
+      object,
+      label: `${kind} not simulated`,
+      detail: `no Ingress matches; kubelab ignores ${kindAndName(object)}`,
+      because: say`no Ingress matches, and kubelab ${strong(`does not simulate ${kindAndName(object)}`)}, which may match on a real cluster`,
+      advice: safe('Send the request to the Service, or write the rule as an Ingress'),
+    }
+  );
 }
 
 function withoutRule(call: FailedCall): Reason {
   const { request, around, source, receiver } = call;
   const { host = '', path = '/' } = request.choice?.asked ?? {};
-  const isOfIngresses = receiver?.spec.containers.some(
-    (container) => imageOf(container, around).definition?.server?.[0] === 'nginx-ingress-controller',
-  );
-  const kind = isOfIngresses ? 'Ingress' : 'HTTPRoute';
+  const controller = controllerIn(receiver?.spec.containers);
+  const isOfGateways =
+    controller === undefined ||
+    (controller.servesGateways && around.ofKind('Ingress').length === 0 && around.ofKind('HTTPRoute').length > 0);
+  const kind = isOfGateways ? 'HTTPRoute' : 'Ingress';
   const rules = routeRules(around).filter(({ object }) => object.kind === kind);
   if (rules.length === 0)
     return {
@@ -56,6 +77,7 @@ function withoutRule(call: FailedCall): Reason {
       because: say`the rule of ${kindAndName(object)} for this path also matches on ${strong(listed(demands))}`,
     };
   const shown = unlessSecret(call, path);
+  const isBelowExact = nearest.isExact && path.startsWith(nearest.path);
   return {
     ...NO_RULE,
     object,
@@ -64,7 +86,7 @@ function withoutRule(call: FailedCall): Reason {
     because: say`no rule matches the path ${strong(shown)}. This host has ${strong(paths)}`,
     fields: [observed('The request has', 'path', shown), cite(object, nearest.pathField, nearest.path)],
     advice: safe(
-      nearest.isExact ? 'An Exact path matches nothing below it. Use a prefix, or add a rule' : 'Use one of these paths, or add a rule',
+      isBelowExact ? 'An Exact path matches nothing below it. Use a prefix, or add a rule' : 'Use one of these paths, or add a rule',
     ),
   };
 }
@@ -85,54 +107,18 @@ export function otherHost(host: string, rules: readonly RouteRule[]): Reason {
   };
 }
 
+/** The model has a link for the backend, and for the ReferenceGrant that it needs. */
 function withoutBackend(call: FailedCall, route: KubeObject): Reason | undefined {
   const { source, around } = call;
   const backend = backendOf(call);
-  if (backend === undefined) return undefined;
-  const links = source
-    .application()
-    .linksOf(route)
-    .filter(({ role, wants }) => role === 'routes' && `${wants.namespace}/${wants.name}` === backend);
-  const [broken] = links.flatMap((link) => (link.state === 'broken' ? [link] : []));
+  const links = source.application().linksOf(route);
+  const own = links.filter(({ role, wants }) => role === 'routes' && `${wants.namespace}/${wants.name}` === backend);
+  const isOfBackend = ({ path }: Mistake): boolean => own.some((link) => isBelow(path, link.path.slice(0, -1)));
+  const mistake = links.flatMap((link) => (link.state === 'broken' ? [link.mistake] : [])).find(isOfBackend);
+  if (mistake?.name === 'missing-service') return { ...mistakenRoute(mistake, source), type: mistake.name, label: 'no such Service' };
+  if (mistake?.name === 'missing-service-port') return { ...mistakenRoute(mistake, source), type: mistake.name, label: 'no such port' };
+  if (mistake !== undefined) return mistakenRoute(mistake, source);
   const service = objectNamed<Service>('Service', backend, around);
-  if (broken === undefined) {
-    const isOfBackend = (field: Path): boolean => links.some(({ path }) => path.slice(0, -1).every((step, index) => field[index] === step));
-    const grant = source
-      .application()
-      .mistakesOf(route)
-      .find(({ name, path }) => name === 'missing-reference-grant' && isOfBackend(path));
-    if (grant !== undefined) return mistakenRoute(grant, source);
-    if (service === undefined || service.spec.type === 'ExternalName') return undefined;
-    return { ...(withoutEndpoint(call, service) ?? staleRules(call, service)), station: 'route' };
-  }
-  const { mistake, wants, part = '' } = broken;
-  const reason = mistakenRoute(mistake, source);
-  if (service === undefined) {
-    const [elsewhere] = around.named({ kind: 'Service', name: wants.name });
-    const names = source
-      .list('services', wants.namespace)
-      .map(({ metadata }) => metadata.name)
-      .filter((name) => name !== 'kubernetes');
-    const near = nearMisses(wants.name, names)[0]?.name;
-    const absent = `no Service ${wants.name}${names.length > 0 ? `; the namespace has ${near ?? listed(names, 2)}` : ''}`;
-    const meant = near === undefined ? elsewhere : around.named({ ...wants, name: near })[0];
-    const field = near === undefined ? 'namespace' : 'name';
-    const other = meant
-      ? cite(meant, ['metadata', field], meant.metadata[field] ?? '')
-      : observed(`Namespace ${wants.namespace}`, 'Services', listed(names) || 'none');
-    const fields = [cite(route, mistake.path, wants.name), other] as const;
-    const detail =
-      elsewhere && near === undefined
-        ? `Service ${wants.name} is in namespace ${elsewhere.metadata.namespace}, not in ${wants.namespace}`
-        : absent;
-    return { ...reason, type: 'missing-service', label: 'no such Service', detail, fields };
-  }
-  const { ports = [] } = service.spec;
-  return {
-    ...reason,
-    type: 'missing-service-port',
-    label: `no port ${part}`,
-    detail: `the rule wants ${part}, Service ${wants.name} has ${listed(ports.map(({ port }) => String(port)))}`,
-    fields: [cite(route, mistake.path, part, 'port'), ports[0] && citePort(service, ports[0], 'port')],
-  };
+  if (service === undefined || service.spec.type === 'ExternalName') return undefined;
+  return { ...(withoutEndpoint(call, service) ?? staleRules(call, service)), station: 'route' };
 }

@@ -5,7 +5,7 @@ import { listed } from '../../../base/text/phrases.ts';
 import { inCluster, safe } from '../../../base/text/repair-harm.ts';
 import type { WalkEnd } from '../../../components/network/walk-words.ts';
 import { say, strong } from '../../request-flow/wording.ts';
-import { cite, citeAddress, citePort, kindAndName, observed } from './citations.ts';
+import { context, cite, citeAddress, citePort, kindAndName, observed } from './citations.ts';
 import { withoutEndpoint } from './endpoints.ts';
 import { type FailedCall, lacksKubeProxy, selectedPods, sendTo } from './failed-call.ts';
 import type { Reason } from './reason.ts';
@@ -41,7 +41,7 @@ function pingToService(call: FailedCall, service: Service): Reason {
 function missingPort(call: FailedCall, service: Service, port: number): Reason {
   const { ports = [] } = service.spec;
   const confused = ports.find(({ targetPort, nodePort }) => targetPort === port || nodePort === port);
-  const meant = confused ?? ports[0];
+  const meant = confused ?? (ports.length === 1 ? ports[0] : undefined);
   const numbers = listed(ports.map((each) => String(each.port))) || 'none';
   const hint = confused ? `; ${port} is its ${confused.nodePort === port ? 'nodePort' : 'targetPort'}` : '';
   return {
@@ -52,8 +52,8 @@ function missingPort(call: FailedCall, service: Service, port: number): Reason {
     label: `no port ${port}`,
     detail: `the Service has port ${numbers}${hint}`,
     because: say`${kindAndName(service)} has no port ${strong(String(port))}. It has ${strong(numbers)}`,
-    fields: [citeAddress(call, 'port', port), meant && citePort(service, meant, 'port')],
-    advice: safe(meant ? `Call port ${meant.port}, or add ${port} to the Service` : 'Add a port to the Service'),
+    fields: [citeAddress(call, 'port', port), meant ? citePort(service, meant, 'port') : cite(service, ['spec', 'ports'], numbers)],
+    advice: safe(`Call ${meant ? `port ${meant.port}` : 'a port that it has'}, or add ${port} to the Service`),
     alternative: meant && sendTo(call, `Send to port ${meant.port}`, service, meant.port),
   };
 }
@@ -89,7 +89,7 @@ function keptOnNode({ request, source }: FailedCall, service: Service, node: str
     label: 'no pod on this node',
     detail: `${field}: Local stays on ${node}`,
     because: say`with ${strong(`${field}: Local`)}, ${node} sends only to its own pods, and it has none`,
-    fields: [cite(service, ['spec', field], 'Local'), observed('The ready pods have', 'nodeName', listed([...nodes]))],
+    fields: [cite(service, ['spec', field], 'Local'), context('The ready pods have', 'nodeName', listed([...nodes]))],
     advice: safe(`Use a node that has a pod, or set ${field} to Cluster`),
   };
 }

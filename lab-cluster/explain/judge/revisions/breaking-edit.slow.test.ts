@@ -54,7 +54,7 @@ test.each([
   {
     edit: 'kubectl set selector service stock app=menu',
     asked: STOCK_SERVICE,
-    sentence: 'Service stock worked until “kubectl set selector stock” changed spec.selector.app from stock to menu.',
+    sentence: 'Service stock worked until “kubectl set selector service stock …” changed spec.selector.app from stock to menu.',
     advice: 'Set spec.selector.app back to stock. If the change was intended, set targetPort to 80',
   },
   {
@@ -90,7 +90,7 @@ test.each([
   {
     edit: 'kubectl set image deployment/menu web=nginx:1.277; sleep 30; kubectl set env deployment/menu DISH=stew',
     asked: MENU,
-    sentence: '“kubectl set image menu” changed containers[name=web].image from nginx:1.27 to nginx:1.277.',
+    sentence: '“kubectl set image deployment/menu …” changed containers[name=web].image from nginx:1.27 to nginx:1.277.',
     advice: 'Check the image name',
   },
 ])('names $edit, and its undo brings the page back', ({ edit, asked, sentence, advice }) => {
@@ -111,7 +111,7 @@ test('names the edit of an Ingress, and the edit of a Service behind it', () => 
   const door = (): Why => why('ingresses/default/door');
   expect(door().since?.sentence).toContain('port.number from 80 to 88');
   run(`${door().remedy?.steps.map(stepCommand).join('\n')}; sleep 30; kubectl set selector service menu app=manu; sleep 30`);
-  expect(door().since).toMatchObject({ action: 'kubectl set selector menu', object: MENU_SERVICE });
+  expect(door().since).toMatchObject({ action: 'kubectl set selector service menu …', object: MENU_SERVICE });
 });
 
 test('a failed request names the same edit', () => {
@@ -157,4 +157,44 @@ test('shows neither the old nor the new value of a field that holds the value of
   expect(answer.since?.sentence).toMatch(/changed containers\[name=http-echo\]\.command of Deployment stock\.$/);
   expect(whyLines(answer).at(-1)).toContain('Undo that change');
   expect(JSON.stringify(answer)).not.toContain(PASSWORD);
+});
+
+const BLOG = `kubectl create deployment db --image=mysql:8.0
+kubectl set env deployment/db MYSQL_ROOT_PASSWORD=first123 MYSQL_DATABASE=blog
+kubectl expose deployment db --port 3306
+kubectl create deployment blog --image=wordpress
+kubectl set env deployment/blog WORDPRESS_DB_HOST=db WORDPRESS_DB_USER=root WORDPRESS_DB_PASSWORD=first123 WORDPRESS_DB_NAME=blog
+kubectl expose deployment blog --port 80; sleep 100`;
+const VISIT = 'kubectl exec deployment/menu -- curl -s http://blog';
+
+test("blames the database's own variable, also if the next visitor comes much later", () => {
+  const edit = 'kubectl set env deployment/db MYSQL_ROOT_PASSWORD=other456';
+  const { run, why } = after(`${BLOG}; ${VISIT}; ${edit}; sleep 400; kubectl label service menu team=a; ${VISIT}`);
+  const answer = why('deployments/default/blog');
+  expect(answer.since?.sentence).toContain('blog worked until “kubectl set env deployment/db …” changed');
+  expect(JSON.stringify(answer)).not.toMatch(/first123|other456/);
+  run(`${answer.remedy?.steps.map(stepCommand).join('\n')}; sleep 100`);
+  expect(run(`${VISIT} -o /dev/null -w '%{http_code}'`)).toMatch(/^[23]0/);
+});
+
+test('blames no edit of the database if no request had succeeded before it', () => {
+  const edit = 'kubectl set resources deployment/db --requests=cpu=100m';
+  const { why } = after(`${BLOG.replace('DB_NAME=blog', 'DB_NAME=news')}; ${edit}; sleep 100; ${VISIT}`);
+  const { verdict, since } = why('deployments/default/blog');
+  expect({ verdict, since }).toEqual({ verdict: 'broken', since: undefined });
+});
+
+test('blames the edit of a ConfigMap that the pods read at a later restart, and its undo restarts them again', () => {
+  const { run, why } = after(`kubectl create configmap site --from-literal=site.conf='server { listen 80; root /usr/share/nginx/html; }'
+    ${patch('deployment menu', '/spec/template/spec/volumes', [
+      { name: 'pages', configMap: { name: 'pages' } },
+      { name: 'site', configMap: { name: 'site' } },
+    ])}
+    kubectl patch deployment menu -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","volumeMounts":[{"name":"site","mountPath":"/etc/nginx/conf.d"}]}]}}}}'
+    sleep 100; ${patch('configmap site', '/data/site.conf', 'sever {}')}; sleep 400; kubectl rollout restart deployment menu`);
+  const { since, remedy } = why(MENU);
+  expect(since?.sentence).toContain('of ConfigMap site');
+  expect(remedy?.steps.map((step) => step.do)).toEqual(['undo', 'restart']);
+  run(`${remedy?.steps.map(stepCommand).join('\n')}; sleep 100`);
+  expect(why(MENU).verdict).toBe('works');
 });

@@ -1,9 +1,9 @@
-// Tests which fields count as edited, and which of their values must stay hidden.
+// Tests which fields count as edited, and which old values an undo writes.
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { parsePath, printPath } from '../../../api/shared/schema/field-path.ts';
 import { fromYaml } from '../../../testing/fixtures/from-yaml.ts';
-import { editedFields, hasLaterEdit, isPrivateValue, oldValues } from './edited-fields.ts';
+import { type EditedFields, editedFields, hasLaterEdit, locatedFields, mostSuspect, oldValues } from './edited-fields.ts';
 
 const objectOf = (kind: string, fields: string): KubeObject =>
   ({ apiVersion: kind === 'Deployment' ? 'apps/v1' : 'v1', kind, metadata: {}, ...fromYaml<object>(fields) }) as KubeObject;
@@ -39,28 +39,6 @@ test.each([
 });
 
 test.each([
-  ['Secret', 'data: {a: b}', 'data.a', true],
-  ['ConfigMap', 'data: {colour: red}', 'data.colour', false],
-  ['ConfigMap', 'data: {password: red}', 'data.password', true],
-  ['Service', 'spec: {selector: {app: auth}}', 'spec.selector.app', false],
-  ['Service', 'spec: {selector: {app: hush}}', 'spec.selector.app', true],
-  ['Pod', container('env: [{name: DB_PASSWORD, value: red}]'), 'spec.containers[0].env[0].value', true],
-  ['Pod', container('env: [{name: DB_PASSWORD, value: red}]'), 'spec.containers', true],
-  ['Pod', container('readinessProbe: {exec: {command: [cli, -a, red]}}'), 'spec.containers[0].readinessProbe.exec', true],
-  ['Pod', container('lifecycle: {preStop: {exec: {command: [cli, -a, red]}}}'), 'spec.containers[0].lifecycle', true],
-  [
-    'Pod',
-    container('livenessProbe: {httpGet: {httpHeaders: [{name: Authorization, value: red}]}}'),
-    'spec.containers[0].livenessProbe.httpGet',
-    true,
-  ],
-  ['Pod', container('livenessProbe: {httpGet: {path: /up, port: 80}}'), 'spec.containers[0].livenessProbe.httpGet', false],
-  ['Pod', container('env: [{name: DB_HOST, value: red}]'), 'spec.containers[0].env[0].value', false],
-])('in a %s with "%s", %s is private: %s', (kind, fields, path, isPrivate) => {
-  expect(isPrivateValue(objectOf(kind, fields), parsePath(path), (text) => text.replace('hush', '***'))).toBe(isPrivate);
-});
-
-test.each([
   ['a list that has gained an item', '{ports: [{port: 1}]}', '{ports: [{port: 1}, {port: 2}]}', 'spec.ports', true],
   ['an unchanged list', '{ports: [{port: 1}]}', '{ports: [{port: 1}]}', 'spec.ports', false],
   ['another wrong number', '{ports: [{port: 1}]}', '{ports: [{port: 2}]}', 'spec.ports[0].port', false],
@@ -72,4 +50,41 @@ test.each([
 test('restores a map as a whole if the edit has removed it', () => {
   const [before, present] = [objectOf('ConfigMap', 'data: {a: b, c: d}'), objectOf('ConfigMap', 'metadata: {}')];
   expect(oldValues(before, present, [parsePath('data.a'), parsePath('data.c')])).toEqual([{ path: ['data'], value: { a: 'b', c: 'd' } }]);
+});
+
+const withPort = (port: string): KubeObject =>
+  ({ ...objectOf('Service', `spec: {ports: [{${port}}]}`), metadata: { uid: 'a' } }) as KubeObject;
+const field = (uid: string, path: string) => ({ object: { kind: 'Service', name: uid, uid }, path: parsePath(path) });
+const TARGET = 'spec.ports[0].targetPort';
+
+test.each([
+  ['the changed field', 'port: 1, targetPort: 2', field('a', TARGET), [], { atCause: [TARGET], inEvidence: [TARGET] }],
+  ['a list around it', 'port: 1, targetPort: 2', field('a', 'spec.ports'), [], { atCause: [TARGET], inEvidence: [TARGET] }],
+  ['the whole object', 'port: 1, targetPort: 2', field('a', ''), [], { atCause: [], inEvidence: [] }],
+  ['another object', 'port: 1, targetPort: 2', field('b', TARGET), [], { atCause: [], inEvidence: [] }],
+  [
+    'another object, after checking it',
+    'port: 1, targetPort: 2',
+    field('b', ''),
+    [field('a', TARGET)],
+    { atCause: [], inEvidence: [TARGET] },
+  ],
+  ['a targetPort that has only followed its port', 'port: 2, targetPort: 2', field('a', TARGET), [], { atCause: [], inEvidence: [] }],
+])('locates an edit if the rule blames %s', (_, port, place, evidence, expected) => {
+  const edit = { before: withPort('port: 1, targetPort: 1'), after: withPort(port) };
+  const { atCause, inEvidence } = locatedFields(edit, edit.after, place, evidence);
+  expect({ atCause: atCause.map(printPath), inEvidence: inEvidence.map(printPath) }).toEqual(expected);
+});
+
+const related: EditedFields = { fields: [['spec']], inEvidence: [], atCause: [] };
+const checked = { ...related, inEvidence: related.fields };
+const blamed = { ...checked, atCause: related.fields };
+
+test.each([
+  ['the edit at the cause', [related, checked, blamed], blamed],
+  ['else the edit of a checked field', [related, checked], checked],
+  ['else the only edit', [related], related],
+  ['neither of two related edits', [related, related], undefined],
+])('of the edits of one action, it suspects %s', (_, edits, expected) => {
+  expect(mostSuspect(edits)).toBe(expected);
 });

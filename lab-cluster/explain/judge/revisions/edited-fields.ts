@@ -1,26 +1,56 @@
-// Lists the fields that an edit has changed, says which values may be shown, and builds the patch that restores them.
+// Lists the fields that an edit has changed and builds the patch that restores them.
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { fieldText } from '../../../api/shared/object/field-pattern.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
-import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
+import { isBelow, type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { FieldValue } from '../../../base/text/remedy.ts';
-import { kindKeyOf } from '../../../manifests/application/surroundings.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
-import { isPrivateField, looksPrivate } from '../private-fields.ts';
+import type { CheckedField } from '../cause.ts';
 import type { StoredEdit } from '../question.ts';
 import { differingKeys } from './spec-changes.ts';
 
+export interface EditedFields {
+  /** All fields that the action has changed in one object, and that still differ. */
+  readonly fields: readonly Path[];
+  /** Those that the rule has checked. */
+  readonly inEvidence: readonly Path[];
+  /** Those at which the rule has found the cause. */
+  readonly atCause: readonly Path[];
+}
+
+type Field = Pick<CheckedField, 'object' | 'path'>;
+
 /** Tools keep their own records in these. The API server copies serviceAccountName to serviceAccount. */
 const BOOKKEEPING = /^(?:kubectl\.kubernetes\.io\/|meta\.helm\.sh\/|serviceAccount$)/;
-/** These hold any text, so a password too. */
-const FREE_TEXT: readonly string[] = ['env', 'command', 'args', 'data', 'annotations', 'httpHeaders', 'filters'];
 
 /** Only those that can break something, and that have not got their old value back since. */
 export function editedFields({ before, after }: Omit<StoredEdit, 'key'>, present: KubeObject): readonly Path[] {
   return settingsOf(after)
     .flatMap((path) => differingPaths(valueAt(before, path) ?? {}, valueAt(after, path) ?? {}, path))
     .filter((path) => fieldText(after, path) === fieldText(present, path) && !deepEqual(valueAt(before, path), valueAt(present, path)));
+}
+
+/** `place` is the field at which the rule has found the cause. */
+export function locatedFields(edit: Omit<StoredEdit, 'key'>, present: KubeObject, place: Field, evidence: readonly Field[]): EditedFields {
+  const fields = editedFields(edit, present);
+  const isAt = (path: Path, { object, path: other }: Field): boolean =>
+    object.uid === present.metadata.uid && other.length > 0 && (isBelow(path, other) || isBelow(other, path));
+  const written = fields.filter((path) => !followsPort(edit, path));
+  const inEvidence = written.filter((path) => [place, ...evidence].some((field) => isAt(path, field)));
+  return { fields, inEvidence, atCause: written.filter((path) => isAt(path, place)) };
+}
+
+/** The default of a Service's targetPort is its port, so the user has probably changed only that. */
+function followsPort({ before, after }: Omit<StoredEdit, 'key'>, path: Path): boolean {
+  const port = [...path.slice(0, -1), 'port'];
+  return path.at(-1) === 'targetPort' && [before, after].every((service) => valueAt(service, path) === valueAt(service, port));
+}
+
+/** One action can edit several related objects. Without a field that the rule has checked, only a single one is blamed. */
+export function mostSuspect<T extends EditedFields>(edits: readonly T[]): T | undefined {
+  const checked = edits.find(({ atCause }) => atCause.length > 0) ?? edits.find(({ inEvidence }) => inEvidence.length > 0);
+  return checked ?? (edits.length === 1 ? edits[0] : undefined);
 }
 
 /** Scaling a workload, or restarting it, is no edit of its settings. */
@@ -41,20 +71,6 @@ function differingPaths(before: unknown, after: unknown, path: Path): readonly P
       .flatMap((key) => differingPaths(before[key], after[key], [...path, key]));
   const isSameList = Array.isArray(before) && Array.isArray(after) && before.length === after.length && after.every(isPlainObject);
   return isSameList ? after.flatMap((item, index) => differingPaths(before[index], item, [...path, index])) : [path];
-}
-
-/** `hide` masks the values of the Secrets that exist. */
-export function isPrivateValue(object: KubeObject, path: Path, hide: (text: string) => string): boolean {
-  const value = valueAt(object, path);
-  const text = JSON.stringify(value ?? '');
-  if (object.kind === 'Secret' || hide(text) !== text) return true;
-  // A probe or a hook passes a password as a short flag, which no pattern recognises.
-  const hasHandlerCommand = path.includes('exec') || text.includes('"exec":');
-  if (hasHandlerCommand || isPrivateField(object, path)) return true;
-  const holdsFreeText = FREE_TEXT.some((key) => path.includes(key) || text.includes(`"${key}":`));
-  // The fields of a custom resource can hold anything.
-  const isCustom = kindKeyOf(object) !== object.kind;
-  return (holdsFreeText || isCustom) && looksPrivate(`${path.at(-1)} ${text}`);
 }
 
 /** Whether a list, a map or a file was edited again, so that its old value would take the later work away. */

@@ -1,15 +1,16 @@
 // Compares a pod's revision with the template of its workload, and finds what keeps an outdated pod in place.
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
+import { allContainers } from '../../../api/core/pod/spec/used-features.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { type KubeObject, controllerOf } from '../../../api/shared/object/object.ts';
+import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { type Revision, revisionsOf } from '../../../clients/kubectl/revisions.ts';
 import type { Workload } from '../../view/loop-row.ts';
 import { workloadCounts } from '../../view/workload-counts.ts';
+import { cachedByObject } from '../list-index.ts';
 import { ownedBy } from '../owned-pods.ts';
 import type { WhySource } from '../question.ts';
-import { type SpecField, specChanges } from './spec-changes.ts';
-import { changesSinceCreation } from './edited-template.ts';
+import { specChanges, type SpecField } from './spec-changes.ts';
 
 /** `unready`: a StatefulSet waits for its pod. `no-rollout`: a ReplicaSet or ReplicationController never replaces one. */
 export type UpdateHold = 'paused' | 'on-delete' | 'partition' | 'unready' | 'no-rollout';
@@ -29,14 +30,12 @@ function hasRevisions({ apiVersion, kind }: KubeObject): boolean {
   return apiVersion === 'apps/v1' && ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind);
 }
 
-const revisionsOfRecords = new WeakMap<readonly KubeObject[], readonly Revision[]>();
+const revisionsOfRecords = cachedByObject((records: readonly KubeObject[], workload: KubeObject) => revisionsOf(workload, records));
 
 /** Newest first. */
 export function revisionHistory(workload: KubeObject, source: WhySource): readonly Revision[] {
   const records = ownedBy(source, workload.kind === 'Deployment' ? 'replicasets' : 'controllerrevisions', workload);
-  const revisions = revisionsOfRecords.get(records) ?? revisionsOf(workload, records);
-  revisionsOfRecords.set(records, revisions);
-  return revisions;
+  return revisionsOfRecords(records, workload);
 }
 
 export function isOfRevision(pod: Pod, { record: { kind, metadata } }: Revision): boolean {
@@ -81,4 +80,36 @@ export function strategyHold(workload: KubeObject): UpdateHold | undefined {
 
 export function partitionOf(workload: KubeObject): number {
   return Number(valueAt(workload, ['spec', 'updateStrategy', 'rollingUpdate', 'partition']) ?? 0);
+}
+
+/** Built-in admission adds nothing to these fields. */
+const COPIED_FIELDS = /^(?:image|command|args|env|envFrom|lifecycle|securityContext|nodeSelector|affinity|\w+Probe)$/;
+
+/**
+ * Compares a pod with the template of its ReplicaSet or ReplicationController. These keep no revisions, and count no updated pods.
+ * Undefined if the pod has the template.
+ * Simplified: a webhook's change to a pod can look like an edit, and a removed volume, port or request looks like an addition by admission.
+ */
+export function changesSinceCreation(pod: Pod, { kind, metadata, spec }: Workload): readonly SpecField[] | undefined {
+  const wanted = spec.template?.spec;
+  if ((kind !== 'ReplicaSet' && kind !== 'ReplicationController') || wanted === undefined) return undefined;
+  const isAdopted = pod.metadata.generateName === undefined;
+  if ((metadata.generation ?? 1) === 1 && !isAdopted) return undefined;
+  const changes = specChanges(pod.spec, wanted).filter(
+    (change) => COPIED_FIELDS.test(change.field) || !hasAllOf(fieldOf(pod.spec, change), fieldOf(wanted, change)),
+  );
+  return changes.length === 0 ? undefined : changes;
+}
+
+function fieldOf(spec: Pod['spec'], { container, field }: SpecField): unknown {
+  const holder = container === undefined ? spec : allContainers(spec).find(({ name }) => name === container);
+  return field === '' ? holder : valueAt(holder, [field]);
+}
+
+/** Admission appends to lists, and adds to maps. */
+function hasAllOf(actual: unknown, wanted: unknown): boolean {
+  if (wanted === undefined || wanted === null) return true;
+  if (Array.isArray(wanted)) return wanted.every((item, index) => hasAllOf(valueAt(actual, [index]), item));
+  if (typeof wanted !== 'object') return actual === wanted;
+  return Object.entries(wanted).every(([key, value]) => hasAllOf(valueAt(actual, [key]), value));
 }

@@ -1,36 +1,51 @@
 // Offers a rollback if a change to the template has brought the problem, and an earlier revision is known to have worked.
-import { podCondition, isPodReady, isPodActive, lastingStatuses } from '../../../api/core/pod/readiness.ts';
+import { isPodActive, isPodReady, lastingStatuses, podCondition } from '../../../api/core/pod/readiness.ts';
+import type { PodSpec } from '../../../api/core/pod/spec/pod-spec.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { type Remedy, remedy, remedyTarget } from '../../../base/text/remedy.ts';
 import type { Revision } from '../../../clients/kubectl/revisions.ts';
+import { workloadOf } from '../../../manifests/application/workload.ts';
 import type { Workload } from '../../view/loop-row.ts';
 import type { Cause } from '../cause.ts';
+import { isCertain } from '../causes/confirmed-mistakes.ts';
+import { isLooping } from '../facts/pods/pod-restarted.ts';
 import { allPodsOf, formerPodsOf, restartsOf } from '../owned-pods.ts';
-import { isLooping } from '../pod-restarted.ts';
-import type { Finding, WhySource, FormerPod } from '../question.ts';
+import type { Facts, Finding, FormerPod, WhySource } from '../question.ts';
 import { rollingTarget } from '../remedies.ts';
 import { fieldsText } from '../wording/update-held.ts';
-import { revisionHistory, isOfRevision } from './pod-revision.ts';
-import { type SpecField, differingKeys, specChanges, specFieldAt, fieldAtFault, touchesCause } from './spec-changes.ts';
+import { isOfRevision, revisionHistory } from './pod-revision.ts';
+import { differingKeys, fieldAtFault, specChanges, type SpecField, specFieldAt, touchesCause } from './spec-changes.ts';
 
 /** Without a readiness probe, a pod is ready for the moment between its start and its crash. */
 export const MIN_READY_MS = 10_000;
 
 /** For a broken workload or one of its pods. */
 export function rollbackRemedy(broken: KubeObject, finding: Finding, cause: Cause, source: WhySource): Remedy | undefined {
-  const workload = source.application().around.topOwner(broken);
-  const target = rollingTarget(workload);
-  const { subject } = finding;
-  if (target === undefined || isAlreadyEdited(finding)) return undefined;
-  const [newest, ...earlier] = revisionHistory(workload, source);
-  const goal = earlier.find((each) => hasWorked(each, workload, source));
-  if (newest === undefined || goal === undefined || wouldFailNow(goal, workload, source)) return undefined;
-  const changes = specChanges(goal.template.spec, newest.template.spec);
-  const faulty = fieldAtFault(finding);
-  const isLocated = faulty !== undefined || cause.origin === 'program' || cause.container !== undefined;
+  const isLocated = fieldAtFault(finding) !== undefined || cause.origin === 'program' || cause.container !== undefined;
   const isElsewhere = finding.mistake !== undefined && specFieldAt(finding.mistake) === undefined;
-  if (!isLocated || isElsewhere || !changes.some((each) => touchesCause(each, finding))) return undefined;
+  const isAlreadyEdited = finding.cause === 'pod-outdated' || finding.type === 'superseded';
+  if (!isLocated || isElsewhere || isAlreadyEdited) return undefined;
+  const workload = source.application().around.topOwner(broken);
+  return rollback(workload, (goal, newest) => specChanges(goal, newest).some((change) => touchesCause(change, finding)), finding, source);
+}
+
+/** Undoes an edit of a workload without quoting its old values. */
+export function rollbackOfEdit(before: KubeObject, present: KubeObject, finding: Facts, source: WhySource): Remedy | undefined {
+  return rollback(present, (goal) => specChanges(goal, workloadOf(before)?.spec).length === 0, finding, source);
+}
+
+function rollback(
+  workload: KubeObject,
+  isRepair: (goal?: PodSpec, newest?: PodSpec) => boolean,
+  { subject }: Facts,
+  source: WhySource,
+): Remedy | undefined {
+  const target = rollingTarget(workload);
+  const [newest, ...earlier] = target === undefined ? [] : revisionHistory(workload, source);
+  const goal = earlier.find((each) => hasWorked(each, workload, source));
+  if (!target || !newest || !goal || !isRepair(goal.template.spec, newest.template.spec) || wouldFailNow(goal, workload, source))
+    return undefined;
   const undone = templateChanges(goal, newest);
   // Of several edits, the user probably wants to keep some.
   const isOnlyImage = undone.length === 1 && undone[0]?.field === 'image';
@@ -57,10 +72,6 @@ function templateChanges(before: Revision, after: Revision): readonly SpecField[
   return [...specChanges(before.template.spec, after.template.spec), ...ofMetadata];
 }
 
-function isAlreadyEdited({ cause, isSuperseded }: Finding): boolean {
-  return cause === 'pod-outdated' || isSuperseded === true;
-}
-
 /** Its present pods decide, or else the way in which its last ones ended. */
 function hasWorked(revision: Revision, workload: KubeObject, source: WhySource): boolean {
   const owner = workload.kind === 'Deployment' ? revision.record : workload;
@@ -85,8 +96,5 @@ function wouldFailNow({ record, template }: Revision, workload: KubeObject, sour
   // The model keeps its results by the identity of an object.
   const restored = restoredWorkloads.get(record) ?? { ...workload, spec: { ...(workload as Workload).spec, template } };
   restoredWorkloads.set(record, restored);
-  return source
-    .application()
-    .mistakesOf(restored)
-    .some(({ outcome, stopsPod }) => outcome === 'fails' && stopsPod !== undefined);
+  return source.application().mistakesOf(restored).some(isCertain);
 }

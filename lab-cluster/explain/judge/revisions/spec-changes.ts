@@ -58,10 +58,13 @@ export function fieldAtFault({ mistake, symptom, container = symptom?.container,
 export function touchesCause(change: SpecField, facts: Facts): boolean {
   const { symptom, container = symptom?.container } = facts;
   const faulty = fieldAtFault(facts);
-  // Only the program knows why its probe fails, why it crashes, or what it needs memory for.
-  const isOfProgram = ['crash', 'waiting', 'probe', 'memory'].includes(symptom?.kind ?? '');
+  // Only the program knows why its probe fails, why it crashes or refuses to start, or what it needs memory for.
+  const isOfProgram = facts.cause === 'start-condition' || ['crash', 'waiting', 'silent', 'probe', 'memory'].includes(symptom?.kind ?? '');
   if (faulty !== undefined && !isOfProgram && symptom?.kind !== 'pending')
     return isSameField(change, faulty) || (faulty.field === 'image' && change.field.startsWith('imagePull'));
   const isOfOtherContainer = change.container !== undefined && change.container !== (container ?? change.container);
-  return !isOfOtherContainer && (symptom?.kind !== 'pending' || !['env', 'image', 'command', 'args'].includes(change.field));
+  const isOfOtherProbe = [faulty, change].every((each) => each?.field.endsWith('Probe')) && change.field !== faulty?.field;
+  return (
+    !isOfOtherContainer && !isOfOtherProbe && (symptom?.kind !== 'pending' || !['env', 'image', 'command', 'args'].includes(change.field))
+  );
 }

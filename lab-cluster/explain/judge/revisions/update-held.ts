@@ -1,19 +1,18 @@
-// Why does a change to the template not reach the pods? The strategy holds it back, or a failing pod of an earlier revision stays.
-import { isPodActive } from '../../../api/core/pod/readiness.ts';
+// Why does a change not reach the pods? The strategy holds it back, a failing pod of an earlier revision stays, or a resize has no room.
+import { isPodActive, podCondition } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { type KubeObject, controllerOf } from '../../../api/shared/object/object.ts';
+import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import type { Workload } from '../../view/loop-row.ts';
-import { isRolledOut } from '../settled/workload-state.ts';
 import { ownMistakes } from '../mistakes.ts';
-import { allPodsOf } from '../owned-pods.ts';
-import { type Finding, type WhySource, defineQuestion } from '../question.ts';
+import { allPodsOf, REPLICATED_KINDS } from '../owned-pods.ts';
+import { defineQuestion, type Finding, type WhySource } from '../question.ts';
+import { isRolledOut } from '../settled/workload-state.ts';
 import { standingOf } from '../standing.ts';
 import { heldCauses } from '../wording/update-held.ts';
 import { outdatedPod, strategyHold } from './pod-revision.ts';
 import { specFieldAt, touchesCause } from './spec-changes.ts';
 
-const KINDS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController'];
 /** A new pod would have these too, whatever its template. */
 export const NOT_OF_TEMPLATE: ReadonlySet<Finding['cause']> = new Set([
   'terminating',
@@ -25,7 +24,7 @@ export const NOT_OF_TEMPLATE: ReadonlySet<Finding['cause']> = new Set([
 ] as const);
 
 export const updateHeld = defineQuestion<Workload>({
-  kinds: KINDS,
+  kinds: REPLICATED_KINDS,
   cause: 'update-held',
   answer(workload, source) {
     const hold = strategyHold(workload);
@@ -41,7 +40,7 @@ export const updateHeld = defineQuestion<Workload>({
 
 /** Advice to release such an update would break the pods that work. */
 export const faultyUpdateHeld = defineQuestion<Workload>({
-  kinds: KINDS,
+  kinds: REPLICATED_KINDS,
   cause: 'update-held',
   answer(workload, source, ask) {
     const held = updateHeld.answer(workload, source, ask);
@@ -55,15 +54,15 @@ function templateFailure(workload: Workload, source: WhySource): Mistake | undef
 }
 
 /** The advice for a failing pod is about its own spec. That misleads once the user has changed the template. */
-export function withRevision(finding: Finding, object: KubeObject, source: WhySource): Finding {
-  if (object.kind !== 'Pod' || !isPodActive(object as Pod) || finding.isAssumed || NOT_OF_TEMPLATE.has(finding.cause)) return finding;
+export function outdatedFailure(finding: Finding, object: KubeObject, source: WhySource): Finding | undefined {
+  if (object.kind !== 'Pod' || !isPodActive(object as Pod) || finding.isAssumed || NOT_OF_TEMPLATE.has(finding.cause)) return undefined;
   const outdated = outdatedPod(object as Pod, source);
-  if (outdated === undefined || standingOf(finding, object, source) !== 'lasting') return finding;
+  if (outdated === undefined || standingOf(finding, object, source) !== 'lasting') return undefined;
   const { mistake, ...observed } = finding;
   const isStillWritten = mistake !== undefined && mistake.object.metadata.uid === outdated.workload.metadata.uid;
   const changes = outdated.changes.filter((change) => touchesCause(change, finding));
-  if (isStillWritten || changes.length === 0) return finding;
-  if (outdated.hold === undefined) return { ...finding, ...heldCauses.superseded({ finding, changes }), isSuperseded: true };
+  if (isStillWritten || changes.length === 0) return undefined;
+  if (outdated.hold === undefined) return { ...finding, ...heldCauses.superseded({ finding, changes }), type: 'superseded' };
   const written = templateFailure(outdated.workload, source);
   return {
     ...heldCauses.failingPodStays({ finding, outdated: { ...outdated, changes, hold: outdated.hold }, written }),
@@ -72,6 +71,14 @@ export function withRevision(finding: Finding, object: KubeObject, source: WhySo
     mistake: written,
     behind: observed,
     ...(finding.symptom && { symptom: finding.symptom }),
-    isExamined: true,
   };
 }
+
+export const resizePending = defineQuestion<Pod>({
+  kinds: ['Pod'],
+  cause: 'update-held',
+  answer(pod) {
+    const pending = podCondition(pod, 'PodResizePending');
+    return pending?.status === 'True' ? heldCauses.resizePending({ pending }) : undefined;
+  },
+});

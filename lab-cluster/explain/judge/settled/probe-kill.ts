@@ -1,5 +1,5 @@
 // Finds a container that the kubelet is stopping for its liveness probe. If its pod is deleted meanwhile, only the events ever show that.
-import type { Path } from '../../../api/shared/schema/field-path.ts';
+import { isBelow, type Path } from '../../../api/shared/schema/field-path.ts';
 import type { Application } from '../../../manifests/application/application.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
@@ -26,6 +26,6 @@ export function probeKillIn(
   const field = [...killed.path, 'livenessProbe'];
   const mistake = live()
     .mistakesOf(workload.object)
-    .find(({ path }) => field.every((step, index) => step === path[index]));
+    .find(({ path }) => isBelow(path, field));
   return { container: killed.container.name, field, evidence: evidence.trim(), mistake };
 }

@@ -1,42 +1,17 @@
 // The sentences and repairs for the causes that autoscaler-idle.ts finds.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { inCluster, lastResort, safe } from '../../../base/text/repair-harm.ts';
-import { defineCauses } from '../diagnosis.ts';
+import { type Advice, inCluster, lastResort, NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
+import { defineCausesOf } from '../diagnosis.ts';
 import { titles } from '../healthy/summary.ts';
 
 const METRICS_SERVER = 'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml';
 
-export const autoscalerCauses = defineCauses({
+export const autoscalerCauses = defineCausesOf('does not scale', {
   targetAtZero: ({ kind, name }: { kind: string; name: string }) => ({
-    state: 'does not scale',
     because: 'its target has 0 replicas, which turns autoscaling off',
     next: safe(`Set spec.replicas of ${kind} ${name} to 1 or more`),
   }),
-  severalAutoscalers: ({ message }: { message: string }) => ({
-    state: 'does not scale',
-    because: message,
-    next: safe('Keep one autoscaler for each workload'),
-  }),
-  noRequest: ({
-    message,
-    bareName,
-    name,
-    kind,
-    targetName,
-  }: {
-    message: string;
-    bareName: string;
-    name: string;
-    kind: 'Deployment';
-    targetName: string;
-  }) => ({
-    state: 'does not scale',
-    because: message,
-    steps: [`Utilization is a percentage of the request, and container ${bareName} requests no ${name}`],
-    next: safe(`Set resources.requests.${name} of container ${bareName} in the template of ${kind} ${targetName}`),
-  }),
   foreignPod: ({ message, target, owner }: { message: string; target: KubeObject; owner: KubeObject }) => ({
-    state: 'does not scale',
     because: `${message}; the selector of ${titles([target])} also matches ${titles([owner])}`,
     steps: ['An autoscaler measures all pods that match the selector of its target, also those of other workloads'],
     next: lastResort(
@@ -46,28 +21,20 @@ export const autoscalerCauses = defineCauses({
     ),
   }),
   ownPodWithoutRequest: ({ message, target }: { message: string; target: KubeObject }) => ({
-    state: 'does not scale',
     because: message,
     steps: ['Each container of each pod needs the request, also a sidecar, or a pod of an earlier template'],
     next: inCluster(`Compare that pod with the template of ${titles([target])}`),
   }),
   noMetricsServer: () => ({
-    state: 'does not scale',
     because: 'the cluster has no metrics server, so nothing serves the API metrics.k8s.io',
     steps: [
       'Where kubelets sign their own certificates, as with kubeadm or kind, metrics-server needs the argument --kubelet-insecure-tls',
     ],
     next: safe('Install metrics-server', `kubectl apply -f ${METRICS_SERVER}`),
   }),
-  noAdapter: ({ message }: { message: string }) => ({
-    state: 'does not scale',
+  reported: ({ reason, message }: { reason: string; message: string }) => ({
     because: message,
-    next: inCluster('Check that a metrics adapter serves this metric', 'kubectl get apiservices | grep metrics'),
-  }),
-  noMetrics: ({ message }: { message: string }) => ({
-    state: 'does not scale',
-    because: message,
-    next: safe('Check that the metrics exist', 'kubectl top pods'),
+    next: adviceOn(reason),
   }),
   atMaximum: ({ maxReplicas }: { maxReplicas: number }) => ({
     state: 'adds no more pods',
@@ -75,3 +42,11 @@ export const autoscalerCauses = defineCauses({
     next: safe('Raise spec.maxReplicas'),
   }),
 });
+
+/** The reason of the condition names the type of the metric, as in FailedGetExternalMetric. */
+function adviceOn(reason: string): Advice {
+  if (reason.endsWith('ResourceMetric')) return safe('Check that the metrics exist', 'kubectl top pods');
+  if (reason.endsWith('Metric'))
+    return inCluster('Check that a metrics adapter serves this metric', 'kubectl get apiservices | grep metrics');
+  return NO_ADVICE;
+}

@@ -1,21 +1,19 @@
 // The sentences and repairs for the causes that certificate-unissued.ts finds.
 import { inCluster, safe } from '../../../base/text/repair-harm.ts';
-import { defineCauses } from '../diagnosis.ts';
+import { defineCausesOf } from '../diagnosis.ts';
 import { quoted } from '../words.ts';
 
-export const certificateCauses = defineCauses({
+export const certificateCauses = defineCausesOf('gets no certificate', {
   unapproved: ({ name }: { name: string }) => ({
     state: 'is pending',
     because: 'it has not been approved yet',
     next: inCluster('If you trust the request, approve it', `kubectl certificate approve ${name}`),
   }),
   denied: () => ({
-    state: 'gets no certificate',
     because: 'it was denied, and that is final',
     next: safe('If you need the certificate, create a new request'),
   }),
   failed: ({ message }: { message: string }) => ({
-    state: 'gets no certificate',
     because: `its signer reports ${quoted(message)}`,
     next: safe('Create a new request that meets the rules of this signer'),
   }),

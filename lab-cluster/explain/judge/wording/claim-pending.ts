@@ -1,14 +1,13 @@
 // The sentences and repairs for the causes that claim-pending.ts finds.
+import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import { storageClassOf } from '../../../api/storage/storage-class-name.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { inCluster, safe } from '../../../base/text/repair-harm.ts';
-import { type Advised, defineCauses, type Diagnosed, wordsOf } from '../diagnosis.ts';
+import { defineCausesOf } from '../diagnosis.ts';
 import { quoted, rootMessage } from '../words.ts';
 
-const STATE = 'is pending';
-
-export const claimCauses = defineCauses({
+export const claimCauses = defineCausesOf('is pending', {
   volumeLost: ({ volumeName = '', exists }: { volumeName: string | undefined; exists: boolean }) => ({
     state: 'is Lost',
     because: `its volume ${volumeName} ${exists ? 'is no longer bound to it' : 'no longer exists'}`,
@@ -21,41 +20,22 @@ export const claimCauses = defineCauses({
     because: `its claim is gone, and the volume could not be reclaimed: ${quoted(message)}`,
     next: safe('To use it again, set its reclaim policy to Retain, and remove spec.claimRef'),
   }),
-  noBinder: ({ binder }: { binder: Diagnosed<Advised> }) => ({
-    state: STATE,
-    because: `${wordsOf(binder).because}, so nothing binds it to a volume`,
-    next: wordsOf(binder).next,
-  }),
   namedVolumeUnbound: ({ event, name, exists }: { event: string | undefined; name: string; exists: boolean }) => ({
-    state: STATE,
     because: rootMessage(event ?? `volume ${name} is not bound to it yet`),
     next: exists
       ? inCluster('Compare the volume with the claim', `kubectl describe pv ${name}`)
       : safe('Create a volume with that name, or remove spec.volumeName from a new claim'),
   }),
-  noClass({
-    size,
-    accessModes,
-    volumes,
-    isEmpty,
-    className,
-    standard,
-  }: {
-    size: string | undefined;
-    accessModes: readonly string[] | undefined;
-    volumes: PersistentVolume[];
-    isEmpty: boolean;
-    className: string;
-    standard: string | undefined;
-  }) {
-    const wanted = `${size ?? ''} with ${listed(accessModes ?? [])}`;
+  noClass({ claim, volumes, standard }: { claim: PersistentVolumeClaim; volumes: PersistentVolume[]; standard: string | undefined }) {
+    const { storageClassName, resources, accessModes = [] } = claim.spec;
+    const wanted = `${resources?.requests?.['storage'] ?? ''} with ${listed(accessModes)}`;
+    const noClass = `there is no ${storageClassOf(claim) === '' ? 'default ' : ''}StorageClass that could create one`;
     const offers = volumes.map(
       ({ metadata, spec }) =>
         `${metadata.name} has ${spec.capacity?.['storage']} with ${listed(spec.accessModes ?? [])}, class ${spec.storageClassName || 'none'}`,
     );
     return {
-      state: STATE,
-      because: `no free volume fits it, and ${isEmpty ? 'its storageClassName is empty, so none is created' : `there is no ${className === '' ? 'default ' : ''}StorageClass that could create one`}`,
+      because: `no free volume fits it, and ${storageClassName === '' ? 'its storageClassName is empty, so none is created' : noClass}`,
       steps: [`The claim asks for ${wanted}`, ...offers.slice(0, 3)],
       next:
         standard === undefined
@@ -64,18 +44,15 @@ export const claimCauses = defineCauses({
     };
   },
   provisioningFails: ({ failure, name }: { failure: string; name: string }) => ({
-    state: STATE,
     because: rootMessage(failure),
     next: inCluster('Check the StorageClass', `kubectl describe storageclass ${name}`),
   }),
   unused: ({ name }: { name: string }) => ({
-    state: STATE,
     because: 'no pod uses it yet',
     steps: [`StorageClass ${name} creates the volume where the first pod runs (WaitForFirstConsumer)`],
     next: safe('Nothing is wrong: create the pod that mounts it'),
   }),
   passesVolumeOver: ({ name, volume }: { name: string; volume: PersistentVolume }) => ({
-    state: STATE,
     because: `no pod uses it yet, and it cannot get the free PersistentVolume ${volume.metadata.name}, which lacks its class ${name}`,
     steps: ['A claim without storageClassName gets the default class, and keeps it'],
     next: safe(
@@ -83,7 +60,6 @@ export const claimCauses = defineCauses({
     ),
   }),
   awaitsProvisioner: ({ provisioner, className }: { provisioner: string; className: string }) => ({
-    state: STATE,
     because: `the provisioner ${provisioner} has not created its volume yet`,
     next: safe(`Check that this provisioner is running. Without one, create a PersistentVolume of class ${className}`),
   }),

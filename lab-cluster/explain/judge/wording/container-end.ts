@@ -1,9 +1,13 @@
-// The sentences and repairs for the causes that container-end.ts finds.
+// The sentences and repairs for containers that have ended, and for pods that have restarted or failed.
 import type { RestartPolicy } from '../../../api/core/pod/spec/pod-spec.ts';
+import type { ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
 import type { ObjectMeta } from '../../../api/shared/object/object.ts';
+import { counted } from '../../../base/text/phrases.ts';
 import { inCluster, safe } from '../../../base/text/repair-harm.ts';
-import { defineCauses } from '../diagnosis.ts';
-import { inNamespace, quoted } from '../words.ts';
+import { defineCauses, defineCausesOf, wordsOf } from '../diagnosis.ts';
+import { reports } from '../kubernetes-messages.ts';
+import type { ExplainedCause } from '../question.ts';
+import { inNamespace, quoted, rootMessage } from '../words.ts';
 import { probeReport } from './shared.ts';
 
 /** Exit codes with one usual meaning, by the conventions of shells and of the kernel (128 + signal). */
@@ -20,50 +24,25 @@ export const endCauses = defineCauses({
     because: `container ${name}: ${error}`,
     next: safe('Correct the container in spec.containers, then create the pod again'),
   }),
-  completed({
-    output,
-    restartPolicy,
-    name,
-    policy,
-  }: {
-    output: string;
-    restartPolicy: 'Always' | 'Never' | 'OnFailure' | undefined;
-    name: string;
-    policy: RestartPolicy;
-  }) {
-    const said = output === '' ? '' : `; its last output was ${quoted(output)}`;
-    const whose = restartPolicy === undefined ? "the pod's" : 'its';
+  completed({ name, output, policy, isOwnPolicy }: { name: string; output: string; policy: RestartPolicy; isOwnPolicy: boolean }) {
+    const headline = `container ${name} exited normally, but ${isOwnPolicy ? 'its' : "the pod's"} restartPolicy is ${policy}`;
     return {
-      because: `container ${name} exited normally, but ${whose} restartPolicy is ${policy}${said}`,
-      headline: `container ${name} exited normally, but ${whose} restartPolicy is ${policy}`,
+      because: withOutput(headline, output),
+      headline,
       steps: ['A container of such a pod must keep running, as a server does'],
       next: safe('Start a long-running program, or use a Job for one-off work'),
     };
   },
-  crashed({
-    restartCount,
-    metadata,
-    name,
-    exitCode,
-    output,
-    isByRule,
-  }: {
-    restartCount: number;
-    metadata: ObjectMeta;
-    name: string;
-    exitCode: number;
-    output: string;
-    isByRule: boolean;
-  }) {
-    const previous = restartCount > 0 ? ' --previous' : '';
-    const logs = `kubectl logs ${metadata.name} -c ${name}${previous}${inNamespace(metadata)}`;
+  crashed(evidence: { pod: Pod; status: ContainerStatus; exitCode: number; output: string; isByRule: boolean }) {
+    const { pod, status, exitCode, output, isByRule } = evidence;
     const meaning = MEANINGS[exitCode];
-    const said = output === '' ? '' : `; its last output was ${quoted(output)}`;
+    const headline = `container ${status.name} ended with exit code ${exitCode}${meaning === undefined ? '' : `, which means that ${meaning}`}`;
+    const previous = status.restartCount > 0 ? ' --previous' : '';
     return {
-      because: `container ${name} ended with exit code ${exitCode}${meaning === undefined ? '' : `, which means that ${meaning}`}${said}`,
-      headline: `container ${name} ended with exit code ${exitCode}${meaning === undefined ? '' : `, which means that ${meaning}`}`,
+      because: withOutput(headline, output),
+      headline,
       ...(isByRule && { steps: ['This exit code matches one of its restartPolicyRules, so the kubelet starts it again'] }),
-      next: inCluster('Read its logs', logs),
+      next: inCluster('Read its logs', `kubectl logs ${pod.metadata.name} -c ${status.name}${previous}${inNamespace(pod.metadata)}`),
     };
   },
   endedWithMachine: ({ name }: { name: string }) => ({
@@ -95,4 +74,45 @@ export const endCauses = defineCauses({
     steps: ['After failureThreshold failures in a row, the kubelet stops the container and starts it again'],
     next: inCluster('Check the path, port and delays of the probe', `kubectl describe pod ${metadata.name}${inNamespace(metadata)}`),
   }),
+});
+
+function withOutput(clause: string, output: string): string {
+  return output === '' ? clause : `${clause}; its last output was ${quoted(output)}`;
+}
+
+export const restartCauses = defineCauses({
+  restarted: ({ isInLoop, restartCount, found }: { isInLoop: boolean; restartCount: number; found: ExplainedCause }) => ({
+    state: stateOf(isInLoop, restartCount),
+    ...wordsOf(found),
+  }),
+});
+
+function stateOf(isInLoop: boolean, restartCount: number): string {
+  if (!isInLoop) return `is running again after ${counted(restartCount, 'restart')}`;
+  return restartCount > 1 ? 'keeps restarting' : 'has restarted after a short run';
+}
+
+const NO_ROOM = 'Lower its requests. If it sets nodeName, remove that, so that the scheduler finds a node with room';
+const CHECKS_AGAIN = 'A kubelet compares its pods with the labels of its node when they arrive, and again each time that it starts';
+
+/** What the user can do about the kubelet's reasons. */
+const ADVICE: Readonly<Record<string, string>> = {
+  Evicted: 'Set resources.requests, so that the pod gets a node with enough room',
+  NodeAffinity: 'Make the labels of the node and the nodeSelector or affinity of the pod agree. Only a new pod can then run',
+  OutOfcpu: NO_ROOM,
+  OutOfmemory: NO_ROOM,
+  DeadlineExceeded: 'Raise spec.activeDeadlineSeconds, or make the work shorter',
+};
+
+export const failedPodCauses = defineCausesOf('has failed', {
+  endedByKubelet({ reason, isReplaced, message }: { reason: string; isReplaced: boolean; message: string | undefined }) {
+    const advice = reports(message, 'storage-limit') ? 'Raise that limit, or make the program write less' : ADVICE[reason];
+    const next = isReplaced ? `${advice}. Its workload replaces the pod, and this one only remains as a record` : advice;
+    return {
+      because: `${reason}: ${rootMessage(message ?? '')}`,
+      ...(reason === 'NodeAffinity' && { steps: [CHECKS_AGAIN] }),
+      ...(next !== undefined && { next: safe(next) }),
+    };
+  },
+  reported: ({ message }: { message: string }) => ({ because: message }),
 });

@@ -1,11 +1,23 @@
 // The sentences and repairs for the causes that container-failing.ts finds.
-import type { Container } from '../../../api/core/pod/spec/container.ts';
-import { type Advice, safe } from '../../../base/text/repair-harm.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { safe } from '../../../base/text/repair-harm.ts';
 import type { PullCause } from '../../../manifests/application/unpulled-image.ts';
 import { wordsOf } from '../../../manifests/application/wording.ts';
 import { defineCauses } from '../diagnosis.ts';
-import { isImageAbsent, missingConfigIn } from '../kubernetes-messages.ts';
+import { missingConfigIn, reports } from '../kubernetes-messages.ts';
 import { rootMessage } from '../words.ts';
+
+/** The image of a container or of a volume that the kubelet could not get. */
+export interface FailedPull {
+  readonly image: string;
+  readonly of: 'container' | 'volume';
+  /** The name of that container or volume. */
+  readonly name: string;
+  readonly message: string;
+  /** Its pull policy is Never. */
+  readonly isNever: boolean;
+  readonly imagePullPolicy?: string | undefined;
+}
 
 export const containerCauses = defineCauses({
   endedForGood: ({ endedName }: { endedName: string }) => ({
@@ -14,117 +26,50 @@ export const containerCauses = defineCauses({
     steps: ['A pod is ready only while all its containers run'],
     next: safe(`For one-off work, move ${endedName} to initContainers`),
   }),
-  neverPulled: ({ name, nodeName, message }: { name: string; nodeName: string | undefined; message: string | undefined }) => ({
-    state: 'cannot start',
-    because: `container ${name} has imagePullPolicy Never, and ${nodeName} does not have its image`,
-    steps: [`The kubelet reports: ${message}`, 'An image built on your computer is not on the nodes'],
-    next: safe('Push the image to a registry and set imagePullPolicy to IfNotPresent, or load the image onto every node'),
+  subPathUnusable({ message, image, volume, subPath }: Record<'message' | 'image' | 'volume' | 'subPath', string>) {
+    const subject = `the image ${image} of volume ${volume}`;
+    const steps = [`The kubelet reports: ${message}`];
+    if (reports(message, 'sub-path-is-file')) {
+      const next = safe('Mount the folder that contains it');
+      return { because: `${subPath} is a file in ${subject}, and subPath can mount only a folder`, steps, next };
+    }
+    const next = safe('Correct subPath. kubelab knows only the main files of public images, so the real image may have the folder');
+    return { because: `${subject} has no folder ${subPath}`, steps, next };
+  },
+  envFileInvalid({ name, file, lacksKey }: { name: string; file: Record<'path' | 'volumeName' | 'key', string>; lacksKey: boolean }) {
+    const problem = lacksKey ? `has no value for ${file.key}` : 'is missing or has a malformed line';
+    return {
+      because: `container ${name} reads a variable from ${file.path} in volume ${file.volumeName}, and that file ${problem}`,
+      next: safe(`Have an init container write the line ${file.key}='value' to it. The single quotes are required`),
+    };
+  },
+  neverPulled({ pull: { of, name, message }, pod }: { pull: FailedPull; pod: Pod }) {
+    const policy = of === 'container' ? 'imagePullPolicy' : 'pullPolicy';
+    return {
+      because: `${of} ${name} has ${policy} Never, and ${pod.spec.nodeName} does not have its image`,
+      steps: [`The kubelet reports: ${message}`, 'An image built on your computer is not on the nodes'],
+      next: safe(`Push the image to a registry and set ${policy} to IfNotPresent, or load the image onto every node`),
+    };
+  },
+  builtImageUnpulled: ({ pull, ofBuild }: { pull: FailedPull; ofBuild: PullCause }) => ({
+    because: `the image ${pull.image} of ${pull.of} ${pull.name} ${wordsOf(ofBuild.because)}`,
+    steps: [`The kubelet reports: ${pullError(pull)}`],
+    next: wordsOf(ofBuild.repair),
   }),
-  startError: ({ name, error }: { name: string; error: string }) => ({
-    state: 'cannot start',
-    because: `container ${name}: ${error}`,
-    next: safe('Correct the container in spec.containers, then create the pod again'),
-  }),
-  subPathIsFile({ message, image, volume, subPath }: { message: string; image: string; volume: string; subPath: string }) {
-    const subject = `the image ${image} of volume ${volume}`;
-    return {
-      state: 'cannot start',
-      steps: [`The kubelet reports: ${message}`],
-      because: `${subPath} is a file in ${subject}, and subPath can mount only a folder`,
-      next: safe('Mount the folder that contains it'),
-    };
-  },
-  subPathMissing({ message, image, volume, subPath }: { message: string; image: string; volume: string; subPath: string }) {
-    const subject = `the image ${image} of volume ${volume}`;
-    return {
-      state: 'cannot start',
-      steps: [`The kubelet reports: ${message}`],
-      because: `${subject} has no folder ${subPath}`,
-      next: safe('Correct subPath. kubelab knows only the main files of public images, so the real image may have the folder'),
-    };
-  },
-  builtVolumeImageUnpulled({ message, image, volume, own }: { message: string; image: string; volume: string; own: PullCause }) {
-    const subject = `the image ${image} of volume ${volume}`;
-    return {
-      state: 'cannot start',
-      steps: [`The kubelet reports: ${message}`],
-      because: `${subject} ${wordsOf(own.because)}`,
-      next: wordsOf(own.repair),
-    };
-  },
-  volumeImageUnpulled({
-    message,
-    image,
-    volume,
-    waitingReason,
-    meant,
-  }: {
-    message: string;
-    image: string;
-    volume: string;
-    waitingReason: string;
-    meant: string | undefined;
-  }) {
-    const subject = `the image ${image} of volume ${volume}`;
-    return {
-      state: 'cannot start',
-      steps: [`The kubelet reports: ${message}`],
-      because: `${subject} cannot be pulled: ${rootMessage(message.replace(/^Back-off.*?ErrImagePull: /, ''))}`,
-      next: waitingReason === 'ErrImageNeverPull' ? safe('Set pullPolicy of the volume to IfNotPresent') : pullAdvice(meant),
-    };
-  },
-  envFileInvalid({
-    key,
-    name,
-    path,
-    volumeName,
-    fileKey,
-  }: {
-    key: string | undefined;
-    name: string;
-    path: string;
-    volumeName: string;
-    fileKey: string;
-  }) {
-    const problem = key === undefined ? 'is missing or has a malformed line' : `has no value for ${key}`;
-    return {
-      state: 'cannot start',
-      because: `container ${name} reads a variable from ${path} in volume ${volumeName}, and that file ${problem}`,
-      next: safe(`Have an init container write the line ${fileKey}='value' to it. The single quotes are required`),
-    };
-  },
-  builtImageUnpulled: ({ message, image, name, cause }: { message: string; image: string; name: string; cause: PullCause }) => ({
-    state: 'cannot start',
-    because: `the image ${image} of container ${name} ${wordsOf(cause.because)}`,
-    steps: [`The kubelet reports: ${rootMessage(message.replace(/^Back-off.*?ErrImagePull: /, ''))}`],
-    next: wordsOf(cause.repair),
-  }),
-  imageUnpulled: ({
-    image,
-    name,
-    failed,
-    container,
-    meant,
-  }: {
-    image: string;
-    name: string;
-    failed: string;
-    container: Container | undefined;
-    meant: string | undefined;
-  }) => ({
-    state: 'cannot start',
-    because: `the image ${image} of container ${name} cannot be pulled: ${rootMessage(failed)}`,
-    steps: ['The kubelet tries again, and waits longer each time, up to 5 minutes', ...localImageSteps(container)],
-    headline: `image ${image} ${isImageAbsent(failed) ? 'does not exist or needs a login' : 'cannot be pulled'}`,
-    next: pullAdvice(meant),
+  imageUnpulled: ({ pull, meant }: { pull: FailedPull; meant: string | undefined }) => ({
+    because: `the image ${pull.image} of ${pull.of} ${pull.name} cannot be pulled: ${pullError(pull)}`,
+    steps: ['The kubelet tries again, and waits longer each time, up to 5 minutes', ...localImageSteps(pull)],
+    headline: `image ${pull.image} ${reports(pull.message, 'image-absent') ? 'does not exist or needs a login' : 'cannot be pulled'}`,
+    next:
+      meant === undefined
+        ? safe('Check the image name and tag. For a private registry, set spec.imagePullSecrets')
+        : safe(`Did you mean ${meant}? Correct the image name`),
   }),
   rootUserSet: ({ name }: { name: string }) => ({
-    state: 'cannot start',
     because: `container ${name} has runAsUser 0, and runAsNonRoot, which it may inherit from the pod, forbids that`,
     next: safe(`Set runAsNonRoot: false in the securityContext of ${name}, or use another user`),
   }),
   imageRunsAsRoot: ({ name, message }: { name: string; message: string }) => ({
-    state: 'cannot start',
     because: `container ${name}: ${message.replace(/ \(pod: .*$/, '')}`,
     next: safe('Set securityContext.runAsUser to a number other than 0, or use an image with such a user'),
   }),
@@ -134,7 +79,6 @@ export const containerCauses = defineCauses({
     next: safe(`Wait ${name === undefined ? 'up to two minutes' : 'a few seconds'}. The kubelet tries again by itself`),
   }),
   configMissing: ({ name, message }: { name: string; message: string }) => ({
-    state: 'cannot start',
     because: `container ${name}: ${rootMessage(message)}`,
     steps: [`The kubelet reports: ${message}`],
     next:
@@ -144,14 +88,13 @@ export const containerCauses = defineCauses({
   }),
 });
 
-function pullAdvice(meant: string | undefined): Advice {
-  if (meant !== undefined) return safe(`Did you mean ${meant}? Correct the image name`);
-  return safe('Check the image name and tag. For a private registry, set spec.imagePullSecrets');
+function pullError({ message }: FailedPull): string {
+  return rootMessage(message.replace(/^Back-off.*?ErrImagePull: /, ''));
 }
 
 /** An image without a registry and a user in its name is often one that the user has built. */
-function localImageSteps(container: Container | undefined): readonly string[] {
-  if (container?.imagePullPolicy !== 'Always' || container.image?.includes('/') === true) return [];
+function localImageSteps({ image, imagePullPolicy }: FailedPull): readonly string[] {
+  if (imagePullPolicy !== 'Always' || image.includes('/')) return [];
   return [
     'Its imagePullPolicy is Always, the default for the tag latest, so the kubelet asks Docker Hub even if the node has the image. ' +
       'For an image that you have built and loaded, set IfNotPresent',

@@ -7,8 +7,9 @@ import type { Phrase } from '../../../pictures/flow-terms.ts';
 import type { RequestCause } from '../../../pictures/request/cause-types.ts';
 import { sentenceText } from '../../../pictures/sequence/texts.ts';
 import { defineCauses, wordsOf } from '../diagnosis.ts';
-import type { Finding, ExplainedCause } from '../question.ts';
+import type { ExplainedCause, Finding } from '../question.ts';
 import { type FailedCall, isLaterCall } from '../request/failed-call.ts';
+import type { Reason } from '../request/reason.ts';
 
 interface Explained {
   readonly explanation: ExplainedCause;
@@ -64,3 +65,11 @@ function clientName(request: LoggedRequest): string {
   if (from.kind === 'internet') return 'a client outside the cluster';
   return from.kind === 'node' && from.pod === undefined ? from.node : `pod ${senderOf(request)}`;
 }
+
+export const answerCauses = defineCauses({
+  badAnswer: ({ reason: { type, because, advice = NO_ADVICE } }: { readonly reason: Reason }) => ({
+    state: type === 'login-refused' || type === 'unknown-database' ? 'cannot use its database' : 'served no start page',
+    because: sentenceText(because),
+    next: advice,
+  }),
+});

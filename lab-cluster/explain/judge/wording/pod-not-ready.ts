@@ -1,84 +1,65 @@
-// The sentences and repairs for the causes that pod-not-ready.ts finds.
+// The sentences and repairs for the causes that pod-not-ready.ts and program-fault.ts find. A fault brings its own repair.
 import { tolerates } from '../../../api/core/pod/placement.ts';
 import { podCondition } from '../../../api/core/pod/readiness.ts';
 import type { Container, Probe } from '../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { type ObjectMeta, controllerOf } from '../../../api/shared/object/object.ts';
-import { listed, counted } from '../../../base/text/phrases.ts';
-import { continued, inCluster, safe, NO_ADVICE } from '../../../base/text/repair-harm.ts';
-import { type Advised, defineCauses, type Diagnosed, wordsOf } from '../diagnosis.ts';
+import { controllerOf } from '../../../api/shared/object/object.ts';
+import { counted, listed } from '../../../base/text/phrases.ts';
+import { continued, inCluster, NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
+import type { ProbeKind } from '../../../components/node/pod-records.ts';
+import { type Advised, defineCauses, defineCausesOf, type Diagnosed, wordsOf } from '../diagnosis.ts';
 import { inNamespace } from '../words.ts';
 import { probeReport } from './shared.ts';
 
-const STATE = 'is not ready';
+interface UnmetProbe {
+  readonly pod: Pod;
+  readonly container: Container;
+  readonly kind: ProbeKind;
+  readonly probe: Probe;
+  /** Undefined if the probe has not failed yet. */
+  readonly report: string | undefined;
+}
 
-export const readinessCauses = defineCauses({
+export const readinessCauses = defineCausesOf('is not ready', {
   noKubelet({ isOff, absent, pod }: { pod: Pod; isOff: boolean; absent: Diagnosed<Advised> }) {
     const containers = isOff ? 'have ended' : 'may still run, but nothing checks them';
     return {
-      state: STATE,
       because: wordsOf(absent).because,
       steps: [`Its containers ${containers}, and Services send it no traffic`],
       next: continued(wordsOf(absent).next, `. Otherwise ${fateOnLostNode(pod)}`),
     };
   },
   unreported: ({ pod }: { pod: Pod }) => ({
-    state: STATE,
     because: podCondition(pod, 'Ready')?.message ?? 'the kubelet has not reported it as ready yet',
   }),
   gateOpen: ({ open }: { open: { readonly conditionType: string }[] }) => ({
-    state: STATE,
     because: `its readiness ${open.length === 1 ? 'gate' : 'gates'} ${listed(open.map(({ conditionType }) => conditionType))} ${open.length === 1 ? 'is' : 'are'} not True`,
     steps: ['All its containers are ready. A controller outside the kubelet must set this condition in the status of the pod'],
     next: safe('Start that controller, or remove spec.readinessGates'),
   }),
-  containerEnded: ({ name }: { name: string }) => ({ state: STATE, because: `container ${name} has ended, and is not restarted` }),
+  containerEnded: ({ name }: { name: string }) => ({ because: `container ${name} has ended, and is not restarted` }),
   otherContainerRuns: ({ name, other }: { name: string; other: string }) => ({
     state: 'has not completed',
     because: `container ${name} has ended, but ${other} has not, and a pod completes only when all its containers have`,
     next: safe(`If ${other} is a helper that never ends, make it a sidecar: move it to initContainers, with restartPolicy: Always`),
   }),
-  justStarted: ({ name }: { name: string }) => ({ state: STATE, because: `the kubelet has not reported container ${name} as ready yet` }),
-  restarted: ({ name, word, seconds }: { name: string; word: string; seconds: number }) => ({
-    state: STATE,
-    because: `container ${name} has restarted, and its first ${word} probe is due${seconds > 0 ? ` in ${seconds} s` : ''}`,
+  justStarted: ({ name }: { name: string }) => ({ because: `the kubelet has not reported container ${name} as ready yet` }),
+  restarted: ({ name, kind, dueIn }: { name: string; kind: ProbeKind; dueIn: number }) => ({
+    because: `container ${name} has restarted, and its first ${kind} probe is due${dueIn > 0 ? ` in ${dueIn} s` : ''}`,
   }),
-  probeUnmet({
-    container,
-    report,
-    initialDelaySeconds,
-    word,
-    name,
-    probe,
-    metadata,
-  }: {
-    container: Container | undefined;
-    report: string | undefined;
-    initialDelaySeconds: number;
-    word: 'readiness' | 'startup';
-    name: string;
-    probe: Probe;
-    metadata: ObjectMeta;
-  }) {
-    const ports = declaredPorts(container);
-    const patience =
-      word === 'startup' ? [`It restarts the container after ${counted(probe.failureThreshold ?? 3, 'failure')} in a row`] : [];
-    const delay = report === undefined && initialDelaySeconds > 0 ? [`The first probe comes ${initialDelaySeconds} s after the start`] : [];
-    return {
-      state: STATE,
-      because:
-        report === undefined
-          ? `the first ${word} probe of container ${name} has not succeeded yet`
-          : `container ${name}: ${probeReport(withSeparateLimit(report))}`,
-      steps: [`The kubelet probes it every ${probe.periodSeconds ?? 10} s: ${probeText(probe)}`, ...delay, ...patience, ...ports],
-      next:
-        report === undefined
-          ? NO_ADVICE
-          : inCluster(
-              `Check the ${probe.exec === undefined ? 'path and port' : 'command'} of ${word}Probe, and what the container prints`,
-              `kubectl logs ${metadata.name} -c ${name}${inNamespace(metadata)}`,
-            ),
-    };
+  probeUnmet({ pod: { metadata }, container, kind, probe, report }: UnmetProbe) {
+    const { name } = container;
+    const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe;
+    const steps = [
+      `The kubelet probes it every ${periodSeconds} s: ${probeText(probe)}`,
+      ...(report === undefined && initialDelaySeconds > 0 ? [`The first probe comes ${initialDelaySeconds} s after the start`] : []),
+      ...(kind === 'startup' ? [`It restarts the container after ${counted(failureThreshold, 'failure')} in a row`] : []),
+      ...declaredPorts(container),
+    ];
+    if (report === undefined) return { because: `the first ${kind} probe of container ${name} has not succeeded yet`, steps };
+    const check = `Check the ${probe.exec === undefined ? 'path and port' : 'command'} of ${kind}Probe, and what the container prints`;
+    const next = inCluster(check, `kubectl logs ${metadata.name} -c ${name}${inNamespace(metadata)}`);
+    return { because: `container ${name}: ${probeReport(withSeparateLimit(report))}`, steps, next };
   },
 });
 
@@ -97,8 +78,8 @@ function withSeparateLimit(report: string): string {
   return report.replace(/(?<=\w)\s+(?=kubelab: )/, '. ');
 }
 
-function declaredPorts(container: Container | undefined): readonly string[] {
-  const ports = (container?.ports ?? []).map(({ containerPort }) => String(containerPort));
+function declaredPorts(container: Container): readonly string[] {
+  const ports = (container.ports ?? []).map(({ containerPort }) => String(containerPort));
   return ports.length === 0 ? [] : [`The container declares port ${listed(ports)}`];
 }
 
@@ -107,3 +88,11 @@ function probeText({ httpGet, tcpSocket, exec, grpc }: Probe): string {
   if (tcpSocket !== undefined) return `a connection to port ${tcpSocket.port}`;
   return grpc === undefined ? `the command ${(exec?.command ?? []).join(' ')}` : `gRPC on port ${grpc.port}`;
 }
+
+export const programFaultCauses = defineCauses({
+  brokenProgram: ({ name, fault, isReady }: { name: string; fault: 'hang' | 'fail'; isReady: boolean }) => ({
+    state: isReady ? 'is ready, but does not work' : 'is not ready',
+    because: `the program in container ${name} ${fault === 'hang' ? 'hangs' : 'answers with errors'}`,
+    next: NO_ADVICE,
+  }),
+});

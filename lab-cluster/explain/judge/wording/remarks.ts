@@ -1,9 +1,10 @@
-// The sentences and repairs for the causes that remarks.ts finds.
+// The sentences and repairs for the causes that remarks.ts, call-remarks.ts and database-remarks.ts find.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import type { Remedy } from '../../../base/text/remedy.ts';
-import { type Harm, harmful, inCluster, NO_ADVICE, type Advice, safe } from '../../../base/text/repair-harm.ts';
+import { type Advice, type Harm, harmful, inCluster, NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
 import type { Mistake, Outcome } from '../../../manifests/application/model-types.ts';
 import { defineCauses, wordsOf } from '../diagnosis.ts';
 import type { ActiveFault, Finding } from '../question.ts';
@@ -33,28 +34,11 @@ export const remarkedCauses = defineCauses({
     next: NO_ADVICE,
   }),
   activeFault: ({ fault }: { fault: ActiveFault }) => ({ state: 'may fail', because: fault.title, next: inCluster(fault.repair) }),
-  staleVariables({
-    kind,
-    originName,
-    names,
-    containerName,
-    harm,
-    restart,
-  }: {
-    kind: string;
-    originName: string;
-    names: string[];
-    containerName: string;
-    harm: Harm;
-    restart: Remedy | undefined;
-  }) {
-    const changed = `${listed(names)} changed in ${kind} ${originName}`;
-    return {
-      state: 'runs with old values',
-      because: `${changed} after container ${containerName} started, and a container reads its variables only then`,
-      next: replacePods({ harm, restart }),
-    };
-  },
+  staleVariables: ({ origin, names, container, ...cure }: Cure & { origin: string; names: readonly string[]; container: string }) => ({
+    state: 'runs with old values',
+    because: `${listed(names)} changed in ${origin} after container ${container} started, and a container reads its variables only then`,
+    next: replacePods(cure),
+  }),
   frozenFile: ({ frozen: { origin, container, mount }, ...cure }: Cure & { frozen: ChangedMount }) => ({
     state: 'may run with an old file',
     because: `${origin.kind} ${origin.metadata.name} changed after container ${container} started, and ${mount.mountPath} is mounted with subPath, which gets no updates`,
@@ -73,7 +57,7 @@ export const remarkedCauses = defineCauses({
   },
 });
 
-interface Cure {
+export interface Cure {
   readonly harm: Harm;
   /** Undefined if a restart of the rollout would not replace all pods. */
   readonly restart: Remedy | undefined;
@@ -83,3 +67,16 @@ function replacePods({ harm, restart }: Cure): Advice {
   const text = restart === undefined ? 'Replace each pod with a new one' : 'Replace the pods, for example with kubectl rollout restart';
   return { ...harmful(harm, text), remedy: restart };
 }
+
+export const databaseCauses = defineCauses({
+  temporaryData: ({ name, mountName }: { name: string; mountName: string }) => ({
+    state: 'loses its data with its pod',
+    because: `the data folder of ${name} is on volume ${mountName}, an emptyDir, which is deleted with the pod`,
+    next: harmful('deletes-data', 'To keep the data, replace the emptyDir with a PersistentVolumeClaim'),
+  }),
+  separateData: ({ pods, firstName }: { pods: Pod[]; firstName: string }) => ({
+    state: 'sends its clients to separate databases',
+    because: `it selects ${pods.length} pods of ${firstName}, and their manifests set up no replication`,
+    next: harmful('hides-data', 'Let the Service select one pod, or set up replication'),
+  }),
+});

@@ -1,4 +1,5 @@
 // The sentences and repairs for the causes that start-condition.ts finds.
+import type { ContainerStatus } from '../../../api/core/pod/types.ts';
 import { harmful } from '../../../base/text/repair-harm.ts';
 import type { StartProblem } from '../../../components/node/images/conditions/condition-types.ts';
 import { defineCauses, wordsOf } from '../diagnosis.ts';
@@ -13,20 +14,10 @@ const STATES: Readonly<Record<StartProblem['effect'], string>> = {
 
 export const imageCauses = defineCauses({
   rejectsClients: ({ finding }: { finding: Finding }) => ({ ...wordsOf(finding), state: 'leads to a server that rejects its clients' }),
-  conditionHolds: ({
-    isRestarting,
-    problem,
-    name,
-    words,
-  }: {
-    isRestarting: boolean;
-    problem: StartProblem;
-    name: string;
-    words: string[];
-  }) => ({
-    state: isRestarting ? 'keeps restarting' : STATES[problem.effect],
-    because: `in container ${name}, ${problem.cause}`,
-    steps: words.length === 0 ? [] : [`Its last output was “${words.join(' ')}”`],
+  conditionHolds: ({ problem, status, lines }: { problem: StartProblem; status: ContainerStatus; lines: string[] }) => ({
+    state: problem.effect === 'exit' && status.restartCount > 0 ? 'keeps restarting' : STATES[problem.effect],
+    because: `in container ${status.name}, ${problem.cause}`,
+    steps: lines.length === 0 ? [] : [`Its last output was “${lines.join(' ')}”`],
     next: harmful(problem.harm ?? 'none', problem.repair),
   }),
 });

@@ -1,14 +1,12 @@
 // The sentences and repairs for the causes that terminating.ts finds.
 import { podCondition } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import type { ObjectMeta } from '../../../api/shared/object/object.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import { harmful } from '../../../base/text/repair-harm.ts';
-import { type Advised, defineCauses, type Diagnosed, wordsOf } from '../diagnosis.ts';
-import type { Finding, ExplainedCause, KubeletWait } from '../question.ts';
+import type { KubeObject, ObjectMeta } from '../../../api/shared/object/object.ts';
+import { counted, listed } from '../../../base/text/phrases.ts';
+import { harmful, inCluster } from '../../../base/text/repair-harm.ts';
+import { type Advised, defineCausesOf, type Diagnosed, wordsOf } from '../diagnosis.ts';
+import type { ExplainedCause, Finding, KubeletWait } from '../question.ts';
 import { inNamespace, rootMessage } from '../words.ts';
-
-const STATE = 'is being deleted';
 
 /** What each well-known finalizer waits for, and who removes it. */
 const WAITS = {
@@ -19,7 +17,7 @@ const WAITS = {
   'batch.kubernetes.io/job-tracking': 'the Job controller first counts the pod',
 };
 
-export const deletionCauses = defineCauses({
+export const deletionCauses = defineCausesOf('is being deleted', {
   noKubelet: ({ absent, nodeName, metadata }: { absent: Diagnosed<Advised>; nodeName: string; metadata: ObjectMeta }) => ({
     state: 'stays Terminating',
     because: `${wordsOf(absent).because}, so nothing confirms that its containers have ended`,
@@ -33,7 +31,6 @@ export const deletionCauses = defineCauses({
     const { deletionGracePeriodSeconds: seconds = 0, deletionTimestamp } = pod.metadata;
     const disruption = disruptionText(pod);
     return {
-      state: STATE,
       because: `its containers have ${seconds} s to exit (the grace period), until ${deletionTimestamp?.slice(11, 19)}`,
       steps: [...(wait === undefined ? [] : [waitText(wait)]), ...(disruption === undefined ? [] : [`It ${disruption}`])],
     };
@@ -41,39 +38,17 @@ export const deletionCauses = defineCauses({
   overdue: ({ report }: { report: ExplainedCause }) => ({ ...wordsOf(report), state: 'stays Terminating after its grace period' }),
   awaitsPod: ({ found, podName }: { found: Finding; podName: string }) => ({
     ...wordsOf(found),
-    state: STATE,
+    state: 'is being deleted',
     because: `it waits for pod ${podName}, which ${wordsOf(found).state}: ${wordsOf(found).because}`,
   }),
-  noController: ({ first, manager }: { first: string; manager: Diagnosed<Advised> }) => ({
-    state: 'stays Terminating',
-    because: `${wordsOf(manager).because}, so nothing removes its finalizer ${first}`,
-    next: wordsOf(manager).next,
+  knownFinalizer: ({ first }: { first: keyof typeof WAITS }) => ({
+    because: WAITS[first],
+    steps: [`Its finalizer ${first} keeps it until then`],
   }),
-  knownFinalizer: ({
-    first,
-  }: {
-    first:
-      | 'batch.kubernetes.io/job-tracking'
-      | 'foregroundDeletion'
-      | 'kubernetes.io/pv-protection'
-      | 'orphan'
-      | 'service.kubernetes.io/load-balancer-cleanup';
-  }) => ({ state: STATE, because: WAITS[first], steps: [`Its finalizer ${first} keeps it until then`] }),
-  otherFinalizer: ({
-    finalizers,
-    first,
-    kind,
-    metadata,
-  }: {
-    finalizers: readonly string[];
-    first: string;
-    kind: string;
-    metadata: ObjectMeta;
-  }) => ({
-    state: STATE,
+  otherFinalizer: ({ finalizers, object: { kind, metadata } }: { finalizers: readonly string[]; object: KubeObject }) => ({
     because:
       finalizers.length === 1
-        ? `it has the finalizer ${first}, and no controller has removed it yet`
+        ? `it has the finalizer ${finalizers[0]}, and no controller has removed it yet`
         : `it has the finalizers ${listed(finalizers)}, and no controller has removed them yet`,
     steps: ['The API server deletes an object only after its last finalizer is removed'],
     next: harmful(
@@ -86,7 +61,6 @@ export const deletionCauses = defineCauses({
     const names = listed(users);
     const use = users.length === 1 ? `pod ${names} still uses it` : `the pods ${names} still use it`;
     return {
-      state: STATE,
       because: users.length === 0 ? 'the controller that protects claims in use has not released it yet' : use,
       steps: ['Its finalizer kubernetes.io/pvc-protection keeps it while a pod uses it'],
       ...(users.length > 0 && {
@@ -124,3 +98,29 @@ export function disruptionText(pod: Pod): string | undefined {
 export function isKnownFinalizer(name: string): name is keyof typeof WAITS {
   return Object.hasOwn(WAITS, name);
 }
+
+export const namespaceCauses = defineCausesOf('stays Terminating', {
+  emptying: () => ({ state: 'is being deleted', because: 'the namespace controller first deletes the objects in it' }),
+  podsStopping: ({ count }: { count: number }) => ({
+    state: 'is being deleted',
+    because: `the grace period of ${counted(count, 'pod')} is not over yet`,
+  }),
+  ownFinalizers: ({ foreign }: { foreign: readonly string[] }) => ({
+    because: `no controller has removed ${listed(foreign)} from its finalizers`,
+    next: inCluster('Start the controller that is responsible for that'),
+  }),
+  heldBy: ({ held: { kind, metadata }, first }: { held: KubeObject; first: string }) => ({
+    because: first,
+    steps: [`${kind} ${metadata.name} still has the finalizer ${metadata.finalizers?.[0]}`],
+    next: inCluster('See what it waits for', `kubelab why ${kind.toLowerCase()}/${metadata.name} -n ${metadata.namespace}`),
+  }),
+  discoveryFails: ({ first }: { first: string }) => ({
+    because: first,
+    next: inCluster('Repair or delete each APIService that is not available', 'kubectl get apiservices'),
+  }),
+  contentRemains: ({ name, first, others }: { name: string; first: string; others: string[] }) => ({
+    because: first,
+    steps: others,
+    next: inCluster('List what is left', `kubectl get all,pvc,configmap -n ${name}`),
+  }),
+});

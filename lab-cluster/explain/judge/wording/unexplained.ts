@@ -1,8 +1,8 @@
-// The sentences for what unexplained.ts quotes.
-import type { KubeObject, Condition } from '../../../api/shared/object/object.ts';
+// The sentences that only quote a condition or a warning, for unexplained.ts.
+import type { Condition, KubeObject } from '../../../api/shared/object/object.ts';
 import { inCluster } from '../../../base/text/repair-harm.ts';
 import { defineCauses } from '../diagnosis.ts';
-import { quoted, inNamespace } from '../words.ts';
+import { inNamespace, quoted } from '../words.ts';
 
 export interface QuotedEvent {
   readonly reason: string | undefined;
@@ -28,3 +28,14 @@ export const unexplainedCauses = defineCauses({
 export function warningText({ reason = 'unnamed', message }: QuotedEvent): string {
   return `${reason} (${quoted(message.replace(/:$/, ''))})`;
 }
+
+export const conditionCauses = defineCauses({
+  unmet({ object: { apiVersion, kind, metadata }, condition, problem }: { object: KubeObject; condition: string; problem: string }) {
+    const resource = `${kind.toLowerCase().split('.')[0]}.${apiVersion.split('/')[0]}`;
+    return {
+      state: `${condition.startsWith('not ') ? 'is' : 'reports'} ${condition}`,
+      because: problem.replace(/\.$/, ''),
+      next: inCluster('', `kubectl describe ${resource} ${metadata.name}${inNamespace(metadata)}`),
+    };
+  },
+});

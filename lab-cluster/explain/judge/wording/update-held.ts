@@ -1,19 +1,19 @@
-// The sentences and repairs for the causes that revisions/update-held.ts and resize-pending.ts find.
+// The sentences and repairs for the causes that revisions/update-held.ts finds.
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
 import { remedy, remedyTarget } from '../../../base/text/remedy.ts';
-import { type Advice, safe, inCluster, harmful } from '../../../base/text/repair-harm.ts';
+import { type Advice, harmful, inCluster, safe } from '../../../base/text/repair-harm.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
+import { deletionHarm } from '../../view/deletion-harm.ts';
 import type { Workload } from '../../view/loop-row.ts';
 import { defineCauses, wordsOf } from '../diagnosis.ts';
 import type { Finding } from '../question.ts';
-import { type OutdatedPod, type UpdateHold, partitionOf } from '../revisions/pod-revision.ts';
+import { type OutdatedPod, partitionOf, type UpdateHold } from '../revisions/pod-revision.ts';
 import type { SpecField } from '../revisions/spec-changes.ts';
 import { inNamespace } from '../words.ts';
 import { briefOf } from './examined.ts';
 import { rolloutState } from './workload-incomplete.ts';
-import { deletionHarm } from '../../view/deletion-harm.ts';
 
 type HeldPod = OutdatedPod & { readonly hold: UpdateHold };
 

@@ -1,24 +1,20 @@
-// The sentences and repairs for the causes that workload-incomplete.ts finds.
+// The sentences and repairs for a workload that lacks its pods.
 import { statefulSetMaxUnavailable } from '../../../api/apps/deployment/rollout-bounds.ts';
 import type { Taint } from '../../../api/core/node/types.ts';
+import type { KubeObject, ObjectMeta } from '../../../api/shared/object/object.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
-import { harmful, inCluster, safe, lastResort } from '../../../base/text/repair-harm.ts';
+import { type Advice, harmful, inCluster, lastResort, safe } from '../../../base/text/repair-harm.ts';
 import { conditionOf, type Workload } from '../../view/loop-row.ts';
 import { workloadCounts } from '../../view/workload-counts.ts';
-import { type Advised, defineCauses, type Diagnosed, wordsOf } from '../diagnosis.ts';
-import type { Finding, ExplainedCause } from '../question.ts';
+import { defineCauses, wordsOf } from '../diagnosis.ts';
+import { reports } from '../kubernetes-messages.ts';
+import type { ExplainedCause } from '../question.ts';
+import { inNamespace } from '../words.ts';
 import { taintsText } from './shared.ts';
 
 export const workloadCauses = defineCauses({
-  noController: ({ workload, manager }: { workload: Workload; manager: Diagnosed<Advised> }) => ({
-    state: rolloutState(workload),
-    because: `${wordsOf(manager).because}, so nothing creates or deletes its pods`,
-    next: wordsOf(manager).next,
-  }),
-  podsRefused: ({ workload, refused }: { workload: Workload; refused: ExplainedCause }) => ({
-    state: rolloutState(workload),
-    ...wordsOf(refused),
-  }),
+  inRollout: ({ workload, cause }: { workload: Workload; cause: ExplainedCause }) => ({ ...wordsOf(cause), state: rolloutState(workload) }),
   underWay: ({ workload }: { workload: Workload }) => ({ state: rolloutState(workload), because: waitingText(workload) }),
   notAvailableYet: ({ workload, podName, seconds }: { workload: Workload; podName: string; seconds: number }) => ({
     state: rolloutState(workload),
@@ -28,10 +24,6 @@ export const workloadCauses = defineCauses({
     state: rolloutState(workload),
     because: `the name ${taken} is taken by a pod that it does not own, because that pod's labels do not match its selector`,
     next: lastResort('If the pod belongs to the StatefulSet, restore its labels', 'deletes-data', `delete pod ${taken}`),
-  }),
-  stalled: ({ workload, report }: { workload: Workload; report: ExplainedCause }) => ({
-    ...wordsOf(report),
-    state: rolloutState(workload),
   }),
   nodesTainted: ({ taints, left }: { taints: readonly Taint[]; left: number }) => ({
     state: withoutNodeState(left),
@@ -60,7 +52,7 @@ export const workloadCauses = defineCauses({
       'Raise the quota, or set maxSurge: 0 and maxUnavailable: 1 in spec.strategy.rollingUpdate',
     ),
   }),
-  podFails({ workload, found, podName }: { workload: Workload; found: Finding; podName: string }) {
+  podFails({ workload, found }: { workload: Workload; found: ExplainedCause }) {
     const isOrdered = workload.kind === 'StatefulSet' && workload.spec.podManagementPolicy !== 'Parallel';
     const order =
       isOrdered && found.cause !== 'terminating' && found.cause !== 'pod-outdated'
@@ -68,12 +60,8 @@ export const workloadCauses = defineCauses({
         : [];
     const stuck = conditionOf(workload.status.conditions, 'Progressing');
     const deadline = workload.kind === 'Deployment' && stuck?.status === 'False' ? [stuck.message ?? ''] : [];
-    return {
-      ...wordsOf(found),
-      state: rolloutState(workload),
-      because: `pod ${podName} ${wordsOf(found).state}: ${wordsOf(found).because}`,
-      steps: [...(wordsOf(found).steps ?? []), ...order, ...updateLimit(workload), ...deadline],
-    };
+    const words = wordsOf(found);
+    return { ...words, state: rolloutState(workload), steps: [...(words.steps ?? []), ...order, ...updateLimit(workload), ...deadline] };
   },
 });
 
@@ -105,4 +93,43 @@ function waitingText(workload: Workload): string {
   if (total > wanted) return `${counted(total - wanted, 'old pod')} must terminate first`;
   if (updated < Math.min(total, toUpdate)) return 'its controller is replacing the pods gradually';
   return total < wanted ? 'its controller is creating the pods' : 'its controller has not reported the latest change yet';
+}
+
+export const creationCauses = defineCauses({
+  refused: ({ kind, refusal, metadata }: { kind: string; refusal: string; metadata: ObjectMeta }) => ({
+    because: `the API server refuses its ${kind === 'CronJob' ? 'Jobs' : 'pods'}: ${refusal}`,
+    next: adviceFor(refusal, metadata),
+  }),
+  retryPending: ({ refusal, owner }: { refusal: string; owner: KubeObject }) => ({
+    because: 'the reason for which the API server refused its last attempt is gone, and its controller has not tried again yet',
+    steps: [
+      `The refusal was: ${refusal}`,
+      `The controller waits longer after each failure, up to ${owner.kind === 'Job' ? 'a minute' : '17 minutes'}`,
+    ],
+    next: retryAdvice(owner),
+  }),
+});
+
+function retryAdvice(owner: KubeObject): Advice {
+  const { kind, metadata } = owner;
+  // A paused Deployment may pass nothing on to its ReplicaSet.
+  if (valueAt(owner, ['spec', 'paused']) === true) return inCluster('Wait for the next attempt');
+  const command = `kubectl annotate ${kind.toLowerCase()} ${metadata.name}${inNamespace(metadata)} --overwrite retry=${metadata.generation ?? 1}`;
+  return inCluster('Wait, or wake the controller with a harmless change', command);
+}
+
+/** These messages have no reason codes: each admission plugin writes its own text. */
+function adviceFor(refusal: string, metadata: ObjectMeta): Advice {
+  const scope = inNamespace(metadata);
+  if (reports(refusal, 'quota-exceeded')) return inCluster('Ask for less, or raise the quota', `kubectl describe quota${scope}`);
+  if (reports(refusal, 'pod-limit'))
+    return inCluster(
+      'Only kubelab run and serve can raise the limit, with --pod-limit. Otherwise scale down a workload',
+      'kubectl get deploy,sts,job -A',
+    );
+  if (reports(refusal, 'quota-needs-resources')) return safe('Set the named requests or limits on each container');
+  if (reports(refusal, 'account-missing'))
+    return inCluster('Create the ServiceAccount, or correct spec.serviceAccountName', `kubectl get serviceaccount${scope}`);
+  if (reports(refusal, 'pod-security')) return safe('Change the securityContext as the message says, or relax the label of the namespace');
+  return safe('Correct what the message names, then apply it again');
 }

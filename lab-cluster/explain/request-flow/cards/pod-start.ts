@@ -1,4 +1,6 @@
 // The kubelet has the runtime start containers for the first time: init containers and sidecars in order, then the main ones.
+import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
+import type { EvidenceCell } from '../../../pictures/flow-types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { podSynced, ROLE_NAMES } from '../../../components/node/kubelet/decisions.ts';
 import type { ContainerRole, StartRecord } from '../../../components/node/pod-records.ts';
@@ -20,7 +22,7 @@ import {
   sourceTitle,
 } from '../pod-work.ts';
 import type { SpanTree } from '../span-tree.ts';
-import { distinct, nameOf } from '../wording.ts';
+import { cell, distinct, nameOf } from '../wording.ts';
 import { changeActs } from './pod-change.ts';
 
 const LESSONS: Readonly<Record<ContainerRole, string>> = {
@@ -83,13 +85,24 @@ function startAct(tree: SpanTree, span: SpanRow, starts: readonly [StartRecord, 
       return {
         actors: kubeletAndRuntime(span),
         sentence: kubeletSentence(span, hadRuntime(`start ${isWhole ? '' : `${part} in `}pod ${nameOf(span.object)}`), because),
-        evidence: { cells: startCells(tree, calls, starts) },
+        evidence: { cells: withClaimCell(pod, starts, startCells(tree, calls, starts)) },
         note: `${LESSONS[role]} ${supplies}`.trim(),
         ...(assumed !== '' && { caveat: assumed, isAssumed: true }),
         messages: [...watchBefore(tree, first, ...watched), messageOf(tree, calls[0] ?? span, ...labels.map(marked), labels.at(-1) ?? '')],
       };
     },
   };
+}
+
+/** The mount of a claim comes first, because the picture shows that. It takes the place of the sandbox. */
+function withClaimCell(pod: Pod | undefined, [{ name }]: readonly [StartRecord, ...StartRecord[]], cells: readonly EvidenceCell[]) {
+  const mounts = pod?.spec.containers.find((each) => each.name === name)?.volumeMounts ?? [];
+  for (const mount of mounts) {
+    const volume = pod?.spec.volumes?.find((each) => each.name === mount.name);
+    const claim = pod && volume && claimNameOf(pod, volume);
+    if (claim !== undefined) return [cell('Mount', `claim ${nameOf(claim)} at ${mount.mountPath}`, 'passed'), ...cells.slice(-3)];
+  }
+  return cells;
 }
 
 /** Pods that start because of another pod, such as a load generator, are a later step. */

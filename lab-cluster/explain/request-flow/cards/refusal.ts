@@ -6,7 +6,8 @@ import { messageOf, requestVerb } from '../messages.ts';
 import { refusalStep } from '../request-steps.ts';
 import { isRead, type SpanTree } from '../span-tree.ts';
 import { say, strong, titleOf } from '../wording.ts';
-import { furtherSentences, refusalOf } from '../gates.ts';
+import { denialClause } from '../subjects/access-words.ts';
+import { denialOf, furtherSentences, refusalOf } from '../gates.ts';
 import { requestRefused } from '../../../components/apiserver/decisions.ts';
 
 /** Controllers expect conflicts and missing objects, and retry while the API server is down. */
@@ -44,11 +45,13 @@ export const refusal = defineCard({
     const sender = actorOf(tree, span);
     const title = titleOf(span.object, tree.source.catalog);
     const what = `${requestVerb(tree, span)} ${title.includes(' ') ? '' : 'a new '}${title}${acts.length > 1 ? ` and ${acts.length - 1} more` : ''}`;
+    const denial = denialOf(tree, serve);
+    const reason = denial ? `: ${denialClause(denial)}.` : `.${furtherSentences([refusalOf(tree, serve).fact])}`;
     return {
       ...step,
       ...(change && { change: { about: change.about, type: change.type, weight: change.weight } }),
       actors: [step.actors[0], sender],
-      sentence: say`The ${strong('API server')} refused to ${what}.${furtherSentences([refusalOf(tree, serve).fact])}`,
+      sentence: say`The ${strong('API server')} refused to ${what}${reason}`,
       messages: [messageOf(tree, span), ...tree.children(serve, 'webhook').map((call) => messageOf(tree, call)), ...step.messages],
     };
   },

@@ -3,6 +3,7 @@ import type { Card } from '../card.ts';
 import { admission } from './admission.ts';
 import { configChange } from './config-change.ts';
 import { containerExit } from './container-exit.ts';
+import { diskWork } from './disk-work.ts';
 import { election } from './election.ts';
 import { endpoints } from './endpoints.ts';
 import { eviction } from './eviction.ts';
@@ -75,6 +76,7 @@ export const cards: readonly Card[] = [
   podStop,
   podChange,
   configChange,
+  diskWork,
   volumeGrowth,
   containerExit,
   session,

@@ -1,11 +1,13 @@
 // The scheduler chooses a node for a pod. Of pods with the same rules, the step shows the one that had the least choice.
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
-import { spellMilli } from '../../../api/shared/quantities/quantity.ts';
 import { readsAlike } from '../../../base/sim/decision.ts';
 import { listed } from '../../../base/text/phrases.ts';
+import { requestedResources, requestsText } from '../../../pictures/architecture/subjects/scheduling-record.ts';
 import { type Act, type Acts, defineCard } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
-import { nodeTable } from '../placement/node-table.ts';
+import { schedulingSubject } from '../placement/node-room.ts';
+import { placementEvidence } from '../placement/node-table.ts';
+import { isOnlyNodeWithRoom, nodeNoun } from '../placement/room-words.ts';
 import { nodeTermsText } from '../placement/obstacles.ts';
 import { choiceWords } from '../placement/placement-reason.ts';
 import { placementOf, placementRules, schedulerInput } from '../placement/placement.ts';
@@ -26,7 +28,7 @@ export const scheduling = defineCard({
   },
   describe(acts, tree) {
     const nodeOf = (act: Act): string => tree.facts(act.span, podPlaced)?.node ?? '';
-    const { act, placement, because, note } = exampleOf(acts, tree);
+    const { act, placement, because, choices, note } = exampleOf(acts, tree);
     const {
       span,
       writes: [write],
@@ -42,11 +44,16 @@ export const scheduling = defineCard({
         ? `${reachText(tree, write)}It binds the pod to the node once the claim is ready.`
         : `${roomText(tree, act)}${tree.words(span).decided}.`;
     const pods = count === 1 ? `pod ${nameOf(span.object)}` : `${act === acts[0] ? 'the first' : 'one'} of ${count} pods`;
+    const subject = placement && schedulingSubject(placement);
+    const isOnlyRoom = subject !== undefined && isOnlyNodeWithRoom(subject);
+    const link = choices === undefined ? ', because' : `, which fits on ${choices};`;
+    const reason = because ? `${link} ${because}` : '';
+    const choice = isOnlyRoom ? `, the only ${nodeNoun(subject)} with room for ${pods}` : ` for ${pods}${reason}`;
     return {
       span: span.id,
-      sentence: say`The ${strong('scheduler')} chose ${node} for ${pods}${because ? `, because ${because}` : ''}.`,
+      sentence: say`The ${strong('scheduler')} chose ${node}${choice}.`,
       ...(because && { change: { about: 'pods', type: 'placed', weight: 'detail' } }),
-      ...nodeTable(placement),
+      ...placementEvidence(placement, subject),
       note: [rest, note].filter(Boolean).join(' ') || usual,
       messages: [
         ...watchBefore(tree, span, ...(tree.get(span.cause)?.object === span.object ? ['pod without a node', 'new pod'] : [])),
@@ -66,9 +73,9 @@ function reachText(tree: SpanTree, write: Write): string {
 /** Empty for a pod without requests. */
 function roomText(tree: SpanTree, { span }: Act): string {
   const { milliCpu = 0, memoryBytes = 0 } = schedulerInput(tree, span)?.pod ?? {};
-  const requests = Object.entries({ cpu: milliCpu, memory: memoryBytes * 1000 }).filter(([, milli]) => milli > 0);
-  const amounts = requests.map(([name, milli]) => `${spellMilli(name, milli)} ${name === 'cpu' ? 'CPU' : name}`);
-  return amounts.length > 0 ? `A node fits if it has room for the requests, ${listed(amounts)}; limits do not count. ` : '';
+  const pod = { requests: { cpu: milliCpu, memory: memoryBytes } };
+  const amounts = requestsText(pod, requestedResources(pod));
+  return amounts && `A node fits if it has room for the requests, ${amounts}; limits do not count. `;
 }
 
 /** Rules about other pods, such as anti-affinity, do not restrict the first pod. */

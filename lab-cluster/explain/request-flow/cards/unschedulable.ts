@@ -2,7 +2,9 @@
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { defineCard } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
-import { nodeTable } from '../placement/node-table.ts';
+import { schedulingSubject } from '../placement/node-room.ts';
+import { placementEvidence } from '../placement/node-table.ts';
+import { shortageText } from '../placement/room-words.ts';
 import { obstaclesText } from '../placement/placement-reason.ts';
 import { type Placement, placementOf, placementRules, schedulerInput } from '../placement/placement.ts';
 import { nameOf, say, strong } from '../wording.ts';
@@ -26,11 +28,12 @@ export const unschedulable = defineCard({
   describe(acts, tree) {
     const [{ span, writes }] = acts;
     const placement = placementOf(tree, span);
-    const because = placement && obstaclesText(placement);
+    const subject = placement && schedulingSubject(placement);
+    const because = (subject && shortageText(subject)) ?? (placement && obstaclesText(placement));
     const pods = acts.length === 1 ? `pod ${nameOf(span.object)}` : `${because ? 'each of ' : ''}${acts.length} pods`;
     return {
       sentence: say`The ${strong('scheduler')} found no node for ${pods}${because ? `, because ${because}` : ''}.`,
-      ...nodeTable(placement),
+      ...placementEvidence(placement, subject),
       note: `${acts.length === 1 ? 'The pod stays' : 'They stay'} Pending. ${(placement && priorityNote(placement)) ?? 'The scheduler retries when the cluster changes.'}`,
       messages: [
         ...watchBefore(tree, span),

@@ -6,7 +6,9 @@ import { keyOf } from '../../../api/shared/object/object.ts';
 import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
 import { lacksEndpoints } from '../../../components/network/walk-words.ts';
 import { likenessOf, stemOf } from '../../../manifests/application/near-miss.ts';
+import type { PodState } from '../../../pictures/diagram-types.ts';
 import type { Candidate, PathPod, PathService } from '../../../pictures/request/request-types.ts';
+import { judgedState } from '../../view/judged-state.ts';
 import { addressIn, type CallFacts, declaresPort } from './call-facts.ts';
 import type { PathSource } from './path-source.ts';
 
@@ -39,16 +41,27 @@ export function podsAround(
   const own = selected.map((pod): Candidate => {
     const isOffered = offered?.includes(pod.status.podIP ?? '') ?? unreadiness(pod) === undefined;
     const reason = isOffered ? undefined : (unreadiness(pod) ?? exclusion(call, pod, band));
-    return { ...pathPod(source, pod), role: isOffered ? 'candidate' : 'skipped', reason };
+    return { ...pathPod(source, pod), role: isOffered ? 'candidate' : 'skipped', state: unreadyState(call, pod), reason };
   });
   if (source.hidesCauses) return own;
   const near = living.filter((pod) => !selects(service, pod) && nearlyMatches(call, service, pod, selected.length));
-  return [...own, ...near.map((pod): Candidate => ({ ...pathPod(source, pod), role: 'unselected', reason: difference(service, pod) }))];
+  return [
+    ...own,
+    ...near.map(
+      (pod): Candidate => ({
+        ...pathPod(source, pod),
+        role: 'unselected',
+        state: unreadyState(call, pod),
+        reason: difference(service, pod),
+      }),
+    ),
+  ];
 }
 
 /** The archive may have dropped the pod's object, but the walk still names it. */
-function chosenPod({ source, receiver, request, way, walk }: CallFacts): Candidate | undefined {
-  if (receiver !== undefined) return { ...pathPod(source, receiver), role: 'chosen' };
+function chosenPod(call: CallFacts): Candidate | undefined {
+  const { source, receiver, request, way, walk } = call;
+  if (receiver !== undefined) return { ...pathPod(source, receiver), role: 'chosen', state: unreadyState(call, receiver) };
   if (request.pod === '') return undefined;
   const node = walk.outcome === 'dropped' ? '' : (way.at(-1)?.node ?? '');
   const workload = request.pod.slice(request.pod.indexOf('/') + 1);
@@ -65,6 +78,14 @@ function unreadiness(pod: Pod): string | undefined {
   if (pod.metadata.deletionTimestamp !== undefined) return 'terminating';
   if (pod.spec.nodeName === undefined) return 'pending';
   return isPodReady(pod) ? undefined : 'not ready';
+}
+
+/** Only the judge tells a failing probe from a slow start, so it is asked about running pods. */
+function unreadyState({ source, request }: CallFacts, pod: Pod): PodState | undefined {
+  const state = judgedState(pod, undefined);
+  if (state === 'ready') return undefined;
+  const isUnclear = state === 'starting' && pod.status.phase === 'Running';
+  return isUnclear ? judgedState(pod, source.why(`pods/${keyOf(pod)}`, request.startUs)) : state;
 }
 
 /** Why a ready pod was not offered. */

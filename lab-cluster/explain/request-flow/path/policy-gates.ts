@@ -6,7 +6,8 @@ import { matchesSelector, selectorText } from '../../../api/shared/selectors/sel
 import { listed } from '../../../base/text/phrases.ts';
 import type { WalkEnd } from '../../../components/network/walk-words.ts';
 import type { PolicyGate } from '../../../pictures/request/request-types.ts';
-import { NAMESPACE_LABEL, nearestMismatch } from '../../judge/request/policy-mismatch.ts';
+import { NAMESPACE_NAME } from '../../../manifests/application/hazards/network/policy-reach.ts';
+import { nearestMismatch } from '../../judge/request/policy-mismatch.ts';
 import { distinct } from '../wording.ts';
 import type { CallFacts } from './call-facts.ts';
 
@@ -94,9 +95,9 @@ function peerText({ podSelector, namespaceSelector, ipBlock }: NetworkPolicyPeer
 
 function namespacesText(selector: NetworkPolicyPeer['namespaceSelector']): string {
   const labels = selectorText(selector);
-  const name = selector?.matchLabels?.[NAMESPACE_LABEL];
+  const name = selector?.matchLabels?.[NAMESPACE_NAME];
   if (labels === '') return 'any namespace';
-  return labels === `${NAMESPACE_LABEL}=${name}` ? `namespace ${name}` : `namespaces with ${labels}`;
+  return labels === `${NAMESPACE_NAME}=${name}` ? `namespace ${name}` : `namespaces with ${labels}`;
 }
 
 function foundInstead({ source, pods, request: { startUs } }: CallFacts, drop: Drop): string | undefined {

@@ -1,4 +1,5 @@
 // Derives the path of a request from its record, with the objects as they were at its time.
+import { controllerIn } from '../../../api/networking/ingress/controllers.ts';
 import type { RecordedCall, RequestRecord } from '../../../components/network/record/record-types.ts';
 import type { LoggedRequest } from '../../../components/network/request-log.ts';
 import type { Call, CallAnswer, RequestPath } from '../../../pictures/request/request-types.ts';
@@ -82,8 +83,9 @@ function callOf(call: CallFacts, { record, calls, failure }: RequestFacts): Call
 function tierName({ request, ruled, named, parent, receiver, source, lookup, walk }: CallFacts): string {
   const { choice, via, address } = request;
   if (via === 'localhost') return via;
-  const isController = receiver?.spec.containers.some(({ image }) => image?.includes('ingress-nginx')) === true;
-  if (choice !== undefined) return choice.route?.kind === 'Ingress' || isController ? 'ingress' : 'gateway';
+  const isOfIngresses =
+    choice?.route === undefined ? controllerIn(receiver?.spec.containers) !== undefined : choice.route.kind === 'Ingress';
+  if (choice !== undefined) return isOfIngresses ? 'ingress' : 'gateway';
   const service = ruled ?? named ?? parent?.backend;
   const own = service?.metadata.name ?? (receiver && source.lookOf(receiver).workload);
   return own ?? lookup?.asked ?? (address || nameOf(walk.target?.name ?? 'server'));
@@ -113,17 +115,25 @@ function passedOnKind(call: CallFacts, calls: readonly CallFacts[]): CallAnswer[
   return own === 'answered' && restsOnAssumed ? 'assumed' : own;
 }
 
-function answerKind(call: CallFacts): CallAnswer['kind'] {
-  const { request, answer, receiver, source, lookup, walk } = call;
+/** Undefined unless the request has failed. */
+export function failureKind({ request, lookup }: Pick<CallFacts, 'request' | 'lookup'>): CallAnswer['kind'] | undefined {
   const { result, outcome, address, fault, protocol, loss } = request;
-  if (address === '' && loss === undefined) return 'answered';
+  if (address === '' && loss === undefined) return undefined;
   if (loss?.type === 'localClosed') return 'refused';
   if (address === '') return lookup !== undefined || (loss !== undefined && 'name' in loss) ? 'unresolved' : 'silent';
-  if (protocol === 'icmp') return outcome === 'answered' ? 'answered' : 'silent';
+  if (protocol === 'icmp') return outcome === 'answered' ? undefined : 'silent';
   if (outcome === 'refused' || result?.failure === 'refused') return 'refused';
-  if (result === undefined) return 'pending';
+  if (result === undefined) return undefined;
   if (outcome !== 'answered' || result.failure === 'timed out') return 'silent';
-  if (result.failure !== '' || (fault !== undefined && result.status === '')) return 'error';
+  return result.failure !== '' || (fault !== undefined && result.status === '') ? 'error' : undefined;
+}
+
+function answerKind(call: CallFacts): CallAnswer['kind'] {
+  const { request, answer, receiver, source, walk } = call;
+  const failure = failureKind(call);
+  if (failure !== undefined) return failure;
+  if (request.address === '' || request.protocol === 'icmp') return 'answered';
+  if (request.result === undefined) return 'pending';
   if (receiver !== undefined && source.isAssumed(receiver)) return 'assumed';
   if (imageWithAssumedPage(call) !== undefined) return 'assumed';
   return answer === undefined && walk.reply?.result !== 'received' ? 'connected' : 'answered';

@@ -1,4 +1,6 @@
 // Shows a scheduling decision as the evidence of a card: filter and score of the best nodes.
+import type { SchedulingSubject } from '../../../pictures/architecture/subjects/scheduling-record.ts';
+import { roomCells } from './room-words.ts';
 import type { EvidenceRow } from '../../../pictures/flow-types.ts';
 import type { StepDraft } from '../card.ts';
 import { brief, cell } from '../wording.ts';
@@ -15,7 +17,16 @@ const DRAWBACKS: Readonly<Record<string, string>> = {
   InterPodAffinity: 'pod affinity',
 };
 
-export function nodeTable(placement: Placement | undefined): Pick<StepDraft, 'evidence' | 'scores'> {
+/** A decision with a subject is told by its amounts and refusals. "Explain" has its scores. */
+export function placementEvidence(
+  placement: Placement | undefined,
+  subject: SchedulingSubject | undefined,
+): Pick<StepDraft, 'evidence' | 'scores' | 'subject'> {
+  const table = nodeTable(placement);
+  return subject ? { ...table, evidence: { cells: roomCells(subject) }, subject } : table;
+}
+
+function nodeTable(placement: Placement | undefined): Pick<StepDraft, 'evidence' | 'scores'> {
   const { nodes = [], best } = placement ?? {};
   if (nodes.length === 0) return { evidence: { cells: [cell('Nodes to check', placement ? 'none' : 'no longer in the trace')] } };
   const rank = (each: JudgedNode): number => (each === best ? 1e9 : each.feasible ? each.total : each.obstacle?.isUsual ? -2 : -1);
@@ -39,7 +50,7 @@ export function nodeTable(placement: Placement | undefined): Pick<StepDraft, 'ev
         'Filter: can it run there?',
         ...(isScored ? ['Score: how good?', ''] : []),
       ],
-      rows: nodes.filter((each) => shown.includes(each)).map(rowOf),
+      rows: shown.map(rowOf),
     },
     scores: nodes.map(({ node, feasible, total }) => ({
       node,

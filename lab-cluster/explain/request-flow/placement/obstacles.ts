@@ -3,23 +3,30 @@ import type { NodeSelectorTerm, PodAffinityTerm } from '../../../api/core/pod/sp
 import type { PodInfo } from '../../../components/scheduler/pod-info.ts';
 import { shortTaint } from '../../../api/core/node/taint-text.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
-import { toleratesAny } from '../../../api/core/pod/placement.ts';
+import { matchesNodeTerm, toleratesAny } from '../../../api/core/pod/placement.ts';
 import { spellMilli } from '../../../api/shared/quantities/quantity.ts';
 import { selectorText } from '../../../api/shared/selectors/selector.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import type { FilterCause, PluginVerdict } from '../../../components/scheduler/table-types.ts';
+import { requestText } from '../../../pictures/architecture/subjects/scheduling-record.ts';
 
 export interface Obstacle {
   /** What follows the name of one node, and of several. */
   readonly one: string;
   readonly many: string;
+  /** Short wordings that still name the label or the taint, the longest first. */
+  readonly headings?: readonly string[];
   /** For a narrow column. */
   readonly short: string;
+  /** For the heading of a narrow node. */
+  readonly word: string;
   /** It is about the pod, so it follows no name. */
   readonly isOfPod?: boolean;
   /** It keeps nearly all pods away, like the taint of the control plane. */
   readonly isUsual?: boolean;
 }
+
+type Wordings = Omit<Obstacle, 'word'>;
 
 interface Refused {
   readonly info: PodInfo;
@@ -29,15 +36,15 @@ interface Refused {
 
 const VERBS = { has: 'have', is: 'are', lacks: 'lack', runs: 'run', does: 'do', uses: 'use', cannot: 'cannot', would: 'would' } as const;
 
-function phrase(verb: keyof typeof VERBS, rest: string, short: string): Obstacle {
+function phrase(verb: keyof typeof VERBS, rest: string, short: string): Wordings {
   return { one: `${verb} ${rest}`, many: `${VERBS[verb]} ${rest}`, short };
 }
 
-function ofPod(text: string, short: string): Obstacle {
+function ofPod(text: string, short: string): Wordings {
   return { one: text, many: text, short, isOfPod: true };
 }
 
-const FILTERS: Readonly<Record<string, (refused: Refused) => Obstacle | undefined>> = {
+const FILTERS: Readonly<Record<string, (refused: Refused) => Wordings | undefined>> = {
   NodeUnschedulable: () => phrase('is', 'cordoned', 'cordoned'),
   NodePorts: ({ info }) => phrase('uses', `its hostPort ${info.hostPorts.map(({ port }) => port).join(' or ')} already`, 'hostPort in use'),
   NodeResourcesFit: lackOfRoom,
@@ -57,6 +64,12 @@ const FILTERS: Readonly<Record<string, (refused: Refused) => Obstacle | undefine
     return (
       taint && {
         ...phrase('has', `the untolerated taint ${shortTaint(taint)}`, 'untolerated taint'),
+        headings: [
+          `untolerated taint ${shortTaint(taint)}`,
+          `taint ${shortTaint(taint)}`,
+          ...labelHeadings('taint', taint.key, taint.value),
+          ...labelHeadings('taint', taint.key),
+        ],
         isUsual: taint.key === 'node-role.kubernetes.io/control-plane',
       }
     );
@@ -65,9 +78,16 @@ const FILTERS: Readonly<Record<string, (refused: Refused) => Obstacle | undefine
     if (cause?.name === 'enforced-affinity') return undefined;
     const { nodeSelector = {}, affinity } = info.pod.spec;
     const label = Object.entries(nodeSelector).find(([key, value]) => node?.metadata.labels?.[key] !== value);
-    if (label) return phrase('lacks', `the label ${label.join('=')} of its nodeSelector`, 'lacks the label');
+    if (label)
+      return {
+        ...phrase('lacks', `the label ${label.join('=')} of its nodeSelector`, 'lacks the label'),
+        headings: labelHeadings('lacks', ...label),
+      };
     const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
-    return phrase('does', `not match its node affinity ${nodeTermsText(terms)}`, 'node affinity');
+    return {
+      ...phrase('does', `not match its node affinity ${nodeTermsText(terms)}`, 'node affinity'),
+      headings: affinityHeadings(terms, node),
+    };
   },
   InterPodAffinity({ info, cause }) {
     if (cause?.name === 'other-anti-affinity') return phrase('is', 'ruled out by the anti-affinity of another pod', 'anti-affinity');
@@ -85,16 +105,45 @@ const FILTERS: Readonly<Record<string, (refused: Refused) => Obstacle | undefine
   },
 };
 
+const WORDS: Readonly<Record<string, string>> = {
+  NodeUnschedulable: 'cordoned',
+  NodePorts: 'port in use',
+  NodeResourcesFit: 'no room',
+  TaintToleration: 'tainted',
+  NodeAffinity: 'no match',
+  InterPodAffinity: 'affinity',
+  PodTopologySpread: 'spread',
+  VolumeBinding: 'no volume',
+};
+
 export function obstacleOf({ plugin, cause, reason = '' }: PluginVerdict, info: PodInfo, node: KubeNode | undefined): Obstacle {
-  return FILTERS[plugin]?.({ info, node, cause }) ?? ofPod(`${plugin} reports: ${reason}`, reason);
+  const wordings = FILTERS[plugin]?.({ info, node, cause }) ?? ofPod(`${plugin} reports: ${reason}`, reason);
+  return { ...wordings, word: WORDS[plugin] ?? 'ruled out' };
 }
 
-function lackOfRoom({ info, cause }: Refused): Obstacle {
+/** `lacks example.com/gpu=true`, and then the same without the prefix of the key. */
+function labelHeadings(word: string, key: string, value = ''): readonly string[] {
+  return [key, key.slice(key.lastIndexOf('/') + 1)].map((name) => `${word} ${name}${value && `=${value}`}`);
+}
+
+/** Names the first expression that the node fails. Empty if the affinity has alternatives, since no single label is then to blame. */
+function affinityHeadings([term, ...others]: readonly NodeSelectorTerm[], node: KubeNode | undefined): readonly string[] {
+  if (node === undefined || others.length > 0) return [];
+  const unmet = term?.matchExpressions?.find((each) => !matchesNodeTerm({ matchExpressions: [each] }, node.metadata));
+  if (unmet === undefined) return [];
+  const { key, operator, values = [] } = unmet;
+  const own = node.metadata.labels?.[key];
+  const isLacking = operator === 'In' || own === undefined;
+  return isLacking ? labelHeadings('lacks', key, operator === 'In' ? values.join(' or ') : '') : labelHeadings('has', key, own);
+}
+
+function lackOfRoom({ info, cause }: Refused): Wordings {
   const requests: Readonly<Record<string, number>> = { ...info.others, cpu: info.milliCpu, memory: info.memoryBytes * 1000 };
   const scarce = Object.entries(requests).filter(([name]) => cause?.name === 'insufficient' && cause.resources.includes(name));
   if (scarce.length === 0) return phrase('runs', 'the maximum number of pods', 'too many pods');
   const short = `too little free ${listed(scarce.map(([name]) => (name === 'cpu' ? 'CPU' : name)))}`;
-  return phrase('has', `${short} for its request of ${listed(scarce.map(([name, milli]) => spellMilli(name, milli)))}`, short);
+  const amounts = scarce.map(([name, milli]) => (name === 'cpu' ? requestText(name, milli) : spellMilli(name, milli)));
+  return phrase('has', `${short} for its request of ${listed(amounts)}`, short);
 }
 
 const OPERATORS: Readonly<Record<string, string>> = {

@@ -6,7 +6,7 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Words } from '../../../base/sim/decision.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { nodeTermsText, type Obstacle, podTermsText } from './obstacles.ts';
-import { type JudgedNode, type Placement, weakestScore } from './placement.ts';
+import { type JudgedNode, lacksRoom, type Placement, weakestScore } from './placement.ts';
 
 const MAX_OBSTACLES = 3;
 
@@ -18,8 +18,13 @@ export function obstaclesText({ nodes, best }: Placement): string | undefined {
   const isNarrowed =
     !best && refused.every(({ verdicts }) => verdicts.some(({ plugin, passed }) => plugin === 'NodeAffinity' && passed === false));
   const groups = new Map<string, { readonly obstacle: Obstacle; readonly names: string[] }>();
-  for (const { node, obstacle } of isNarrowed ? nodes : refused) {
-    if (obstacle === undefined) continue;
+  const told = isNarrowed ? nodes : refused;
+  // The evidence has the amounts, so nodes that lack different resources share one clause.
+  const hasVariedLacks = new Set(told.filter(lacksRoom).map(({ obstacle }) => obstacle?.one)).size > 1;
+  for (const each of told) {
+    const { node, obstacle: own } = each;
+    if (own === undefined) continue;
+    const obstacle = hasVariedLacks && lacksRoom(each) ? { ...own, one: 'has too little room', many: 'have too little room' } : own;
     const group = groups.get(obstacle.one) ?? { obstacle, names: [] };
     group.names.push(node);
     groups.set(obstacle.one, group);
@@ -34,8 +39,13 @@ export function obstaclesText({ nodes, best }: Placement): string | undefined {
   );
 }
 
+interface ChoiceWords extends Pick<Words, 'because' | 'note'> {
+  /** `44 nodes`. It is set if `because` only rules out other nodes, and so does not explain the choice among those that are left. */
+  readonly choices?: string | undefined;
+}
+
 /** Empty for a pod that could run anywhere and prefers nothing. */
-export function choiceWords(placement: Placement): Pick<Words, 'because' | 'note'> {
+export function choiceWords(placement: Placement): ChoiceWords {
   const { pod, best, nodes, nominatedNode, stored } = placement;
   if (best === undefined) return {};
   if (nominatedNode === best.node)
@@ -50,12 +60,23 @@ export function choiceWords(placement: Placement): Pick<Words, 'because' | 'note
   const preferred = preferenceOf(placement, best);
   const reasons = [selected ?? obstaclesText(placement), preferred, taint && `the pod tolerates the taint ${shortTaint(taint)}`];
   const because = reasons.filter(Boolean).join(', and ') || undefined;
+  const choices = because && !(selected ?? preferred ?? taint) ? choicesText(placement) : undefined;
   if (nodes.length > 1 && nodes.some((each) => each.feasible && barrier(each)))
-    return { because, note: 'A toleration allows a tainted node, but does not attract the pod to it.' };
+    return { because, choices, note: 'A toleration allows a tainted node, but does not attract the pod to it.' };
   if (preferred) return { because, note: 'A preference only changes the score. It rules out no node.' };
   const wishes = nodeWishes(pod);
   const isUnmet = wishes.length > 0 && !wishes.some((term) => matchesNodeTerm(term, stored(best.node)?.metadata ?? { name: best.node }));
-  return { because, note: isUnmet ? `The node does not match ${nodeTermsText(wishes)}, but that affinity is only preferred.` : undefined };
+  return {
+    because,
+    choices,
+    note: isUnmet ? `The node does not match ${nodeTermsText(wishes)}, but that affinity is only preferred.` : undefined,
+  };
+}
+
+/** Undefined if only one node fits. In a large cluster, the scheduler stops its search once it has found enough. */
+function choicesText({ nodes, loads }: Placement): string | undefined {
+  const { length } = nodes.filter(({ feasible }) => feasible);
+  return length > 1 ? `${nodes.length < loads().length ? 'at least ' : ''}${length} nodes` : undefined;
 }
 
 function nodeWishes({ spec }: Pod) {

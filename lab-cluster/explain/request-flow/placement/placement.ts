@@ -1,5 +1,6 @@
 // Repeats a scheduling decision from its recorded input, to learn what each node's fate was.
 import type { DecisionDetail } from '../../../components/scheduler/explain.ts';
+import type { NodeLoad } from '../../../components/scheduler/node-loads.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { SpanTree } from '../span-tree.ts';
@@ -11,10 +12,12 @@ export type JudgedNode = SchedulerTable['nodes'][number] & { readonly obstacle: 
 
 export interface Placement {
   readonly pod: Pod;
+  readonly input: DecisionDetail['input'];
   /** The scheduler looks at only some nodes of a large cluster, and at one for a DaemonSet's pod. */
   readonly nodes: readonly JudgedNode[];
   readonly best: JudgedNode | undefined;
   readonly nominatedNode: string;
+  readonly loads: () => readonly NodeLoad[];
   readonly stored: (node: string) => KubeNode | undefined;
 }
 
@@ -35,7 +38,19 @@ export function placementOf(tree: SpanTree, span: SpanRow): Placement | undefine
       return { ...each, obstacle: refusal && obstacleOf(refusal, input.pod, stored(each.node)) };
     })
     .sort((one, other) => one.node.length - other.node.length || (one.node < other.node ? -1 : 1));
-  return { pod: input.pod.pod, nodes, best: nodes.find(({ node }) => node === table.chosen), nominatedNode: input.nominatedNode, stored };
+  return {
+    pod: input.pod.pod,
+    input,
+    nodes,
+    best: nodes.find(({ node }) => node === table.chosen),
+    nominatedNode: input.nominatedNode,
+    loads: () => source.nodeLoads(input),
+    stored,
+  };
+}
+
+export function lacksRoom({ verdicts }: JudgedNode): boolean {
+  return verdicts.some(({ cause }) => cause?.name === 'insufficient');
 }
 
 /** The plugin whose score put a node furthest behind the best one. */

@@ -1,8 +1,8 @@
 // Warns about the values that the new version of a chart needs or refuses.
+import { isIgnored } from '../../../base/causes/ignored.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { type Advice, safe } from '../../../base/text/repair-harm.ts';
 import type { Place } from '../../../clients/rendering/rendering.ts';
-import { isIgnored } from '../../../manifests/application/mistake-names.ts';
 import { entryOf } from '../../../manifests/project/applications/heads.ts';
 import { fileText } from '../../../manifests/sources/places.ts';
 import { lineAt } from '../../../manifests/validation/picture/excerpt.ts';

@@ -1,9 +1,9 @@
 // Finds the CronJobs whose Job has failed when it was run once after the change.
+import { titleOf } from '../../../manifests/application/object-names.ts';
 import { isFailing } from '../watch/comparison.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import type { Restarted } from '../watch/restart.ts';
 import { isWell } from '../watch/snapshot.ts';
-import { titleOf } from '../watch/words.ts';
 
 /** The previous version has not run, so only a new CronJob or a changed field is to blame. A script may lack real data. */
 export function failedRuns({ after, changes, hide }: Observed, { jobs, timeUs }: Restarted): readonly Finding[] {

@@ -6,19 +6,20 @@ import type { Step } from '../../../manifests/project/delivery/step-types.ts';
 import { textsAt } from '../../../manifests/project/needs/survey.ts';
 import { type RootCause, rootCauses } from '../../../cluster/observe/root-causes.ts';
 import { causeKeyOf, type Ruled } from '../../../explain/judge/settled/ruling.ts';
-import { adviceForFiles } from '../../../explain/judge/short-answer.ts';
+import { adviceForFiles } from '../../../explain/judge/why-types.ts';
 import { objectsBehind } from '../../../manifests/application/links/objects-behind.ts';
 import { hooksOf } from '../../try/order.ts';
-import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { followsFromChange, hadTrouble, isFailing } from '../watch/comparison.ts';
 import { mayMakeObjects } from '../watch/custom-kinds.ts';
-import { isAltered } from '../watch/object-changes.ts';
+import { editedFields, isAltered } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { isDone } from '../../../explain/judge/settled/workload-state.ts';
 import { idOf, isWell, judged, namesakeIn, type Snapshot } from '../watch/snapshot.ts';
-import { shortened, titleOf, titlesOf, toolOf } from '../watch/words.ts';
+import { fieldsText, shortened, titlesOf, toolOf } from '../watch/words.ts';
 import { stopsUnit, withSkipped } from './writes/rejected.ts';
-import { NO_ADVICE, reworded, safe } from '../../../base/text/repair-harm.ts';
+import { type Advice, NO_ADVICE, reworded, safe } from '../../../base/text/repair-harm.ts';
+import { nameKey, objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
+import { fieldsBelow } from '../../forecast/changed-fields.ts';
 
 /** Without their counterpart, requests fail. */
 const SERVING = ['Service', 'Ingress', 'HTTPRoute'];
@@ -95,12 +96,19 @@ function failureOf(ruled: Ruled, observed: Observed): Omit<Finding, 'kind'> {
     object,
     fields: isWritten && nameKey(at.object) === idOf(object) && at.path.length > 0 ? [at.path] : [],
     text: why.outcome === undefined ? text : `${text} ${why.outcome}`,
-    advice: deleted
-      ? safe(`Keep ${titleOf(deleted)}, or stop using it`)
-      : reworded(why.repair ?? NO_ADVICE, observed.hide(adviceForFiles(why))),
+    advice: deleted ? safe(`Keep ${titleOf(deleted)}, or stop using it`) : adviceOn(ruled, at, observed),
     at: isWritten ? at : undefined,
     ...gainedSelector(ruled, observed),
   };
+}
+
+/** A repair that can do harm gives way to the previous value of the field, which is known to work. */
+function adviceOn({ why }: Ruled, at: Finding['at'], { changes, hide }: Observed): Advice {
+  const { repair = NO_ADVICE } = why;
+  const change = at && changes.get(nameKey(at.object));
+  const edited = change === undefined ? [] : fieldsBelow(editedFields(change), ...(at?.path ?? []));
+  if (repair.harm === 'none' || edited.length === 0) return reworded(repair, hide(adviceForFiles(why)));
+  return safe(`Leave ${fieldsText(change?.next, edited)} as before`);
 }
 
 function gainedSelector({ object, ruling }: Ruled, { changes }: Observed): Pick<Finding, 'text' | 'advice'> | undefined {

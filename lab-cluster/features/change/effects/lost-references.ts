@@ -5,14 +5,14 @@ import { safe } from '../../../base/text/repair-harm.ts';
 import { settingsOf } from '../../../manifests/application/container-settings.ts';
 import { allAddressesOf } from '../../../manifests/application/links/address-link.ts';
 import { secretMakers } from '../../../manifests/application/look-up.ts';
+import { nameKey, objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { secretMakerOf } from '../../../manifests/project/needs/makers.ts';
-import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { ownsItsSecret } from '../run/needs.ts';
 import { mayMakeObjects } from '../watch/custom-kinds.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, namesakeIn } from '../watch/snapshot.ts';
-import { titleOf, titlesOf } from '../watch/words.ts';
+import { titlesOf } from '../watch/words.ts';
 
 export function lostReferences(observed: Observed): readonly Finding[] {
   const { before, after } = observed;

@@ -3,13 +3,12 @@ import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import { sharedCauseKey } from '../../../manifests/application/cause-key.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
-import { objectNameOf } from '../../try/trial.ts';
 import { hadMistake, hadTrouble, isFailing, mistakesIn } from '../watch/comparison.ts';
 import { isAltered } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, namesakeIn } from '../watch/snapshot.ts';
-import { titleOf } from '../watch/words.ts';
 import { reworded } from '../../../base/text/repair-harm.ts';
+import { objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
 
 export function newWarnings(observed: Observed): readonly Finding[] {
   const { before, after, next, changes, hide } = observed;
@@ -40,6 +39,7 @@ export function newWarnings(observed: Observed): readonly Finding[] {
       others: same.flatMap((each) => (idOf(each.object) === idOf(object) ? [] : objectNameOf(each.object))),
       subjects: same.map((each) => objectNameOf(each.object)),
       text: `${titleOf(object)} ${fails || outcome === 'can-hang' ? state : 'may fail'}: ${hide(because)}.${isLater ? ' This shows only when its pods restart.' : ''}`,
+      provenText: `${titleOf(object)} ${state}: ${hide(because)}.`,
       advice: reworded(repair, hide(repair.text)),
       fails,
       timeUs: after.timeUs,

@@ -4,14 +4,14 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
 import { isNamed } from '../../../manifests/project/release.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
+import { objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
 import { hooksOf } from '../../try/order.ts';
-import { objectNameOf } from '../../try/trial.ts';
 import { followsFromChange } from '../watch/comparison.ts';
 import { hasActingOperator } from '../watch/custom-kinds.ts';
 import { editedFields, isAltered, type ObjectChange } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, isWell, type Snapshot } from '../watch/snapshot.ts';
-import { titleOf, titlesOf, toolOf } from '../watch/words.ts';
+import { titlesOf, toolOf } from '../watch/words.ts';
 
 export function unjudgedChanges(observed: Observed, restarted: Snapshot): readonly Finding[] {
   const groups = grouped(observed.changes, ([, change]) => [obstacleTo(change, observed) ?? []].flat());

@@ -14,8 +14,9 @@ import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { changedFields } from '../../forecast/changed-fields.ts';
 import { manifestOf } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
-import { fieldsText, titleOf, toolOf } from '../watch/words.ts';
+import { fieldsText, toolOf } from '../watch/words.ts';
 import { NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
+import { titleOf } from '../../../manifests/application/object-names.ts';
 
 /** A rendering this much later has another date in each of its parts. */
 const LATER_MS = 400 * 86_400_000 + 3_661_001;

@@ -3,13 +3,12 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import { autoscalersOf } from '../../../manifests/application/hazards/reading/replicas.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
-import { objectNameOf } from '../../try/trial.ts';
+import { objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
 import type { Reason } from '../change-types.ts';
 import { isFailing, mistakesIn } from '../watch/comparison.ts';
 import { isEdited } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, isWell, namesakeIn } from '../watch/snapshot.ts';
-import { titleOf } from '../watch/words.ts';
 import { stopsUnit } from './writes/rejected.ts';
 
 export function repairs({ before, after, previous, next, changes, steps, hide }: Observed): readonly Finding[] {

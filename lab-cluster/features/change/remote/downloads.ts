@@ -2,6 +2,7 @@
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { loadHelm } from '../../../clients/helm/load-helm.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
+import { titleOf } from '../../../manifests/application/object-names.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
 import { downloadKey } from '../../../manifests/project/gitops/downloaded-chart.ts';
 import { ownerName } from '../../../manifests/project/gitops/owner-facts.ts';
@@ -13,7 +14,7 @@ import { touchedBy } from '../touched/touched.ts';
 import { lineOf } from '../touched/unjudged/comparison.ts';
 import type { Unjudged } from '../touched/unjudged/unjudged-types.ts';
 import { type SideName, SIDES } from '../touched/versions.ts';
-import { shortened, titleOf } from '../watch/words.ts';
+import { shortened } from '../watch/words.ts';
 import { type ChartAddress, remoteChartsOf } from './chart-address.ts';
 
 interface Wish {

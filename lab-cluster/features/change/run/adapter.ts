@@ -9,14 +9,13 @@ import type { FieldEdit } from '../../../manifests/application/model-types.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { withStandIns } from '../../../manifests/project/needs/stand-ins.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
+import { objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
 import { changedFields } from '../../forecast/changed-fields.ts';
 import { containerOf, OWN_COMMANDS, withoutCommand } from '../../runner/restart.ts';
 import { assuming, keepingFailedPods, withSubstitutes } from '../../runner/substitutes.ts';
-import { objectNameOf } from '../../try/trial.ts';
 import type { NotJudged, Side } from '../change-types.ts';
 import { hasPinned, immutableFields, pinnedFields } from '../watch/fixed-fields.ts';
 import { idOf, namesakeIn } from '../watch/snapshot.ts';
-import { titleOf } from '../watch/words.ts';
 import type { Sides } from './needs.ts';
 import type { OldVersions } from './old-versions.ts';
 

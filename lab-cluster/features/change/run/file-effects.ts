@@ -1,7 +1,8 @@
 // Compares what is wrong in the files of the two versions before anything runs, such as a chart that does not render.
+import { isIgnored } from '../../../base/causes/ignored.ts';
 import { NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
 import { hidingValuesOf } from '../../../explain/judge/hidden-secrets.ts';
-import { isIgnored } from '../../../manifests/application/mistake-names.ts';
+import { nameKey } from '../../../manifests/application/object-names.ts';
 import { headsOf } from '../../../manifests/project/applications/heads.ts';
 import { type ChartPart, isChart } from '../../../manifests/project/installer.ts';
 import type { Part } from '../../../manifests/project/project-types.ts';
@@ -10,7 +11,7 @@ import { relativePath } from '../../../manifests/sources/places.ts';
 import { encodingCauses, errorsIn } from '../../try/file-causes.ts';
 import { type Found, reportedCause } from '../../try/finding.ts';
 import { orderCauses } from '../../try/order.ts';
-import { linesOfField, nameKey, type Written } from '../../try/trial.ts';
+import { linesOfField, type Written } from '../../try/trial.ts';
 import type { ChangeEffect, EnvironmentReport, Reason, Side } from '../change-types.ts';
 import type { ApplicationPair } from '../touched/touched-types.ts';
 import { verdictOn } from '../watch/reported.ts';

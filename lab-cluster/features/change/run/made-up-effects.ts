@@ -1,10 +1,10 @@
 // Takes out the effects that rest on a value that kubelab has made up, and asks for that value instead.
 import type { ObjectName } from '../../../manifests/application/model-types.ts';
+import { objectNameOf } from '../../../manifests/application/object-names.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
 import type { MadeUpValue } from '../../../manifests/project/values/made-up-uses.ts';
 import { requestFor } from '../../../manifests/project/values/made-up.ts';
 import { isOnLine, madeUpValuesOf, unjudgedText } from '../../try/made-up-causes.ts';
-import { objectNameOf } from '../../try/trial.ts';
 import type { ChangeEffect, EnvironmentReport, NotJudged } from '../change-types.ts';
 import type { Sides } from './needs.ts';
 

@@ -8,10 +8,12 @@ import { NO_ADVICE } from '../../../base/text/repair-harm.ts';
 import type { KubeApi } from '../../../clients/kubectl/kube-api.ts';
 import { objectPath, resourceByKind } from '../../../clients/kubectl/resources.ts';
 import { isMap } from '../../../clients/kubectl/values.ts';
+import { nameKey, objectNameOf } from '../../../manifests/application/object-names.ts';
 import type { Step } from '../../../manifests/project/delivery/step-types.ts';
+import { takesAnyController } from '../../../manifests/project/needs/ingress-needs.ts';
 import { needText, needTitle } from '../../../manifests/project/needs/need-text.ts';
 import type { Need, StandInManifest } from '../../../manifests/project/needs/need-types.ts';
-import { linesOfField, nameKey, objectNameOf, type Written } from '../../try/trial.ts';
+import { linesOfField, type Written } from '../../try/trial.ts';
 import type { ChangeEffect, Side } from '../change-types.ts';
 import type { Setting } from '../touched/owners/setting.ts';
 import { delivers } from '../watch/custom-kinds.ts';
@@ -32,7 +34,9 @@ export function earlyNeeds({ previous, next }: Sides): readonly Need[] {
   const old = previous.needs.filter((need) => need.kind !== 'PersistentVolumeClaim' || !creates(next, need));
   const needs = new Map(old.map((need) => [nameKey(need), need]));
   for (const need of next.needs.filter((each) => !creates(previous, each))) {
-    const same = needs.get(nameKey(need));
+    const earlier = needs.get(nameKey(need));
+    // Both versions run on one cluster, so a new hint also tells which ingress controller the old version has had.
+    const same = earlier && takesAnyController(earlier) && !takesAnyController(need) ? undefined : earlier;
     const manifests = same?.standIn.manifests?.map((each, index) => united(each, need.standIn.manifests?.[index]) as StandInManifest);
     needs.set(nameKey(need), same && manifests ? { ...same, standIn: { ...same.standIn, manifests } } : need);
   }

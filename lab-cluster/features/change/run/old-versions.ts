@@ -6,12 +6,12 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { NO_ADVICE } from '../../../base/text/repair-harm.ts';
 import { usualApiVersion } from '../../../clients/kubectl/resources.ts';
+import { objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
 import { isNamed, Release } from '../../../manifests/project/release.ts';
 import { convertTo } from '../../../manifests/validation/rewrite/api-versions.ts';
 import { EditedObject } from '../../../manifests/validation/rewrite/edited-object.ts';
-import { linesOfField, objectNameOf, type Written } from '../../try/trial.ts';
+import { linesOfField, type Written } from '../../try/trial.ts';
 import type { ChangeEffect, Side } from '../change-types.ts';
-import { titleOf } from '../watch/words.ts';
 import type { Watched } from '../watcher.ts';
 
 const SELECTOR = ['spec', 'selector'];

@@ -1,5 +1,5 @@
 // Adds what the files say about Flux and Argo CD objects to a run's effects, and lets nothing fail that rests on an assumption.
-import { isIgnored } from '../../../manifests/application/mistake-names.ts';
+import { isIgnored } from '../../../base/causes/ignored.ts';
 import { headsOf } from '../../../manifests/project/applications/heads.ts';
 import { ownerName } from '../../../manifests/project/gitops/owner-facts.ts';
 import type { ChangeEffect, ChangeRequest, EnvironmentReport, Side } from '../change-types.ts';

@@ -1,7 +1,12 @@
 // Narrows an environment to what must run: the changed applications, the objects that use a changed one, and all that these need.
+import { valueAt } from '../../../clients/kubectl/values.ts';
+import { ImageCatalogue } from '../../../components/node/images/image-catalogue.ts';
+import { databaseOf } from '../../../manifests/application/logins.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
+import { POD_PATHS } from '../../../manifests/application/workload.ts';
 import { applicationFolderOf } from '../../../manifests/validation/warnings/folders.ts';
 import { isChart } from '../../../manifests/project/installer.ts';
+import { textsAt } from '../../../manifests/project/needs/survey.ts';
 import type { Part, ProjectApplication } from '../../../manifests/project/project-types.ts';
 import type { EntriesOf, Entry } from './entries.ts';
 import { failuresOf, type Member } from './members.ts';
@@ -31,14 +36,22 @@ export function objectsToRun(pairs: readonly Pair[], changed: readonly Entry[], 
     .filter(({ kind }) => kind === 'NetworkPolicy')
     .flatMap(usersOf)
     .flatMap(usersOf);
-  const passing = new Set([...changed, ...guarded]);
-  for (const entry of passing) for (const user of usersOf(entry)) if (PASSES_ON.test(user.kind)) passing.add(user);
+  const withPassedOn = (first: readonly Entry[]): readonly Entry[] => {
+    const found = new Set(first);
+    for (const entry of found) for (const user of usersOf(entry)) if (PASSES_ON.test(user.kind)) found.add(user);
+    return [...found];
+  };
+  const direct = withPassedOn([...changed, ...guarded]);
+  // A database also concerns its clients, because it may now refuse their logins.
+  const images = new ImageCatalogue([]);
+  const databases = [...direct, ...direct.flatMap(usersOf)].filter((entry) => isDatabase(entry, images));
+  const passing = [...direct, ...withPassedOn(databases.flatMap(usersOf).filter(({ kind }) => kind === 'Service'))];
   const isChanged = new Set(changed);
   const own = pairs.flatMap((pair) => {
     const objects = membersIn(pair).flatMap(entriesOf);
     return objects.some((entry) => isChanged.has(entry)) ? ownObjects(objects, isChanged) : [];
   });
-  const kept = new Set([...own, ...[...passing].flatMap(usersOf)].map(({ id }) => id));
+  const kept = new Set([...own, ...passing.flatMap(usersOf)].map(({ id }) => id));
   const byId = grouped(all, ({ id }) => [id]);
   // An unchanged alert or dashboard can name each Service of the cluster, and calls none.
   const isActive = (entry: Entry): boolean =>
@@ -55,6 +68,12 @@ export function objectsToRun(pairs: readonly Pair[], changed: readonly Entry[], 
       for (const other of [...needed, ...(isNewChart ? entriesOf(entry.member) : [])]) kept.add(other.id);
     }
   return kept;
+}
+
+function isDatabase({ kind, value }: Entry, images: ImageCatalogue): boolean {
+  const path = POD_PATHS.get(kind);
+  const found = (path === undefined ? [] : textsAt(valueAt(value, path), 'spec.containers.*.image')).map((image) => images.find(image));
+  return found.some((each) => each !== undefined && 'definition' in each && databaseOf(each.definition) !== undefined);
 }
 
 /** `objects` are those of both sides of a changed pair. */

@@ -1,19 +1,18 @@
 // Tells the troubles that a change brings from those that both versions have.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import type { ObservedName } from '../../../base/causes/catalogue.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
-import type { ObservedName } from '../../../explain/judge/cause-names.ts';
 import type { Ruled } from '../../../explain/judge/settled/ruling.ts';
 import { objectsBehind } from '../../../manifests/application/links/objects-behind.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
+import { objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
 import { repositoryOf } from '../../../manifests/application/successors.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { hooksOf } from '../../try/order.ts';
-import { objectNameOf } from '../../try/trial.ts';
 import { editedFields, isAltered } from './object-changes.ts';
 import type { Observed } from './observed.ts';
 import { idOf, isWell, namesakeIn, type Snapshot, type Version } from './snapshot.ts';
-import { titleOf } from './words.ts';
 
 type Past = Pick<Observed, 'before' | 'asked' | 'previous' | 'next'> & Partial<Pick<Observed, 'successors'>>;
 

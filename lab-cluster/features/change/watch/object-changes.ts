@@ -4,11 +4,11 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { INVENTED, STAND_IN, SUBSTITUTE } from '../../../api/shared/object/stand-in.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { ObjectName } from '../../../manifests/application/model-types.ts';
+import { nameKey } from '../../../manifests/application/object-names.ts';
 import type { Step } from '../../../manifests/project/delivery/step-types.ts';
 import { isClusterWide } from '../../../manifests/project/needs/definition-needs.ts';
 import { isNamed, itemsAt } from '../../../manifests/project/release.ts';
 import { changedFields, fieldsBelow, fieldsInManifest } from '../../forecast/changed-fields.ts';
-import { nameKey } from '../../try/trial.ts';
 import { isPresent, type Snapshot, type Version } from './snapshot.ts';
 
 export interface ObjectChange {

@@ -41,6 +41,10 @@ export interface Finding {
   /** A database has refused a login. */
   readonly isLogin?: boolean;
   readonly text: string;
+  /** It replaces `text` if a request shows that a warning comes true. */
+  readonly provenText?: string;
+  /** Equal for the requests that fail for the same reason. */
+  readonly identity?: string;
   /** A sentence for each request that shows it. */
   readonly answers?: readonly string[];
   readonly advice?: Advice;

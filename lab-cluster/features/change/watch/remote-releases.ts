@@ -1,10 +1,10 @@
 // Pairs the releases whose chart is in another repository with the fate of their HelmRelease or Application in the run.
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { stringAt } from '../../../clients/kubectl/values.ts';
+import { nameKey } from '../../../manifests/application/object-names.ts';
 import { entryOf } from '../../../manifests/project/applications/heads.ts';
 import { ownerName, unitKey } from '../../../manifests/project/gitops/owner-facts.ts';
 import type { Owner } from '../../../manifests/project/project-types.ts';
-import { nameKey } from '../../try/trial.ts';
 import type { Side } from '../change-types.ts';
 import type { ObjectChange } from './object-changes.ts';
 import type { Observed } from './observed.ts';

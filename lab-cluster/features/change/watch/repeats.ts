@@ -1,8 +1,8 @@
 // Several rules can find the same thing. This keeps the finding that says most.
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
-import { changeReasons } from '../../../manifests/application/change-names.ts';
+import { causesIn } from '../../../base/causes/catalogue.ts';
+import { nameKey } from '../../../manifests/application/object-names.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
-import { nameKey } from '../../try/trial.ts';
 import type { Reason } from '../change-types.ts';
 import type { Finding } from './observed.ts';
 import { idOf } from './snapshot.ts';
@@ -40,6 +40,6 @@ function repeats({ kind, reason, fields = [], fails = false }: Finding, first: F
   if (reason === 'broken' && fails && first.fails === true && kind === first.kind) return true;
   if (reason !== first.reason || (fails && first.fails !== true)) return false;
   // The run and the files can both show a mistake, and two containers can share a claim.
-  if (changeReasons.some((each) => each === reason) && !OF_EACH_CONTAINER.includes(reason)) return false;
+  if (causesIn('change').has(reason) && !OF_EACH_CONTAINER.includes(reason)) return false;
   return fields.length === 0 || !first.fields?.length || deepEqual(first.fields, fields);
 }

@@ -1,10 +1,10 @@
 // Gives a finding its line and its moment, and applies what the user accepts.
 import { counted } from '../../../base/text/phrases.ts';
 import { NO_ADVICE } from '../../../base/text/repair-harm.ts';
+import { nameKey, objectNameOf } from '../../../manifests/application/object-names.ts';
 import { isAccepted } from '../../../manifests/project/accepted.ts';
 import { entryFileOf } from '../../../manifests/sources/source-of.ts';
 import { fieldsInManifest } from '../../forecast/changed-fields.ts';
-import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { type ChangeEffect, type ChangeRequest, type EffectKind, effectTitles, type NotJudged } from '../change-types.ts';
 import type { Finding, Observed } from './observed.ts';
 import { storeKeyOf } from '../../runner/waiting.ts';

@@ -8,8 +8,8 @@ import { entrancesOf } from '../../../manifests/application/entrances/entrances-
 import { allAddressesOf } from '../../../manifests/application/links/address-link.ts';
 import type { Surroundings } from '../../../manifests/application/surroundings.ts';
 import type { Entrance } from '../../../pictures/request/entrance-types.ts';
+import { ask } from '../../runner/ask.ts';
 import {
-  ask,
   type CallProbe,
   callProbe,
   callProbes,

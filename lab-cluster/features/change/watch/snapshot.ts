@@ -6,11 +6,12 @@ import { kindKeyOf } from '../../../manifests/application/surroundings.ts';
 import { mayHaveMore } from '../../../manifests/project/needs/survey.ts';
 import type { Release } from '../../../manifests/project/release.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
-import { type InstalledFiles, type Ruled, rulingOn } from '../../../explain/judge/settled/ruling.ts';
+import type { InstalledFiles, Ruled } from '../../../explain/judge/settled/ruling.ts';
+import { nameKey, objectNameOf } from '../../../manifests/application/object-names.ts';
+import { ruledOn } from '../../runner/answers.ts';
 import { storeKeyOf } from '../../runner/waiting.ts';
 import { hooksOf } from '../../try/order.ts';
 import { withSubstitutes } from '../../runner/substitutes.ts';
-import { nameKey, objectNameOf } from '../../try/trial.ts';
 import { mayMakeObjects } from './custom-kinds.ts';
 
 /** One version of the application. Its model is built when a ruling first needs it. */
@@ -65,9 +66,7 @@ export function snapshotOf(cluster: Cluster, version: Version, objects: readonly
 }
 
 export function judged(cluster: Cluster, version: Version, earlier: KubeObject, timeUs?: number): Ruled | undefined {
-  const key = storeKeyOf(cluster, earlier);
-  const [object, why] = [cluster.objectAt(key, timeUs), cluster.why(key, timeUs)];
-  return object && why && { object, why, ruling: rulingOn(object, why, cluster.parts.application.at(timeUs), version) };
+  return ruledOn(cluster, storeKeyOf(cluster, earlier), version, timeUs);
 }
 
 export function isWell(ruled: Ruled | undefined): boolean {

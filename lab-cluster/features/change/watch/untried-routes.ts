@@ -1,5 +1,6 @@
 // Finds the routes of the new version that no request has shown to work. A route that fails in both versions has no effect.
 import type { ObjectName } from '../../../manifests/application/model-types.ts';
+import { grouped } from '../../../manifests/application/surroundings.ts';
 import { gradeOf } from '../../runner/answers.ts';
 import type { Observed } from './observed.ts';
 import type { Asked } from './requests.ts';
@@ -9,9 +10,11 @@ import { idOf } from './snapshot.ts';
 const ROUTE = /^(?:Ingress|VirtualService|HTTPProxy)$|Route$/;
 
 export function untriedRoutesOf({ changes }: Observed, answers: readonly Asked[]): readonly ObjectName[] {
+  const byObject = grouped(answers, ({ probe }) => [idOf(probe.object)]);
   return [...changes].flatMap(([id, { name, next }]) => {
+    const own = byObject.get(id) ?? [];
+    if (own.some(({ hasMissedWorkload }) => hasMissedWorkload)) return name;
     if (next === undefined || !ROUTE.test(name.kind)) return [];
-    const own = answers.filter(({ probe }) => idOf(probe.object) === id);
     return own.length > 0 && own.every((answer) => gradeOf(answer) !== 'failed') ? [] : name;
   });
 }

@@ -5,6 +5,7 @@ import { listed } from '../../../base/text/phrases.ts';
 import { isMap } from '../../../clients/kubectl/values.ts';
 import { isPrivateField, looksPrivate } from '../../../explain/judge/private-fields.ts';
 import type { ObjectName } from '../../../manifests/application/model-types.ts';
+import { titleOf } from '../../../manifests/application/object-names.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { TOOL_NAMES } from '../../../manifests/project/delivery/detect.ts';
 import type { Step } from '../../../manifests/project/delivery/step-types.ts';
@@ -16,10 +17,6 @@ import { namesakeIn } from './snapshot.ts';
 const MAX_QUOTED_CHARACTERS = 320;
 const MAX_VALUE_CHARACTERS = 100;
 const POD_STEPS = /^spec\.(?:jobTemplate\.spec\.)?template\.(?:spec\.|metadata\.)/;
-
-export function titleOf(object: KubeObject | ObjectName): string {
-  return `${object.kind} ${'metadata' in object ? object.metadata.name : object.name}`;
-}
 
 export function titlesOf(objects: readonly (KubeObject | ObjectName)[]): string {
   return listed([...new Set(objects.map(titleOf))], 3);

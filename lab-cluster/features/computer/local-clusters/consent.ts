@@ -58,7 +58,8 @@ export function usersObjects({ parts: { store }, revision }: Cluster): readonly 
       if (kind === undefined || metadata === undefined || kind === 'Event' || kind === 'Lease') return [];
       const { managedFields = [], name, namespace = '' } = metadata;
       // An object without any field, such as an empty ConfigMap, has no manager.
-      const isPlain = managedFields.length === 0 && name !== 'default' && !/^(?:$|kube-|local-path-storage|ingress-nginx)/.test(namespace);
+      const isPlain =
+        managedFields.length === 0 && name !== 'default' && !/^(?:$|kube-|local-path-storage|ingress-nginx|traefik$)/.test(namespace);
       const isWritten = managedFields.some(({ manager = '', subresource }) => subresource !== 'status' && !SYSTEM_MANAGER.test(manager));
       return isPlain || isWritten ? `${kind.toLowerCase()}/${name}` : [];
     });

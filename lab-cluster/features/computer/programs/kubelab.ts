@@ -165,7 +165,7 @@ function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readon
 function flowChoices(cluster: ComputerLink['cluster'], last: string | undefined): readonly string[] {
   if (last === '--format') return ['text', 'json'];
   const ids = cluster.faults.hidesCauses ? [] : cluster.actions(5).map(({ root }) => String(root));
-  return [...(last === undefined ? ['list', ...ids] : []), '--all', '--format', '--sequence', '--picture'];
+  return [...(last === undefined ? ['list', ...ids] : []), '--all', '--format', '--sequence', '--picture', '--step'];
 }
 
 function namesOf(store: ComputerLink['cluster']['parts']['store'], kind: string, plural: string): readonly string[] {

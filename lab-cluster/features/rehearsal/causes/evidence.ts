@@ -1,5 +1,4 @@
 // Reads what several causes and repairs need: hooks, budgets, events, and the mistakes that the model knows.
-import { lastingStatuses } from '../../../api/core/pod/readiness.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { LabelSelector } from '../../../api/shared/selectors/label-selector.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -9,12 +8,13 @@ import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { type Workload, workloadOf } from '../../../manifests/application/workload.ts';
 import type { Run } from '../run/run.ts';
 import { defineWording, type Explanation } from './cause.ts';
-import { type Ruled, rulingOn } from '../../../explain/judge/settled/ruling.ts';
-import type { Pod } from '../../../api/core/pod/types.ts';
-import { adviceForFiles } from '../../../explain/judge/short-answer.ts';
 import type { Failure } from '../../runner/answers.ts';
+import type { Ruled } from '../../../explain/judge/settled/ruling.ts';
+import { adviceForFiles, type Why } from '../../../explain/judge/why-types.ts';
 import { NO_ADVICE, reworded, safe } from '../../../base/text/repair-harm.ts';
-import type { Why } from '../../../explain/judge/why-types.ts';
+
+/** An explanation that several causes can have. */
+type Reason = Omit<Explanation, 'cause'>;
 
 const words = defineWording({
   answer: ({ why }: { why: Why }) => ({
@@ -42,13 +42,6 @@ export function budgetsOf({ store }: Run, { object, labels }: Workload): readonl
     .filter((budget) => budget.metadata.namespace === object.metadata.namespace && selects(budget));
 }
 
-/** The field that limits evictions, and its words: `minAvailable: 2`. */
-export function limitOf(budget: KubeObject): { readonly field: readonly string[]; readonly text: string } {
-  const name = valueAt(budget, ['spec', 'minAvailable']) === undefined ? 'maxUnavailable' : 'minAvailable';
-  const value = valueAt(budget, ['spec', name]) as number | string | undefined;
-  return { field: ['spec', name], text: value === undefined ? 'no limit' : `${name}: ${value}` };
-}
-
 /** The messages of the events about these objects. */
 export function eventsOf({ store }: Run, objects: readonly KubeObject[], reason: string): readonly string[] {
   const uids = new Set<unknown>(objects.map(({ metadata }) => metadata.uid));
@@ -74,33 +67,17 @@ export function mistakesOf({ application }: Run, object: KubeObject): readonly M
   return all.toSorted((a, b) => Number(b.outcome === 'fails') - Number(a.outcome === 'fails'));
 }
 
-/** What the judge says about the object now. Undefined if it is gone. */
-export function answerAbout(run: Run, asked: KubeObject): Ruled | undefined {
-  const key = run.keyOf(asked);
-  const [object, why] = [run.cluster.objectAt(key), run.cluster.why(key)];
-  return object && why && { object, why, ruling: rulingOn(object, why, run.application) };
-}
-
-/** In the middle of a scenario, the answer about the workload would be about any pod that is starting. */
-export function restartedPods(run: Run, object: KubeObject): readonly (Ruled & { readonly object: Pod })[] {
-  return (workloadOf(object) === undefined ? [] : run.podsOf({ object })).flatMap((pod) => {
-    const hasEnded = lastingStatuses(pod).some(({ restartCount, state }) => restartCount > 0 || state?.terminated !== undefined);
-    const answer = hasEnded ? answerAbout(run, pod) : undefined;
-    return answer === undefined ? [] : [{ ...answer, object: pod }];
-  });
-}
-
 /** The answer is about the object or one of its pods. */
-export function fromAnswer(object: KubeObject, { why, ruling: { mistake } }: Ruled): Explanation {
+export function fromAnswer(object: KubeObject, { why, ruling: { mistake } }: Ruled): Reason {
   if (mistake !== undefined) return fromMistake(mistake);
   const field = why.place?.object.uid === object.metadata.uid ? why.place.path : [];
   return { object, field, ...words.answer({ why }) };
 }
 
-export function fromMistake(mistake: Mistake): Explanation {
+export function fromMistake(mistake: Mistake): Reason {
   return { mistake, object: mistake.object, field: mistake.path, ...words.mistake({ mistake }) };
 }
 
-export function fromFailure(failure: Failure): Explanation {
+export function fromFailure(failure: Failure): Reason {
   return { object: failure.place.object, field: failure.place.path, ...words.failure({ failure }) };
 }

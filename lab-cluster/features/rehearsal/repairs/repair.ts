@@ -2,18 +2,8 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Advice } from '../../../base/text/repair-harm.ts';
 import type { FieldEdit } from '../../../manifests/application/model-types.ts';
-import type { Explanation } from '../causes/cause.ts';
+import { objectNameOf } from '../../../manifests/application/object-names.ts';
 import type { ObjectChange } from '../rehearsal-types.ts';
-import type { Run } from '../run/run.ts';
-import type { Symptom } from '../run/symptom.ts';
-import { identityOf } from '../run/workloads.ts';
-import type { CauseName } from '../../../manifests/application/mistake-names.ts';
-
-export interface Repair {
-  readonly causes: readonly CauseName[];
-  /** Undefined if it does not fit this case. */
-  plan(found: { readonly symptom: Symptom; readonly explanation: Explanation; readonly run: Run }): RepairPlan | undefined;
-}
 
 /** Several repairs can have the same change, so applying one twice must do no harm. */
 export interface RepairPlan {
@@ -21,12 +11,8 @@ export interface RepairPlan {
   readonly changes: readonly ObjectChange[];
 }
 
-export function defineRepair(repair: Repair): Repair {
-  return repair;
-}
-
 export function editing(object: KubeObject, advice: Advice, edits: readonly FieldEdit[]): RepairPlan {
-  return { steps: [advice], changes: [{ object: identityOf(object), edits }] };
+  return { steps: [advice], changes: [{ object: objectNameOf(object), edits }] };
 }
 
 export function joined(plans: readonly (RepairPlan | undefined)[]): RepairPlan {

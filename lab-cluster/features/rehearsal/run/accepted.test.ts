@@ -1,8 +1,6 @@
 // Tests which flags and comments accept a finding.
 import { expect, test } from 'vitest';
-import { ignorableNames } from '../../../manifests/application/mistake-names.ts';
 import { Release } from '../../../manifests/project/release.ts';
-import { causes } from '../causes/registry.ts';
 import { isAccepted } from '../../../manifests/project/accepted.ts';
 
 const LINES = [
@@ -35,10 +33,4 @@ test.each([
   expect(isAccepted(finding, { release, ignored: ['strict-budget:a'] })).toBe(expected);
   expect(isAccepted(finding, { release, ignored: ['budget-allows-no-eviction:web'] })).toBe(true);
   expect(isAccepted({ ...finding, object: undefined }, { release, ignored: [] })).toBe(false);
-});
-
-test('the catalogue and the causes agree on what users can ignore', () => {
-  expect(causes.filter(({ name }) => ignorableNames.includes(name))).toEqual(
-    causes.filter(({ verdict, canBeIgnored }) => verdict === 'finding' || canBeIgnored),
-  );
 });

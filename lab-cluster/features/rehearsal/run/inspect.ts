@@ -8,11 +8,12 @@ import { kindKeyOf } from '../../../manifests/application/surroundings.ts';
 import { chainOf } from '../../../explain/judge/cause.ts';
 import { objectsBehind } from '../../../manifests/application/links/objects-behind.ts';
 import { failureIn, isFailure } from '../../runner/answers.ts';
-import { ask, mainProbes, type Probe } from '../../runner/probes.ts';
+import { mainProbes, type Probe } from '../../runner/probes.ts';
 import type { Run } from './run.ts';
 import { wantedPods } from './workloads.ts';
 import { hasFinding, type Why } from '../../../explain/judge/why-types.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
+import { ask } from '../../runner/ask.ts';
 
 interface Answer {
   readonly key: string;

@@ -1,7 +1,7 @@
 // Finds the Namespaces that kubectl would create after an object in them.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { SYSTEM_NAMESPACES } from '../../../components/apiserver/bootstrap/bootstrap.ts';
-import { isNamed, isNamespace, type ReleasePart } from '../../../manifests/project/release.ts';
+import { isNamed, type ReleasePart } from '../../../manifests/project/release.ts';
+import { lateNamespacesIn } from '../../runner/order.ts';
 import type { Run } from './run.ts';
 
 /** A stand-in has supplied them, so that one finding does not hide all others. */
@@ -9,16 +9,8 @@ export function reportLateNamespaces(run: Run): void {
   const { parts, namespace } = run.setup.release;
   const namespaceOf = ({ apiVersion, kind, metadata }: KubeObject): string | undefined =>
     run.store.catalog.kindOf(apiVersion, kind)?.namespaced === true ? metadata.namespace || namespace : undefined;
-  for (const objects of applyOrders(parts)) {
-    const firsts = new Map<string | undefined, KubeObject>();
-    for (const object of objects) {
-      const name = isNamespace(object) ? object.metadata.name : namespaceOf(object);
-      const first = firsts.get(name);
-      if (first === undefined) firsts.set(name, object);
-      else if (isNamespace(object) && !isNamespace(first) && !SYSTEM_NAMESPACES.includes(object.metadata.name))
-        run.report({ type: 'late-namespace', object, first });
-    }
-  }
+  for (const objects of applyOrders(parts))
+    for (const late of lateNamespacesIn(objects, namespaceOf)) run.report({ type: 'late-namespace', ...late });
 }
 
 /** The objects of one `kubectl apply -f` for all plain files, and of one `kubectl apply -k` for each overlay. helm sorts its objects. */

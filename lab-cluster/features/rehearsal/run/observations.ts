@@ -1,31 +1,30 @@
 // Collects the symptoms of a run. Each is explained at once, while the cluster is still in the state that shows its cause.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { invariant } from '../../../base/sim/invariant.ts';
+import { namesIn } from '../../../base/causes/catalogue.ts';
+import { coversName } from '../../../base/causes/ignored.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
-import type { Cause, Explanation } from '../causes/cause.ts';
+import { canBeIgnored, type Explanation, type Verdict, verdictOf } from '../causes/cause.ts';
+import { findCause } from '../causes/find-cause.ts';
 import { excuseFor } from '../causes/made-up-value.ts';
-import { outsideSimulation } from '../causes/outside-simulation.ts';
-import { causes } from '../causes/registry.ts';
 import type { Remark } from '../rehearsal-types.ts';
-import { repairs } from '../repairs/registry.ts';
-import type { Repair, RepairPlan } from '../repairs/repair.ts';
+import { planRepair } from '../repairs/plan-repair.ts';
+import type { RepairPlan } from '../repairs/repair.ts';
 import type { Run } from './run.ts';
 import { isSharedWeakness } from './shared-weakness.ts';
 import type { ObjectName } from '../../../manifests/application/model-types.ts';
 import type { Disturbance, Symptom } from './symptom.ts';
-import { identityOf } from './workloads.ts';
-import { coversName, mistakeNames } from '../../../manifests/application/mistake-names.ts';
 import { isAccepted, type NamedField } from '../../../manifests/project/accepted.ts';
 import { isSops } from '../../../manifests/application/sops.ts';
 import { wordsOf } from '../../../manifests/application/wording.ts';
 import { hidingSecrets } from '../../../explain/judge/hidden-secrets.ts';
+import { objectNameOf } from '../../../manifests/application/object-names.ts';
 
 export interface Observation extends Omit<Remark, 'scenarios' | 'place'> {
   /** Only for a rejected manifest, and a part that is left out. Other places follow from the object and the field. */
   readonly place: Remark['place'];
   /** Equal for the same cause in the same object, in all runs. */
   readonly key: string;
-  readonly verdict: Cause['verdict'];
+  readonly verdict: Verdict;
   /** The key of the object that has the symptom. */
   readonly subject: string | undefined;
   readonly symptom: Symptom['type'];
@@ -62,6 +61,16 @@ const STUCK: Readonly<Record<Disturbance, string>> = {
   'power-loss': 'may not recover when its node returns',
   scaling: 'cannot scale',
   deletion: 'may not recover from the loss of a pod',
+};
+
+/** The other symptoms are never judged. */
+const EFFECTS: Partial<Record<Symptom['type'], string>> = {
+  rejected: 'cannot be applied',
+  'late-namespace': 'is created too late',
+  'bad-answer': 'does not work',
+  'not-evicted': 'blocks the drain of its node',
+  'data-lost': 'loses its data with its pod',
+  'closed-port': 'refuses requests on one of its ports',
 };
 
 const RACE = '. Here a new pod was ready before the old one stopped, but nothing limits how long scheduling or an image pull can take';
@@ -101,8 +110,10 @@ export class Observations {
   }
 
   #entryFor(symptom: Symptom, run: Run): Entry {
-    const [{ name: cause, verdict, canBeIgnored = verdict === 'finding' }, explanation] = explain(symptom, run);
-    const { object = symptom.object, field = [], facts = [], isOpenEnded = false } = explanation;
+    const found = findCause(symptom, run);
+    const explanation = excuseFor(found, symptom, run) ?? found;
+    const verdict = verdictOf(explanation.cause);
+    const { cause, object = symptom.object, field = [], facts = [], isOpenEnded = false } = explanation;
     const detail = symptom.type === 'rejected' && object === undefined ? symptom.message : isOpenEnded;
     const place = 'place' in symptom ? symptom.place : explanation.place;
     // One line asks for a made-up value, however many objects need it.
@@ -119,7 +130,7 @@ export class Observations {
     const { text: reason } = hide({ text: isOther && explanation.mistake ? `in ${titleOf(object, run)}, ${because}` : because });
     const timeUs = symptom.type === 'loss' ? symptom.endUs : run.cluster.nowUs;
     const isRace = symptom.type === 'loss' && symptom.isRace === true;
-    const own = { name: cause, object: object && identityOf(object), field };
+    const own = { name: cause, object: object && objectNameOf(object), field };
     const first = {
       key,
       cause,
@@ -129,10 +140,11 @@ export class Observations {
       timeUs,
       isOpenEnded,
       isRace,
-      isIgnored: canBeIgnored && [own, ...warningsAbout(cause, symptom, explanation, run)].some((each) => isAccepted(each, run.setup)),
+      isIgnored:
+        canBeIgnored(cause) && [own, ...warningsAbout(cause, symptom, explanation, run)].some((each) => isAccepted(each, run.setup)),
       symptom: symptom.type,
       involved: [symptom.object, object, symptom.type === 'loss' ? symptom.service : undefined].flatMap((each) =>
-        each ? identityOf(each) : [],
+        each ? objectNameOf(each) : [],
       ),
       isShared: isSharedWeakness(cause, symptom, run),
       scenario: this.#scenario,
@@ -142,22 +154,12 @@ export class Observations {
       because: reason.replace(/\.$/, '') + (isRace ? RACE : ''),
       advice: advice?.replace(/\.$/, '') || undefined,
       madeUp: explanation.madeUp,
-      plan: planFor(cause, { symptom, explanation, run }),
+      plan: planFor(explanation, symptom, run),
     };
     const entry = { first, fromUs: timeUs, toUs: timeUs, longestUs: 0 };
     this.#entries.set(key, entry);
     return entry;
   }
-}
-
-function explain(symptom: Symptom, run: Run): readonly [Cause, Explanation] {
-  for (const cause of causes) {
-    const explanation = cause.explain(symptom, run);
-    if (explanation === undefined) continue;
-    const excuse = excuseFor(cause, explanation, symptom, run);
-    return excuse === undefined ? [cause, explanation] : [outsideSimulation, excuse];
-  }
-  invariant(false, () => `no cause explains the symptom ${symptom.type}`);
 }
 
 /** One template can make an object in several namespaces. Their findings would read the same. */
@@ -170,25 +172,13 @@ function titleOf({ kind, metadata: { name, namespace } }: KubeObject, { setup: {
 function effectOf(symptom: Symptom, { disturbance }: Run): string {
   if (symptom.type === 'loss') return symptom.fate === 'no-pods' ? 'can be left without a ready pod' : 'can lose requests';
   if (symptom.type === 'stuck') return STUCK[disturbance];
-  return {
-    rejected: 'cannot be applied',
-    'late-namespace': 'is created too late',
-    'bad-answer': 'does not work',
-    'not-evicted': 'blocks the drain of its node',
-    'data-lost': 'loses its data with its pod',
-    'closed-port': 'refuses requests on one of its ports',
-    unasked: '',
-    'assumed-hook': '',
-    'mount-changed': '',
-    'left-out': '',
-    untried: '',
-  }[symptom.type];
+  return EFFECTS[symptom.type] ?? '';
 }
 
 /** After any edit, SOPS may refuse to decrypt its file. */
-function planFor(cause: Cause['name'], found: Parameters<Repair['plan']>[0]): RepairPlan | undefined {
-  const { release } = found.run.setup;
-  const plan = repairs.find((repair) => repair.causes.includes(cause))?.plan(found);
+function planFor(explanation: Explanation, symptom: Symptom, run: Run): RepairPlan | undefined {
+  const { release } = run.setup;
+  const plan = planRepair(explanation, symptom, run);
   const isEncrypted = plan?.changes.some(({ object }) =>
     release.objects.some((each) => release.isManifestOf(each, object) && isSops(each)),
   );
@@ -199,9 +189,11 @@ function planFor(cause: Cause['name'], found: Parameters<Repair['plan']>[0]): Re
 function warningsAbout(cause: string, { object }: Symptom, { mistake }: Explanation, run: Run): readonly NamedField[] {
   // Building the model takes time, and most causes have no warning.
   const stored =
-    object === undefined || !Object.keys(mistakeNames).some((name) => coversName(name, cause))
-      ? undefined
-      : run.store.objectAt(run.keyOf(object));
+    object === undefined || !namesIn('check').some((name) => coversName(name, cause)) ? undefined : run.store.objectAt(run.keyOf(object));
   const same = stored === undefined ? [] : run.application.mistakesOf(stored).filter(({ name }) => coversName(name, cause));
-  return (mistake === undefined ? same : [mistake]).map((each) => ({ name: each.name, object: identityOf(each.object), field: each.path }));
+  return (mistake === undefined ? same : [mistake]).map((each) => ({
+    name: each.name,
+    object: objectNameOf(each.object),
+    field: each.path,
+  }));
 }

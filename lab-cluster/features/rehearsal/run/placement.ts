@@ -28,19 +28,18 @@ export async function gather(run: Run, domain: Domain): Promise<void> {
   const pods = movable.flatMap((workload) => run.podsOf(workload)).filter(({ spec }) => others.includes(spec.nodeName ?? ''));
   if (pods.length === 0) return;
   run.disturbance = 'deletion';
-  await onOtherNodes(run, others, async () => {
-    for (const pod of pods) await run.delete(pod);
+  await onOtherNodes(run, others, () => {
+    for (const pod of pods) run.delete(pod);
   });
 }
 
 /** The pods that `act` causes avoid the nodes if they can. Ends when the workloads have settled. */
-export async function onOtherNodes(run: Run, nodes: readonly (string | undefined)[], act: () => Promise<void>): Promise<void> {
-  await run.withoutNodes(nodes, async () => {
-    await act();
-    if (nodes.length === 0) return;
-    for (const _ of run.whileProgressing())
-      if (run.workloads.every((workload) => run.isComplete(workload) || run.podsOf(workload).some(isUnschedulable))) break;
-  });
+export async function onOtherNodes(run: Run, nodes: readonly (string | undefined)[], act: () => void | Promise<void>): Promise<void> {
+  run.cordon(nodes);
+  await act();
+  const isPlaced = (workload: Workload): boolean => run.isComplete(workload) || run.podsOf(workload).some(isUnschedulable);
+  if (nodes.length > 0) run.waitUntil(() => run.workloads.every(isPlaced));
+  run.uncordon();
   run.settle();
 }
 

@@ -2,8 +2,9 @@
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
-import type { ApiResponse } from '../../../api/shared/requests/request.ts';
+import type { ApiRequest } from '../../../api/shared/requests/request.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { stringAt } from '../../../clients/kubectl/values.ts';
 import type { Application } from '../../../manifests/application/application.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
 import { type Workload, workloadOf } from '../../../manifests/application/workload.ts';
@@ -71,20 +72,11 @@ export class Run {
 
   /** It remembers what each tool has applied. Its first use comes after the cluster's start, and before the stand-ins. */
   get installer(): TrialInstaller {
-    const { cluster } = this;
-    return (this.#installer ??= new TrialInstaller(cluster, this.api, {
-      get dateMs() {
-        return cluster.dateMs;
-      },
-      get nowUs() {
-        return cluster.nowUs;
-      },
-      runUntil: async (us) => {
-        cluster.runUntil(us);
-        this.onSecond?.();
-        // The tool would wait in vain for a pod that only the scenario keeps from its node.
-        if (this.#cordoned.length > 0 && this.store.listAt<Pod>('pods').some(isUnschedulable)) await this.#uncordon();
-      },
+    return (this.#installer ??= new TrialInstaller(this.cluster, this.api, (us) => {
+      this.cluster.runUntil(us);
+      this.onSecond?.();
+      // The tool would wait in vain for a pod that only the scenario keeps from its node.
+      if (this.#cordoned.length > 0 && this.store.listAt<Pod>('pods').some(isUnschedulable)) this.uncordon();
     }));
   }
 
@@ -137,21 +129,40 @@ export class Run {
     return `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}${namespace === undefined ? '' : `/namespaces/${namespace}`}/${kind.toLowerCase()}s/${name}`;
   }
 
-  async patch(object: KubeObject, body: object): Promise<void> {
-    const headers = { 'content-type': 'application/merge-patch+json' };
-    this.#expect(object, await this.api.request({ method: 'PATCH', path: this.pathOf(object), headers, body }));
+  patch(object: KubeObject, body: object): void {
+    const headers = { 'content-type': 'application/strategic-merge-patch+json' };
+    this.send({ method: 'PATCH', path: this.pathOf(object), headers, body }, object);
   }
 
-  async delete(pod: Pod): Promise<void> {
-    this.#expect(pod, await this.api.request({ method: 'DELETE', path: this.pathOf(pod) }));
+  delete(pod: Pod): void {
+    this.send({ method: 'DELETE', path: this.pathOf(pod) }, pod);
   }
 
-  /** Cordons the nodes while `act` runs. */
-  async withoutNodes(names: readonly (string | undefined)[], act: () => Promise<void>): Promise<void> {
+  /** Returns the body of the response. */
+  send(request: ApiRequest, object?: KubeObject): unknown {
+    const { code = 500, body } = this.api.requestNow(request) ?? {};
+    if (code >= 300) this.onRefusal(stringAt(body, 'message') ?? 'it got no answer', object);
+    return body;
+  }
+
+  protected onRefusal(error: string, object: KubeObject | undefined): void {
+    this.report({ type: 'untried', object, obstacle: { name: 'request-rejected', error } });
+  }
+
+  /** False if the pod stays, as it does when a budget protects it. */
+  evict(pod: Pod): boolean {
+    const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: pod.metadata.name } };
+    const { code = 500 } = this.api.requestNow({ method: 'POST', path: `${this.pathOf(pod)}/eviction`, body }) ?? {};
+    return code < 300 || code === 404;
+  }
+
+  cordon(names: readonly (string | undefined)[]): void {
     this.#cordoned = this.store.listAt('nodes').filter(({ metadata }) => names.includes(metadata.name));
-    for (const node of this.#cordoned) await this.patch(node, { spec: { unschedulable: true } });
-    await act();
-    await this.#uncordon();
+    for (const node of this.#cordoned) this.patch(node, { spec: { unschedulable: true } });
+  }
+
+  uncordon(): void {
+    for (const node of this.#cordoned.splice(0)) this.patch(node, { spec: { unschedulable: null } });
   }
 
   wait(seconds: number): void {
@@ -164,6 +175,11 @@ export class Run {
   /** Yields after each second, for as long as the pods make progress. */
   whileProgressing(): Iterable<void> {
     return this.#seconds(until(this.#watched(this.workloads), () => false));
+  }
+
+  /** Waits until the condition holds, or until the pods make no more progress. */
+  waitUntil(isReached: () => boolean): void {
+    for (const _ of this.whileProgressing()) if (isReached()) return;
   }
 
   waitForPrograms(): void {
@@ -194,10 +210,6 @@ export class Run {
     this.failed.add(this.keyOf(object));
   }
 
-  async #uncordon(): Promise<void> {
-    for (const node of this.#cordoned.splice(0)) await this.patch(node, { spec: { unschedulable: null } });
-  }
-
   #watched(workloads: readonly Workload[]): Watched {
     return { cluster: this.cluster, keys: workloads.map(({ object }) => this.keyOf(object)), stepSeconds: 1 };
   }
@@ -211,14 +223,5 @@ export class Run {
   #giveUp(): void {
     this.report({ type: 'untried', object: undefined, obstacle: { name: 'too-slow' } });
     for (const key of this.applied) this.failed.add(key);
-  }
-
-  #expect(object: KubeObject, { code, body }: ApiResponse): void {
-    if (code >= 300)
-      this.report({
-        type: 'untried',
-        object,
-        obstacle: { name: 'request-rejected', error: String(valueAt(body, ['message'])) },
-      });
   }
 }

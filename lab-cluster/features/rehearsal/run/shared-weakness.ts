@@ -1,7 +1,7 @@
 // Tells the requests that a change loses from those that any rollout of either version would lose.
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import type { CauseName } from '../../../manifests/application/mistake-names.ts';
+import type { CauseName } from '../../../base/causes/catalogue.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
 import type { Run } from './run.ts';
 import type { Symptom } from './symptom.ts';

@@ -60,6 +60,8 @@ export type Symptom =
   /** The rehearsal could not try something. */
   | { readonly type: 'untried'; readonly object: KubeObject | undefined; readonly obstacle: Obstacle };
 
+export type SymptomOf<Type extends Symptom['type']> = Extract<Symptom, { readonly type: Type }>;
+
 /** A request has failed. */
 export interface Loss {
   readonly type: 'loss';
@@ -83,6 +85,8 @@ export interface Loss {
   /** No request has failed, because ending pods still answered while the Service had no ready one. */
   readonly isRace?: true;
 }
+
+export type WorkloadLoss = Loss & { readonly workload: Workload };
 
 export interface DataFolder {
   readonly placed: PlacedContainer;

@@ -1,14 +1,8 @@
 // Reads from stored workloads what scenarios and causes need to know.
 import type { Pod } from '../../../api/core/pod/types.ts';
-import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { workloadCounts } from '../../../explain/view/workload-counts.ts';
-import type { ObjectName } from '../../../manifests/application/model-types.ts';
 import type { PlacedContainer, Workload } from '../../../manifests/application/workload.ts';
-
-export function identityOf({ kind, metadata: { namespace, name } }: KubeObject): ObjectName {
-  return { kind, namespace, name };
-}
 
 export function wantedPods({ object }: Pick<Workload, 'object'>): number {
   return workloadCounts(object).wanted;

@@ -6,7 +6,7 @@ import { underTraffic } from '../run/traffic.ts';
 import { defineScenario } from './scenario.ts';
 
 /** As in kubectl. */
-const RETRY_SECONDS = 5;
+export const EVICTION_RETRY_SECONDS = 5;
 
 interface OwnedPod {
   readonly pod: Pod;
@@ -21,30 +21,29 @@ export const drain = defineScenario({
     const pods = evictablePods(run).map(({ pod }) => pod);
     if (pods.length === 0) return 'skipped';
     run.assumptions.add('In one run all nodes are drained at once, as when a new node pool replaces them.');
-    return underTraffic(run, 'eviction', async () => {
+    return underTraffic(run, 'eviction', () => {
       // Simplified: the same nodes stand for the new pool.
-      if (run.variation.hasWorstPlacement) await evict(run, ({ metadata }) => pods.some((old) => old.metadata.uid === metadata.uid));
+      if (run.variation.hasWorstPlacement) evict(run, ({ metadata }) => pods.some((old) => old.metadata.uid === metadata.uid));
       else
-        for (const node of new Set(pods.map(({ spec }) => spec.nodeName)))
-          await run.withoutNodes([node], () => evict(run, ({ spec }) => spec.nodeName === node));
+        for (const node of new Set(pods.map(({ spec }) => spec.nodeName))) {
+          run.cordon([node]);
+          evict(run, ({ spec }) => spec.nodeName === node);
+          run.uncordon();
+        }
       run.settle();
     });
   },
 });
 
-async function evict(run: Run, isChosen: (pod: Pod) => boolean): Promise<void> {
+function evict(run: Run, isChosen: (pod: Pod) => boolean): void {
   const chosen = (): readonly OwnedPod[] => evictablePods(run).filter(({ pod }) => isChosen(pod));
   let second = 0;
   for (const _ of run.whileProgressing()) {
     const left = chosen();
     if (left.length === 0) return;
-    if (second++ % RETRY_SECONDS !== 0) continue;
-    for (const { pod, object } of left) {
-      if (pod.metadata.deletionTimestamp !== undefined) continue;
-      const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: pod.metadata.name } };
-      const { code } = await run.api.request({ method: 'POST', path: `${run.pathOf(pod)}/eviction`, body });
-      if (code < 300 && object.kind === 'Pod') run.fail(object);
-    }
+    if (second++ % EVICTION_RETRY_SECONDS !== 0) continue;
+    for (const { pod, object } of left)
+      if (pod.metadata.deletionTimestamp === undefined && run.evict(pod) && object.kind === 'Pod') run.fail(object);
   }
   for (const { pod, object } of chosen()) {
     run.report({ type: 'not-evicted', object, pod });

@@ -34,9 +34,9 @@ export const restart = defineScenario({
     const old = new Set(run.store.listAt('pods').map(({ metadata }) => metadata.uid));
     const avoided = run.variation.hasWorstPlacement ? written.map(({ pod }) => pod.spec.nodeName) : [];
     await underTraffic(run, 'deletion', () =>
-      onOtherNodes(run, avoided, async () => {
+      onOtherNodes(run, avoided, () => {
         for (const { workload, pod } of chosen) {
-          await run.delete(pod);
+          run.delete(pod);
           if (workload.object.kind === 'Pod') run.fail(pod);
         }
       }),

@@ -15,8 +15,8 @@ export const rollout = defineScenario({
     if (rolling.length === 0) return 'skipped';
     const metadata = { annotations: { 'kubectl.kubernetes.io/restartedAt': new Date(run.cluster.dateMs).toISOString() } };
     return underTraffic(run, 'update', () =>
-      onOtherNodes(run, nodesWithDisks(run), async () => {
-        for (const { object } of rolling) await run.patch(object, { spec: { template: { metadata } } });
+      onOtherNodes(run, nodesWithDisks(run), () => {
+        for (const { object } of rolling) run.patch(object, { spec: { template: { metadata } } });
       }),
     );
   },

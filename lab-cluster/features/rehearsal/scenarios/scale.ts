@@ -21,12 +21,12 @@ export const scale = defineScenario({
       return high > low ? [{ object, scaler, low, high }] : [];
     });
     if (steps.length === 0) return 'skipped';
-    return underTraffic(run, 'scaling', async () => {
+    return underTraffic(run, 'scaling', () => {
       for (const level of ['high', 'low'] as const) {
         for (const { object, scaler, [level]: replicas } of steps) {
           // Otherwise the autoscaler would undo the change.
-          if (scaler !== undefined) await run.patch(scaler, { spec: { minReplicas: replicas, maxReplicas: replicas } });
-          await run.patch(object, { spec: { replicas } });
+          if (scaler !== undefined) run.patch(scaler, { spec: { minReplicas: replicas, maxReplicas: replicas } });
+          run.patch(object, { spec: { replicas } });
         }
         run.settle();
         // The new pods get requests before they are removed.

@@ -2,6 +2,7 @@
 // Each container must find the data of its writable claims where it was. Only equal mounts give a pass. A marker can only show a loss.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { mountAt } from '../../../manifests/application/hazards/reading/mounts.ts';
+import { objectNameOf } from '../../../manifests/application/object-names.ts';
 import type { PlacedContainer, Workload } from '../../../manifests/application/workload.ts';
 import type { Release } from '../../../manifests/project/release.ts';
 import { commonClaim, isOnWritableClaim, keepsData, type RunningMount, runningMounts } from '../run/claim-mounts.ts';
@@ -14,7 +15,6 @@ import type { Run } from '../run/run.ts';
 import { containerSuccessors, lastingOf, workloadSuccessors } from '../../../manifests/application/successors.ts';
 import type { DataFolder } from '../run/symptom.ts';
 import { underTraffic } from '../run/traffic.ts';
-import { identityOf } from '../run/workloads.ts';
 import { defineScenario } from './scenario.ts';
 
 export const upgrade = defineScenario({
@@ -114,7 +114,7 @@ function isReplaced(run: Run, old: RunningContainer, next: RunningContainer): bo
 }
 
 function isIn(release: Release | undefined, { object }: Workload): boolean {
-  return release?.objects.some((manifest) => release.isManifestOf(manifest, identityOf(object))) === true;
+  return release?.objects.some((manifest) => release.isManifestOf(manifest, objectNameOf(object))) === true;
 }
 
 /** It is in the first pod. In a StatefulSet, that is the same member before and after. */

@@ -28,6 +28,7 @@ const OF_KIND: Readonly<Record<string, Orders>> = {
     ],
     [/^(?:load-balancer\.hetzner\.cloud|loadbalancer\.openstack\.org|kube-vip\.io|(?:lbipam|io)\.cilium[\w.]*)\//, 'balancer'],
     [/^external-dns\.alpha\.kubernetes\.io\//, 'dns'],
+    [/^traefik\.ingress\.kubernetes\.io\/service\.(?:sticky|middlewares|serverstransport|passhostheader|n\w+lb)/i, 'proxy'],
   ],
   ServiceAccount: [
     [/^(?:eks\.amazonaws\.com\/role-arn|iam\.gke\.io\/gcp-service-account|azure\.workload\.identity\/client-id)$/, 'identity'],

@@ -35,7 +35,6 @@ const SERVERS: Readonly<Record<string, Gaps>> = {
   mongod: { files: /^\/etc\/mongo|^\/docker-entrypoint-initdb/ },
   'rabbitmq-server': { files: /^\/etc\/rabbitmq/, variables: /^RABBITMQ_(?!DEFAULT_(?:USER|PASS)$)/ },
   etcd: { variables: /^ETCD_CONFIG_FILE$/ },
-  'gateway-proxy': { files: /^\/etc\/traefik/ },
   nginx: { files: /^\/docker-entrypoint\.d/ },
   httpd: { files: /^\/usr\/local\/apache2\/conf|\.htaccess$/ },
   wordpress: {
@@ -61,10 +60,10 @@ export const ignoredSettings = defineRule<Assumption>({
       const { container, path } = placed;
       const image = definitionOf(container, around);
       if (workload === undefined || image === undefined) continue;
-      // The options of a proxy configure its simulated controller, but nothing reads its files.
-      const isProxy = image.server?.[0] === 'gateway-proxy' && image.component !== undefined;
-      if (!isProxy && !isBuiltInProgram(image, container)) continue;
-      const options = isProxy ? [] : ownOptions(image, container);
+      // A proxy reports the options that it does not simulate when it starts.
+      const isProxy = image.onlyWith !== undefined && image.component === 'gateway-controller';
+      if (isProxy || !isBuiltInProgram(image, container)) continue;
+      const options = ownOptions(image, container);
       if (options === undefined) continue;
       const gaps = gapsOf(image);
       const settings = settingsOf(workload, placed, around);
@@ -76,7 +75,7 @@ export const ignoredSettings = defineRule<Assumption>({
         variables: [...new Set(unreadVariables(container, settings, gaps, image))],
       };
       const hasUnread = Object.values(unread).some(({ length }) => length > 0);
-      const demands = isProxy ? [] : untestedNeeds(image, container, workload);
+      const demands = untestedNeeds(image, container, workload);
       if ((!hasUnread && demands.length === 0) || endsAtStart(image, workload, placed, around)) continue;
       const base = { name: 'ignored-setting', about: 'setting', object, path } as const;
       if (hasUnread) yield { ...base, ...programAssumptions.unreadSettings({ image: container.image, ...unread }) };

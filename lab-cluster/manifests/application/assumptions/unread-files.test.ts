@@ -26,7 +26,6 @@ test.each([
   ['bitnami/nginx', '/opt/bitnami/nginx/conf/nginx.conf', CONFIG_MAP],
   ['haproxy', '/usr/local/etc/haproxy', CONFIG_MAP],
   ['haproxy, command: [sh, -c, "exec haproxy -f /lb.cfg"]', '/lb.cfg', CONFIG_MAP],
-  ['traefik', '/etc/traefik', CONFIG_MAP],
   ['httpd', '/usr/local/apache2/conf/extra', 'hostPath: {path: /a}}]'],
   [MYSQL, '/etc/mysql/conf.d', FILLED],
   [REDIS, '/c', FILLED],

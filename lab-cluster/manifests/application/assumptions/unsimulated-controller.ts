@@ -29,7 +29,8 @@ const NAMINGS: Readonly<Record<string, Naming>> = {
   Pod: { role: 'scheduler', path: ['spec', 'schedulerName'] },
 };
 
-const SIMULATED = /^(?:k8s\.io\/.*nginx.*|default-scheduler|kubernetes\.io\/no-provisioner|disk\.csi\.cloud\.lab)$/;
+const SIMULATED =
+  /^(?:k8s\.io\/.*nginx.*|traefik\.io\/ingress-controller|default-scheduler|kubernetes\.io\/no-provisioner|disk\.csi\.cloud\.lab)$/;
 
 export const unsimulatedController = defineRule<Assumption>({
   kinds: Object.keys(NAMINGS),

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { Labels } from '../../../api/shared/selectors/selector.ts';
 import type { Card, CardRole } from '../../../pictures/diagram-types.ts';
-import { pathsOf } from '../ingress-nginx.ts';
+import { pathsOf } from '../ingress-controller.ts';
 import { workloadOf } from '../workload.ts';
 
 const MAX_FACTS = 4;

@@ -4,7 +4,7 @@ import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import type { Card, CardKey, Diagram, Line, Problem, WorkloadFacts } from '../../../pictures/diagram-types.ts';
 import { listsBy } from '../../../pictures/layout/lists.ts';
-import { lookKey, type Looks, looksIn, newLooks } from '../../../pictures/looks.ts';
+import { lookKey, type Looks, looksIn, newLooks } from '../../../pictures/legend/looks.ts';
 import type { Application } from '../application.ts';
 import type { Mistake } from '../model-types.ts';
 import { grouped } from '../surroundings.ts';
@@ -37,6 +37,8 @@ export interface Observed {
   readonly endpoints: (service: CardKey, workload: CardKey) => readonly string[];
   /** They replace the mistakes and the assumptions of the model. */
   readonly problems: readonly (Mistake | Failure)[];
+  /** Those of `problems` that stand for no root cause. */
+  readonly uncounted?: ReadonlySet<Mistake | Failure> | undefined;
   readonly assumed: ReadonlyMap<string, readonly string[]>;
 }
 
@@ -77,6 +79,7 @@ function problemsOf(sketch: Sketch, { observed, placeOf }: DiagramOptions): read
       ...(field && { object: sketch.keyOf(field.object), path: field.path }),
       ...(place && { place }),
       ...(effects && { effects }),
+      ...(observed?.uncounted?.has(each) && { isUncounted: true }),
     };
   });
   const distinct = [...new Map(problems.map((problem) => [problem.key, problem])).values()];
@@ -121,7 +124,8 @@ function filled(sketch: Sketch, cards: readonly Card[], lines: readonly Line[], 
 function withExisting(planned: WorkloadFacts, existing: WorkloadFacts | undefined): WorkloadFacts {
   if (existing === undefined) return planned;
   if (planned.podCount <= existing.podCount) return { ...existing, room: Math.max(planned.room, existing.room) };
-  return { ...planned, pods: [...existing.pods, ...planned.pods.slice(existing.pods.length)], isFailing: existing.isFailing };
+  const { trouble, status } = existing;
+  return { ...planned, pods: [...existing.pods, ...planned.pods.slice(existing.pods.length)], ...(trouble && { trouble, status }) };
 }
 
 function looksOf(sketch: Sketch, { cluster, looks }: DiagramOptions): Looks {

@@ -1,4 +1,5 @@
 // Draws the ways from outside into an application: Services with an outside address, Ingress controllers and Gateways.
+import { TRAEFIK } from '../../../api/networking/ingress/controllers.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import { PROXY_OF } from '../../../api/gateway/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -18,7 +19,7 @@ interface Product {
 
 const PRODUCTS: readonly Product[] = [
   { word: 'nginx', image: /ingress-nginx\/controller|nginx-ingress(?:-controller)?(?:[:@]|$)/ },
-  { word: 'traefik', image: /(?:^|\/)traefik(?:[:@]|$)/ },
+  { word: 'traefik', image: TRAEFIK.image },
   { word: 'haproxy', image: /haproxy.*ingress/ },
   { word: 'kong', image: /(?:^|\/)kong(?:-gateway)?(?:[:@]|$)/ },
 ];
@@ -38,9 +39,10 @@ export function foldControllers(sketch: Sketch): ReadonlyMap<CardKey, CardKey> {
     const [named] = link.targets;
     const written = valueAt(named, ['spec', 'controller']) ?? valueAt(named, ['spec', 'controllerName']);
     const name = typeof written === 'string' ? written : link.wants.name;
-    const fitting = candidates.filter(({ word }) =>
-      route.kind === 'Gateway' ? word === 'traefik' && name.includes(word) : name === '' ? hasAddress(route) : name.includes(word),
-    );
+    const fitting = candidates.filter(({ word }) => {
+      if (route.kind === 'Gateway') return word === TRAEFIK.className && name.includes(word);
+      return name === '' ? hasAddress(route) || word === TRAEFIK.className : name.includes(word);
+    });
     const chosen = fitting.find(({ options }) => options.includes(`--controller-class=${name}`)) ?? fitting[0];
     if (chosen !== undefined) controllers.set(key, chosen.key);
   }

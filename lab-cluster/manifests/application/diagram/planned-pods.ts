@@ -26,7 +26,7 @@ export function plannedFacts(object: KubeObject, { namespace, name, standsFor = 
     CronJob: 'on schedule',
   };
   const count = words[object.kind] ?? counted(podCount, 'replica');
-  return { room: roomOf(object), pods, podCount, count, status: portText(object, around), isFailing: false };
+  return { room: roomOf(object), pods, podCount, count, status: portText(object, around) };
 }
 
 /** Replicas plus surge. */

@@ -1,13 +1,13 @@
 // Turns a mistake, or a failure that the cluster has shown, into a problem with its note and its place in the diagram.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
+import { causeNamed } from '../../../base/causes/catalogue.ts';
 import type { Problem } from '../../../pictures/diagram-types.ts';
 import { lineKey } from '../../../pictures/line-key.ts';
 import type { Mistake, Note } from '../model-types.ts';
 import { rows } from '../note-rows.ts';
 import { inFuture } from './future.ts';
 import type { Sketch } from './sketch.ts';
-import { futureTitles, titles } from './titles.ts';
 
 /** What only the running cluster shows, such as a crash. */
 export interface Failure extends Pick<Mistake, 'object' | 'path' | 'state' | 'because' | 'other'> {
@@ -42,7 +42,7 @@ export function problemOf(sketch: Sketch, found: Mistake | Failure, tense: 'pres
   const key = sketch.keyOf(object);
   const isFuture = tense === 'future' && found.name !== 'observed';
   const { wrong, near } = found.note?.wrong === undefined ? rowsOfEdit(found) : found.note;
-  const usual = found.name === 'observed' ? found.note.title : ((isFuture ? futureTitles[found.name] : undefined) ?? titles[found.name]);
+  const usual = found.name === 'observed' ? found.note.title : usualTitle(found.name, isFuture);
   const card = sketch.cardOf(key) ?? (found.other && sketch.cardOf(sketch.keyOf(found.other))) ?? userOf(sketch, object) ?? key;
   const line = lineOf(sketch, found, card);
   const [, namespace, last] = key.split('/');
@@ -110,4 +110,9 @@ function rowsOfEdit({ name, object, path, repair: { edits = [] } }: Mistake | Fa
 function shortText(value: unknown): string | undefined {
   const text = typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';
   return text === '' || text.length > MAX_VALUE_CHARACTERS || text.includes('\n') ? undefined : text;
+}
+
+function usualTitle(name: Mistake['name'], isFuture: boolean): string {
+  const { title = '', futureTitle = title } = causeNamed(name, 'check') ?? {};
+  return isFuture ? futureTitle : title;
 }

@@ -5,6 +5,7 @@ import type { Ingress, IngressBackend } from '../../../api/networking/ingress/ty
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { coversHost } from '../../../base/text/host-names.ts';
 import type { Entrance, EntranceRequest } from '../../../pictures/request/entrance-types.ts';
+import { routerSettingsOf } from '../../../unix/servers/traefik/rules/annotations.ts';
 import { exampleOf } from './pattern-example.ts';
 
 interface TextMatch {
@@ -47,16 +48,27 @@ function portsOf({ spec: { ports = [] } }: Service): readonly Rule[] {
   }));
 }
 
-function ingressRules({ metadata: { annotations = {} }, spec }: Ingress): readonly Rule[] {
-  const { rules = [], tls = [], defaultBackend } = spec;
-  const hasPatterns = annotations[`${NGINX}use-regex`] === 'true' || `${NGINX}rewrite-target` in annotations;
-  const secureHosts = tls.flatMap(({ hosts = [] }) => hosts);
+/** Whether a client should use HTTPS: the host has a certificate, or Traefik's annotations allow nothing else. */
+export function usesHttps({ metadata, spec }: Ingress, host: string): boolean {
+  const { hasTls, entryPoints } = routerSettingsOf(metadata.annotations);
+  if (hasTls) return true;
+  if (entryPoints.length === 1 && /^web(?:secure)?$/.test(entryPoints.join())) return entryPoints[0] === 'websecure';
+  return (spec.tls ?? []).some(({ hosts = [] }) => hosts.some((each) => coversHost(each, host)));
+}
+
+function ingressRules(ingress: Ingress): readonly Rule[] {
+  const { annotations = {} } = ingress.metadata;
+  const { rules = [], defaultBackend } = ingress.spec;
+  const hasPatterns =
+    annotations[`${NGINX}use-regex`] === 'true' ||
+    `${NGINX}rewrite-target` in annotations ||
+    routerSettingsOf(annotations).pathMatcher === 'PathRegexp';
   const ruleOf = (label: string, written: string, path: string, backend: IngressBackend | undefined): Rule => {
     const host = exampleHost(
       written,
       rules.map((rule) => rule.host),
     );
-    const scheme = secureHosts.some((each) => coversHost(each, host)) ? 'https' : 'http';
+    const scheme = usesHttps(ingress, host) ? 'https' : 'http';
     return { label, detail: backend?.service?.name ?? '', canOpen: true, request: { scheme, ...(host !== '' && { host }), path } };
   };
   const own = rules.flatMap(({ host = '', http }) => {

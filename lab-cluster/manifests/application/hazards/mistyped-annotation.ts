@@ -1,9 +1,13 @@
-// The API server stores any annotation, so a mistyped one silently has no effect. ingress-nginx has a rule of its own.
+// The API server stores any annotation, so a mistyped one silently has no effect. The ingress controllers have rules of their own.
+import type { Ingress } from '../../../api/networking/ingress/types.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
+import { invalidAnnotation } from '../../../unix/servers/traefik/rules/annotations.ts';
 import { defineWording } from '../finding.ts';
 import type { Finding } from '../model-types.ts';
 import { NameIndex } from '../near-miss.ts';
 import { defineRule } from '../rule.ts';
+import type { Surroundings } from '../surroundings.ts';
+import { traefikOf } from '../traefik.ts';
 
 /** Names that differ by a letter, such as `port` and `ports`, must both be here if both exist. */
 const NAMES: Readonly<Record<string, string>> = {
@@ -40,16 +44,19 @@ export const mistypedAnnotation = defineRule<Finding>({
     for (const key of Object.keys(annotations)) {
       // Without a prefix, a key is the user's own.
       if (KEYS.has(key) || !key.includes('/')) continue;
-      const meant = around
-        .index(knownKeys)
-        .near(key)
-        .find(({ likeness }) => likeness === 'typo')?.name;
+      if (object.kind === 'Ingress' && key === invalidAnnotation('router', annotations) && traefikOf(object as Ingress, around)) continue;
+      const meant = annotationMeantBy(key, around);
       if (meant === undefined || Object.hasOwn(annotations, meant)) continue;
       const path = ['metadata', 'annotations', key];
       yield { name: 'mistyped-annotation', outcome: 'may-fail', object, path, ...causes.annotationTypo({ key, meant, path }) };
     }
   },
 });
+
+export function annotationMeantBy(key: string, around: Surroundings): string | undefined {
+  const near = KEYS.has(key) ? [] : around.index(knownKeys).near(key);
+  return near.find(({ likeness }) => likeness === 'typo')?.name;
+}
 
 function knownKeys(): NameIndex {
   return new NameIndex(KEYS);

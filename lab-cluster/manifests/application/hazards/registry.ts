@@ -31,6 +31,7 @@ import { backendProtocol } from './ingress/backend-protocol.ts';
 import { nginxNames, nginxSnippets, nginxValues } from './ingress/nginx-annotations.ts';
 import { nginxPaths, nginxRewrite } from './ingress/nginx-paths.ts';
 import { tlsHosts } from './ingress/tls-hosts.ts';
+import { annotationsOfNginx, ignoredByTraefik, patternsOfTraefik } from './ingress/traefik.ts';
 import { mistypedAnnotation } from './mistyped-annotation.ts';
 import { filePermissions } from './mounts/file-permissions.ts';
 import { imageSubPath } from './mounts/image-sub-path.ts';
@@ -109,6 +110,9 @@ export const hazardRules: readonly Rule<Finding>[] = [
   fixedReplicas,
   tlsHosts,
   nginxPaths,
+  annotationsOfNginx,
+  ignoredByTraefik,
+  patternsOfTraefik,
   nginxRewrite,
   nginxSnippets,
   nginxValues,

@@ -4,7 +4,6 @@ import { printPath } from '../../../api/shared/schema/field-path.ts';
 import type { FieldEdit, Mistake } from '../model-types.ts';
 import type { ApplicationInput } from '../surroundings.ts';
 import { applicationOf } from '../testing.ts';
-import { hazardNames } from './names.ts';
 
 export const OWN_IMAGE = 'image: ghcr.io/acme/shop:1';
 
@@ -62,9 +61,10 @@ function mistakesIn(
   scope: ApplicationInput['scope'],
 ): readonly { readonly mistake: Mistake; readonly index: number }[] {
   const application = applicationOf(documents.join('\n---\n'), { scope });
-  return application.around.objects.flatMap((object, index) =>
-    application.mistakesOf(object).flatMap((mistake) => (Object.hasOwn(hazardNames, mistake.name) ? [{ mistake, index }] : [])),
-  );
+  return application.around.objects.flatMap((object, index) => {
+    const ofLinks = application.linksOf(object).flatMap((link) => (link.state === 'broken' ? [link.mistake] : []));
+    return application.mistakesOf(object).flatMap((mistake) => (ofLinks.includes(mistake) ? [] : [{ mistake, index }]));
+  });
 }
 
 function withEdits(text: string, edits: readonly FieldEdit[]): string {

@@ -1,12 +1,13 @@
 // Makes the link for one address in the settings of a workload: to its Service and port, or to what the user probably meant.
 import type { Service, ServicePort } from '../../../api/core/service/types.ts';
-import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { isBelow, valueAt } from '../../../api/shared/schema/field-path.ts';
 import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import { type Address, addressesOf } from '../addresses.ts';
-import type { Setting } from '../container-settings.ts';
+import { type Setting, settingsOf } from '../container-settings.ts';
 import { defineWording } from '../finding.ts';
+import { imageOf } from '../hazards/reading/image-facts.ts';
 import { answerAt, runningContainers } from '../listening.ts';
 import { isUnreadable, namesAround } from '../look-up.ts';
 import type { Link, Note, Repair } from '../model-types.ts';
@@ -147,11 +148,21 @@ export function absentServicesOf(workload: Workload, around: Surroundings): read
   return allAddressesOf(workload, around).flatMap((address) => {
     const { host, use, setting } = address;
     const wants = use === 'mention' || host === 'localhost' ? undefined : serviceHostOf(host, object.metadata.namespace, around)?.wants;
-    if (wants === undefined || around.named(wants).length > 0) return [];
+    if (wants === undefined || wants.name === 'kubernetes' || around.named(wants).length > 0 || isUnread(workload, address, around))
+      return [];
     const link = addressLink(workload, address, around);
     // A host in a Secret makes no link.
     return (link === undefined ? setting.isSecret : link.state === 'unknown') ? [{ address, wants }] : [];
   });
+}
+
+/** nginx reads no variable by itself. Only a command or a mounted file, such as a template, can pass one on to it. */
+function isUnread(workload: Workload, { variable, setting }: Address, around: Surroundings): boolean {
+  const placed = workload.containers.find(({ path }) => isBelow(setting.path, path));
+  if (variable === undefined || placed === undefined) return false;
+  const { command, args } = placed.container;
+  if (imageOf(placed.container, around).definition?.server?.[0] !== 'nginx' || command !== undefined || args !== undefined) return false;
+  return ![...settingsOf(workload, placed, around).files.values()].some(({ text }) => text.includes(variable));
 }
 
 /**

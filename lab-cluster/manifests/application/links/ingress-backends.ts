@@ -1,4 +1,6 @@
 // Links an Ingress to the Services of its paths, and to their ports.
+import { INGRESS_NGINX } from '../../../api/networking/ingress/controllers.ts';
+import { servingController } from '../ingress-controller.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import type { Ingress, IngressBackend } from '../../../api/networking/ingress/types.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
@@ -7,7 +9,6 @@ import { defineWording } from '../finding.ts';
 import type { Link } from '../model-types.ts';
 import { namedLink } from '../named-link.ts';
 import { defineRule } from '../rule.ts';
-import { isOfIngressNginx } from './ingress-class.ts';
 import { portsOf, withServicePort } from './service-port-fault.ts';
 import { lookUp } from '../look-up.ts';
 import type { Surroundings } from '../surroundings.ts';
@@ -21,6 +22,7 @@ export const ingressBackends = defineRule<Link, Ingress>({
   kinds: ['Ingress'],
   *find(ingress, around) {
     const backends = backendsOf(ingress);
+    const controller = servingController(ingress, around);
     const usable = backends.filter(([backend]) => mayServe(backend, ingress, around));
     for (const [{ service }, at] of backends) {
       const port = service?.port?.name || service?.port?.number;
@@ -33,8 +35,8 @@ export const ingressBackends = defineRule<Link, Ingress>({
       const isTarget = portsOf(link.targets as readonly Service[]).some(({ targetPort }) => targetPort === port);
       const path = [...at, 'service', 'port', typeof port === 'string' ? 'name' : 'number'];
       // Unlike other controllers, ingress-nginx also accepts the targetPort of the Service.
-      if (isTarget && isOfIngressNginx(ingress, around)) yield link;
-      else yield withServicePort(link, port, { state, outcome: isTarget ? 'may-fail' : 'fails', path }, around);
+      if (isTarget && controller === INGRESS_NGINX) yield link;
+      else yield withServicePort(link, port, { state, outcome: isTarget && controller === undefined ? 'may-fail' : 'fails', path }, around);
     }
   },
 });

@@ -11,7 +11,7 @@ const CLIENT_ISSUERS = 'nginx.ingress.kubernetes.io/auth-tls-secret';
 export const ASKS_CERT_MANAGER = /^(?:cert-?manager\.(?:k8s\.)?io\/|kubernetes\.io\/tls-acme$)/;
 
 const causes = defineWording({
-  answersHTTPSWithoutCertificate: () => ({ state: 'answers HTTPS without its certificate' }),
+  lacksCertificate: () => ({ state: 'has no certificate for HTTPS' }),
   refusesAllRequests: () => ({ state: 'refuses all requests' }),
 });
 
@@ -23,7 +23,7 @@ export const ingressSecrets = defineRule<Link, Ingress>({
     for (const [index, { secretName: name }] of (from.spec.tls ?? []).entries()) {
       if (!name) continue;
       const need = { from, path: ['spec', 'tls', index, 'secretName'], role: 'needs', wants: { kind: 'Secret', namespace, name } } as const;
-      const effect = { outcome: 'fails', ...causes.answersHTTPSWithoutCertificate() } as const;
+      const effect = { outcome: 'fails', ...causes.lacksCertificate() } as const;
       const link = namedLink(need, { name: 'missing-secret', ...effect, fits: mayHaveCertificate }, around);
       if (isIssued && link.state !== 'whole') yield unknownLink(need, `cert-manager creates Secret ${name}`);
       else yield withKey(withKey(link, { key: 'tls.key' }, effect, around), { key: 'tls.crt' }, effect, around);

@@ -1,6 +1,7 @@
 // Finds the mistakes that show only when Flux and Argo CD objects are followed, for `check` and `try`.
+import type { NameIn } from '../../../base/causes/catalogue.ts';
+import { isIgnored } from '../../../base/causes/ignored.ts';
 import { listed } from '../../../base/text/phrases.ts';
-import { type gitopsNames, isIgnored } from '../../application/mistake-names.ts';
 import type { ObjectName } from '../../application/model-types.ts';
 import { grouped } from '../../application/surroundings.ts';
 import { stringAt } from '../../../clients/kubectl/values.ts';
@@ -18,7 +19,7 @@ import { Release } from '../release.ts';
 import { ancestorsOf, fieldOf, ownerName, unitKey } from './owner-facts.ts';
 
 export interface OwnerMistake {
-  readonly name: keyof typeof gitopsNames | 'duplicate-object';
+  readonly name: NameIn<'gitops'> | 'duplicate-object';
   readonly object: ObjectName;
   readonly place: Place;
   readonly text: string;

@@ -1,9 +1,10 @@
 // For `kubelab check --complete`: the places that name an object which no file has. It covers each version of an application.
+import type { MistakeName } from '../../../base/causes/catalogue.ts';
+import { isIgnored } from '../../../base/causes/ignored.ts';
 import type { ImageCatalogue } from '../../../components/node/images/image-catalogue.ts';
 import type { Application } from '../../application/application.ts';
 import { plainKind } from '../../application/links/known-kinds/name-fields.ts';
 import { isUnreadable } from '../../application/look-up.ts';
-import { isIgnored, type MistakeName } from '../../application/mistake-names.ts';
 import type { Link } from '../../application/model-types.ts';
 import { unseenPods } from '../../application/selection.ts';
 import { valueAt } from '../../../clients/kubectl/values.ts';

@@ -5,8 +5,10 @@ import type { Need } from './need-types.ts';
 
 type Named = Pick<Need, 'kind' | 'name' | 'keys' | 'madeFrom'>;
 
-/** `Secret db`, `the node label disk=ssd` or `a default IngressClass`. */
+/** `Secret db`, `the node label disk=ssd` or `a default StorageClass`. */
 export function needTitle({ kind, name }: Named): string {
+  // Some controllers serve an Ingress without a class, also if no class is the default.
+  if (kind === 'IngressClass' && name === '') return 'a controller for Ingresses without a class';
   return name === '' ? `a default ${kind}` : `${/^[A-Z]\w+$|^shared/.test(kind) ? '' : 'the '}${kind} ${shownName(name)}`;
 }
 

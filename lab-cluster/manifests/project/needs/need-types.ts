@@ -1,4 +1,5 @@
 // What an application expects of its cluster, and what the simulation uses in its place. Plain data.
+import type { IngressController } from '../../../api/networking/ingress/controllers.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import type { FieldEdit, ObjectName } from '../../application/model-types.ts';
@@ -31,7 +32,7 @@ export interface StandIn {
   /** A program may fail on its content. */
   readonly isInvented?: boolean;
   readonly manifests?: readonly StandInManifest[];
-  readonly addOn?: 'ingressController' | 'gatewayKinds' | 'gatewayController';
+  readonly addOn?: IngressController['name'] | 'gatewayKinds' | 'gatewayController';
   readonly label?: readonly [key: string, value: string];
 }
 
@@ -50,6 +51,6 @@ export interface StandInManifest {
 /** A need as the editor offers it. */
 export interface OfferedNeed extends ObjectName {
   readonly line: string;
-  /** ingress-nginx is what the files ask for, or they name no controller. */
-  readonly isIngressNginx?: true;
+  /** Set if the stand-in is the ingress controller that the files ask for, or if they name none. */
+  readonly controller?: Pick<IngressController, 'name' | 'caveat'>;
 }

@@ -2,13 +2,12 @@
 import { GATEWAY_GROUP } from '../../../api/gateway/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { ingressNeeds } from './ingress-needs.ts';
 import type { Need, StandIn, StandInManifest } from './need-types.ts';
 import { type Absent, replacedField, type Survey, textsAt } from './survey.ts';
 
-const NGINX = 'k8s.io/ingress-nginx';
 const OWN_CONTROLLER = 'kubelab.example/gateway-controller';
 const GATEWAY_VERSION = `${GATEWAY_GROUP}/v1`;
-const BY_NGINX: StandIn = { behaviour: 'that ingress-nginx serves', addOn: 'ingressController' };
 const BY_OWN: StandIn = { behaviour: "that kubelab's own controller serves", addOn: 'gatewayController' };
 
 export function routeNeeds(survey: Survey): readonly Need[] {
@@ -42,44 +41,6 @@ function settingNeeds(gateway: KubeObject): readonly Need[] {
 
 function runs({ workloads }: Survey, image: string): boolean {
   return workloads.some(({ spec }) => spec.containers.some((container) => container.image?.includes(image)));
-}
-
-function ingressNeeds(survey: Survey): readonly Need[] {
-  const { around } = survey;
-  if (around.ofKind('Ingress').length === 0) return [];
-  const hasController = runs(survey, 'ingress-nginx/controller');
-  const standIn = hasController ? {} : BY_NGINX;
-  const absent = survey.absent('IngressClass').map((each): Need => {
-    const name = each.name || 'stand-in';
-    const annotations = each.name === '' ? { 'ingressclass.kubernetes.io/is-default-class': 'true' } : {};
-    const manifests = [
-      { apiVersion: 'networking.k8s.io/v1', kind: each.kind, metadata: { name, annotations }, spec: { controller: NGINX } },
-    ];
-    // ingress-nginx takes only one value of the old annotation, but any number of classes.
-    const neededBy = each.neededBy.map((use) => {
-      const edits = [{ op: 'remove', path: use.path } as const, { op: 'set', path: ['spec', 'ingressClassName'], value: name } as const];
-      return use.path[0] === 'metadata' && name !== 'nginx' ? { ...use, edits } : use;
-    });
-    return { ...each, neededBy, standIn: { ...standIn, manifests } };
-  });
-  const unserved = around
-    .ofKind('IngressClass')
-    .filter((each) => !hasController || !textsAt(each, 'spec.controller')[0]?.includes('nginx'));
-  const ofSnippets = hasController ? [] : around.ofKind('Ingress').flatMap(snippetNeeds);
-  return [
-    ...absent,
-    ...ofSnippets,
-    ...unserved.map((object) => replacedField('ingress controller', object, ['spec', 'controller'], NGINX, standIn)),
-  ];
-}
-
-/** The stand-in would refuse the Ingress, and the real controller may not. The warning of the files stays. */
-function snippetNeeds(ingress: KubeObject): readonly Need[] {
-  const standIn = { behaviour: 'that ignores the snippets' };
-  return textsAt(ingress, 'metadata.annotations.#')
-    .filter((key) => /^nginx\.ingress\.kubernetes\.io\/.*-snippet$/.test(key))
-    .map((key) => replacedField('ingress setting', ingress, ['metadata', 'annotations', key], undefined, standIn))
-    .map((need) => ({ ...need, name: 'allow-snippet-annotations' }));
 }
 
 function gatewayNeeds(survey: Survey): readonly Need[] {

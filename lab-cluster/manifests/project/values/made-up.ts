@@ -8,6 +8,7 @@ import { type Application, createApplication } from '../../application/applicati
 import { objectsBehind } from '../../application/links/objects-behind.ts';
 import { objectOfManifest } from '../../application/manifest-object.ts';
 import type { Mistake, ObjectName } from '../../application/model-types.ts';
+import { objectNameOf } from '../../application/object-names.ts';
 import type { ApplicationInput } from '../../application/surroundings.ts';
 import { CONFIG_FILE } from '../project-root.ts';
 import type { Release } from '../release.ts';
@@ -73,7 +74,7 @@ class MadeUpValues {
     if (this.#uses.length === 0) return undefined;
     if (failure.isRejection) return this.#behindRejection(failure);
     if (failure.isLogin) return this.#behindLogin(failure);
-    const troubles = this.#files.troubles.filter(({ object, path }) => failure.isAt(nameOf(object), path));
+    const troubles = this.#files.troubles.filter(({ object, path }) => failure.isAt(objectNameOf(object), path));
     const named = troubles.filter(({ mistake }) => mistake?.name === failure.name);
     const meant = named.length > 0 ? named : troubles.filter(({ mistake }) => mistake === undefined || failure.name === 'broken');
     const values = meant.map((trouble) => this.#behindTrouble(trouble));
@@ -114,7 +115,7 @@ class MadeUpValues {
 
   /** A field that the object leaves out, such as its namespace, has no line that a failure could blame. */
   #useAt({ isAt }: Failure): Use | undefined {
-    return this.#uses.find(({ manifest, path }) => valueAt(manifest, path) !== undefined && isAt(nameOf(manifest), path));
+    return this.#uses.find(({ manifest, path }) => valueAt(manifest, path) !== undefined && isAt(objectNameOf(manifest), path));
   }
 
   /** Either end may have the value: the client, the database, or the settings of one of them. */
@@ -124,7 +125,8 @@ class MadeUpValues {
       const variable = path.at(-1) === 'value' ? valueAt(manifest, [...path.slice(0, -1), 'name']) : path.at(-1);
       return value.type !== 'namespace' && [String(variable), value.name].some((name) => OF_LOGINS.test(name));
     };
-    return this.#uses.find((use) => isOfLogin(use) && behind.some((each) => this.#release.isManifestOf(use.manifest, nameOf(each))))?.value;
+    return this.#uses.find((use) => isOfLogin(use) && behind.some((each) => this.#release.isManifestOf(use.manifest, objectNameOf(each))))
+      ?.value;
   }
 
   #behindRejection(failure: Failure): MadeUpValue | undefined {
@@ -208,8 +210,4 @@ class Files {
 function keepsValue(mistake: Mistake | undefined, { standIn, pieces }: Use): boolean {
   const texts = (mistake?.repair.edits ?? []).flatMap((edit) => (edit.op === 'set' && typeof edit.value === 'string' ? edit.value : []));
   return pieces.join('') !== '' && texts.some((text) => text.includes(standIn));
-}
-
-function nameOf({ kind, metadata: { namespace, name } }: KubeObject): ObjectName {
-  return { kind, namespace, name };
 }

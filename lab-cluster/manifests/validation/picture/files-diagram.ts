@@ -1,11 +1,12 @@
 // The diagram of files, for `kubelab draw` and the preview. Its problems have their lines, and respect what the user has switched off.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { isIgnored } from '../../../base/causes/ignored.ts';
 import { type Application, createApplication } from '../../application/application.ts';
 import { diagramOf } from '../../application/diagram/diagram.ts';
 import type { Link, Mistake } from '../../application/model-types.ts';
 import type { ApplicationInput } from '../../application/surroundings.ts';
 import type { Diagram, Place } from '../../../pictures/diagram-types.ts';
-import type { Looks } from '../../../pictures/looks.ts';
+import type { Looks } from '../../../pictures/legend/looks.ts';
 import { offsetOfLine } from '../../../clients/kubectl/yaml-text.ts';
 import type { FieldPath, Range } from '../field-ranges.ts';
 import { pathIn } from '../warnings/kustomized-mistake.ts';
@@ -14,7 +15,6 @@ import { type Switch, switchesIn } from '../warnings/switches.ts';
 import type { ManifestFile, WrittenPart } from '../warnings/written-document.ts';
 import { type DrawnObjects, nameKeyOf, type Origin } from './drawn-objects.ts';
 import { lineAt, type ManifestInFile, placeIn } from './excerpt.ts';
-import { isIgnored } from '../../application/mistake-names.ts';
 
 export interface FilesDiagramOptions {
   readonly files: ReadonlyMap<string, ManifestFile>;

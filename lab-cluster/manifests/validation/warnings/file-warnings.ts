@@ -1,5 +1,6 @@
 // The warnings of the application model for the files of a workspace or a command line. It decides which files form an application.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { isIgnored } from '../../../base/causes/ignored.ts';
 import { type Application, bugText, createApplication } from '../../application/application.ts';
 import type { Link, Mistake, ObjectName } from '../../application/model-types.ts';
 import { type ApplicationInput, grouped } from '../../application/surroundings.ts';
@@ -15,7 +16,6 @@ import { hasServiceAndWorkload, isCollection } from './loose-files.ts';
 import { mistakeProblems } from './mistake-problem.ts';
 import { switchesIn } from './switches.ts';
 import type { Content, ManifestFile, PlacedDocument, WrittenObject } from './written-document.ts';
-import { isIgnored } from '../../application/mistake-names.ts';
 
 export interface WarningOptions {
   /** The editor also offers to switch a warning off. */

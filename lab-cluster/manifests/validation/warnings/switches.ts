@@ -1,8 +1,9 @@
 // Reads and writes the comments that switch warnings off: `# kubelab-ignore: NAME`, also with `-document` and `-file`. Pure.
 import { Lexer } from 'yaml';
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
+import { namesIn } from '../../../base/causes/catalogue.ts';
+import { coversName, ignorableNames, isIgnorable, nameInEntry } from '../../../base/causes/ignored.ts';
 import { offsetOfLine } from '../../../clients/kubectl/yaml-text.ts';
-import { chartNames, coversName, ignorableNames, isIgnorable, nameInEntry } from '../../application/mistake-names.ts';
 import type { Range } from '../field-ranges.ts';
 import type { Problem, TextChange } from '../manifest-types.ts';
 
@@ -10,7 +11,7 @@ export const MARK = 'kubelab-ignore';
 /** A reason may follow the names, after ` -- ` or in brackets. */
 const COMMENT = /kubelab-ignore(-[\w-]*)?(?::|(?=\s|$))((?:[\s,]*\w[\w-]*)*)/;
 
-export const CHART_WARNINGS: readonly string[] = Object.keys(chartNames);
+export const CHART_WARNINGS: readonly string[] = namesIn('chart');
 
 export interface Switch {
   readonly name: string;

@@ -13,14 +13,9 @@ test('takes the longest wording that fits, and shortens only the last one', () =
   expect(canvas.wrap('no acme/payments:1.2', 100, 3)).toEqual(['no acme/', 'payments:', '1.2']);
 });
 
-test('shortens a name by whole words, and keeps more than a suffix', () => {
-  const names = ['my-prometheus-mysql-exporter', '/var/lib/postgresql/data', 'elasticsearchmaster-0', 'elasticsearch-x2kqp'];
-  expect(names.map((name) => new Canvas(room).fit(name, 160, { cut: 'name' }))).toEqual([
-    '…mysql-exporter',
-    '…/data',
-    'elasti…hmaster-0',
-    'elasti…rch-x2kqp',
-  ]);
+test('a name loses its end, but a pod keeps its random suffix', () => {
+  const names = ['my-prometheus-mysql-exporter', 'elasticsearch-x2kqp'];
+  expect(names.map((name) => new Canvas(room).fit(name, 160, { cut: 'name' }))).toEqual(['my-prometheus-m…', 'elasticse…-x2kqp']);
 });
 
 test('escapes texts, labels and ids', () => {

@@ -1,18 +1,19 @@
 // One painting of an open box: it magnifies, fits texts, and collects the parts that the user can select.
 import { grown } from '../../layout/boxes.ts';
 import type { Box } from '../../layout-types.ts';
+import { nameForms } from '../../legend/short-names.ts';
 import { boxAt } from '../../paint/geometry.ts';
 import { Pen } from '../../paint/pen.ts';
 import { type Run, shortened } from '../../paint/words.ts';
 import type { Tone, Words } from '../lane-types.ts';
 import type { BoxPart, Painted, PlacedText, Room } from '../painted-types.ts';
-import { shadesOf } from './tones.ts';
+import { shadesOf } from '../../legend/tones.ts';
 
 /** Text is 11 px high unless the look says otherwise. */
 export interface TextLook extends Omit<Run, 'text'> {
   readonly anchor?: 'start' | 'middle' | 'end';
-  /** If no wording fits, the last one loses its end, or its middle, or is left out. A `name` first loses whole words at its start. */
-  readonly cut?: 'end' | 'middle' | 'name' | 'all';
+  /** If no wording fits, the last one loses its end, or its middle, or is left out. A name follows the legend's rule. */
+  readonly cut?: 'end' | 'middle' | 'name' | 'name-in-workload' | 'all';
 }
 
 export const NAME: TextLook = { ink: 'strong', face: 'strong', size: 12 };
@@ -34,11 +35,6 @@ export function inFull(words: Words | undefined): string {
 }
 
 const MAX_LETTERS_AT_EACH_END = 60;
-
-/** The names of a Helm release all begin alike. An ending keeps a real word, and not just a number or a pod's random suffix. */
-function endingsOf(name: string): readonly string[] {
-  return [...name.matchAll(/-(?=.*[aeiouy])(?=.{4})|(?=\/[^/])/g)].map(({ index, 0: dash }) => `…${name.slice(index + dash.length)}`);
-}
 
 export class Canvas {
   /** For shapes. Texts go through `text`, so that the audit knows their bodies. */
@@ -71,7 +67,10 @@ export class Canvas {
     const whole = wordings.find(fits);
     if (whole !== undefined || look.cut === 'all') return whole ?? '';
     const text = wordings.at(-1) ?? '';
-    if (look.cut === 'name') return endingsOf(text).find(fits) ?? this.fit(text, width, { ...look, cut: 'middle' });
+    if (look.cut === 'name' || look.cut === 'name-in-workload') {
+      const forms = nameForms(text, look.cut === 'name' ? 'alone' : 'in-workload');
+      return forms.find(fits) ?? this.fit(text, width, { ...look, cut: 'end' });
+    }
     if (look.cut !== 'middle')
       return shortened(this.pen.measure, [{ size: 11, ...look, text }], width)[0]?.text.replace(/^\u2026$/, '') ?? '';
     const letters = Array.from(text);

@@ -2,11 +2,14 @@
 import { type Area, areaAt, at } from '../../architecture/area.ts';
 import { grown } from '../../layout/boxes.ts';
 import type { Box, Point } from '../../layout-types.ts';
+import { paintHexagon, paintShape, type Shape } from '../../legend/shapes.ts';
+import { paintStateMark } from '../../legend/state-marks.ts';
+import type { ObjectState } from '../../legend/states.ts';
 import type { Icon } from '../../paint/icons.ts';
-import { paintHexagon } from '../../paint/marks.ts';
+import type { Style } from '../../paint/pen.ts';
 import type { Said, Tone, Words } from '../lane-types.ts';
 import { type Canvas, NAME, ON_SOLID, STRONG, toned } from './canvas.ts';
-import { shadesOf } from './tones.ts';
+import { shadesOf } from '../../legend/tones.ts';
 
 export type BodyForm = 'plain' | 'acting' | 'soft' | 'solid' | 'outline' | 'due';
 
@@ -18,11 +21,15 @@ export interface NamedBox {
   /** A component has a hexagon, and an object a bare icon. */
   readonly isComponent?: boolean | undefined;
   readonly form?: BodyForm | undefined;
+  readonly shape?: Shape | undefined;
 }
 
-export function paintBody({ pen }: Canvas, box: Box, tone: Tone, form: BodyForm = 'plain', radius = 8): void {
+/** `outline` is the shape of an object's kind, or the radius of anything else. */
+export function paintBody({ pen }: Canvas, box: Box, tone: Tone, form: BodyForm = 'plain', outline: number | Shape = 8): void {
   const { line, solid, face, soft, rim, dashes } = shadesOf(tone);
-  if (form === 'acting') for (const by of [1, 2, 3, 5, 7]) pen.rect(grown(box, by), radius + by, { fill: line, opacity: 0.06 });
+  const draw = (style: Style, by = 0): void =>
+    typeof outline === 'number' ? pen.rect(grown(box, by), outline + by, style) : paintShape(pen, outline, grown(box, by), style);
+  if (form === 'acting') for (const by of [1, 2, 3, 5, 7]) draw({ fill: line, opacity: 0.06 }, by);
   const styles = {
     plain: { fill: face, stroke: rim, dashes },
     acting: { fill: face, stroke: line, width: 2, dashes },
@@ -31,12 +38,14 @@ export function paintBody({ pen }: Canvas, box: Box, tone: Tone, form: BodyForm 
     outline: { fill: 'paper', stroke: line, dashes },
     due: { fill: 'paper', stroke: line, dashes: '3 3' },
   } as const;
-  pen.rect(box, radius, styles[form]);
-  if (form === 'acting') pen.rect(box, radius, { stroke: 'actingRim', width: 3 });
+  draw(styles[form]);
+  if (form === 'acting') draw({ stroke: 'actingRim', width: 3 });
 }
 
 /** From 28 px of height the detail stands under the name, and from 40 px under the icon too. */
-export function paintNamed(canvas: Canvas, box: Area, { tone, icon, name, detail, isComponent, form }: NamedBox): void {
+export function paintNamed(canvas: Canvas, body: Area, { tone, icon, name, detail, isComponent, form, shape }: NamedBox): void {
+  const inset = shape === 'pill' || shape === 'ticket' ? 4 : 0;
+  const box = areaAt(body.x + inset, body.y, body.width - 2 * inset, body.height);
   const isDeep = detail !== undefined && box.height >= 40;
   const isStacked = detail !== undefined && box.height >= 28 && !isDeep;
   const y = isDeep ? box.midY - 8 : box.midY;
@@ -44,11 +53,11 @@ export function paintNamed(canvas: Canvas, box: Area, { tone, icon, name, detail
   const width = box.right - x - 4;
   // A long detail also takes the room under the icon.
   const isLong = isStacked && !isComponent && canvas.widthOf(detail.words, toned(detail.tone)) > width;
-  paintBody(canvas, box, tone, form);
+  paintBody(canvas, body, tone, form, shape);
   if (isComponent) paintHexagon(canvas.pen, icon, at(box.x + 15, y), shadesOf(tone).line, { size: Math.min(20, box.height - 5) });
   else canvas.pen.icon(icon, at(box.x + 13, isLong ? y - 6.5 : y), shadesOf(tone).line, { size: isLong ? 12 : 14, width: 1.4 });
   canvas.within(box, () => {
-    const cut = isComponent ? 'middle' : 'name';
+    const cut = 'name';
     const isLarge = isComponent && canvas.widthOf(name, NAME) <= width;
     const used = canvas.text(name, x, isStacked ? y - 6.5 : y, width, { ...(isLarge ? NAME : STRONG), cut });
     const look = { ...toned(detail?.tone), cut } as const;
@@ -65,13 +74,14 @@ export function paintChip(canvas: Canvas, box: Area, words: Words, tone: Tone, f
   canvas.within(box, () => canvas.text(words, box.midX, box.midY, box.width - 6, { ...look, anchor: 'middle', cut: 'middle' }));
 }
 
-/** 12 px wide. Each state has its own shape, so colour is never the only sign. */
-export function paintSign(canvas: Canvas, centre: Point, tone: Tone): void {
+const TONE_STATES: Partial<Record<Tone, ObjectState>> = { bad: 'failing', warn: 'waiting', starting: 'starting', assumed: 'assumed' };
+
+/** The mark of the state that has this tone, 13 px wide. Any other tone gets a dot. */
+export function paintSign({ pen }: Canvas, centre: Point, tone: Tone): void {
   const { line } = shadesOf(tone);
-  if (tone === 'assumed') canvas.text('?', centre.x, centre.y, 12, { ...STRONG, anchor: 'middle' });
-  else if (tone === 'bad') canvas.pen.icon('cross', centre, line, { size: 14, width: 2 });
-  else if (tone === 'warn') canvas.pen.icon('cronJob', centre, line, { size: 12, width: 2 });
-  else canvas.pen.disc(centre, 3.5, tone === 'idle' ? { stroke: line } : { fill: line });
+  const state = TONE_STATES[tone];
+  if (state !== undefined) paintStateMark(pen, state, centre, 6.5);
+  else pen.disc(centre, 4, tone === 'idle' ? { stroke: line } : { fill: line });
 }
 
 /** Horizontal bands, centred in `height`. Each grows from its least to its most height. Returns the area of a band by its index. */

@@ -17,7 +17,11 @@ const MAX_WIDTH = 140;
 /** How far beside its dot a name may begin or end. */
 const MAX_DRIFT = 18;
 
-export function placeMomentNames(canvas: Canvas, moments: readonly LaneMoment[], scale: TimeScale): readonly PlacedName[] {
+export function placeMomentNames(
+  canvas: Pick<Canvas, 'fit' | 'widthOf'>,
+  moments: readonly LaneMoment[],
+  scale: TimeScale,
+): readonly PlacedName[] {
   const [start, end] = [scale.left - 16, scale.right + 4];
   let placed: readonly PlacedName[] = [];
   for (const { atUs, words } of [...moments].sort((a, b) => b.atUs - a.atUs)) {

@@ -1,6 +1,7 @@
 // Paints the pods of a workload over time: one stripe for each pod, or areas for many, between the limits of its rollout.
 import { counted } from '../../../base/text/phrases.ts';
 import { type Area, areaAt, at } from '../../architecture/area.ts';
+import { paintStateMark } from '../../legend/state-marks.ts';
 import { pair, short } from '../../paint/geometry.ts';
 import type { Style } from '../../paint/pen.ts';
 import { inFull, MUTED, STRONG, type TextLook, toned } from '../kit/canvas.ts';
@@ -12,6 +13,8 @@ import { timeOnScale, xOfTime } from './time-scale.ts';
 const MAX_STRIPES = 12;
 const MAX_STEPS_IN_TEXT = 16;
 const LABEL = 14;
+/** Half the gap that a restart leaves in a stripe. */
+const BREAK = 7;
 
 interface Plot extends Track {
   readonly chart: PodChart;
@@ -36,6 +39,7 @@ export function paintChart(track: Track, lane: Lane, chart: PodChart): void {
   const plot: Plot = { ...track, chart, columns, yOf: (pods) => base - ((base - top) * pods) / Math.max(1, chart.top) };
   canvas.pen.path(`M${pair(at(scale.left, base))}H${short(scale.right)}`, { stroke: 'edge', opacity: 0.2 });
   const patches = chart.top > MAX_STRIPES ? paintAreas(plot) : paintStripes(plot);
+  paintRestarts(plot);
   for (const limit of chart.limits) if (limit.field !== 'replicas') paintLimit(plot, limit);
   canvas.pen.path(`M${pair(at(xOfTime(scale, lanes.atUs), row.y))}v${row.height}`, { stroke: 'strong', width: 1.3 });
   for (const stripe of STRIPES) nameStripe(plot, stripe, patches);
@@ -49,7 +53,8 @@ export function chartText(lanes: Lanes, chart: PodChart): readonly string[] {
     const parts = STRIPES.filter((stripe) => counts[stripe] > 0).map((stripe) => `${counts[stripe]} ${inFull(wordsOf(chart, stripe))}`);
     return `from ${timeOnScale(lanes, atUs)}: ${parts.join(' and ') || 'none'}`;
   };
-  return [...chart.limits.map((limit) => limitText(chart, limit)), ...steps.map(stepText)];
+  const restarts = (chart.restarts ?? []).slice(-MAX_STEPS_IN_TEXT).map(({ atUs }) => `a restart at ${timeOnScale(lanes, atUs)}`);
+  return [...chart.limits.map((limit) => limitText(chart, limit)), ...steps.map(stepText), ...restarts];
 }
 
 function limitText({ readyWord }: PodChart, { field, written, pods }: ChartLimit): string {
@@ -57,7 +62,8 @@ function limitText({ readyWord }: PodChart, { field, written, pods }: ChartLimit
   return `${field} ${written}${meanings[field]}`;
 }
 
-function paintStripes({ canvas, chart, columns, yOf }: Plot): readonly Patch[] {
+function paintStripes(plot: Plot): readonly Patch[] {
+  const { canvas, chart, columns, yOf } = plot;
   const patches: Patch[] = [];
   const pitch = yOf(0) - yOf(1);
   const gap = pitch > 8 ? 2 : 1;
@@ -70,12 +76,28 @@ function paintStripes({ canvas, chart, columns, yOf }: Plot): readonly Patch[] {
       if (last !== undefined && (last.stripe === stripe || right - left < 0.5)) last.right = right;
       else runs.push({ stripe, left, right });
     }
-    for (const { stripe, left, right } of runs)
+    for (const { stripe, left, right } of runs.flatMap((run) => brokenAt(run, breaksOf(plot, level))))
       if (stripe !== undefined && right > left)
         patches.push({ stripe, box: areaAt(left, yOf(level + 1) + gap / 2, Math.max(1.5, right - left - 1), pitch - gap) });
   }
   for (const { stripe, box } of patches) canvas.pen.rect(box, Math.min(3, pitch / 3), styleOf(chart, stripe));
   return patches;
+}
+
+/** Where restarts break the stripe of this level, from left to right. */
+function breaksOf({ chart: { restarts = [] }, scale }: Plot, level: number): readonly number[] {
+  return restarts.filter((restart) => restart.level === level).map(({ atUs }) => xOfTime(scale, atUs));
+}
+
+function brokenAt<Run extends { readonly left: number; readonly right: number }>(run: Run, breaks: readonly number[]): readonly Run[] {
+  const inside = breaks.filter((x) => x > run.left && x <= run.right);
+  const lefts = [run.left, ...inside.map((x) => x + BREAK)];
+  return lefts.map((left, index) => ({ ...run, left, right: (inside[index] ?? run.right + BREAK - 1) - BREAK + 1 }));
+}
+
+function paintRestarts({ canvas, chart: { restarts = [] }, scale, yOf }: Plot): void {
+  const radius = Math.max(3.5, Math.min(BREAK - 1, (yOf(0) - yOf(1)) / 2));
+  for (const { atUs, level } of restarts) paintStateMark(canvas.pen, 'failing', at(xOfTime(scale, atUs), yOf(level + 0.5)), radius);
 }
 
 function paintAreas({ canvas, chart, columns, yOf }: Plot): readonly Patch[] {
@@ -95,13 +117,14 @@ function paintAreas({ canvas, chart, columns, yOf }: Plot): readonly Patch[] {
 
 function styleOf({ colour }: PodChart, stripe: Stripe): Style {
   const styles: Readonly<Record<Stripe, Style>> = {
-    old: { fill: 'old0' },
+    old: { fill: 'fill0' },
     new: { fill: `fill${colour}`, stroke: `tileRim${colour}` },
     early: { fill: 'badLabel', stroke: 'badRim' },
     warming: { fill: `chip${colour}`, stroke: `line${colour}` },
-    'old-unready': { fill: 'greyTile', stroke: 'edge', dashes: '3 3' },
-    starting: { fill: 'paper', stroke: 'warn', dashes: '3 3' },
-    failing: { fill: 'badFace', stroke: 'bad', dashes: '3 3' },
+    'old-unready': { fill: 'greyTile', stroke: 'edge' },
+    starting: { fill: 'startingSoft', stroke: 'starting' },
+    waiting: { fill: 'warnFace', stroke: 'warn' },
+    failing: { fill: 'badFace', stroke: 'bad' },
   };
   return styles[stripe];
 }
@@ -116,6 +139,7 @@ function wordsOf({ steps, readyWord }: PodChart, stripe: Stripe): readonly strin
     warming: ['ready, not yet available', 'just ready'],
     'old-unready': ['old, not ready'],
     starting: ofNew('starting'),
+    waiting: ofNew('waiting'),
     failing: ofNew('failing'),
   }[stripe];
 }
@@ -133,7 +157,8 @@ function nameStripe({ canvas, chart, scale, lanes }: Plot, stripe: Stripe, patch
     .sort((a, b) => b.width - a.width);
   if (widest === undefined) return;
   const onTile: TextLook = { ink: 'onTile', face: 'strong' };
-  const troubles = chart.top > MAX_STRIPES ? {} : { early: toned('bad'), failing: toned('bad'), starting: toned('warn') };
+  const troubles =
+    chart.top > MAX_STRIPES ? {} : { early: toned('bad'), failing: toned('bad'), starting: toned('starting'), waiting: toned('warn') };
   const looks: Partial<Record<Stripe, TextLook | undefined>> = { old: onTile, new: onTile, ...troubles };
   const look = { ...(looks[stripe] ?? STRONG), anchor: 'middle', cut: 'all' } as const;
   canvas.text(wordsOf(chart, stripe), widest.midX, widest.midY, widest.width - 6, look);

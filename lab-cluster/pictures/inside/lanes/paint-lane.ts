@@ -1,11 +1,12 @@
 // Paints what happened in one lane: bars, marks, notes and a curve. Words take only the room that marks leave.
 import { type Area, areaAt, at } from '../../architecture/area.ts';
+import { STATES } from '../../legend/states.ts';
 import { pair, short } from '../../paint/geometry.ts';
 import { paintArrow } from '../../paint/marks.ts';
-import { type Canvas, inFull, MUTED, ON_SOLID, type TextLook, toned } from '../kit/canvas.ts';
+import { type Canvas, inFull, ON_SOLID, type TextLook, toned } from '../kit/canvas.ts';
 import { paintBody } from '../kit/shapes.ts';
-import { isTrouble, shadesOf } from '../kit/tones.ts';
-import type { Lane, LaneBar, LaneCurve, LaneMark, Lanes, Words } from '../lane-types.ts';
+import { shadesOf } from '../../legend/tones.ts';
+import type { Lane, LaneBar, LaneCurve, LaneMark, Lanes, Tone, Words } from '../lane-types.ts';
 import type { TimeScale } from '../painted-types.ts';
 import { xOfTime } from './time-scale.ts';
 
@@ -50,7 +51,7 @@ export function paintLane(track: Track, lane: Lane): void {
   // A later bar covers an earlier one.
   for (const [{ form, tone, words, fromUs }, [left, right]] of stretches.reverse()) {
     const isSolid = form === 'solid' && fromUs <= lanes.nowUs;
-    const look = isSolid ? ON_SOLID : isTrouble(tone) || tone === 'good' ? toned(tone) : shadesOf(tone).dashes ? MUTED : {};
+    const look = isSolid ? ON_SOLID : barLook(tone);
     const end = isSolid ? Math.min(right, xOfTime(scale, lanes.nowUs)) : form === 'deadline' ? right - 8 : right;
     // The words stand in the part that has happened, if all of them fit there.
     const past = widestFree([left, Math.min(end, xOfTime(scale, lanes.nowUs))], taken);
@@ -70,6 +71,11 @@ export function paintLane(track: Track, lane: Lane): void {
     if (fromUs >= scale.fromUs) write(words, widestFree([start, end], taken), toned(tone), true);
   }
   for (const placed of marks) paintMark(track, placed);
+}
+
+/** The words of a state have its colour. */
+function barLook(tone: Tone): TextLook {
+  return Object.values(STATES).some((state) => state.tone === tone) ? toned(tone) : {};
 }
 
 function widestFree([left, right]: Stretch, taken: readonly Stretch[]): Stretch {
@@ -141,7 +147,7 @@ function paintMark({ canvas, lanes, row }: Track, { mark: { kind, count, isDecis
     pen.disc(centre, radius, { fill: isFilled ? 'bad' : 'paper', stroke: 'bad', dashes: isDue ? '2.5 2.5' : undefined });
     canvas.text(String(count), x, row.midY, 2 * radius, { ...(isFilled ? ON_SOLID : toned('bad')), anchor: 'middle', cut: 'all' });
   } else if (isDue) pen.disc(centre, 3.5, { fill: 'paper', stroke: kind === 'kill' ? 'bad' : 'edge' });
-  else if (kind === 'assumed') canvas.text('?', x, row.midY, 2 * radius, { ...MUTED, anchor: 'middle' });
+  else if (kind === 'assumed') pen.icon('assumed', centre, 'job', { size: 10, width: 2 });
   else if (kind === 'pass') pen.icon('tick', centre, 'ok', { size: 11, width: 2.4 });
   else if (kind === 'request' || kind === 'event') pen.disc(centre, radius - 0.5, { fill: kind === 'request' ? 'traffic' : 'store' });
   else if (kind === 'kill') {

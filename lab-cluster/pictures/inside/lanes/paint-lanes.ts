@@ -3,7 +3,7 @@ import { type Area, areaAt, at } from '../../architecture/area.ts';
 import { pair, short } from '../../paint/geometry.ts';
 import { paintArrow } from '../../paint/marks.ts';
 import { Canvas, inFull, MUTED, ON_SOLID, STRONG, toned } from '../kit/canvas.ts';
-import { shadesOf } from '../kit/tones.ts';
+import { shadesOf } from '../../legend/tones.ts';
 import type { Lanes } from '../lane-types.ts';
 import type { Painted, Room, TimeScale } from '../painted-types.ts';
 import { chooseLanes, rowsOf, type ShownLane } from './choose-lanes.ts';
@@ -99,12 +99,13 @@ export function paintLanes(lanes: Lanes, room: LanesRoom): PaintedLanes {
   return { ...canvas.finish({ lines, height: height + (room.hasAxis ? AXIS : 0) }), scale };
 }
 
-/** The limits of a chart have longer names than lanes. */
+/** The limits of a chart have longer names than lanes. From 480 px, the scale ends before the last buttons of the view's bar. */
 export function scaleOf({ fromUs, toUs, lanes }: Lanes, width: number): TimeScale {
-  if (width >= 800) return { fromUs, toUs, left: 132, right: width - 104 };
   const hasLimits = width >= 440 && lanes.some(({ chart }) => chart?.limits.length);
+  const left = width >= 800 || hasLimits ? 130 : 104;
+  if (width >= 480) return { fromUs, toUs, left, right: width - 118 };
   const saysAvailable = hasLimits && lanes.some(({ chart }) => chart?.readyWord === 'available');
-  return { fromUs, toUs, left: hasLimits ? 128 : 98, right: width - (saysAvailable ? 104 : 80) };
+  return { fromUs, toUs, left, right: width - (saysAvailable ? 104 : 80) };
 }
 
 export function paintRow(track: Track, lane: ShownLane): void {

@@ -1,10 +1,11 @@
 // Paints the inside of a controller or of the scheduler: five stations in a ring, a waiting place, and the API server above.
 import { type Area, areaAt, at, walk } from '../../architecture/area.ts';
+import { paintHexagon } from '../../legend/shapes.ts';
 import type { Icon } from '../../paint/icons.ts';
-import { paintArrow, paintHexagon, paintNumber } from '../../paint/marks.ts';
+import { paintArrow, paintNumber } from '../../paint/marks.ts';
 import { Canvas, inFull, MUTED, NAME, toned } from '../kit/canvas.ts';
 import { paintBody, stackedBands } from '../kit/shapes.ts';
-import { shadesOf } from '../kit/tones.ts';
+import { shadesOf } from '../../legend/tones.ts';
 import type { Said, Tone, Words } from '../lane-types.ts';
 import type { Painted, Room } from '../painted-types.ts';
 import type { LoopBox, LoopPlace, LoopStanding } from './loop-types.ts';

@@ -1,9 +1,10 @@
 // Paints the pods of a node: the followed one, as many others as fit, and their links to the bridge.
 import { counted } from '../../../base/text/phrases.ts';
 import { type Area, areaAt, at, walk } from '../../architecture/area.ts';
+import { STATES, stateWords } from '../../legend/states.ts';
 import { paintArrow } from '../../paint/marks.ts';
-import { paintTile, type Tile, tileGradients } from '../../paint/pod-tile.ts';
-import { withShortNames } from '../../short-names.ts';
+import { paintTile, tileGradients } from '../../legend/pod-tile.ts';
+import { withShortNames } from '../../legend/short-names.ts';
 import { type Canvas, MUTED, STRONG, toned } from '../kit/canvas.ts';
 import { paintChip } from '../kit/shapes.ts';
 import type { NodeLayout } from './node-layout.ts';
@@ -13,14 +14,6 @@ const MIN_POD_WIDTH = 96;
 const FOLD_WIDTH = 38;
 const GAP = 6;
 const GRADIENTS = 'kn';
-const TILES: Readonly<Record<NodePod['health'], Tile['state']>> = {
-  ready: 'ready',
-  assumed: 'planned',
-  waiting: 'starting',
-  broken: 'failing',
-  ended: 'terminating',
-  lost: 'none',
-};
 
 export function paintPods(canvas: Canvas, node: NodeBox, { pods: row, plugin, bridge, kernel }: NodeLayout): void {
   const [followed, ...others] = node.pods;
@@ -56,44 +49,34 @@ export function paintPods(canvas: Canvas, node: NodeBox, { pods: row, plugin, br
   );
 }
 
-function stateOf({ health, status, isReady }: NodePod): string {
-  if (health === 'lost') return 'not running';
-  if (health === 'assumed') return health;
-  if (status !== 'Running') return status;
-  return isReady ? (health === 'broken' ? 'failing' : status) : 'not ready';
+/** The longest first. */
+function statusWords({ state, status, isLost }: NodePod): readonly string[] {
+  if (isLost) return [`${state}: its node is off`, 'node is off'];
+  if (state !== 'failing' && state !== 'waiting') return [state];
+  return stateWords(state, status === 'Running' ? '' : status);
 }
 
 function labelOf(pod: NodePod): string {
-  return [`Pod ${pod.name}: ${stateOf(pod)}`, `requests ${pod.cpu ?? 'no'} CPU`, pod.ip].filter(Boolean).join(', ');
+  return [`Pod ${pod.name}: ${statusWords(pod)[0]}`, pod.isAssumed && 'assumed', `requests ${pod.cpu ?? 'no'} CPU`, pod.ip]
+    .filter(Boolean)
+    .join(', ');
 }
 
 function paintPod(canvas: Canvas, box: Area, pod: NodePod, isFollowed: boolean): void {
   const { pen } = canvas;
-  const { look, health, cpu, ip } = pod;
-  const dashes = health === 'lost' || health === 'assumed' ? '3 3' : undefined;
-  const hue = health === 'lost' ? 0 : (look?.colour ?? 0);
-  pen.rect(
-    box,
-    9,
-    isFollowed ? { fill: `face${hue}`, stroke: `line${hue}`, width: 1.6, dashes } : { fill: 'paper', stroke: 'faintLine', dashes },
-  );
-  paintTile(pen, at(box.x + 5, box.midY - 11), { look, state: pod.status === 'Completed' ? 'completed' : TILES[health] }, GRADIENTS);
+  const { look, state, isLost, isAssumed, cpu, ip } = pod;
+  const hue = isLost ? 0 : (look?.colour ?? 0);
+  pen.rect(box, 9, isFollowed ? { fill: `face${hue}`, stroke: `line${hue}`, width: 1.6 } : { fill: 'paper', stroke: 'faintLine' });
+  paintTile(pen, at(box.x + 5, box.midY - 11), { look, state, isAssumed }, GRADIENTS);
   const hasLens = isFollowed && !canvas.room.isSaved;
-  const width = box.width - (hasLens ? 63 : 35);
+  const width = box.width - (hasLens ? 65 : 37);
   const short = withShortNames(pod.name);
-  const names = isFollowed
-    ? [`Pod ${pod.name}`, `Pod ${short}`, short]
-    : [pod.name, short, short.replace(/(?:-\u2026)?-[b-z2-9]{5}$/, '…')];
-  canvas.text(names, box.x + 32, box.midY - 6.5, width, { ...STRONG, cut: isFollowed ? 'middle' : 'end' });
-  const facts = health !== 'ready' ? [stateOf(pod)] : cpu ? [`${cpu} CPU`] : ['no CPU request', '0 CPU'];
-  const withIp = isFollowed && ip !== '' ? facts.map((fact) => `${fact} · ${ip}`) : [];
-  canvas.text(
-    [...withIp, ...facts],
-    box.x + 32,
-    box.midY + 6.5,
-    width,
-    toned(health === 'broken' ? 'bad' : health === 'waiting' ? 'warn' : undefined),
-  );
+  const names = isFollowed ? [`Pod ${pod.name}`, `Pod ${short}`, pod.name] : pod.name;
+  canvas.text(names, box.x + 34, box.midY - 6.5, width, { ...STRONG, cut: 'name' });
+  const requested = cpu ? [`${cpu} CPU`] : ['no CPU request', '0 CPU'];
+  const facts = state === 'ready' ? requested : statusWords(pod);
+  const withIp = isFollowed && ip !== '' ? facts.slice(0, 1).map((fact) => `${fact} · ${ip}`) : [];
+  canvas.text([...withIp, ...facts], box.x + 34, box.midY + 6.5, width, state === 'ready' ? MUTED : toned(STATES[state].tone));
   if (!hasLens) return;
   pen.disc(at(box.right - 17, box.midY), 9.5, { fill: 'paper', stroke: 'lit' });
   pen.icon('open', at(box.right - 17, box.midY), 'lit', { size: 12, width: 1.7 });

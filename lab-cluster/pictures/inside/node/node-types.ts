@@ -1,5 +1,6 @@
 // The inside of a node at one moment: its programs, the calls that build one pod, its kernel and its capacity. Plain data.
 import type { Look } from '../../diagram-types.ts';
+import type { LiveState } from '../../legend/states.ts';
 import type { BoxBase } from '../box-types.ts';
 import type { Lanes, Said } from '../lane-types.ts';
 
@@ -15,9 +16,10 @@ export interface NodePod {
   readonly look: Look | undefined;
   /** As `kubectl get pods` prints it. */
   readonly status: string;
-  readonly isReady: boolean;
-  /** `lost`: its machine is off, whatever its status says. */
-  readonly health: 'ready' | 'assumed' | 'waiting' | 'broken' | 'ended' | 'lost';
+  readonly state: LiveState;
+  /** Its machine is off, whatever its status says. */
+  readonly isLost: boolean;
+  readonly isAssumed: boolean;
   /** Its request: `0.1`. */
   readonly cpu: string | undefined;
   readonly ip: string;
@@ -63,6 +65,8 @@ export interface NodeBox extends BoxBase {
   /** The followed pod, and the few after it. */
   readonly pods: readonly NodePod[];
   readonly podCount: number;
+  /** The workloads of those pods whose programs the simulation does not know. */
+  readonly assumedPrograms?: readonly string[] | undefined;
   readonly steps: Readonly<Record<BuildStep, StepState>>;
   /** The step of the latest call. */
   readonly lit: BuildStep | undefined;

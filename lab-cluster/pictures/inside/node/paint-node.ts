@@ -4,7 +4,7 @@ import { type Area, areaAt, at, walk } from '../../architecture/area.ts';
 import { paintArrow } from '../../paint/marks.ts';
 import { Canvas, inFull, MUTED, NAME, STRONG, toned } from '../kit/canvas.ts';
 import { type NamedBox, paintNamed, paintSign } from '../kit/shapes.ts';
-import { isTrouble } from '../kit/tones.ts';
+import { isTrouble } from '../../legend/tones.ts';
 import type { Words } from '../lane-types.ts';
 import type { Painted, Room } from '../painted-types.ts';
 import { capacityText } from '../amounts.ts';
@@ -63,7 +63,7 @@ function paintHead(canvas: Canvas, { title, status, capacity }: NodeBox, { head,
   const width = Math.min(head.width * 0.25, Math.max(64, canvas.widthOf(title, NAME), canvas.widthOf(status.words, look) + 13));
   const box = areaAt(head.x + (api ? 27 : 0), head.y + Math.min(7, (head.height - 29) / 2), width, 29);
   canvas.part({ id: 'node', box, label: `Node ${title}: ${inFull(status.words)}` }, () => {
-    canvas.text(title, box.x, box.y + 8, width, { ...NAME, cut: 'middle' });
+    canvas.text(title, box.x, box.y + 8, width, { ...NAME, cut: 'name' });
     paintSign(canvas, at(box.x + 4, box.y + 22), status.tone ?? 'idle');
     canvas.text(status.words, box.x + 13, box.y + 22, width - 13, look);
   });

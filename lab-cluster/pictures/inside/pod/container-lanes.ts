@@ -13,8 +13,8 @@ export const READY_LANE = 'ready';
 
 const PHASES: Readonly<Record<Exclude<RunPhase, 'running'>, BarLook>> = {
   postStart: { tone: 'run', words: ['postStart hook', 'postStart'], form: 'solid' },
-  starting: { tone: 'run', words: 'starting' },
-  broken: { tone: 'warn', words: ['running, but failing', 'failing'] },
+  starting: { tone: 'starting', words: 'starting' },
+  broken: { tone: 'bad', words: ['running, but failing', 'failing'] },
   preStop: { tone: 'run', words: ['preStop hook', 'preStop'], form: 'solid' },
   SIGTERM: { tone: 'warn', words: ['SIGTERM: shuts down', 'SIGTERM'] },
   'SIGTERM ignored': { tone: 'warn', words: ['SIGTERM ignored', 'ignored'] },
@@ -144,7 +144,7 @@ function phaseBars(pod: PodBox, container: PodContainer, run: ContainerRun): rea
 
 function phaseLook({ isAssumed, role }: PodContainer, { exit, attempt }: ContainerRun, phase: RunPhase): BarLook {
   if (phase !== 'running') return isAssumed && phase === 'starting' ? { ...PHASES.starting, tone: 'assumed' } : PHASES[phase];
-  if (isAssumed) return { tone: 'assumed', words: [exit?.by === 'itself' ? 'assumed to finish' : 'assumed to run', 'assumed'] };
+  if (isAssumed) return { tone: 'assumed', words: exit?.by === 'itself' ? '≈ ran' : '≈ running' };
   if (exit?.by === 'itself') return { tone: 'run', words: [`ran, exit ${exit.code}`, `exit ${exit.code}`] };
   if (attempt > 0) return { tone: 'run', words: ['new container', 'new'] };
   return { tone: 'run', words: role === 'sidecar' ? ['running beside the app', 'running'] : 'running' };

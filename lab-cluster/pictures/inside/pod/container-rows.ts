@@ -1,7 +1,7 @@
 // Chooses what stands inside a container's column. What explains a failure stays at every density.
 import { upperFirst } from '../../../base/text/phrases.ts';
 import { type Canvas, MUTED, NAME, STRONG, type TextLook, toned, wordingsOf } from '../kit/canvas.ts';
-import { isTrouble } from '../kit/tones.ts';
+import { isTrouble } from '../../legend/tones.ts';
 import type { Words } from '../lane-types.ts';
 import type { PodBox, PodContainer } from '../pod-types.ts';
 import type { Resource } from '../amounts.ts';

@@ -4,7 +4,7 @@ import { type Area, areaAt, at } from '../../architecture/area.ts';
 import { pair } from '../../paint/geometry.ts';
 import { inFull, MUTED, NAME, STRONG, toned, wordingsOf } from '../kit/canvas.ts';
 import { paintBody, paintSign } from '../kit/shapes.ts';
-import { isTrouble, shadesOf } from '../kit/tones.ts';
+import { isTrouble, shadesOf } from '../../legend/tones.ts';
 import type { Words } from '../lane-types.ts';
 import type { PodBox, PodContainer } from '../pod-types.ts';
 import { amountText, RESOURCE_NAMES } from '../amounts.ts';

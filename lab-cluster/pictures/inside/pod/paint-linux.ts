@@ -63,7 +63,7 @@ function paintContainer(canvas: Canvas, pod: PodBox, container: PodContainer, ba
 
   canvas.part({ id, label: containerLabel(pod, container), box: title, place: fieldAt(pod, container.path) }, () => {
     pen.icon('pod', at(title.x + 10, title.midY - 1), 'run', { size: 15, width: 1.4 });
-    canvas.text([`Container ${name}`, name], title.x + 22, title.midY - 1, title.width - 24, { ...NAME, cut: 'middle' });
+    canvas.text([`Container ${name}`, name], title.x + 22, title.midY - 1, title.width - 24, { ...NAME, cut: 'name' });
   });
   if (linux === undefined) {
     const { words, tone } = containerStatus(pod, container);
@@ -124,7 +124,7 @@ function processTexts({ process, isAssumed }: PodContainer, { pid, nodePid }: Co
     ...(pid === undefined || pid === nodePid ? [] : [`${pid} here`]),
     ...(nodePid === undefined ? [] : [`${nodePid} on the node`]),
   ];
-  return [`Process: ${process?.name ?? (isAssumed ? 'assumed' : 'unknown')}`, `PID ${pids.join(', ') || 'not recorded'}`];
+  return [`Process: ${process?.name ?? (isAssumed ? 'not simulated' : 'unknown')}`, `PID ${pids.join(', ') || 'not recorded'}`];
 }
 
 function sandboxOf(pod: PodBox): NamedBox {

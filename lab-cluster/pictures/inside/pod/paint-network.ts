@@ -3,7 +3,7 @@ import { areaAt, at } from '../../architecture/area.ts';
 import { pair, short } from '../../paint/geometry.ts';
 import { MUTED, NAME, STRONG } from '../kit/canvas.ts';
 import { paintBody, paintChip } from '../kit/shapes.ts';
-import { shadesOf } from '../kit/tones.ts';
+import { shadesOf } from '../../legend/tones.ts';
 import type { Tone, Words } from '../lane-types.ts';
 import type { PodBox, PodContainer, PodPort } from '../pod-types.ts';
 import { foldList } from './folding.ts';
@@ -11,7 +11,7 @@ import type { PodPlan } from './pod-plan.ts';
 import { networkLabel, portLabel } from './pod-text.ts';
 import { fieldAt } from './states.ts';
 
-const SUFFIXES = { open: '', unknown: ' ?', closed: ' closed', assumed: ' assumed', loopback: ' localhost' };
+const SUFFIXES = { open: '', unknown: ' ?', closed: ' closed', assumed: ' ≈', loopback: ' localhost' };
 const FOLD = 26;
 
 export function paintNetwork(plan: PodPlan): void {

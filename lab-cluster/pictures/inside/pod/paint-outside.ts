@@ -1,16 +1,16 @@
 // Paints what acts on a pod or outlives it: the kubelet, the kernel, the sources of its data, and its Services.
 import { type Area, areaAt, at } from '../../architecture/area.ts';
+import { shapeOf } from '../../legend/shapes.ts';
 import { paintArrow } from '../../paint/marks.ts';
 import { inFull, MUTED, STRONG, toned } from '../kit/canvas.ts';
 import { type NamedBox, paintBody, paintNamed } from '../kit/shapes.ts';
-import { isTrouble, shadesOf } from '../kit/tones.ts';
+import { isTrouble, shadesOf } from '../../legend/tones.ts';
 import type { PodBox, PodService, PodSource } from '../pod-types.ts';
 import { periodText } from '../amounts.ts';
 import { foldList } from './folding.ts';
 import { ordersFor, type Wire } from './kubelet-orders.ts';
 import type { Column, PodPlan } from './pod-plan.ts';
 import { HIDDEN_VALUE, probeLabel, serviceLabel, sourceLabel } from './pod-text.ts';
-import { nameBesidePod } from './source-names.ts';
 import {
   containerId,
   fieldAt,
@@ -30,7 +30,7 @@ interface Supply {
   readonly wires: (Wire & { readonly to: Area })[];
 }
 
-const NAME_INSET = 28;
+const NAME_INSET = 36;
 const SERVICE_FOLD = 22;
 const MIN_WIRE = 18;
 const SOURCE_ICONS = { ConfigMap: 'file', Secret: 'secret', PersistentVolumeClaim: 'claim', hostPath: 'node', nfs: 'folder' } as const;
@@ -201,8 +201,11 @@ function paintSupply(plan: PodPlan, supply: Supply): void {
   const narrow = supplyBox(plan, supply);
   const box = state === 'exists' && edited === undefined ? widened(plan, narrow) : narrow;
   const tone = sourceTrouble(source)?.tone ?? (state === 'absent' ? 'idle' : 'store');
-  const name = nameBesidePod(source.name, plan.pod.name).map((each) => (others.length > 0 ? `${each} +${others.length}` : each));
-  const isObject = kind !== 'hostPath' && kind !== 'nfs' && (state === 'exists' || state === 'pending');
+  const name = source.name;
+  const title = `${kind === 'PersistentVolumeClaim' ? 'Claim' : SOURCE_NAMES[kind]}${others.length > 0 ? ` +${others.length}` : ''}`;
+  const shape = shapeOf(kind);
+  const isThere = state === 'exists' || state === 'pending';
+  const isObject = kind !== 'hostPath' && kind !== 'nfs' && isThere;
   canvas.part(
     {
       id: supply.id,
@@ -215,13 +218,13 @@ function paintSupply(plan: PodPlan, supply: Supply): void {
       if (edited === undefined || box.height < 56) {
         const names =
           box.height < 28
-            ? { name }
-            : { name: kind === 'PersistentVolumeClaim' ? 'Disk (PVC)' : SOURCE_NAMES[kind], detail: { words: name } };
-        return paintNamed(canvas, box, { tone, icon, ...names, form: state === 'exists' ? 'plain' : 'due' });
+            ? { name: others.length > 0 ? [`${name} +${others.length}`, title] : name }
+            : { name: title, detail: { words: name } };
+        return paintNamed(canvas, box, { tone, icon, shape, ...names, form: isThere ? 'plain' : 'due' });
       }
-      paintBody(canvas, box, tone, 'acting');
+      paintBody(canvas, box, tone, 'acting', shape);
       canvas.pen.icon(icon, at(box.x + 13, box.midY - 16), 'store', { size: 14, width: 1.4 });
-      canvas.text(SOURCE_NAMES[kind], box.x + 24, box.midY - 16, box.width - 28, STRONG);
+      canvas.text(title, box.x + 24, box.midY - 16, box.width - 28, STRONG);
       canvas.text(name, box.x + 8, box.midY, box.width - 14, { ...MUTED, cut: 'name' });
       canvas.text(
         `${edited.key}: ${kind === 'Secret' ? HIDDEN_VALUE : (edited.value ?? 'removed')}`,
@@ -253,10 +256,10 @@ function paintService(plan: PodPlan): void {
       : undefined;
   const names =
     box.height < 28 || trouble
-      ? { name: [`Service ${service.name}`, ...nameBesidePod(service.name, pod.name)], detail: trouble }
-      : { name: 'Service', detail: { words: nameBesidePod(service.name, pod.name) } };
+      ? { name: [`Service ${service.name}`, service.name], detail: trouble }
+      : { name: 'Service', detail: { words: service.name } };
   canvas.part({ id: idOf(service), label: serviceLabel(service), box, place: { object: service.key, path: [] } }, () =>
-    paintNamed(canvas, box, { tone: 'traffic', icon: 'service', ...names }),
+    paintNamed(canvas, box, { tone: 'traffic', icon: 'service', shape: 'pill', ...names }),
   );
   paintWire(plan, wire, network.right, network.midY, box.x);
   if (hidden.length === 0) return;

@@ -27,7 +27,7 @@ export function paintPod(pod: PodBox, room: Room): Painted {
 function paintBanner({ canvas, pod, banner }: PodPlan): void {
   if (banner === undefined) return;
   const { box, text, lines } = banner;
-  const tone = pod.verdict === 'broken' ? 'bad' : 'warn';
+  const tone = pod.verdict === 'broken' && pod.state !== 'waiting' ? 'bad' : 'warn';
   const top = box.midY - ((lines.length - 1) * LINE_HEIGHT) / 2;
   canvas.part({ id: 'problem', label: text, box }, () => {
     paintBody(canvas, box, tone, 'soft', 7);

@@ -4,7 +4,7 @@ import { areaAt, at } from '../../architecture/area.ts';
 import { pair, short } from '../../paint/geometry.ts';
 import { MUTED, STRONG, toned, wordingsOf } from '../kit/canvas.ts';
 import { paintBody } from '../kit/shapes.ts';
-import { isTrouble, shadesOf } from '../kit/tones.ts';
+import { isTrouble, shadesOf } from '../../legend/tones.ts';
 import type { PodMount, PodVolume } from '../pod-types.ts';
 import { worstTone } from './pod-frame.ts';
 import type { PodPlan, Shelf } from './pod-plan.ts';
@@ -75,7 +75,7 @@ function paintVolume({ canvas, pod, columns }: PodPlan, { id, entry: volume, box
     if (dots.length === 0) canvas.text(last.words, box.x + 8, box.midY, end - box.x - 8, MUTED);
   });
   for (const [index, { mount, words, x, isLive }] of dots.entries()) {
-    const look = { ...(isLive ? STRONG : MUTED), cut: 'name' } as const;
+    const look = { ...(isLive ? STRONG : MUTED), cut: 'middle' } as const;
     const isRepeated = dots[index - 1]?.words[0] === words[0];
     const text = canvas.fit(isRepeated ? [...words, '(same path)', '(same)'] : words, (dots[index + 1]?.x ?? end - 2) - x - 21, look);
     const area = areaAt(x + 5, box.y, 18 + canvas.widthOf(text, look), box.height);

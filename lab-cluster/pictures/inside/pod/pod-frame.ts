@@ -1,12 +1,10 @@
 // The frame of a pod with its head, and the fold of its containers. The Linux side has the same.
 import { counted } from '../../../base/text/phrases.ts';
 import { type Area, areaAt, at } from '../../architecture/area.ts';
-import type { PodState } from '../../diagram-types.ts';
-import { paintTile, tileGradients } from '../../paint/pod-tile.ts';
-import { withShortNames } from '../../short-names.ts';
+import { paintTile, tileGradients } from '../../legend/pod-tile.ts';
+import { withShortNames } from '../../legend/short-names.ts';
 import { type Canvas, inFull, NAME, type TextLook, toned, wordingsOf } from '../kit/canvas.ts';
 import { paintBody, paintSign } from '../kit/shapes.ts';
-import type { Tone } from '../lane-types.ts';
 import type { PodBox, PodContainer } from '../pod-types.ts';
 import type { Folded } from './folding.ts';
 import { podLabel } from './pod-text.ts';
@@ -24,44 +22,39 @@ export function paintPodFrame(canvas: Canvas, pod: PodBox, frame: Area, headHeig
     fill: isGone ? 'paper' : `face${hue}`,
     stroke: isGone ? 'edge' : `line${hue}`,
     width: 1.6,
-    dashes: isGone || pod.life === 'unscheduled' ? '6 4' : undefined,
+    dashes: isGone ? '6 4' : undefined,
   });
-  const { isLinux = false } = pod.address;
-  const hasSwitch = !canvas.room.isSaved && (isLinux || pod.containers.some(({ linux }) => linux));
-  const head = areaAt(frame.x + 5, frame.y + 2, frame.width - (hasSwitch ? 66 : 12), headHeight - 3);
+  const head = areaAt(frame.x + 5, frame.y + 2, frame.width - 12, headHeight - 3);
   canvas.part({ id: 'pod', label: podLabel(pod), box: head, place: { object: pod.manifest, path: [] } }, () => {
-    paintTile(pen, at(head.x + 5, head.midY - 11), { look: pod.look, state: tileState(pod, tone) }, GRADIENT_PREFIX);
-    const name = withShortNames(pod.name);
-    // The name of the workload says more than the random end, which the breadcrumb keeps.
-    const names = [withShortNames(pod.title), name, name.replace(/-\u2026-\w+$/, '…')];
+    paintTile(
+      pen,
+      at(head.x + 5, head.midY - 11),
+      { look: pod.look, state: isGone ? 'none' : pod.state, isAssumed: tone === 'assumed' },
+      GRADIENT_PREFIX,
+    );
+    const names = [pod.title, withShortNames(pod.title), pod.name];
     // With a problem, the part at fault has the bold text.
     const statusLook: TextLook = { ...toned(tone), ...(pod.problem && { face: 'regular' }) };
-    const x = head.x + 34;
+    const x = head.x + 35;
     const width = head.right - x;
     const look = { ...NAME, cut: 'name' } as const;
-    if (headHeight >= 38 && (frame.width < 340 || canvas.widthOf(names, NAME) + canvas.widthOf(words, toned(tone)) + 8 > width)) {
+    if (headHeight >= 38 && (frame.width < 340 || canvas.widthOf(names[1], NAME) + canvas.widthOf(words, toned(tone)) + 8 > width)) {
       canvas.text(names, x, head.midY - 7, width, look);
       canvas.text(words, x, head.midY + 8, width, statusLook);
     } else {
+      const hasRoom = canvas.widthOf(names, NAME) + canvas.widthOf(words, toned(tone)) + 8 <= width;
       const used =
-        8 + canvas.text(names, x, head.midY, Math.max(56, width - 8 - canvas.widthOf(wordingsOf(words).at(-1), toned(tone))), look);
+        8 +
+        canvas.text(
+          hasRoom ? names : names.slice(1),
+          x,
+          head.midY,
+          Math.max(56, width - 8 - canvas.widthOf(wordingsOf(words).at(-1), toned(tone))),
+          look,
+        );
       canvas.text(words, x + used, head.midY, width - used, statusLook);
     }
   });
-  if (!hasSwitch) return;
-  const box = areaAt(frame.right - 59, head.midY - 11, 53, 22);
-  const label = isLinux ? 'Linux: return to the parts of the pod' : 'Linux: show what each process sees, may use and may do';
-  canvas.part({ id: 'linux', label, box, opens: { ...pod.address, isLinux: !isLinux } }, () => {
-    canvas.text('Linux', box.right - 17, box.midY, 36, { ink: 'link', anchor: 'end' });
-    pen.icon(isLinux ? 'up' : 'down', at(box.right - 9, box.midY), 'link', { size: 13, width: 1.5 });
-  });
-}
-
-function tileState({ life }: PodBox, tone: Tone): PodState {
-  if (life === 'terminating' || life === 'deleted') return 'terminating';
-  if (tone === 'bad') return 'failing';
-  if (life === 'finished') return 'completed';
-  return life === 'unscheduled' ? 'starting' : tone === 'warn' ? 'not-ready' : 'ready';
 }
 
 /** A fold takes the tone of the worst thing in it. */

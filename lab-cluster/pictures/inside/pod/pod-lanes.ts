@@ -79,7 +79,7 @@ function recordLanes({ history, node }: PodBox): readonly Lane[] {
 
 function readyBars(pod: PodBox, periods: readonly Period[], words: readonly string[]): readonly LaneBar[] {
   const tone = successTone(pod);
-  return periods.map((period) => barOver(period, { tone, words: tone === 'assumed' ? [`${words.at(-1)}, assumed`, 'assumed'] : words }));
+  return periods.map((period) => barOver(period, { tone, words: tone === 'assumed' ? [`≈ ${words.at(-1)}`, '≈'] : words }));
 }
 
 function readyLane(pod: PodBox): Lane {

@@ -2,7 +2,7 @@
 import { upperFirst } from '../../../base/text/phrases.ts';
 import { type Area, areaAt } from '../../architecture/area.ts';
 import { Canvas } from '../kit/canvas.ts';
-import { isTrouble } from '../kit/tones.ts';
+import { isTrouble } from '../../legend/tones.ts';
 import type { Room } from '../painted-types.ts';
 import type { PodBox, PodContainer, PodVariable, PodVolume } from '../pod-types.ts';
 import { type ContainerRow, containerRows, isProblemInColumn, LINE_HEIGHT } from './container-rows.ts';

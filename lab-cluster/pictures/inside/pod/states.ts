@@ -1,5 +1,6 @@
 // The state of a pod and of each of its parts, as a tone and a few words. What is only assumed is never `good`.
 import { counted } from '../../../base/text/phrases.ts';
+import { STATES } from '../../legend/states.ts';
 import type { ManifestPlace } from '../box-types.ts';
 import type { Said, Tone } from '../lane-types.ts';
 import type { ManifestPath, PodBox, PodContainer, PodProbe, PodSource, PodVariable, PodVolume } from '../pod-types.ts';
@@ -34,17 +35,18 @@ export function successTone({ verdict, containers }: PodBox): Tone {
   return verdict === 'assumed' || containers.some(({ isAssumed, role }) => isAssumed && role !== 'ephemeral') ? 'assumed' : 'good';
 }
 
+/** The word of its state, and then what kubectl prints. */
 export function podStatus(pod: PodBox): State {
-  const { status, life, verdict } = pod;
+  const { status, life, state } = pod;
   if (life === 'deleted') return { words: status, tone: 'idle' };
-  if (life === 'terminating') return { words: status, tone: 'warn' };
-  const isWaiting = verdict === 'waiting' || pod.isNodeLost || (life !== 'finished' && pod.ready < pod.total);
-  const tone = verdict === 'broken' ? 'bad' : isWaiting ? 'warn' : successTone(pod);
+  const isFine = state === 'ready' || state === 'done';
+  const tone = isFine && successTone(pod) === 'assumed' ? 'assumed' : STATES[state].tone;
   const ready = life === 'active' ? `${pod.ready}/${pod.total} ready` : '';
   const restarts = pod.restarts > 0 ? counted(pod.restarts, 'restart') : '';
   const main = (status === 'Running' && ready) || status;
-  const doubt = pod.isNodeLost ? ', outdated' : tone === 'assumed' ? ', assumed' : '';
-  return { words: [[status, ready, restarts], [main, restarts], [main]].map((facts) => facts.filter(Boolean).join(' · ') + doubt), tone };
+  const doubt = pod.isNodeLost ? ', outdated' : '';
+  const details = [[status, ready, restarts], [main, restarts], [main]].map((facts) => facts.filter(Boolean).join(' · ') + doubt);
+  return { words: state === 'ready' ? details : [...details.map((text) => `${state}: ${text}`), state], tone };
 }
 
 export function containerStatus(pod: PodBox, container: PodContainer): State {
@@ -58,22 +60,25 @@ export function containerStatus(pod: PodBox, container: PodContainer): State {
     const mustRun = pod.life === 'active' && role === 'main' && pod.restartPolicy === 'Always';
     if (mustRun || container.backOff) return { words: 'exited', tone: pod.verdict === 'broken' ? 'bad' : 'warn' };
     if (exit?.code !== 0) return { words: reason || 'ended', tone: 'idle' };
-    return isAssumed ? { words: ['assumed done', 'assumed'], tone: 'assumed' } : { words: 'done', tone: 'idle', isDone: true };
+    return isAssumed ? { words: 'done', tone: 'assumed' } : { words: 'done', tone: 'idle', isDone: true };
   }
   if (state === 'waiting') {
     const isNext = isUnreported(container) || (reason !== '' && reason !== 'PodInitializing');
-    return isNext ? { words: [reason || 'waiting', 'waiting'], tone: 'warn' } : { words: ['not started', 'waiting'], tone: 'idle' };
+    if (!isNext) return { words: ['not started', 'waiting'], tone: 'idle' };
+    const word = pod.state === 'starting' ? 'starting' : 'waiting';
+    return { words: [reason || word, word], tone: STATES[word].tone };
   }
   if (pod.isNodeLost) return { words: ['last seen running', 'unknown'], tone: 'assumed' };
   if (stopping?.step === 'preStop') return { words: ['in preStop', 'preStop'], tone: 'run' };
   if (stopping) return { words: stopping.step === 'SIGTERM' ? 'stopping' : 'still runs', tone: 'warn' };
   if (role === 'main' || role === 'sidecar') {
-    if (!container.isStarted) return { words: 'starting', tone: 'warn' };
-    if (!container.isReady) return { words: 'not ready', tone: 'warn' };
+    const isFailing = pod.state === 'failing';
+    if (!container.isStarted || (!container.isReady && pod.state === 'starting')) return { words: 'starting', tone: 'starting' };
+    if (!container.isReady) return { words: 'not ready', tone: isFailing ? 'bad' : 'warn' };
   }
   const isTroubled = container.isFailing || container.faults.length > 0 || container.probes.some(isFailingProbe);
   if (isTroubled || pod.problem?.container === container.name) return { words: role === 'init' ? 'still runs' : 'running', tone: 'warn' };
-  if (isAssumed) return { words: ['assumed to run', 'assumed'], tone: 'assumed' };
+  if (isAssumed) return { words: 'running', tone: 'assumed' };
   if (role === 'init') return { words: 'running', tone: 'run' };
   const ageUs = container.restarts > 0 && startedUs !== undefined ? pod.atUs - startedUs : Infinity;
   return { words: ageUs < NEW_FOR_US ? [`new, ${Math.max(0, Math.floor(ageUs / 1e6))} s old`, 'running'] : 'running', tone: 'good' };

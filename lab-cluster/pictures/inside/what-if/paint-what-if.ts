@@ -2,7 +2,7 @@
 import { type Area, areaAt } from '../../architecture/area.ts';
 import { short } from '../../paint/geometry.ts';
 import { Canvas, MUTED, STRONG, type TextLook, toned } from '../kit/canvas.ts';
-import { shadesOf } from '../kit/tones.ts';
+import { shadesOf } from '../../legend/tones.ts';
 import type { Lane, Lanes, Tone } from '../lane-types.ts';
 import { podsIn } from '../lanes/chart-types.ts';
 import { chooseLanes, rowsOf } from '../lanes/choose-lanes.ts';

@@ -1,11 +1,12 @@
 // Paints an autoscaler: its arithmetic, and below it the pods with what each of them uses.
 import { type Area, areaAt, at, walk } from '../../architecture/area.ts';
 import type { Look } from '../../diagram-types.ts';
+import { paintHexagon } from '../../legend/shapes.ts';
 import { pair, short } from '../../paint/geometry.ts';
-import { paintArrow, paintHexagon } from '../../paint/marks.ts';
+import { paintArrow } from '../../paint/marks.ts';
 import { type Canvas, inFull, MUTED, NAME, STRONG, toned } from '../kit/canvas.ts';
 import { paintBody, stackedBands } from '../kit/shapes.ts';
-import { shadesOf } from '../kit/tones.ts';
+import { shadesOf } from '../../legend/tones.ts';
 import { CENTRED, MARGIN, memberText, noticeHeight, paintFrame, paintNotice, paintOrder, paintTitle } from './pieces.ts';
 import type { AutoscalerBody, MeasuredPod, WorkloadBox } from './workload-types.ts';
 

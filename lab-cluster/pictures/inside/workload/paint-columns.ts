@@ -3,12 +3,13 @@ import { upperFirst } from '../../../base/text/phrases.ts';
 import { type Area, areaAt, at, walk } from '../../architecture/area.ts';
 import type { Look } from '../../diagram-types.ts';
 import { grown } from '../../layout/boxes.ts';
-import { pair, short } from '../../paint/geometry.ts';
+import { shapeOf } from '../../legend/shapes.ts';
+import { pair } from '../../paint/geometry.ts';
 import { paintArrow } from '../../paint/marks.ts';
-import { TILE } from '../../paint/pod-tile.ts';
+import { TILE } from '../../legend/pod-tile.ts';
 import { type Canvas, inFull, MUTED, NAME, STRONG, toned } from '../kit/canvas.ts';
 import { paintBody, paintChip, stackedBands } from '../kit/shapes.ts';
-import { isTrouble } from '../kit/tones.ts';
+import { isTrouble } from '../../legend/tones.ts';
 import {
   bothValues,
   CENTRED,
@@ -31,7 +32,6 @@ import type { Column, ColumnBase, ColumnsBody, WorkloadBox } from './workload-ty
 const MIN_PITCH = 108;
 const MAX_PITCH = 210;
 const FOLD_WIDTH = 44;
-const LID = 5;
 const FIELD = 16;
 const MAX_FIELDS = 4;
 
@@ -48,7 +48,7 @@ export function paintColumns(canvas: Canvas, box: WorkloadBox, body: ColumnsBody
         [0, 0],
         [0, 0],
       ];
-  const rows = columns.some(({ details, members }) => details.length > 0 || members.length === 0) ? 3 : 1;
+  const rows = columns.some(({ details, members }) => details.length > 0 || members.length === 0 || members.at(-1)?.reason) ? 3 : 1;
   const foot = 10 + FIELD * Math.max(2, Math.min(MAX_FIELDS, body.fields.length));
   const band = stackedBands(canvas.height, [24 + notice, 14, 62, ...leastBase, 16], [36 + notice, 34, 80 + rows * LINE, ...mostBase, foot]);
   paintHead(canvas, band(0, MARGIN, width), box);
@@ -103,11 +103,10 @@ function paintColumn(
   canvas: Canvas,
   card: Area,
   column: Column,
-  own: Look | undefined,
+  look: Look | undefined,
   { id, rows }: { readonly id: string; readonly rows: number },
 ): void {
   const { name, members, status, details, badge, isMarked } = column;
-  const look = own && { ...own, symbol: column.symbol ?? own.symbol };
   const newest = members.at(-1);
   const told = newest ? members.map(memberText) : [`${name}: ${inFull(status.words)}`];
   const label = [...told, ...details.map(inFull)].join('; ');
@@ -120,6 +119,7 @@ function paintColumn(
     : ({ ...toned(status.tone), face: 'regular' } as const);
   const lines = [
     ...canvas.wrap(status.words, width, newest ? 1 : most, statusLook).map((words) => ({ words, look: statusLook })),
+    ...(newest?.reason && canvas.widthOf(status.words, statusLook) > width ? [{ words: newest.reason, look: MUTED }] : []),
     ...details.map((words) => ({ words, look: MUTED })),
   ].slice(0, most);
   const top =
@@ -141,7 +141,7 @@ function paintColumn(
         anchor: 'end',
         cut: 'all',
       });
-    canvas.text(name, card.midX, top + size + 10, width, { ...(newest ? NAME : MUTED), ...CENTRED, cut: 'name' });
+    canvas.text(name, card.midX, top + size + 10, width, { ...(newest ? NAME : MUTED), ...CENTRED, cut: 'name-in-workload' });
     for (const [index, line] of lines.entries()) {
       const y = top + size + 10 + (index + 1) * LINE;
       if (y + 6 <= card.bottom) canvas.text(line.words, card.midX, y, width, { ...line.look, ...CENTRED, cut: 'middle' });
@@ -164,21 +164,14 @@ function paintBase(canvas: Canvas, [gap, box]: readonly [Area, Area], { members,
   const title = isAbsent ? upperFirst(inFull(name)) : `${kind} ${inFull(name)}`;
   canvas.part({ id: `${id}/base`, label: `${title}: ${inFull(detail.words)}`, box, opens }, () => {
     const isHigh = box.height >= 46 && !isAbsent;
-    if (isAbsent) paintEmptyFrame(canvas, box);
-    else if (isHigh && icon === 'claim') paintDrum(canvas, box, isMarked ? 2 : 1);
-    else paintBody(canvas, box, isTrouble(detail.tone) ? detail.tone : tone, isMarked ? 'acting' : 'plain');
-    if (isHigh && icon !== 'claim') canvas.pen.icon(icon, at(box.midX, box.midY - 14), tone, { size: 13, width: 1.4 });
+    const shape = shapeOf(kind);
+    if (isAbsent) paintEmptyFrame(canvas, box, shape);
+    else paintBody(canvas, box, isTrouble(detail.tone) ? detail.tone : tone, isMarked ? 'acting' : 'plain', shape);
+    if (isHigh) canvas.pen.icon(icon, at(box.midX, box.midY - 14), tone, { size: 13, width: 1.4 });
     const y = box.midY + (isHigh ? 0 : -7);
-    canvas.text(name, box.midX, y, box.width - 8, { ...STRONG, ...CENTRED, cut: 'middle' });
+    canvas.text(name, box.midX, y, box.width - 14, { ...STRONG, ...CENTRED, cut: 'name' });
     canvas.text(detail.words, box.midX, y + LINE, box.width - 8, { ...toned(detail.tone), ...CENTRED });
   });
-}
-
-function paintDrum({ pen }: Canvas, box: Area, width: number): void {
-  const start = `M${pair(at(box.x, box.y + LID))}`;
-  const arc = (across: number): string => `a${short(box.width / 2)} ${LID} 0 0 0 ${short(across)} 0`;
-  pen.path(`${start}V${box.bottom - LID}${arc(box.width)}V${box.y + LID}`, { fill: 'storeFace', stroke: 'storeLine', width });
-  pen.path(`${start}${arc(box.width)}${arc(-box.width)}`, { fill: 'lid', stroke: 'store', width });
 }
 
 /** During an update, what it changes takes the place of the caption. */

@@ -1,11 +1,12 @@
 // Paints a Job: its tries, the back-off between them, and the two counters that they fill.
 import { type Area, areaAt, at, walk } from '../../architecture/area.ts';
 import type { Look } from '../../diagram-types.ts';
+import { STATES } from '../../legend/states.ts';
 import { pair } from '../../paint/geometry.ts';
 import { paintArrow } from '../../paint/marks.ts';
 import { type Canvas, inFull, MUTED, NAME, toned, wordingsOf } from '../kit/canvas.ts';
 import { stackedBands } from '../kit/shapes.ts';
-import { shadesOf } from '../kit/tones.ts';
+import { shadesOf } from '../../legend/tones.ts';
 import type { Tone } from '../lane-types.ts';
 import { CENTRED, GAP, LINE, MARGIN, memberText, noticeHeight, paintHead, paintMember, paintOrder } from './pieces.ts';
 import type { Counter, JobBody, JobTry, WorkloadBox } from './workload-types.ts';
@@ -33,7 +34,7 @@ export function paintJob(canvas: Canvas, box: WorkloadBox, { successes, failures
   const spare = width - GAP - END_WIDTH - 2 * MIN_COUNTER_WIDTH;
   const leftWidth = MIN_COUNTER_WIDTH + (spare * weightOf(successes)) / (weightOf(successes) + weightOf(failures));
   const right = band(4, MARGIN + leftWidth + GAP, width - leftWidth - GAP);
-  const tone = successes.tries.some(({ status }) => status.tone === 'assumed') ? 'assumed' : 'good';
+  const { tone } = STATES.done;
   const { look } = box;
   canvas.pen.rect(band(4, MARGIN, leftWidth), 10, { fill: 'frame', stroke: shadesOf(tone).rim });
   canvas.pen.rect(right, 10, failures.count > 0 ? { fill: 'badFace', stroke: 'badRim' } : { fill: 'frame', stroke: 'quiet' });

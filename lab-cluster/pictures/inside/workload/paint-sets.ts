@@ -2,6 +2,7 @@
 import { counted } from '../../../base/text/phrases.ts';
 import { type Area, areaAt, at, walk } from '../../architecture/area.ts';
 import type { Look } from '../../diagram-types.ts';
+import { STACK_RISE } from '../../legend/shapes.ts';
 import { paintArrow } from '../../paint/marks.ts';
 import { type Canvas, inFull, MUTED, NAME, STRONG, toned } from '../kit/canvas.ts';
 import { paintBody, paintChip, stackedBands } from '../kit/shapes.ts';
@@ -48,7 +49,7 @@ export function paintSets(canvas: Canvas, box: WorkloadBox, { sets, service }: S
     const card = band(2, x, MIN_CARD_WIDTH + unit * weightOf(set));
     x = card.right + GAP;
     const arrowX = Math.min(card.midX, card.right - 110);
-    paintOrder(canvas, arrowX, band(1), set.name === '' ? 'dotted' : 'solid');
+    paintOrder(canvas, arrowX, areaAt(0, band(1).y, 0, band(1).height - STACK_RISE), set.name === '' ? 'dotted' : 'solid');
     canvas.text(wantsWords(set), arrowX + 8, band(1).midY, card.right - arrowX - 8, set.wanted > 0 || set.wantedBefore ? STRONG : MUTED);
     const floor = paintCard(canvas, card, set, box.look, { fieldRows, isAlone: sets.length === 1 });
     for (const served of paintSetPods(canvas, floor, set, box.look))
@@ -115,14 +116,14 @@ function paintCard(
   const top = fieldsY + rows * FIELD;
   const floor = areaAt(card.x + 4, top + 1, card.width - 8, card.bottom - top - 2);
   canvas.part({ id: idOf(set), label: setText(set), box: card }, () => {
-    if (name === '') paintEmptyFrame(canvas, card);
-    else paintFrame(canvas, card, look);
+    if (name === '') paintEmptyFrame(canvas, card, 'stack');
+    else paintFrame(canvas, card, look, 'stack');
     const y = card.y + (hasName ? 15 : 13);
     const used = canvas.text(name === '' ? 'New template' : 'ReplicaSet', x, y, width, NAME);
     const age = among.isAlone ? '' : isOld ? ' · old' : ' · new';
     const revisions = [`revision ${revision}${age}`, `rev. ${revision}${age}`, `rev. ${revision}`];
     if (name !== '') canvas.text(revisions, x + width, y, width - used - 6, { ...MUTED, anchor: 'end' });
-    if (hasName) canvas.text(name, x, y + 15, width, { ...MUTED, cut: 'middle' });
+    if (hasName) canvas.text(name, x, y + 15, width, { ...MUTED, cut: 'name-in-workload' });
     for (const [index, field] of fields.slice(0, rows).entries()) {
       const rowY = fieldsY + index * FIELD;
       const more = index === rows - 1 && fields.length > rows ? [`+${fields.length - rows} more`, `+${fields.length - rows}`] : [];
@@ -138,9 +139,9 @@ function paintCard(
 
 function paintService(canvas: Canvas, box: Area, { name, sends }: NonNullable<SetsBody['service']>): void {
   canvas.part({ id: 'service', label: `Service ${name} ${inFull(sends.words)}`, box }, () => {
-    paintBody(canvas, box, 'traffic');
-    canvas.pen.icon('service', at(box.x + 15, box.midY), 'traffic', { size: 14, width: 1.4 });
-    const used = canvas.text(sends.words, box.right - 10, box.midY, box.width / 2, { ...toned(sends.tone), anchor: 'end' });
-    canvas.text(`Service ${name}`, box.x + 28, box.midY, box.width - used - 50, { ...STRONG, cut: 'middle' });
+    paintBody(canvas, box, 'traffic', 'plain', 'pill');
+    canvas.pen.icon('service', at(box.x + 17, box.midY), 'traffic', { size: 14, width: 1.4 });
+    const used = canvas.text(sends.words, box.right - 13, box.midY, box.width / 2, { ...toned(sends.tone), anchor: 'end' });
+    canvas.text(`Service ${name}`, box.x + 30, box.midY, box.width - used - 54, { ...STRONG, cut: 'name' });
   });
 }

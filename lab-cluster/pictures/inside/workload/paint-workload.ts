@@ -1,5 +1,5 @@
 // Chooses the painter for the body of a workload.
-import { tileGradients } from '../../paint/pod-tile.ts';
+import { tileGradients } from '../../legend/pod-tile.ts';
 import { Canvas } from '../kit/canvas.ts';
 import type { Painted, Room } from '../painted-types.ts';
 import { paintAutoscaler } from './paint-autoscaler.ts';
@@ -9,9 +9,7 @@ import { paintSets } from './paint-sets.ts';
 import { GRADIENTS } from './pieces.ts';
 import type { WorkloadBox } from './workload-types.ts';
 
-export function paintWorkload(workload: WorkloadBox, room: Room): Painted {
-  // The second letter only tells workloads apart, and would fill the enlarged tile.
-  const box = { ...workload, look: workload.look && { ...workload.look, symbol: workload.look.symbol.slice(0, 1) } };
+export function paintWorkload(box: WorkloadBox, room: Room): Painted {
   const canvas = new Canvas(room, { width: 680, height: 350 });
   const { body, look } = box;
   canvas.pen.raw(tileGradients(look ? [look.colour] : [], GRADIENTS));

@@ -2,13 +2,14 @@
 import { type Area, areaAt, at, walk } from '../../architecture/area.ts';
 import type { Look } from '../../diagram-types.ts';
 import type { Point } from '../../layout-types.ts';
+import { ABSENT, paintShape, type Shape } from '../../legend/shapes.ts';
 import { pair } from '../../paint/geometry.ts';
 import { paintArrow } from '../../paint/marks.ts';
 import { Pen } from '../../paint/pen.ts';
-import { paintTile, TILE } from '../../paint/pod-tile.ts';
+import { paintTile, TILE } from '../../legend/pod-tile.ts';
 import { type Canvas, inFull, NAME, type TextLook, toned, wordingsOf } from '../kit/canvas.ts';
 import { paintSign } from '../kit/shapes.ts';
-import { shadesOf } from '../kit/tones.ts';
+import { shadesOf } from '../../legend/tones.ts';
 import type { FieldChange, Member, Notice, WorkloadBox } from './workload-types.ts';
 
 export const MARGIN = 10;
@@ -51,7 +52,7 @@ export function paintHead(canvas: Canvas, frame: Area, box: WorkloadBox): void {
   const { title, status, notice, look } = box;
   const label = [`${title}: ${inFull(status.words)}`, inFull(notice?.words)].filter(Boolean).join('. ');
   canvas.part({ id: 'workload', label, box: frame, place: notice?.place ?? { object: box.object, path: ['spec'] } }, () => {
-    paintFrame(canvas, frame, look);
+    paintFrame(canvas, frame, look, 'stack');
     paintTitle(canvas, areaAt(frame.x, frame.y, frame.width, frame.height - noticeHeight(canvas, notice)), box);
     paintNotice(canvas, frame, notice);
   });
@@ -62,17 +63,17 @@ export function paintTitle(canvas: Canvas, row: Area, { title, status, icon, loo
   const width = row.width - 54;
   const statusWidth = Math.max(width * 0.45, width - canvas.widthOf(title, NAME));
   const used = canvas.text(status.words, row.right - 10, row.midY, statusWidth, { ...toned(status.tone), anchor: 'end' });
-  canvas.text(title, row.x + 32, row.midY, width - used, { ...NAME, cut: 'middle' });
+  canvas.text(title, row.x + 32, row.midY, width - used, { ...NAME, cut: 'name' });
 }
 
 /** Without a look it is grey, as for an old template. */
-export function paintFrame({ pen }: Canvas, box: Area, look: Look | undefined): void {
+export function paintFrame({ pen }: Canvas, box: Area, look: Look | undefined, shape: Shape = 'box'): void {
   const hue = look?.colour ?? 0;
-  pen.rect(box, 10, { fill: `face${hue}`, stroke: `line${hue}`, width: 1.5 });
+  paintShape(pen, shape, box, { fill: `face${hue}`, stroke: `line${hue}`, width: 1.5 });
 }
 
-export function paintEmptyFrame({ pen }: Canvas, box: Area): void {
-  pen.rect(box, 10, { fill: 'paper', stroke: 'edge', dashes: '3 3' });
+export function paintEmptyFrame({ pen }: Canvas, box: Area, shape: Shape = 'box'): void {
+  paintShape(pen, shape, box, ABSENT);
 }
 
 /** The arrow from a workload to what it has made. */
@@ -84,19 +85,17 @@ export function paintMember(
   canvas: Canvas,
   centre: Point,
   size: number,
-  { state, isOld }: Pick<Member, 'state' | 'isOld'>,
+  { state, isOld, status }: Pick<Member, 'state' | 'isOld'> & Partial<Pick<Member, 'status'>>,
   look: Look | undefined,
 ): void {
   const pen = new Pen(canvas.pen.measure);
-  if (isOld && state === 'ready') {
-    pen.disc(at(0, 0), TILE / 2, { fill: 'old0' });
-    pen.text([{ text: look?.symbol ?? '', ink: 'onTile', face: 'strong' }], 0, 0, 'middle');
-  } else paintTile(pen, at(-TILE / 2, -TILE / 2), { look, state, isOld }, GRADIENTS);
+  paintTile(pen, at(-TILE / 2, -TILE / 2), { look, state, isOld, isAssumed: status?.tone === 'assumed' }, GRADIENTS);
   canvas.pen.raw(`<g transform="translate(${pair(centre)}) scale(${(size / TILE).toFixed(2)})">${pen.markup}</g>`);
 }
 
 export function memberText({ title, status, isOld, isServed }: Member): string {
-  return [`${title}: ${inFull(status.words)}`, isOld && 'old template', isServed && 'gets requests'].filter(Boolean).join(', ');
+  const remarks = [status.tone === 'assumed' && 'assumed', isOld && 'old template', isServed && 'gets requests'];
+  return [`${title}: ${inFull(status.words)}`, ...remarks].filter(Boolean).join(', ');
 }
 
 export function fieldText({ name, shared, own }: FieldChange): string {

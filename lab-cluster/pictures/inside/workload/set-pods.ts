@@ -2,8 +2,10 @@
 import { type Area, areaAt, at } from '../../architecture/area.ts';
 import type { Look } from '../../diagram-types.ts';
 import type { Point } from '../../layout-types.ts';
-import { TILE } from '../../paint/pod-tile.ts';
+import { TILE } from '../../legend/pod-tile.ts';
+import { nameForms } from '../../legend/short-names.ts';
 import { type Canvas, inFull, MUTED, NAME, toned, wordingsOf } from '../kit/canvas.ts';
+import type { Words } from '../lane-types.ts';
 import { CENTRED, groupedBy, LINE, memberText, paintMember } from './pieces.ts';
 import type { Member, SetCard } from './workload-types.ts';
 
@@ -25,9 +27,14 @@ interface Group {
 export function paintSetPods(canvas: Canvas, floor: Area, set: SetCard, look: Look | undefined): readonly Point[] {
   const absent = Array.from({ length: Math.min(set.missing, MAX_TILES) }, () => MISSING);
   const all = [...set.pods, ...absent];
-  const needs = all.map(({ status }) => Math.max(42, canvas.widthOf(wordingsOf(status.words).at(-1), toned(status.tone)) + 6));
+  const needs = all.map(({ status, name }) => {
+    const shortest = nameForms(name, 'in-workload').at(-1);
+    return 6 + Math.max(canvas.widthOf(shortest), canvas.widthOf(wordingsOf(status.words).at(-1), toned(status.tone)));
+  });
   if (all.length <= MAX_NAMED && sum(needs) <= floor.width)
-    return cellsIn(floor, needs).flatMap((cell, index) => paintNamed(canvas, cell, all[index] ?? MISSING, look, `${set.name}/${index}`));
+    return cellsIn(floor, withReasons(canvas, all, needs, floor.width)).flatMap((cell, index) =>
+      paintNamed(canvas, cell, all[index] ?? MISSING, look, `${set.name}/${index}`),
+    );
   const groups: readonly Group[] = [
     ...groupedBy(set.pods, ({ status, isServed }) => `${inFull(status.words)} ${isServed}`).map((members) => ({
       first: members[0],
@@ -45,6 +52,15 @@ export function paintSetPods(canvas: Canvas, floor: Area, set: SetCard, look: Lo
   return shown.flatMap((group, index) => paintGroup(canvas, cells[index] ?? floor, group, { look, id: `${set.name}/${index}`, hasTiles }));
 }
 
+/** Pods in trouble get the room for their reasons, if all have it. */
+function withReasons(canvas: Canvas, pods: readonly Member[], needs: readonly number[], width: number): readonly number[] {
+  const widened = (wordsOf: (pod: Member) => Words | undefined): readonly number[] =>
+    pods.map((pod, index) => Math.max(needs[index] ?? 0, canvas.widthOf(wordsOf(pod), toned(pod.status.tone)) + 6));
+  return (
+    [widened(({ reason, status }) => reason && status.words), widened(({ reason }) => reason)].find((each) => sum(each) <= width) ?? needs
+  );
+}
+
 function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, each) => total + each, 0);
 }
@@ -57,10 +73,10 @@ function cellsIn(floor: Area, needs: readonly number[]): readonly Area[] {
   return widths.map((width, index) => areaAt(floor.x + sum(widths.slice(0, index)), floor.y, width, floor.height));
 }
 
-/** Failing and ready pods keep their groups longest. */
+/** Failing, waiting and ready pods keep their groups longest. */
 function withRest(groups: readonly Group[], most: number): readonly Group[] {
   if (groups.length <= most) return groups;
-  const rank = ({ first: { state } }: Group): number => ['ready', 'failing'].indexOf(state);
+  const rank = ({ first: { state } }: Group): number => ['ready', 'waiting', 'failing'].indexOf(state);
   const ranked = groups.toSorted((a, b) => rank(b) - rank(a));
   const rest = ranked.slice(most - 1);
   const words = [`others: ${rest.map(({ first, count }) => `${count} ${inFull(first.status.words)}`).join(', ')}`, 'others'];
@@ -81,12 +97,18 @@ function paintNamed(canvas: Canvas, cell: Area, pod: Member, look: Look | undefi
   const box = areaAt(cell.x, top, cell.width, size + below);
   canvas.part({ id: `pod/${pod.name || place}`, label: memberText(pod), box, opens: pod.opens }, () => {
     paintMember(canvas, at(cell.midX, top + size / 2), size, pod, look);
-    if (hasName) canvas.text(pod.name.slice(-5), cell.midX, statusY - LINE, cell.width - 2, CENTRED);
+    if (hasName) canvas.text(pod.name, cell.midX, statusY - LINE, cell.width - 4, { ...CENTRED, cut: 'name-in-workload' });
     canvas.text(pod.status.words, cell.midX, statusY, cell.width - 5, { ...toned(pod.status.tone), ...CENTRED });
-    if (hasFoot && pod.state === 'terminating')
-      canvas.text('not counted', cell.midX, statusY + LINE - 1, cell.width - 2, { ...MUTED, ...CENTRED, cut: 'all' });
+    if (hasFoot)
+      canvas.text(footOf(canvas, pod, cell.width - 5), cell.midX, statusY + LINE - 1, cell.width - 2, { ...MUTED, ...CENTRED, cut: 'all' });
   });
   return pod.isServed ? [at(cell.midX, statusY + 8)] : [];
+}
+
+/** A reason that has no room beside its state stands below it. */
+function footOf(canvas: Canvas, { state, status, reason = '' }: Member, width: number): string {
+  if (state === 'stopping') return 'not counted';
+  return canvas.widthOf(status.words, toned(status.tone)) > width ? reason : '';
 }
 
 function paintGroup(

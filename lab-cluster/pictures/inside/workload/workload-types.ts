@@ -1,5 +1,6 @@
 // The inside of a workload at one moment. Plain data.
 import type { Look, PodState } from '../../diagram-types.ts';
+import type { AssumedObjects } from '../../legend/assumed-foot.ts';
 import type { Icon } from '../../paint/icons.ts';
 import type { BoxAddress, BoxBase, ManifestPlace } from '../box-types.ts';
 import type { Lanes, Said, Words } from '../lane-types.ts';
@@ -15,6 +16,8 @@ export interface WorkloadBox extends BoxBase {
   readonly status: Said;
   /** What the judge has found, so that the picture explains it without the card. */
   readonly notice: Notice | undefined;
+  /** For the foot of the picture. */
+  readonly assumed?: AssumedObjects | undefined;
   readonly body: SetsBody | ColumnsBody | JobBody | AutoscalerBody;
   readonly lanes: Lanes;
 }
@@ -30,6 +33,8 @@ export interface Member {
   readonly name: string;
   readonly state: PodState | 'none';
   readonly status: Said;
+  /** Why it is failing or waiting. The longest wording of its status has it too. */
+  readonly reason?: string;
   readonly isOld?: boolean;
   /** A ready endpoint of the Service in the picture. */
   readonly isServed?: boolean;
@@ -83,7 +88,6 @@ export interface ColumnsBody {
 
 export interface Column {
   readonly name: string;
-  readonly symbol?: string;
   /** Without one, the column is dashed. */
   readonly members: readonly Member[];
   /** Its state, or why it is empty. */

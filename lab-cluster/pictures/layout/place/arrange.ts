@@ -107,7 +107,7 @@ function mayFit(sizing: Sizing, wish: LayoutWish): boolean {
     const { width, height, form } = formOf(card, sizing);
     free -= 1.3 * width * height;
     if (free < 0) return false;
-    if (form === 'ring') continue;
+    if (form === 'small-pill') continue;
     named++;
     cut += 1 - width / formOf(card, unlimited).width;
   }
@@ -185,7 +185,7 @@ function trialsOf(plan: Plan, sizing: Sizing, wish: LayoutWish): Trial[] {
 function blocksOf(flows: readonly Columns[], sizing: Sizing, room: number): Block[] {
   const loneOf = (columns: Columns) => (columns.length === 1 && columns[0]?.length === 1 ? columns[0][0]?.stand : undefined);
   const served = flows.filter((columns) => loneOf(columns)?.group.services.length);
-  const isMostlyServed = sizing.spacing.service === 'ring' || served.length >= 3;
+  const isMostlyServed = sizing.spacing.service === 'small-pill' || served.length >= 3;
   const kindOf = (columns: Columns): string => {
     const stand = loneOf(columns);
     const head = stand?.group.heads[0];

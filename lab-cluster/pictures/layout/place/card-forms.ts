@@ -13,11 +13,12 @@ import {
   imageText,
   kindAndImage,
   LABELS,
+  LARGE_PILL,
   pillLines,
   pillText,
-  RING,
+  portWords,
   ROW,
-  SERVICE_CARD,
+  SMALL_PILL,
   TAG_RISE,
   usersText,
 } from '../card-sizes.ts';
@@ -63,12 +64,13 @@ function newForm(card: Card, sizing: Sizing): PlacedCard {
   if (isData(card, shown)) {
     const kind = card.kind === 'PersistentVolumeClaim' ? 'Claim, 100 Gi' : card.kind;
     const users = shown.common.has(card.key) ? measure(usersText(shown.to(card.key).length), 12, 'regular') + 14 : 0;
-    const width = Math.min(spacing.widest, 40 + Math.max(name, spacing.data === 'card' ? measure(kind, 12, 'regular') : 30)) + users;
+    const width = Math.min(spacing.widest, 44 + Math.max(name, spacing.data === 'card' ? measure(kind, 12, 'regular') : 30)) + users;
     return sized(card, spacing.data, width, spacing.data === 'card' ? DATA_CARD : DATA_ROW);
   }
-  const title = name + measure(card.kind, 12, 'regular') + 52;
+  const tip = card.role === 'route' ? 6 : 0;
+  const title = name + measure(card.kind, 12, 'regular') + 52 + tip;
   if (spacing.level === 'names') return sized(card, 'row', Math.min(spacing.widest, title), ROW);
-  const width = Math.max(title, measure(card.facts[0] ?? '', 12, 'mono') + 20);
+  const width = Math.max(title, measure(card.facts[0] ?? '', 12, 'mono') + 20 + tip);
   return sized(card, 'card', Math.min(spacing.widest, 250, width), card.role === 'custom' ? DATA_CARD : CARD);
 }
 
@@ -102,13 +104,14 @@ function serviceForm(card: Card, { spacing, measure, shown }: Sizing): PlacedCar
   const count = shown.common.get(card.key);
   // With room for one more digit.
   const callers = count === undefined ? 0 : measure(`${callersText(10 * count)}, `, 12, 'regular');
-  if (spacing.service === 'card') {
-    const texts = [measure(card.name, 13, 'strong') + 96, measure(card.labels[0] ?? '', 12, 'mono') + 30];
-    const width = Math.max(SERVICE_CARD.width, ...texts, measure(card.facts[0] ?? '', 12, 'regular') + 24 + callers);
-    return sized(card, 'card', Math.min(spacing.widest - 40, width), SERVICE_CARD.height);
+  if (spacing.service === 'large-pill') {
+    const ports = measure(portWords(card).at(-2) ?? '', 12, 'regular') + 16 + callers;
+    const texts = [measure(card.name, 13, 'strong') + 88, measure(card.labels[0] ?? '', 12, 'mono') + 46, ports];
+    return sized(card, 'pill', Math.min(spacing.widest - 40, Math.max(LARGE_PILL.width, ...texts)), LARGE_PILL.height);
   }
   const selected = shown.from(card.key).filter((line) => line.role === 'selects');
-  if (spacing.service === 'ring' && selected.length > 0 && count === undefined) return sized(card, 'ring', RING, RING);
+  if (spacing.service === 'small-pill' && selected.length > 0 && count === undefined)
+    return sized(card, 'small-pill', SMALL_PILL.width, SMALL_PILL.height);
   if (spacing.isDescribed && selected.length > 0 && count === undefined) {
     const lines = pillLines(card).map((text) => measure(text, 12, 'regular'));
     return sized(card, 'pill', Math.min(spacing.widest, Math.max(...lines) + 46), DESCRIBED.pill);
@@ -139,7 +142,7 @@ function workloadForm(card: Card, { spacing, measure, shown }: Sizing): PlacedCa
   if (spacing.level === 'pods') {
     const tags = card.tags.reduce((sum, tag) => sum + measure(tag.text, 12, 'regular') + 32, 16);
     const width =
-      spacing.service === 'ring' ? Math.max(104, 46 + 25 * Math.min(room, 4)) : Math.max(150, tags, 50 + 25 * Math.min(room, 6));
+      spacing.service === 'small-pill' ? Math.max(104, 46 + 25 * Math.min(room, 4)) : Math.max(150, tags, 50 + 25 * Math.min(room, 6));
     const description = spacing.isDescribed ? Math.min(WIDEST_FOR_IMAGE, measure(kindAndImage(card), 12, 'regular') + 22) : 0;
     return sized(
       card,

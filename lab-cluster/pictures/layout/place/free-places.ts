@@ -2,7 +2,7 @@
 import type { Card, CardKey } from '../../diagram-types.ts';
 import type { Box, PlacedCard, Point } from '../../layout-types.ts';
 import { BoxIndex, bottomOf, boundsOf, centreOf, grown, movedCard, overlaps, rightOf } from '../boxes.ts';
-import { SERVICE_CARD } from '../card-sizes.ts';
+import { LARGE_PILL } from '../card-sizes.ts';
 import { listsBy } from '../lists.ts';
 import type { Seat } from './blocks.ts';
 import { axisOf, formOf, isData, outerOf, type Sizing } from './card-forms.ts';
@@ -173,7 +173,7 @@ function wantedPlaces(card: Card, form: PlacedCard, zone: string, floor: Floor):
   const far = leftOf(first, Math.min(all.x, first.outer.x - serviceRoomOf(spacing)));
   // A client that is too wide goes under the place of the Service.
   const lefts = isBeginning(shown)
-    ? [...far, { x: 8, y: axisOf(first.card) + SERVICE_CARD.height / 2 + SIDE_ROOM }]
+    ? [...far, { x: 8, y: axisOf(first.card) + LARGE_PILL.height / 2 + SIDE_ROOM }]
     : [...far, ...leftOf(first, all.x)];
   return [...(isCaller ? lefts : []), below, beside(first, rightOf(all) + gap + slot)];
 }

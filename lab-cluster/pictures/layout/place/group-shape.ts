@@ -2,7 +2,7 @@
 import type { Card } from '../../diagram-types.ts';
 import type { Box, PlacedCard } from '../../layout-types.ts';
 import { bottomOf, boundsOf, grown, moved, movedCard, rightOf } from '../boxes.ts';
-import { FENCE, hasFence, RING_NAME } from '../card-sizes.ts';
+import { FENCE, hasFence, SMALL_PILL_NAME } from '../card-sizes.ts';
 import { most } from '../lists.ts';
 import { axisOf, formOf, hasTags, outerOf, type Sizing } from './card-forms.ts';
 import type { Group } from './groups.ts';
@@ -31,6 +31,7 @@ export const DATA_GAP = 18;
 export const DATA_INDENT = 24;
 const HANGER_INDENT = 26;
 const MAX_DATA_ROWS = 6;
+const PILL_GAPS = { 'small-pill': 2, pill: 4, 'large-pill': 10 } as const;
 
 const partOf = (card: Card, placed: PlacedCard): Part => ({ card: placed, outer: outerOf(card, placed) });
 const shifted = ({ card, outer }: Part, x: number, y: number): Part => ({ card: movedCard(card, x, y), outer: moved(outer, x, y) });
@@ -74,20 +75,20 @@ export function shapeOf(stand: Stand, widths: Widths, sizing: Sizing): Shape {
   const callsItself = group.loose.some(
     (line) => group.heads.some(({ key }) => key === line.from) && group.services.some(({ key }) => key === line.to),
   );
-  return { parts, bounds: grown(boundsOfParts(parts), 0, (callsItself ? 14 : 0) + ringNameRoom(stand, sizing)) };
+  return { parts, bounds: grown(boundsOfParts(parts), 0, (callsItself ? 14 : 0) + serviceNameRoom(stand, sizing)) };
 }
 
-/** A ring over its workload has its name at its side. In the tightest spacings, names only take room that is free anyway. */
-function ringNameRoom({ group, below }: Stand, { spacing }: Sizing): number {
-  const hasRing = spacing.service === 'ring' && group.services.length > 0 && !below;
-  return hasRing && spacing.rowGap >= 10 ? Math.max(0, RING_NAME - spacing.rowGap) : 0;
+/** A small pill over its workload has its name at its side. In the tightest spacings, names only take room that is free anyway. */
+function serviceNameRoom({ group, below }: Stand, { spacing }: Sizing): number {
+  const hasSmallPill = spacing.service === 'small-pill' && group.services.length > 0 && !below;
+  return hasSmallPill && spacing.rowGap >= 10 ? Math.max(0, SMALL_PILL_NAME - spacing.rowGap) : 0;
 }
 
 /** Services that fork or join need tracks before their workloads. */
 function gapOf({ heads, services }: Group, { spacing }: Sizing): number {
   const isStraight =
     heads.length === 1 &&
-    services.length <= (spacing.level === 'labels' ? 1 : spacing.service === 'ring' && spacing.level === 'pods' ? 3 : 2);
+    services.length <= (spacing.level === 'labels' ? 1 : spacing.service === 'small-pill' && spacing.level === 'pods' ? 3 : 2);
   const gap = isStraight ? spacing.serviceGap : Math.max(spacing.serviceGap, 18) + 6 * Math.min(services.length, 8);
   return gap + (heads.some(hasFence) ? FENCE : 0);
 }
@@ -135,7 +136,7 @@ function servicesOver(head: Part, cards: readonly Card[], side: -1 | 1, sizing: 
   // Tags take the top border, except its left end.
   let x = head.card.x + (side < 0 && hasTags(head) ? 16 : head.card.width / 2) - width / 2;
   return forms.map(({ card, form }) => {
-    const gap = form.form === 'ring' ? 6 : 24;
+    const gap = form.form === 'small-pill' ? 6 : 24;
     const part = partOf(card, movedCard(form, x, side < 0 ? head.outer.y - gap - form.height : bottomOf(head.outer) + gap));
     x = rightOf(part.card) + 16;
     return part;
@@ -153,11 +154,11 @@ function servicesBefore(heads: readonly Part[], cards: readonly Card[], widths: 
   let y = -Infinity;
   const rows = cards.map((card) => ({ card, axis: wanted(card), form: formOf(card, sizing) })).sort((a, b) => a.axis - b.axis);
   for (const { card, axis, form } of rows) {
-    const pitch = form.height + (form.form === 'card' ? 10 : form.form === 'pill' ? 4 : 2);
-    const mates = form.form === 'card' ? 1 : rows.filter((row) => row.axis === axis).length;
+    const pitch = form.height + PILL_GAPS[sizing.spacing.service];
+    const mates = sizing.spacing.service === 'large-pill' ? 1 : rows.filter((row) => row.axis === axis).length;
     y = Math.max(y, axis - form.height / 2 - ((mates - 1) * pitch) / 2);
     // A pill that is much shorter than the widest of its column keeps its own width.
-    const width = form.form !== 'ring' && widths.service - form.width <= 36 ? widths.service : form.width;
+    const width = form.form !== 'small-pill' && widths.service - form.width <= 36 ? widths.service : form.width;
     parts.push(partOf(card, movedCard(form, -widths.gap - width, y, width)));
     y += pitch;
   }

@@ -1,8 +1,9 @@
 // Room that the picture keeps free, because no card may move for a pod. A lone workload often gets a Service and a client next.
+import { LARGE_PILL, SMALL_PILL } from '../card-sizes.ts';
 import type { Shown } from '../shown.ts';
 import type { Spacing } from './spacings.ts';
 
-const SERVICE_WIDTH = { ring: 14, pill: 80, card: 132 } as const;
+const SERVICE_WIDTH = { 'small-pill': SMALL_PILL.width, pill: 80, 'large-pill': LARGE_PILL.width } as const;
 const CLIENT_ROOM = 112;
 
 export function serviceRoomOf(spacing: Spacing): number {

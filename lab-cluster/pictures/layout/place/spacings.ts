@@ -3,7 +3,7 @@ import type { LayoutWish, Level } from '../../layout-types.ts';
 
 export interface Spacing {
   readonly level: Level;
-  readonly service: 'ring' | 'pill' | 'card';
+  readonly service: 'small-pill' | 'pill' | 'large-pill';
   readonly data: 'row' | 'card';
   /** Workloads and pills have a second line, for their kind and image or type. */
   readonly isDescribed?: boolean;
@@ -24,10 +24,10 @@ export interface Spacing {
 
 const LABELS: Spacing = {
   level: 'labels',
-  service: 'card',
+  service: 'large-pill',
   data: 'card',
   widest: 320,
-  serviceGap: 58,
+  serviceGap: 52,
   rowGap: 24,
   stackGap: 32,
   columnGap: 44,
@@ -37,9 +37,9 @@ const LABELS: Spacing = {
 const SNUG_LABELS: Spacing = { ...LABELS, widest: 240, serviceGap: 48, rowGap: 16, stackGap: 24, columnGap: 24, track: 8, margin: 8 };
 const PODS: Spacing = { ...LABELS, level: 'pods', service: 'pill', widest: 300, serviceGap: 38, rowGap: 18, stackGap: 28, columnGap: 32 };
 const SNUG_PODS: Spacing = { ...PODS, data: 'row', serviceGap: 28, rowGap: 12, stackGap: 22, columnGap: 20, track: 8, margin: 8 };
-const RING_PODS: Spacing = { ...SNUG_PODS, service: 'ring', serviceGap: 8, columnGap: 16 };
+const TIGHT_PODS: Spacing = { ...SNUG_PODS, service: 'small-pill', serviceGap: 8, columnGap: 16 };
 /** A picture that fits at no level has this spacing, and pans. */
-export const NAMES: Spacing = { ...RING_PODS, level: 'names', widest: 260, rowGap: 14, columnGap: 22 };
+export const NAMES: Spacing = { ...TIGHT_PODS, level: 'names', widest: 260, rowGap: 14, columnGap: 22 };
 const TIGHT_NAMES: Spacing = { ...NAMES, serviceGap: 5, rowGap: 6, stackGap: 16, columnGap: 14, track: 6, margin: 4 };
 
 export const SPACINGS: readonly Spacing[] = [
@@ -48,12 +48,12 @@ export const SPACINGS: readonly Spacing[] = [
   { ...SNUG_LABELS, widest: 208 },
   { ...PODS, isDescribed: true },
   { ...SNUG_PODS, data: 'card', widest: 220, isDescribed: true },
-  { ...RING_PODS, widest: 190, rowGap: 10, isDescribed: true },
+  { ...TIGHT_PODS, widest: 190, rowGap: 10, isDescribed: true },
   SNUG_PODS,
   { ...SNUG_PODS, widest: 200, serviceGap: 24, rowGap: 10, columnGap: 16 },
-  RING_PODS,
-  { ...RING_PODS, widest: 172, rowGap: 10, columnGap: 14, track: 6, margin: 6 },
-  { ...RING_PODS, widest: 134, serviceGap: 5, rowGap: 10, columnGap: 8, track: 6, margin: 4 },
+  TIGHT_PODS,
+  { ...TIGHT_PODS, widest: 172, rowGap: 10, columnGap: 14, track: 6, margin: 6 },
+  { ...TIGHT_PODS, widest: 134, serviceGap: 5, rowGap: 10, columnGap: 8, track: 6, margin: 4 },
   { ...NAMES, rowGap: 10, columnGap: 32, isDescribed: true },
   { ...TIGHT_NAMES, widest: 200, rowGap: 7, columnGap: 22, margin: 6, isDescribed: true },
   NAMES,

@@ -21,8 +21,8 @@ const MAX_SCALE = 1.5;
 /** How far gaps are spread before and after the picture is enlarged. */
 const STRETCH = { before: { x: 0.08, y: 0.15 }, after: { x: 0.2, y: 0.4 } };
 const MAX_ADDED_GAP = { x: 56, y: 32 };
-/** The picture is not enlarged into this much height, which a note needs. */
-const NOTE_ROOM = 96;
+/** The picture is not enlarged into this much height, which the label of a cross needs. */
+const NOTE_ROOM = 48;
 
 /** Gaps never get smaller than `least`. */
 export function spread(

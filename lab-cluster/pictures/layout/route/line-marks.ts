@@ -32,7 +32,7 @@ export function markLines(routes: readonly Route[], seats: readonly Seat[]): Rou
     const length = segmentsOf(route.points).reduce((sum, box) => sum + box.width + box.height, 0);
     let breakAt: Point | undefined;
     if (route.line.role === 'selects' && route.points.length === 2) {
-      breakAt = length < 24 && source?.form === 'ring' ? centreOf(source) : pointAlong(route.points, Math.min(21, length / 2));
+      breakAt = length < 24 && source?.form === 'small-pill' ? centreOf(source) : pointAlong(route.points, Math.min(21, length / 2));
     }
     const back = route.points.toReversed();
     for (let distance = 14; !breakAt && distance < Math.min(length, CROSS_REACH); distance += 6) {

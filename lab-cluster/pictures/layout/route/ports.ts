@@ -20,6 +20,8 @@ type Side = 'left' | 'right' | 'top' | 'bottom';
 /** An arrowhead needs a longer piece, and so do the branches to the pods at the level Labels. */
 const STUB = { plain: 6, arrow: 11, fork: 32 } as const;
 const MAX_SIDE_PORTS = 3;
+/** A line meets the round end of a large pill only near its middle. */
+const MAX_INSET = 3;
 
 /** The first port is the usual one. */
 export function exitsOf(seat: Seat, other: Seat, role: Line['role'] | 'shared'): Port[] {
@@ -35,7 +37,7 @@ export function exitsOf(seat: Seat, other: Seat, role: Line['role'] | 'shared'):
   const isOwnService = other.anchor.x === seat.anchor.x && other.anchor.y === seat.anchor.y && other.card.x < card.x;
   return [
     ...port('right', y, 0),
-    ...(card.form === 'ring' ? [] : port('right', axisOf(other.card), 14)),
+    ...(card.form === 'small-pill' ? [] : port('right', axisOf(other.card), 14)),
     ...(['bottom', 'top'] as const).flatMap((side) => [...port(side, x, isAbove ? 10 : 70), ...(isAbove ? port(side, facing, 16) : [])]),
     ...port('left', y, isAbove ? 20 : 110),
     ...(isServiceBelow(seat, other) ? port('bottom', card.x + 28, 10) : []),
@@ -72,8 +74,8 @@ export function entriesOf(seat: Seat, other: Seat, role: Line['role'] | 'shared'
     ...port('left', y, 0),
     ...beside.flatMap((by) => port('left', y + by, 4 + Math.abs(by) / 4)),
     ...(['top', 'bottom'] as const).flatMap((side) => [
-      ...port(side, x, (isAbove || (card.form !== 'ring' && isServiceBelow(other, seat)) ? 0 : 65) + detour),
-      ...(card.form === 'ring' ? [] : port(side, facing, (facing > other.card.x && facing < rightOf(other.card) ? 8 : 80) + detour)),
+      ...port(side, x, (isAbove || (card.form !== 'small-pill' && isServiceBelow(other, seat)) ? 0 : 65) + detour),
+      ...(card.form === 'small-pill' ? [] : port(side, facing, (facing > other.card.x && facing < rightOf(other.card) ? 8 : 80) + detour)),
       ...(callers > 2 ? [-1, 1].flatMap((by) => port(side, x + by * pitchOf(seat), 75 + detour)) : []),
     ]),
     ...port('right', y, 110 + detour),
@@ -86,7 +88,7 @@ function facingOf(from: Box, to: Box): number {
   return Math.max(from.x + 14, Math.min(rightOf(from) - 14, centreOf(to).x));
 }
 
-const pitchOf = ({ card }: Seat): number => (card.form === 'ring' ? 5 : 8);
+const pitchOf = ({ card }: Seat): number => (card.form === 'small-pill' ? 5 : 8);
 
 /** Lines to data stay below the calls. */
 function sidePorts(seat: Seat, cost: number): Port[] {
@@ -98,12 +100,16 @@ function sidePorts(seat: Seat, cost: number): Port[] {
 function portOf({ card, outer }: Seat, side: Side, along: number, cost: number, stub: number): Port[] {
   const isSideways = side === 'left' || side === 'right';
   const fromEnd = isSideways ? Math.min(along - card.y, bottomOf(card) - along) : Math.min(along - card.x, rightOf(card) - along);
-  const radius = card.form === 'ring' || card.form === 'pill' ? card.height / 2 : 9;
+  const radius = card.form === 'small-pill' || card.form === 'pill' ? card.height / 2 : 9;
 
-  if (fromEnd < (card.form === 'ring' ? 2 : isSideways ? 6 : 12) || (side === 'top' && hasTags({ card, outer }) && along > card.x + 16))
+  if (
+    fromEnd < (card.form === 'small-pill' ? 2 : isSideways ? 6 : 12) ||
+    (side === 'top' && hasTags({ card, outer }) && along > card.x + 16)
+  )
     return [];
   // A round corner is further inside.
   const inset = fromEnd < radius ? Math.floor(radius - Math.sqrt(radius ** 2 - (radius - fromEnd) ** 2)) : 0;
+  if (inset > MAX_INSET) return [];
   const [border, beyond] = {
     left: [card.x + inset, Math.min(card.x - stub, outer.x - STUB.plain)],
     right: [rightOf(card) - inset, Math.max(rightOf(card) + stub, rightOf(outer) + STUB.plain)],

@@ -177,7 +177,7 @@ function withPorts(jobs: readonly Job[], shown: Shown, obstacles: BoxIndex<strin
     const between = boxBetween(centreOf(from), centreOf(to));
     // In a stack, a line that cannot run straight down runs at the left.
     if (
-      (between.width < 16 || (to.form === 'ring' && isServiceBelow(job.from, job.to))) &&
+      (between.width < 16 || (to.form === 'small-pill' && isServiceBelow(job.from, job.to))) &&
       role !== 'needs' &&
       role !== 'shared' &&
       obstacles.some(between, (key) => ![from.key, to.key].includes(key))

@@ -1,7 +1,7 @@
 // Measures a block, and wraps its texts for a width.
 import { type Canvas, STRONG, type TextLook, wordingsOf } from '../../inside/kit/canvas.ts';
 import { most } from '../../layout/lists.ts';
-import { TILE } from '../../paint/pod-tile.ts';
+import { TILE } from '../../legend/pod-tile.ts';
 import type { Block, BlockLine, EdgeChip } from '../rows/row-types.ts';
 
 export const LINE = 14;
@@ -43,11 +43,11 @@ export function leastWidth(canvas: Canvas, { top, bottom }: Block): number {
 export function naturalWidth(canvas: Canvas, block: Block): number {
   const widest = (lines: readonly BlockLine[] = []): number => most(lines, ({ words, look }) => canvas.widthOf(words, look));
   const content = Math.max(widest(block.heading) + signSizeOf(block) + 4, widest(block.lines));
-  return Math.ceil(Math.max(content + 2 * INSET + 2, leastWidth(canvas, block) + 6));
+  return Math.ceil(Math.max(content + 2 * (INSET + shapeInset(block)) + 2, leastWidth(canvas, block) + 6));
 }
 
 export function sized(canvas: Canvas, block: Block, width: number): SizedBlock {
-  const inner = width - 2 * INSET;
+  const inner = width - 2 * (INSET + shapeInset(block));
   const beside = inner - signSizeOf(block) - 2;
   const widthsOf = ({ words, look }: BlockLine): number => canvas.widthOf(wordingsOf(words).at(-1), look);
   const [name = 0, ...facts] = block.heading?.map(widthsOf) ?? [];
@@ -70,6 +70,13 @@ export function sized(canvas: Canvas, block: Block, width: number): SizedBlock {
     heading,
     lines,
   };
+}
+
+/** What the round ends of a pill, or the tip of a signpost, take from each side. A higher pill has wider ends. */
+function shapeInset({ shape, lines }: Block): number {
+  if (shape === 'signpost') return 4;
+  if (shape !== 'pill') return 0;
+  return lines.length > 2 ? 7 : 3;
 }
 
 function signSizeOf({ sign }: Block): number {

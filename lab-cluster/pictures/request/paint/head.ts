@@ -1,7 +1,7 @@
 // The head of the picture: the client with what it received, and the blocks between it and the nodes.
 import { type Area, areaAt, at, walk } from '../../architecture/area.ts';
 import { type Canvas, MUTED, STRONG, type TextLook, toned } from '../../inside/kit/canvas.ts';
-import { shadesOf } from '../../inside/kit/tones.ts';
+import { shadesOf } from '../../legend/tones.ts';
 import { most, totalOf } from '../../layout/lists.ts';
 import { paintArrow } from '../../paint/marks.ts';
 import { clientText } from '../request-text.ts';

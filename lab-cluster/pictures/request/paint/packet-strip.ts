@@ -83,8 +83,10 @@ function stagesOf({ packet }: Call, fits: (count: number) => boolean): readonly 
 function lookupWords({ lookup }: Call): string {
   const [first, ...others] = lookup?.addresses ?? [];
   if (lookup === undefined || first === undefined) return '';
+  const addresses = `${first}${others.length > 0 ? ` +${others.length}` : ''}`;
+  if (lookup.record?.kind === 'headless') return `DNS (headless): ${addresses}`;
   const name = lookup.asked.length > 12 ? '' : ` ${lookup.asked} =`;
-  return `DNS${name || ':'} ${first}${others.length > 0 ? ` +${others.length}` : ''}`;
+  return `DNS${name || ':'} ${addresses}`;
 }
 
 function remarkOn({ packet, service, port }: Call): string {

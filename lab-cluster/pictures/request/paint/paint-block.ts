@@ -3,10 +3,10 @@ import { type Area, areaAt, at } from '../../architecture/area.ts';
 import { boxOfObject } from '../../inside/box-address.ts';
 import { type Canvas, ON_SOLID, STRONG, toned } from '../../inside/kit/canvas.ts';
 import { paintBody } from '../../inside/kit/shapes.ts';
-import { shadesOf } from '../../inside/kit/tones.ts';
+import { paintHexagon } from '../../legend/shapes.ts';
+import { shadesOf } from '../../legend/tones.ts';
 import type { Point } from '../../layout-types.ts';
-import { paintHexagon } from '../../paint/marks.ts';
-import { paintTile, TILE } from '../../paint/pod-tile.ts';
+import { paintTile, TILE } from '../../legend/pod-tile.ts';
 import type { Block, EdgeChip } from '../rows/row-types.ts';
 import { CHIP, chipWidth, CROSS, INSET, LINE, type SizedBlock, TALLY } from './block-size.ts';
 
@@ -58,12 +58,12 @@ export function paintEdgeChip(canvas: Canvas, chip: EdgeChip, centre: Point, max
   );
 }
 
-function paintFace(canvas: Canvas, { form, tone, sign }: Block, body: Area): void {
+function paintFace(canvas: Canvas, { form, tone, sign, shape }: Block, body: Area): void {
   const hue = sign && 'tile' in sign ? (sign.tile.look?.colour ?? 0) : 0;
   if (form === 'shell') canvas.pen.rect(body, RADIUS, { fill: `face${hue}`, stroke: `line${hue}`, width: 1.6 });
   else if (form === 'quiet') canvas.pen.rect(body, RADIUS, { fill: 'paper', stroke: 'quiet' });
-  else if (form === 'absent') canvas.pen.rect(body, RADIUS, { fill: 'machine', stroke: 'quiet', dashes: '3 3' });
-  else paintBody(canvas, body, tone, form, RADIUS);
+  else if (form === 'excluded') canvas.pen.rect(body, RADIUS, { fill: 'machine', stroke: 'quiet' });
+  else paintBody(canvas, body, tone, form, shape ?? RADIUS);
 }
 
 function paintBlockSign({ pen }: Canvas, { sign, tone }: Block, centre: Point): void {

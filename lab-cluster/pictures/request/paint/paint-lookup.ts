@@ -2,7 +2,7 @@
 import { counted } from '../../../base/text/phrases.ts';
 import { type Area, areaAt, at, walk } from '../../architecture/area.ts';
 import { type Canvas, MUTED, STRONG, toned } from '../../inside/kit/canvas.ts';
-import { shadesOf } from '../../inside/kit/tones.ts';
+import { shadesOf } from '../../legend/tones.ts';
 import type { Tone } from '../../inside/lane-types.ts';
 import type { Path } from '../../paint/geometry.ts';
 import { paintArrow } from '../../paint/marks.ts';
@@ -13,7 +13,7 @@ import { senderBlock } from '../rows/pod-blocks.ts';
 import type { Block } from '../rows/row-types.ts';
 import { earlierChips } from '../rows/rows.ts';
 import { gateLines } from '../rows/station-blocks.ts';
-import { bareName, causeTone } from '../wording.ts';
+import { bareName } from '../wording.ts';
 import { chipWidth, LINE, naturalWidth, sized } from './block-size.ts';
 import { EDGE, headAbove, paintHead } from './head.ts';
 import { paintBlock, paintEdgeChip, placed } from './paint-block.ts';
@@ -52,7 +52,7 @@ export function paintLookup(
   const [words, tone] = outcomeOf(lookup, cause);
   paintArrow(canvas.pen, way, { ink: 'traffic', width: 3, head: 7.5 });
   canvas.text([`where is ${lookup.asked}?`, 'where is it?'], askX - 14, y, askX - left - 14, { ...STRONG, anchor: 'end' });
-  if (isDropped) canvas.pen.rect(areaAt(askX - 11, y, 42, 4), 2, { fill: 'warn' });
+  if (isDropped) canvas.pen.rect(areaAt(askX - 11, y, 42, 4), 2, { fill: 'bad' });
   else
     paintArrow(canvas.pen, walk(answerX, top, { y: sender.bottom }), {
       ink: shadesOf(tone).line,
@@ -67,7 +67,7 @@ export function paintLookup(
 
 function askerBlock(path: RequestPath, call: Connection, { asked }: PathLookup): Block {
   const pod = senderOf(path, call);
-  if (pod !== undefined) return senderBlock(pod, call.assumedFrom ? `assumed: ${call.assumedFrom}` : `asks for ${asked}`);
+  if (pod !== undefined) return senderBlock(pod, call.assumedFrom ? `≈ ${call.assumedFrom}` : `asks for ${asked}`);
   const name = senderNode(path, call) ?? 'The client';
   return {
     id: 'sender',
@@ -122,7 +122,7 @@ function paintNamespaces(
 }
 
 function outcomeOf({ addresses }: PathLookup, cause: RequestCause | undefined): readonly [string, Tone] {
-  if (cause !== undefined) return [cause.label, causeTone(cause)];
+  if (cause !== undefined) return [cause.label, 'bad'];
   const more = addresses.length > 2 ? ` +${addresses.length - 2}` : '';
   return addresses.length === 0 ? ['no address', 'bad'] : [`${addresses.slice(0, 2).join(', ')}${more}`, 'good'];
 }

@@ -1,12 +1,12 @@
 // Paints the margin: the answers on their way back to the client, and the packet of the open connection.
 import { areaAt } from '../../architecture/area.ts';
 import { type Canvas, toned } from '../../inside/kit/canvas.ts';
-import { shadesOf } from '../../inside/kit/tones.ts';
+import { shadesOf } from '../../legend/tones.ts';
 import type { Path } from '../../paint/geometry.ts';
 import { paintArrow } from '../../paint/marks.ts';
 import { type Connection, isFromOutside, reaches } from '../connections.ts';
 import type { RequestPath } from '../request-types.ts';
-import { answerTone, answerWords } from '../wording.ts';
+import { answerTone, answerWords, hasAnswer } from '../wording.ts';
 import { packetColumn, paintPacketRow } from './packet-strip.ts';
 import { pointOf } from './paint-wires.ts';
 import { MARGIN, type Plan } from './plan.ts';
@@ -43,7 +43,7 @@ export function paintMargin(canvas: Canvas, plan: Plan): Path {
     const tone = answerTone(call);
     const ink = shadesOf(tone).line;
     const point = pointOf(plan, at, across);
-    const hasCome = tone === 'good' || tone === 'bad';
+    const hasCome = hasAnswer(call);
     paintArrow(
       canvas.pen,
       [point, goal],

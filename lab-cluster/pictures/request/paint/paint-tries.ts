@@ -1,10 +1,11 @@
 // Paints the DNS server of a look-up: each name that was tried with its result, and the name that exists.
 import { type Area, areaAt, at, walk } from '../../architecture/area.ts';
 import { type Canvas, MUTED, NAME, toned } from '../../inside/kit/canvas.ts';
-import { shadesOf } from '../../inside/kit/tones.ts';
+import { paintHexagon } from '../../legend/shapes.ts';
+import { shadesOf } from '../../legend/tones.ts';
 import type { Tone } from '../../inside/lane-types.ts';
 import type { Point } from '../../layout-types.ts';
-import { paintArrow, paintHexagon } from '../../paint/marks.ts';
+import { paintArrow } from '../../paint/marks.ts';
 import { lookupText } from '../request-text.ts';
 import type { PathLookup } from '../request-types.ts';
 import { LOOKUP_RESULTS } from '../wording.ts';

@@ -4,7 +4,6 @@ import type { RequestCause } from '../cause-types.ts';
 import { chosenPod, type Connection, isFromOutside } from '../connections.ts';
 import { causeText } from '../request-text.ts';
 import type { RequestPath } from '../request-types.ts';
-import { causeTone } from '../wording.ts';
 import type { Block, Row } from './row-types.ts';
 
 /** Undefined if the request did not die in this call. */
@@ -27,7 +26,7 @@ export function blamesTargetPort({ failure }: RequestPath, call: Connection): bo
 
 /** A pod keeps its own colour. */
 export function withCross(block: Block, cause: RequestCause, { hasDetail }: { readonly hasDetail: boolean }): Block {
-  const tone = causeTone(cause);
+  const tone = 'bad';
   const { detail = '' } = cause;
   const isSaid = [block.bottom, ...block.lines].some((line) => inFull(line?.words).includes(detail));
   const others = block.lines.filter(({ words }, index) => index === 0 || !detail.startsWith(inFull(words)));

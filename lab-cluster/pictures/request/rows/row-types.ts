@@ -2,8 +2,9 @@
 import type { TextLook } from '../../inside/kit/canvas.ts';
 import type { BodyForm } from '../../inside/kit/shapes.ts';
 import type { Tone, Words } from '../../inside/lane-types.ts';
+import type { Shape } from '../../legend/shapes.ts';
 import type { Icon } from '../../paint/icons.ts';
-import type { Tile } from '../../paint/pod-tile.ts';
+import type { Tile } from '../../legend/pod-tile.ts';
 import type { Connection } from '../connections.ts';
 import type { PathPlace, RequestPath, Station } from '../request-types.ts';
 
@@ -45,8 +46,10 @@ export interface Block {
   readonly id: string;
   readonly label: string;
   readonly tone: Tone;
-  /** A `shell` has the colour of its tile. `quiet` is a candidate, and `absent` is excluded. */
-  readonly form: BodyForm | 'shell' | 'quiet' | 'absent';
+  /** A `shell` has the colour of its tile. `quiet` is a candidate, and `excluded` could get no request. */
+  readonly form: BodyForm | 'shell' | 'quiet' | 'excluded';
+  /** Of an object's kind. Anything else is a plain box. */
+  readonly shape?: Shape | undefined;
   readonly sign?: { readonly tile: Tile } | { readonly icon: Icon; readonly isComponent?: boolean };
   /** Beside the sign. Without them, the sign stands above the lines. */
   readonly heading?: readonly BlockLine[];

@@ -4,7 +4,6 @@ import { MUTED, STRONG, toned } from '../../inside/kit/canvas.ts';
 import { listsBy } from '../../layout/lists.ts';
 import { chosenPod, type Connection, connectionsOf, isFromOutside, reaches, senderNode } from '../connections.ts';
 import type { Candidate, Station } from '../request-types.ts';
-import { causeTone } from '../wording.ts';
 import { blamesTargetPort, crossedRow, withCross } from './cross.ts';
 import { laneOf, OUTSIDE } from './lanes.ts';
 import { cellBlocks, hostBlock, senderBlock } from './pod-blocks.ts';
@@ -95,7 +94,9 @@ class RowList {
     const endsEarly = hasEnd && !reaches(path, call, 'service');
     this.#addBranch(call);
     if (endsEarly) this.#add(call, 'end', endBlock(call));
-    if (lookup?.record) this.#add(call, 'lookup', recordBlock(this.#spot(call, 'lookup'), lookup, lookup.record));
+    // A headless Service only tells the addresses, and the packet goes straight to a pod.
+    if (lookup?.record && !(lookup.record.kind === 'headless' && chosenPod(call)))
+      this.#add(call, 'lookup', recordBlock(this.#spot(call, 'lookup'), lookup, lookup.record));
     if (leavesFirst) this.#addGate(call, 'egress', from);
     if (entry && !isFromOutside(path, call)) this.#add(call, 'entry', entryBlock(this.#spot(call, 'entry'), entry));
     if (service) this.#add(call, 'service', serviceBlock(this.#spot(call, 'service'), service), service.node);
@@ -114,7 +115,7 @@ class RowList {
     const blocks = [...leadBlocks(this.#framing), ...this.rows.flatMap(({ cells }) => cells.flat())];
     if (path.failure === undefined || call === undefined || blocks.some(({ top }) => top?.isCross)) return;
     const { cause, station } = path.failure;
-    const tone = causeTone(cause);
+    const tone = 'bad';
     const heading = [{ words: `${call.name}: ${cause.label}`, look: toned(tone), maxLines: 4 }];
     const label = `Open the connection to ${call.name}, which failed: ${cause.label}`;
     const leadsTo = { call: call.number, station };
@@ -125,13 +126,15 @@ class RowList {
   #addBranch(call: Connection): void {
     const others = connectionsOf(this.#framing.path).filter(({ parent, number }) => parent === call.parent && number !== call.number);
     const next = others.find(({ number }) => number > call.number) ?? others[0];
-    const assumption = call.assumedFrom && `assumed from ${call.assumedFrom}`;
+    const assumption = call.assumedFrom && `≈ named in ${call.assumedFrom}`;
     const lines = [
       ...(assumption ? [{ words: assumption, look: MUTED, maxLines: 3 }] : []),
       ...(next ? [{ words: `+${counted(others.length, 'call')}`, look: { ...STRONG, ink: 'link' } } as const] : []),
     ];
     if (lines.length === 0) return;
-    const label = next ? `${counted(others.length, 'other call')}. Open the one to ${next.name}` : `This call is ${assumption}.`;
+    const label = next
+      ? `${counted(others.length, 'other call')}. Open the one to ${next.name}`
+      : `This call is assumed from ${call.assumedFrom}.`;
     const leadsTo = { call: (next ?? call).number };
     this.#add(call, 'branch', {
       id: `branch ${call.number}`,

@@ -2,6 +2,7 @@
 import { counted, listed } from '../../../base/text/phrases.ts';
 import { MUTED, NAME, STRONG, toned } from '../../inside/kit/canvas.ts';
 import { totalOf } from '../../layout/lists.ts';
+import type { Shape } from '../../legend/shapes.ts';
 import type { Connection } from '../connections.ts';
 import { crossingText, entryText, gateText, lookupText, routeText, serviceText } from '../request-text.ts';
 import type { NodeCrossing, PathEntry, PathLookup, PathRoute, PathService, PolicyGate, Station } from '../request-types.ts';
@@ -19,11 +20,22 @@ const MAX_NAME_WITH_KIND = 12;
 const MAX_BACKENDS = 3;
 const OWN_NAME = { ...STRONG, cut: 'name' } as const;
 
+/** The station of a look-up is a headless or ExternalName Service. */
+const SHAPES: Partial<Record<Station, Shape>> = { service: 'pill', lookup: 'pill', route: 'signpost' };
+
 function stationBlock({ call, place, path }: Spot, station: Station, label: string): Block {
   const usual = path.failure?.call === call.number ? undefined : 'service';
   const isActing = place.call === call.number && (place.station === 'answer' ? usual : (place.station ?? usual)) === station;
-  const form = call.assumedFrom !== undefined ? 'due' : isActing ? 'acting' : 'plain';
-  return { id: `${station} ${call.number}`, label, tone: 'traffic', form, lines: [], leadsTo: { call: call.number, station } };
+  const form = isActing && call.assumedFrom === undefined ? 'acting' : 'plain';
+  return {
+    id: `${station} ${call.number}`,
+    label,
+    tone: 'traffic',
+    form,
+    shape: SHAPES[station],
+    lines: [],
+    leadsTo: { call: call.number, station },
+  };
 }
 
 function titleLines({ isWide, isOpen, density, call }: Spot, kind: string, name: string): readonly BlockLine[] {
@@ -101,8 +113,8 @@ export function gateBlock(spot: Spot, gate: PolicyGate, side: 'egress' | 'ingres
   if (gate.result === 'dropped')
     return {
       ...block,
-      tone: 'warn',
-      top: { words: 'dropped', tone: 'warn' },
+      tone: 'bad',
+      top: { words: 'dropped', tone: 'bad' },
       lines: gateLines(gate, side).slice(0, spot.isOpen ? undefined : 1),
     };
   const [tone, verdict] = gate.result === 'allowed' ? (['good', 'allows'] as const) : (['idle', 'not enforced'] as const);
@@ -124,7 +136,7 @@ export function gateLines({ policies, admits, found, result }: PolicyGate, side?
   return [
     { words: [`NetworkPolicy ${names}`, `policy ${names}`], look: STRONG, maxLines: 2 },
     { words: side === undefined ? admits : `${side}: ${admits}`, maxLines: 4 },
-    ...(found && result === 'dropped' ? [{ words: `but this has ${found}`, look: toned('warn'), maxLines: 3 }] : []),
+    ...(found && result === 'dropped' ? [{ words: `but this has ${found}`, look: toned('bad'), maxLines: 3 }] : []),
   ];
 }
 
@@ -190,7 +202,7 @@ function backendLines({ backends }: PathRoute): readonly BlockLine[] {
   const lines = shown.map(({ service, weight = 1, isChosen }): BlockLine => {
     const share = backends.length > 1 ? `${Math.round((100 * weight) / total)}% ` : '';
     const name = bareName(service);
-    return { words: [`${share}→ Service ${name}`, `${share}→ ${name}`], look: { ...(isChosen ? toned('traffic') : MUTED), cut: 'middle' } };
+    return { words: [`${share}→ Service ${name}`, `${share}→ ${name}`], look: { ...(isChosen ? toned('traffic') : MUTED), cut: 'name' } };
   });
   return shown.length < backends.length ? [...lines, { words: `+${backends.length - shown.length} more`, look: MUTED }] : lines;
 }

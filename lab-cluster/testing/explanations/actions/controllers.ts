@@ -55,7 +55,7 @@ export const CONTROLLER_ACTIONS: TaughtActions = {
     ),
     says: [
       /pod fast, because .*disk=ssd/,
-      /pod huge, because .*CPU for its request of 64/,
+      /pod huge, because none has 64 CPUs free/,
       'its claim data does not exist',
       /skipped pod gated, .*example.com\/go/,
     ],
@@ -155,7 +155,7 @@ export const CONTROLLER_ACTIONS: TaughtActions = {
     setup: apply(VOLUME),
     action: apply(claim('large', '9Gi', MANUAL), claim('small', '1Gi', MANUAL), claim('late', '1Gi')),
     says: [
-      /large Pending, because no free volume offers 9Gi/,
+      /large Pending, because no free volume fits it, and StorageClass manual does not exist/,
       /small to volume disk, because it offers 5Gi/,
       /late Pending.*WaitForFirstConsumer/,
     ],

@@ -10,7 +10,7 @@ export const LATEST_ACTIONS: TaughtActions = {
     seconds: 1,
     has: [/\blog/],
   },
-  'a refused read is an action': { action: 'kubectl get pods --as=jo', seconds: 1, has: ['✗ Authorize'] },
+  'a refused read is an action': { action: 'kubectl get pods --as=jo', seconds: 1, has: ['refused with 403'] },
   'a packet from a pod takes the place of its exec': {
     needsAddons: true,
     setup: WEB + CLIENT,

@@ -62,7 +62,7 @@ export const REQUEST_ACTIONS: TaughtActions = {
   'explains the no of can-i': {
     setup: ROLE,
     action: 'kubectl auth can-i create cm --as=jo -n kube-system',
-    says: ['no, because no role allows jo to create configmaps in namespace kube-system'],
+    says: ['no, because RoleBinding team grants this only in the namespace default'],
   },
   'says what a new binding grants': {
     hasGoldenFile: true,

@@ -125,7 +125,7 @@ export const SETTING_ACTIONS: TaughtActions = {
   },
   'a start tells requests, the downward API and the user': {
     action: LOCKED,
-    has: ['requests, 250m CPU;', 'fills NODE', 'user 7 and group 6'],
+    has: ['requests, 0.25 CPUs;', 'fills NODE', 'user 7 and group 6'],
   },
   'a command inherits the securityContext': {
     setup: LOCKED,

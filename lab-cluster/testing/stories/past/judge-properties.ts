@@ -87,7 +87,7 @@ class Play {
     if (remedy !== undefined && (!isRollback || this.#story.takesRollback)) {
       for (const step of remedy.steps) this.#run(stepCommand(step));
       this.#announced += remedy.warning ?? '';
-      this.#isRepaired ||= isRollback;
+      this.#isRepaired ||= isRollback || remedy.steps[0]?.do === 'set-requests';
     } else if (isHold) {
       this.#run(why.repair?.command ?? 'false');
     } else if (verdict === 'broken') {

@@ -1,5 +1,5 @@
 // The faults that a story can plant, each with what a right answer says about it.
-import type { ObservedName } from '../../../explain/judge/cause-names.ts';
+import type { ObservedName } from '../../../base/causes/catalogue.ts';
 
 export type StoryKind = 'Deployment' | 'StatefulSet' | 'DaemonSet' | 'Job' | 'Pod';
 

@@ -8,8 +8,8 @@ kubectl expose deployment till --port=80
 kubectl create ingress till --rule='/*=till:80'
 sleep 20
 follow ingress/till
-port=$(kubectl get service -n ingress-nginx ingress-nginx-controller -o jsonpath='{.spec.ports[0].nodePort}')
-node=$(kubectl get pods -n ingress-nginx -o jsonpath='{.items[0].status.hostIP}')
+port=$(kubectl get service -n traefik traefik -o jsonpath='{.spec.ports[0].nodePort}')
+node=$(kubectl get pods -n traefik -o jsonpath='{.items[0].status.hostIP}')
 curl -sS "http://$node:$port" | grep 'Welcome to nginx' || fail 'a request through the Ingress'
 kubelab why ingress/till | grep 'till routes requests to Service till' || fail "$(kubelab why ingress/till)"
 echo PASS

@@ -1,14 +1,14 @@
 // Answers the requests to a proxy's listeners, as its routing table says.
 import type { Task } from '../../../base/sim/sim.ts';
 import { headerOf, type Headers } from '../../http/message.ts';
-import type { HttpRequest, HttpResponse } from '../../http/server.ts';
+import { type HttpRequest, type HttpResponse, textResponse } from '../../http/server.ts';
 import type { Process } from '../../program.ts';
 import { commonLogTime } from '../log-time.ts';
 import { passOn } from '../nginx/proxy.ts';
 import { filteredRequest, filteredResponse, ownAnswer } from './filters.ts';
 import type { Flavour } from './flavours.ts';
 import { type Asked, entryFor, listenerFor } from './matching.ts';
-import type { RoutingTable, TableBackend, TableEntry, TableListener } from './table.ts';
+import { CONTROLLER_ADDRESS, type RoutingTable, type TableBackend, type TableEntry, type TableListener } from './table.ts';
 
 interface Handled {
   readonly response: HttpResponse;
@@ -22,22 +22,38 @@ export class Forwarder {
   /** How many requests each backend is owed. */
   readonly #credits = new WeakMap<TableBackend, number>();
   readonly #turns = new WeakMap<TableBackend, number>();
+  #received = '';
 
   constructor(flavour: Flavour) {
     this.#flavour = flavour;
   }
 
+  /** Answers on the admin port, where the controller delivers the table. */
+  *administer({ client, body }: HttpRequest, worker: Process, onChange?: () => void): Task<HttpResponse> {
+    if (client === CONTROLLER_ADDRESS && body !== this.#received) {
+      // The texts of the table stay bytes, like those of requests.
+      const table = JSON.parse(body) as RoutingTable;
+      this.#received = body;
+      this.table = table;
+      onChange?.();
+      const matches = table.listeners.reduce((sum, { entries }) => sum + entries.length, 0);
+      yield* worker.complain(`loaded a new routing table: listeners=${table.listeners.length} matches=${matches}\n`);
+    }
+    return this.#received === '' ? textResponse('waiting for the controller\n', 503) : textResponse('ready\n');
+  }
+
+  hasRoute(request: HttpRequest): boolean {
+    const asked = askedIn(request);
+    const listener = listenerFor(this.table, request.port, asked.host);
+    return listener !== undefined && entryFor(listener, asked) !== undefined;
+  }
+
   /** `serverName`: the host that the client named when it began TLS. */
   *answer(request: HttpRequest, worker: Process, serverName: string | undefined): Task<HttpResponse> {
-    const { method, target, query, headers, client } = request;
-    const host = (headerOf(headers, 'host') ?? '').replace(/:\d+$/, '').toLowerCase();
-    const path = target.replace(/^https?:\/\/[^/]*/, '').replace(/\?.*/s, '');
-    const {
-      response,
-      route = '-',
-      endpoint = '-',
-    } = yield* this.#handle(request, { method, host, path, query, headers }, worker, serverName);
-    const line = `"${method} ${target} HTTP/1.1" ${response.status} ${response.body?.length ?? 0} "${host}" ${route} ${endpoint}`;
+    const { method, target, client } = request;
+    const asked = askedIn(request);
+    const { response, route = '-', endpoint = '-' } = yield* this.#handle(request, asked, worker, serverName);
+    const line = `"${method} ${target} HTTP/1.1" ${response.status} ${response.body?.length ?? 0} "${asked.host}" ${route} ${endpoint}`;
     yield* worker.print(`${client.replace(/:\d+$/, '')} [${commonLogTime(worker.system)}] ${line}\n`);
     return response;
   }
@@ -92,6 +108,12 @@ export class Forwarder {
     if (best !== undefined) this.#credits.set(best, creditOf(best) - total);
     return best;
   }
+}
+
+export function askedIn({ method, target, query, headers }: HttpRequest): Asked {
+  const host = (headerOf(headers, 'host') ?? '').replace(/:\d+$/, '').toLowerCase();
+  const path = target.replace(/^https?:\/\/[^/]*/, '').replace(/\?.*/s, '');
+  return { method, host, path, query, headers };
 }
 
 function withForwarded({ headers, client }: HttpRequest, { certificates }: TableListener): Headers {

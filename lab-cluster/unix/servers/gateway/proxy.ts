@@ -12,7 +12,7 @@ import { optionValue } from '../option-values.ts';
 import { type Flavour, flavourOf } from './flavours.ts';
 import { Forwarder } from './forward.ts';
 import { listenerFor } from './matching.ts';
-import { ADMIN_PORT, CONTROLLER_ADDRESS, entryPointsOf, type RoutingTable } from './table.ts';
+import { ADMIN_PORT, entryPointsOf } from './table.ts';
 
 export const gatewayProxy = defineServer({
   names: ['gateway-proxy'],
@@ -28,10 +28,10 @@ class GatewayProxy {
   readonly #process: Process;
   readonly #flavour: Flavour;
   readonly #forwarder: Forwarder;
+  /** Only the Traefik of a history from before the correction TraefikIngresses has them. */
   readonly #entryPoints: readonly number[];
   /** The thread that accepts the connections of each port. */
   readonly #servers = new Map<number, Child>();
-  #received = '';
 
   constructor(process: Process) {
     this.#process = process;
@@ -40,17 +40,8 @@ class GatewayProxy {
     this.#entryPoints = entryPointsOf(process.argv);
   }
 
-  *administer({ client, body }: HttpRequest, worker: Process): Task<HttpResponse> {
-    if (client === CONTROLLER_ADDRESS && body !== this.#received) {
-      // The texts of the table stay bytes, like those of requests.
-      const table = JSON.parse(body) as RoutingTable;
-      this.#received = body;
-      this.#forwarder.table = table;
-      this.openPorts();
-      const matches = table.listeners.reduce((sum, { entries }) => sum + entries.length, 0);
-      yield* worker.complain(`loaded a new routing table: listeners=${table.listeners.length} matches=${matches}\n`);
-    }
-    return this.#received === '' ? textResponse('waiting for the controller\n', 503) : textResponse('ready\n');
+  administer(request: HttpRequest, worker: Process): Task<HttpResponse> {
+    return this.#forwarder.administer(request, worker, () => this.openPorts());
   }
 
   /** Also closes the ports that no listener has any more. */

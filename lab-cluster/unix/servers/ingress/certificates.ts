@@ -1,12 +1,14 @@
 // Chooses the certificate that the controller shows for a server name, as ingress-nginx configures its nginx.
-import { type Certificate, isCertificateFor } from '../../sockets/certificate.ts';
+import type { Now } from '../../../base/sim/sim.ts';
+import { type Certificate, certificateDate, isCertificateFor } from '../../sockets/certificate.ts';
 import type { IngressState } from './objects.ts';
 
-const FAKE = 'O=Acme Co; CN=Kubernetes Ingress Controller Fake Certificate';
+const YEAR_S = 365 * 24 * 3600;
 
-/** The certificate that the controller makes for itself when it starts. */
-export function fakeCertificate(start: string, expire: string): Certificate {
-  return { subject: FAKE, issuer: FAKE, start, expire, names: ['ingress.local'] };
+/** The certificate that a controller makes for itself when it starts. */
+export function selfSignedCertificate(subject: string, host: string, clock: Now): Certificate {
+  const startS = clock.calendar.dateUs(clock.nowUs) / 1_000_000;
+  return { subject, issuer: subject, start: certificateDate(startS), expire: certificateDate(startS + YEAR_S), names: [host] };
 }
 
 /** The one of the Ingress whose `tls` has the host. Undefined if it is missing, or if it is for other hosts. */

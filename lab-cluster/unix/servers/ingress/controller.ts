@@ -12,12 +12,12 @@ import { commonLogTime } from '../log-time.ts';
 import { passOn } from '../nginx/proxy.ts';
 import { nginxReasons } from '../nginx/reasons.ts';
 import { optionValue } from '../option-values.ts';
-import { type Certificate, certificateDate } from '../../sockets/certificate.ts';
+import type { Certificate } from '../../sockets/certificate.ts';
 import { readReview, refusalOf, reviewAnswer } from './admission.ts';
 import { settingsOf } from './rules/settings.ts';
 import { ApiClient } from './api-client.ts';
 import { goesToCanary, stickyHeaders, stickyTarget, canaryFacts } from './balancing.ts';
-import { certificateFor, fakeCertificate } from './certificates.ts';
+import { certificateFor, selfSignedCertificate } from './certificates.ts';
 import { corsHeaders } from './cors.ts';
 import { errorPage } from './error-page.ts';
 import { type IngressObject, type IngressState, keyOf } from './objects.ts';
@@ -93,8 +93,7 @@ class Controller {
       takesUnclassed: optionValue(argv, 'watch-ingress-without-class') === 'true',
     };
     const { clock } = process.system;
-    const startS = clock.calendar.dateUs(clock.nowUs) / 1_000_000;
-    this.#fake = fakeCertificate(certificateDate(startS), certificateDate(startS + YEAR_S));
+    this.#fake = selfSignedCertificate('O=Acme Co; CN=Kubernetes Ingress Controller Fake Certificate', 'ingress.local', clock);
     this.#status = new StatusWriter(
       this.#api,
       optionValue(argv, 'publish-service') ?? '',

@@ -36,11 +36,20 @@ export interface IngressObject {
 export interface Address {
   readonly ip?: string;
   readonly hostname?: string;
+  readonly ports?: readonly { readonly port: number; readonly protocol: string }[];
 }
 
 export interface IngressClassObject {
   readonly metadata: Meta;
   readonly spec: { readonly controller?: string };
+}
+
+export interface ServicePort {
+  readonly name?: string;
+  readonly port: number;
+  readonly targetPort?: number | string;
+  readonly nodePort?: number;
+  readonly protocol?: string;
 }
 
 export interface ServiceObject {
@@ -49,7 +58,8 @@ export interface ServiceObject {
     readonly type?: string;
     readonly clusterIP?: string;
     readonly externalName?: string;
-    readonly ports?: readonly { readonly name?: string; readonly port: number; readonly targetPort?: number | string }[];
+    readonly externalIPs?: readonly string[];
+    readonly ports?: readonly ServicePort[];
   };
   readonly status?: { readonly loadBalancer?: { readonly ingress?: readonly Address[] } };
 }
@@ -74,8 +84,11 @@ export interface OwnIngresses {
   readonly refusals: readonly string[];
 }
 
-/** Everything that decides where requests go. */
-export interface IngressState extends OwnIngresses {
+/** Everything that decides where the requests to ingress-nginx go. */
+export type IngressState = OwnIngresses & Backends;
+
+/** What Ingresses lead to. */
+export interface Backends {
   readonly services: ReadonlyMap<string, ServiceObject>;
   /** By Service, `namespace/name`. */
   readonly slices: ReadonlyMap<string, readonly SliceObject[]>;

@@ -1,8 +1,7 @@
-// Reads the Ingresses that belong to a controller, and the Services and endpoints behind them.
+// Reads the Ingresses that belong to ingress-nginx, and the Services and endpoints behind them.
 import type { Task } from '../../../base/sim/sim.ts';
-import { latinOfBase64 } from '../../../base/text/base64.ts';
-import { type Certificate, readCertificate } from '../../sockets/certificate.ts';
 import type { ApiClient } from './api-client.ts';
+import { backendsOf, endpointsAt, list } from './backends.ts';
 import {
   type IngressBackend,
   type IngressClassObject,
@@ -32,10 +31,9 @@ export interface ControllerOptions extends Installation {
 }
 
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
-const SERVICE_LABEL = 'kubernetes.io/service-name';
 
 export function emptyState(own: OwnIngresses = { ingresses: [], refusals: [], settings: settingsOf({}) }): IngressState {
-  return { ...own, services: new Map(), slices: new Map(), certificates: new Map(), secrets: new Map() };
+  return { ...own, ...backendsOf([], [], []) };
 }
 
 /** `candidate`: an Ingress that is not stored yet. Undefined: the API server does not answer, or forbids it. */
@@ -76,17 +74,11 @@ export function* readState(api: ApiClient, options: ControllerOptions): Task<Ing
   const own = yield* readIngresses(api, options);
   if (own === undefined || own.ingresses.length === 0) return own && emptyState(own);
   const services = (yield* list<ServiceObject>(api, '/api/v1/services')) ?? [];
-  const slices = new Map<string, SliceObject[]>();
-  for (const slice of (yield* list<SliceObject>(api, '/apis/discovery.k8s.io/v1/endpointslices')) ?? []) {
-    const key = `${slice.metadata.namespace}/${slice.metadata.labels?.[SERVICE_LABEL] ?? ''}`;
-    slices.set(key, [...(slices.get(key) ?? []), slice]);
-  }
-  const secrets = yield* readSecrets(api, own.ingresses);
-  const certificates = certificatesIn(secrets);
-  return { ...own, services: new Map(services.map((service) => [keyOf(service), service])), slices, certificates, secrets };
+  const slices = (yield* list<SliceObject>(api, '/apis/discovery.k8s.io/v1/endpointslices')) ?? [];
+  return { ...own, ...backendsOf(services, slices, yield* readSecrets(api, own.ingresses)) };
 }
 
-function* readSecrets(api: ApiClient, ingresses: readonly IngressObject[]): Task<ReadonlyMap<string, SecretObject>> {
+function* readSecrets(api: ApiClient, ingresses: readonly IngressObject[]): Task<readonly SecretObject[]> {
   const named = new Set(
     ingresses.flatMap(({ metadata: { namespace, annotations }, spec }) => {
       const auth = authSecretOf(annotations);
@@ -95,21 +87,7 @@ function* readSecrets(api: ApiClient, ingresses: readonly IngressObject[]): Task
     }),
   );
   const secrets = named.size === 0 ? [] : ((yield* list<SecretObject>(api, '/api/v1/secrets')) ?? []);
-  return new Map(secrets.filter((secret) => named.has(keyOf(secret))).map((secret) => [keyOf(secret), secret]));
-}
-
-function certificatesIn(secrets: ReadonlyMap<string, SecretObject>): ReadonlyMap<string, Certificate> {
-  const certificates = new Map<string, Certificate>();
-  for (const [key, { data }] of secrets) {
-    const certificate = readCertificate(latinOfBase64(data?.['tls.crt'] ?? ''));
-    if (certificate !== undefined && data?.['tls.key']) certificates.set(key, certificate);
-  }
-  return certificates;
-}
-
-function* list<T>(api: ApiClient, path: string): Task<readonly T[] | undefined> {
-  const { status, body } = yield* api.ask('GET', path);
-  return status === 200 ? (body as { readonly items: readonly T[] }).items : undefined;
+  return secrets.filter((secret) => named.has(keyOf(secret)));
 }
 
 function isOwn({ metadata, spec }: IngressObject, classes: ReadonlySet<string>, { name, takesUnclassed }: ControllerOptions): boolean {
@@ -124,11 +102,5 @@ export function endpointsOf(state: IngressState, namespace: string, { service }:
   const wanted = service?.port?.name ?? service?.port?.number ?? 0;
   // Models serviceEndpoints of ingress-nginx, which also accepts the targetPort.
   const port = found?.spec.ports?.find((each) => [each.port, each.targetPort, each.name].includes(wanted));
-  if (found === undefined || port === undefined) return undefined;
-  if (found.spec.type === 'ExternalName') return [`${found.spec.externalName ?? ''}:${port.port}`];
-  return (state.slices.get(keyOf(found)) ?? []).flatMap(({ ports, endpoints }) => {
-    const target = ports?.find((each) => (each.name ?? '') === (port.name ?? ''))?.port;
-    if (target === undefined) return [];
-    return (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false).map(({ addresses }) => `${addresses[0]}:${target}`);
-  });
+  return found && port && endpointsAt(state, found, port);
 }

@@ -27,10 +27,7 @@ export class StatusWriter {
     const addresses = this.#fixed ?? addressesOf(services.get(this.#service));
     for (const ingress of ingresses) {
       yield* this.#announce(ingress);
-      if (JSON.stringify(ingress.status?.loadBalancer?.ingress ?? []) === JSON.stringify(addresses)) continue;
-      const { namespace, name } = ingress.metadata;
-      const status = { loadBalancer: { ingress: addresses } };
-      yield* this.#api.ask('PUT', `/apis/networking.k8s.io/v1/namespaces/${namespace}/ingresses/${name}/status`, { ...ingress, status });
+      yield* writeAddresses(this.#api, ingress, addresses);
     }
   }
 
@@ -55,10 +52,21 @@ export class StatusWriter {
   }
 }
 
+export function* writeAddresses(api: ApiClient, ingress: IngressObject, addresses: readonly Address[]): Task<void> {
+  if (JSON.stringify(ingress.status?.loadBalancer?.ingress ?? []) === JSON.stringify(addresses)) return;
+  const { namespace, name } = ingress.metadata;
+  const status = { loadBalancer: { ingress: addresses } };
+  yield* api.ask('PUT', `/apis/networking.k8s.io/v1/namespaces/${namespace}/ingresses/${name}/status`, { ...ingress, status });
+}
+
 /** The address of the load balancer. Without one, that of the Service in the cluster. */
 function addressesOf(service: ServiceObject | undefined): readonly Address[] {
   if (service === undefined) return [];
   if (service.spec.type !== 'LoadBalancer') return service.spec.clusterIP === undefined ? [] : [{ ip: service.spec.clusterIP }];
+  return balancerAddresses(service);
+}
+
+export function balancerAddresses(service: ServiceObject): readonly Address[] {
   return (service.status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ({
     ...(ip === undefined ? {} : { ip }),
     ...(hostname === undefined ? {} : { hostname }),

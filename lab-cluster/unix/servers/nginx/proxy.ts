@@ -22,6 +22,8 @@ export interface ProxyTarget {
   readonly headers: Headers;
   /** The path is passed on as it is, with its percent signs. */
   readonly isEncoded?: boolean;
+  /** The answer keeps its header Server, and its length if the request was a HEAD. */
+  readonly keepsHeaders?: boolean;
   readonly timeoutMs?: number | undefined;
   /** Without it, `timeoutMs`. */
   readonly connectTimeoutMs?: number;
@@ -65,7 +67,9 @@ export function* passOn(worker: Process, request: HttpRequest, target: ProxyTarg
   if (reply === undefined) return { status: 504 };
   if (!reply.ok) return { status: 502 };
   const { status, headers, body } = reply.response;
-  return { status, headers: headers.filter(([name]) => !OF_CONNECTION.has(name.toLowerCase())), body };
+  const kept = target.keepsHeaders === true ? ['server', request.method === 'HEAD' ? 'content-length' : ''] : [];
+  const isPassed = (name: string): boolean => !OF_CONNECTION.has(name) || kept.includes(name);
+  return { status, headers: headers.filter(([name]) => isPassed(name.toLowerCase())), body };
 }
 
 function headersFor({ headers, body }: HttpRequest, set: Headers, host: Bytes): Headers {

@@ -49,6 +49,12 @@ test('a replica gives its leader the password of masterauth', () => {
   expect(runCommand(['sh', '-c', script], { tools: servers }).stdout).toBe('OK\n1\n');
 });
 
+test('a server without a password answers a password with an error, and still serves that client', () => {
+  expect(cli(['AUTH pw'])).toMatch(/^ERR AUTH <password> called without any password configured for the default user\./);
+  expect(cli(['AUTH default pw', '-a pw PING'])).toBe('OK\nPONG\n');
+  expect(cli(['AUTH shop pw'])).toMatch(/^WRONGPASS /);
+});
+
 test('a server with a password refuses other clients', () => {
   const script = 'redis-server --requirepass secret & sleep 0.1; redis-cli GET a; redis-cli -a secret SET a 1; redis-cli -a wrong PING';
   expect(runCommand(['sh', '-c', script], { tools: servers }).stdout).toBe(

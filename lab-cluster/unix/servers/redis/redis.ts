@@ -48,6 +48,10 @@ function versionOf({ environment }: Process): Bytes {
   return environment.get('REDIS_VERSION') ?? VERSION;
 }
 
+const WRONG_LOGIN = 'WRONGPASS invalid username-password pair or user is disabled.';
+const NEEDLESS_PASSWORD =
+  'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?';
+
 interface Client {
   readonly connection: Connection;
   hasPassword?: true;
@@ -109,12 +113,7 @@ class RedisServer {
   *#reply(worker: Process, client: Client, words: readonly Bytes[]): Task<readonly Reply[]> {
     const [name = '', ...values] = words;
     const command = name.toUpperCase();
-    if (command === 'AUTH') {
-      client.isKnown = values.at(-1) === this.#settings.get('requirepass');
-      client.hasPassword = true;
-      noteLogin(client);
-      return [client.isKnown ? OK : { error: 'WRONGPASS invalid username-password pair or user is disabled.' }];
-    }
+    if (command === 'AUTH') return [this.#authenticate(client, values)];
     noteLogin(client);
     if (!client.isKnown) return [{ error: 'NOAUTH Authentication required.' }];
     const subscribed = this.#channels.change(client.connection, command, values);
@@ -132,6 +131,22 @@ class RedisServer {
     if (client.queued === undefined) return [yield* this.#answer(worker, command, words)];
     client.queued.push(words);
     return [{ status: 'QUEUED' }];
+  }
+
+  /** Simplified: there is only the default user, whatever name the client gives. */
+  #authenticate(client: Client, values: readonly Bytes[]): Reply {
+    const password = this.#settings.get('requirepass');
+    if (password === '' && this.#process.system.isCorrected('NeedlessRedisPassword')) {
+      if (this.#settings.hasLogin) return OK;
+      if (values.length > 1) return values[0] === 'default' ? OK : { error: WRONG_LOGIN };
+      // The next command withdraws this fault, because some clients carry on.
+      client.connection.carries?.onFault({ type: 'login', product: 'Redis', user: '', reason: 'needless password' });
+      return { error: NEEDLESS_PASSWORD };
+    }
+    client.isKnown = values.at(-1) === password;
+    client.hasPassword = true;
+    noteLogin(client);
+    return client.isKnown ? OK : { error: WRONG_LOGIN };
   }
 
   *#endTransaction(worker: Process, client: Client, command: 'DISCARD' | 'EXEC'): Task<Reply> {

@@ -73,10 +73,14 @@ export class RedisSettings {
       .every((address) => isLoopback(address.replace(/^-/, '')));
   }
 
+  /** It has a password, or may have users of its own. */
+  get hasLogin(): boolean {
+    return ['requirepass', 'user', 'aclfile', 'include'].some((name) => this.get(name) !== '');
+  }
+
   /** Before Redis 7, a `bind` setting also ends the protected mode. Simplified: so does any user of the access control list. */
   get isProtected(): boolean {
-    const hasLogin = ['requirepass', 'user', 'aclfile', 'include'].some((name) => this.get(name) !== '');
-    return this.get('protected-mode') === 'yes' && !hasLogin && !(this.#isBefore7 && this.get('bind') !== DEFAULTS['bind']);
+    return this.get('protected-mode') === 'yes' && !this.hasLogin && !(this.#isBefore7 && this.get('bind') !== DEFAULTS['bind']);
   }
 
   /** Host and port of the leader. */

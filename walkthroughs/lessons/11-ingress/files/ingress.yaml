@@ -3,7 +3,7 @@ kind: Ingress
 metadata:
   name: site
 spec:
-  ingressClassName: nginx
+  ingressClassName: traefik
   rules:
     - host: shop.example
       http:

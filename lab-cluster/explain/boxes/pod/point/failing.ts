@@ -1,8 +1,8 @@
 // The points of a pod in which something fails, or has just failed.
+import type { ObservedName } from '../../../../base/causes/catalogue.ts';
 import { counted, upperFirst } from '../../../../base/text/phrases.ts';
 import type { PodProbe } from '../../../../pictures/inside/pod-types.ts';
 import { refusedPort } from '../../../../pictures/inside/pod/states.ts';
-import type { ObservedName } from '../../../judge/cause-names.ts';
 import { covers } from '../periods.ts';
 import {
   breakingAction,

@@ -4,13 +4,13 @@ import type { Pod } from '../../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { type Advice, continued, NO_ADVICE, safe } from '../../../../base/text/repair-harm.ts';
+import { nameKey, objectNameOf, titleOf } from '../../../../manifests/application/object-names.ts';
 import type { Step } from '../../../../manifests/project/delivery/step-types.ts';
 import { hooksOf } from '../../../try/order.ts';
-import { nameKey, objectNameOf } from '../../../try/trial.ts';
 import { isPrunedInRace } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { idOf, isPresent, namesakeIn, type Snapshot, survivesIn } from '../../watch/snapshot.ts';
-import { fieldsText, titleOf, toolOf } from '../../watch/words.ts';
+import { fieldsText, toolOf } from '../../watch/words.ts';
 
 const HELM_KEEPS = 'helm.sh/resource-policy: keep';
 const PROTECTIONS: Readonly<Record<string, string>> = {

@@ -6,12 +6,11 @@ import { safe } from '../../../../base/text/repair-harm.ts';
 import { isBelow } from '../../../../clients/rendering/is-below.ts';
 import { imageOf } from '../../../../manifests/application/hazards/reading/image-facts.ts';
 import { isPersistent, type Mount, mountsOf } from '../../../../manifests/application/hazards/reading/mounts.ts';
+import { nameKey, objectNameOf, titleOf } from '../../../../manifests/application/object-names.ts';
 import { type Workload, workloadOf } from '../../../../manifests/application/workload.ts';
 import { textsAt } from '../../../../manifests/project/needs/survey.ts';
-import { nameKey, objectNameOf } from '../../../try/trial.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { idOf, isWell, namesakeIn, podsOf, survivesIn, type Version } from '../../watch/snapshot.ts';
-import { titleOf } from '../../watch/words.ts';
 import { reclaimPolicyOf, usersOfClaim } from './data-deleted.ts';
 import { dataFoldersOf, type DataPlace, dataPlaceOf, isSamePlace, type PlacedProgram, programsIn, settingsIn } from './programs.ts';
 

@@ -5,11 +5,10 @@ import type { Setting } from '../../../../manifests/application/container-settin
 import { imageOf } from '../../../../manifests/application/hazards/reading/image-facts.ts';
 import { hasPlaceholder } from '../../../../manifests/application/placeholders.ts';
 import { shownName } from '../../../../manifests/project/values/stand-in-values.ts';
-import { objectNameOf } from '../../../try/trial.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { titleOf } from '../../watch/words.ts';
 import { dataFoldersOf, dataPlaceOf, isSamePlace, type PlacedProgram, programsIn, settingsIn } from './programs.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { objectNameOf, titleOf } from '../../../../manifests/application/object-names.ts';
 
 export function keptFromFirstStart(observed: Observed): readonly Finding[] {
   return programsIn(observed).flatMap(([old, next]): readonly Finding[] => {

@@ -2,8 +2,8 @@
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { imageOf } from '../../../../manifests/application/hazards/reading/image-facts.ts';
 import { isPersistent, mountsOf } from '../../../../manifests/application/hazards/reading/mounts.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { titleOf } from '../../watch/words.ts';
 import { dataPlaceOf, isSamePlace, type PlacedProgram, programsIn } from './programs.ts';
 
 type Risk = Pick<Finding, 'reason' | 'text' | 'advice' | 'fields'>;

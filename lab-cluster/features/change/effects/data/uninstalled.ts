@@ -1,13 +1,12 @@
 // Finds the releases of remote charts that a change uninstalls. That needs no chart, but only the chart knows which claims it keeps.
 import { rulesOf } from '../../../../manifests/project/delivery/tool-rules.ts';
 import { ownerName } from '../../../../manifests/project/gitops/owner-facts.ts';
-import { nameKey } from '../../../try/trial.ts';
 import { isPrunedInRace } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { type RemoteRelease, remoteReleases } from '../../watch/remote-releases.ts';
 import { survivesIn } from '../../watch/snapshot.ts';
-import { titleOf } from '../../watch/words.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { nameKey, titleOf } from '../../../../manifests/application/object-names.ts';
 
 export function uninstalledReleases(observed: Observed): readonly Finding[] {
   return remoteReleases(observed).flatMap(([old, next]): readonly Finding[] => {

@@ -1,11 +1,11 @@
 // Finds the workloads that a NetworkPolicy newly cuts off from DNS, the API server and all other pods. Their program may not need that traffic.
 import { policiesFor, rulesOf } from '../../../../manifests/application/hazards/network/policy-reach.ts';
 import type { Workload } from '../../../../manifests/application/workload.ts';
-import { objectNameOf } from '../../../try/trial.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import type { Snapshot } from '../../watch/snapshot.ts';
 import { titlesOf } from '../../watch/words.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { objectNameOf } from '../../../../manifests/application/object-names.ts';
 
 export function lostNetwork({ before, after, successors }: Observed): readonly Finding[] {
   const cut = [...successors].flatMap(([old, next]) => (!isCutOff(old, 'Egress', before) && isCutOff(next, 'Egress', after) ? next : []));

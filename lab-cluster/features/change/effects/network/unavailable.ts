@@ -8,14 +8,14 @@ import { itemsAt } from '../../../../manifests/project/release.ts';
 import { isDown } from '../../../../explain/judge/settled/workload-state.ts';
 import { workloadCounts } from '../../../../explain/view/workload-counts.ts';
 import { fieldsBelow } from '../../../forecast/changed-fields.ts';
-import { nameKey, objectNameOf } from '../../../try/trial.ts';
 import { mayMakeObjects } from '../../watch/custom-kinds.ts';
 import { isPrunedInRace, type ObjectChange } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { storeKeyOf } from '../../../runner/waiting.ts';
 import { idOf, isWell, survivesIn } from '../../watch/snapshot.ts';
-import { titleOf, titlesOf } from '../../watch/words.ts';
+import { titlesOf } from '../../watch/words.ts';
 import { NO_ADVICE, safe } from '../../../../base/text/repair-harm.ts';
+import { nameKey, objectNameOf, titleOf } from '../../../../manifests/application/object-names.ts';
 
 const HIDES_PODS = /^(?:remote|dependency|plugin|template)/;
 

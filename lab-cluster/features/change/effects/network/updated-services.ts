@@ -4,14 +4,14 @@ import { listed } from '../../../../base/text/phrases.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { workloadCounts } from '../../../../explain/view/workload-counts.ts';
 import { podPortOf, workloadsOf } from '../../../../manifests/application/hazards/network/policy-reach.ts';
+import { objectNameOf, titleOf } from '../../../../manifests/application/object-names.ts';
 import { lastingOf, repositoryOf } from '../../../../manifests/application/successors.ts';
 import type { Workload } from '../../../../manifests/application/workload.ts';
 import { fieldsBelow } from '../../../forecast/changed-fields.ts';
-import { objectNameOf } from '../../../try/trial.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { ROLLING_KINDS } from '../../../runner/restart.ts';
 import { idOf, isWell } from '../../watch/snapshot.ts';
-import { titleOf, titlesOf } from '../../watch/words.ts';
+import { titlesOf } from '../../watch/words.ts';
 
 export function updatedServices(observed: Observed): readonly Finding[] {
   return [...observed.changes.values()].flatMap(({ before, after }) => {

@@ -50,11 +50,11 @@ function tried(text: string, accepted: readonly string[] = []): ReturnType<typeo
 }
 
 test.each([
-  ['a wrong password', blog, /password.* and gets 500/s],
+  ['a wrong password', blog, /password.* and now gets 500/s],
   [
     'a mount that hides the page',
     page('/usr/share/nginx/html«/config.js, subPath: config.js|»'),
-    /index\.html.* got 200 OK, and gets 403/s,
+    /index\.html.* got 200 OK before, and now gets 403/s,
   ],
   [
     'a configuration that the next pods read',
@@ -108,4 +108,54 @@ test.each([
   ['{from: [{namespaceSelector: {matchLabels: {role: edge}}}]}', 'passed'],
 ])('behind an Ingress, a new policy with the rules [%s] has %s', async (rules, outcome) => {
   expect((await tried(`${ingress()}«|${guard(rules)}»`)).outcome).toBe(outcome);
+});
+
+test('a page that only one of two workloads behind a Service loses fails now, although no pod restarts', async () => {
+  const site = (name: string, key: string): string =>
+    manifest('v1 ConfigMap', name, `data: {${key}: hello}`) +
+    web({
+      name,
+      pod: `volumes: [{name: c, configMap: {name: ${name}}}]`,
+      container: 'volumeMounts: [{name: c, mountPath: /usr/share/nginx/html}]',
+    })
+      .replace(/readinessProbe.*/, '')
+      .replace(/---\napiVersion: v1\nkind: Service.*/s, '');
+  const service = manifest('v1 Service', 'web', 'spec: {selector: {tier: front}, ports: [{port: 80}]}');
+  for (const [blue, green] of [
+    ['«index|home».html', 'index.html'],
+    ['index.html', '«index|home».html'],
+  ] as const) {
+    const { effects } = await tried(site('blue', blue) + site('green', green) + service);
+    expect(effects.filter(({ fails }) => fails)).toMatchObject([{ kind: 'fails-now', text: expect.stringContaining('now gets 403') }]);
+  }
+});
+
+test('a change to a database also runs its clients in other folders', async () => {
+  const withArguments = (text: string): string => cache().replace('env: []', `args: [${text}]`);
+  const files = { 'api/a.yaml': server('api', 'example/api:1', { REDIS_URL: 'redis://cache:6379' }), 'cache/a.yaml': withArguments('') };
+  const others = Object.fromEntries(Array.from({ length: 9 }, (_, index) => [`other${index}/a.yaml`, server(`other${index}`, 'nginx')]));
+  const { lines } = await triedChange(
+    { ...files, ...others },
+    { 'cache/a.yaml': withArguments('--requirepass, first123') },
+    { cluster: {} },
+  );
+  expect(lines).toContain('!fails-now worse-answer api');
+});
+
+test('a password that has worked is proven to be in use, and its failure points at the edited file in plain words', async () => {
+  const secret = manifest('v1 Secret', 'login', 'stringData: {right: password, wrong: pass}');
+  const fromSecret = (name: string, key: string): string => `{name: ${name}, valueFrom: {secretKeyRef: {name: login, key: ${key}}}}`;
+  const database = server('db', 'postgres:16', {}, '5432').replace('env: []', `env: [${fromSecret('POSTGRES_PASSWORD', 'right')}]`);
+  const variables = `{name: STORE_HOST, value: db}, {name: POSTGRES_USER, value: postgres}, ${fromSecret('POSTGRES_PWD', '«right|wrong»')}`;
+  const [old, next] = sidesOf(server('api', 'example/api:1').replace('env: []', `env: [${variables}]`));
+  const { effects } = await triedChange({ 'api.yaml': old, 'db.yaml': secret + database }, { 'api.yaml': next }, { cluster: {} });
+  expect(effects.filter(({ fails }) => fails)).toMatchObject([
+    { text: expect.stringContaining('wrong password'), place: { file: 'api.yaml' } },
+  ]);
+});
+
+test('a policy that drops the DNS queries of one workload is one failure, however many requests show it', async () => {
+  const onlyDatabase = 'spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [{ports: [{port: 3306}]}]}';
+  const { effects } = await tried(`${sidesOf(blog)[0]}«|${manifest('networking.k8s.io/v1 NetworkPolicy', 'guard', onlyDatabase)}»`);
+  expect(effects.filter(({ fails }) => fails)).toHaveLength(1);
 });

@@ -1,12 +1,12 @@
 // Reports each request of the previous version that gets a worse answer after the change, with the judge's cause.
-import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { valueAt } from '../../../../api/shared/schema/field-path.ts';
+import { LOGIN_CAUSES } from '../../../../base/causes/catalogue.ts';
 import { NO_ADVICE, reworded, safe } from '../../../../base/text/repair-harm.ts';
-import { LOGIN_CAUSES } from '../../../../explain/judge/cause-names.ts';
 import { RequestEnds } from '../../../../cluster/observe/requests/request-ends.ts';
 import { objectsBehind } from '../../../../manifests/application/links/objects-behind.ts';
 import { entrancesOf } from '../../../../manifests/application/entrances/entrances-of.ts';
+import { nameKey, titleOf } from '../../../../manifests/application/object-names.ts';
 import { workloadOf } from '../../../../manifests/application/workload.ts';
 import { sentenceText } from '../../../../pictures/sequence/texts.ts';
 import { withoutLogin } from '../../../../unix/http/url.ts';
@@ -15,12 +15,11 @@ import { answerText, type Failure, failureIn, gradeOf, GRADES, isFailure, reques
 import type { Probe } from '../../../runner/probes.ts';
 import type { Answer } from '../../../runner/requests.ts';
 import { ABOUT_REQUESTS } from '../../../try/finding.ts';
-import { nameKey, objectNameOf } from '../../../try/trial.ts';
 import { mayMakeObjects } from '../../watch/custom-kinds.ts';
+import { editedFields, isAltered } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { type Answers, type Asked, rulesIn } from '../../watch/requests.ts';
 import { idOf, isWell, namesakeIn } from '../../watch/snapshot.ts';
-import { titleOf } from '../../watch/words.ts';
 import { isCutOff } from './lost-network.ts';
 
 const ABOUT_CALLS = /^(?:policy|route|mount|traffic|reference)-|resolver|dns/;
@@ -37,14 +36,16 @@ export function withWorseAnswers(
     if (now === undefined) continue;
     const isLater = now !== after.get(probe);
     const isCured = !isLater && !isWorse(probe, old, restarted.get(probe) ?? now, observed);
-    const when = isLater ? ' after a restart' : isCured ? ' until the pods restart' : '';
-    const evidence = `${titleOfProbe(probe)} got ${outcomeOf(old)}, and gets ${outcomeOf(now)}${when}.`;
+    const meanwhile = isCured ? ' until the pods restart' : '';
+    const result = isLater ? `gets ${outcomeOf(now)} after a restart` : `now gets ${outcomeOf(now)}${meanwhile}`;
+    const evidence = `${titleOfProbe(probe)} got ${outcomeOf(old)} before, and ${result}.`;
     const cause = causeOf(probe, old, now, observed);
     const kind = cause.fails ? (isLater ? 'fails-at-restart' : 'fails-now') : 'may-fail';
     const known = findings.find((each) => explains(each, cause, probe, observed));
     if (known === undefined) findings.push({ ...cause, kind, answers: [evidence], timeUs: requestOf(now).startUs });
     else {
-      const verdict = known.kind !== 'may-fail' || !cause.fails ? {} : ({ kind, fails: true } as const);
+      const verdict =
+        known.kind !== 'may-fail' || !cause.fails ? {} : ({ kind, fails: true, text: known.provenText ?? known.text } as const);
       findings[findings.indexOf(known)] = { ...known, ...verdict, answers: [...(known.answers ?? []), evidence] };
     }
   }
@@ -111,7 +112,7 @@ function outcomeOf(answer: Answer): string {
   if (answer.unfollowed?.reason === 'loop') return 'a redirect loop';
   if (result?.status) return answerText(answer);
   if (loss !== undefined) return 'no connection';
-  if (fault !== undefined) return 'its login refused';
+  if (fault !== undefined) return 'an error at its login';
   return result?.failure ? 'no answer' : 'a connection';
 }
 
@@ -136,13 +137,30 @@ function causeOf(probe: Probe, old: Answer, now: Asked, observed: Observed): Omi
   }
   const { type } = failure.cause;
   const mayBeMade = type === 'selector-mismatch' || type === 'no-pods' ? !observed.next.isWhole : gainsMaker && loss !== undefined;
-  const isProven = failure.certainty === 'proven' || (type === 'policy-drop' && admitsNoProxy(object, observed));
+  const isProven =
+    failure.certainty === 'proven' || losesLogin(probe, old, failure) || (type === 'policy-drop' && admitsNoProxy(object, observed));
   // A setting may have outlived the application that it names.
   const isStillCalled = probe.type === 'entrance' || (probe.service !== undefined && hasSuccessor(probe.service, observed));
-  return { ...described(probe, failure, observed), fails: isStillCalled && !mayBeMade && isProven, isUndecided: type === 'unknown' };
+  // The advice for a missing page is to check its URL, but that URL has worked until now.
+  const advice = type === 'no-page' && { advice: NO_ADVICE };
+  return {
+    ...described(probe, failure, observed),
+    ...advice,
+    fails: isStillCalled && !mayBeMade && isProven,
+    isUndecided: type === 'unknown',
+  };
 }
 
-function described(probe: Probe, { cause, place }: Failure, { changes, hide }: Observed): Omit<Finding, 'kind'> {
+/** The user and the password in the client's settings have worked until now, so the client surely uses them. */
+function losesLogin(probe: Probe, old: Answer, { certainty, call: { fault } }: Failure): boolean {
+  const { login, hasUser = false } = (probe.type === 'call' ? probe.login : undefined) ?? {};
+  const hasLoggedIn = hasUser && Boolean(login?.password) && gradeOf(old) === 'good';
+  return hasLoggedIn && certainty === 'likely' && fault?.type === 'login' && fault.reason === 'wrong password';
+}
+
+function described(probe: Probe, failure: Failure, observed: Observed): Omit<Finding, 'kind'> {
+  const { cause } = failure;
+  const { hide } = observed;
   const { advice = NO_ADVICE } = cause;
   return {
     reason: 'worse-answer',
@@ -150,9 +168,26 @@ function described(probe: Probe, { cause, place }: Failure, { changes, hide }: O
     isLogin: LOGIN_CAUSES.includes(cause.type),
     text: hide(sentenceText(cause.sentence)),
     advice: reworded(advice, hide(advice.forFiles ?? advice.text)),
-    at: place.path.length > 0 && changes.has(idOf(place.object)) ? { object: objectNameOf(place.object), path: place.path } : undefined,
+    at: editedPlace(probe, failure, observed),
     fields: probe.type === 'call' ? [probe.address.setting.path] : [],
+    identity: identityOf(failure, observed),
   };
+}
+
+/** Failures are the same if the judge blames the same field, or else if the same workload fails in the same call. */
+function identityOf({ cause, call, place }: Failure, { cluster }: Observed): string {
+  const sender = call.from.kind === 'pod' ? new RequestEnds(cluster.parts.store, call.startUs).ownersOf(call.from.pod).at(-1) : undefined;
+  if (cause.fix !== undefined || sender === undefined) return [idOf(place.object), ...place.path].join();
+  return [cause.type, idOf(sender), call.host, call.port].join();
+}
+
+/** The judge's field. If the change has left that object alone, and has altered only one on the request's way, it is the edit there. */
+function editedPlace({ object }: Probe, { place }: Failure, { changes, after }: Observed): Finding['at'] {
+  const blamed = place.path.length > 0 ? changes.get(idOf(place.object)) : undefined;
+  const way = objectsBehind(namesakeIn(after, object) ?? object, after.model).flatMap((each) => changes.get(idOf(each)) ?? []);
+  const [altered, ...others] = way.filter(isAltered);
+  if (altered === undefined || others.length > 0 || isAltered(blamed)) return blamed && { object: blamed.name, path: place.path };
+  return { object: altered.name, path: editedFields(altered)[0] ?? [] };
 }
 
 /** A policy without rules blocks a route's proxy in any namespace, unless an operator or a remote part brings another policy. */
@@ -167,9 +202,9 @@ function hasSuccessor(service: KubeObject, { before, successors }: Observed): bo
 }
 
 function explains(finding: Finding, cause: Omit<Finding, 'kind'>, { object }: Probe, { before, after }: Observed): boolean {
-  const { kind, reason, others = [], at } = finding;
+  const { kind, reason, others = [] } = finding;
   if (reason === 'route-removed' || cause.reason === 'route-removed') return reason === cause.reason && finding.object === object;
-  if (reason === 'worse-answer') return deepEqual(at ?? finding.object, cause.at ?? object);
+  if (reason === 'worse-answer') return cause.identity === undefined ? finding.object === object : cause.identity === finding.identity;
   const isFailure = kind.startsWith('fails-') || kind === 'rejected' || reason === 'scaled-to-zero';
   if (!isFailure && !(kind === 'may-fail' && [ABOUT_REQUESTS, ABOUT_CALLS].some((each) => each.test(reason)))) return false;
   const way = [before, after].flatMap((each) => objectsBehind(namesakeIn(each, object) ?? object, each.model)).map(idOf);

@@ -3,15 +3,14 @@ import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { counted } from '../../../../base/text/phrases.ts';
 import { limitOf, limitText } from '../../../../manifests/application/hazards/capacity/one-pod-per-node.ts';
 import { needsExtraPod, replicasOf, stopFirst } from '../../../../manifests/application/hazards/reading/replicas.ts';
+import { nameKey, titleOf } from '../../../../manifests/application/object-names.ts';
 import type { Surroundings } from '../../../../manifests/application/surroundings.ts';
 import { workloadOf } from '../../../../manifests/application/workload.ts';
 import { textsAt } from '../../../../manifests/project/needs/survey.ts';
 import { fieldsBelow } from '../../../forecast/changed-fields.ts';
-import { nameKey } from '../../../try/trial.ts';
 import type { Reason } from '../../change-types.ts';
 import { isFailing, mistakesIn } from '../../watch/comparison.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { titleOf } from '../../watch/words.ts';
 import { oldConfiguration } from './old-configuration.ts';
 
 const RISKS: readonly Reason[] = ['disk-blocks-update', 'no-room-for-update', 'disk-shared-by-replicas'];

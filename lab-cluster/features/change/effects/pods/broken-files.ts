@@ -4,8 +4,8 @@ import { readDocument } from '../../../../clients/kubectl/yaml-documents.ts';
 import { splitDocuments } from '../../../../clients/kubectl/yaml-text.ts';
 import { fieldsBelow } from '../../../forecast/changed-fields.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { titleOf } from '../../watch/words.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 
 export function brokenFiles({ changes }: Observed): readonly Finding[] {
   return [...changes.values()].flatMap(({ before, after: object, fields }) => {

@@ -8,12 +8,12 @@ import { grouped } from '../../../../manifests/application/surroundings.ts';
 import type { Workload } from '../../../../manifests/application/workload.ts';
 import { itemsAt } from '../../../../manifests/project/release.ts';
 import { compacted, uncovered } from '../../../../components/apiserver/authz/covers.ts';
-import { objectNameOf } from '../../../try/trial.ts';
 import { isAltered } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { idOf, lastingOwners, namesakeIn, type Snapshot, survivesIn } from '../../watch/snapshot.ts';
-import { titleOf, titlesOf } from '../../watch/words.ts';
+import { titlesOf } from '../../watch/words.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { objectNameOf, titleOf } from '../../../../manifests/application/object-names.ts';
 
 interface Grant {
   /** The binding and its role. */

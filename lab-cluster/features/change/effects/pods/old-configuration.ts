@@ -5,14 +5,14 @@ import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { type Advice, harmful } from '../../../../base/text/repair-harm.ts';
 import { isMap } from '../../../../clients/kubectl/values.ts';
 import { restartHarm } from '../../../../explain/view/deletion-harm.ts';
+import { nameKey, objectNameOf, titleOf } from '../../../../manifests/application/object-names.ts';
 import { hasUnknownValues } from '../../../../manifests/application/sops.ts';
 import { secretMakerOf } from '../../../../manifests/project/needs/makers.ts';
 import { effectsOf } from '../../../forecast/effects.ts';
 import { Neighbours } from '../../../forecast/neighbours.ts';
-import { nameKey, objectNameOf } from '../../../try/trial.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { idOf, lastingOwners, survivesIn } from '../../watch/snapshot.ts';
-import { changesText, fieldsText, titleOf, titlesOf } from '../../watch/words.ts';
+import { changesText, fieldsText, titlesOf } from '../../watch/words.ts';
 
 /** A server reads these for each request. Most programs read other files only when they start. */
 const SERVED_FILE = /\.(?:html?|css|svg|png|jpe?g|ico|php)$/i;

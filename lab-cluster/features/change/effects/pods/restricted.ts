@@ -3,10 +3,10 @@ import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { imageOf } from '../../../../manifests/application/hazards/reading/image-facts.ts';
+import { objectNameOf } from '../../../../manifests/application/object-names.ts';
 import { isForOpenShift } from '../../../../manifests/application/openshift.ts';
 import { grouped } from '../../../../manifests/application/surroundings.ts';
 import type { Workload } from '../../../../manifests/application/workload.ts';
-import { objectNameOf } from '../../../try/trial.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { titlesOf } from '../../watch/words.ts';
 

@@ -14,8 +14,9 @@ import { isRepairedInFiles } from '../../watch/comparison.ts';
 import { editedFields, isEdited, isPrunedInRace, type ObjectChange } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { isDone } from '../../../../explain/judge/settled/workload-state.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 import { idOf, isWell, namesakeIn, podsOf, survivesIn } from '../../watch/snapshot.ts';
-import { changesText, fieldsText, titleOf, toolOf } from '../../watch/words.ts';
+import { changesText, fieldsText, toolOf } from '../../watch/words.ts';
 
 const KEEPS_PODS: Readonly<Record<KeepReason, string>> = {
   paused: 'its rollout is paused',

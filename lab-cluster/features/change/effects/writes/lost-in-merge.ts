@@ -5,8 +5,9 @@ import { workloadOf } from '../../../../manifests/application/workload.ts';
 import { itemsAt } from '../../../../manifests/project/release.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { namesakeIn } from '../../watch/snapshot.ts';
-import { fieldsText, titleOf, toolOf } from '../../watch/words.ts';
+import { fieldsText, toolOf } from '../../watch/words.ts';
 import { harmful, safe } from '../../../../base/text/repair-harm.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 
 const CLUSTER_IP = ['spec', 'clusterIP'];
 

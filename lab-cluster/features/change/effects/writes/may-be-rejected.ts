@@ -8,8 +8,9 @@ import { hasPinned, immutableFields, pinnedFields } from '../../watch/fixed-fiel
 import { isEdited, type ObjectChange } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { namesakeIn, survivesIn } from '../../watch/snapshot.ts';
-import { fieldsText, titleOf } from '../../watch/words.ts';
+import { fieldsText } from '../../watch/words.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 
 type Risk = Omit<Finding, 'kind' | 'object'> | undefined;
 

@@ -3,18 +3,18 @@ import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { isImmutable, MUTABLE, recreationAdvice } from '../../../../base/text/immutable-field.ts';
 import { NO_ADVICE, safe } from '../../../../base/text/repair-harm.ts';
+import { nameKey, titleOf } from '../../../../manifests/application/object-names.ts';
 import { hasPlaceholder } from '../../../../manifests/application/placeholders.ts';
 import { isSops } from '../../../../manifests/application/sops.ts';
 import type { Step } from '../../../../manifests/project/delivery/step-types.ts';
 import { explainRefusal, refusalText } from '../../../../manifests/project/refused-file.ts';
 import { changedFields, fieldsBelow } from '../../../forecast/changed-fields.ts';
-import { nameKey } from '../../../try/trial.ts';
 import { mistakesIn } from '../../watch/comparison.ts';
 import { immutableFields } from '../../watch/fixed-fields.ts';
 import { editedFields, manifestOf } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { idOf, namesakeIn } from '../../watch/snapshot.ts';
-import { fieldsText, shortened, titleOf, titlesOf, toolOf } from '../../watch/words.ts';
+import { fieldsText, shortened, titlesOf, toolOf } from '../../watch/words.ts';
 
 type Rejected = Extract<Step, { type: 'rejected' }>;
 

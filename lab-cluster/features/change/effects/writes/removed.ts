@@ -2,10 +2,10 @@
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import type { Step } from '../../../../manifests/project/delivery/step-types.ts';
 import { workloadCounts } from '../../../../explain/view/workload-counts.ts';
-import { objectNameOf } from '../../../try/trial.ts';
+import { objectNameOf, titleOf } from '../../../../manifests/application/object-names.ts';
 import { runsSameImages } from '../../watch/comparison.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { titleOf, titlesOf, toolOf } from '../../watch/words.ts';
+import { titlesOf, toolOf } from '../../watch/words.ts';
 
 type LeftBehind = Extract<Step, { type: 'left behind' }>;
 

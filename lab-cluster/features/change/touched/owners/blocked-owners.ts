@@ -4,7 +4,7 @@ import { inputsOf } from '../../../../manifests/project/applications/heads.ts';
 import { cached } from '../../../../manifests/project/files/listing.ts';
 import { ancestorsOf, ownerName } from '../../../../manifests/project/gitops/owner-facts.ts';
 import type { Owner } from '../../../../manifests/project/project-types.ts';
-import { titleOf, titlesOf } from '../../watch/words.ts';
+import { titlesOf } from '../../watch/words.ts';
 import type { Entry } from '../entries.ts';
 import type { Pairing } from '../pairs.ts';
 import type { BlockedOwner, TouchedEnvironment } from '../touched-types.ts';
@@ -17,6 +17,7 @@ import { unseenDeletions } from './pruning.ts';
 import { dependencyCycles, lostHealthChecks, misplacedValues, missingDependencies, missingPaths, missingSources } from './references.ts';
 import { type Obstacle, type Search, Setting } from './setting.ts';
 import { NO_ADVICE } from '../../../../base/text/repair-harm.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 
 const OF_CONTENT = [emptiedVariables, missingNamespaces, undecryptedSecrets, dependencyCycles];
 const OF_ABSENCE = [missingDependencies, missingSources, misplacedValues, lostHealthChecks];

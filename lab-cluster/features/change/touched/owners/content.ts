@@ -8,9 +8,9 @@ import { fieldOf } from '../../../../manifests/project/gitops/owner-facts.ts';
 import type { Owner, RenderedPart } from '../../../../manifests/project/project-types.ts';
 import { Release } from '../../../../manifests/project/release.ts';
 import type { Place } from '../../../../clients/rendering/rendering.ts';
-import { titleOf } from '../../watch/words.ts';
 import type { Search, Setting } from './setting.ts';
 import { continued, safe } from '../../../../base/text/repair-harm.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 
 interface Written extends ObjectName {
   readonly apiVersion: string;

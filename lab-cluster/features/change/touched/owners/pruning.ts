@@ -5,10 +5,10 @@ import { entryOf, inputsOf } from '../../../../manifests/project/applications/he
 import { fieldOf, ownerName } from '../../../../manifests/project/gitops/owner-facts.ts';
 import type { Owner } from '../../../../manifests/project/project-types.ts';
 import { folderOf } from '../../../../manifests/validation/warnings/folders.ts';
-import { titleOf } from '../../watch/words.ts';
 import { writtenBy } from './content.ts';
 import type { Obstacle, Setting } from './setting.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 
 /** `owner` is one of the previous version. */
 export function unseenDeletions(owner: Owner, here: Setting, old: Setting): readonly Obstacle[] {

@@ -1,4 +1,5 @@
 // `minikube addons`: creates and deletes the objects of our stand-ins. An add-on is enabled while its last object exists.
+import { INGRESS_CONTROLLERS, INGRESS_NGINX, type IngressController, TRAEFIK } from '../../../../api/networking/ingress/controllers.ts';
 import type { Deployment } from '../../../../api/apps/deployment/types.ts';
 import { pathOf } from '../../../../api/kind.ts';
 import { kindOf } from '../../../../api/registry.ts';
@@ -22,14 +23,12 @@ import { type ActionMark, withActionMark } from '../../../../api/shared/requests
 type AddonObject = Addon['objects'][number];
 
 /** `address`: that of the first node. `worker`: its name, if the control plane is no node. */
-const ADDONS = new Map<string, (address: string, worker: string | undefined) => readonly AddonObject[]>([
+type Objects = (address: string, worker: string | undefined) => readonly AddonObject[];
+
+const ADDONS = new Map<string, Objects>([
   ['dashboard', () => []],
   ['default-storageclass', () => minikubeStorage().objects.filter(({ kind }) => kind === 'StorageClass')],
-  [
-    'ingress',
-    (address, worker) =>
-      loadDownloads().ingressController({ provider: 'minikube', address, node: worker }).split('---\n').flatMap(objectIn),
-  ],
+  ingressAddon(INGRESS_NGINX),
   // The kubelets sign their own certificates.
   [
     'metrics-server',
@@ -39,7 +38,14 @@ const ADDONS = new Map<string, (address: string, worker: string | undefined) => 
       ),
   ],
   ['storage-provisioner', () => minikubeStorage().objects.filter(({ kind }) => kind !== 'StorageClass')],
+  ingressAddon(TRAEFIK),
 ]);
+
+function ingressAddon({ name, minikube }: IngressController): readonly [string, Objects] {
+  const textOf = (address: string, node: string | undefined): string =>
+    loadDownloads().ingressController(name, { provider: 'minikube', address, node });
+  return [minikube.addOn, (address, worker) => textOf(address, worker).split('---\n').flatMap(objectIn)];
+}
 
 const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/^ingress-dns$/, 'put the host and the address of "minikube ip" into /etc/hosts'],
@@ -58,6 +64,12 @@ export function whyNoAddon(name: string): string | undefined {
 
 export function* enableAddon(ctx: Context, name: string): Task<void> {
   const objects = objectsOf(ctx, name);
+  const ingress = INGRESS_CONTROLLERS.find(({ minikube }) => minikube.addOn === name);
+  const rival = ingress && INGRESS_CONTROLLERS.find((each) => each !== ingress && holdsNodePorts(ctx, each));
+  if (rival !== undefined) {
+    const other = rival.minikube.addOn;
+    yield* note(ctx, `the add-on ${other} has the node's ports 80 and 443. To free them, run "minikube addons disable ${other}".`);
+  }
   // Another preset may have the add-on from its start.
   if (!objects.every((object) => exists(ctx, object))) {
     yield* anyNode(ctx);
@@ -66,12 +78,21 @@ export function* enableAddon(ctx: Context, name: string): Task<void> {
   }
   if (name === 'dashboard')
     yield* note(ctx, 'the cluster view stands in for the dashboard, so no pods start. "minikube dashboard" opens it.');
-  if (name === 'ingress') {
+  if (ingress !== undefined) {
+    if (ingress.caveat !== undefined) yield* note(ctx, `${ingress.caveat}, such as the add-on ${TRAEFIK.minikube.addOn}.`);
     yield* say(ctx, '* Waiting for the ingress controller ...');
-    const controller = () => ctx.link.cluster.objectAt('deployments/ingress-nginx/ingress-nginx-controller') as Deployment | undefined;
-    yield* waitUntil(ctx, 'The ingress controller', () => (controller()?.status.availableReplicas ?? 0) > 0);
+    yield* waitUntil(ctx, 'The ingress controller', () => (deploymentOf(ctx, ingress)?.status.availableReplicas ?? 0) > 0);
   }
   yield* say(ctx, `* The '${name}' addon is enabled`);
+}
+
+function deploymentOf({ link }: Context, { minikube, deployment }: IngressController): Deployment | undefined {
+  return link.cluster.objectAt(`deployments/${minikube.namespace}/${deployment.name}`) as Deployment | undefined;
+}
+
+function holdsNodePorts(ctx: Context, controller: IngressController): boolean {
+  const containers = deploymentOf(ctx, controller)?.spec.template.spec.containers ?? [];
+  return containers.some(({ ports = [] }) => ports.some(({ hostPort }) => hostPort === 80));
 }
 
 export const addons = defineGroup({

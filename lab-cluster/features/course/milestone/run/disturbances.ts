@@ -1,32 +1,27 @@
 // What a check does to the running application.
 import { isPodReady } from '../../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
+import { OFF_SECONDS, switchOff, switchOn } from '../../../rehearsal/scenarios/power-loss.ts';
 import { isUnschedulable, replacesPods, wantedPods } from '../../../rehearsal/run/workloads.ts';
+import { EVICTION_RETRY_SECONDS } from '../../../rehearsal/scenarios/drain.ts';
 import type { StepOf } from '../requirement.ts';
 import type { Crowd } from './crowd.ts';
-import { type Member, type MilestoneRun, named } from './milestone-run.ts';
+import type { Member, MilestoneRun } from './milestone-run.ts';
 import { FOLLOW_SECONDS, listens, waitUntilServing } from './ports.ts';
 import { Unmet } from './unmet.ts';
-
-/** As in kubectl. */
-const EVICTION_RETRY_SECONDS = 5;
-/** A node is NotReady after 50 s at most. Its pods would be replaced only 300 s later. */
-const OFF_SECONDS = 60;
-/** A load balancer takes a node back after two health checks. */
-const RETURN_SECONDS = 20;
 
 /** Deletes one pod of each workload. The new one goes to another node if it can. */
 export function replace(run: MilestoneRun, members: readonly Member[]): void {
   run.disturbance = 'deletion';
   refuseBarePods(run, members);
   const pods = members.flatMap((member) => run.stayingPods([member]).slice(0, 1));
-  const nodes = run.store.listAt('nodes').filter(({ metadata }) => pods.some(({ spec }) => spec.nodeName === metadata.name));
-  for (const node of nodes) run.change(node, { spec: { unschedulable: true } });
-  for (const pod of pods) run.send({ method: 'DELETE', path: run.pathOf(pod) });
+  run.cordon(pods.map(({ spec }) => spec.nodeName));
+  for (const pod of pods) run.delete(pod);
   const isPlaced = (member: Member): boolean =>
     run.stayingPods([member]).filter((pod) => pod.spec.nodeName !== undefined || isUnschedulable(pod)).length >= wantedPods(member);
-  for (const _ of run.whileProgressing()) if (members.every(isPlaced)) break;
-  for (const node of nodes) run.change(node, { spec: { unschedulable: null } });
+  run.waitUntil(() => members.every(isPlaced));
+  run.uncordon();
 }
 
 /** Adds one pod to each workload. Only its start counts, so the customers leave before it is removed. */
@@ -34,11 +29,11 @@ export function grow(run: MilestoneRun, members: readonly Member[]): void {
   run.disturbance = 'scaling';
   refuseBarePods(run, members);
   const scalable = members.filter(({ object }) => object.kind !== 'DaemonSet');
-  for (const member of scalable) run.change(member.object, { spec: { replicas: wantedPods(member) + 1 } });
+  for (const member of scalable) run.patch(member.object, { spec: { replicas: wantedPods(member) + 1 } });
   waitUntilServing(run);
   run.onTick = undefined;
   run.wait(1);
-  for (const member of scalable) run.change(member.object, { spec: { replicas: wantedPods(member) } });
+  for (const member of scalable) run.patch(member.object, { spec: { replicas: wantedPods(member) } });
 }
 
 export function release(
@@ -50,18 +45,18 @@ export function release(
   run.disturbance = 'update';
   const fixed = members.find((member) => !replacesPods(member));
   if (fixed !== undefined)
-    throw new Unmet(`${named(fixed.object)} does not replace its pods when its image changes. A Deployment does, unless it is paused.`, {
+    throw new Unmet(`${titleOf(fixed.object)} does not replace its pods when its image changes. A Deployment does, unless it is paused.`, {
       moment: run.boxOf(fixed.object),
     });
   // The files may name this tag already.
   const metadata = isBroken ? {} : { annotations: { 'kubectl.kubernetes.io/restartedAt': new Date(run.cluster.dateMs).toISOString() } };
   const setImage = ({ object, placed }: Member, image: string | undefined): void =>
-    run.change(object, { spec: { template: { metadata, spec: { containers: [{ name: placed.container.name, image }] } } } });
+    run.patch(object, { spec: { template: { metadata, spec: { containers: [{ name: placed.container.name, image }] } } } });
   for (const member of members) setImage(member, `${member.tier.image}:${tag}`);
   if (!isBroken) return;
   const trusting = members.find((member) => becomesReady(run, member, `${member.tier.image}:${tag}`));
   if (trusting !== undefined) {
-    const text = `A pod of ${named(trusting.object)} became ready with the broken version ${tag}, so it gets requests. No readiness probe of container ${trusting.placed.container.name} notices that its answers are errors.`;
+    const text = `A pod of ${titleOf(trusting.object)} became ready with the broken version ${tag}, so it gets requests. No readiness probe of container ${trusting.placed.container.name} notices that its answers are errors.`;
     crowd?.expose(new Unmet(text, { moment: run.boxOf(trusting.object) }));
     run.wait(FOLLOW_SECONDS);
   }
@@ -71,7 +66,7 @@ export function release(
 /** Waits until the probes of a pod with this image have had their chance to pass. */
 function becomesReady(run: MilestoneRun, member: Member, image: string): boolean {
   const pods = (): readonly Pod[] => run.stayingPods([member]).filter(({ spec }) => spec.containers.some((each) => each.image === image));
-  for (const _ of run.whileProgressing()) if (pods().some((pod) => listens(run, pod, member.tier.port))) break;
+  run.waitUntil(() => pods().some((pod) => listens(run, pod, member.tier.port)));
   const { startupProbe, readinessProbe } = member.placed.container;
   for (const { initialDelaySeconds = 0, periodSeconds = 0, successThreshold = 1 } of [startupProbe ?? {}, readinessProbe ?? {}])
     run.wait(initialDelaySeconds + periodSeconds * successThreshold + 1);
@@ -89,32 +84,21 @@ export function drain(run: MilestoneRun, members: readonly Member[]): void {
   let left = evictable.flatMap((member) => run.stayingPods([member]).map((pod) => ({ pod, object: member.object })));
   let second = 0;
   for (const _ of run.whileProgressing()) {
-    if (second++ % EVICTION_RETRY_SECONDS === 0) left = left.filter(({ pod }) => !evict(run, pod));
+    if (second++ % EVICTION_RETRY_SECONDS === 0) left = left.filter(({ pod }) => !run.evict(pod));
     if (left.length === 0) return;
   }
   for (const each of left) run.report({ type: 'not-evicted', ...each });
 }
 
-function evict(run: MilestoneRun, pod: Pod): boolean {
-  const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: pod.metadata.name } };
-  const { code = 500 } = run.api.requestNow({ method: 'POST', path: `${run.pathOf(pod)}/eviction`, body }) ?? {};
-  return code < 300 || code === 404;
-}
-
 /** The node of the first pod loses its power, and returns. */
-export function switchOff(run: MilestoneRun, members: readonly Member[]): void {
+export function losePower(run: MilestoneRun, members: readonly Member[]): void {
   run.disturbance = 'power-loss';
   run.assumptions.add(`The failed node returns after ${OFF_SECONDS} s, with its disks.`);
-  const machine = run.stayingPods(members)[0]?.spec.nodeName ?? '';
-  run.cluster.apply({ type: 'machine', machine, change: 'switchOff' });
-  run.deadNodes.add(machine);
-  run.wait(OFF_SECONDS);
-  run.cluster.apply({ type: 'machine', machine, change: 'switchOn' });
-  run.deadNodes.clear();
-  run.wait(RETURN_SECONDS);
+  switchOff(run, [run.stayingPods(members)[0]?.spec.nodeName ?? '']);
+  switchOn(run);
   // The node may also have had a proxy or a DNS server.
   const hasReturned = (pod: Pod): boolean => pod.status.phase !== 'Running' || isPodReady(pod);
-  for (const _ of run.whileProgressing()) if (run.store.listAt<Pod>('pods').every(hasReturned)) break;
+  run.waitUntil(() => run.store.listAt<Pod>('pods').every(hasReturned));
 }
 
 function refuseBarePods(run: MilestoneRun, members: readonly Member[]): void {

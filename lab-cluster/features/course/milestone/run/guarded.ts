@@ -4,9 +4,10 @@ import type { Pod } from '../../../../api/core/pod/types.ts';
 import type { NetworkPolicy } from '../../../../api/networking/network-policy/kind.ts';
 import { keyOf } from '../../../../api/shared/object/object.ts';
 import { type Labels, matchesSelector } from '../../../../api/shared/selectors/selector.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 import type { StepOf } from '../requirement.ts';
 import { answerTo } from './customers.ts';
-import { type Member, type MilestoneRun, named } from './milestone-run.ts';
+import type { Member, MilestoneRun } from './milestone-run.ts';
 import { FOLLOW_SECONDS, wouldConnect } from './ports.ts';
 import { Unmet } from './unmet.ts';
 
@@ -32,11 +33,11 @@ export function guarded(run: MilestoneRun, { tiers, except }: StepOf<'guarded'>)
   const others = run.workloads.filter(({ object }) => ![...targets, ...allowed].some((each) => each.object === object));
   const [near, far] = [addStranger(run, run.namespace, {}), addStranger(run, OTHER_NAMESPACE, allowed[0]?.labels ?? {})];
   const hasStarted = (pod: Pod): boolean => isPodReady((run.store.objectAt(run.keyOf(pod)) as Pod | undefined) ?? pod);
-  for (const _ of run.whileProgressing()) if ([near, far].every(hasStarted)) break;
+  run.waitUntil(() => [near, far].every(hasStarted));
   if (![near, far].every(hasStarted)) throw new Unmet('The pods with which the check tests the network did not start.');
   run.wait(FOLLOW_SECONDS);
   const senders = [
-    ...others.flatMap((other) => run.stayingPods([other]).map((pod) => ({ pod, who: `A pod of ${named(other.object)}` }))),
+    ...others.flatMap((other) => run.stayingPods([other]).map((pod) => ({ pod, who: `A pod of ${titleOf(other.object)}` }))),
     { pod: near, who: 'A new pod without labels' },
     { pod: far, who: 'A pod in another namespace, with the labels of an allowed one,' },
   ];
@@ -49,14 +50,14 @@ export function guarded(run: MilestoneRun, { tiers, except }: StepOf<'guarded'>)
   );
   const breach = tries.find(({ order }) => wouldConnect(run, order));
   const moment = breach && answerTo(run, { ...breach.order, asksServer: true }).moment;
-  for (const pod of [near, far]) run.send({ method: 'DELETE', path: run.pathOf(pod) });
+  for (const pod of [near, far]) run.delete(pod);
   if (breach === undefined) return;
   const guards = run.store.listAt<NetworkPolicy>('networkpolicies').filter((policy) => isGuarding(policy, breach.target));
   const reason =
     guards.length === 0
       ? 'No NetworkPolicy of the type Ingress selects its pods'
-      : `A rule of ${guards.map(named).join(' or ')} admits that pod`;
-  throw new Unmet(`${breach.who} can connect to port ${breach.order.port} of ${named(breach.target.object)}. ${reason}.`, { moment });
+      : `A rule of ${guards.map(titleOf).join(' or ')} admits that pod`;
+  throw new Unmet(`${breach.who} can connect to port ${breach.order.port} of ${titleOf(breach.target.object)}. ${reason}.`, { moment });
 }
 
 function isGuarding({ metadata, spec }: NetworkPolicy, { object, labels }: Member): boolean {
@@ -69,5 +70,5 @@ function isGuarding({ metadata, spec }: NetworkPolicy, { object, labels }: Membe
 
 function addStranger(run: MilestoneRun, namespace: string, labels: Labels): Pod {
   const body = { apiVersion: 'v1', kind: 'Pod', metadata: { generateName: 'stranger-', labels }, spec: STRANGER };
-  return run.send({ method: 'POST', path: `/api/v1/namespaces/${namespace}/pods`, body }).body as Pod;
+  return run.send({ method: 'POST', path: `/api/v1/namespaces/${namespace}/pods`, body }) as Pod;
 }

@@ -2,10 +2,8 @@
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import { keyOf, type KubeObject } from '../../../../api/shared/object/object.ts';
 import { choiceIn } from '../../../../api/shared/releases/choice.ts';
-import type { ApiRequest, ApiResponse } from '../../../../api/shared/requests/request.ts';
-import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { readImageText } from '../../../../components/node/images/image-file.ts';
-import { adviceForFiles } from '../../../../explain/judge/short-answer.ts';
+import { adviceForFiles } from '../../../../explain/judge/why-types.ts';
 import type { PlacedContainer, Workload } from '../../../../manifests/application/workload.ts';
 import { Release } from '../../../../manifests/project/release.ts';
 import { Observations } from '../../../rehearsal/run/observations.ts';
@@ -89,17 +87,8 @@ export class MilestoneRun extends Run {
     return pods.filter(({ metadata, status }) => metadata.deletionTimestamp === undefined && status.phase !== 'Failed');
   }
 
-  /** Fails if the API server rejects the request. */
-  send(request: ApiRequest): ApiResponse {
-    const response = this.api.requestNow(request);
-    if (response !== undefined && response.code < 300) return response;
-    const message = valueAt(response, ['body', 'message']);
-    const reason = typeof message === 'string' ? message : 'it got no answer';
-    throw new Unmet(`The check could not change the cluster: ${reason}`, { endsCheck: true });
-  }
-
-  change(object: KubeObject, body: object): void {
-    this.send({ method: 'PATCH', path: this.pathOf(object), headers: { 'content-type': 'application/strategic-merge-patch+json' }, body });
+  protected override onRefusal(error: string): never {
+    throw new Unmet(`The check could not change the cluster: ${error}`, { endsCheck: true });
   }
 
   /** The cause of a symptom, in the words of a rehearsal. */
@@ -126,10 +115,6 @@ export function containerOf({ containers }: Workload, tier: Tier): PlacedContain
   return containers.find(
     ({ container, role }) => role === 'main' && shortRepository(container.image ?? '') === shortRepository(tier.image),
   );
-}
-
-export function named({ kind, metadata }: KubeObject): string {
-  return `${kind} ${metadata.name}`;
 }
 
 function shortRepository(image: string): string {

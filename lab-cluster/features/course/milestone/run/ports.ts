@@ -35,7 +35,7 @@ export function waitUntilServing(run: MilestoneRun): void {
       ),
     );
   run.settle();
-  if (!allListen()) for (const _ of run.whileProgressing()) if (allListen()) break;
+  if (!allListen()) run.waitUntil(allListen);
   run.wait(FOLLOW_SECONDS - 1);
   run.settle();
 }

@@ -2,11 +2,12 @@
 import { podRequests } from '../../../../api/core/pod/pod-resources.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { counted } from '../../../../base/text/phrases.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 import { servicesOf } from '../../../rehearsal/run/traffic.ts';
 import { isTrue } from '../../object-match.ts';
 import type { StepOf } from '../requirement.ts';
 import type { Figures } from '../result-types.ts';
-import { containerOf, type MilestoneRun, named } from './milestone-run.ts';
+import { containerOf, type MilestoneRun } from './milestone-run.ts';
 import { Unmet } from './unmet.ts';
 
 export function runs(run: MilestoneRun, { tiers, least, most }: StepOf<'runs'>): void {
@@ -15,7 +16,7 @@ export function runs(run: MilestoneRun, { tiers, least, most }: StepOf<'runs'>):
     for (const member of members) {
       const other = run.plan.tiers.find((each) => each.image !== tier.image && containerOf(member, each));
       if (other === undefined) continue;
-      const text = `${named(member.object)} has ${tier.name} and ${other.name} in one pod, so neither can be scaled or replaced alone. Give each its own pods.`;
+      const text = `${titleOf(member.object)} has ${tier.name} and ${other.name} in one pod, so neither can be scaled or replaced alone. Give each its own pods.`;
       throw new Unmet(text, { moment: run.boxOf(member.object), endsCheck: true });
     }
     const { length } = run.stayingPods(members);
@@ -35,7 +36,7 @@ export function containers(run: MilestoneRun, { tiers, where, wanted }: StepOf<'
     const { name } = member.placed.container;
     const running = run.stayingPods([member]).flatMap(({ spec }) => spec.containers.filter((each) => each.name === name));
     if (!running.every((container) => isTrue(where, container)))
-      throw new Unmet(`Container ${name} of ${named(member.object)} needs ${wanted}.`, { moment: run.boxOf(member.object) });
+      throw new Unmet(`Container ${name} of ${titleOf(member.object)} needs ${wanted}.`, { moment: run.boxOf(member.object) });
   }
 }
 
@@ -46,12 +47,12 @@ export function internal(run: MilestoneRun, { tiers, allowsRoutes }: StepOf<'int
     const open = servicesOf(run, member).find((service) => service.spec.type !== 'ClusterIP' || service.spec.externalIPs?.length);
     if (open !== undefined) {
       const reason = open.spec.type === 'ClusterIP' ? 'externalIPs' : `the type ${open.spec.type}`;
-      throw new Unmet(`${named(open)} has ${reason}, which opens ${named(object)} to clients outside the cluster.`, { moment });
+      throw new Unmet(`${titleOf(open)} has ${reason}, which opens ${titleOf(object)} to clients outside the cluster.`, { moment });
     }
     const route = allowsRoutes ? undefined : routeTo(run, servicesOf(run, member));
-    if (route !== undefined) throw new Unmet(`${named(route)} leads clients outside the cluster to ${named(object)}.`, { moment });
+    if (route !== undefined) throw new Unmet(`${titleOf(route)} leads clients outside the cluster to ${titleOf(object)}.`, { moment });
     if (spec.hostNetwork === true || placed.container.ports?.some(({ hostPort }) => hostPort))
-      throw new Unmet(`${named(object)} uses a port of its node, which clients outside the cluster can reach.`, { moment });
+      throw new Unmet(`${titleOf(object)} uses a port of its node, which clients outside the cluster can reach.`, { moment });
   }
 }
 

@@ -5,13 +5,14 @@ import { resourceByKind } from '../../../../clients/kubectl/resources.ts';
 import { filesInMemory } from '../../../../clients/rendering/files-in-memory.ts';
 import type { AuditEvent } from '../../../../components/apiserver/audit/audit-record.ts';
 import type { Status } from '../../../../api/shared/errors/status.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 import { refusalOf } from '../../../../manifests/project/delivery/refusal.ts';
 import { loadProject } from '../../../../manifests/project/load-project.ts';
 import { explainRefusal, type Refusal, type RefusedFile, refusalText } from '../../../../manifests/project/refused-file.ts';
 import { isNamed, type Release, releaseOf } from '../../../../manifests/project/release.ts';
 import { Definitions } from '../../../../manifests/validation/definitions.ts';
 import type { RequirementResult } from '../result-types.ts';
-import { type MilestoneRun, named } from './milestone-run.ts';
+import type { MilestoneRun } from './milestone-run.ts';
 
 export interface FailedScript {
   readonly text: string;
@@ -44,7 +45,7 @@ export function refusedFileIn(run: MilestoneRun, script: FailedScript): Pick<Req
   if (refused.place === undefined) return undefined;
   const place = { file: refused.place.path.slice(ROOT.length + 1), line: refused.place.line };
   const isOnlyOfServer = refused.problems.length === 0 && 'manifest' in refusal && isNamed(refusal.manifest);
-  const subject = isOnlyOfServer ? `${named(refusal.manifest)} is rejected: ` : '';
+  const subject = isOnlyOfServer ? `${titleOf(refusal.manifest)} is rejected: ` : '';
   return { place, text: `${place.file}:${place.line}: ${subject}${refusalText(refused).replaceAll(`${ROOT}/`, '')}` };
 }
 

@@ -8,13 +8,14 @@ import { bootToIdle } from '../../../../cluster/boot-to-idle.ts';
 import { probeWaits } from '../../../../cluster/observe/probe-watch.ts';
 import type { AuditEvent } from '../../../../components/apiserver/audit/audit-record.ts';
 import { probeFieldIn, reports } from '../../../../explain/judge/kubernetes-messages.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 import { type ScriptResult, ScriptRunner } from '../../../computer/script-runner.ts';
 import { inspect } from '../../../rehearsal/run/inspect.ts';
 import { selects } from '../../../rehearsal/run/traffic.ts';
 import type { Lesson, LessonFolder } from '../../lesson.ts';
 import type { StepOf } from '../requirement.ts';
 import { visit } from './customers.ts';
-import { containerOf, type MilestoneRun, named } from './milestone-run.ts';
+import { containerOf, type MilestoneRun } from './milestone-run.ts';
 import { hasClosedEndpoint, waitUntilServing } from './ports.ts';
 import { refusedFileIn } from './refused-files.ts';
 import { attempt, Unmet } from './unmet.ts';
@@ -57,7 +58,7 @@ function refuseKillingProbes(run: MilestoneRun): void {
       if (canKill(run.cluster.why(run.keyOf(pod))?.cause?.field)) run.fail(workload.object);
       // While the container starts again, the judge blames its readiness probe.
       const failure = events.findLast(({ message = '' }) => canKill(probeFieldIn(message)))?.message ?? 'Its probe failed';
-      const text = `The kubelet restarts a container of ${named(workload.object)}. ${failure}. Check that probe's port, path and timing.`;
+      const text = `The kubelet restarts a container of ${titleOf(workload.object)}. ${failure}. Check that probe's port, path and timing.`;
       throw new Unmet(text, { moment: run.boxOf(workload.object), endsCheck: true });
     }
 }
@@ -106,7 +107,7 @@ function runOnFiles(run: MilestoneRun, text: string, describe: (error: string) =
   for (const key of written) if (store.objectAt(key) !== undefined) applied.add(key);
   waitUntilServing(run);
   const isPending = ({ spec, status }: Service): boolean => spec.type === 'LoadBalancer' && !status.loadBalancer.ingress?.length;
-  for (const _ of run.whileProgressing()) if (!store.listAt<Service>('services').some(isPending)) break;
+  run.waitUntil(() => !store.listAt<Service>('services').some(isPending));
   inspectObjects(run);
 }
 
@@ -125,9 +126,9 @@ function mixedService(run: MilestoneRun): Unmet | undefined {
   for (const service of run.store.listAt<Service>('services')) {
     const selected = run.workloads.filter((workload) => selects(service, workload));
     const tiers = new Set(selected.flatMap((workload) => run.plan.tiers.find((tier) => containerOf(workload, tier)) ?? []));
-    const names = listed(selected.map(({ object }) => named(object)));
+    const names = listed(selected.map(({ object }) => titleOf(object)));
     if (tiers.size > 1)
-      return new Unmet(`${named(service)} selects the pods of ${names}. Give each tier a label of its own, and select that.`);
+      return new Unmet(`${titleOf(service)} selects the pods of ${names}. Give each tier a label of its own, and select that.`);
   }
   return undefined;
 }

@@ -1,11 +1,12 @@
 // Plays one step of a requirement.
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 import { dataFoldersOf, isOnClaim } from '../../../rehearsal/run/data-folders.ts';
 import type { Disturbing, RequirementStep, StepOf, Visit } from '../requirement.ts';
 import { Crowd } from './crowd.ts';
 import { visit } from './customers.ts';
-import { drain, grow, release, replace, switchOff } from './disturbances.ts';
+import { drain, grow, losePower, release, replace } from './disturbances.ts';
 import { guarded } from './guarded.ts';
-import { type Member, type MilestoneRun, named, TICKS_PER_SECOND } from './milestone-run.ts';
+import { type Member, type MilestoneRun, TICKS_PER_SECOND } from './milestone-run.ts';
 import { FOLLOW_SECONDS, waitUntilServing } from './ports.ts';
 import { containers, internal, reserves, runs } from './readings.ts';
 import { script } from './scripts.ts';
@@ -51,7 +52,7 @@ export function playStep(run: MilestoneRun, step: RequirementStep): void {
     case 'grow':
     case 'drain':
     case 'switchOff':
-      return disturb(run, step, (members) => ({ replace, grow, drain, switchOff })[step.type](run, members));
+      return disturb(run, step, (members) => ({ replace, grow, drain, switchOff: losePower })[step.type](run, members));
   }
 }
 
@@ -103,7 +104,7 @@ function whyDataIsLost(run: MilestoneRun, member: Member): readonly string[] {
   const { object } = member;
   return dataFoldersOf(run, member).map((data) => {
     if (!isOnClaim(data, member)) return run.explain({ type: 'data-lost', object, data, keptClaim: undefined });
-    const start = `${named(object)} has a claim at ${data.folder}`;
+    const start = `${titleOf(object)} has a claim at ${data.folder}`;
     return run.disturbance === 'power-loss'
       ? `${start}, but its program had not written this data there when the power failed.`
       : `${start}, but either its program did not save there before it ended, or that volume is a folder of the old node.`;

@@ -5,7 +5,7 @@ import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { latinOfBase64 } from '../../../../base/text/base64.ts';
 import { workloadOf } from '../../../../manifests/application/workload.ts';
 import type { StepOf } from '../requirement.ts';
-import { type MilestoneRun, named } from './milestone-run.ts';
+import type { MilestoneRun } from './milestone-run.ts';
 import { Unmet } from './unmet.ts';
 import {
   type ContainerVariable,
@@ -14,6 +14,7 @@ import {
   variableEntriesOf,
 } from '../../../../api/core/pod/variables/variables.ts';
 import { dataOf } from '../../../../manifests/application/object-data.ts';
+import { titleOf } from '../../../../manifests/application/object-names.ts';
 
 interface Origin {
   /** Undefined for a value in the manifest of the pod. */
@@ -23,17 +24,17 @@ interface Origin {
 
 export function variable(run: MilestoneRun, { tiers, name, from }: StepOf<'variable'>): void {
   for (const { object, placed } of run.membersOf(tiers)) {
-    const [subject, moment] = [`Container ${placed.container.name} of ${named(object)}`, run.boxOf(object)];
+    const [subject, moment] = [`Container ${placed.container.name} of ${titleOf(object)}`, run.boxOf(object)];
     const origin = originOf(run, placed.container, name);
     if (origin === undefined) throw new Unmet(`${subject} has no variable ${name}.`, { moment });
     if (origin.object?.kind !== from) {
-      const actual = origin.object === undefined ? 'its own manifest' : named(origin.object);
+      const actual = origin.object === undefined ? 'its own manifest' : titleOf(origin.object);
       throw new Unmet(`${subject} takes ${name} from ${actual}, and not from a ${from}.`, { moment });
     }
     const secret = from === 'Secret' ? latinOfBase64(String(valueAt(origin.object, ['data', origin.key]))) : '';
     const leak = secret ? run.objects.find((each) => plainSettings(each).some((text) => hasWord(text, secret))) : undefined;
     if (leak !== undefined)
-      throw new Unmet(`${named(leak)} has the value of ${name} in plain text. Only a Secret may have it.`, {
+      throw new Unmet(`${titleOf(leak)} has the value of ${name} in plain text. Only a Secret may have it.`, {
         moment: run.boxOf(leak) ?? moment,
       });
   }

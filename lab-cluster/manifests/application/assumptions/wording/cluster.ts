@@ -13,6 +13,7 @@ const EFFECTS = {
   identity: 'its pods get no cloud identity',
   balancer: 'it gets no such load balancer',
   dns: 'it gets no public DNS name',
+  proxy: 'the real Traefik may pass on its requests differently',
   reload: 'a changed ConfigMap or Secret restarts none of its pods',
 };
 

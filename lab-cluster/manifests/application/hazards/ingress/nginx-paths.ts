@@ -4,7 +4,8 @@ import { safe } from '../../../../base/text/repair-harm.ts';
 import { annotationOf, rewriteTargetOf } from '../../../../unix/servers/ingress/rules/annotations.ts';
 import { pathRefusal } from '../../../../unix/servers/ingress/rules/refusals.ts';
 import { defineWording } from '../../finding.ts';
-import { annotationPath, pathsOf, patternHosts, type PlacedPath } from '../../ingress-nginx.ts';
+import { looksLikePattern, type PlacedPath, pathsOf } from '../../ingress-controller.ts';
+import { annotationPath, patternHosts } from '../../ingress-nginx.ts';
 import { forNginx } from './nginx-rule.ts';
 
 const causes = defineWording({
@@ -84,7 +85,7 @@ export const nginxPaths = forNginx(function* (ingress, { settings, hasWebhook },
   const isStored = ingress.metadata.resourceVersion !== undefined;
   for (const { host, place, path } of pathsOf(ingress)) {
     const { path: text = '/', pathType } = place;
-    if (/\(.*\)|\*|\.\+/.test(text) && !around.index(patternHosts).has(host)) {
+    if (looksLikePattern(text) && !around.index(patternHosts).has(host)) {
       const plain = /^([-\w./]*?)\/?\*$/.exec(text)?.[1];
       yield {
         name: 'ingress-path-is-literal',

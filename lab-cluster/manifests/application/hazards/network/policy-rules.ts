@@ -109,7 +109,13 @@ function* servicePorts(policy: NetworkPolicy, direction: Direction, rule: Policy
     )
       continue;
     const path = [...at, 'ports', index, 'port'];
-    yield { name: 'policy-has-service-port', outcome: 'fails', path, ...causes.portOfService({ service, number, target, path }) };
+    yield {
+      name: 'policy-has-service-port',
+      outcome: 'fails',
+      path,
+      other: service,
+      ...causes.portOfService({ service, number, target, path }),
+    };
   }
 }
 

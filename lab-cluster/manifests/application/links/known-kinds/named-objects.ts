@@ -2,11 +2,11 @@
 // do not run here. So an absent object is a mistake only if another one was clearly meant, also in a cluster.
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
+import type { MistakeName } from '../../../../base/causes/catalogue.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { stringAt } from '../../../../clients/kubectl/values.ts';
 import { defineWording } from '../../finding.ts';
 import { isUnreadable, lookUp } from '../../look-up.ts';
-import type { MistakeName } from '../../mistake-names.ts';
 import type { Link } from '../../model-types.ts';
 import { brokenLink, namedLink, type Need, replacement, unknownLink } from '../../named-link.ts';
 import { defineRule } from '../../rule.ts';

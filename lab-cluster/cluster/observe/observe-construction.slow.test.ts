@@ -1,0 +1,110 @@
+// Builds a cluster on bare machines with the commands that its picture offers, and holds each stop against kubectl.
+import { expect, test } from 'vitest';
+import { architectureOf } from '../../explain/view/architecture/architecture-of.ts';
+import { drawnRows } from '../../explain/view/architecture/drawn-rows.ts';
+import { ScriptRunner } from '../../index.ts';
+import { paintArchitecture } from '../../pictures/architecture/paint-architecture.ts';
+import { constructionStory } from '../../pictures/architecture/subjects/construction-story.ts';
+import { BUILD_PARTS, type BuildPart, type Construction } from '../../pictures/architecture/subjects/construction-types.ts';
+import { flawsOf } from '../../pictures/architecture/testing.ts';
+import { sentenceText } from '../../pictures/sequence/texts.ts';
+import { tableMeasure } from '../../pictures/table-measure.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+
+const SIZES = [
+  { width: 500, height: 264 },
+  { width: 510, height: 456 },
+  { width: 620, height: 380 },
+  { width: 1000, height: 466 },
+];
+
+function bareMachines() {
+  const cluster = bootedCluster({ preset: 'bare', addons: true });
+  const shell = new ScriptRunner(cluster, {});
+  const type = (line: string): string => shell.run(line).output;
+  const now = (): Construction => cluster.picture().construction ?? expect.fail('the cluster is not under construction');
+  /** The keys of the parts with an amber outline. */
+  const amber = (): readonly string[] =>
+    SIZES.map((size) => {
+      const scene = { ...size, cluster: architectureOf(drawnRows(cluster.picture())), measure: tableMeasure, nowUs: cluster.nowUs };
+      const painted = paintArchitecture(scene);
+      expect(flawsOf(scene, painted), JSON.stringify(size)).toEqual([]);
+      expect(painted.plan.height * painted.plan.scale).toBeLessThanOrEqual(size.height + 0.01);
+      return painted.parts.flatMap(({ key, markup }) => (/kf-warnFace ks-warn"/.test(markup) ? [key] : []));
+    })[0] ?? [];
+  const add = (part: BuildPart): void => {
+    expect(now().missing).toBe(part);
+    const { exitCode, output } = shell.run(['set -e', ...now().commands].join('\n'));
+    expect(exitCode, output).toBe(0);
+    expect(cluster.picture().construction?.parts[part]).not.toBe('absent');
+    amber();
+    type('sleep 60');
+  };
+  return { cluster, type, now, amber, add, sentence: () => sentenceText(constructionStory(now()).sentence) };
+}
+
+test('the offered commands add all eight parts, and before each one the cluster really stops there', () => {
+  const { cluster, type, now, amber, add, sentence } = bareMachines();
+  expect([now().added, sentence(), amber()]).toEqual([0, 'This cluster still needs etcd.', ['etcd']]);
+  add('etcd');
+  expect(type('kubectl get nodes')).toContain('refused');
+  expect(amber()).toEqual(['api']);
+  add('api');
+  type('kubectl create deployment web --image=nginx --replicas=3; kubectl expose deployment web --port=80; sleep 20');
+  expect(type('kubectl get replicasets')).toContain('No resources found');
+  expect([sentence(), amber()]).toEqual(['Deployment web is stored, but nothing acts on it.', ['controllers', 'station 0']]);
+  add('controllers');
+  expect(type('kubectl get pods -o wide').match(/Pending .* <none> +<none>/g)).toHaveLength(3);
+  expect(type('kubectl get events --field-selector involvedObject.kind=Pod')).toContain('No resources found');
+  expect([sentence(), amber()]).toEqual(['3 pods wait: nothing picks a node for them.', ['scheduler', 'station 2']]);
+  expect(constructionStory(now())).toMatchObject({ progress: '3 of 8 parts added', action: 'Add the scheduler' });
+  add('scheduler');
+  expect(type('kubectl get nodes -o name')).toBe('node/control-plane\n');
+  expect([sentence(), amber()]).toEqual(['3 pods wait: no worker has joined the cluster yet.', ['kubelet node-1', 'station 2']]);
+  add('kubelet');
+  expect(type('kubectl get node node-1')).toContain('NotReady');
+  expect([sentence(), amber()]).toEqual(['3 pods wait: no node is ready without a network plugin.', ['network node-1', 'station 2']]);
+  add('network');
+  const curl = (host: string): string => type(`kubectl exec deployment/web -- curl -sS -m 5 ${host}`);
+  const address = type('kubectl get service web -o jsonpath={.spec.clusterIP}');
+  expect(now().chain).toMatchObject({ pods: 3, placed: 3, ready: 3 });
+  expect(curl(address)).not.toContain('Welcome');
+  expect(amber()).toEqual(['proxy node-1']);
+  add('proxy');
+  expect([curl(address).includes('Welcome'), curl('web').includes('Welcome'), amber()]).toEqual([true, false, ['dns']]);
+  add('dns');
+  expect(curl('web')).toContain('Welcome');
+  expect(cluster.picture().construction).toBeUndefined();
+});
+
+test('after kubeadm init only a worker and a network are missing, and a fault or a drill hides the construction', () => {
+  const { cluster, type, now } = bareMachines();
+  type("ssh control-plane 'sysctl -w net.ipv4.ip_forward=1; kubeadm init --pod-network-cidr=10.244.0.0/16'; sleep 60");
+  expect(now()).toMatchObject({ missing: 'kubelet', added: 6, parts: { network: 'absent', proxy: 'running', dns: 'starting' } });
+  type('kubectl taint node control-plane node-role.kubernetes.io/control-plane-');
+  expect(now()).toMatchObject({ missing: 'network', machine: 'control-plane' });
+  cluster.faults.hidesCauses = true;
+  expect(cluster.picture().construction).toBeUndefined();
+  cluster.faults.hidesCauses = false;
+  type('kubelab fault apply switch-off node-3');
+  expect(cluster.picture().construction).toBeUndefined();
+});
+
+test('a part that fails is not shown as starting, and a preset with a cluster is never under construction', () => {
+  const { cluster, type, add } = bareMachines();
+  for (const part of ['etcd', 'api', 'controllers', 'scheduler'] as const) add(part);
+  type("ssh control-plane sed -i 's/--leader-elect=/--no-such-flag=/' /etc/kubernetes/manifests/kube-scheduler.yaml; sleep 60");
+  expect(cluster.picture().construction).toBeUndefined();
+  expect(bootedCluster({ addons: false }).picture().construction).toBeUndefined();
+});
+
+test('a part that will never start is not shown as starting', () => {
+  const { cluster, type, now, add } = bareMachines();
+  type(`${now().commands.slice(0, -1).join('\n')}\nsleep 300`);
+  expect(now().parts.etcd, 'no kubelet reads its manifest').toBe('absent');
+  for (const part of BUILD_PARTS) add(part);
+  type('kubectl -n kube-system scale deployment coredns --replicas=0; sleep 60');
+  expect(cluster.picture().construction).toBeUndefined();
+  type('ssh control-plane sed -i s/Pod$/Pood/ /etc/kubernetes/manifests/kube-scheduler.yaml; sleep 120');
+  expect([type('kubectl get pods -n kube-system').includes('kube-scheduler'), cluster.picture().construction]).toEqual([false, undefined]);
+});

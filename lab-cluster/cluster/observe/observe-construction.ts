@@ -1,0 +1,167 @@
+// Finds out which parts a cluster on bare machines has so far, from its files, its processes and its objects.
+import type { DaemonSet } from '../../api/apps/daemon-set/types.ts';
+import type { KubeNode } from '../../api/core/node/types.ts';
+import type { Kernel } from '../../base/sim/kernel.ts';
+import { changedAtS } from '../../components/node/host-reader.ts';
+import { STATIC_POD_PATH } from '../../components/node/pod-volumes.ts';
+import { lacksNetwork } from '../../explain/view/node-row.ts';
+import { isOwn } from '../../explain/view/own-rows.ts';
+import type { ClusterPicture } from '../../explain/view/picture-types.ts';
+import { ownerOf } from '../../explain/view/workload.ts';
+import {
+  BUILD_PARTS,
+  type BuildPart,
+  type Chain,
+  type Construction,
+  type PartState,
+} from '../../pictures/architecture/subjects/construction-types.ts';
+import { hasJoined } from '../wiring/machine-roles.ts';
+import type { Machines } from '../wiring/machines.ts';
+import type { StoreObserver } from './observe-store.ts';
+
+const CONTROL_PLANE_TAINT = 'node-role.kubernetes.io/control-plane';
+const CNI_FOLDER = '/etc/cni/net.d';
+const POD_RANGE = '--pod-network-cidr=10.244.0.0/16';
+const FLANNEL = 'https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml';
+const KERNEL_SETUP = "'modprobe br_netfilter && sysctl -w net.ipv4.ip_forward=1'";
+const MAX_START_S = 90;
+
+interface World {
+  readonly kernel: Kernel;
+  readonly machines: Machines;
+}
+
+type Finding = PartState | 'failing';
+
+/** Undefined once all parts run. It is also undefined while something is broken, because the usual picture explains that. */
+export function constructionOf(
+  kernel: Kernel,
+  machines: Machines,
+  store: StoreObserver,
+  picture: ClusterPicture,
+): Construction | undefined {
+  if (!machines.isBare || picture.faults?.length || picture.nodes.some(({ ready }) => ready === 'Unknown')) return undefined;
+  const accepting = store.listAt<KubeNode>('nodes').filter((node) => acceptsPods(machines, node));
+  const networked = picture.nodes.flatMap(({ name, ready }) => (ready === 'True' ? [name] : []));
+  const findings = findingsOf({ kernel, machines }, store, picture, accepting);
+  const missing = BUILD_PARTS.find((part) => findings[part] !== 'running');
+  if (missing === undefined || findings[missing] === 'failing') return undefined;
+  // A part can fail for lack of an earlier one, as an API server does without etcd.
+  const states = BUILD_PARTS.map((part) => [part, findings[part] === 'failing' ? 'starting' : findings[part]] as const);
+  const workers = machines.workers.filter((machine) => !machines.controlPlanes.includes(machine));
+  const machine = accepting[0]?.metadata.name ?? (workers.find(hasJoined) ?? workers[0] ?? machines.controlPlane).name;
+  const nodes = picture.nodes.map(({ name }) => name);
+  return {
+    kind: 'construction',
+    key: '',
+    parts: Object.fromEntries(states) as Construction['parts'],
+    added: states.filter(([, state]) => state !== 'absent').length,
+    missing,
+    commands: findings[missing] === 'absent' ? commandsFor(missing, machines.controlPlane.name, machine, nodes) : [],
+    machine,
+    networked,
+    chain: chainOf(store, picture),
+  };
+}
+
+function acceptsPods({ controlPlanes }: Machines, { metadata, spec }: KubeNode): boolean {
+  const isControlPlane = controlPlanes.some(({ name }) => name === metadata.name);
+  return !isControlPlane || !spec.taints?.some(({ key }) => key === CONTROL_PLANE_TAINT);
+}
+
+function findingsOf(
+  { kernel, machines }: World,
+  store: StoreObserver,
+  { components, pods }: ClusterPicture,
+  accepting: readonly KubeNode[],
+): Readonly<Record<BuildPart, Finding>> {
+  const staticPod = (name: string, { needsWatch }: { readonly needsWatch: boolean }): Finding => {
+    const rows = components.filter((row) => row.name.startsWith(name));
+    if (rows.some(({ up, problem, watches }) => up && problem === undefined && (!needsWatch || watches.length > 0))) return 'running';
+    if (rows.some(({ problem }) => problem !== undefined)) return 'failing';
+    return manifestFinding({ kernel, machines }, components, name);
+  };
+  const addOn = (workloads: readonly string[], works?: boolean): Finding => {
+    const own = pods.filter(({ workload }) => workloads.includes(workload));
+    if (own.some(({ health }) => health === 'broken')) return 'failing';
+    if (works ?? own.some(({ ready }) => ready)) return 'running';
+    if (own.length > 0) return 'starting';
+    // It has been scaled to zero, or selects no node.
+    return workloads.some((object) => store.objectAt(object) !== undefined) ? 'failing' : 'absent';
+  };
+  const plugins = store.listAt<DaemonSet>('daemonsets').filter(installsNetwork);
+  const isJoining = machines.workers.some((machine) => !machines.controlPlanes.includes(machine) && hasJoined(machine));
+  const withoutNode: Finding = isJoining ? 'starting' : 'absent';
+  return {
+    etcd: staticPod('etcd', { needsWatch: false }),
+    api: staticPod('kube-apiserver', { needsWatch: false }),
+    controllers: staticPod('kube-controller-manager', { needsWatch: true }),
+    scheduler: staticPod('kube-scheduler', { needsWatch: true }),
+    kubelet: accepting.length > 0 ? 'running' : withoutNode,
+    network: addOn(
+      plugins.map(({ metadata }) => `daemonsets/${metadata.namespace}/${metadata.name}`),
+      store.listAt<KubeNode>('nodes').some((node) => !lacksNetwork(node) && (accepting.length === 0 || accepting.includes(node))),
+    ),
+    proxy: addOn(['daemonsets/kube-system/kube-proxy']),
+    dns: addOn(['deployments/kube-system/coredns']),
+  };
+}
+
+/** A manifest counts only where a kubelet reads it. One that has led to nothing for this long is not starting, whatever is wrong with it. */
+function manifestFinding({ kernel, machines }: World, components: ClusterPicture['components'], name: string): Finding {
+  const readers = machines.controlPlanes.filter((machine) => components.some((row) => row.up && row.name === `kubelet/${machine.name}`));
+  const ages = readers.flatMap((machine) => {
+    const writtenS = changedAtS(machine, `${STATIC_POD_PATH}/${name}.yaml`);
+    return writtenS === undefined ? [] : [kernel.calendarOf(machine).dateUs(kernel.nowUs) / 1_000_000 - writtenS];
+  });
+  if (ages.length === 0) return 'absent';
+  return Math.min(...ages) > MAX_START_S ? 'failing' : 'starting';
+}
+
+/** A network plugin writes its configuration into a folder of the node. */
+function installsNetwork({ spec }: DaemonSet): boolean {
+  return spec.template.spec.volumes?.some(({ hostPath }) => hostPath?.path === CNI_FOLDER) === true;
+}
+
+function chainOf(store: StoreObserver, picture: ClusterPicture): Chain | undefined {
+  const loop = picture.loops.find((each) => each.kind === 'Deployment' && isOwn(each));
+  if (loop === undefined) return undefined;
+  const pods = picture.pods.filter(({ workload }) => workload === loop.key);
+  const set = store.listAt('replicasets').findLast((each) => ownerOf(each) === loop.key);
+  return {
+    deployment: loop.key,
+    wanted: loop.desired,
+    replicaSet: pods[0]?.owner ?? (set && `replicasets/${set.metadata.namespace}/${set.metadata.name}`),
+    pods: pods.length,
+    placed: pods.filter(({ node }) => node !== '').length,
+    ready: pods.filter(({ ready }) => ready).length,
+    refusal: pods.find(({ node }) => node === '')?.reason ?? '',
+  };
+}
+
+function commandsFor(part: BuildPart, controlPlane: string, worker: string, nodes: readonly string[]): readonly string[] {
+  const phases = (...names: string[]): string[] => names.map((name) => `ssh ${controlPlane} kubeadm init phase ${name}`);
+  switch (part) {
+    case 'etcd':
+      return [`ssh ${controlPlane} ${KERNEL_SETUP}`, ...phases('certs all', 'kubeconfig all', 'etcd local', 'kubelet-start')];
+    case 'api':
+      return phases('control-plane apiserver', 'mark-control-plane');
+    case 'controllers':
+      return phases(`control-plane controller-manager ${POD_RANGE}`);
+    case 'scheduler':
+      return phases('control-plane scheduler');
+    case 'kubelet':
+      if (worker === controlPlane) return [`kubectl taint node ${worker} ${CONTROL_PLANE_TAINT}-`];
+      return [
+        ...phases(`upload-config all ${POD_RANGE}`, 'bootstrap-token'),
+        `ssh ${worker} ${KERNEL_SETUP}`,
+        `ssh ${worker} "$(ssh ${controlPlane} kubeadm token create --print-join-command)"`,
+      ];
+    case 'network':
+      return [...nodes.map((node) => `ssh ${node} ${KERNEL_SETUP}`), `kubectl apply -f ${FLANNEL}`];
+    case 'proxy':
+      return phases(`addon kube-proxy ${POD_RANGE}`);
+    case 'dns':
+      return phases('addon coredns');
+  }
+}

@@ -1,0 +1,39 @@
+// A cluster that the user builds on bare machines, while one of its parts does not run yet.
+
+/** In the order in which a Deployment needs them. `kubelet` is that of a node that accepts the user's pods. */
+export const BUILD_PARTS = ['etcd', 'api', 'controllers', 'scheduler', 'kubelet', 'network', 'proxy', 'dns'] as const;
+
+export type BuildPart = (typeof BUILD_PARTS)[number];
+
+/** `starting`: it has been added, and does not work yet. */
+export type PartState = 'absent' | 'starting' | 'running';
+
+/** How far the user's first Deployment has come. Objects are named `plural/namespace/name`. */
+export interface Chain {
+  readonly deployment: string;
+  readonly wanted: number;
+  readonly replicaSet: string | undefined;
+  /** The number of its pods, of those with a node, and of those that are ready. */
+  readonly pods: number;
+  readonly placed: number;
+  readonly ready: number;
+  /** Why the scheduler has found no node. Empty if it has not tried. */
+  readonly refusal: string;
+}
+
+export interface Construction {
+  readonly kind: 'construction';
+  readonly key: '';
+  readonly parts: Readonly<Record<BuildPart, PartState>>;
+  /** The number of parts that are not absent. */
+  readonly added: number;
+  /** The first part that does not run. */
+  readonly missing: BuildPart;
+  /** The lines for the user's terminal that add the missing part. Empty while it starts. */
+  readonly commands: readonly string[];
+  /** The machine whose socket stands for a missing part of the nodes. */
+  readonly machine: string;
+  /** The nodes that have a network for pods. */
+  readonly networked: readonly string[];
+  readonly chain: Chain | undefined;
+}

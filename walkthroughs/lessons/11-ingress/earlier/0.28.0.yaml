@@ -1,0 +1,281 @@
+title: Ingress
+chapter: Network
+summary: Serve three applications from one address, by host name and path.
+problem: Your users are outside the cluster, and you have several web applications for them. You want one public address that sends each request to the right one.
+use: Use an Ingress for HTTP in a cluster that already has an ingress controller. Its API is stable but frozen, so prefer the Gateway API for new setups.
+misuse: Creating an Ingress without a controller. Yours was accepted without a warning, and did nothing.
+docs:
+  title: Ingress
+  url: https://kubernetes.io/docs/concepts/services-networking/ingress/
+minutes: 9
+cluster: { kubernetes: latest }
+picture: application
+start: |
+  for app in shop cart blog; do
+    kubectl create deployment $app --image=gcr.io/google-samples/hello-app:1.0
+    kubectl expose deployment $app --port=80 --target-port=8080
+  done
+tasks:
+  - title: Write down a route
+    open: ingress.yaml
+    text: |
+      This one sends requests for the host `shop.example` to the Service `shop`. Click **Apply**, and look at it:
+
+      ```sh
+      kubectl get ingress
+      ```
+    question:
+      given: You run `shop`, `cart` and `blog`, each with an internal Service. An **Ingress** has rules that send HTTP requests from outside to such Services.
+      ask: This is a new cluster. What happens when you create an Ingress?
+      choices:
+        - text: It is stored, and nothing else
+          right: true
+          why: Kubernetes has no built-in controller for Ingresses.
+        - text: kube-proxy writes rules for it
+          why: kube-proxy knows addresses and ports. It never reads an HTTP request.
+        - text: The API server begins to forward requests
+          why: The API server only stores the rules. Your users' requests never pass it.
+    goals:
+      - title: The Ingress site exists
+        object: ingress/site
+      - title: You have looked at it
+        printed: 'site\s+nginx|Ingress Class:|ingressClassName"?:'
+        wanted: the Ingress site
+    hints:
+      - when: { all: [{ printed: "No resources found" }, { object: ingress/site, count: 0 }] }
+        say: There is no Ingress yet. Apply `ingress.yaml` first.
+        mistake: kubectl get ingress
+      - say: Apply the file, and then click **Run**.
+    solution: |
+      kubectl apply -f ingress.yaml
+      kubectl get ingress
+    explanation: The column `ADDRESS` is empty. The rules need a program that reads them and receives the requests.
+    trace: { object: ingress/site }
+
+  - title: Install a controller
+    text: |
+      That program is an **ingress controller**: a web server in a pod, which forwards requests as the Ingresses say. Install one:
+
+      ```sh
+      kubectl apply -f ingress-nginx.yaml
+      ```
+
+      It comes with a Service of type `LoadBalancer`, for which the cloud creates one load balancer. Wait a few seconds, until your Ingress has an address.
+
+      The project ingress-nginx was retired in March 2026, and gets no more fixes. Many clusters still run it. For a new one, choose another controller, or see the lesson *Gateway API*.
+    goals:
+      - title: The Ingress has an address
+        object: ingress/site
+        where: object.status.loadBalancer.ingress.size() > 0
+        wanted: an address
+    hints:
+      - when: { object: ingress/site, where: "object.spec.ingressClassName != 'nginx'" }
+        say: A controller serves only the Ingresses of its class. Set `ingressClassName` back to `nginx`.
+        mistake: "sed 's/Name: nginx/Name: traefik/' ingress.yaml | kubectl apply -f - -f ingress-nginx.yaml"
+      - say: "Run `kubectl apply -f ingress-nginx.yaml`, and wait for the controller's pod."
+    solution: kubectl apply -f ingress-nginx.yaml
+    explanation: The controller found the Ingress by its `ingressClassName`. It wrote the address of its own load balancer into the Ingress's status.
+    trace: { object: pods, namespace: ingress-nginx }
+
+  - title: Visit the shop
+    text: |
+      No DNS server knows `shop.example`, so call the address of your Ingress, and set the header `Host` yourself:
+
+      ```sh
+      curl -sS -H 'Host: shop.example' 198.51.100.1
+      ```
+
+      `Hostname` in the answer is the pod that served you. To see the page in a tab, click **Open** above the Ingress in `ingress.yaml`, which sets the header for you.
+    question:
+      given: A browser sends the site's name in the header `Host`. Your ingress controller has one rule, for `shop.example`.
+      ask: What answers a request to the bare address, without that name?
+      outcome: curl -sS 198.51.100.1
+      choices:
+        - text: The shop, because it is the only rule
+          why: The rule is only for the host shop.example.
+        - text: The controller, with 404 Not Found
+          right: true
+          why: The request reaches the controller, but no rule matches its host.
+        - text: Nothing, the connection times out
+          why: The load balancer forwards every connection. It does not read host names.
+    goals:
+      - title: A pod of shop has answered
+        printed: "Hostname: shop-"
+        wanted: an answer from a pod of shop
+    hints:
+      - when: { printed: "Could not resolve host" }
+        say: No DNS server knows that name. Call the address, and put the name into the header.
+        mistake: curl -sS shop.example
+      - say: Click **Run**. `kubectl get ingress` shows the address.
+    solution: "curl -sS -H 'Host: shop.example' 198.51.100.1"
+    explanation: Your own request, with the header, passed the load balancer and a node, and reached the controller's pod. The controller read the host, and opened a second connection to a pod of `shop`. The picture shows both connections, and between them the rule that matched.
+
+  - title: Route by path
+    open: ingress.yaml
+    reveal: "number:"
+    text: |
+      Requests for `shop.example/cart` should go to the Service `cart`.
+
+      All others stay with `shop`. Extend the Ingress, click **Apply**, and test it:
+
+      ```sh
+      curl -sS -H 'Host: shop.example' 198.51.100.1/cart
+      ```
+    goals:
+      - title: The path / still leads to shop
+        object: ingresses
+        has: { spec: { rules: [{ host: shop.example, http: { paths: [{ path: /, backend: { service: { name: shop } } }] } }] } }
+        wanted: the path / of shop.example, leading to the Service shop
+      - title: The path /cart names the Service cart
+        object: ingresses
+        where: >-
+          object.spec.rules.exists(r, r.host == 'shop.example' &&
+          r.http.paths.exists(p, p.path in ['/cart', '/cart/'] && p.backend.service.name == 'cart'))
+        wanted: a second path, /cart, that leads to the Service cart
+      - title: A pod of cart has answered
+        printed: "Hostname: cart-"
+        wanted: an answer from a pod of cart
+    hints:
+      - when: { object: ingress/site, where: "object.spec.rules.all(r, r.http.paths.all(p, p.path != '/'))" }
+        say: You replaced the shop's path. Keep it, and add `/cart` as a second item of `paths`.
+        mistake: "sed 's|path: /|path: /cart|; s/name: shop/name: cart/' ingress.yaml | kubectl apply -f -"
+      - when:
+          { object: ingress/site, has: { spec: { rules: [{ http: { paths: [{ path: /cart, backend: { service: { name: shop } } }] } }] } } }
+        say: The new path still leads to `shop`. Change its `name`, too.
+        mistake: "(cat ingress.yaml; tail -7 ingress.yaml | sed 's|path: /|path: /cart|') | kubectl apply -f -"
+      - when:
+          { object: ingress/site, has: { spec: { rules: [{ http: { paths: [{ backend: { service: { port: { number: 8080 } } } }] } }] } } }
+        say: An Ingress names the port of the Service, which is 80, and not that of the pod.
+        mistake: "(cat ingress.yaml; tail -7 ingress.yaml | sed 's|path: /|path: /cart|; s/shop/cart/; s/80/8080/') | kubectl apply -f -"
+      - when:
+          object: ingress/site
+          where: "object.spec.rules.exists(r, r.http.paths.exists(p, !(p.backend.service.name in ['shop', 'cart', 'blog'])))"
+        say: No Service has the name in your new path, so the controller answers 503. Write `cart`.
+        mistake: "(cat ingress.yaml; tail -7 ingress.yaml | sed 's|path: /|path: /cart|; s/shop/carts/') | kubectl apply -f -"
+      - say: "Add a second item to `paths`, with `path: /cart` and `name: cart`. Both `- path` lines must begin in the same column."
+    solution: |
+      vi ingress.yaml <<'DIFF'
+               number: 80
+      +- path: /cart
+      +  pathType: Prefix
+      +  backend:
+      +    service:
+      +      name: cart
+      +      port:
+      +        number: 80
+      DIFF
+      kubectl apply -f ingress.yaml
+      sleep 3
+      curl -sS -H 'Host: shop.example' 198.51.100.1/cart
+    explanation: Both paths match `/cart`, and the longest match wins. The controller watches Ingresses, so it used the new rule without a restart.
+    trace: { object: ingress/site }
+
+  - title: Route by host
+    text: |
+      The blog gets a name of its own:
+
+      - All requests for `blog.example` reach the Service `blog`.
+      - The shop keeps working, at the same address.
+
+      Make it so, and prove it with a request.
+    goals:
+      - title: A rule for blog.example names the Service blog
+        object: ingresses
+        has: { spec: { rules: [{ host: blog.example, http: { paths: [{ backend: { service: { name: blog } } }] } }] } }
+        wanted: a rule for blog.example that leads to the Service blog
+      - title: The shop still has its rule
+        object: ingresses
+        has: { spec: { rules: [{ host: shop.example, http: { paths: [{ backend: { service: { name: shop } } }] } }] } }
+        wanted: a rule for shop.example that leads to the Service shop
+      - title: A pod of blog has answered
+        printed: "Hostname: blog-"
+        wanted: an answer from a pod of blog
+    hints:
+      - when:
+          {
+            object: ingresses,
+            where: "object.spec.rules.exists(r, r.http.paths.exists(p, !(p.backend.service.name in ['shop', 'cart', 'blog']) || p.backend.service.port.number != 80))",
+          }
+        say: A rule names a Service or port that does not exist, so the controller answers 503. Use the Service `blog` with port 80.
+        mistake: kubectl create ingress blog --rule='blog.example/*=blog:8080'
+      - when:
+          {
+            object: ingresses,
+            has: { spec: { rules: [{ host: blog.example, http: { paths: [{ backend: { service: { name: blog } } }] } }] } },
+          }
+        say: The rule is there. Now test it with `curl` and the header for `blog.example`.
+        mistake: kubectl create ingress blog --rule='blog.example/*=blog:80'
+      - say: Run `kubectl create ingress blog --rule='blog.example/*=blog:80'`. Then call the same address with the new host.
+    solution: |
+      kubectl create ingress blog --rule='blog.example/*=blog:80'
+      sleep 3
+      curl -sS -H 'Host: blog.example' 198.51.100.1
+    explanation: One controller combines the rules of all its Ingresses. Three applications now share one load balancer and one address.
+    exam: An Ingress without a class gets the default one, if the cluster has one. To be sure, add `--class=nginx` to the command.
+
+  - title: Serve it over HTTPS
+    optional: true
+    open: ingress.yaml
+    reveal: ingressClassName
+    text: |
+      HTTPS needs a **TLS certificate** and its key. Make one for testing, and store both in a Secret:
+
+      ```sh
+      openssl req -x509 -newkey rsa:2048 -nodes \
+        -keyout tls.key -out tls.crt -subj /CN=shop.example \
+        -addext subjectAltName=DNS:shop.example
+      kubectl create secret tls shop-tls --cert=tls.crt --key=tls.key
+      ```
+
+      Add these lines in the column of `rules`, and click **Apply**:
+
+      ```yaml
+      tls:
+        - hosts: [shop.example]
+          secretName: shop-tls
+      ```
+
+      This call trusts your certificate, and `--resolve` stands in for DNS:
+
+      ```sh
+      curl -sS --cacert tls.crt https://shop.example \
+        --resolve shop.example:443:198.51.100.1
+      ```
+    goals:
+      - title: The Secret shop-tls has a certificate
+        object: secret/shop-tls
+        has: { type: kubernetes.io/tls }
+      - title: The Ingress uses it for shop.example
+        object: ingresses
+        has: { spec: { tls: [{ hosts: [shop.example], secretName: shop-tls }] } }
+      - title: A pod of shop has answered
+        printed: "Hostname: shop-"
+        wanted: an answer from a pod of shop
+    hints:
+      - when: { all: [{ object: ingress/site, where: has(object.spec.tls) }, { object: secret/shop-tls, count: 0 }] }
+        say: The Secret is missing, so the controller uses a placeholder certificate. Run the first two commands.
+        mistake: "(cat ingress.yaml; echo '  tls: [{ hosts: [shop.example], secretName: shop-tls }]') | kubectl apply -f -"
+      - say: Put the three lines directly below `ingressClassName`, with `tls` in the same column.
+    solution: |
+      openssl req -x509 -newkey rsa:2048 -nodes \
+        -keyout tls.key -out tls.crt -subj /CN=shop.example \
+        -addext subjectAltName=DNS:shop.example
+      kubectl create secret tls shop-tls --cert=tls.crt --key=tls.key
+      vi ingress.yaml <<'DIFF'
+       ingressClassName: nginx
+      +tls:
+      +  - hosts: [shop.example]
+      +    secretName: shop-tls
+      DIFF
+      kubectl apply -f ingress.yaml
+      sleep 3
+      curl -sS --cacert tls.crt https://shop.example \
+        --resolve shop.example:443:198.51.100.1
+    explanation: The controller chose the certificate by the host name, and passed the request to the pod as plain HTTP. The Secret must be in the namespace of the Ingress. With `kubectl create ingress`, add `,tls=shop-tls` to the rule.
+    exam: A server also decides which TLS versions it accepts. In nginx, `ssl_protocols TLSv1.3;` allows only the newest, so `curl --tls-max 1.2` fails.
+    trace: { object: ingress/site }
+review:
+  - An Ingress routes HTTP requests to Services, by host and path.
+  - It does nothing until you install an ingress controller.
+  - The controller runs in pods behind one load balancer, and answers 404 if no rule matches.
+  - "The newer Gateway API has the same idea: you write routes, and a controller serves them."

@@ -1,0 +1,99 @@
+// The one bar: Previous, Play and Next, the track, and To now.
+import { html, nothing } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
+import { ViewElement } from '../elements/view-element.ts';
+import type { Conductor } from '../store/conductor.ts';
+import { dueOf } from '../store/view-data.ts';
+import type { ViewState } from '../store/view-state.ts';
+import { icon, type IconName } from '../theme/icons.ts';
+import { addStyles } from '../theme/styles.ts';
+import { narrowBelow } from './frame-layout.ts';
+import './history-track.ts';
+import type { Screen, Track, Transport } from './screen.ts';
+import { stepTrack } from './step-track.ts';
+import './time-track.ts';
+
+/** The room of the buttons before and after the track. The track keeps its width, so that it stays in place during a drag. */
+const buttonsWidth = { start: 84, end: 112 };
+const narrowPadding = 7;
+
+@customElement('kl-bar')
+export class Bar extends ViewElement {
+  @property({ attribute: false }) conductor!: Conductor;
+  @property({ attribute: false }) view!: ViewState;
+  @property({ attribute: false }) screen!: Screen;
+  @property({ type: Number }) width = 0;
+
+  protected override render() {
+    const { clock, track, transport } = this.screen;
+    if (track.kind === 'files') return html`<div class="time-bar files" role="group" aria-label="Files">${this.#files(track)}</div>`;
+    const isNarrow = this.width < narrowBelow;
+    const left = isNarrow ? narrowPadding : buttonsWidth.start;
+    const width = this.width - left - (isNarrow ? narrowPadding : buttonsWidth.end);
+    return html`<div class="time-bar ${clock.kind}" role="group" aria-label="Timeline">
+      ${tool('Previous', '←', 'previous', transport?.previous)}${playButton(transport)}${tool('Next', '→', 'next', transport?.next)}
+      <div class="track" .style=${`width:${width}px`}>${this.#track(track, left, width)}</div>
+      <div class="bar-end">${this.#skipButton()}${this.#nowButton()}</div>
+    </div>`;
+  }
+
+  #track(track: Track, left: number, width: number) {
+    const { view, conductor } = this;
+    if (track.kind === 'steps') return stepTrack(track, width, conductor.goToStep);
+    if (track.kind === 'time') return html`<kl-time-track .track=${track} .left=${left} .width=${width}></kl-time-track>`;
+    return track.kind === 'history' ? html`<kl-history .conductor=${conductor} .view=${view} .width=${width}></kl-history>` : nothing;
+  }
+
+  /** Lessons also wait for things without a deadline, such as new metrics. */
+  #skipButton() {
+    const { view, conductor, screen } = this;
+    const isWaiting = dueOf(view).length > 0 || view.lesson !== undefined;
+    const canSkip = screen.clock.kind === 'now' && screen.transport !== undefined && isWaiting;
+    return canSkip ? tool('Skip ahead', 'S', 'skip', conductor.skipAhead) : nothing;
+  }
+
+  /** It keeps the focus when it has done its work, so it is never `disabled`. */
+  #nowButton() {
+    const { clock, transport } = this.screen;
+    const isNow = clock.kind === 'now';
+    return html`<button class="bar-button filled to-now" aria-disabled=${isNow} title="Return to the present (End)"
+      @click=${isNow ? undefined : transport?.toNow}>${icon('to-end', 'size-14')}To now</button>`;
+  }
+
+  #files({ files, notice }: Extract<Track, { readonly kind: 'files' }>) {
+    if (notice !== undefined) return html`${icon('warning', 'bad')}<span class="ellipsis" title=${notice} role="status">${notice}</span>`;
+    const links = files.map((file) => html`<button class="link" @click=${() => this.conductor.openFile(file, 1)}>${file}</button>`);
+    return html`<span class="muted">Drawn from</span><span class="file-links">${links}</span><span class="muted while-typing">Updates as you type</span>`;
+  }
+}
+
+function playButton(transport: Transport | undefined) {
+  const { plays = 'cluster', isPlaying = false } = transport ?? {};
+  const start = plays === 'cluster' ? 'Run' : 'Play';
+  return tool(`${isPlaying ? 'Pause' : start} ${plays}`, 'Space', isPlaying ? 'pause' : 'run', transport?.playOrPause);
+}
+
+function tool(label: string, key: string, shape: IconName, act: (() => void) | undefined) {
+  return html`<button class="bar-button ${key === 'Space' ? 'filled play' : ''}" aria-label=${label} title="${label} (${key})"
+    ?disabled=${act === undefined} @click=${act}>${icon(shape)}</button>`;
+}
+
+addStyles(`
+kl-bar{display:block}
+.time-bar{display:flex;align-items:center;height:100%;padding:0 8px 0 6px;border-top:1px solid var(--line);white-space:nowrap}
+.time-bar.replay{background:var(--past0)}
+.time-bar.copy{background:color-mix(in srgb,var(--copy) 9%,var(--bg))}
+body[data-vscode-theme-kind^=vscode-high-contrast] .time-bar{background:none}
+.time-bar .icon{stroke-width:1.4}
+.time-bar .bar-button.play{padding:0}
+.track{flex:none;margin-left:6px}
+.bar-end{display:flex;flex:1;min-width:0;align-items:center;justify-content:flex-end;gap:2px}
+.bar-end [aria-label^=Skip]{color:var(--kl-link)}
+.bar-button.filled.to-now{width:76px;padding:0}
+.bar-button.to-now[aria-disabled=true]{opacity:.42;cursor:default}
+.time-bar.files{gap:8px;padding-left:12px}
+.file-links{display:flex;gap:16px;flex:1;min-width:0;overflow:auto hidden;padding:2px;scrollbar-width:thin}
+.file-links .link{flex:none}
+@media (max-width:639px){.while-typing{display:none}}
+@media (max-width:${narrowBelow - 1}px){.time-bar:not(.files){flex-wrap:wrap;align-content:center}.track{order:-1;display:grid;align-items:center;height:34px;margin:0 0 0 1px}}
+`);

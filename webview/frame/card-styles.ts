@@ -1,0 +1,58 @@
+// The look of the card in its three shapes, and of each way in which it saves room.
+import { addStyles } from '../theme/styles.ts';
+import { narrowBelow } from './frame-layout.ts';
+
+addStyles(`
+kl-card{display:block;padding:2px 10px 6px}
+.card{--rim:var(--quiet);height:100%;display:grid;align-items:center;gap:4px 12px;padding:6px 10px;border-radius:10px;overflow:hidden;
+ background:color-mix(in srgb,var(--kl-raised) 60%,var(--bg));box-shadow:inset 0 0 0 1px var(--rim),0 2px 8px #00000014}
+.card.action{--tone:var(--kl-lit);--rim:var(--kl-litRim)}
+.card.packet{--tone:var(--kl-traffic);--rim:var(--kl-trafficRim)}
+.card.waiting{--tone:var(--kl-warnText);--rim:var(--kl-warnRim)}
+.card.bad{--tone:var(--kl-badText);--rim:var(--kl-badRim)}
+.card p{margin:0}
+.card .link{flex:none;margin-block:-8px -3px;padding-top:5px;color:var(--kl-link);outline-offset:-2px}
+.card-head{grid-area:head;display:flex;align-items:center;gap:7px;min-width:0}
+.card-sign{display:grid;place-items:center;flex:none;min-width:20px;height:20px;color:var(--tone,var(--acct))}
+.card-sign svg{display:block}
+.ok .card-sign .icon{color:var(--kl-okText);stroke-width:1.8}
+.card-number{width:20px;border-radius:10px;background:var(--tone,var(--kl-lit));color:var(--kl-onRole);font-size:11px;font-weight:700;line-height:20px;text-align:center}
+.card-number.folded{width:auto;padding:0 6px;white-space:nowrap}
+.card-sentence{flex:1;min-width:0;font-size:13px;line-height:18px;overflow-wrap:anywhere;text-wrap:pretty}
+.card-sentence b{font-weight:600;color:var(--kl-strong)}
+.card-caveat,.card-foot{color:var(--kl-muted);font-size:11px;line-height:13px}
+.card-caveat{display:block}
+.card .evidence{grid-area:evidence}
+.card-foot{grid-area:foot;display:flex;align-items:center;gap:10px;min-width:0}
+.card-place{flex:none}
+.card-note{overflow-wrap:anywhere}
+.card progress{flex:none;width:90px;height:10px;accent-color:var(--kl-decide)}
+.card-buttons{grid-area:buttons;display:flex;justify-content:flex-end;gap:6px;min-width:0}
+.bar-button.filled.main-button{flex:0 1 auto;padding:0 10px 0 8px;font-weight:600}
+.card:is(.row,.low) .main-button{max-width:max(260px,36vw)}
+.bar-button.filled.explain-button{padding:0 10px}
+.bar-button.explain-button[aria-expanded=true]{color:var(--kl-strong);box-shadow:inset 0 0 0 1.5px var(--acct)}
+.card.stacked{grid-template:"head head" max-content "evidence evidence" minmax(max-content,1fr) "foot buttons" max-content/minmax(0,1fr) auto}
+.card.stacked:is(:not(:has(.evidence)),[data-fit~=no-evidence]){grid-template:"head head" minmax(max-content,1fr) "foot buttons" max-content/minmax(0,1fr) auto}
+.card.stacked .evidence{align-self:stretch;max-height:max-content;min-height:min(100%,42px);margin-block:auto}
+.card:is(.row,.low){grid-template:"head evidence buttons" minmax(max-content,1fr) "foot evidence buttons" max-content/minmax(0,1fr) minmax(0,1fr) auto;row-gap:0;padding-block:3px}
+.card:is(.row,.low):is(:not(:has(.evidence)),[data-fit~=no-evidence]){grid-template:"head buttons" minmax(max-content,1fr) "foot buttons" max-content/minmax(0,1fr) auto}
+.card:is(.row,.low) .card-foot{padding:1px 0 2px 27px}
+.card.row .evidence{min-height:42px}
+.card.low{padding-block:1px}
+.card[data-fit~=small] .card-sentence{font-size:12px;line-height:15px}
+.card[data-fit~=small] .evidence{padding-block:1px;line-height:14px}
+.card[data-fit~=no-note] :is(.card-note,.card-foot:not(:has(>:not(.card-note)))),.card[data-fit~=one-row] [data-rank="2"],.card[data-fit~=no-evidence] .evidence{display:none}
+.panel:has(.card[data-fit~=tall]){--card-row:fit-content(60%)}
+.card[data-fit~=tall]{overflow-y:auto;scrollbar-width:thin}
+@media (max-width:799px){
+ .card.low .evidence{display:none}
+ .card.card.card.low{grid-template:"head buttons" minmax(max-content,1fr) "foot buttons" max-content/minmax(0,1fr) fit-content(46%)}
+}
+@media (max-width:${narrowBelow - 1}px){
+ .card.card.card.low{grid-template:"head head" minmax(max-content,1fr) "foot buttons" max-content/minmax(0,1fr) auto;padding-block:4px}
+ .card.low .card-foot{padding:0}
+ .card-foot{flex-wrap:wrap;gap:0 10px}
+ .card-place{flex:0 1 auto}
+}
+`);

@@ -1,0 +1,71 @@
+// The chip in the header, which says whether the picture shows the present, the past or a copy.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { LabState } from '../../lab-cluster/host/protocol.ts';
+import { count, minutes, plural } from '../store/format.ts';
+import { icon } from '../theme/icons.ts';
+import { addStyles } from '../theme/styles.ts';
+import type { Clock } from './screen.ts';
+import { speedText } from './speeds.ts';
+
+type Lab = LabState | null | undefined;
+
+export function clockChip(clock: Clock, lab: Lab): TemplateResult {
+  const [name, detail] = clockWords(clock, lab);
+  return html`<span class="clock-chip ${clock.kind}" title=${lab === undefined ? nothing : tooltipOf(clock, lab)}>${signOf(clock, lab)}
+    <span>${name}<span class="number">${detail === undefined ? '' : ` · ${detail}`}</span></span></span>`;
+}
+
+export function clockWords(clock: Clock, lab: Lab): readonly [name: string, detail?: string] {
+  switch (clock.kind) {
+    case 'replay':
+      return ['Replay', agoText(clock.agoUs)];
+    case 'copy':
+      return ['A copy'];
+    case 'files':
+      return ['Not applied'];
+    case 'now':
+      if (lab?.phase !== 'running') return ['Now'];
+      if (lab.paused) return ['Now', 'paused'];
+      return lab.speed === 1 ? ['Now'] : ['Now', speedText(lab.speed)];
+  }
+}
+
+/** It counts the cluster's time, in whole units. */
+function agoText(agoUs: number): string {
+  const seconds = Math.floor(agoUs / 1_000_000);
+  if (seconds < 1) return 'just now';
+  if (seconds < 60) return `${seconds} s ago`;
+  if (seconds < 3600) return `${Math.floor(seconds / 60)} min ago`;
+  if (seconds < 86_400) return `${Math.floor(seconds / 3600)} h ago`;
+  return `${plural(Math.floor(seconds / 86_400), 'day')} ago`;
+}
+
+function signOf({ kind }: Clock, lab: Lab): TemplateResult {
+  const icons = { replay: 'replay', copy: 'copy', files: 'file' } as const;
+  if (kind !== 'now') return icon(icons[kind], 'size-14');
+  return html`<i class="dot ${lab?.paused ? 'paused' : ''} ${lab?.waiting.length ? 'waits' : ''}"></i>`;
+}
+
+function tooltipOf(clock: Clock, lab: Lab): string {
+  if (clock.kind === 'files') return 'The picture shows only what the files say.';
+  if (clock.kind === 'copy') return 'This is an experiment. Your cluster is untouched.';
+  if (lab?.phase !== 'running') return 'No cluster is running.';
+  if (clock.kind === 'replay') return `This is the cluster at ${minutes(lab.timeUs - clock.agoUs)} on its own clock.`;
+  const version = lab.kubernetes === undefined ? '' : ` ${lab.kubernetes.detail}`;
+  return `The cluster's clock is at ${minutes(lab.timeUs)}, and etcd at revision ${count(lab.revision)}.${version}`;
+}
+
+addStyles(`
+body{--copy:#3fc6c0;--pastText:color-mix(in srgb,var(--past) 60%,#fff)}
+body[data-vscode-theme-kind$=light]{--copy:#076f6d;--pastText:var(--past)}
+.clock-chip{--tone:var(--kl-okText);display:flex;align-items:center;gap:5px;flex:none;height:24px;padding:0 10px 0 8px;border-radius:12px;font-weight:600;color:var(--tone);
+ background:color-mix(in srgb,var(--tone) 9%,var(--bg));box-shadow:inset 0 0 0 1px color-mix(in srgb,var(--tone) 45%,var(--bg))}
+.clock-chip.replay{--tone:var(--pastText)}
+.clock-chip.copy{--tone:var(--copy)}
+.clock-chip.files{--tone:var(--fg)}
+.clock-chip .icon{stroke-width:1.4}
+.dot{width:7px;height:7px;border-radius:50%;background:var(--ok);flex:none}
+.dot.paused{background:none;border-radius:0;border:solid currentColor;border-width:0 2px}
+.dot.paused.waits{border-color:var(--warn)}
+@media (max-width:379px){.clock-chip{gap:3px;padding:0 6px;font-size:11px}.clock-chip.now .number{display:none}}
+`);

@@ -1,0 +1,104 @@
+// The evidence of a story as rows, each with a label and a value. The card shows two of them, and Explain the rest.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { EvidenceRow, Phrase } from '../../lab-cluster/pictures/flow-types.ts';
+import { shortNamesIn } from '../elements/short-name.ts';
+import type { CardEvidence, Cell } from '../store/answer.ts';
+import { ADVICE } from '../store/facts.ts';
+import { icon } from '../theme/icons.ts';
+import { addStyles } from '../theme/styles.ts';
+
+export interface RankedRow extends Cell {
+  /** 1 for the most important row. */
+  readonly rank: number;
+}
+
+type Table = Extract<CardEvidence, { readonly rows: unknown }>;
+
+/** In their own order. */
+export function rowsOf(evidence: CardEvidence | undefined): readonly RankedRow[] {
+  if (evidence === undefined) return [];
+  const cells = 'cells' in evidence ? evidence.cells : tableRows(evidence);
+  const ranked = cells.toSorted((a, b) => urgencyOf(a) - urgencyOf(b));
+  return cells.map((cell) => ({ ...cell, rank: ranked.indexOf(cell) + 1 }));
+}
+
+/** Values that disagree come first, then the advice, a deadline, and what failed. */
+function urgencyOf({ highlight, title, time, mark }: Cell): number {
+  const reasons = [highlight !== undefined, title === ADVICE, time?.isDue === true, mark === 'failed', true];
+  return reasons.indexOf(true);
+}
+
+/** The first cell of a table's row becomes its label. The chosen row leads. */
+function tableRows({ columns, rows }: Table): readonly Cell[] {
+  const asCell = ({ cells: [first, ...others] }: EvidenceRow): Cell => {
+    const parts = others.flatMap(({ value, mark }, index) => (value.length === 0 ? [] : [named(columns[index + 1], value, mark)]));
+    const mark = others.find((cell) => cell.mark === 'failed')?.mark;
+    const title = (first?.value ?? []).map((piece) => (typeof piece === 'string' ? piece : Object.values(piece).join(''))).join('');
+    return { title, value: parts.flatMap((part, index) => (index === 0 ? part : [' · ', ...part])), ...(mark && { mark }) };
+  };
+  return rows.toSorted((a, b) => Number(b.isChosen === true) - Number(a.isChosen === true)).map(asCell);
+}
+
+/** A value with a mark explains itself. Others need the title of their column. */
+function named(column: string | undefined, value: Phrase, mark: Cell['mark']): Phrase {
+  const [name = ''] = column?.split(':') ?? [];
+  return name === '' || mark !== undefined ? value : [`${name}: `, ...value];
+}
+
+export function evidenceBlock(rows: readonly RankedRow[], source?: string): TemplateResult | typeof nothing {
+  if (rows.length === 0) return nothing;
+  const place = source === undefined ? nothing : html`<span class="evidence-source">${source}</span>`;
+  return html`<div class="evidence"><dl>${rows.map(row)}</dl>${place}</div>`;
+}
+
+function row({ title, value, count, mark, time, highlight, rank }: RankedRow): TemplateResult {
+  // A screen reader would read the card again every second.
+  const clock = time && html`<span class="number ${time.isDue ? 'due' : 'quiet'}" role="timer" aria-live="off">${time.text}</span>`;
+  const marked = highlight && html`<mark class="monospace ${highlight.tone}">${breakable(highlight.text)}</mark>`;
+  const amount = count === undefined ? nothing : html`<b>${count}</b> `;
+  return html`<div class="evidence-row ${title === '' ? 'untitled' : ''}" data-rank=${rank}>
+    <dt>${markSign(mark)}${shortNamesIn(title) || html`<span class="screen-reader">Note</span>`}</dt>
+    <dd>${clock}${clock && value.length > 0 ? ' · ' : ''}${amount}${phrase(value)}${marked}</dd></div>`;
+}
+
+function markSign(mark: Cell['mark']) {
+  if (mark === undefined || mark === 'skipped') return nothing;
+  return html`<span class=${mark} role="img" aria-label=${mark}>${icon(mark === 'passed' ? 'check' : 'close', 'size-12')}</span>`;
+}
+
+export function phrase(pieces: Phrase): unknown {
+  return pieces.map((piece) => {
+    // A number stays on the line of its unit.
+    if (typeof piece === 'string') return shortNamesIn(piece.replace(/(?<=\d) (?=(?:m?s|[kMG]B)\b)/g, '\u00a0'));
+    return 'code' in piece ? html`<span class="monospace">${breakable(piece.code)}</span>` : html`<b>${shortNamesIn(piece.strong)}</b>`;
+  });
+}
+
+/** A long path wraps after a slash. */
+function breakable(code: string): unknown {
+  if (!code.startsWith('/')) return shortNamesIn(code);
+  return code.split(/(?<=.\/)/).map((part, index) => html`${index === 0 ? nothing : html`<wbr>`}${shortNamesIn(part)}`);
+}
+
+addStyles(`
+.evidence{display:flex;align-items:center;gap:10px;min-width:0;padding:3px 10px;border:1px solid var(--bd);border-radius:7px;font-size:11px;line-height:15px;
+ background:color-mix(in srgb,var(--kl-run) 8%,transparent)}
+body[data-vscode-theme-kind^=vscode-high-contrast] .evidence{background:none}
+.evidence dl{flex:1;min-width:0;display:grid;grid-template-columns:fit-content(42%) minmax(0,1fr);gap:0 10px;margin:0}
+.evidence-row{display:contents}
+.evidence dt{display:flex;align-items:start;gap:4px;color:var(--kl-muted);overflow-wrap:anywhere}
+.evidence dd{margin:0;overflow-wrap:anywhere}
+.untitled dt{position:absolute}
+.untitled dd{grid-column:1/-1}
+.evidence-source{align-self:start;max-width:30%;color:var(--kl-muted);overflow-wrap:anywhere}
+.evidence .monospace{font-size:inherit;font-variant-ligatures:none}
+.evidence b{font-weight:600;color:var(--kl-strong)}
+.evidence .quiet{color:var(--kl-muted)}
+.evidence .due{color:var(--kl-warnText);font-weight:600}
+.evidence .passed{color:var(--kl-okText)}
+.evidence .failed{color:var(--bad)}
+.evidence dt .icon{height:15px;stroke-width:2.2}
+.evidence mark{padding:0 3px;border-radius:3px;font-weight:600;color:var(--kl-strong);background:color-mix(in srgb,var(--mark,var(--work)) 22%,var(--bg))}
+.evidence mark.wrong{--mark:var(--bad)}
+.evidence mark.right{--mark:var(--ok)}
+`);

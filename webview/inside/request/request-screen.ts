@@ -1,0 +1,88 @@
+// The screen of a request: its path or its sequence diagram, and its stations on the track.
+import { html } from 'lit';
+import type { Flow } from '../../../lab-cluster/pictures/flow-types.ts';
+import type { Measure } from '../../../lab-cluster/pictures/layout-types.ts';
+import { paintClientOnly, paintRequest } from '../../../lab-cluster/pictures/request/paint-request.ts';
+import type { PathPlace, RequestPath } from '../../../lab-cluster/pictures/request/request-types.ts';
+import { phrase } from '../../frame/evidence.ts';
+import type { Screen } from '../../frame/screen.ts';
+import type { Story } from '../../frame/story.ts';
+import { memo } from '../../store/memo.ts';
+import type { ShownRequest } from '../../store/shown-request.ts';
+import { answerOf, pictureOf, selectionOf } from '../../store/subject.ts';
+import { storyOf } from '../../stories/answer-story.ts';
+import { insideOffer } from '../../subjects/packet.ts';
+import { drawingMeasure } from '../../theme/measure.ts';
+import { addStyles } from '../../theme/styles.ts';
+import {
+  explanationOf,
+  hiddenStory,
+  replayClock,
+  replayCrumbs,
+  type ScreenContext,
+  sequenceDiagram,
+  sequenceLevel,
+  transportOf,
+} from '../../views/screen-parts.ts';
+import '../box-picture.ts';
+import { requestText } from '../box-text.ts';
+import { requestStory } from './request-story.ts';
+
+export class RequestScreens {
+  readonly #paint = memo(
+    (path: RequestPath, place: PathPlace | undefined, measure: Measure, ...[width, height, isPlaying]: [number, number, boolean]) =>
+      paintRequest(path, place, { width, height, measure, isPlaying }),
+  );
+
+  screenOf(context: ScreenContext, request: ShownRequest): Screen {
+    const { view, size } = context;
+    const { flow, path, step } = request;
+    const common = { clock: replayClock(step.atUs, view.lab), transport: transportOf(context) };
+    if (view.lesson?.hidesCauses === true) {
+      const picture = this.#picture(context, request, paintClientOnly(path, { ...size, measure: drawingMeasure() }), []);
+      const story = hiddenStory(view);
+      return { ...common, trail: replayCrumbs(context), picture, story, explanation: undefined, track: { kind: 'history' }, menu: [] };
+    }
+    const sequence = sequenceLevel(context);
+    const painted = () => this.#paint(path, request.place, drawingMeasure(), size.width, size.height, view.playing);
+    const title = path.failure === undefined ? 'How the request was answered' : 'Why the request failed';
+    const isSelection = selectionOf(view) !== undefined;
+    return {
+      ...common,
+      trail: [...replayCrumbs(context), ...sequence.crumbs],
+      picture: sequence.isShown ? sequenceDiagram(view, step.number, size) : this.#picture(context, request, painted(), flow.steps),
+      story: isSelection ? { ...storyOf(answerOf(view)), isSelection } : this.#story(context, request),
+      explanation: isSelection ? explanationOf(context, 'Why this happened') : explanationOf(context, title, () => stationList(flow)),
+      track: { kind: 'steps', flow, current: step.number },
+      menu: sequence.menu,
+    };
+  }
+
+  #story({ view, conductor }: ScreenContext, { flow, path, step }: ShownRequest): Story {
+    const { walk } = pictureOf(view);
+    const { fix, fields } = path.failure?.cause ?? {};
+    const line = conductor.fieldLines.of(fix?.place ?? fields?.[0].place);
+    return requestStory(flow, step, { fromInside: walk && insideOffer(walk, view), line });
+  }
+
+  #picture({ view, conductor }: ScreenContext, { path }: ShownRequest, painted: ReturnType<typeof paintRequest>, steps: Flow['steps']) {
+    if (view.textView) return requestText(path.title, steps, painted, conductor.boxes);
+    return html`<kl-box .boxes=${conductor.boxes} .kind=${'request'} .label=${path.title} .painted=${painted}
+      .subject=${painted.crosses[0]} .follow=${conductor.replays.goToPlace}></kl-box>`;
+  }
+}
+
+function stationList({ steps }: Flow) {
+  const items = steps.map(
+    ({ number, sentence, isFailed }) => html`<li class=${isFailed ? 'failed' : ''}><i>${number}</i><span>${phrase(sentence)}</span></li>`,
+  );
+  return html`<section class="section"><ol class="stations">${items}</ol></section>`;
+}
+
+addStyles(`
+.stations{display:grid;gap:7px;margin:0;padding:0;list-style:none}
+.stations li{display:flex;gap:8px;overflow-wrap:anywhere}
+.stations b{font-weight:600;color:var(--kl-strong)}
+.stations i{flex:none;width:19px;height:19px;border:1.5px solid var(--kl-traffic);border-radius:10px;font-size:11px;font-style:normal;font-weight:600;line-height:16px;text-align:center}
+.stations .failed i{border-color:var(--kl-badText);background:var(--kl-badText);color:var(--kl-onRole)}
+`);

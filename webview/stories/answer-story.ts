@@ -1,0 +1,85 @@
+// Turns the answer about the view's subject into the card's story, and chooses its main button.
+import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
+import { PARTS } from '../../lab-cluster/pictures/part-table.ts';
+import type { Sign, Story } from '../frame/story.ts';
+import type { Answer, Offer, Repair } from '../store/answer.ts';
+import { markedText } from '../store/steps.ts';
+import { factCells } from './fact-cells.ts';
+
+const states = { ok: 'ready', waiting: 'waiting', bad: 'failing' } as const;
+
+/** `inside` opens the box of the step, the problem or the selection. */
+export function storyOf(answer: Answer, inside?: Offer): Story {
+  const { problem, repair, reading, menuOf, note } = answer;
+  const story: Story = {
+    tone: answer.tone || (answer.step?.kind ?? 'plain'),
+    sign: signOf(answer),
+    sentence: answer.text,
+    caveat: answer.caveat,
+    evidence: answer.evidence ?? { cells: factCells(answer) },
+    source: repair?.source && `${repair.source.file}, line ${repair.line}`,
+    note,
+    problem: problem && { ...problem, text: answer.placeText ?? `Problem ${problem.index + 1} of ${problem.of}` },
+    offers: offersOf(answer, inside),
+    menuOf,
+    reading,
+  };
+  return answer.lead === undefined ? story : withLead(story, answer.lead);
+}
+
+export function insideOffer(box: BoxAddress | undefined, label = 'Look inside'): Offer | undefined {
+  return box && { label, tooltip: `Look inside the ${box.kind}`, box };
+}
+
+/** A replay begins with what its action has changed. The sentence of the step then becomes the evidence. */
+function withLead(story: Story, lead: NonNullable<Answer['lead']>): Story {
+  const { sign, sentence } = story;
+  const title = 'step' in sign && sign.from < sign.step ? `Steps ${sign.from}–${sign.step}` : 'This step';
+  const value = [sentence.replace(/\*\*|`/g, '')];
+  const own = story.evidence && 'cells' in story.evidence ? story.evidence.cells : [];
+  return {
+    ...story,
+    ...(lead.isFailed && { tone: 'bad' }),
+    sentence: markedText(lead.sentence),
+    caveat: lead.caveat ?? story.caveat,
+    evidence: { cells: [{ title, value }, ...own] },
+  };
+}
+
+function signOf({ step, badge, icon, tone }: Answer): Sign {
+  if (step !== undefined) return { step: step.number, from: step.isFolded ? 1 : step.number, of: step.of };
+  if (badge !== undefined) return { hexagon: badge, ink: badge === 'power' || badge === 'bolt' ? 'bad' : PARTS[badge].role };
+  if (tone !== '') return { state: states[tone] };
+  return icon === 'assumed' ? { state: icon } : { icon };
+}
+
+/** The repair comes first, if one is known. */
+function offersOf({ repair, offer, links = [] }: Answer, inside: Offer | undefined): readonly Offer[] {
+  const file = repair && fileOffer(repair);
+  const all = [offer, ...links].filter((each) => each !== undefined);
+  const groups = [
+    all.filter(isRepair),
+    [repair?.source && file],
+    all.filter((each) => 'ask' in each),
+    offer !== undefined && 'replay' in offer ? [offer] : [],
+    all.filter((each) => !canWait(each)),
+    [inside, file],
+    all,
+  ];
+  return [...new Set(groups.flat())].filter((each) => each !== undefined);
+}
+
+function fileOffer(repair: Repair): Offer {
+  const { source, line } = repair;
+  if (source === undefined) return { label: 'Open YAML', manifest: repair };
+  return { label: `Edit ${source.file}`, tooltip: `Open ${source.file} at line ${line}`, manifest: repair };
+}
+
+function isRepair(offer: Offer): boolean {
+  return 'repair' in offer || 'restart' in offer || ('ask' in offer && offer.ask.type === 'remedy');
+}
+
+/** A look back, or breaking something, is never more urgent than a look inside. */
+function canWait(offer: Offer): boolean {
+  return 'replay' in offer || 'report' in offer || 'stop' in offer;
+}

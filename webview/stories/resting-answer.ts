@@ -1,0 +1,142 @@
+// The card of a cluster without problems: things to try, the parts that a lesson has taught, or what a control plane can survive.
+import { PARTS } from '../../lab-cluster/pictures/part-table.ts';
+import type { Answer, Cell, Offer } from '../store/answer.ts';
+import { leaderOf } from '../store/etcd.ts';
+import { begun, count, nameOf, plural } from '../store/format.ts';
+import { actingRow, apiServer, instancesOf } from '../store/instances.ts';
+import { isOwn, isSystem } from '../store/loops.ts';
+import { hasNews } from '../store/outcome.ts';
+import { podsOn } from '../store/picture.ts';
+import { shownTab } from '../store/tabs.ts';
+import type { ViewData } from '../store/view-data.ts';
+import type { Flow } from '../../lab-cluster/pictures/flow-types.ts';
+
+const manager = 'kube-controller-manager';
+
+export function restingAnswer(view: ViewData, answer: Answer): Answer {
+  if (answer.tone === 'bad') return withReplay(view, answer);
+  const isCluster = shownTab(view) === 'cluster';
+  const special = isCluster ? (taughtAnswer(view, answer) ?? redundantAnswer(view, answer)) : undefined;
+  if (special !== undefined) return special;
+  const replay = replayOffer(view);
+  const requests = entranceOffers(view) ?? [answer.offer ?? requestOffer(view)];
+  // The Architecture picture and the lessons are about the way of a change. Otherwise the goal is an application that answers.
+  const [offer, ...others] = (
+    isCluster || view.lesson !== undefined ? [replay, ...requests, nodeOffer(view)] : [...requests, replay]
+  ).filter((each) => each !== undefined);
+  return {
+    ...answer,
+    offer,
+    links: [...new Set([...others, ...(answer.offer && answer.offer !== offer ? [answer.offer] : []), ...(answer.links ?? [])])],
+    evidence: { cells: stateCells(view) },
+    note: isCluster ? 'Select any part to see what it does.' : undefined,
+  };
+}
+
+/** For the card of a problem, which may be much older than the user's action. */
+export function withReplay({ flow }: ViewData, answer: Answer): Answer {
+  if (flow === undefined || flow.steps.length < 2) return answer;
+  return { ...answer, links: [...(answer.links ?? []), { label: replayLabel(flow), tooltip: flow.title, replay: flow.root }] };
+}
+
+function stateCells({ picture }: ViewData): readonly Cell[] {
+  const share = (ready: number, all: number) => [all === 0 ? 'none' : `${count(ready)} of ${count(all)} ready`];
+  const pods = [...picture.pods.values()].filter((pod) => !isSystem(pod) && pod.health !== 'ended');
+  const readyNodes = picture.nodes.filter(({ ready }) => ready === 'True');
+  return [
+    { title: 'Nodes', value: share(readyNodes.length, picture.nodes.length) },
+    { title: 'Your pods', value: share(pods.filter(({ ready }) => ready).length, pods.length) },
+  ];
+}
+
+function replayLabel({ kind, title }: Flow): string {
+  return `Replay your ${kind === 'packet' ? 'request' : title.startsWith('apply ') ? 'apply' : 'action'}`;
+}
+
+function taughtAnswer({ lesson, showsAllParts, flow }: ViewData, answer: Answer): Answer | undefined {
+  if (lesson?.taught === undefined || showsAllParts) return undefined;
+  const parts = lesson.taught.filter((part) => part !== 'you').slice(-4);
+  const cells = parts.map((part): Cell => {
+    const { names, jobs } = PARTS[part];
+    return { title: names[0], value: [`${begun(jobs[part === 'api' ? 1 : 0] ?? '', [])}.`] };
+  });
+  return {
+    ...answer,
+    ...(answer.tone === 'ok' && parts[0] === 'kubectl' && parts.at(-1) === 'pod' && { text: '**From your command to a pod**' }),
+    evidence: { cells },
+    note: 'The faint parts are at work too. Later lessons explain them.',
+    ...(flow?.steps.length && { offer: { label: 'Replay', tooltip: flow.title, replay: flow.root } }),
+    links: [{ label: 'Show all parts', switches: { showsAllParts: true } }],
+  };
+}
+
+/** Only while every instance works, because otherwise the next failure may be one too many. */
+function redundantAnswer(view: ViewData, answer: Answer): Answer | undefined {
+  const { components, etcdStatus } = view.picture;
+  const servers = instancesOf(components, apiServer);
+  const leader = actingRow(components, manager);
+  const hasStandby = (name: string) => instancesOf(components, name).some(({ standing }) => standing === 'standby');
+  const isWhole =
+    servers.length > 1 &&
+    servers.every(({ standing }) => standing === 'ready') &&
+    etcdStatus.available > etcdStatus.quorum &&
+    leaderOf(view.picture) !== undefined;
+  if (!isWhole || leader?.standing !== 'leader' || ![manager, 'kube-scheduler'].every(hasStandby) || answer.tone !== 'ok' || hasNews(view))
+    return undefined;
+  const cells: readonly Cell[] = [
+    { title: plural(servers.length, 'API server'), value: ['All share one address'] },
+    { title: plural(etcdStatus.voters, 'member'), value: [`etcd needs ${etcdStatus.quorum} for a write`] },
+    { title: '1 leader per job', value: [servers.length === 2 ? 'The other stands by' : 'The others stand by'] },
+  ];
+  return {
+    ...answer,
+    text: `**The control plane can lose any one of its ${servers.length} nodes.**`,
+    evidence: { cells },
+    note: `The controllers’ leader runs on ${leader.host}.`,
+    links: view.lesson === undefined ? [{ label: `Switch off ${leader.host}`, ...switchOff(leader.host) }] : [],
+  };
+}
+
+/** A new cluster has nothing to replay, and offers the sample. */
+function replayOffer(view: ViewData): Offer | undefined {
+  const { flow, lesson, picture } = view;
+  if (flow !== undefined && flow.steps.length > 1)
+    return { label: replayLabel(flow), tooltip: `Follow the ${flow.steps.length} steps of ${flow.title}`, replay: flow.root };
+  const isNew = lesson === undefined && !picture.loops.some(isOwn);
+  return isNew ? { label: 'Open the sample', tooltip: 'Apply it and follow the request', icon: 'file', run: 'openSample' } : undefined;
+}
+
+/** A request to the Service would pass the Ingress by. */
+function entranceOffers(view: ViewData): readonly Offer[] | undefined {
+  const { entrance: object, trafficTo } = view.picture;
+  if (!object || view.lesson !== undefined) return undefined;
+  const tooltip = `Through Ingress ${nameOf(object)}`;
+  const page: Offer = { label: 'Open my app', tooltip, icon: 'external', command: 'openApp', object };
+  if (trafficTo?.includes(object)) return [{ label: 'Stop traffic', tooltip, command: 'stopTraffic', object }, page];
+  return [page, { label: 'Send traffic', tooltip, command: 'sendTraffic', object }];
+}
+
+/** A Service that clients reach from outside shows most of the way. */
+export function requestOffer(view: ViewData): Offer | undefined {
+  const own = view.picture.services.filter(
+    (row) => !isSystem(row) && row.name !== 'kubernetes' && row.readyEndpoints > 0 && row.clusterIp !== 'None',
+  );
+  const service = own.find(({ externalIp }) => externalIp !== '') ?? own[0];
+  if (service === undefined || view.goal.at === 'past') return undefined;
+  const order = { service: `${service.namespace}/${service.name}`, browser: 'page' } as const;
+  const operation = shownTab(view) === 'cluster' ? { tour: order } : { packet: order };
+  return { label: 'Send a request', tooltip: `To Service ${service.name}`, ...operation };
+}
+
+/** A lesson has its own plan for the cluster. Only pods that a controller replaces recover. */
+function nodeOffer({ picture, lesson }: ViewData): Offer | undefined {
+  const workers = picture.nodes.filter(({ name }) => picture.machines?.find((machine) => machine.name === name)?.role !== 'control-plane');
+  const busy = workers.filter(({ name }) => podsOn(picture, name).some((pod) => !isSystem(pod) && pod.workload.startsWith('deployments/')));
+  const node = busy[1] ?? busy[0];
+  if (lesson !== undefined || node === undefined || workers.length < 2) return undefined;
+  return { label: 'Switch off a node', ...switchOff(node.name) };
+}
+
+function switchOff(target: string) {
+  return { fault: { fault: 'switch-off', target, parameters: {} } };
+}

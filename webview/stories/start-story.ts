@@ -1,0 +1,40 @@
+// The story while no cluster runs: how to start one, the progress of the start, or why it failed.
+import type { LabState } from '../../lab-cluster/host/protocol.ts';
+import type { Story } from '../frame/story.ts';
+import type { Cell } from '../store/answer.ts';
+
+const busy = { tone: 'plain', sign: { icon: 'clock' }, offers: [] } as const;
+
+export function startStory(lab: LabState | null | undefined): Story {
+  if (lab === undefined || lab?.phase === 'running') return { ...busy, sentence: 'Connecting to the cluster…' };
+  if (lab === null)
+    return {
+      tone: 'plain',
+      sign: { icon: 'power' },
+      sentence: '**No cluster is running.** Start one, and watch each component come up.',
+      note: 'Nothing runs outside this editor.',
+      offers: [
+        { label: 'Start a 3-node cluster', run: 'startCluster' },
+        { label: 'Open the sample', run: 'openSample' },
+      ],
+    };
+  const evidence = { cells: bootCells(lab.boot) };
+  if (lab.phase !== 'failed') return { ...busy, sentence: '**Your cluster is starting.**', evidence };
+  return {
+    tone: 'bad',
+    sign: { icon: 'warning' },
+    sentence: `**The cluster could not start.** ${lab.failure}`,
+    evidence,
+    offers: [{ label: 'Start again', run: 'startCluster' }],
+  };
+}
+
+/** One row for the parts that run, and one for the next part. */
+function bootCells(boot: LabState['boot']): readonly Cell[] {
+  const running = boot.filter(({ done }) => done).map(({ part }) => part);
+  const next = boot.find(({ done }) => !done);
+  return [
+    ...(running.length === 0 ? [] : [{ title: 'Running', mark: 'passed', value: [running.join(', ')] } as const]),
+    ...(next === undefined ? [] : [{ title: 'Next', value: [`${next.part}: ${next.text}`] }]),
+  ];
+}

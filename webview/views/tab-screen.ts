@@ -1,0 +1,160 @@
+// The screen of the two tabs, at rest and in a replay: the application, the architecture, or a preview of files.
+import { html, nothing } from 'lit';
+import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
+import { filePicture } from '../elements/file-shape.ts';
+import type { Size } from '../frame/frame-layout.ts';
+import type { Screen, Track } from '../frame/screen.ts';
+import type { Story } from '../frame/story.ts';
+import { tabTitles } from '../frame/tab-list.ts';
+import type { MenuItem } from '../menus/menu-list.ts';
+import type { Preview } from '../protocol.ts';
+import type { Offer } from '../store/answer.ts';
+import { count } from '../store/format.ts';
+import { hidesExplanations } from '../store/hidden-explanations.ts';
+import { boxFor } from '../store/opened-box.ts';
+import { shownOpening } from '../store/opening.ts';
+import { answerOf, boxOfCard, currentStep, pictureOf, selectedName, selectionOf, shownFlow } from '../store/subject.ts';
+import { shownFile, shownTab } from '../store/tabs.ts';
+import { isPast, nowOf } from '../store/view-data.ts';
+import type { ViewState } from '../store/view-state.ts';
+import { insideOffer, storyOf } from '../stories/answer-story.ts';
+import { faultyFieldOf } from '../stories/step-field.ts';
+import { addStyles } from '../theme/styles.ts';
+import {
+  clockOf,
+  explanationOf,
+  hiddenStory,
+  replayCrumbs,
+  type ScreenContext,
+  selectionTitle,
+  sequenceDiagram,
+  sequenceLevel,
+  transportOf,
+} from './screen-parts.ts';
+
+/** In a picture this wide, the sequence diagram stands beside the architecture. */
+const besideFrom = 1200;
+const sequenceWidth = 520;
+
+/** `themeVersion` changes with the theme. */
+export function tabScreen(context: ScreenContext, themeVersion: number): Screen {
+  const { view, conductor } = context;
+  const isHidden = hidesExplanations(view);
+  const hasSequence = shownTab(view) === 'cluster' && shownFile(view) === undefined && !isHidden;
+  const sequence = hasSequence ? sequenceLevel(context) : undefined;
+  const story = isHidden ? hiddenStory(view) : withFaultyField(context, subjectStory(view));
+  const replay = replayCrumbs(context);
+  const opener = isHidden ? nothing : html`<kl-open .conductor=${conductor} .view=${view}></kl-open>`;
+  return {
+    trail: [...replay, ...(sequence?.crumbs ?? [])],
+    clock: clockOf(view),
+    picture: html`${sequence?.isShown ? withSequence(context) : tabPicture(context, themeVersion)}${opener}`,
+    story,
+    explanation: isHidden ? undefined : explanationOf(context, explainTitle(view, story)),
+    track: trackOf(view),
+    transport: transportOf(context),
+    menu: [...(sequence?.menu ?? []), ...(replay.length > 0 ? [otherTabItem(context)] : []), ...mapItems(context)],
+  };
+}
+
+export function previewScreen(context: ScreenContext, { title, objectCount, files, notice }: Preview, themeVersion: number): Screen {
+  const { view, conductor } = context;
+  const story = storyOf(answerOf(view));
+  const apply: Offer = { label: objectCount === 1 ? 'Apply' : `Apply ${count(objectCount)} objects`, icon: 'play', run: 'applyPreview' };
+  const isSelection = view.subject.kind === 'preview' && view.subject.selected !== '';
+  return {
+    trail: [{ label: `Preview of ${title}`, leave: conductor.closePreview }],
+    clock: { kind: 'files' },
+    picture: tabPicture(context, themeVersion),
+    story: { ...story, isSelection, offers: objectCount === 0 ? story.offers : [apply, ...story.offers] },
+    explanation: explanationOf(context, 'What the files say'),
+    track: { kind: 'files', files, notice },
+    transport: undefined,
+    menu: [],
+  };
+}
+
+export function architecture(view: ViewState, size: Size): unknown {
+  const { lesson } = view;
+  const flow = shownFlow(view);
+  return html`<kl-architecture .picture=${view.picture} .width=${size.width} .height=${size.height} .flow=${flow?.kind === 'action' ? flow : undefined} .step=${pictureOf(view).step}
+    .nowUs=${nowOf(view)} .selected=${selectedName(view)} .taught=${view.showsAllParts ? undefined : lesson?.taught}
+    .hidesCauses=${lesson?.hidesCauses === true} .hidesNext=${lesson?.hidesAnswer === true} .showsSystemPods=${view.showsSystemPods} .isLive=${!isPast(view)}></kl-architecture>`;
+}
+
+function tabPicture({ view, conductor, size }: ScreenContext, themeVersion: number): unknown {
+  const file = shownFile(view);
+  if (file !== undefined) return filePicture(file);
+  if (shownTab(view) === 'cluster')
+    return view.textView ? html`<kl-text .state=${view} .conductor=${conductor}></kl-text>` : architecture(view, size);
+  // The Architecture tab does not wait for the code of this drawing.
+  if (customElements.get('kl-application') === undefined) void import('../application/application-element.ts');
+  return html`<kl-application .state=${view} .conductor=${conductor} .width=${size.width} .height=${size.height}
+    .themeVersion=${themeVersion}></kl-application>`;
+}
+
+function withSequence({ view, size }: ScreenContext): unknown {
+  const { step } = pictureOf(view);
+  if (size.width < besideFrom) return sequenceDiagram(view, step, size);
+  return html`<div class="side-by-side">${architecture(view, { ...size, width: size.width - sequenceWidth })}
+    ${sequenceDiagram(view, step, { ...size, width: sequenceWidth })}</div>`;
+}
+
+/** The story is the selection, else the current step, else the worst problem. */
+function subjectStory(view: ViewState): Story {
+  const selected = selectedName(view);
+  const inside = selected === '' ? [insideOffer(boxOfCard(view))] : [insideOffer(boxFor(selected)), workloadOffer(view, selected)];
+  const story = storyOf(answerOf(view), inside[0]);
+  return { ...story, isSelection: selectionOf(view) !== undefined, offers: [...story.offers, ...(inside[1] ? [inside[1]] : [])] };
+}
+
+/** A step that fails because of a line in the user's file offers to edit it. Built-in objects have no file, and stay as they are. */
+function withFaultyField({ view, conductor }: ScreenContext, story: Story): Story {
+  const step = story.isSelection ? undefined : currentStep(view);
+  const place = step && faultyFieldOf(step, view.picture);
+  const found = conductor.fieldLines.of(place);
+  if (place === undefined || found === undefined) return story;
+  const edit: Offer = { label: `Edit ${found.file}`, ask: { type: 'showField', place, purpose: 'edit' } };
+  return { ...story, source: `${found.file}, line ${found.line}`, offers: [edit, ...story.offers] };
+}
+
+/** The Architecture picture draws a workload only as its pods. */
+function workloadOffer({ picture }: ViewState, selected: string): Offer | undefined {
+  const pod = [...picture.pods.values()].find(({ namespace, name }) => selected === `pods/${namespace}/${name}`);
+  const address: BoxAddress | undefined = pod && boxFor(pod.workload);
+  return address?.kind === 'workload' ? insideOffer(address, 'Open workload') : undefined;
+}
+
+function explainTitle(view: ViewState, { problem }: Story): string {
+  const [selection, step] = [selectionTitle(view), currentStep(view)];
+  if (selection !== undefined) return selection;
+  if (step !== undefined) return `Why step ${step.number} happened`;
+  if (problem !== undefined) return 'Why this happens';
+  return isPast(view) ? 'The cluster at that moment' : 'The cluster now';
+}
+
+function trackOf(view: ViewState): Track {
+  const { step, walk } = pictureOf(view);
+  const flow = step > 0 || walk !== undefined ? shownFlow(view) : undefined;
+  if (flow === undefined || flow.steps.length === 0 || view.lesson?.hidesCauses === true) return { kind: 'history' };
+  return { kind: 'steps', flow, current: step, opening: shownOpening(view, flow) };
+}
+
+/** A replay has no tabs, but both pictures can show its steps. */
+function otherTabItem({ view, conductor }: ScreenContext): MenuItem {
+  const other = shownTab(view) === 'cluster' ? 'application' : 'cluster';
+  return { label: `Show in ${tabTitles[other]}`, act: () => conductor.chooseTab(other) };
+}
+
+function mapItems({ view, conductor }: ScreenContext): readonly MenuItem[] {
+  const { showsSystemPods } = view;
+  const act = () => conductor.setSwitches({ showsSystemPods: !showsSystemPods });
+  return shownTab(view) === 'cluster' ? [{ label: `${showsSystemPods ? 'Hide' : 'Show'} system pods`, act }] : [];
+}
+
+addStyles(`
+kl-text{display:block;height:100%}
+kl-application{display:flex;flex-direction:column;position:relative;height:100%;overflow:clip}
+.side-by-side{display:flex}
+.side-by-side kl-sequence{box-shadow:-1px 0 var(--line)}
+`);
