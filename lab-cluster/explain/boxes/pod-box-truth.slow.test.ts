@@ -14,7 +14,9 @@ const DROPPED_OUTPUTS = 82_132;
 /** A probe of this pod runs just after its container has ended. */
 const PROBE_AFTER_EXIT = 25_628;
 const WRITTEN_SEEDS = [UNREPORTED_START_ERROR, DROPPED_OUTPUTS, PROBE_AFTER_EXIT];
-const cases = [...new Set([...sampleSeeds('pod boxes', SEEDS), ...WRITTEN_SEEDS])].map((seed) => ({
+/** A probe of this pod fails more often than its record holds times. */
+const LONG_FAILURE = 54_574;
+const cases = [...new Set([...sampleSeeds('pod boxes', SEEDS), ...WRITTEN_SEEDS, LONG_FAILURE])].map((seed) => ({
   seed,
   kubernetes: (seed % 2 ? NEWEST_RELEASE : BASE_RELEASE).minor,
 }));
@@ -44,10 +46,24 @@ test.each(cases)('pod $seed on $kubernetes agrees with kubectl, and reading it c
   for (const box of boxes) {
     const past = lab.box(box.atUs);
     const isKept = (past.history.forgottenUs ?? 0) <= box.history.createdUs;
-    expect(momentOf(past, isKept, (us) => us / 1e6)).toEqual(momentOf(box, isKept, forecast));
+    expect(momentOf(withExactCounts(past, box), isKept, (us) => us / 1e6)).toEqual(momentOf(box, isKept, forecast));
   }
   expect([lab.cluster.traceHash, lab.cluster.eventCount]).toEqual([unread.cluster.traceHash, unread.cluster.eventCount]);
 });
+
+/** A count that the past marks as an estimate must be near the true one, and is then replaced by it. */
+function withExactCounts(past: PodBox, present: PodBox): PodBox {
+  const containers = past.containers.map((container, index) => ({
+    ...container,
+    probes: container.probes.map(({ isEstimate, ...probe }, place) => {
+      const failures = present.containers[index]?.probes[place]?.failures ?? 0;
+      if (!isEstimate) return probe;
+      expect(Math.abs(probe.failures - failures)).toBeLessThanOrEqual(Math.max(2, failures / 5));
+      return { ...probe, failures };
+    }),
+  }));
+  return { ...past, containers };
+}
 
 function expectDescribed({ cluster }: PodBoxLab, box: PodBox, text: string): void {
   if (box.life === 'deleted') return expect(text).toContain('NotFound');

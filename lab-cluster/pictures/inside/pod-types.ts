@@ -111,6 +111,8 @@ export interface PodProbe {
   readonly result: 'idle' | 'passed' | 'assumed' | 'failed' | 'errored';
   /** In a row. */
   readonly failures: number;
+  /** At this past moment, the record no longer has the time of each failure, so their number is an estimate. */
+  readonly isEstimate?: true;
   /** The newest failure in few words: `answers error 500`, `is refused`, `times out`. */
   readonly failure: string | undefined;
   readonly nextUs: number | undefined;

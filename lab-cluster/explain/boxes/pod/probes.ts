@@ -65,6 +65,7 @@ function probeAt(facts: PodFacts, life: Life, probe: ProbeName, spec: Probe): Po
     failureThreshold,
     result: record === undefined ? 'idle' : resultOf(record, life.isAssumed),
     failures,
+    ...(failures > 0 && record !== undefined && atUs < (record.recentUs[0] ?? 0) && { isEstimate: true }),
     failure: output === undefined ? undefined : failureText(facts.masked(output)),
     nextUs,
     decidesUs:

@@ -59,7 +59,8 @@ export function probeLabel(probe: PodProbe): string {
   return withCommas(
     `${upperFirst(probe.probe)} probe: ${probe.action} every ${probe.periodS} s`,
     (isFailingProbe(probe) && probe.failure) || PROBE_RESULTS[probe.result],
-    probe.failures > 0 && `${counted(probe.failures, 'failure')} in a row, threshold ${probe.failureThreshold}`,
+    probe.failures > 0 &&
+      `${probe.isEstimate ? 'about ' : ''}${counted(probe.failures, 'failure')} in a row, threshold ${probe.failureThreshold}`,
   );
 }
 

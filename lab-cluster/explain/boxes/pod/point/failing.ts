@@ -57,7 +57,8 @@ export function probePoint(situation: Situation): Draft | undefined {
   if (probe === undefined || !agrees(situation, PROBE_CAUSES)) return undefined;
   const { failures, failureThreshold } = probe;
   const subject = { strong: upperFirst(probe.probe) };
-  const times = failures === 1 ? 'once' : `${failures} times`;
+  const about = probe.isEstimate ? 'about ' : '';
+  const times = failures === 1 ? 'once' : `${about}${failures} times`;
   const isSkipped = box.services.length > 0 && !box.services.some(({ sendsHere }) => sendsHere);
   const unready = isSkipped ? 'the Service skips this pod' : 'the pod is not ready';
   const effect = probe.probe === 'readiness' ? unready : `the kubelet ${focus.state === 'running' ? 'stops' : 'stopped'} ${focus.name}`;
