@@ -45,7 +45,7 @@ import { SourceLoader } from './sources/source-loader.ts';
 import { Terminals } from './terminal/terminals.ts';
 import { ClusterView } from './views/cluster-view.ts';
 import { DiffDocuments } from './views/diff-documents.ts';
-import { EditorColumns } from './views/editor-columns.ts';
+import { EditorColumns } from './layout/editor-columns.ts';
 import { createExplorer } from './views/explorer.ts';
 import { ObjectDocuments } from './views/object-documents.ts';
 import { createPacketNotice } from './views/packet-notice.ts';

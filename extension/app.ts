@@ -28,7 +28,7 @@ import type { SourceSupport } from './sources/source-support.ts';
 import type { Terminals } from './terminal/terminals.ts';
 import type { ClusterView } from './views/cluster-view.ts';
 import type { DiffDocuments } from './views/diff-documents.ts';
-import type { Columns } from './views/editor-columns.ts';
+import type { Columns } from './layout/editor-columns.ts';
 import type { ObjectDocuments } from './views/object-documents.ts';
 import type { KubernetesVersion } from './project/kubernetes-version.ts';
 import type { Rejections } from './views/rejections.ts';

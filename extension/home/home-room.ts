@@ -1,5 +1,5 @@
 // Gives Home the whole editor area of VS Code while it is in front. The column of a lesson's page is too narrow for it.
-import { type EditorLayout, inGroup, readLayout } from '../views/editor-groups.ts';
+import { type EditorLayout, inGroup, readLayout } from '../layout/editor-groups.ts';
 import { vscode } from '../vscode.ts';
 
 export class HomeRoom {

@@ -1,7 +1,7 @@
 // Loads the course when the user first needs it. In Node it is a bundle of its own, so that it does not slow down the activation.
 import { vscode } from '../vscode.ts';
 import type { ManualPanel } from '../manual/manual-panel.ts';
-import type { Columns } from '../views/editor-columns.ts';
+import type { Columns } from '../layout/editor-columns.ts';
 import { examPageType, homePageType, lessonPageType, lessonsViewId } from '../views/registry.ts';
 import type { Course } from './course.ts';
 import type { CreateLayout } from './lesson-layout.ts';

@@ -4,15 +4,15 @@ import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { globalStorage } from '../host/places.ts';
 import { isTerminalLost } from '../lab/returning-terminal.ts';
-import { closedParts, type Closer, forgetClosedParts, noteClosedPart, reopeners } from '../views/closed-parts.ts';
-import { standardPx } from '../views/column-widths.ts';
-import { isClusterView, isLessonPage, isTerminal } from '../views/editor-columns.ts';
+import { closedParts, type Closer, forgetClosedParts, noteClosedPart, reopeners } from '../layout/closed-parts.ts';
+import { standardPx } from '../layout/column-widths.ts';
+import { isClusterView, isLessonPage, isTerminal } from '../layout/editor-columns.ts';
 import { isInside, projectFolders } from './folder-paths.ts';
 import type { PagePanel } from './page-panel.ts';
 import type { CourseServices } from './services.ts';
-import { type LayoutKind, terminalHeightPx } from './terminal-height.ts';
+import { type LayoutKind, terminalHeightPx } from '../layout/terminal-height.ts';
 import { earlierIfSameTabs, readUserLayout, restoreUserLayout, type UserLayout } from './user-layout.ts';
-import { type EditorLayout, inGroup, readLayout, setColumnLayout, workbench } from '../views/editor-groups.ts';
+import { type EditorLayout, inGroup, readLayout, setColumnLayout, workbench } from '../layout/editor-groups.ts';
 
 /** The page has a layout of its own. */
 export type Layout = Pick<LessonLayout, keyof LessonLayout>;

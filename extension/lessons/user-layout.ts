@@ -1,7 +1,7 @@
 // Notes the user's editor groups before a lesson joins them, and brings them back afterwards.
 import { vscode } from '../vscode.ts';
-import { isClusterView, isLessonPage } from '../views/editor-columns.ts';
-import { type EditorLayout, readLayout } from '../views/editor-groups.ts';
+import { isClusterView, isLessonPage } from '../layout/editor-columns.ts';
+import { type EditorLayout, readLayout } from '../layout/editor-groups.ts';
 
 export interface UserLayout {
   readonly layout: EditorLayout;

@@ -13,7 +13,7 @@ import type { LabClient } from '../lab/lab-client.ts';
 import { isOfCourse } from '../lessons/folder-paths.ts';
 import type { Question } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
-import type { Columns } from '../views/editor-columns.ts';
+import type { Columns } from '../layout/editor-columns.ts';
 import { terminalProfile } from '../views/registry.ts';
 import { editCopy, editFile } from './edit-file.ts';
 import { EditorFolder } from './editor-folder.ts';

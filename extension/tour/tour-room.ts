@@ -1,8 +1,8 @@
 // Gives Get Started its three editor groups in VS Code: the guide, the sample and the cluster view.
-import { closedParts, forgetClosedParts, noteClosedPart, reopeners } from '../views/closed-parts.ts';
-import { standardPx } from '../views/column-widths.ts';
-import { isClusterView } from '../views/editor-columns.ts';
-import { inGroup, readLayout, setColumnLayout, workbench } from '../views/editor-groups.ts';
+import { closedParts, forgetClosedParts, noteClosedPart, reopeners } from '../layout/closed-parts.ts';
+import { standardPx } from '../layout/column-widths.ts';
+import { isClusterView } from '../layout/editor-columns.ts';
+import { inGroup, readLayout, setColumnLayout, workbench } from '../layout/editor-groups.ts';
 import { vscode } from '../vscode.ts';
 
 export interface TourRoom {

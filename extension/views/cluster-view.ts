@@ -25,7 +25,7 @@ import { showError } from '../notifications.ts';
 import { readSetting, writeAnalogy } from '../settings.ts';
 import { ApplicationRelay } from './application-relay.ts';
 import { type AppliedOutline, AppliedSources, type AppliedText, type RenderedSources, type SavedPlace } from './applied-sources.ts';
-import type { Columns } from './editor-columns.ts';
+import type { Columns } from '../layout/editor-columns.ts';
 import { FilePlaces } from './file-places.ts';
 import type { ObjectDocuments } from './object-documents.ts';
 import { allowedMethods, objectCommands } from './page-permissions.ts';

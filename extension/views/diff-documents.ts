@@ -1,6 +1,6 @@
 // Shows two texts in VS Code's diff editor that are in no file: the objects in the cluster, and the same objects after Apply.
 import { vscode } from '../vscode.ts';
-import type { Columns } from './editor-columns.ts';
+import type { Columns } from '../layout/editor-columns.ts';
 
 const scheme = 'kubelab-diff';
 /** How many comparisons are kept. The oldest is dropped first. */

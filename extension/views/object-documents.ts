@@ -14,7 +14,7 @@ import { resourceByPlural } from '../kube/resources.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import { textOf } from '../lab/errors.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
-import type { Columns } from './editor-columns.ts';
+import type { Columns } from '../layout/editor-columns.ts';
 import { throttle } from '../lab/throttle.ts';
 import { secretValues } from './secret-values.ts';
 

@@ -8,7 +8,7 @@ import { Emitter } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import { notificationText } from '../notifications.ts';
 import type { ClusterView } from './cluster-view.ts';
-import type { Columns } from './editor-columns.ts';
+import type { Columns } from '../layout/editor-columns.ts';
 import { showLine } from './show-line.ts';
 import type { ActionMark } from '../../lab-cluster/index.ts';
 

@@ -3,7 +3,7 @@ import type * as api from 'vscode';
 import type { Arrangement } from '../../lessons/course-loader.ts';
 import { LessonLayout, type LessonPanel } from '../../lessons/lesson-layout.ts';
 import type { CourseServices } from '../../lessons/services.ts';
-import type { LayoutKind } from '../../lessons/terminal-height.ts';
+import type { LayoutKind } from '../../layout/terminal-height.ts';
 import { Uri, ViewColumn } from '../values/api-values.ts';
 import type { Places } from './places.ts';
 

@@ -3,7 +3,7 @@
 import { vscode } from '../vscode.ts';
 import { noteClosedPart } from './closed-parts.ts';
 import { type ColumnContent, minBesideStackPx, standardPx, widthsBesideStack, widthsWithNewColumn } from './column-widths.ts';
-import { clusterViewType, homePageType, lessonPageType, rehearsalPageType, tourPageType } from './registry.ts';
+import { clusterViewType, homePageType, lessonPageType, rehearsalPageType, tourPageType } from '../views/registry.ts';
 import { inGroup, readLayout, setColumnLayout, type EditorLayout } from './editor-groups.ts';
 
 /** A narrower window has no room for a lesson page, a file and the cluster view side by side. */
