@@ -270,7 +270,11 @@ describe('network', () => {
       [SHOP, service('shop'), ingress('front', 'shop'), policy('ingress: [{from: [{podSelector: {}}]}]')],
       'policy-blocks-call may-fail rules[0].http.paths[0].backend',
     ],
-    ['two Ingresses for forms of one Service are alternatives', [ingress('one', 'shop'), ingress('two', 'svc-shop')]],
+    [
+      'two Ingresses cannot share a path, even to the same Service',
+      [ingress('one', 'shop'), ingress('two', 'shop')],
+      'route-taken may-fail rules[0].http.paths[0].path',
+    ],
     [
       'two Ingresses cannot share a path',
       [ingress('one', 'shop'), ingress('two', 'blog')],

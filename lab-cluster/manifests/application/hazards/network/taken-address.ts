@@ -6,7 +6,6 @@ import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { defineWording } from '../../finding.ts';
 import type { Finding } from '../../model-types.ts';
-import { stemOf } from '../../near-miss.ts';
 import { defineRule } from '../../rule.ts';
 import { grouped, type Surroundings } from '../../surroundings.ts';
 import { type Derived, wordsOf } from '../../wording.ts';
@@ -17,8 +16,8 @@ interface Claim {
   readonly key: string;
   readonly path: Path;
   readonly because: Finding['because'];
-  /** Where the traffic goes. Two manifests with the same target are versions of one route. */
-  readonly target: string;
+  /** The pods behind a node port. */
+  readonly pods?: string;
 }
 
 const causes = defineWording({
@@ -49,16 +48,13 @@ const causes = defineWording({
 export const takenAddress = defineRule<Finding>({
   kinds: ['Ingress', 'Service'],
   *find(object, around) {
-    for (const { key, path, because: address, target } of claimsOf(object)) {
+    for (const claim of claimsOf(object)) {
+      const { key, path, because: address } = claim;
       const rivals = around.index(allClaims).get(key) ?? [];
       const [first] = rivals;
-      // The first one keeps the address. Many rivals in files are the steps of a tutorial.
-      if (
-        first === undefined ||
-        isSameObject(first.object, object) ||
-        (around.scope === 'files' && (rivals.length > 2 || first.target === target))
-      )
-        continue;
+      // The first one keeps the address.
+      if (first === undefined || isSameObject(first.object, object)) continue;
+      if (around.scope === 'files' && isAlternative(claim, rivals)) continue;
       const { namespace } = first.object.metadata;
       const isPort = object.kind === 'Service';
       yield {
@@ -72,6 +68,11 @@ export const takenAddress = defineRule<Finding>({
     }
   },
 });
+
+/** Services for the same pods are versions of one Service, and many rivals for a node port are the steps of a tutorial. */
+function isAlternative({ pods }: Claim, rivals: readonly Claim[]): boolean {
+  return pods !== undefined && (rivals.length > 2 || rivals[0]?.pods === pods);
+}
 
 function allClaims(around: Surroundings): ReadonlyMap<string, readonly Claim[]> {
   const created = ({ metadata }: KubeObject): string => metadata.creationTimestamp ?? '~';
@@ -94,7 +95,7 @@ function claimsOf(object: KubeObject): readonly Claim[] {
             key: `${nodePort}/${protocol}`,
             path: ['spec', 'ports', index, 'nodePort'],
             ...causes.nodePort({ nodePort }),
-            target: `${namespace}/${JSON.stringify(selector)}`,
+            pods: `${namespace}/${JSON.stringify(selector)}`,
           },
     );
   }
@@ -102,16 +103,15 @@ function claimsOf(object: KubeObject): readonly Claim[] {
   // A canary shares its route on purpose. Clouds make a load balancer for each Ingress.
   if (
     Object.keys(annotations).some((key) => /canary|^alb\.|mergeable|router\.entrypoints/.test(key)) ||
-    /^(?:alb|gce.*|tailscale|)$/.test(ingressClassName)
+    /^(?:alb|gce.*|tailscale)$/.test(ingressClassName)
   )
     return [];
   return rules.flatMap(({ host = '', http }, index) =>
-    (http?.paths ?? []).map(({ path = '/', pathType, backend }, place) => ({
+    (http?.paths ?? []).map(({ path = '/', pathType }, place) => ({
       object,
       key: `${ingressClassName} ${host} ${path} ${pathType === 'Exact'}`,
       path: ['spec', 'rules', index, 'http', 'paths', place, 'path'],
       ...causes.route({ path, host }),
-      target: `${namespace}/${stemOf(backend.service?.name ?? '')}`,
     })),
   );
 }
