@@ -16,7 +16,7 @@ export function warningsIn(
   checked: readonly { readonly source: Source; readonly documents: readonly PlacedDocument[] }[],
   options: WarningOptions,
   applications: readonly ProjectApplication[],
-): { of(source: Source): readonly Problem[]; model(): Application } {
+): { of(source: Source): readonly Problem[]; model(): Application | undefined } {
   const delivered = new Map(applications.flatMap(deliveredFiles));
   const files = checked.map(({ source: { file, text, named }, documents }) => {
     const key = keyOf(file);

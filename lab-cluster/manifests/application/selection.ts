@@ -2,7 +2,7 @@
 import { controllerOf, type KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import type { LabelSelector } from '../../api/shared/selectors/label-selector.ts';
-import { type Labels, matchesLabels, selectorText } from '../../api/shared/selectors/selector.ts';
+import { type Labels, selectorText } from '../../api/shared/selectors/selector.ts';
 import { safe } from '../../base/text/repair-harm.ts';
 import { isMap } from '../../clients/kubectl/values.ts';
 import { activityOf } from './activity.ts';
@@ -46,8 +46,6 @@ export function selectionOf(namespace: string | undefined, selector: LabelSelect
 export function unseenPods({ metadata }: KubeObject, selector: Labels, around: Surroundings): string | undefined {
   const added = Object.keys(selector).find((key) => ADDED_LABEL.test(key));
   if (added !== undefined && around.scope === 'files') return `a controller gives pods the label ${added}`;
-  const faulty = matchingOutline(metadata.namespace, selector, around);
-  if (faulty !== undefined) return `${faulty.kind} ${faulty.metadata.name} has its labels, but also an error`;
   const makers = around.index(customMakers);
   const maker = Object.values(selector)
     .flatMap((value) => makers.get(value)?.slice(0, MAX_CANDIDATES) ?? [])
@@ -57,7 +55,6 @@ export function unseenPods({ metadata }: KubeObject, selector: Labels, around: S
 
 /** The most probable one comes first. */
 export function nearWorkloads(user: KubeObject, selector: Labels, around: Surroundings): readonly NearWorkload[] {
-  if (matchingOutline(user.metadata.namespace, selector, around) !== undefined) return [];
   const all = candidatesFor(user, selector, around).flatMap((workload): NearWorkload[] => {
     const { labels, object } = workload;
     const differing = Object.keys(selector).filter((key) => labels[key] !== selector[key]);
@@ -102,13 +99,9 @@ export function candidatesFor({ metadata }: KubeObject, selector: Labels, around
   return [...new Set(keys.flatMap((key) => bySign.get(key)?.slice(0, MAX_CANDIDATES) ?? []))];
 }
 
-function matchingOutline(namespace: string | undefined, selector: Labels, { outlines }: Surroundings): KubeObject | undefined {
-  return outlines.find((object) => isInNamespace(object, namespace) && matchesLabels(selector, workloadOf(object)?.labels));
-}
-
 /** Whether a manifest that cannot be read may give its pods any labels. */
-function hasUnknownLabels({ unreadable, outlines }: Surroundings): boolean {
-  return unreadable.filter(({ kind }) => kindsWithPods.includes(kind)).length > outlines.length;
+function hasUnknownLabels({ unreadable }: Surroundings): boolean {
+  return unreadable.some(({ kind }) => kindsWithPods.includes(kind));
 }
 
 function labelOf(labels: Labels, key: string): string | undefined {
@@ -145,7 +138,7 @@ function select(namespace: string | undefined, selector: LabelSelector, around: 
 }
 
 function workloadSigns(around: Surroundings): { readonly bySign: ReadonlyMap<string, readonly Workload[]>; readonly values: NameIndex } {
-  const objects = [...kindsWithPods.flatMap((kind) => around.ofKind(kind)), ...around.outlines];
+  const objects = kindsWithPods.flatMap((kind) => around.ofKind(kind));
   const workloads = objects.flatMap((object) => (around.topOwner(object) === object ? (workloadOf(object) ?? []) : []));
   const bySign = grouped(workloads, ({ object: { metadata }, labels }) => {
     const signs = [`name:${stemOf(metadata.name)}`, ...new Set(Object.values(labels))];
@@ -160,7 +153,7 @@ export function servedWorkloads(around: Surroundings): ReadonlySet<KubeObject> {
     const matchLabels = (valueAt(service, ['spec', 'selector']) ?? {}) as Labels;
     if (Object.keys(matchLabels).length === 0) return [];
     const { namespace } = service.metadata;
-    return [selectionOf(namespace, { matchLabels }, around).owners, matchingOutline(namespace, matchLabels, around) ?? []];
+    return [selectionOf(namespace, { matchLabels }, around).owners];
   });
   return new Set([...new Set(selections)].flat());
 }

@@ -17,10 +17,8 @@ export interface ApplicationInput {
   readonly objects: Iterable<KubeObject>;
   /** `cluster`: these are all objects, so what is absent is missing. `files`: what is absent may exist elsewhere. */
   readonly scope: 'files' | 'cluster';
-  /** Manifests that exist, but whose content is unknown: templates, patches, and those with errors. */
+  /** Manifests that exist, but whose content is unknown: templates, patches, and those whose errors leave it in doubt. */
   readonly unreadable?: readonly ObjectName[];
-  /** Of the unreadable workloads, those whose pods have sound labels. Each has only its name and these labels. */
-  readonly outlines?: readonly KubeObject[];
   /** Requests that pods were seen to send to Services. */
   readonly calls?: readonly SeenCall[];
   /** Default: the built-in images. */
@@ -47,7 +45,6 @@ export class Surroundings {
   readonly images: ImageCatalogue;
   readonly release: Release;
   readonly unreadable: readonly ObjectName[];
-  readonly outlines: readonly KubeObject[];
   readonly calls: readonly SeenCall[];
   readonly objects: readonly KubeObject[];
   /** Counts what would be wrong with other objects. Absent in the model that does this count. */
@@ -58,7 +55,7 @@ export class Surroundings {
   readonly #topOwners = new Map<KubeObject, KubeObject>();
 
   constructor(
-    { objects, scope, unreadable = [], outlines = [], calls = [], images = builtInImages, release = BASE_RELEASE }: ApplicationInput,
+    { objects, scope, unreadable = [], calls = [], images = builtInImages, release = BASE_RELEASE }: ApplicationInput,
     faultsIn?: Surroundings['faultsIn'],
   ) {
     this.faultsIn = faultsIn;
@@ -66,7 +63,6 @@ export class Surroundings {
     this.release = release;
     this.images = images;
     this.unreadable = unreadable;
-    this.outlines = outlines;
     this.calls = calls;
     this.objects = [...objects];
     this.#byKind = grouped(this.objects, (object) => [kindKeyOf(object)]);

@@ -6,7 +6,8 @@ import { isMap, stringAt } from '../../clients/kubectl/values.ts';
 import { parseYaml, type ReadDocument, readDocument } from '../../clients/kubectl/yaml-documents.ts';
 import { usualApiVersion } from '../../clients/kubectl/resources.ts';
 import { duplicateProblems } from './duplicate-keys.ts';
-import { type Checker, findMistakes, typeOf } from './explain/find-mistakes.ts';
+import { type Checker, examine, findMistakes, typeOf } from './explain/find-mistakes.ts';
+import type { MeantObject } from './explain/mistake-types.ts';
 import { findingProblems, unplacedProblems } from './finding-problems.ts';
 import { mayBeLayout, repairLayout } from './layout/repair-layout.ts';
 import { RepairedText } from './layout/repaired-text.ts';
@@ -22,10 +23,17 @@ export interface Rules extends Checker {
   readonly isPatch: boolean;
 }
 
+export interface CheckedDocument {
+  readonly problems: readonly Problem[];
+  /** What a document with problems describes once they are repaired. */
+  readonly meant?: MeantObject | undefined;
+}
+
 /** `findings`: those of the value in `read`. */
-export function documentProblems(text: string, read: ReadDocument, findings: readonly ManifestProblem[], rules: Rules): readonly Problem[] {
-  if (read.ok && findings.length + read.duplicates.length === 0 && hasType(read.value)) return [];
-  if (rules.isDense) return read.ok ? denseProblems(read, findings, rules) : [characterProblem(text, read) ?? syntaxProblem(text, read)];
+export function checkDocument(text: string, read: ReadDocument, findings: readonly ManifestProblem[], rules: Rules): CheckedDocument {
+  if (read.ok && findings.length + read.duplicates.length === 0 && hasType(read.value)) return { problems: [] };
+  if (rules.isDense)
+    return { problems: read.ok ? denseProblems(read, findings, rules) : [characterProblem(text, read) ?? syntaxProblem(text, read)] };
   const document = new RepairedText(text);
   if (!rules.isOutput && (!read.ok || findings.some(({ severity }) => severity === 'error'))) {
     const kind = meantType(text, read.ok ? read.value : undefined, rules);
@@ -43,14 +51,17 @@ export function documentProblems(text: string, read: ReadDocument, findings: rea
     now = readDocument(document.text);
   }
   if (!now.ok) document.report([characterProblem(document.text, now) ?? syntaxProblem(document.text, now)]);
-  else if (isMap(now.value) && (rules.isPatch || hasType(now.value))) {
-    const left = document.text === text ? findings : rules.check(now.value, rules.catalogFor);
-    if (left.length + now.duplicates.length === 0) return document.problems;
+  if (!now.ok || !isMap(now.value) || !(rules.isPatch || hasType(now.value))) return { problems: document.problems };
+  const left = document.text === text ? findings : rules.check(now.value, rules.catalogFor);
+  const { mistakes, meant } = examine(now.value, left, rules);
+  if (left.length + now.duplicates.length > 0) {
     const tree = parseYaml(document.text);
     if (now.duplicates.length > 0) document.report(duplicateProblems(document.text, tree));
-    document.report(findingProblems(document.text, tree, now.value, findMistakes(now.value, left, rules)));
+    document.report(findingProblems(document.text, tree, now.value, mistakes));
   }
-  return document.problems;
+  if (rules.isPatch || meant === undefined) return { problems: document.problems };
+  // After a repair of its layout, any field may be in another place than in the author's text.
+  return { problems: document.problems, meant: document.text === text ? meant : { ...meant, corrected: [[]] } };
 }
 
 function hasType(value: unknown): boolean {

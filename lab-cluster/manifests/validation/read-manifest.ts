@@ -7,8 +7,9 @@ import { hasEncrypted, isSops } from '../application/sops.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../../clients/kubectl/values.ts';
 import { isTemplate, isTooDense, readDocument } from '../../clients/kubectl/yaml-documents.ts';
 import { startOfLine } from '../../clients/kubectl/yaml-text.ts';
-import { documentProblems } from './document-problems.ts';
+import { checkDocument } from './document-problems.ts';
 import { checkingEncrypted, encryptedNote } from './encrypted-files.ts';
+import type { MeantObject } from './explain/mistake-types.ts';
 import type { FileRole } from './file-role.ts';
 import { beginsLikeManifest, isManifest, looksLikeManifest, resemblesManifest } from './is-manifest.ts';
 import { withoutIgnoredRest } from './layout/trial.ts';
@@ -21,6 +22,7 @@ export interface ManifestReading {
   readonly problems: readonly Problem[];
   /** The parsed document. Absent for a template, a patch and text that cannot be parsed. */
   readonly value?: JsonMap;
+  readonly meant?: MeantObject | undefined;
 }
 
 const notAManifest: ManifestReading = { outline: undefined, problems: [] };
@@ -48,7 +50,8 @@ export function readManifest(
     if (!isOutput && !looksLikeManifest(text) && !beginsLikeManifest(text)) return notAManifest;
     const outline = outlineOf(text, valuesByLine(text));
     if ((!isOutput && isTemplate(text, read)) || isRendered(text, role)) return { outline: { ...outline, isTemplate: true }, problems: [] };
-    return { outline, problems: sortedByPosition(documentProblems(text, read, [], rules)) };
+    const { problems, meant } = checkDocument(text, read, [], rules);
+    return { outline, problems: sortedByPosition(problems), meant };
   }
   if (!isMap(read.value)) return isOutput && read.value !== null ? { outline: undefined, problems: [noObject(text)] } : notAManifest;
   const notes = isSops(read.value) && purpose === 'command' ? [encryptedNote(text)] : [];
@@ -66,9 +69,10 @@ export function readManifest(
   if (!isOutput && !rules.isPatch && findings.some(({ severity, path }) => severity === 'error' && hasPlaceholder(value, path)))
     return { outline: { ...outline, isTemplate: true, isReadable: false }, problems: [] };
   const rest = read.restLine === undefined || purpose === 'editor' ? [] : ignoredRest(text, read.restLine);
-  const problems = sortedByPosition([...documentProblems(text, read, findings, rules), ...rest, ...notes]);
+  const { problems: found, meant } = checkDocument(text, read, findings, rules);
+  const problems = sortedByPosition([...found, ...rest, ...notes]);
   const needs = bundledProject(kindOfType({ apiVersion: outline.apiVersion, kind: outline.kind }, catalogFor) ?? outline);
-  return { outline: needs === undefined ? outline : { ...outline, needs }, problems, ...(!rules.isPatch && { value }) };
+  return { outline: needs === undefined ? outline : { ...outline, needs }, problems, meant, ...(!rules.isPatch && { value }) };
 }
 
 function checkerOf(check: CheckObject, role: FileRole): CheckObject {

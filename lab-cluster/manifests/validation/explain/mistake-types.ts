@@ -28,3 +28,12 @@ export interface Mistake extends Site {
   /** The other findings that the same repair removes. */
   readonly others: readonly Mistake[];
 }
+
+/** An object with errors, as its author probably meant it. */
+export interface MeantObject {
+  readonly value: unknown;
+  /** The fields that got another value, name or place. */
+  readonly corrected: readonly FieldPath[];
+  /** The fields that could not be corrected: they were left out, are missing, or still break a rule. */
+  readonly unknown: readonly FieldPath[];
+}

@@ -66,8 +66,8 @@ describe('the place and the text of a warning', () => {
     expect([fixed(list, 0), fixed(list, 1)]).toEqual([list.replace('"command"', '"args"'), 'no fix']);
   });
 
-  test('a document with an error gets no warning', () => {
-    expect(warned({ 'a.yaml': flagged.replace('image', 'imag') })).toEqual([]);
+  test('a document with an error still gets the warnings about its valid fields', () => {
+    expect(warned({ 'a.yaml': flagged.replace('image', 'imag') })).toEqual(['a.yaml:8 --save']);
   });
 });
 

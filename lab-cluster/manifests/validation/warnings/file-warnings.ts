@@ -8,6 +8,7 @@ import { withoutFixesIfEncrypted } from '../encrypted-files.ts';
 import type { Problem, Purpose } from '../manifest-types.ts';
 import { movedProblem } from '../reading-change.ts';
 import { type ClusterObjects, objectsBeside } from './cluster-objects.ts';
+import { hasErrors, mayFollowFromError } from './doubts.ts';
 import { applicationFolderOf, folderOf, foldersAbove } from './folders.ts';
 import type { Build } from './kustomization-build.ts';
 import { Kustomizations } from './kustomizations.ts';
@@ -48,10 +49,10 @@ export class FileWarnings {
 
   /** The keys are absolute paths or URIs, with `/` between their parts. */
   constructor(files: ReadonlyMap<string, ManifestFile>, options: WarningOptions) {
-    this.#files = files;
+    this.#files = new Map([...files].map(([key, file]) => [key, withValidFields(file)]));
     this.#options = options;
     this.#groups = grouped(files.keys(), (file) => [this.#groupNameOf(file)]);
-    this.#kustomizations = new Kustomizations(files);
+    this.#kustomizations = new Kustomizations(this.#files);
   }
 
   /** The files that are checked together with this one, unless a kustomization names it. */
@@ -65,10 +66,11 @@ export class FileWarnings {
     return this.#partsOf(group).get(file) ?? group;
   }
 
-  /** Of all files together, as they are written. With one group, the warnings have built it already. */
-  modelOfAll(): Application {
+  /** Of all files together, unless an object has errors. With one group, the warnings have built it already. */
+  modelOfAll(): Application | undefined {
     const [first = [], second] = this.#groups.values();
-    return this.#applicationOf(second === undefined ? first : [...this.#files.keys()]);
+    const application = this.#applicationOf(second === undefined ? first : [...this.#files.keys()]);
+    return application.around.objects.some(hasErrors) ? undefined : application;
   }
 
   /** The warnings that are not switched off, and hints about the comments that switch them off. Yields after each document. */
@@ -123,9 +125,11 @@ export class FileWarnings {
       const isBorrowed = (link: Link): boolean =>
         lacking.some((each) => keyOfLink(each) === keyOfLink(link) && (each.state === 'unknown' || link.targets.length > 0));
       const borrowed = lacking.length === 0 ? [] : shared.linksOf(object).filter(isBorrowed);
-      const met = brokenIn([...own.linksOf(object), ...borrowed], (link) => this.#isMetNearby(file, link));
+      const links = [...own.linksOf(object), ...borrowed];
+      const met = brokenIn(links, (link) => this.#isMetNearby(file, link));
       const mistakes = [...own.mistakesOf(object), ...brokenIn(borrowed, () => true)].filter((mistake) => !met.includes(mistake));
-      return { mistakes: this.#confirmed(mistakes, file), bugs: own.bugsOf(object) };
+      const sure = mistakes.filter((mistake) => !mayFollowFromError(mistake, links));
+      return { mistakes: this.#confirmed(sure, file), bugs: bugsIn(own, object) };
     };
   }
 
@@ -162,11 +166,13 @@ export class FileWarnings {
           application.linksOf(object),
           ({ wants, targets }) => targets.length === 0 && build.newNames.has(`${wants.kind}/${wants.name}`),
         );
-        const mistakes = application.mistakesOf(object).filter((mistake) => !renamed.includes(mistake));
+        const isSure = (mistake: Mistake): boolean =>
+          !renamed.includes(mistake) && !mayFollowFromError(mistake, application.linksOf(object));
+        const mistakes = application.mistakesOf(object).filter(isSure);
         return mistakes.map((mistake) => ({ mistake, folder: build.folder }));
       });
     });
-    const bugs = builds.flatMap((build) => (build.objectsOf.get(written) ?? []).flatMap((one) => this.#applicationOf(build).bugsOf(one)));
+    const bugs = builds.flatMap((build) => (build.objectsOf.get(written) ?? []).flatMap((one) => bugsIn(this.#applicationOf(build), one)));
     return { mistakes: mistakesInWritten(written, found, builds.length), bugs };
   }
 
@@ -208,25 +214,33 @@ export class FileWarnings {
           : this.#create(
               contents.flatMap(({ objects }) => objects.map(({ object }) => object)),
               contents.flatMap(({ unreadable }) => unreadable),
-              contents.flatMap(({ outline }) => outline ?? []),
             );
       this.#applications.set(source, application);
     }
     return application;
   }
 
-  #create(objects: readonly KubeObject[], unreadable: readonly ObjectName[], outlines: readonly KubeObject[] = []): Application {
+  #create(objects: readonly KubeObject[], unreadable: readonly ObjectName[]): Application {
     const { images, cluster, release } = this.#options;
     const stored = cluster === undefined ? [] : objectsBeside(cluster, objects, unreadable);
     return createApplication({
       scope: 'files',
       objects: [...objects, ...stored],
       unreadable,
-      outlines,
       release,
       ...(images && { images }),
     });
   }
+}
+
+/** Rules trust the server's validation, so one that fails beside an object with errors shows no bug. */
+function bugsIn(application: Application, object: KubeObject): readonly string[] {
+  const bugs = application.bugsOf(object);
+  return bugs.length > 0 && application.around.objects.some(hasErrors) ? [] : bugs;
+}
+
+function withValidFields(file: ManifestFile): ManifestFile {
+  return { ...file, documents: () => file.documents().map(({ start, document }) => ({ start, document: document.asMeant })) };
 }
 
 /** Without the path: a link begins at the name while its target is absent, and then at the key or port. */

@@ -3,11 +3,12 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import { objectOfValidManifest } from '../../application/manifest-object.ts';
 import type { ObjectName } from '../../application/model-types.ts';
-import { kindsWithPods } from '../../application/workload.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../../../clients/kubectl/values.ts';
 import { isTooDense, parseYaml, type YamlDocument } from '../../../clients/kubectl/yaml-documents.ts';
+import type { MeantObject } from '../explain/mistake-types.ts';
 import type { FieldPath, Range } from '../field-ranges.ts';
 import type { ManifestReading } from '../read-manifest.ts';
+import { noteErrors } from './doubts.ts';
 
 export interface WrittenObject {
   /** As the author wrote it. */
@@ -49,8 +50,6 @@ export interface WrittenPart extends Range {
 export interface Content {
   readonly objects: readonly WrittenObject[];
   readonly unreadable: readonly ObjectName[];
-  /** A workload with an error, as far as selectors need it. */
-  readonly outline?: KubeObject | undefined;
 }
 
 /** It lives as long as the file has this text, and computes each result once. */
@@ -59,6 +58,7 @@ export class WrittenDocument {
   readonly #reading: ManifestReading;
   readonly #release: Release;
   #content: Content | undefined;
+  #asMeant: WrittenDocument | undefined;
   #parsed: { readonly tree: YamlDocument | undefined } | undefined;
 
   constructor(text: string, reading: ManifestReading, release: Release) {
@@ -69,6 +69,16 @@ export class WrittenDocument {
 
   get content(): Content {
     return (this.#content ??= contentOf(this.text, this.#reading, this.#release));
+  }
+
+  /** The same text, with the valid fields of an object that has errors. Only warnings use it, because the server would store nothing. */
+  get asMeant(): WrittenDocument {
+    if (this.#reading.meant === undefined || this.content.objects.length > 0) return this;
+    if (this.#asMeant === undefined) {
+      this.#asMeant = new WrittenDocument(this.text, this.#reading, this.#release);
+      this.#asMeant.#content = meantContent(this.#reading.meant, this.#release) ?? this.content;
+    }
+    return this.#asMeant;
   }
 
   /** The offset of its first error. */
@@ -108,18 +118,16 @@ function contentOf(text: string, { outline, problems, value }: ManifestReading, 
     else objects.push({ manifest, object, root, release });
   };
   collect(value, [], '');
-  const hasDoubtfulLabels = problems.some(({ severity, code }) => severity === 'error' && /label|selector|metadata/i.test(code));
-  return { objects, unreadable, outline: objects.length > 0 || hasDoubtfulLabels ? undefined : workloadOutline(value) };
+  return { objects, unreadable };
 }
 
-/** Only a manifest with a selector counts, because a patch may have just some of the labels. */
-function workloadOutline(manifest: unknown): KubeObject | undefined {
-  const { kind, namespace, name } = nameIn(manifest);
-  const labels = valueAt(manifest, ['spec', 'template', 'metadata', 'labels']);
-  const hasLabels = isMap(labels) && Object.values(labels).every((value) => typeof value === 'string' && !/[{$]/.test(value));
-  if (!hasLabels || name === '' || !kindsWithPods.includes(kind) || !isMap(valueAt(manifest, ['spec', 'selector']))) return undefined;
-  const spec = { template: { metadata: { labels }, spec: { containers: [] } } };
-  return { apiVersion: 'apps/v1', kind, metadata: { name, namespace }, spec } as unknown as KubeObject;
+function meantContent(meant: MeantObject, release: Release): Content | undefined {
+  const { value: manifest } = meant;
+  const hasName = !meant.unknown.some(([part, field]) => part === 'metadata' && field !== 'labels' && field !== 'annotations');
+  const object = hasName ? objectOfValidManifest(manifest, release) : undefined;
+  if (object === undefined || !isMap(manifest)) return undefined;
+  noteErrors(object, meant);
+  return { objects: [{ manifest, object, root: [], release }], unreadable: [] };
 }
 
 /** The name is empty if the manifest has none, or if a template computes it. */
