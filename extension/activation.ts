@@ -57,7 +57,7 @@ import { showFailure } from './bug-report.ts';
 import { KubernetesVersion } from './project/kubernetes-version.ts';
 import { chooseClusterFor } from './lessons/own-file.ts';
 import { Rejections } from './views/rejections.ts';
-import { rowAliasOf } from './commands/row-menus.ts';
+import { needsCluster } from './commands/pickers.ts';
 import { createTourRoom } from './tour/tour-room.ts';
 import { loadTour } from './tour/load-tour.ts';
 import { tourPageType } from './views/registry.ts';
@@ -136,10 +136,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
 
 export function registerCommands<Services extends App>(app: Services, all: readonly Command<Services>[]): readonly vscode.Disposable[] {
   app.commands.push(...all);
-  return all.flatMap((command) => {
-    const ids = [command.id, rowAliasOf(command.id)?.id ?? []].flat();
-    return ids.map((id) => vscode.commands.registerCommand(id, (...args: unknown[]) => runCommand(app, command, args)));
-  });
+  return all.map((command) => vscode.commands.registerCommand(command.id, (...args: unknown[]) => runCommand(app, command, args)));
 }
 
 /** Everything that the user sees, besides the cluster view and the status bar. */
@@ -196,8 +193,16 @@ async function runCommand<Services extends App>(app: Services, command: Command<
     return void offer.then((choice) => choice && vscode.commands.executeCommand('kubelab.startExam'));
   }
   try {
+    if (args.length === 0 && needsCluster(command) && !(await offerCluster(app, command.title))) return;
     await command.run(app, ...args);
   } catch (error) {
     showFailure(app, command.title, error);
   }
+}
+
+/** Returns true if a cluster runs, or if the user has chosen to start one. A cluster that is on its way needs no question. */
+async function offerCluster(app: App, title: string): Promise<boolean> {
+  if (app.lab.state !== null) return true;
+  const question = { message: 'No cluster is running. Start one?', detail: `“${title}” needs a cluster.`, action: 'Start Cluster' };
+  return (app.keeper.running !== undefined || (await app.confirm(question))) && app.ensureCluster();
 }

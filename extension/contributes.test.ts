@@ -33,8 +33,9 @@ describe('package.json', () => {
 
   test('names every command once, in one namespace', () => {
     expect(new Set(ids).size).toBe(ids.length);
-    expect(ids.filter((id) => !/^_?kubelab\.[a-zA-Z]+$/.test(id))).toEqual([]);
-    const titles = contributes.commands.flatMap(({ command, title }) => (command.startsWith('_') ? [] : title));
+    expect(ids.filter((id) => !/^kubelab\.[a-zA-Z]+$/.test(id))).toEqual([]);
+    const hidden = contributes.menus['commandPalette']?.flatMap(({ command, when }) => (when === 'false' ? command : []));
+    const titles = contributes.commands.flatMap(({ command, title }) => (hidden?.includes(command) ? [] : title));
     expect(new Set(titles).size).toBe(titles.length);
   });
 
@@ -47,7 +48,7 @@ describe('package.json', () => {
     const places = Object.values(contributes.menus).flat();
     const portIds = portCommands.map(({ id }) => id);
     expect(places.filter(({ when }) => when?.includes('!kubelab.inBrowser'))).toEqual(
-      places.filter(({ command, when }) => portIds.includes(command?.replace(/^_/, '')) && when !== 'false'),
+      places.filter(({ command, when }) => portIds.includes(command) && when !== 'false'),
     );
     expect(contributes.menus['commandPalette']?.map(({ command }) => command)).toEqual(expect.arrayContaining(portIds));
   });

@@ -1,8 +1,7 @@
 // Generates `contributes`, `capabilities` and `activationEvents` of package.json from the registries.
 import { WORKLOAD_COLOURS } from '../lab-cluster/pictures/paint/inks.ts';
 import { liveLanguage, liveScheme } from '../lab-cluster/manifests/validation/live-edit.ts';
-import { type Command, fileActions, moreActions, paletteCondition, when as conditions } from './commands/command.ts';
-import { pickers } from './commands/pickers.ts';
+import { type Command, fileActions, moreActions, when as conditions } from './commands/command.ts';
 import { commands as sharedCommands } from './commands/registry.ts';
 import { lessonLanguages, lessonYaml } from './lessons/lesson-languages.ts';
 import { portCommands } from './ports/registry.ts';
@@ -24,17 +23,14 @@ import {
   tourPageType,
 } from './views/registry.ts';
 import { walkthrough } from './views/walkthrough.ts';
-import { menusOf, rowAliasOf } from './commands/row-menus.ts';
+import { menusOf } from './commands/row-menus.ts';
 
 const category = 'Kubelab';
 
 /** Before the activation, only VS Code's own keys tell a browser without a remote computer. */
 const hasPorts = '!kubelab.inBrowser && (!isWeb || remoteName)';
+const described = [...sharedCommands, ...portCommands];
 const commands = [...sharedCommands.map(withRowMenus), ...portCommands.map(withRowMenus).map(hiddenInBrowser)];
-const rowAliases = commands.flatMap(({ id, enablement }) => {
-  const alias = rowAliasOf(id);
-  return alias === undefined ? [] : [{ command: alias.id, title: alias.title, ...(enablement !== undefined && { enablement }) }];
-});
 
 const virtualWorkspaces = {
   supported: 'limited',
@@ -123,16 +119,13 @@ export function contribution(): Contribution {
     ],
     capabilities: { untrustedWorkspaces, virtualWorkspaces },
     contributes: {
-      commands: [
-        ...commands.map(({ id, title, keywords, icon, enablement }) => ({
-          command: id,
-          ...(keywords === undefined ? { title } : { title: `${title} (${keywords})`, shortTitle: title }),
-          category,
-          ...(icon !== undefined && { icon }),
-          ...(enablement !== undefined && { enablement }),
-        })),
-        ...rowAliases,
-      ],
+      commands: commands.map(({ id, title, icon, enablement }) => ({
+        command: id,
+        title,
+        category,
+        ...(icon !== undefined && { icon }),
+        ...(enablement !== undefined && { enablement }),
+      })),
       menus: menus(),
       submenus: [fileActions, moreActions],
       keybindings: terminalKeybindings,
@@ -159,12 +152,14 @@ export function contribution(): Contribution {
 
 /** The commands by the place where users find them, for the manual. */
 export function commandSections(): Readonly<Record<string, readonly Command<never>[]>> {
-  const listed = commands.filter((command) => paletteCondition(command) !== false);
-  const picked = Object.entries(pickers).map(
-    ([name, { title }]) => [title, commands.filter(({ picker }) => picker?.name === name)] as const,
-  );
-  const others = commands.filter((command) => command.picker === undefined && !listed.includes(command));
-  return { 'In the palette': listed, ...Object.fromEntries(picked), 'Only in menus, views and CodeLenses': others };
+  const sorted = described.toSorted((a, b) => a.title.localeCompare(b.title, 'en'));
+  const unlisted = sorted.filter(({ palette }) => palette === false);
+  return {
+    'In the palette': sorted.filter(({ palette }) => palette === undefined),
+    'In the palette when they apply': sorted.filter(({ palette }) => typeof palette === 'string'),
+    'More Commands…': unlisted.filter(({ picker }) => picker !== undefined),
+    'Only in menus, views and CodeLenses': unlisted.filter(({ picker }) => picker === undefined),
+  };
 }
 
 function workloadColours(): readonly object[] {
@@ -197,15 +192,14 @@ function menus(): Readonly<Record<string, readonly object[]>> {
   for (const command of commands) {
     const palette = paletteClause(command);
     if (palette !== '') add('commandPalette', { command: command.id, when: palette });
-    for (const { menu, when, group, label } of command.menus ?? []) {
+    for (const { menu, when, group } of command.menus ?? []) {
       add(menu === 'explorer/context' && group?.startsWith('7_kubelab') ? fileActions.id : menu, {
-        command: label === undefined ? command.id : rowAliasOf(command.id)?.id,
+        command: command.id,
         ...(when !== undefined && { when }),
         ...(group !== undefined && { group }),
       });
     }
   }
-  for (const { command } of rowAliases) add('commandPalette', { command, when: 'false' });
   // VS Code hides a submenu without entries.
   add('explorer/context', { submenu: fileActions.id, group: '7_kubelab' });
   add('view/item/context', { submenu: moreActions.id, when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '8_more' });
@@ -220,13 +214,13 @@ function withRowMenus(command: Command<never>): Command<never> {
 function hiddenInBrowser(command: Command<never>): Command<never> {
   const withPorts = (condition: string | undefined): string => (condition === undefined ? hasPorts : `${condition} && ${hasPorts}`);
   const places = (command.menus ?? []).map((place) => ({ ...place, when: withPorts(place.when) }));
-  const palette = paletteCondition(command);
+  const { palette } = command;
   return { ...command, palette: palette !== false && withPorts(palette), menus: places };
 }
 
 /** A mock exam hides the commands that it would refuse. */
 function paletteClause(command: Command<never>): string {
-  const condition = paletteCondition(command);
+  const condition = command.palette;
   return condition === false ? 'false' : [condition ?? [], command.isForExams ? [] : 'kubelab.exam != exam'].flat().join(' && ');
 }
 

@@ -17,7 +17,7 @@ async function openShop(opening: Promise<PageTab>, files?: Record<string, string
   await openText(tab, 'tea.yaml', shopSite(files));
   await tab.type('kubectl apply -f tea.yaml && kubectl rollout status deploy/tea && sleep 2 && echo is-$?');
   await tab.untilTerminalShows('is-0');
-  await tab.editor.getByRole('button', { name: 'Open', exact: true }).first().click();
+  await tab.editor.getByRole('button', { name: 'Open My App', exact: true }).first().click();
   const app = tab.page.frameLocator('iframe[data-view="kubelab.app"]');
   const shown = app.frameLocator('iframe');
   await shown.getByRole('heading', { name: 'Tea & Crème' }).waitFor();

@@ -6,6 +6,7 @@ import { hasCluster } from './picker-conditions.ts';
 export const addControlPlane = defineCommand({
   id: 'kubelab.addControlPlane',
   title: 'Add a Control-Plane Node',
+  palette: false,
   icon: '$(add)',
   picker: { name: 'cluster', hint: 'in a highly available cluster', when: hasCluster },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == section.replicated', group: '1_nodes@1' }],

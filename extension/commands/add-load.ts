@@ -1,4 +1,5 @@
 // Puts a load on the workload of an autoscaler, or doubles it, and opens the box that shows the effect.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { refOfManifest } from '../kube/resources.ts';
 import { showInformation, showWarning } from '../notifications.ts';
@@ -15,7 +16,8 @@ const PLURAL = 'horizontalpodautoscalers';
 
 export const addLoad = defineCommand({
   id: 'kubelab.addLoad',
-  title: 'Add Load',
+  title: ACTION_NAMES.addLoad,
+  palette: false,
   picker: { name: 'network', hint: 'watch a HorizontalPodAutoscaler (HPA) add pods' },
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
@@ -23,7 +25,7 @@ export const addLoad = defineCommand({
       return void showInformation(
         'The cluster has no autoscaler yet. Create one in the terminal: kubectl autoscale deployment NAME --max=5',
       );
-    const ref = refOfArgument(argument) ?? (await pickObject(app, 'Add load', [PLURAL]));
+    const ref = refOfArgument(argument) ?? (await pickObject(app, ACTION_NAMES.addLoad, [PLURAL]));
     if (ref === undefined) return;
     const { kind, name } = (await readObject<Autoscaler>(app.api, ref)).spec.scaleTargetRef;
     const workload = refOfManifest({ apiVersion: 'apps/v1', kind, name, namespace: ref.namespace ?? '' }, app.namespace);

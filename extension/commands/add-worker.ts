@@ -1,13 +1,13 @@
 // Adds a worker to the running cluster.
 import { vscode } from '../vscode.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { hasCluster } from './picker-conditions.ts';
 
 export const addWorker = defineCommand({
   id: 'kubelab.addWorker',
   title: 'Add a Worker Node',
+  needsCluster: true,
   icon: '$(add)',
-  palette: when.running,
   picker: { name: 'cluster', hint: 'more room for pods', when: hasCluster },
   menus: [
     { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == section.nodes', group: 'inline' },

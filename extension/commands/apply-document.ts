@@ -6,7 +6,7 @@ import { lensText } from './targets.ts';
 
 export const applyDocument = defineCommand({
   id: 'kubelab.applyDocument',
-  title: 'Apply This Manifest',
+  title: 'Apply',
   palette: false,
   async run(app, target) {
     const found = await lensText(app, target);

@@ -1,9 +1,10 @@
 // Breaks a part of the cluster, after it has said what will happen.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { defineCommand } from './command.ts';
 
 export const applyFault = defineCommand({
   id: 'kubelab.applyFault',
-  title: 'Inject a Fault…',
+  title: ACTION_NAMES.applyFault,
   icon: '$(zap)',
   picker: { name: 'faults', hint: 'memory leak, crash, latency, packet loss, DNS outage, lost quorum and more' },
   menus: [

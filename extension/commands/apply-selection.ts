@@ -9,6 +9,7 @@ import { lensText } from './targets.ts';
 export const applySelection = defineCommand({
   id: 'kubelab.applySelection',
   title: 'Apply Selection',
+  palette: 'editorHasSelection',
   picker: { name: 'files', hint: 'the selected text, or the manifest at the cursor' },
   menus: [{ menu: 'editor/context', when: `editorHasSelection && ${when.manifest}`, group: '7_kubelab@2' }],
   async run(app) {

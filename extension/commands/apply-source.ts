@@ -4,7 +4,7 @@ import { chosenUri, whenSource } from './source-commands.ts';
 
 export const applySource = defineCommand({
   id: 'kubelab.applySource',
-  title: 'Apply Folder, Chart or Overlay',
+  title: 'Apply Folder',
   icon: '$(play)',
   picker: { name: 'files', hint: 'try your repository, helm install, kubectl apply -k' },
   menus: [

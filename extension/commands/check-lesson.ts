@@ -2,11 +2,12 @@
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
-import { defineCommand } from './command.ts';
+import { defineCommand, when } from './command.ts';
 
 export const checkLesson = defineCommand({
   id: 'kubelab.checkLesson',
   title: 'Check Lesson',
+  palette: when.lessonFile,
   icon: '$(checklist)',
   picker: { name: 'lessons', hint: 'test a lesson that you wrote' },
   menus: [

@@ -8,8 +8,6 @@ export interface MenuPlace {
   readonly menu: string;
   readonly when?: string;
   readonly group?: string;
-  /** Replaces the title in the menu of an object. */
-  readonly label?: string;
 }
 
 export interface Command<Services = App> {
@@ -18,12 +16,14 @@ export interface Command<Services = App> {
   /** Shown after the category, for example `Start Cluster`. */
   readonly title: string;
   readonly icon?: string;
-  /** Words that people search for. They follow the title in brackets, because VS Code's palette searches nothing else. */
+  /** Further words for the search of Ask a Question and of the web app. No screen shows them. */
   readonly keywords?: string;
-  /** The condition under which the palette offers it. The default is always, or never for a command with a picker. */
+  /** The condition under which the palette lists it. The default is always. A rare command has `false` and a picker. */
   readonly palette?: string | false;
-  /** The picker that lists it. The palette is full, so a new command belongs in one. */
+  /** Its topic and hint. With them, More Commands… lists it unless the palette always does. */
   readonly picker?: PickerPlace<Services>;
+  /** It acts on what is in the cluster, so without one it offers to start one. The default is that of its picker. */
+  readonly needsCluster?: boolean;
   /** The condition under which the command can run at all. */
   readonly enablement?: string;
   readonly menus?: readonly MenuPlace[];
@@ -35,11 +35,6 @@ export interface Command<Services = App> {
 
 export function defineCommand<Services = App>(command: Command<Services>): Command<Services> {
   return command;
-}
-
-/** Undefined means always. */
-export function paletteCondition({ palette, picker }: Pick<Command<never>, 'palette' | 'picker'>): string | false | undefined {
-  return palette ?? (picker === undefined ? undefined : false);
 }
 
 /** The submenu of a row in the tree, for the commands that few users need. */
@@ -57,6 +52,11 @@ export const when = {
   running: 'kubelab.active',
   paused: 'kubelab.active && kubelab.paused',
   going: 'kubelab.active && !kubelab.paused',
+  lesson: 'kubelab.lesson',
+  recording: 'kubelab.recording',
+  lessonFile: 'resourceFilename == lesson.yaml',
+  /** The workspace has a chart or an overlay. */
+  sources: 'kubelab.hasSources',
   yaml,
   manifest,
   /** A closed file counts until it has been read, soon after the start. Any file may hold the values of a chart. */

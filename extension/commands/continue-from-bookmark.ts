@@ -1,10 +1,12 @@
 // Takes the cluster to a bookmark, also to one of another timeline.
+import { bookmarksView } from '../views/registry.ts';
 import { loadTime } from '../time/load-time.ts';
 import { defineCommand } from './command.ts';
 
 export const continueFromBookmark = defineCommand({
   id: 'kubelab.continueFromBookmark',
   title: 'Continue from a Bookmark',
+  palette: bookmarksView.when,
   icon: '$(debug-continue)',
   picker: { name: 'time', hint: 'return to a checkpoint' },
   menus: [

@@ -4,6 +4,7 @@ import { defineCommand } from './command.ts';
 export const debugCluster = defineCommand({
   id: 'kubelab.debugCluster',
   title: 'Debug the Cluster',
+  palette: false,
   icon: '$(debug-alt)',
   picker: { name: 'inspect', hint: 'step through events in the debugger' },
   async run(app) {

@@ -6,7 +6,7 @@ import { lensText } from './targets.ts';
 
 export const deleteDocument = defineCommand({
   id: 'kubelab.deleteDocument',
-  title: 'Delete This Manifest’s Objects',
+  title: 'Delete',
   palette: false,
   async run(app, target) {
     const found = await lensText(app, target);

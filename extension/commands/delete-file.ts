@@ -9,6 +9,7 @@ import { hasCluster } from './picker-conditions.ts';
 export const deleteFile = defineCommand({
   id: 'kubelab.deleteFile',
   title: 'Delete This File’s Objects',
+  palette: false,
   icon: '$(trash)',
   picker: { name: 'files', hint: 'kubectl delete -f, helm uninstall', when: hasCluster },
   menus: [

@@ -1,4 +1,5 @@
 // Deletes an object of the cluster. If the cluster would delete other objects with it, it asks the user first.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
 import { objectPath, qualified } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -11,7 +12,7 @@ import { flashKubectl, kubectlLine } from '../kube/kubectl-line.ts';
 
 export const deleteObject = defineCommand({
   id: 'kubelab.delete',
-  title: 'Delete Object',
+  title: ACTION_NAMES.delete,
   icon: '$(trash)',
   picker: { name: 'change', hint: 'a pod, a Deployment or any other resource' },
   async run(app, argument) {

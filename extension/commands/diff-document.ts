@@ -14,7 +14,7 @@ import { apiForAction } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 
 export const diffDocument = defineCommand({
   id: 'kubelab.diffDocument',
-  title: 'Diff Against the Cluster',
+  title: 'Diff',
   menus: [{ menu: 'editor/context', when: `${when.running} && ${when.manifest} && !(${whenSource.open})`, group: '7_kubelab@2' }],
   picker: { name: 'files', hint: 'a dry run that shows what Apply would change' },
   async run(app, target) {

@@ -4,7 +4,7 @@ import { chosenUri, whenSource } from './source-commands.ts';
 
 export const diffSource = defineCommand({
   id: 'kubelab.diffSource',
-  title: 'Diff Chart or Overlay',
+  title: 'Diff',
   icon: '$(diff)',
   palette: false,
   menus: [

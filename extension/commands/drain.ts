@@ -1,4 +1,5 @@
 // Runs `kubectl drain` in the terminal, which shows each eviction and what it waits for. It asks first if pods or data would be lost.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { BASE_RELEASE, type ObjectList } from '../../lab-cluster/index.ts';
 import { shellLine } from '../../lab-cluster/base/text/shell-word.ts';
 import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
@@ -17,7 +18,7 @@ const LOSSES = {
 
 export const drain = defineCommand({
   id: 'kubelab.drain',
-  title: 'Drain Node',
+  title: ACTION_NAMES.drain,
   picker: { name: 'change', hint: 'kubectl drain: evict its pods for maintenance' },
   async run(app, argument) {
     const node = await nodeTarget(app, argument, 'Drain a node');

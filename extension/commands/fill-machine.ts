@@ -4,6 +4,7 @@ import { defineMachineCommand } from './machine-command.ts';
 export const fillMachine = defineMachineCommand({
   id: 'kubelab.fillMachine',
   title: 'Fill or Free Node Disk',
+  palette: false,
   picker: { name: 'faults', hint: 'disk pressure and evictions' },
   part: 'disk',
 });

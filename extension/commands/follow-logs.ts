@@ -1,4 +1,5 @@
 // Opens a terminal that shows the log of a container, or those of all pods of a workload or Service.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { startLog } from '../pods/log.ts';
 import { defineTerminalCommand } from './terminal-command.ts';
 import { shellLine } from '../../lab-cluster/base/text/shell-word.ts';
@@ -12,7 +13,7 @@ import { refOfArgument } from './targets.ts';
 
 const ofOnePod = defineTerminalCommand({
   id: 'kubelab.followLogs',
-  title: 'Follow Logs',
+  title: ACTION_NAMES.followLogs,
   icon: 'output',
   withInit: true,
   start: startLog,

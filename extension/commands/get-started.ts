@@ -4,7 +4,7 @@ import { defineCommand } from './command.ts';
 
 export const getStarted = defineCommand({
   id: 'kubelab.getStarted',
-  title: 'Get Started',
+  title: 'Get Started (Tutorial)',
   keywords: 'Walkthrough, Tour',
   async run(app, step) {
     await (await loadTour(app)).open(step);

@@ -6,6 +6,7 @@ import { hasLesson } from './picker-conditions.ts';
 export const importProgress = defineCommand({
   id: 'kubelab.importProgress',
   title: 'Import Course Progress',
+  palette: false,
   picker: { name: 'lessons', hint: 'from an exported file', when: (app) => !hasLesson(app) },
   menus: [{ menu: 'view/title', when: 'view == kubelab.lessons', group: '1_learner@2' }],
   run: (app, file) => app.course.load().progress.importFile(file instanceof vscode.Uri ? file : undefined),

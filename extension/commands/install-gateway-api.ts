@@ -7,6 +7,7 @@ import { defineCommand } from './command.ts';
 export const installGatewayApi = defineCommand({
   id: 'kubelab.installGatewayApi',
   title: 'Install the Gateway API',
+  palette: false,
   picker: { name: 'network', hint: 'its CRDs and a controller' },
   async run(app) {
     if (!(await app.ensureCluster())) return;

@@ -6,6 +6,7 @@ import { componentTarget } from './targets.ts';
 export const killComponent = defineCommand({
   id: 'kubelab.killComponent',
   title: 'Kill a Component',
+  palette: false,
   icon: '$(debug-disconnect)',
   picker: { name: 'faults', hint: 'crash the scheduler, the API server, etcd or a kubelet' },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == component.up', group: 'inline' }],

@@ -1,4 +1,5 @@
 // Opens a pod, a node, a controller or the scheduler in the cluster view.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 import { defineCommand } from './command.ts';
@@ -8,7 +9,7 @@ const onObject = 'view == kubelab.explorer && viewItem =~ /^object\\.(pods|nodes
 
 export const lookInside = defineCommand({
   id: 'kubelab.lookInside',
-  title: 'Look Inside',
+  title: ACTION_NAMES.lookInside,
   icon: '$(zoom-in)',
   palette: false,
   menus: [
@@ -19,7 +20,7 @@ export const lookInside = defineCommand({
     if (!(await app.ensureCluster())) return;
     const row = typeof argument === 'string' ? parseNodeId(argument) : undefined;
     if (row?.type === 'component') return app.clusterView.showBox(row.name);
-    const ref = refOfArgument(argument) ?? (await pickObject(app, 'Look inside', ['pods', 'nodes']));
+    const ref = refOfArgument(argument) ?? (await pickObject(app, ACTION_NAMES.lookInside, ['pods', 'nodes']));
     if (ref !== undefined) app.clusterView.showBox(refText(ref));
   },
 });

@@ -4,6 +4,7 @@ import { defineCommand } from './command.ts';
 export const manageDownloads = defineCommand({
   id: 'kubelab.manageDownloads',
   title: 'Manage Downloads',
+  palette: false,
   picker: { name: 'share', hint: 'the cache and the allowed hosts' },
   run: async (app) => (await app.terminals.loadDownloads()).manage(),
 });

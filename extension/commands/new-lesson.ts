@@ -5,6 +5,7 @@ import { hasLesson } from './picker-conditions.ts';
 export const newLesson = defineCommand({
   id: 'kubelab.newLesson',
   title: 'New Lesson',
+  palette: false,
   picker: { name: 'lessons', hint: 'write your own from a template', when: (app) => !hasLesson(app) },
   menus: [{ menu: 'view/title', when: 'view == kubelab.lessons', group: '2_teacher@1' }],
   run: (app, title) => app.course.load().teacher.create(typeof title === 'string' ? title : undefined),

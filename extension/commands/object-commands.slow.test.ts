@@ -1,4 +1,7 @@
 // Tests the commands that show and change objects of the cluster, send packets, and control time.
+import { portCommands } from '../ports/registry.ts';
+import { commands } from './registry.ts';
+import { needsCluster } from './pickers.ts';
 import { expect, test } from 'vitest';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { deploymentText, podText, serviceText, together } from '../test/manifests.ts';
@@ -39,22 +42,25 @@ const needCluster = [
   ...['sendTraffic', 'stopTraffic', 'applyFile', 'deleteFile', 'diffDocument', 'openSession', 'importObjects'],
 ];
 
-test('a command that needs a cluster tries to start one, and does nothing more if that fails', async () => {
+test('a command that needs a cluster starts one or offers to, and does nothing more if that fails', async () => {
   await withUser(
     { hasCluster: false, settings: { 'kubelab.workers': -1 }, files: { 'web.yaml': deploymentText('web', 1) } },
     async (user) => {
       await user.opens('web.yaml');
       await user.waits(1);
+      const all = [...commands, ...portCommands];
       const seen = new Map<string, readonly string[]>();
       for (const command of needCluster) {
         await user.quietly(async () => {
           await user.runs('stop');
           const { lines } = user.window.screen;
           const start = lines.length + 2;
+          const isOffered = all.some((each) => each.id === `kubelab.${command}` && needsCluster(each));
+          if (isOffered) user.answers('Start Cluster');
           await user.runs(command, ...(/Session|import/.test(command) ? [Uri.file('/session.kubelab')] : []));
           seen.set(
             command,
-            lines.slice(start).map((line) => line.trim().replace(/(did not start).*/, '$1')),
+            lines.slice(start + (isOffered ? 3 : 0)).map((line) => line.trim().replace(/(did not start).*/, '$1')),
           );
         });
       }

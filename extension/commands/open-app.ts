@@ -1,18 +1,19 @@
 // Shows the page of a Service, or of a rule of an Ingress or route, in a tab. Its requests pass the simulated network.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { showInformation } from '../notifications.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { entranceButton, entranceTarget } from './entrance-target.ts';
 
 export const openApp = defineCommand({
   id: 'kubelab.openApp',
-  title: 'Open My App',
+  title: ACTION_NAMES.openApp,
+  needsCluster: true,
   icon: '$(globe)',
-  palette: when.running,
   keywords: 'Service, Ingress, Browser',
   menus: [entranceButton(1)],
   async run(app, ...args) {
     if (!(await app.ensureCluster())) return;
-    const entrance = await entranceTarget(app, args, 'Open my app');
+    const entrance = await entranceTarget(app, args, ACTION_NAMES.openApp);
     if (entrance === undefined) return;
     if (!entrance.canOpen) return void showInformation(`A browser needs TCP, so it cannot open ${entrance.label}. Send a request instead.`);
     await (await import('../app-page/app-panel.ts')).showEntrance(app, entrance);

@@ -4,7 +4,7 @@ import { defineCommand } from './command.ts';
 
 export const openKubelabTerminal = defineCommand({
   id: 'kubelab.openKubelabTerminal',
-  title: 'Open a Terminal',
+  title: 'Open a Terminal (kubectl)',
   icon: '$(terminal)',
   keywords: 'kubectl, helm',
   menus: [

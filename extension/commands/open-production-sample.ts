@@ -5,6 +5,7 @@ import { openSample } from './open-sample.ts';
 export const openProductionSample = defineCommand({
   id: 'kubelab.openProductionSample',
   title: 'Open a Sample for Production',
+  palette: false,
   picker: { name: 'samples', hint: 'with a probe and a disruption budget' },
   run: (app) => openSample.run(app, 'production-app.yaml'),
 });

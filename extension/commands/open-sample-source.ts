@@ -8,6 +8,7 @@ import { defineCommand } from './command.ts';
 export const openSampleChart = defineCommand({
   id: 'kubelab.openSampleChart',
   title: 'Open a Sample Chart',
+  palette: false,
   picker: { name: 'samples', hint: 'Helm' },
   run: (app) => openCopy(app, 'charts/greeter', 'values.yaml'),
 });
@@ -15,6 +16,7 @@ export const openSampleChart = defineCommand({
 export const openSampleOverlay = defineCommand({
   id: 'kubelab.openSampleOverlay',
   title: 'Open a Sample Overlay',
+  palette: false,
   picker: { name: 'samples', hint: 'Kustomize' },
   run: (app) => openCopy(app, 'overlays', 'prod/kustomization.yaml'),
 });

@@ -5,6 +5,7 @@ import { openSample } from './open-sample.ts';
 export const openSampleWithTypo = defineCommand({
   id: 'kubelab.openSampleWithTypo',
   title: 'Open a Sample with a Typo',
+  palette: false,
   picker: { name: 'samples', hint: 'see how the editor validates YAML' },
   run: (app) => openSample.run(app, 'deployment.yaml'),
 });

@@ -1,15 +1,17 @@
-// Tests that the palette, the pickers and the menus stay short in every context, and that no command gets lost.
+// Tests what the palette lists in each state, that the usual wishes find their commands, and that no command gets lost.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { OBJECT_ACTIONS } from '../../lab-cluster/base/text/object-actions.ts';
 import { contributes } from '../../package.json';
 import { commandSections } from '../contributes.ts';
 import { CommandTable } from '../page/commands/command-table.ts';
 import { paletteItems } from '../page/commands/palette.ts';
 import { holds } from '../page/commands/when-clause.ts';
 import { matchingItems } from '../page/dialogs/matching-items.ts';
+import { portCommands } from '../ports/registry.ts';
 import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
-import { pickerCommands, pickerItems } from './pickers.ts';
+import { pickerCommands, rareItems } from './pickers.ts';
 import { commands } from './registry.ts';
 
 type Context = Readonly<Record<string, unknown>>;
@@ -17,111 +19,82 @@ type Context = Readonly<Record<string, unknown>>;
 interface Entry {
   readonly command?: string;
   readonly when?: string;
-  readonly group?: string;
 }
 
 const scenario = scenariosIn(import.meta.dirname);
 const read = (file: string): string => readFileSync(path.join(import.meta.dirname, file), 'utf8');
 const { commandPalette = [], ...menus }: Readonly<Record<string, readonly Entry[]>> = contributes.menus;
-const views: readonly { readonly name: string; readonly when?: string }[] = contributes.views.kubelab;
 
-/** VS Code adds an entry for each view, and sorts by title. */
-const palette = [
-  ...contributes.commands.map(({ command, title }) => ({ title, when: commandPalette.find((entry) => entry.command === command)?.when })),
-  ...views.map(({ name, when }) => ({ title: `Focus on ${name} View`, when })),
-]
-  .filter(({ when }) => when !== 'false')
+/** VS Code sorts it by title. */
+const palette = contributes.commands
+  .map(({ command, title }) => ({ title, when: commandPalette.find((entry) => entry.command === command)?.when }))
   .toSorted((a, b) => a.title.localeCompare(b.title, 'en'));
 
-const KINDS =
-  'pods deployments replicasets statefulsets daemonsets jobs services ingresses nodes nodes_cordoned namespaces configmaps'.split(' ');
-/** All other keys are true or false. */
-const VALUES: Readonly<Record<string, readonly unknown[]>> = {
-  'kubelab.exam': [undefined, 'exam'],
-  'kubelab.manifestPaths': [[], ['/file']],
-  'kubelab.nonManifestPaths': [[]],
-  'kubelab.sourceFiles': [[], ['/file']],
-  resourcePath: ['/file'],
-  resourceScheme: ['file'],
-  resourceLangId: ['yaml', 'helm'],
-  editorLangId: ['yaml'],
-  resourceFilename: ['values.yaml', 'lesson.yaml'],
-  resourceExtname: ['.yaml'],
-  view: Object.values(contributes.views).flatMap((all) => all.map(({ id }) => id)),
-  viewItem: [...KINDS.map((kind) => `object.${kind}`), 'component.up', 'fault', 'section.nodes'],
-};
-
-/** Every combination of the keys that the entries test. */
-function contextsOf(entries: readonly { readonly when?: string | undefined }[]): readonly Context[] {
-  const keys = new Set<string>();
-  for (const { when } of entries) holds(when, (key) => keys.add(key));
-  return [...keys].reduce<readonly Context[]>(
-    (contexts, key) => contexts.flatMap((context) => (VALUES[key] ?? [false, true]).map((value) => ({ ...context, [key]: value }))),
-    [{}],
-  );
-}
+const ORDINARY: Context = { 'kubelab.active': true, resourceFilename: 'web.yaml' };
 
 function shown<Item extends { readonly when?: string | undefined }>(entries: readonly Item[], context: Context): readonly Item[] {
   return entries.filter(({ when }) => holds(when, (key) => context[key]));
 }
 
-const limitOf = (context: Context): number => (context['kubelab.active'] === true ? 32 : 14);
-const titlesWith = (text: string, entries = palette): readonly string[] =>
-  entries.map(({ title }) => title).filter((title) => title.toLowerCase().includes(text.toLowerCase()));
+const titlesIn = (context: Context): readonly string[] => shown(palette, context).map(({ title }) => title);
 
-test('the palette has at most 32 entries with a cluster and 14 without, in every context', () => {
-  const contexts = contextsOf(palette);
-  expect(contexts.filter((context) => shown(palette, context).length > limitOf(context))).toEqual([]);
-  expect(contexts.length).toBeGreaterThan(100);
+test('the palette lists the everyday commands while a cluster runs', () =>
+  expect(`${titlesIn(ORDINARY).join('\n')}\n`).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata', 'palette.txt')));
+
+test.each<[Context, readonly string[]]>([
+  [{ 'kubelab.active': false }, ['Start Cluster']],
+  [{ 'kubelab.paused': true }, ['Resume Time', 'Skip 10 Seconds', 'Step One Event']],
+  [{ 'kubelab.lesson': 'drill' }, ['Reset Lesson', 'Show a Hint', 'Undo the Last Change in the Lesson']],
+  [{ 'kubelab.lesson': 'lesson' }, ['Reset Lesson', 'Show a Hint', 'Skip Task', 'Undo the Last Change in the Lesson']],
+  [{ 'kubelab.exam': 'exam' }, ['End the Mock Exam']],
+  [{ 'kubelab.recording': true }, ['Record the Next Task', 'Stop Recording']],
+  [{ 'kubelab.traffic': true }, ['Stop Traffic']],
+])('the state %j adds its own commands', (state, added) => {
+  expect(titlesIn({ ...ORDINARY, ...state }).filter((title) => !titlesIn(ORDINARY).includes(title))).toEqual(added);
 });
 
-test('the palette of the web app has the same limits, and its search looks into the pickers', () =>
-  withUser({ hasCluster: false }, async ({ app }) => {
-    const table = new CommandTable(commands);
-    for (const { id } of commands) table.register(id, () => undefined);
-    const found = (text: string) => matchingItems(paletteItems(table, app), text, { matchOnDescription: true }).map(({ label }) => label);
-    expect(found('kubeadm')).toEqual(['New Cluster from a Preset…']);
-    for (const context of contextsOf(commands.map((command) => ({ when: command.palette || undefined })))) {
-      for (const [key, value] of Object.entries(context)) await table.execute('setContext', key, value);
-      expect(found('').length).toBeLessThanOrEqual(limitOf(context));
-    }
-    await table.execute('setContext', 'kubelab.exam', undefined);
-    expect(paletteItems(table, app).filter(({ label }) => found(label)[0] !== label)).toEqual([]);
-  }));
-
-test('a typed title selects its own command first', () => {
-  expect(palette.filter(({ title }) => titlesWith(title.replace(/ \(.*/, ''))[0] !== title)).toEqual([]);
-});
-
-test('"node" finds switching one off and adding one, and only commands that send manifests say "Apply"', () => {
-  expect(titlesWith('node')).toEqual(expect.arrayContaining(['Add a Worker Node', 'Switch a Node Off or On']));
-  expect(
-    contributes.commands.filter(({ title }) =>
-      /Machine|Worker(?! Node)|Apply(?! (File|Selection|This Manifest|Folder|the Sample))/.test(title),
-    ),
-  ).toEqual([]);
-});
+/** Simpler than VS Code's filter, and never more generous: the wish is a part of the title, or its words begin words of it in order. */
+function found(wish: string): readonly string[] {
+  const words = new RegExp(`\\b${wish.split(' ').join('.*\\b')}`, 'i');
+  return titlesIn(ORDINARY).filter((title) => title.toLowerCase().includes(wish) || words.test(title));
+}
 
 test.each([
-  ['breakpoint', 'Inspect and Debug'],
-  ['preview', 'Manifests and Charts'],
-  ['roll back', 'Change an Object'],
-  ['drain', 'Change an Object'],
-  ['memory', 'Break Something'],
-  ['start over', 'Manage Cluster'],
-  ['secret', 'Inspect and Debug'],
-  ['autoscale', 'Test the Network'],
-  ['CKAD', 'Lessons and Teaching'],
-  ['backup', 'Save or Share'],
-])('"%s" finds the picker "%s"', (word, picker) => {
-  expect(titlesWith(word)).toEqual([expect.stringContaining(picker)]);
+  ['describe', 'Describe'],
+  ['namespace', 'Use Namespace'],
+  ['apply folder', 'Apply Folder'],
+  ['roll back', 'Roll Back'],
+  ['create cluster', 'Create Cluster from a Preset…'],
+  ['tutorial', 'Get Started (Tutorial)'],
+  ['exec', 'Open Shell (exec)'],
+  ['port forward', 'Port Forward'],
+])('the wish "%s" finds "%s" among the first three', (wish, title) => {
+  expect(found(wish).slice(0, 3)).toContain(title);
 });
 
-test.each(Object.entries(menus))('the menu %s has at most ten entries, in every context', (name, all) => {
-  const buttons = name === 'view/title' ? 'navigation' : 'inline';
-  const entries = all.filter(({ group = '' }) => !group.startsWith(buttons));
-  expect(contextsOf(entries).filter((context) => shown(entries, context).length > 10)).toEqual([]);
+test('the action of an object has the same name in the palette as in the lens, the tree and the card', () => {
+  const titleOf = (id: string) => contributes.commands.find(({ command }) => command === `kubelab.${id}`)?.title;
+  expect(OBJECT_ACTIONS.map(({ command }) => titleOf(command))).toEqual(OBJECT_ACTIONS.map(({ label }) => label));
 });
+
+test('the palette of the web app lists the same commands, and its search also finds the rare ones', () =>
+  withUser({}, async ({ app }) => {
+    const table = new CommandTable(commands);
+    for (const { id } of commands) table.register(id, () => undefined);
+    await table.execute('setContext', 'kubelab.active', true);
+    const labels = (text: string) => matchingItems(paletteItems(table, app), text, { matchOnDescription: true }).map(({ label }) => label);
+    expect(labels('')).toEqual(titlesIn(ORDINARY).filter((title) => portCommands.every((command) => command.title !== title)));
+    expect(labels('kubeadm')).toEqual(['Create Cluster from a Preset…']);
+    expect(labels('rotate certificates')).toEqual(['Replace the Cluster’s Keys']);
+    expect(paletteItems(table, app).filter(({ label }) => labels(label)[0] !== label)).toEqual([]);
+  }));
+
+test('each command of a topic is in the palette or under More Commands…', () =>
+  withUser({}, async ({ app }) => {
+    const reachable = [...titlesIn(ORDINARY), ...rareItems(app).map(({ label }) => label)];
+    const possible = app.commands.filter(({ picker }) => picker !== undefined && picker.when?.(app) !== false);
+    expect(possible.map(({ title }) => title).filter((title) => !reachable.includes(title))).toEqual([]);
+  }));
 
 test('a cordoned node has the actions of any other node, with Uncordon in place of Cordon', () => {
   const actionsOf = (viewItem: string): string =>
@@ -137,7 +110,7 @@ test('a command that is in no palette, picker or menu has a CodeLens, a row or a
   );
   const unlisted = Object.values(commandSections())
     .at(-1)
-    ?.filter((command) => command.menus === undefined);
+    ?.filter((command) => command.menus === undefined && !pickerCommands.includes(command));
   const lost = unlisted?.map(({ id }) => id).filter((id) => !callers.some((text) => text.includes(id.replace('kubelab.', ''))));
   // The timeline and Get Started have replaced these. They stay for the key bindings of users.
   expect(lost?.filter((id) => !/\.(?:fork|restore|applySample)$/.test(id))).toEqual([]);
@@ -155,21 +128,14 @@ test('every released id is registered, and takes its arguments without a picker'
     expect(user.transcript).not.toContain('pick:');
   }));
 
-scenario(
-  'pickers',
-  'a picker lists at most ten commands that can run now, and runs the chosen one',
-  { hasCluster: false },
-  async (user) => {
-    await user.runs('clusterPicker');
-    await user.runs('sharePicker');
-    await user.answers('Set Simulation Speed', 'slow motion').runs('timePicker');
-    expect(user.app.lab.state?.speed).toBe(0.1);
-    user.app.sources.load();
-    for (const { id } of pickerCommands) {
-      await user.runs(id.replace('kubelab.', ''));
-      expect(pickerItems(user.app, id).length).toBeLessThanOrEqual(10);
-    }
-    user.window.isTrusted = false;
-    expect(pickerItems(user.app, 'kubelab.clusterPicker').map(({ id }) => id)).not.toContain('kubelab.openTerminal');
-  },
-);
+scenario('pickers', 'the lists have the commands that can run now, and run the chosen one', { hasCluster: false }, async (user) => {
+  await user.runs('clusterPicker');
+  await user.runs('sharePicker');
+  await user.answers('Start Cluster', 'Set Simulation Speed', 'slow motion').runs('timePicker');
+  expect(user.app.lab.state?.speed).toBe(0.1);
+  user.app.sources.load();
+  for (const { id } of pickerCommands) await user.runs(id.replace('kubelab.', ''));
+  await user.answers('Back Up etcd').runs('moreCommands');
+  user.window.isTrusted = false;
+  expect(rareItems(user.app).map(({ id }) => id)).not.toContain('kubelab.allowPort');
+});

@@ -14,5 +14,6 @@ export interface ListedCommand<Services> {
   readonly id: string;
   readonly title: string;
   readonly keywords?: string;
+  readonly palette?: string | false;
   readonly picker?: PickerPlace<Services>;
 }

@@ -1,10 +1,11 @@
-// The pickers keep the palette short: each is one entry there, and lists the commands that name it in their field `picker`.
+// The lists of commands. More Commands… in the palette has the rare ones. The menu of the tree's title has a list for each topic.
 import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
 import { type Command, when } from './command.ts';
-import type { PickerName } from './picker-place.ts';
+import type { ListedCommand, PickerName } from './picker-place.ts';
 
-interface Picker extends Pick<Command, 'id' | 'title' | 'keywords'> {
+interface Picker extends Pick<Command, 'id' | 'title'> {
+  /** It holds for the commands of this topic too. */
   readonly needsCluster?: true;
   /** Its place in the menu of the tree's title. */
   readonly group?: string;
@@ -16,85 +17,54 @@ interface PickerItem {
   readonly description: string;
 }
 
-export const pickers: Readonly<Record<PickerName, Picker>> = {
-  faults: {
-    id: 'kubelab.faultsPicker',
-    title: 'Break Something…',
-    keywords: 'Node Failure, Memory, Kill, Fault, Repair',
-    needsCluster: true,
-    group: '1_use@1',
-  },
-  time: {
-    id: 'kubelab.timePicker',
-    title: 'Time Travel…',
-    keywords: 'Skip Ahead, Speed, Step, Undo, Bookmarks',
-    needsCluster: true,
-    group: '1_use@2',
-  },
-  inspect: {
-    id: 'kubelab.inspectPicker',
-    title: 'Inspect and Debug…',
-    keywords: 'Events, Secret, etcd, Breakpoints',
-    needsCluster: true,
-    group: '1_use@3',
-  },
-  change: {
-    id: 'kubelab.changePicker',
-    title: 'Change an Object…',
-    keywords: 'Scale, Edit, Restart, Roll Back, Drain',
-    needsCluster: true,
-    group: '1_use@4',
-  },
-  network: {
-    id: 'kubelab.networkPicker',
-    title: 'Test the Network…',
-    keywords: 'Request, Traffic, Autoscale, Gateway',
-    needsCluster: true,
-    group: '1_use@5',
-  },
-  files: { id: 'kubelab.filesPicker', title: 'Manifests and Charts…', keywords: 'Diff, Preview, Rehearse, Helm' },
-  share: {
-    id: 'kubelab.sharePicker',
-    title: 'Save or Share…',
-    keywords: 'Link, Export Diagram, Backup, Import',
-    group: '8_manage@1',
-  },
-  cluster: {
-    id: 'kubelab.clusterPicker',
-    title: 'Manage Cluster…',
-    keywords: 'Reset, Start Over, Presets, Remove a Node',
-    group: '8_manage@2',
-  },
-  lessons: {
-    id: 'kubelab.lessonsPicker',
-    title: 'Lessons and Teaching…',
-    keywords: 'Mock Exam, CKAD, Hint, Write',
-  },
-  samples: { id: 'kubelab.samplesPicker', title: 'Samples and Help…', keywords: 'Manual, Example App, Features' },
+const pickers: Readonly<Record<PickerName, Picker>> = {
+  faults: { id: 'kubelab.faultsPicker', title: 'Break Something…', needsCluster: true, group: '1_use@1' },
+  time: { id: 'kubelab.timePicker', title: 'Time Travel…', needsCluster: true, group: '1_use@2' },
+  inspect: { id: 'kubelab.inspectPicker', title: 'Inspect and Debug…', needsCluster: true, group: '1_use@3' },
+  change: { id: 'kubelab.changePicker', title: 'Change an Object…', needsCluster: true, group: '1_use@4' },
+  network: { id: 'kubelab.networkPicker', title: 'Test the Network…', needsCluster: true, group: '1_use@5' },
+  files: { id: 'kubelab.filesPicker', title: 'Manifests and Charts…' },
+  share: { id: 'kubelab.sharePicker', title: 'Save or Share…', group: '8_manage@1' },
+  cluster: { id: 'kubelab.clusterPicker', title: 'Manage Cluster…', group: '8_manage@2' },
+  lessons: { id: 'kubelab.lessonsPicker', title: 'Lessons and Teaching…' },
+  samples: { id: 'kubelab.samplesPicker', title: 'Samples and Help…' },
 };
 
-export const pickerCommands = Object.values(pickers).map(
-  ({ needsCluster, group, ...described }): Command => ({
+export const pickerCommands = Object.entries(pickers).map(
+  ([name, { group, ...described }]): Command => ({
     ...described,
-    ...(needsCluster && { palette: when.running }),
+    palette: false,
     menus:
       group === undefined
         ? []
-        : [{ menu: 'view/title', when: `view == kubelab.explorer${needsCluster ? ` && ${when.running}` : ''}`, group }],
-    async run(app) {
-      if (needsCluster && !(await app.ensureCluster())) return;
-      const options = { title: described.title.replace('…', ''), placeHolder: 'What do you want to do?', matchOnDescription: true };
-      const chosen = await vscode.window.showQuickPick(pickerItems(app, described.id), options);
-      if (chosen !== undefined) await vscode.commands.executeCommand(chosen.id);
-    },
+        : [{ menu: 'view/title', when: `view == kubelab.explorer${described.needsCluster ? ` && ${when.running}` : ''}`, group }],
+    run: (app) =>
+      pickCommand(
+        described.title,
+        itemsOf(app, ({ picker }) => picker?.name === name),
+      ),
   }),
 );
 
-/** What the picker with this command id lists now. */
-export function pickerItems(app: App, pickerId: string): readonly PickerItem[] {
-  return app.commands.flatMap(({ id, title, picker }) =>
-    picker !== undefined && pickers[picker.name].id === pickerId && picker.when?.(app) !== false
-      ? [{ id, label: title, description: picker.hint }]
-      : [],
-  );
+export function needsCluster({ needsCluster: own, picker }: Pick<Command<never>, 'needsCluster' | 'picker'>): boolean {
+  return own ?? (picker !== undefined && pickers[picker.name].needsCluster === true);
+}
+
+/** The commands that can run now, and that the palette lists only in some states, or never. */
+export function rareItems(app: App): readonly PickerItem[] {
+  return itemsOf(app, ({ palette }) => palette !== undefined).toSorted((a, b) => a.label.localeCompare(b.label, 'en'));
+}
+
+export async function pickCommand(title: string, items: readonly PickerItem[]): Promise<void> {
+  const options = { title: title.replace('…', ''), placeHolder: 'What do you want to do?', matchOnDescription: true };
+  const chosen = await vscode.window.showQuickPick(items, options);
+  if (chosen !== undefined) await vscode.commands.executeCommand(chosen.id);
+}
+
+function itemsOf(app: App, isWanted: (command: ListedCommand<App>) => boolean): readonly PickerItem[] {
+  return app.commands
+    .filter(isWanted)
+    .flatMap(({ id, title, picker }) =>
+      picker === undefined || picker.when?.(app) === false ? [] : [{ id, label: title, description: picker.hint }],
+    );
 }

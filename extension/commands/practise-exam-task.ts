@@ -5,6 +5,7 @@ import { defineCommand } from './command.ts';
 export const practiseExamTask = defineCommand({
   id: 'kubelab.practiseExamTask',
   title: 'Practise an Exam Task',
+  palette: false,
   picker: { name: 'lessons', hint: 'one CKA or CKAD task, without a clock' },
   async run(app, given) {
     const { exams } = app.course.load();

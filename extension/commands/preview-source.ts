@@ -1,10 +1,11 @@
 // Shows the objects that a chart or an overlay gives, beside its file. It starts no cluster.
-import { defineCommand } from './command.ts';
+import { defineCommand, when } from './command.ts';
 import { chosenUri, whenSource } from './source-commands.ts';
 
 export const previewSource = defineCommand({
   id: 'kubelab.previewSource',
-  title: 'Preview Rendered Objects',
+  title: 'Preview YAML',
+  palette: when.sources,
   icon: '$(eye)',
   picker: { name: 'files', hint: 'helm template, kustomize build' },
   menus: [

@@ -37,6 +37,7 @@ import { followLogs } from './follow-logs.ts';
 import { importProgress } from './import-progress.ts';
 import { installGatewayApi } from './install-gateway-api.ts';
 import { killComponent } from './kill-component.ts';
+import { moreCommands } from './more-commands.ts';
 import { newLesson } from './new-lesson.ts';
 import { openApp } from './open-app.ts';
 import { openClusterView } from './open-cluster-view.ts';
@@ -148,6 +149,7 @@ export const commands: readonly Command[] = [
   startExam,
   endExam,
   previewLesson,
+  moreCommands,
   ...pickerCommands,
   switchCluster,
   startPreset,

@@ -5,6 +5,7 @@ import { whenSource } from './source-commands.ts';
 export const rehearseUpgrade = defineCommand({
   id: 'kubelab.rehearseUpgrade',
   title: 'Rehearse an Upgrade…',
+  palette: false,
   picker: { name: 'files', hint: 'see what your change will do' },
   menus: [
     {

@@ -10,6 +10,7 @@ const title = 'Remove a Control-Plane Node';
 export const removeControlPlane = defineCommand({
   id: 'kubelab.removeControlPlane',
   title,
+  palette: false,
   picker: { name: 'cluster', hint: 'with its etcd member', when: hasCluster },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == section.replicated', group: '1_nodes@2' }],
   async run(app, argument) {

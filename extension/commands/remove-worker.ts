@@ -1,4 +1,5 @@
 // Removes a worker's machine and its Node from the running cluster.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import type { App } from '../app.ts';
 import { nodesId, parseNodeId } from '../views/tree-node.ts';
 import { vscode } from '../vscode.ts';
@@ -6,11 +7,12 @@ import { defineCommand } from './command.ts';
 import { objectTarget } from './targets.ts';
 import { hasCluster } from './picker-conditions.ts';
 
-const title = 'Remove a Worker Node';
+const title = ACTION_NAMES.removeWorker;
 
 export const removeWorker = defineCommand({
   id: 'kubelab.removeWorker',
   title,
+  needsCluster: true,
   picker: { name: 'cluster', hint: 'delete the node and its disk', when: hasCluster },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == section.nodes', group: '1_nodes@2' }],
   async run(app, argument) {

@@ -4,6 +4,7 @@ import { defineCommand } from './command.ts';
 export const repairFault = defineCommand({
   id: 'kubelab.repairFault',
   title: 'Repair a Fault',
+  palette: false,
   icon: '$(tools)',
   picker: { name: 'faults', hint: 'choose one to end' },
   menus: [

@@ -92,7 +92,7 @@ test('a rollback that undoes two changes asks first', () =>
 test.each([
   ['nginx:1.27', true],
   ['nginx:1.276', false],
-])('after a revision with %s, the lenses of a broken workload offer Undo Rollout: %s', (image, isOffered) => {
+])('after a revision with %s, the lenses of a broken workload offer Roll Back: %s', (image, isOffered) => {
   const broken = deploymentText('web', 1, 'nginx:1.277');
   return withUser({ files: { 'web.yaml': broken }, settings }, async (user) => {
     await user.has(deploymentText('web', 1, image), 30);

@@ -1,4 +1,5 @@
 // Carries out the repair of a card or a quick fix, such as installing an ingress controller. The output channel shows its commands.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { vscode } from '../vscode.ts';
 import { jsonPatchOf, type Remedy, type RemedyStep, stepCommand } from '../../lab-cluster/base/text/remedy.ts';
 import { applyManifests } from '../../lab-cluster/clients/kubectl/apply.ts';
@@ -11,7 +12,7 @@ import type { App } from '../app.ts';
 import { defineCommand } from './command.ts';
 import { newAction } from '../kube/editor-action.ts';
 
-const CONFIRMATIONS: Partial<Record<RemedyStep['do'], string>> = { 'roll-back': 'Roll Back', undo: 'Undo' };
+const CONFIRMATIONS: Partial<Record<RemedyStep['do'], string>> = { 'roll-back': ACTION_NAMES.undoRollout, undo: 'Undo' };
 
 export const repair = defineCommand({
   id: 'kubelab.repair',

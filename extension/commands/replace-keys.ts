@@ -6,6 +6,7 @@ import { hasCluster } from './picker-conditions.ts';
 export const replaceKeys = defineCommand({
   id: 'kubelab.replaceKeys',
   title: 'Replace the Cluster’s Keys',
+  palette: false,
   picker: { name: 'cluster', hint: 'rotate certificates and tokens', when: hasCluster },
   run: async (app) => (await loadTime()).replaceKeys(app),
 });

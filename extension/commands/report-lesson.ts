@@ -4,6 +4,7 @@ import { defineCommand } from './command.ts';
 export const reportLesson = defineCommand({
   id: 'kubelab.reportLesson',
   title: 'Report a Broken Lesson',
+  palette: false,
   picker: { name: 'lessons', hint: 'prepare a report for its author' },
   menus: [{ menu: 'view/title', when: 'view == kubelab.lessons', group: '1_learner@3' }],
   run: (app) => app.course.load().report(),

@@ -6,6 +6,7 @@ import { componentTarget } from './targets.ts';
 export const restartComponent = defineCommand({
   id: 'kubelab.restartComponent',
   title: 'Restart a Component',
+  palette: false,
   icon: '$(debug-restart)',
   picker: { name: 'faults', hint: 'bring a killed component back' },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == component.down', group: 'inline' }],

@@ -1,4 +1,5 @@
 // Replaces all pods of a workload, as `kubectl rollout restart` does: a new annotation in the template starts a rollout.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { defineCommand } from './command.ts';
 import { changeWorkload, rollingWorkloads, workloadTarget } from './workload-change.ts';
@@ -7,7 +8,7 @@ const restartedAt = 'kubectl.kubernetes.io/restartedAt';
 
 export const restartWorkload = defineCommand({
   id: 'kubelab.restartWorkload',
-  title: 'Restart Workload',
+  title: ACTION_NAMES.restartWorkload,
   picker: { name: 'change', hint: 'kubectl rollout restart' },
   async run(app, argument) {
     const target = await workloadTarget(app, argument, 'Restart a workload', rollingWorkloads);

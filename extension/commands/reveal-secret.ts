@@ -1,4 +1,5 @@
 // Shows the decoded values of a Secret. No other screen of the editor does.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { kubectlLine, showKubectl } from '../kube/kubectl-line.ts';
 import { defineCommand } from './command.ts';
 import { pickObject, refOfArgument } from './targets.ts';
@@ -7,7 +8,7 @@ const TEMPLATE = '{{range $k, $v := .data}}{{$k}}: {{base64decode $v}}{{"\\n"}}{
 
 export const revealSecret = defineCommand({
   id: 'kubelab.revealSecret',
-  title: 'Reveal a Secret’s Values',
+  title: ACTION_NAMES.revealSecret,
   picker: { name: 'inspect', hint: 'decode a password from base64' },
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

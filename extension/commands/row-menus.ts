@@ -13,17 +13,11 @@ export function menusOf({ id, menus = [] }: Pick<Command<never>, 'id' | 'menus'>
   return [...menus, ...(places.get(id) ?? [])];
 }
 
-/** A tree's menu shows the whole title that a command has in the palette. So the name of an action needs a second id. */
-export function rowAliasOf(id: string): { readonly id: string; readonly title: string } | undefined {
-  const title = places.get(id)?.[0]?.label;
-  return title === undefined ? undefined : { id: `_${id}`, title };
-}
-
-function placesOf({ label, usual, rare, only, unless }: ObjectAction, group: string): readonly MenuPlace[] {
+function placesOf({ usual, rare, only, unless }: ObjectAction, group: string): readonly MenuPlace[] {
   const state = [only && `viewItem =~ /_${only}$/`, unless && `viewItem =~ /^(?!.*_${unless}$)/`].filter((each) => each !== undefined);
   const place = (menu: string, pattern: string): MenuPlace => {
     const when = ['view == kubelab.explorer', `viewItem =~ /^object\\.${pattern}/`, ...state].join(' && ');
-    return { menu, label, group, when };
+    return { menu, group, when };
   };
   const notUsual = usual === undefined ? '' : `(?!${patternOf(usual)})`;
   return [

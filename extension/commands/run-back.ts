@@ -4,6 +4,7 @@ import { defineCommand, when } from './command.ts';
 export const runBack = defineCommand({
   id: 'kubelab.runBack',
   title: 'Run Back to a Field’s Last Write',
+  palette: false,
   picker: { name: 'inspect', hint: 'find out what set its value' },
   menus: [
     {

@@ -16,13 +16,13 @@ const labels = {
 export const savePicture = defineCommand({
   id: 'kubelab.savePicture',
   title: 'Save Picture',
+  palette: false,
   picker: { name: 'share', hint: 'export the diagram as an SVG image' },
   async run({ clusterView, lab }, drawn) {
     // The view draws the pictures, and runs this command again with them.
     if (!Array.isArray(drawn)) {
       if (lab.isRunning || clusterView.hasPreview) clusterView.askPicture();
-      else
-        void showInformation('There is no picture yet. Apply a manifest, or run “Kubelab: Manifests and Charts… > Preview Application”.');
+      else void showInformation('There is no picture yet. Apply a manifest, or run “Kubelab: Preview Application”.');
       return;
     }
     const items = (drawn as readonly SavedPicture[]).map((picture) => ({ label: labels[picture.kind], picture }));

@@ -6,6 +6,7 @@ import { hasCluster } from './picker-conditions.ts';
 export const saveSession = defineCommand({
   id: 'kubelab.saveSession',
   title: 'Save Session to a File',
+  needsCluster: true,
   picker: { name: 'share', hint: 'export the cluster with its history', when: hasCluster },
   run: async (app, argument) => (await loadTime()).saveSession(app, argument),
 });

@@ -1,4 +1,5 @@
 // Changes the number of a workload's pods, as `kubectl scale` does. A second argument is the number; without it the user types one.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { vscode } from '../vscode.ts';
 import { defineCommand } from './command.ts';
 import { changeWorkload, type WorkloadTarget, workloadTarget } from './workload-change.ts';
@@ -7,7 +8,7 @@ const scalable = ['deployments', 'statefulsets', 'replicasets', 'replicationcont
 
 export const scale = defineCommand({
   id: 'kubelab.scale',
-  title: 'Scale Workload',
+  title: ACTION_NAMES.scale,
   picker: { name: 'change', hint: 'change the number of replicas' },
   async run(app, argument, count) {
     const target = await workloadTarget(app, argument, 'Scale a workload', scalable);

@@ -1,14 +1,16 @@
 // Sends a packet from a pod or a node to a Service or another pod, and shows its path in the cluster view.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { defineCommand } from './command.ts';
 import { showPacketPath } from './packet-path.ts';
 import { objectTarget, pickObject } from './targets.ts';
 
-const title = 'Send a Request from a Pod or Node';
+const title = ACTION_NAMES.sendPacketFrom;
 const isSender = /^(pods|nodes)$/;
 
 export const sendPacketFrom = defineCommand({
   id: 'kubelab.sendPacketFrom',
   title,
+  palette: false,
   picker: { name: 'network', hint: 'test connectivity, DNS and NetworkPolicies' },
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

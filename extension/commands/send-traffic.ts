@@ -1,4 +1,5 @@
 // Starts steady requests to a Service, Ingress, Gateway or route. The Application picture counts them on its lines.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { vscode } from '../vscode.ts';
 import { showInformation, showWarning } from '../notifications.ts';
 import { defineCommand } from './command.ts';
@@ -8,12 +9,12 @@ import { TRAFFIC_PLURALS, trafficKey } from './traffic-targets.ts';
 
 export const sendTraffic = defineCommand({
   id: 'kubelab.sendTraffic',
-  title: 'Send Traffic',
+  title: ACTION_NAMES.sendTraffic,
   icon: '$(pulse)',
   picker: { name: 'network', hint: 'a steady load that reveals downtime' },
   async run(app, argument, picture) {
     if (!(await app.ensureCluster())) return;
-    const ref = refOfArgument(argument) ?? (await pickObject(app, 'Send traffic', TRAFFIC_PLURALS));
+    const ref = refOfArgument(argument) ?? (await pickObject(app, ACTION_NAMES.sendTraffic, TRAFFIC_PLURALS));
     if (ref === undefined) return;
     const { lines, isRejected } = await app.lab.call('setTraffic', { action: 'start', target: trafficKey(ref) });
     app.log('', ...lines.map((line) => `# ${line}`));

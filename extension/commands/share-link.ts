@@ -5,6 +5,7 @@ import { hasCluster } from './picker-conditions.ts';
 export const shareLink = defineCommand({
   id: 'kubelab.shareLink',
   title: 'Share as a Link',
+  needsCluster: true,
   picker: { name: 'share', hint: 'opens this cluster with its files', when: hasCluster },
   async run(app) {
     const link = await app.links().make();

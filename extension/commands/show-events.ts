@@ -1,4 +1,5 @@
 // Opens the events of a namespace or of an object as a live table.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { showKubectl } from '../kube/kubectl-line.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 import { defineCommand } from './command.ts';
@@ -6,7 +7,7 @@ import { refOfArgument } from './targets.ts';
 
 export const showEvents = defineCommand({
   id: 'kubelab.showEvents',
-  title: 'Show Events',
+  title: ACTION_NAMES.showEvents,
   picker: { name: 'inspect', hint: 'kubectl events, as a live table' },
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

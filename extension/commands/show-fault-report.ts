@@ -4,6 +4,7 @@ import { defineCommand } from './command.ts';
 export const showFaultReport = defineCommand({
   id: 'kubelab.showFaultReport',
   title: 'Show Fault Report',
+  palette: false,
   icon: '$(output)',
   picker: { name: 'faults', hint: 'compare the forecast with what happened' },
   menus: [

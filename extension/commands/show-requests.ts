@@ -5,6 +5,7 @@ import { defineCommand } from './command.ts';
 export const showRequests = defineCommand({
   id: 'kubelab.showRequests',
   title: 'Search Past Requests',
+  palette: false,
   icon: '$(history)',
   picker: { name: 'inspect', hint: 'like an audit log: who changed or deleted my pod?' },
   async run(app, argument) {

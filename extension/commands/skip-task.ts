@@ -4,6 +4,7 @@ import { defineCommand } from './command.ts';
 export const skipTask = defineCommand({
   id: 'kubelab.skipTask',
   title: 'Skip Task',
+  palette: 'kubelab.lesson == lesson',
   picker: { name: 'lessons', hint: 'run its solution', when: ({ course }) => course.loaded?.runningKind === 'lesson' },
   run: (app) => app.course.load().act({ type: 'skip' }),
 });

@@ -8,7 +8,8 @@ import { showInformation } from '../notifications.ts';
 
 export const startPreset = defineCommand({
   id: 'kubelab.startPreset',
-  title: 'New Cluster from a Preset…',
+  title: 'Create Cluster from a Preset…',
+  palette: '!kubelab.otherCluster',
   picker: {
     name: 'cluster',
     hint: 'kubeadm, high availability, Kubernetes version',

@@ -1,9 +1,9 @@
 // Stops the steady requests that Send Traffic has started.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
 import { showInformation, showWarning } from '../notifications.ts';
 import { defineCommand } from './command.ts';
-import { inOneLine } from './picker-width.ts';
 import { refOfArgument } from './targets.ts';
 import { trafficKey } from './traffic-targets.ts';
 
@@ -11,7 +11,8 @@ const shownMs = 8000;
 
 export const stopTraffic = defineCommand({
   id: 'kubelab.stopTraffic',
-  title: 'Stop Traffic',
+  title: ACTION_NAMES.stopTraffic,
+  palette: 'kubelab.traffic',
   picker: { name: 'network', hint: 'end the steady load', when: ({ lab }) => lab.state?.trafficTo !== undefined },
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
@@ -28,11 +29,11 @@ export const stopTraffic = defineCommand({
 /** Without a target, all traffic stops. */
 async function pickRunning(app: App): Promise<{ readonly target?: string } | undefined> {
   const rows = await app.lab.call('runningTraffic', null);
-  if (rows.length === 0) return void showInformation('No traffic is running. Start it with “Kubelab: Test the Network… > Send Traffic”.');
+  if (rows.length === 0) return void showInformation('No traffic is running. Start it with “Kubelab: Send Traffic”.');
   if (rows.length === 1) return {};
   const items = [
     { label: 'All traffic', order: {} },
-    ...rows.map(({ target, text }) => ({ label: target, detail: inOneLine(text), order: { target } })),
+    ...rows.map(({ target, text }) => ({ label: target, detail: text, order: { target } })),
   ];
-  return (await vscode.window.showQuickPick(items, { title: 'Stop traffic', placeHolder: 'Which traffic?' }))?.order;
+  return (await vscode.window.showQuickPick(items, { title: ACTION_NAMES.stopTraffic, placeHolder: 'Which traffic?' }))?.order;
 }

@@ -2,7 +2,7 @@
 import { vscode } from '../vscode.ts';
 import type { ContainerRef } from '../pods/container-ref.ts';
 import { PodTerminal, type StartContent } from '../pods/pod-terminal.ts';
-import { type Command, defineCommand, when } from './command.ts';
+import { type Command, defineCommand } from './command.ts';
 import { containerTarget } from './container-target.ts';
 import { showKubectl } from '../kube/kubectl-line.ts';
 
@@ -23,7 +23,7 @@ export function defineTerminalCommand({ icon, withInit, start, prefix, kubectl, 
   return defineCommand({
     ...described,
     icon: `$(${icon})`,
-    palette: when.running,
+    needsCluster: true,
     async run(app, argument) {
       if (!(await app.ensureCluster())) return;
       const container = await containerTarget(app, argument, { title, withInit });

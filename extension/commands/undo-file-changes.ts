@@ -5,6 +5,7 @@ import { defineCommand } from './command.ts';
 export const undoFileChanges = defineCommand({
   id: 'kubelab.undoFileChanges',
   title: 'Undo the Terminal’s Last Change to Files',
+  palette: false,
   picker: { name: 'files', hint: 'bring back deleted or overwritten files' },
   async run(app) {
     const { report, problems } = await app.terminals.undoFiles();

@@ -1,4 +1,5 @@
 // Returns a workload to an earlier template, as `kubectl rollout undo` does. The list says what each revision would change.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { vscode } from '../vscode.ts';
 import type { ObjectList } from '../../lab-cluster/index.ts';
 import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
@@ -12,11 +13,11 @@ import { defineCommand } from './command.ts';
 import { changeWorkload, rollingWorkloads, workloadTarget } from './workload-change.ts';
 import { templateChanges } from '../kube/template-changes.ts';
 
-const title = 'Undo a rollout';
+const title = ACTION_NAMES.undoRollout;
 
 export const undoRollout = defineCommand({
   id: 'kubelab.undoRollout',
-  title: 'Undo Rollout',
+  title,
   picker: { name: 'change', hint: 'roll back to an earlier revision' },
   async run(app, argument, which) {
     const target = await workloadTarget(app, argument, title, rollingWorkloads);

@@ -1,4 +1,5 @@
 // Says in one sentence why an object is in its state, and what the user can do.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { referencesIn, withPageLabels } from '../../lab-cluster/base/text/manual-reference.ts';
 import { furtherAssumptions } from '../../lab-cluster/base/text/further-assumptions.ts';
 import { vscode } from '../vscode.ts';
@@ -8,15 +9,15 @@ import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resou
 import { showInformation, showWarning } from '../notifications.ts';
 import { askForAnswerFirst } from '../views/question-notice.ts';
 import { showLine } from '../views/show-line.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { objectTarget } from './targets.ts';
 import { stepCommand } from '../../lab-cluster/base/text/remedy.ts';
 import { boxOfObject } from '../../lab-cluster/pictures/inside/box-address.ts';
 
 export const why = defineCommand({
   id: 'kubelab.why',
-  title: 'Why?',
-  palette: when.running,
+  title: ACTION_NAMES.why,
+  needsCluster: true,
   keywords: 'Troubleshoot',
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
@@ -30,7 +31,7 @@ export const why = defineCommand({
 });
 
 const explainButton = 'Explain in the Cluster View';
-const insideButton = 'Look Inside';
+const insideButton = ACTION_NAMES.lookInside;
 const manualButton = 'Open the Manual';
 const copyButton = 'Copy Command';
 

@@ -4,7 +4,6 @@ import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resou
 import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { LineField } from '../../lab-cluster/manifests/validation/assist/field-of-line.ts';
 import type { App } from '../app.ts';
-import { valueBeside } from '../commands/picker-width.ts';
 import { objectTarget, pickObject } from '../commands/targets.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 
@@ -104,7 +103,7 @@ async function askText({ lab }: App): Promise<string | undefined> {
 
 async function pickField(app: App, object: string, question: string): Promise<string | undefined> {
   const { fields } = await app.lab.call('breakpointChoices', { object });
-  const items = fields.map(({ path, value }) => ({ label: path, description: valueBeside(path, value) }));
+  const items = fields.map(({ path, value }) => ({ label: path, description: value }));
   return pickOrType(items, question, 'Choose a field, or type its path');
 }
 

@@ -63,7 +63,7 @@ scenario('live-edit', 'saving updates the object, and a rejected text stays unsa
     [],
   ]);
   expect(() => files.createDirectory(folder)).toThrow('NoPermissions');
-  expect(() => files.delete()).toThrow('Run “Kubelab: Change an Object… > Delete Object”.');
+  expect(() => files.delete()).toThrow('Run “Kubelab: Delete”.');
   expect(() => files.rename()).toThrow('An object cannot be renamed.');
 });
 

@@ -146,7 +146,7 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
   }
 
   delete(): void {
-    throw vscode.FileSystemError.NoPermissions('Run “Kubelab: Change an Object… > Delete Object”.');
+    throw vscode.FileSystemError.NoPermissions('Run “Kubelab: Delete”.');
   }
 
   rename(): void {

@@ -2,7 +2,6 @@
 import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
-import { inOneLine } from '../commands/picker-width.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 import { confirmForecast } from './confirm-forecast.ts';
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -65,7 +64,7 @@ async function faultsOfPods(app: App, kinds: readonly Kind[], ref: ObjectRef): P
     .map((kind) => ({ ...kind, targets: kind.targets.filter((target) => pods.has(target.split('/', 2).join('/'))) }))
     .filter(({ targets }) => targets.length > 0);
   if (fitting.length > 0) return fitting;
-  throw new Error(`${ref.name} runs no application container. For a part of the cluster, use “Kubelab: Break Something…”.`);
+  throw new Error(`${ref.name} runs no application container. For a part of the cluster, use “Kubelab: Inject a Fault…”.`);
 }
 
 /** A member of etcd also offers the faults of all etcd, and a part of the cluster those of its task. */
@@ -77,7 +76,7 @@ function isFor({ name, target: sort, targets }: Kind, target: string): boolean {
 
 async function pickKind(offered: readonly Kind[], target: string | undefined): Promise<Kind | undefined> {
   if (offered.length === 0) throw new Error(`No fault applies to ${target}.`);
-  const items = offered.map((kind) => ({ label: kind.title, description: kind.name, detail: inOneLine(kind.summary), fault: kind }));
+  const items = offered.map((kind) => ({ label: kind.title, description: kind.name, detail: kind.summary, fault: kind }));
   const title = target === undefined ? 'Inject a fault' : `Inject a fault into ${target}`;
   const placeHolder = 'Which fault? You will see a forecast before it starts.';
   return (await vscode.window.showQuickPick(items, { title, placeHolder, matchOnDescription: true, matchOnDetail: true }))?.fault;

@@ -2,7 +2,6 @@
 import type * as vscode from 'vscode';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
-import { inOneLine } from '../commands/picker-width.ts';
 import { withShortNames } from '../../lab-cluster/pictures/legend/short-names.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 import { confirmForecast } from './confirm-forecast.ts';
@@ -50,7 +49,7 @@ export async function withForecasts<Item extends vscode.QuickPickItem>(app: App,
     possible.filter((sentences) => sentences.some((other) => other.pattern === pattern)).length > possible.length * commonShare;
   return items.map((item, index) => {
     const sentences = [...(forecasts[index] ?? [])].sort((a, b) => Number(isCommon(a.pattern)) - Number(isCommon(b.pattern)));
-    return sentences.length === 0 ? item : { ...item, detail: inOneLine(sentences.map(({ text }) => withShortNames(text)).join(' ')) };
+    return sentences.length === 0 ? item : { ...item, detail: sentences.map(({ text }) => withShortNames(text)).join(' ') };
   });
 }
 

@@ -112,7 +112,11 @@ export function createClusterStarter({ lab, keeper, kubernetes, log, continueLes
   const reportBug = (bug: string): void => {
     if (starting === undefined) void showBug({ lab, log }, `The cluster stopped: ${bug}`);
   };
-  const subscriptions = [lab.onState((state) => keys.update(state)), onBug(lab, reportBug), lab.onCrash((reason) => void recover(reason))];
+  const subscriptions = [
+    lab.onState((state) => keys.update(state, keeper.running?.shelf)),
+    onBug(lab, reportBug),
+    lab.onCrash((reason) => void recover(reason)),
+  ];
   const continuing = continueSoon(keeper.running, ensure);
   return Object.assign(vscode.Disposable.from(...subscriptions, continuing), { ensure, startAfresh, continueOwn, stop });
 }
@@ -202,10 +206,12 @@ function options(): LabOptions {
 class ContextKeys {
   readonly #values = new Map<string, boolean>();
 
-  update(state: LabState | null): void {
+  update(state: LabState | null, shelf: Shelf = 'cluster'): void {
     this.#set('kubelab.active', state !== null);
     this.#set('kubelab.starting', state?.phase === 'starting');
     this.#set('kubelab.paused', state?.paused ?? false);
+    this.#set('kubelab.traffic', state?.trafficTo !== undefined);
+    this.#set('kubelab.otherCluster', state !== null && shelf !== 'cluster');
   }
 
   #set(key: string, value: boolean): void {

@@ -57,7 +57,7 @@ type Place =
   | { readonly at: 'starting'; readonly entry: CatalogEntry }
   | { readonly at: 'broken'; readonly entry: CatalogEntry; readonly problems: readonly string[] };
 
-const IS_RECORDING = 'A lesson is being recorded. Run “Kubelab: Lessons and Teaching… > Stop Recording” first.';
+const IS_RECORDING = 'A lesson is being recorded. Run “Kubelab: Stop Recording” first.';
 const nextWorkerDelayMs = { page: 300, lesson: 2_000 };
 
 export class Course implements vscode.Disposable {

@@ -5,7 +5,7 @@ export function lessonTemplate(title: string): LessonFolder {
   return { 'lesson.yaml': `${head}title: ${JSON.stringify(title)}\n${body}`, 'files/web.yaml': manifest };
 }
 
-const head = `# “Kubelab: Lessons and Teaching… > Check Lesson” tests this lesson. The Lessons view lists it under Workspace.
+const head = `# “Kubelab: Check Lesson” tests this lesson. The Lessons view lists it under Workspace.
 `;
 
 const body = `summary: Change one number, and see which controller acts on it.

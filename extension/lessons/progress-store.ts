@@ -118,7 +118,7 @@ export class ProgressStore {
       return void showWarning('Your progress is saved without your project, which is too large. Get it under “Your files” in a milestone.');
     const saved = projects.length === 0 ? 'Your progress is saved.' : 'Your progress is saved, with the files of your project.';
     const own = projectFolders(this.#extension).map((folder) => ` The file leaves out your project in ${folder}.`);
-    void showInformation(`${saved} On the other computer, run “Kubelab: Lessons and Teaching… > Import Course Progress”.${own.join('')}`);
+    void showInformation(`${saved} On the other computer, run “Kubelab: More Commands… > Import Course Progress”.${own.join('')}`);
   }
 
   /** An attempt whose review cannot be read keeps its results. */

@@ -150,7 +150,7 @@ export class Teacher implements vscode.Disposable {
   async #pick(title: string): Promise<CatalogEntry | undefined> {
     const { workspace } = this.#catalog;
     if (workspace.length === 0)
-      throw new Error(`The workspace has no folder with a ${lessonFile}. “Kubelab: Lessons and Teaching… > New Lesson” creates one.`);
+      throw new Error(`The workspace has no folder with a ${lessonFile}. “Kubelab: More Commands… > New Lesson” creates one.`);
     const items = workspace.map((entry) => ({
       label: entry.title,
       description: vscode.workspace.asRelativePath(host.uriOf(entry.folder)),

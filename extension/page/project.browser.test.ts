@@ -74,7 +74,7 @@ test('a learner finds a wrong port, visits a lesson, orders a coffee, and takes 
   await sees(tab, 'kitchen.yaml');
   await tab.type('kubectl apply -f k8s && kubectl rollout status deployments && sleep 10; echo is-$?');
   await tab.untilTerminalShows('is-0');
-  await tab.press('Open my app');
+  await tab.press('Open My App');
   // The load balancer is the first choice.
   await answer(tab, '');
   const cafe = page.frameLocator('iframe[data-view="kubelab.app"]').frameLocator('iframe');
@@ -121,7 +121,7 @@ test('the opening day starts with the reference files, and compares them with ou
   await look(tab, 'progress');
   await tab.lesson.getByRole('row', { name: /^Drain .* [1-9]\d* lost .* 0 lost/ }).scrollIntoViewIfNeeded();
   await look(tab, 'figures');
-  await tab.press(/^(?:Look inside|Show this request)/);
+  await tab.press(/^(?:Look Inside|Show this request)/);
   await sees(tab, 'paused at that moment');
   await look(tab, 'drain');
   await tab.press('Back to the milestone');

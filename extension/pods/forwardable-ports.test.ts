@@ -1,4 +1,4 @@
-// Tests which ports of a pod the command “Forward a Port” offers.
+// Tests which ports of a pod the command “Port Forward” offers.
 import { expect, test } from 'vitest';
 import type { Pod, Service } from '../kube/shapes.ts';
 import { portsOfPod, portsOfService } from './forwardable-ports.ts';

@@ -6,6 +6,8 @@ import { isTrusted } from '../commands/picker-conditions.ts';
 export const allowPort = defineCommand({
   id: 'kubelab.allowPort',
   title: 'Allow Calls to a Local Port',
+  palette: false,
+  needsCluster: false,
   picker: { name: 'network', hint: 'for your own webhook or aggregated API server', when: isTrusted },
   enablement: when.trusted,
   async run(app, argument) {

@@ -1,4 +1,5 @@
 // Forwards a port of this computer to a port of a pod, and opens it in the browser.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
 import type { Service } from '../kube/shapes.ts';
@@ -10,13 +11,13 @@ import { type PodTarget, podTarget } from '../commands/container-target.ts';
 import type { DesktopApp } from './desktop-app.ts';
 import { kubectlLine, showKubectl } from '../kube/kubectl-line.ts';
 
-const title = 'Forward a port';
+const title = ACTION_NAMES.forwardPort;
 
 export const forwardPort = defineCommand({
   id: 'kubelab.forwardPort',
-  title: 'Forward a Port',
+  title,
+  needsCluster: true,
   icon: '$(radio-tower)',
-  palette: when.running,
   enablement: when.trusted,
   keywords: 'port-forward',
   async run(app: DesktopApp, argument) {

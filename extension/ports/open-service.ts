@@ -1,4 +1,5 @@
 // Opens a Service, or a rule of an Ingress or route, in your real browser. A Service without an address outside the cluster gets a forwarded port.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { vscode } from '../vscode.ts';
 import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { App } from '../app.ts';
@@ -9,11 +10,12 @@ import { entranceItems, ROUTE_PLURALS } from '../commands/entrance-target.ts';
 import { objectTarget } from '../commands/targets.ts';
 import type { SitePage } from './open-site.ts';
 
-const title = 'Open a Service in the browser';
+const title = ACTION_NAMES.openService;
 
 export const openService = defineCommand({
   id: 'kubelab.openService',
-  title: 'Open Service in Browser',
+  title: ACTION_NAMES.openService,
+  palette: false,
   icon: '$(link-external)',
   picker: { name: 'network', hint: 'or an Ingress; there its scripts run', when: () => vscode.workspace.isTrusted },
   enablement: when.trusted,
@@ -40,7 +42,7 @@ async function openPage(app: App, page: SitePage): Promise<void> {
 }
 
 async function offerForward(argument: unknown): Promise<void> {
-  const text = 'No Service has a load balancer or a node port yet. “Forward a Port” works with any Service.';
+  const text = 'No Service has a load balancer or a node port yet. “Port Forward” works with any Service.';
   if (argument === undefined) void showInformation(text);
   else await vscode.commands.executeCommand('kubelab.forwardPort', argument);
 }

@@ -9,7 +9,6 @@ export const openTerminal = defineCommand({
   id: 'kubelab.openTerminal',
   title: 'Open a Terminal for Your Own kubectl',
   icon: '$(terminal)',
-  palette: when.running,
   picker: { name: 'cluster', hint: 'also for helm or k9s; sets KUBECONFIG', when: isTrusted },
   enablement: when.trusted,
   async run(app: DesktopApp) {

@@ -9,6 +9,7 @@ import type { DesktopApp } from './desktop-app.ts';
 export const serve = defineCommand({
   id: 'kubelab.serve',
   title: 'Serve the Cluster to kubectl',
+  palette: false,
   icon: '$(plug)',
   picker: {
     name: 'cluster',

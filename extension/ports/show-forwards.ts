@@ -8,6 +8,8 @@ import type { DesktopApp } from './desktop-app.ts';
 export const showForwards = defineCommand({
   id: 'kubelab.showForwards',
   title: 'Show Forwarded Ports',
+  palette: false,
+  needsCluster: false,
   picker: { name: 'network', hint: 'open or stop a port-forward' },
   async run(app: DesktopApp) {
     const items = app.forwards.list.flatMap((forward) => [

@@ -41,8 +41,6 @@ import type { Membership } from './source-protocol.ts';
 
 /** As for the CodeLenses of manifests. */
 const refreshMs = 500;
-/** A longer title would leave no room for the state. */
-const maxApplyCharacters = 26;
 
 export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable {
   readonly #app: App;
@@ -201,7 +199,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const menu = [...why, ...undo, preview, diff, ...choicesOf(member, plan, document.uri), ...rehearse, ...(mayExist ? [remove] : [])];
     const usual = isApplied ? diff : preview;
     const subject = upperFirst(titleOf(plan.target));
-    const row = { subject, apply: [apply], state, suggested: why[0] ?? (isSame(forecast) ? undefined : usual), menu };
+    const row = { subject, apply, state, suggested: why[0] ?? (isSame(forecast) ? undefined : usual), menu };
     // Apply first supplies what the repository lacks, and that may prevent a rejection.
     const maySupply =
       this.#open.checkOf(plan)?.leftOut.length !== 0 && forecast?.objects.some(({ rejection, stored }) => rejection && !stored);
@@ -249,7 +247,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const isChart = target.source.type === 'chart';
     if (refs.some(({ plural }) => !store.isListed(plural))) return LOADING;
     if (isChart ? installed === undefined : present.length === 0)
-      return isChart ? { mark: 'absent', text: 'not installed' } : { mark: 'absent', text: 'not in the cluster', short: 'not applied' };
+      return { mark: 'absent', text: isChart ? 'not installed' : 'not in the cluster' };
     const healths = present.map((ref) => this.#healthOf(ref));
     const isWhole = present.length === refs.length;
     const assumptions = present.flatMap((ref) => verdicts.assumptionOf(refText(ref)) ?? []);
@@ -266,13 +264,11 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
       ...(healths.includes('bad') ? ['failing'] : []),
     ];
     const tooltip = mark === 'assumed' ? assumed.join('\n') : 'Open the cluster view';
-    const count = `${present.length}/${counted(refs.length, 'object')}`;
-    const short = installed === undefined || !isWhole ? count : hasOtherValues(plan) ? 'other values' : `revision ${installed.revision}`;
     return {
       mark,
       isProblem: isBad,
       text: parts.join(', '),
-      short: isBad ? 'failing' : short,
+      gist: parts.at(-1) ?? '',
       command: 'kubelab.openClusterView',
       tooltip,
     };
@@ -289,18 +285,16 @@ function actionsOf({ target, installed, open }: Plan, uri: vscode.Uri): Record<'
   const isChart = source.type === 'chart';
   const verb = isChart ? (installed === undefined ? 'Install' : 'Upgrade') : 'Apply';
   const whole = `${verb} ${open === 'overlay' ? 'an overlay…' : open === 'release' ? 'a release…' : titleOf(target)}`;
-  const named = whole.length <= maxApplyCharacters ? whole : whole.replace(/ \w+/, '');
-  const title = named.length <= maxApplyCharacters ? named : `${named.slice(0, maxApplyCharacters - 1)}…`;
   const how = isChart && open === undefined ? ` in namespace ${namespace} with ${valuesText(source)}` : '';
   const removal = isChart ? 'Uninstall the release (helm uninstall)' : 'Remove its objects from the cluster (kubectl delete -k)';
   return {
     apply: {
-      ...createAction('play', title, 'applySource', `${whole}${how} (${isChart ? 'helm upgrade --install' : 'kubectl apply -k'})`, uri),
-      ...(isChart && open === undefined && { short: verb }),
+      ...createAction('play', verb, 'applySource', `${whole}${how} (${isChart ? 'helm upgrade --install' : 'kubectl apply -k'})`, uri),
+      detail: whole.slice(verb.length),
     },
     diff: createAction('diff', 'Diff', 'diffSource', `Show what ${verb} would change`, uri),
-    preview: createAction('eye', 'Preview', 'previewSource', 'Show the rendered objects beside this file', uri),
-    remove: createAction('trash', 'Delete', 'deleteSource', removal, uri),
+    preview: createAction('eye', 'Preview YAML', 'previewSource', 'Show the rendered objects beside this file', uri),
+    remove: createAction('trash', 'Delete Applied Objects', 'deleteSource', removal, uri),
   };
 }
 

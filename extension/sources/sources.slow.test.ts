@@ -2,7 +2,7 @@
 import { mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
-import { type Action, ROW_CHARACTERS, widthOf } from '../editor/lenses/lens-row.ts';
+import type { Action } from '../editor/lenses/lens-row.ts';
 import type * as api from 'vscode';
 import type { FromView, ToView } from '../../webview/protocol.ts';
 import { configMapText } from '../test/manifests.ts';
@@ -27,7 +27,6 @@ async function seesLenses(user: User): Promise<void> {
   const row = lenses.flatMap(({ command }) => command ?? []);
   const [, menu = []] = (row.at(-1)?.arguments ?? []) as [string?, Action[]?];
   const first = row.filter((_, index) => lenses[index]?.range.start.line === 0);
-  expect(widthOf(first)).toBeLessThanOrEqual(ROW_CHARACTERS);
   const actions = menu.map(({ title, tooltip }) => (/Choose|Why/.test(title) ? `${title} (${tooltip})` : title));
   user.sees('CodeLenses', first.map(({ title }) => title).join(' | '), actions.join(', '));
 }

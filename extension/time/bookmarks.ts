@@ -57,7 +57,7 @@ async function bookmarkOf({ lab }: App, argument: unknown, title: string): Promi
     return found;
   }
   if (all.length === 0) {
-    void showInformation('There are no bookmarks yet. “Kubelab: Time Travel… > Add Bookmark” sets one, and so does each fork.');
+    void showInformation('There are no bookmarks yet. “Kubelab: Add Bookmark” sets one, and so does each fork.');
     return undefined;
   }
   const items = all.toReversed().map((row) => ({ label: `$(${bookmarkIcon(row)}) ${row.name}`, description: bookmarkFacts(row), row }));

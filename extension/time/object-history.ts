@@ -4,7 +4,6 @@ import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { Status } from '../../lab-cluster/index.ts';
 import { clockText } from '../../webview/protocol.ts';
 import type { App } from '../app.ts';
-import { fitsPicker, inOneLine } from '../commands/picker-width.ts';
 import { showInformation } from '../notifications.ts';
 import { fork, lookAt } from './travel.ts';
 
@@ -50,17 +49,12 @@ export async function showDeletedHistory(app: App): Promise<void> {
   if (choice !== undefined) await showHistory(app, choice.label);
 }
 
-/** It has as many changed lines and reasons as fit. The diff has all of them. */
+/** It has the first changed lines and reasons. The diff has all of them. */
 function itemOf(version: Version): vscode.QuickPickItem {
-  const label = `Revision ${version.revision}: ${headline(version)}`;
-  const time = clockText(version.timeUs, true);
-  const texts = Array.from({ length: changedLinesInARow }, (_, index) => `${time}  ${changedLines(version, index + 1)}`.trim());
-  const why = reasons(version);
-  const chain = why.slice(0, 2).join(' ← ');
   return {
-    label,
-    description: texts.findLast((text) => fitsPicker(label, text)) ?? time,
-    detail: fitsPicker(chain) ? chain : inOneLine(why[0] ?? ''),
+    label: `Revision ${version.revision}: ${headline(version)}`,
+    description: `${clockText(version.timeUs, true)}  ${changedLines(version, changedLinesInARow)}`.trim(),
+    detail: reasons(version).slice(0, 2).join(' ← '),
   };
 }
 

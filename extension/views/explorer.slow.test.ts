@@ -112,7 +112,7 @@ test('the ages of pods follow the clock, and no tree refreshes while the window 
     await user.runs('addBookmark', 'here');
     await user.call('skip', { ms: 180_000 });
     await user.waits(2);
-    expect(user.tree('explorer').row('web', '…').item.description).toBe('Pod · 1/1 · node-1 · 3m');
+    expect(user.tree('explorer').row('web', '…').item.description).toBe('Pod · 1/1 ready · node-1 · 3m');
     const refreshed: string[] = [];
     for (const [id, { provider }] of user.window.trees.all) provider.onDidChangeTreeData?.(() => refreshed.push(id));
     await user.reload();

@@ -1,4 +1,5 @@
 // The explorer in the side bar: converts the rows of `TreeModel` for VS Code, and refreshes them a few times a second at most.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { withPageLabels } from '../../lab-cluster/base/text/manual-reference.ts';
 import { STATES } from '../../lab-cluster/pictures/legend/states.ts';
 import { vscode } from '../vscode.ts';
@@ -17,7 +18,7 @@ import type { ServiceAddresses } from '../lab/service-addresses.ts';
 import { ActiveFaults } from './active-faults.ts';
 import { Components } from './components.ts';
 import { RefreshQueue } from './refresh-queue.ts';
-import { wordingOf } from './row-wording.ts';
+import { visibleDetails } from './row-wording.ts';
 import { watchedByTree } from './tree-groups.ts';
 import { TreeModel, treeSource } from './tree-model.ts';
 import { controlPlaneId, nodeId, nodesId, objectId, rootId, type TreeNode } from './tree-node.ts';
@@ -367,10 +368,9 @@ function itemOf(id: string, row: TreeNode, depth: number): vscode.TreeItem {
     closed: vscode.TreeItemCollapsibleState.Collapsed,
     open: vscode.TreeItemCollapsibleState.Expanded,
   };
-  const { label, details } = wordingOf(row, depth);
-  const item = new vscode.TreeItem(label, states[row.open]);
+  const item = new vscode.TreeItem(row.label, states[row.open]);
   item.id = id;
-  item.description = details;
+  item.description = visibleDetails(row, depth);
   item.contextValue = row.context;
   const state = shownState(row.health, row.state);
   const color = state && colors[STATES[state].colour];
@@ -378,9 +378,9 @@ function itemOf(id: string, row: TreeNode, depth: number): vscode.TreeItem {
   // VS Code asks `resolveTreeItem` only for rows without a tooltip.
   if (row.tooltip !== '' && row.ref === undefined) item.tooltip = tooltipOf(row, item);
   item.accessibilityInformation = { label: `${row.spoken ?? row.label} ${detailsOf(row).replace(/(?: [\u00b7\u2248])+ /g, ', ')}`.trim() };
-  if (row.context === 'events') item.command = { command: 'kubelab.showEvents', title: 'Show Events', arguments: [id] };
+  if (row.context === 'events') item.command = { command: 'kubelab.showEvents', title: ACTION_NAMES.showEvents, arguments: [id] };
   if (row.ref !== undefined && row.open === 'none') {
-    item.command = { command: 'kubelab.openYaml', title: 'Open YAML', arguments: [id] };
+    item.command = { command: 'kubelab.openYaml', title: ACTION_NAMES.openYaml, arguments: [id] };
   }
   return item;
 }

@@ -102,7 +102,7 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
     const object = await this.#read(ref, revision);
     if (typeof object === 'string') return object;
     if (view !== 'values') return this.#reader.call('render', { object });
-    return this.#revealed.has(refText(ref)) ? secretValues(object) : '# To see the values, choose “Reveal values” again.\n';
+    return this.#revealed.has(refText(ref)) ? secretValues(object) : '# To see the values, choose “Reveal Secret” again.\n';
   }
 
   dispose(): void {

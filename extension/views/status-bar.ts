@@ -94,7 +94,7 @@ function stateRemarks({ phase, failure, paused, waiting }: LabState): readonly R
 function versionRemarks({ kubernetes }: LabState, owner: Owner): readonly Remark[] {
   if (kubernetes === undefined) return [];
   const hasNewer = owner === 'user' && kubernetes.minor !== NEWEST_RELEASE.minor;
-  return [{ tooltip: `${kubernetes.detail}${hasNewer ? ` “New Cluster from a Preset…” offers ${NEWEST_RELEASE.minor}.` : ''}` }];
+  return [{ tooltip: `${kubernetes.detail}${hasNewer ? ` “Create Cluster from a Preset…” offers ${NEWEST_RELEASE.minor}.` : ''}` }];
 }
 
 /** An open port of this computer must stay in sight. */
@@ -112,7 +112,7 @@ function portRemarks({ kubectl, forwards }: Sources): readonly Remark[] {
     const lines = all.map(({ address, target }) => `${address} is forwarded to ${target.name}`);
     remarks.push({
       text: `$(radio-tower) ${all.length === 1 ? all[0].target.name : `${all.length} forwarded ports`}`,
-      tooltip: [...lines, '“Kubelab: Test the Network… > Show Forwarded Ports” opens or stops a port.'].join('\n'),
+      tooltip: [...lines, '“Kubelab: More Commands… > Show Forwarded Ports” opens or stops a port.'].join('\n'),
     });
   }
   return remarks;

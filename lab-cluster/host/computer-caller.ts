@@ -83,7 +83,7 @@ export class ComputerCaller implements LabFeature {
     }
     return (
       'this cluster has objects from a session file, lesson or import, so kubelab calls only the ports of this computer that you allow. ' +
-      `Start "kubelab serve" with --allow-ports ${port}, or run "Kubelab: Test the Network… > Allow Calls to a Local Port" in VS Code`
+      `Start "kubelab serve" with --allow-ports ${port}, or run "Kubelab: More Commands… > Allow Calls to a Local Port" in VS Code`
     );
   }
 

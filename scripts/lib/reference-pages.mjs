@@ -61,12 +61,11 @@ function commandsPage(sections) {
   const descriptions = commandDescriptions();
   const rowOf = ({ id, title }) => {
     if (!descriptions.has(id)) throw new Error(`no file in extension/commands/ defines ${id}`);
-    const anchor = title.toLowerCase().replace('…', '').replaceAll(' ', '-');
-    return [`**${title}**<br>\`${id}\``, title in sections ? `Opens [a picker](#${anchor}).` : descriptions.get(id)];
+    return [`**${title}**<br>\`${id}\``, id.endsWith('Picker') ? 'Lists the commands of this topic.' : descriptions.get(id)];
   };
   const opening = [
-    'Press `F1`, and type `kubelab`. The palette has the common commands, and pickers that list the others. In the web app, the search also looks into the pickers.',
-    'The palette has at most 14 entries without a cluster, and 32 with one. That includes the entries "Focus on … View" that VS Code adds under our name.',
+    'Press `F1`, and type what you want to do, such as `describe` or `scale`. A command asks for its object, and offers to start a cluster if it needs one.',
+    'Commands for a lesson, an exam, a recording, a chart or a paused clock appear only when they apply. **More Commands…** lists the rare ones. In the web app, the search on `F1` finds those too.',
     `Every id works in a key binding. ${GENERATED}`,
   ];
   const tables = Object.entries(sections).map(

@@ -8,8 +8,9 @@ const sources = listFiles()
   .map(readSource);
 const isTest = (file: string): boolean => /\.test\.ts$|^extension\/test\//.test(file);
 
-test('a text names an entry of the palette, or a picker and then its entry', () => {
-  const ways = new Set(commandPaths().map((path) => path.join(' > ')));
+test('a text names an entry of the palette, or More Commands… and then its entry', () => {
+  // A text may leave out the word in brackets that ends a title.
+  const ways = new Set(commandPaths().flatMap((path) => [path.join(' > '), path.join(' > ').replace(/ \(\w+\)$/, '')]));
   const named = sources.flatMap(({ file, text }) =>
     isTest(file) ? [] : [...text.matchAll(/Kubelab:\s+([A-Z][^*"”'`]*)/g)].map(([, way = '']) => ({ file, way: way.replace(/\s+/g, ' ') })),
   );

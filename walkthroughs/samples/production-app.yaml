@@ -1,5 +1,5 @@
 # Three web servers behind one address.
-# Click "Apply file (3 objects)" above.
+# Click "Apply File (3 objects)" above.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

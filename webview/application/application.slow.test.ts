@@ -113,9 +113,9 @@ test('a selected Service lists its calls, and offers to send traffic or to stop 
   const scene = shopScene(shop, callsToDb(60, 0));
   const view = await open(scene);
   await click(card(DB));
-  await click(button('Send traffic', '.card'));
+  await click(button('Send Traffic', '.card'));
   await view.picture({ ...scene.live, trafficTo: [DB] });
-  await click(button('Stop traffic', '.card'));
+  await click(button('Stop Traffic', '.card'));
   await click(button('Explain'));
   expect(texts('.item .item-title,.item .muted')).toEqual(['web → db', '60 calls, none failed.']);
   expect(view.sent()).toEqual([

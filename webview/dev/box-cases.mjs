@@ -30,7 +30,7 @@ export const inBoxes = [
     tab: 'application',
     async use(page) {
       await page.locator(tile).first().hover();
-      await page.getByRole('button', { name: /^Look inside web-/ }).click();
+      await page.getByRole('button', { name: /^Look Inside web-/ }).click();
       await crumb(page, 'Pod web-');
       const { x, y, width, height } = await page.getByRole('slider').boundingBox();
       await page.mouse.move(x + width / 2, y + height / 2);
@@ -52,7 +52,7 @@ export const inBoxes = [
       await page.waitForFunction(() => globalThis.view.store.state.goal.at === 'live');
       const object = await page.locator(tile).first().getAttribute('data-object');
       await page.locator(tile).first().press('Enter');
-      await page.getByRole('button', { name: /^Look inside web-/ }).waitFor();
+      await page.getByRole('button', { name: /^Look Inside web-/ }).waitFor();
       await page.keyboard.press('o');
       await page.locator('.box-part:focus').waitFor();
       await choose(page, 'Linux');

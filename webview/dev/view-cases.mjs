@@ -70,7 +70,7 @@ const inRunningCluster = [
     name: 'the menu of a pod runs commands on the pod, and gives the focus back',
     async use(page) {
       const object = await page.locator(pod).first().getAttribute('data-object');
-      for (const name of ['Follow logs', 'Open a shell', 'Forward a port', 'Edit', 'Break it…']) {
+      for (const name of ['Follow Logs', 'Open Shell (exec)', 'Port Forward', 'Edit', 'Inject a Fault…']) {
         await page.locator(pod).first().click({ button: 'right' });
         const [item, more] = [name, 'More…'].map((label) => page.getByRole('menuitem', { name: label, exact: true }));
         await more.waitFor();

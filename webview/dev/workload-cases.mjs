@@ -60,9 +60,9 @@ const uses = [
     tab: 'application',
     async use(page) {
       await page.locator('.in-picture svg [data-object="deployments/recreate/web"]').first().press('Enter');
-      await page.getByRole('button', { name: 'Look inside web', exact: true }).click();
+      await page.getByRole('button', { name: 'Look Inside web', exact: true }).click();
       await crumb(page, 'Deployment web');
-      await choose(page, 'Start a rollout');
+      await choose(page, 'Restart');
       await page.locator('kl-box text', { hasText: 'revision 3' }).waitFor();
     },
   },

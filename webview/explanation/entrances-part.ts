@@ -1,4 +1,5 @@
-// Open and Send request for each entrance of a Service, an Ingress or a route: on its card, and in its explanation.
+// Open My App and Send Request for each entrance of a Service, an Ingress or a route: on its card, and in its explanation.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { html, nothing } from 'lit';
 import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types.ts';
 import type { Offer } from '../store/answer.ts';
@@ -11,18 +12,18 @@ const maxLetters = 20;
 export function entranceOffers(entrances: readonly Entrance[]): readonly Offer[] {
   const [first] = entrances;
   if (first === undefined) return [];
-  if (entrances.length === 1) return offersFor(first, 'Open', 'Send request');
+  if (entrances.length === 1) return offersFor(first, ACTION_NAMES.openApp, ACTION_NAMES.sendPacket);
   const fits = entrances.length === 2 && entrances.map(({ label }) => label).join('').length <= maxLetters;
   if (fits) return entrances.flatMap((entrance) => offersFor(entrance, `Open ${entrance.label}`, `Send to ${entrance.label}`));
   const { object } = first;
-  const send = { label: 'Send request…', command: 'sendPacket', object } as const;
-  return entrances.some(({ canOpen }) => canOpen) ? [{ label: 'Open…', command: 'openApp', object }, send] : [send];
+  const send = { label: `${ACTION_NAMES.sendPacket}…`, command: 'sendPacket', object } as const;
+  return entrances.some(({ canOpen }) => canOpen) ? [{ label: `${ACTION_NAMES.openApp}…`, command: 'openApp', object }, send] : [send];
 }
 
 export function entrancesPart(entrances: readonly Entrance[], actions: UserActions): Part {
   if (entrances.length < 2) return nothing;
   const rows = entrances.map((entrance) => {
-    const buttons = offersFor(entrance, 'Open', 'Send request').map(
+    const buttons = offersFor(entrance, ACTION_NAMES.openApp, ACTION_NAMES.sendPacket).map(
       ({ label, command, object }) =>
         html`<button class="text-button" aria-label="${label}: ${entrance.label}" @click=${() => actions.enter(object, command, entrance)}>${label}</button>`,
     );

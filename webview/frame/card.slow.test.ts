@@ -20,7 +20,7 @@ test('at rest it offers a replay, a request and a fault', async () => {
   expect(view.sent()).toEqual([{ type: 'applyFault', wish: { fault: 'switch-off', target: 'node-2', parameters: {} } }]);
   for (const [offer, first] of [
     [() => click(button('Replay your apply')), 'kubectl sent your change.'],
-    [() => choose('Send a request'), 'Client sent a request.'],
+    [() => choose('Send Request'), 'Client sent a request.'],
   ] as const) {
     await offer();
     expect([card()[0], view.state.playing]).toEqual([first, true]);
@@ -218,7 +218,7 @@ test('a problem and a reminder have their remedy as a button, and a served Ingre
   const words = { title: 'Deployment web', state: 'fails', because: 'it is old', repair: '' };
   const row = { ...words, object: 'deployments/default/web', mistake: 'observed', path: ['spec'], isNew: false, remedy };
   const view = await open({ entrance: 'ingresses/default/web' });
-  await choose('Send traffic');
+  await choose('Send Traffic');
   expect(view.sent()).toEqual([{ type: 'enter', command: 'sendTraffic', object: 'ingresses/default/web' }]);
   for (const rows of [{ problems: [row] }, { reminders: [row] }]) {
     await view.picture({ ...the.small, ...rows });
@@ -231,7 +231,7 @@ test('the Application picture keeps offering the page of a served Ingress', asyn
   const view = await open({ entrance: 'ingresses/default/web' });
   await view.receive({ type: 'showApplication' });
   view.sent();
-  await click(button('Open my app'));
+  await click(button('Open My App'));
   expect(view.sent()).toEqual([{ type: 'enter', command: 'openApp', object: 'ingresses/default/web' }]);
 });
 
@@ -265,7 +265,7 @@ test('after a repair it describes the application and offers the report, and run
   const root = view.state.lab?.newest ?? 0;
   await view.receive({ type: 'repaired', repair: { id: 2, text: 'Fault 2 was repaired after 5 s.', root } });
   expect(card()[0]).toMatch(/^web is ready\. The cluster/);
-  for (const name of ['Show the report', 'Stop traffic to web']) await choose(name);
+  for (const name of ['Show the report', 'Stop Traffic to web']) await choose(name);
   expect(view.sent()).toMatchObject([{ type: 'showFaultReport', id: 2 }, { command: 'stopTraffic' }]);
   await view.lab({ newest: root + 1 });
   expect(await offered()).not.toContain('Show the report');

@@ -26,6 +26,6 @@ export function boxMenu({ conductor: { boxes } }: ScreenContext, box: Box): read
   const hasLinux = box.kind === 'pod' && !address.isLinux && box.containers.some(({ linux }) => linux);
   return [
     ...(hasLinux ? [{ label: 'Linux', act: () => boxes.open({ ...address, isLinux: true }) }] : []),
-    ...(parent === undefined ? [] : [{ label: `Look inside ${parent.label}`, act: () => boxes.open(parent.address) }]),
+    ...(parent === undefined ? [] : [{ label: `Look Inside ${parent.label}`, act: () => boxes.open(parent.address) }]),
   ];
 }

@@ -1,4 +1,4 @@
-// The button Look inside on the pod, workload, node or controller that has the pointer, the focus or the selection. The key O presses it.
+// The button Look Inside on the pod, workload, node or controller that has the pointer, the focus or the selection. The key O presses it.
 import { html, nothing } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { ViewElement } from '../elements/view-element.ts';
@@ -53,8 +53,8 @@ export class OpenButton extends ViewElement {
   protected override render() {
     const name = this.#name;
     if (name === '') return nothing;
-    return html`<button class="open-button" hidden aria-label="Look inside ${nameOf(name)}" title="Look inside (O)" aria-keyshortcuts="O"
-      @click=${this.#open}>${icon('inside', 'size-14')}Look inside</button>`;
+    return html`<button class="open-button" hidden aria-label="Look Inside ${nameOf(name)}" title="Look Inside (O)" aria-keyshortcuts="O"
+      @click=${this.#open}>${icon('inside', 'size-14')}Look Inside</button>`;
   }
 
   /** The picture is painted later in this frame. */

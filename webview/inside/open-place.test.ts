@@ -1,4 +1,4 @@
-// Checks that the button Look inside leaves the neighbouring pods free.
+// Checks that the button Look Inside leaves the neighbouring pods free.
 import { expect, test } from 'vitest';
 import { placeOpenButton } from './open-place.ts';
 

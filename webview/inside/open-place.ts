@@ -1,4 +1,4 @@
-// Chooses where the button Look inside stands: at an edge of its part, where it covers the least of any pod.
+// Chooses where the button Look Inside stands: at an edge of its part, where it covers the least of any pod.
 import type { Box } from '../../lab-cluster/pictures/layout-types.ts';
 
 export const openButtonSize = { width: 108, height: 24 };

@@ -34,7 +34,7 @@ describe('the menu of an object', () => {
       'Why?',
       true,
     ]);
-    await click(button('Follow logs'));
+    await click(button('Follow Logs'));
     expect(view.sent()).toEqual([{ type: 'enter', object: NEW_POD, command: 'followLogs' }]);
     expect([texts('.menu'), focused(), find('.stage').inert]).toEqual([[], NEW_POD, false]);
   });
@@ -44,8 +44,8 @@ describe('the menu of an object', () => {
     await fire('#pod', 'contextmenu', { clientX: 0, clientY: 0 });
     expect(texts('[role=menuitem]')).toHaveLength(8);
     await click(button('More…'));
-    expect(focused()).toBe('Show events');
-    await click(button('History and undo'));
+    expect(focused()).toBe('Show Events');
+    await click(button('Show History'));
     expect(view.sent()).toEqual([{ type: 'enter', object: NEW_POD, command: 'showHistory' }]);
   });
 
@@ -81,7 +81,7 @@ describe('the menu of an object', () => {
     await open();
     await fire('#pod', 'contextmenu', { clientX: 0, clientY: 0 });
     await fire('#pod', 'focusout', { relatedTarget: null });
-    await fire(button('Why?'), 'focusout', { relatedTarget: button('Follow logs') });
+    await fire(button('Why?'), 'focusout', { relatedTarget: button('Follow Logs') });
     expect(texts('.menu')).toHaveLength(1);
     await fire(button('Why?'), 'focusout', { relatedTarget: null });
     expect(texts('.menu')).toEqual([]);

@@ -5,7 +5,7 @@ import { knownApplication, noteOf, shownApplication } from './application.ts';
 import { affectedCalls, type FailingCall, failingCalls, failureText } from './calls.ts';
 import { allWorkloads, begun, plural, sentence } from './format.ts';
 import { isSystem } from './loops.ts';
-import { TRAFFIC_TARGETS } from '../../lab-cluster/base/text/object-actions.ts';
+import { ACTION_NAMES, TRAFFIC_TARGETS } from '../../lab-cluster/base/text/object-actions.ts';
 import type { Notice } from '../stories/notices/notice.ts';
 import { isMachinery } from './tabs.ts';
 import type { ViewData } from './view-data.ts';
@@ -133,7 +133,9 @@ export function trafficOffer(view: ViewData, object: string): Offer | undefined 
   const card = shownApplication(view)?.diagram.cards.find(({ key }) => key === object);
   if (card?.presence !== 'exists' || view.goal.at !== 'live' || !TRAFFIC_TARGETS.includes(object.split('/')[0] ?? '')) return undefined;
   const isRunning = view.picture.trafficTo?.includes(object) === true;
-  return isRunning ? { label: 'Stop traffic', command: 'stopTraffic', object } : { label: 'Send traffic', command: 'sendTraffic', object };
+  return isRunning
+    ? { label: ACTION_NAMES.stopTraffic, command: 'stopTraffic', object }
+    : { label: ACTION_NAMES.sendTraffic, command: 'sendTraffic', object };
 }
 
 function callers(calls: readonly FailingCall[]): string {

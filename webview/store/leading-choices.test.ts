@@ -11,24 +11,24 @@ const labels = (part: PodPart, object = the.NEW_POD, rest = {}) =>
   leadingChoices(the.stateWith({ pods: [the.webPod('x2kqp', 'node-1', part)] }, rest), object, {} as UserActions).map(({ label }) => label);
 
 test.each<[string, PodPart, string[]]>([
-  ['is ready', {}, ['Follow logs', 'Open a shell', 'Forward a port']],
-  ['crashes', the.crashing, ['Follow logs', 'Edit web', 'Open YAML']],
-  ['never ran', noImage, ['Edit web', 'Open YAML', 'Show events']],
-  ['fails in a rollout', { ...noImage, version: 'new' }, ['Undo rollout of web', 'Edit web', 'Open YAML']],
+  ['is ready', {}, ['Follow Logs', 'Open Shell (exec)', 'Port Forward']],
+  ['crashes', the.crashing, ['Follow Logs', 'Edit web', 'Open YAML']],
+  ['never ran', noImage, ['Edit web', 'Open YAML', 'Show Events']],
+  ['fails in a rollout', { ...noImage, version: 'new' }, ['Roll Back web', 'Edit web', 'Open YAML']],
   ['has no node', { ...the.unschedulable, node: '' }, ['Edit web', 'Scale web', 'Open YAML']],
-  ['starts', the.starting, ['Open YAML', 'Show events']],
+  ['starts', the.starting, ['Open YAML', 'Show Events']],
 ])('a pod that %s leads with the actions that work for it', (_state, part, expected) => {
   expect(labels(part)).toEqual(expected);
 });
 
 test('a workload leads with its repair if a pod fails, and the past only with reads', () => {
   expect([labels({}, the.WEB), labels(noImage, the.WEB), labels({}, the.NEW_POD, the.inThePast)]).toEqual([
-    ['Scale', 'Restart', 'Follow logs'],
-    ['Edit', 'Open YAML', 'Show events'],
-    ['Open YAML', 'History and undo'],
+    ['Scale', 'Restart', 'Follow Logs'],
+    ['Edit', 'Open YAML', 'Show Events'],
+    ['Open YAML', 'Show History'],
   ]);
 });
 
 test('a ready pod offers no port in a browser', () => {
-  expect(labels({}, the.NEW_POD, { hasPorts: false })).toEqual(['Follow logs', 'Open a shell', 'Open YAML']);
+  expect(labels({}, the.NEW_POD, { hasPorts: false })).toEqual(['Follow Logs', 'Open Shell (exec)', 'Open YAML']);
 });

@@ -42,7 +42,7 @@ export function leadingChoices(view: ViewData, object: string, actions: UserActi
       ? own
       : objectChoices(view, workload, actions).map((choice) => ({
           ...choice,
-          label: `${choice.label}${choice.command === 'undoRollout' ? ' of' : ''} ${nameOf(workload)}`,
+          label: `${choice.label} ${nameOf(workload)}`,
         }));
   const fitting = wishesOf(view, object).flatMap((wish) =>
     (REPAIRS.includes(wish) ? repairs : own).filter(({ command }) => command === wish),

@@ -1,4 +1,5 @@
 // The answer while the cluster has no problem: what the newest request led to, or the state of all workloads.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import type { Episode, LoopRow, SpanRow } from '../../lab-cluster/index.ts';
 import { type Answer, plainAnswer } from './answer.ts';
 import { calmText, doubtText } from './application-answer.ts';
@@ -240,6 +241,6 @@ function serviceOutcome({ services }: Picture, object: string): Answer | undefin
     icon: 'balancer',
     tone: readyEndpoints > 0 && !isPending ? 'ok' : '',
     text: `**Service ${name}** ${text}${isPending ? ' It has no external address yet.' : ''}`,
-    offer: { label: 'Send a request', packet: { service: `${namespace}/${name}`, browser: 'page' } },
+    offer: { label: ACTION_NAMES.sendPacket, packet: { service: `${namespace}/${name}`, browser: 'page' } },
   };
 }

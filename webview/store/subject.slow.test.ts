@@ -55,7 +55,7 @@ describe('the answer', () => {
     served.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/services', body } });
     served.runToIdle(60_000_000);
     const order = { service: 'default/shop', browser: 'page' };
-    expect(answerOf(viewOf(served)).offer).toEqual({ label: 'Send a request', packet: order });
+    expect(answerOf(viewOf(served)).offer).toEqual({ label: 'Send Request', packet: order });
   });
 
   it.each([

@@ -10,8 +10,8 @@ const replay = { label: 'Replay', replay: 1 };
 const inside = insideOffer({ kind: 'pod', name: 'shop/web' });
 
 test.each<[string, Partial<Answer>, readonly string[]]>([
-  ['a repair that kubelab can make', { repair: inFile, links: [replay, remedy] }, ['Roll back', 'Edit web.yaml', 'Look inside', 'Replay']],
-  ['the faulty line', { repair: inFile, offer: { label: 'Show', failedAt: '' } }, ['Edit web.yaml', 'Show', 'Look inside']],
+  ['a repair that kubelab can make', { repair: inFile, links: [replay, remedy] }, ['Roll back', 'Edit web.yaml', 'Look Inside', 'Replay']],
+  ['the faulty line', { repair: inFile, offer: { label: 'Show', failedAt: '' } }, ['Edit web.yaml', 'Show', 'Look Inside']],
   [
     'the repair of a fault',
     {
@@ -20,9 +20,9 @@ test.each<[string, Partial<Answer>, readonly string[]]>([
         { label: 'Switch on', repair: 1 },
       ],
     },
-    ['Switch on', 'Look inside', 'Report'],
+    ['Switch on', 'Look Inside', 'Report'],
   ],
-  ['the box, if no repair is known', { repair: withoutFile, links: [replay] }, ['Look inside', 'Open YAML', 'Replay']],
+  ['the box, if no repair is known', { repair: withoutFile, links: [replay] }, ['Look Inside', 'Open YAML', 'Replay']],
 ])('the main button is %s', (_, part, labels) => {
   const { offers } = storyOf({ ...plainAnswer, icon: 'warning', text: '', ...part }, inside);
   expect(offers.map(({ label }) => label)).toEqual(labels);

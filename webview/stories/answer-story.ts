@@ -1,4 +1,5 @@
 // Turns the answer about the view's subject into the card's story, and chooses its main button.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
 import { PARTS } from '../../lab-cluster/pictures/part-table.ts';
 import type { Sign, Story } from '../frame/story.ts';
@@ -27,7 +28,7 @@ export function storyOf(answer: Answer, inside?: Offer): Story {
   return answer.lead === undefined ? story : withLead(story, answer.lead);
 }
 
-export function insideOffer(box: BoxAddress | undefined, label = 'Look inside'): Offer | undefined {
+export function insideOffer(box: BoxAddress | undefined, label = ACTION_NAMES.lookInside): Offer | undefined {
   return box && { label, tooltip: `Look inside the ${box.kind}`, box };
 }
 
@@ -71,7 +72,7 @@ function offersOf({ repair, offer, links = [] }: Answer, inside: Offer | undefin
 
 function fileOffer(repair: Repair): Offer {
   const { source, line } = repair;
-  if (source === undefined) return { label: 'Open YAML', manifest: repair };
+  if (source === undefined) return { label: ACTION_NAMES.openYaml, manifest: repair };
   return { label: `Edit ${source.file}`, tooltip: `Open ${source.file} at line ${line}`, manifest: repair };
 }
 

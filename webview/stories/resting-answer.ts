@@ -1,4 +1,5 @@
 // The card of a cluster without problems: things to try, the parts that a lesson has taught, or what a control plane can survive.
+import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { PARTS } from '../../lab-cluster/pictures/part-table.ts';
 import type { Answer, Cell, Offer } from '../store/answer.ts';
 import { leaderOf } from '../store/etcd.ts';
@@ -111,9 +112,9 @@ function entranceOffers(view: ViewData): readonly Offer[] | undefined {
   const { entrance: object, trafficTo } = view.picture;
   if (!object || view.lesson !== undefined) return undefined;
   const tooltip = `Through Ingress ${nameOf(object)}`;
-  const page: Offer = { label: 'Open my app', tooltip, icon: 'external', command: 'openApp', object };
-  if (trafficTo?.includes(object)) return [{ label: 'Stop traffic', tooltip, command: 'stopTraffic', object }, page];
-  return [page, { label: 'Send traffic', tooltip, command: 'sendTraffic', object }];
+  const page: Offer = { label: ACTION_NAMES.openApp, tooltip, icon: 'external', command: 'openApp', object };
+  if (trafficTo?.includes(object)) return [{ label: ACTION_NAMES.stopTraffic, tooltip, command: 'stopTraffic', object }, page];
+  return [page, { label: ACTION_NAMES.sendTraffic, tooltip, command: 'sendTraffic', object }];
 }
 
 /** A Service that clients reach from outside shows most of the way. */
@@ -125,7 +126,7 @@ export function requestOffer(view: ViewData): Offer | undefined {
   if (service === undefined || view.goal.at === 'past') return undefined;
   const order = { service: `${service.namespace}/${service.name}`, browser: 'page' } as const;
   const operation = shownTab(view) === 'cluster' ? { tour: order } : { packet: order };
-  return { label: 'Send a request', tooltip: `To Service ${service.name}`, ...operation };
+  return { label: ACTION_NAMES.sendPacket, tooltip: `To Service ${service.name}`, ...operation };
 }
 
 /** A lesson has its own plan for the cluster. Only pods that a controller replaces recover. */

@@ -148,7 +148,7 @@ function withTrafficStop({ picture, lesson }: ViewData, answer: Answer): Answer 
     );
   const object = picture.trafficTo?.findLast((each) => !isOffered(each));
   if (object === undefined || lesson !== undefined) return answer;
-  return { ...answer, links: [...(answer.links ?? []), { label: `Stop traffic to ${nameOf(object)}`, command: 'stopTraffic', object }] };
+  return { ...answer, links: [...(answer.links ?? []), { label: `Stop Traffic to ${nameOf(object)}`, command: 'stopTraffic', object }] };
 }
 
 /** Work in progress and failures come first. A lesson asks the learner to find this out. */

@@ -14,14 +14,14 @@ test('a Service names its address on this computer', () => {
 });
 
 test.each([
-  [['port 80'], ['Open', 'Send request']],
+  [['port 80'], ['Open My App', 'Send Request']],
   [
     ['port 80', 'port 53'],
     ['Open port 80', 'Send to port 80', 'Send to port 53'],
   ],
   [
     ['port 80', 'port 81', 'port 82'],
-    ['Open…', 'Send request…'],
+    ['Open My App…', 'Send Request…'],
   ],
 ])('the entrances %j have their buttons, except in the past', (labels, expected) => {
   const entrances = labels.map((label) => ({ object: subject.object, label, detail: '', canOpen: label !== 'port 53', request: {} }));

@@ -75,7 +75,7 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
   await apply(serviceRequest('web', 'NodePort'), 2000);
   expect(answer()).toBe('Service web sends its traffic to 2 pods.');
   await import('../inside/box-code.ts');
-  await choose('Send a request');
+  await choose('Send Request');
   await wait();
   await vi.dynamicImportSettled();
   await wait();
@@ -107,7 +107,7 @@ async function withPod() {
 test('a pod opens, shows the line of a part, runs an action, stays open after its deletion, and closes at the same moment', async () => {
   const { view, wait, apply, crumb, name } = await withPod();
   await fire(`[data-object="pods/default/${name}"]`, 'pointerover');
-  await click(button(`Look inside ${name}`));
+  await click(button(`Look Inside ${name}`));
   expect(await crumb()).toMatch(/^Pod web-/);
   await click('.box-part[data-id="container/main"]');
   expect(view.sent()).toMatchObject([
@@ -158,7 +158,7 @@ test('each step of a replay opens the box in which it happens, at its moment', a
   for (const { number, atUs } of view.state.flow?.steps ?? []) {
     view.conductor.goToStep(number);
     await pass();
-    if (texts('.main-button')[0] !== 'Look inside') continue;
+    if (texts('.main-button')[0] !== 'Look Inside') continue;
     await click('.main-button');
     titles.push(await crumb());
     const { box } = view.state.opened ?? {};

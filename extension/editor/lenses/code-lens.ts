@@ -1,4 +1,4 @@
-// Shows one row of CodeLenses above each manifest, and keeps it up to date. A file with several manifests begins with "Apply file".
+// Shows one row of CodeLenses above each manifest, and keeps it up to date. A file with several manifests begins with "Apply File".
 import { vscode } from '../../vscode.ts';
 import { host } from '#host';
 import { changedService, withEndpoints } from '../../kube/endpoints.ts';
@@ -31,7 +31,7 @@ const refreshMs = 500;
 /** In files with more manifests, only those that differ have more than Apply, because thousands of them would slow down typing. */
 const maxStates = 200;
 
-const emptyRow: Row = { subject: '', apply: [], state: undefined, suggested: undefined, menu: [] };
+const emptyRow: Row = { subject: '', apply: undefined, state: undefined, suggested: undefined, menu: [] };
 const templateRow: Row = {
   ...emptyRow,
   state: { mark: 'absent', text: 'Helm template outside a chart', tooltip: 'A chart has a Chart.yaml beside its templates folder.' },
@@ -182,13 +182,13 @@ class LensProvider implements vscode.CodeLensProvider {
         outlines.length <= maxStates || (forecast?.objects.some(({ relation }) => relation !== 'same') && states++ < maxStates);
       return hasState
         ? placed(objectRow(outline, this.#presenceOf(outline, namespace), context, forecast), outline)
-        : { ...emptyRow, apply: [applyAction(outline, uri)] };
+        : { ...emptyRow, apply: applyAction(outline, uri) };
     };
-    // "Apply file" is on the first line, so that a long comment at the top does not hide it.
-    const ofFile = outlines.length > 1 && !outlines.some(({ isTemplate }) => isTemplate) ? [applyFileAction(uri, outlines)] : [];
+    // "Apply File" is on the first line, so that a long comment at the top does not hide it.
+    const ofFile = outlines.length > 1 && !outlines.some(({ isTemplate }) => isTemplate) && { applyFile: applyFileAction(uri, outlines) };
     const own = outlines.map((outline, index) => [document.positionAt(outline.start).line, rowOf(outline, forecasts[index])] as const);
     return [...new Map([[0, emptyRow], ...own])].flatMap(([line, row]) =>
-      lensesAt(line, lensesOfRow(line === 0 ? { ...row, apply: [...ofFile, ...row.apply] } : row)),
+      lensesAt(line, lensesOfRow(line === 0 ? { ...row, ...ofFile } : row)),
     );
   }
 
@@ -272,7 +272,7 @@ function inOtherNamespace(row: Row, uri: vscode.Uri, { namespace, current }: Rea
   const tooltip = `Its objects in ${namespace} stay as they are`;
   return {
     ...row,
-    apply: row.apply.map((action) => ({ ...action, title: `${action.title} in ${namespace}`, short: action.title })),
+    apply: row.apply && { ...row.apply, detail: ` in ${namespace}` },
     menu: [...row.menu, createAction('copy', `Apply File in ${current}`, 'applyFile', tooltip, uri, current)],
   };
 }
@@ -280,7 +280,7 @@ function inOtherNamespace(row: Row, uri: vscode.Uri, { namespace, current }: Rea
 function applyFileAction(uri: vscode.Uri, outlines: readonly ManifestOutline[]): Action {
   const objects = outlines.reduce((sum, { items }) => sum + Math.max(1, items), 0);
   const tooltip = 'Send the whole file to the API server (kubectl apply -f)';
-  return { ...createAction('run-all', `Apply file (${objects} objects)`, 'applyFile', tooltip, uri), short: 'Apply file' };
+  return { ...createAction('run-all', 'Apply File', 'applyFile', tooltip, uri), detail: ` (${objects} objects)` };
 }
 
 export function lensesAt(line: number, row: readonly vscode.Command[]): vscode.CodeLens[] {

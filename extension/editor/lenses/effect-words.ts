@@ -5,13 +5,14 @@ import type { FieldPath } from '../../../lab-cluster/manifests/validation/field-
 import { adviceSentence, safe } from '../../../lab-cluster/base/text/repair-harm.ts';
 
 export interface Announcement {
-  /** What follows the title of Apply, from the longest to the shortest. */
+  /** What follows the title of Apply, first in full and then without its details. */
   readonly endings: readonly string[];
   readonly lines: readonly string[];
 }
 
 interface Words {
-  readonly texts: readonly [string, ...string[]];
+  /** The second text is the beginning of the first. */
+  readonly texts: readonly [whole: string, gist?: string];
   readonly note?: string;
 }
 
@@ -73,13 +74,13 @@ function endingsOf(objects: readonly Forecast[], hasWebhooks: boolean): readonly
   const rejection = objects.find((each) => each.rejection)?.rejection;
   if (rejection !== undefined) return rejectedEndings(rejection, hasWebhooks ? 'may' : 'will');
   const { obstacle, effects: stopped = [] } = objects.find((each) => each.obstacle) ?? {};
-  if (obstacle !== undefined && !hasWebhooks) return obstacleWords(obstacle, stopped).texts.map((text) => `: ${text}`);
+  if (obstacle !== undefined && !hasWebhooks) return [`: ${obstacleWords(obstacle, stopped).texts[0]}`];
   const all = merged(objects.flatMap(({ effects }) => effects));
   const [first, ...others] = all.filter(({ type }, index) => index === 0 || type !== 'changes').map((effect) => wordsOf(effect).texts);
   if (first === undefined) return [];
-  if (hasWebhooks) return [...first.map((text) => `: ${text} if webhooks agree`), ': depends on a webhook'];
-  const whole = others.length === 0 ? [] : [0, -1].map((at) => [first, ...others].map((texts) => texts.at(at)).join(', '));
-  return [...whole, ...first.map((text) => (others.length === 0 ? text : `${text}, …`))].map((text) => `: ${text}`);
+  const [whole, gist = whole] = first;
+  if (hasWebhooks) return [whole, gist].map((text) => `: ${text} if webhooks agree`);
+  return [`: ${[whole, ...others.map(([text]) => text)].join(', ')}`, `: ${gist}${others.length === 0 ? '' : ', …'}`];
 }
 
 function obstacleWords(obstacle: Obstacle, effects: readonly Effect[]): Words {
@@ -88,7 +89,7 @@ function obstacleWords(obstacle: Obstacle, effects: readonly Effect[]): Words {
   const fate = obstacle.type === 'mistake' ? 'will fail' : 'will not start';
   const isAtOnce = effects.some((effect) => 'isAtOnce' in effect && effect.isAtOnce);
   return {
-    texts: [`the new pods ${fate}: ${reason}`, `new pods ${fate}: ${reason}`, `pods ${fate}: ${reason}`, `new pods ${fate}`],
+    texts: [`new pods ${fate}: ${reason}`],
     note: isAtOnce ? `${note} The old pods stop first, so this causes downtime.` : note,
   };
 }
@@ -101,7 +102,7 @@ function reasonOf(obstacle: Obstacle): readonly [reason: string, note: string] {
 }
 
 function rejectedEndings({ cause, subject }: Rejection, verb: 'will' | 'may'): readonly string[] {
-  if (cause === 'namespace') return [`: needs namespace ${subject} first`, ': needs its namespace'];
+  if (cause === 'namespace') return [`: needs namespace ${subject} first`];
   const reason = {
     immutable: `the ${subject} cannot change`,
     missing: `missing ${subject}`,
@@ -111,7 +112,7 @@ function rejectedEndings({ cause, subject }: Rejection, verb: 'will' | 'may'): r
     other: undefined,
   }[cause];
   const start = ` ${verb} be rejected`;
-  return reason === undefined ? [start] : [`${start}: ${reason}`, ` ${verb} fail: ${reason.replace(/^the /, '')}`, start];
+  return [reason === undefined ? start : `${start}: ${reason}`];
 }
 
 /** Adds up the effects of several objects. */
@@ -144,46 +145,46 @@ const fieldList = (fields: readonly FieldPath[]): string =>
   );
 
 const WORDS: { readonly [Type in Effect['type']]: (effect: Effect & { readonly type: Type }) => Words } = {
-  creates: ({ kind, name }) => ({ texts: [`creates ${kind} ${name}`, `creates 1 ${kind}`] }),
-  deletes: ({ kind, name }) => ({ texts: [`deletes ${kind} ${name}`, `deletes 1 ${kind}`] }),
+  creates: ({ kind, name }) => ({ texts: [`creates ${kind} ${name}`] }),
+  deletes: ({ kind, name }) => ({ texts: [`deletes ${kind} ${name}`] }),
   addsPods: ({ count }) => ({ texts: [`adds ${pods(count)}`] }),
   removesPods: ({ count }) => ({ texts: [`removes ${pods(count)}`] }),
   replacesPods({ count, isAtOnce, fields }) {
     const note = `The pod template changes in ${fieldList(fields)}.`;
     if (count === undefined) return { texts: ['replaces its pods'], note: `${note} They may then run on other nodes.` };
     const text = `replaces ${pods(count)}`;
-    return { texts: isAtOnce ? [`${text}, with downtime`, 'causes downtime'] : [text], note };
+    return { texts: isAtOnce ? [`${text}, with downtime`] : [text], note };
   },
   keepsPods({ count, reason }) {
     const text = `keeps ${counted(count, 'old pod')}`;
     return { texts: [`${text} ${KEPT[reason][0]}`, text], note: KEPT[reason][1] };
   },
   waitsForPod: ({ pod }) => ({
-    texts: [`waits until ${pod} is ready or deleted`, `waits for ${pod}`],
+    texts: [`waits until ${pod} is ready or deleted`, `waits until ${pod} is ready`],
     note: 'A StatefulSet does not go on past a pod that is not ready.',
   }),
   autoscaled: ({ autoscaler }) => ({
-    texts: ['the autoscaler may undo that', 'HPA may undo it'],
+    texts: ['the autoscaler may undo that'],
     note: `HorizontalPodAutoscaler ${autoscaler} also sets the replicas.`,
   }),
   restartsContainers: ({ containers }) => ({ texts: [`restarts ${counted(containers.length, 'container')}`], note: 'The pod stays.' }),
   changesNextJobs: () => ({ texts: ['changes only future Jobs'] }),
-  changes: ({ fields }) => ({ texts: [`changes ${fieldNames(fields)}`, `changes ${counted(fields.length, 'field')}`] }),
+  changes: ({ fields }) => ({ texts: [`changes ${fieldNames(fields)}`] }),
   suspends: () => ({ texts: ['suspends it'] }),
   resumes: () => ({ texts: ['resumes it'] }),
   keepsOldValue({ users }) {
     const names = namesOf(users);
     const text = `${listed(names, 3)} ${names.length === 1 ? 'keeps' : 'keep'} the old value`;
     return {
-      texts: [`${text} until ${names.length === 1 ? 'it restarts' : 'they restart'}`, text, 'needs a restart'],
+      texts: [`${text} until ${names.length === 1 ? 'it restarts' : 'they restart'}`, text],
       note: 'A container gets its variables and subPath mounts only when it starts.',
     };
   },
   updatesFiles: ({ users }) => ({
-    texts: [`updates the files in ${listed(namesOf(users), 3)}`, 'updates mounted files'],
+    texts: [`updates the files in ${listed(namesOf(users), 3)}`],
     note: 'That can take a minute or two, and the program must read them again.',
   }),
   selectsPods: ({ count }) => ({ texts: [`selects ${count === 0 ? 'no pod' : pods(count)}`] }),
   changesServiceType: ({ to }) => ({ texts: [`changes the type to ${to}`, 'changes the type'] }),
-  resizesClaim: ({ to }) => ({ texts: [`resizes the volume to ${to}`, `resizes to ${to}`] }),
+  resizesClaim: ({ to }) => ({ texts: [`resizes the volume to ${to}`] }),
 };

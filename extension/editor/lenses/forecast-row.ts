@@ -8,24 +8,20 @@ const UNSETTLED: ReadonlySet<string> = new Set(['starting', 'waiting', 'failing'
 
 interface Difference {
   readonly text: string;
-  readonly short?: string;
   readonly tooltip: string;
 }
 
 const EDITED: Difference = { text: 'edited', tooltip: 'This text differs from the one that was applied last.' };
 const OTHER_VALUES: Difference = { text: 'other values', tooltip: 'The release has other values.' };
-const UNREADABLE: State = { mark: 'differs', text: 'cannot be compared', short: 'has an error' };
+const UNREADABLE: State = { mark: 'differs', text: 'cannot be compared' };
 
 /** The first that an object has describes the whole. */
 const DIFFERENCES: readonly (readonly [Relation, Difference])[] = [
   ['edited', EDITED],
-  [
-    'drifted',
-    { text: 'changed in the cluster', short: 'cluster differs', tooltip: 'This text was applied, and then the cluster changed.' },
-  ],
-  ['differs', { text: 'differs from the cluster', short: 'differs', tooltip: 'The object in the cluster was not applied from this text.' }],
-  ['standIn', { text: 'differs, uses stand-ins', short: 'stand-ins', tooltip: 'The object in the cluster was changed to use stand-ins.' }],
-  ['random', { text: 'has random values', short: 'random values', tooltip: 'The chart makes some values anew at each upgrade.' }],
+  ['drifted', { text: 'changed in the cluster', tooltip: 'This text was applied, and then the cluster changed.' }],
+  ['differs', { text: 'differs from the cluster', tooltip: 'The object in the cluster was not applied from this text.' }],
+  ['standIn', { text: 'differs, uses stand-ins', tooltip: 'The object in the cluster was changed to use stand-ins.' }],
+  ['random', { text: 'has random values', tooltip: 'The chart makes some values anew at each upgrade.' }],
 ];
 
 export interface ForecastContext {
@@ -52,7 +48,7 @@ export function rowWithForecast(row: Row, forecast: ApplyForecast | undefined, c
   const outdated = objects.reduce((sum, { outdatedPods }) => sum + outdatedPods, 0);
   if (!isGreen || outdated === 0) return announced;
   const text = `${counted(outdated, 'pod')} ${outdated === 1 ? 'runs' : 'run'} an older version`;
-  return { ...announced, state: { ...state, mark: 'plain', text, short: counted(outdated, 'old pod') } };
+  return { ...announced, state: { ...state, mark: 'plain', text, gist: text } };
 }
 
 /** Diff would show nothing. */
@@ -66,12 +62,12 @@ function withEffects(row: Row, { objects }: ApplyForecast): Row {
   const { endings, lines } = announcementOf(objects);
   // "not in the cluster" already says what the first Apply does.
   const isNew = objects.every(({ relation, rejection }) => relation === 'absent' && rejection === undefined);
-  const apply = row.apply.map((action) => ({ ...action, tooltip: [...lines, action.tooltip].join('\n') }));
+  const apply = row.apply && { ...row.apply, tooltip: [...lines, row.apply.tooltip].join('\n') };
   return { ...row, apply, endings: isNew ? [] : endings };
 }
 
 /** A failure in the cluster stays visible, because the edit may be its repair. */
-function withDifference(row: Row, { text, short = text, tooltip }: Difference, diff: Action): Row {
+function withDifference(row: Row, { text, tooltip }: Difference, diff: Action): Row {
   const { state } = row;
   const isBad = state?.isProblem === true;
   return {
@@ -79,9 +75,8 @@ function withDifference(row: Row, { text, short = text, tooltip }: Difference, d
     state: {
       mark: isBad ? state.mark : 'differs',
       isProblem: isBad,
-      text,
-      short,
-      ...(isBad && { long: `${text}, ${state.short ?? state.text}` }),
+      text: isBad ? `${text}, ${state.gist ?? state.text}` : text,
+      gist: text,
       tooltip: [tooltip, ...(state ? [`In the cluster: ${state.text}`] : []), 'Click to see the difference.'].join('\n'),
       command: diff.command,
       arguments: diff.arguments ?? [],

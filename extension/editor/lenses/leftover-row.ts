@@ -57,11 +57,10 @@ export function leftoverLenses(source: string, objects: readonly AppliedObject[]
   const what = second === undefined ? titleOf(only) : counted(objects.length, 'removed object');
   return lensesOfRow({
     subject: what,
-    apply: [],
+    apply: undefined,
     state: {
       mark: 'differs',
       text: `${what} ${second === undefined ? 'is' : 'are'} still in the cluster`,
-      short: `left over: ${what}`,
       tooltip: 'Apply does not delete an object that you have renamed or removed.',
     },
     suggested: createAction('trash', 'Delete', 'deleteLeftovers', `Remove ${all} from the cluster (kubectl delete)`, objects),

@@ -1,13 +1,13 @@
 // Lays out one row of CodeLenses: Apply, the state, the action that fits it best, and a menu with all actions. Pure.
+import { MORE_ACTIONS, ACTION_NAMES } from '../../../lab-cluster/base/text/object-actions.ts';
 import { problemLines } from '../../kube/verdict-texts.ts';
 import type * as vscode from 'vscode';
 import type { ProblemRow } from '../../../lab-cluster/index.ts';
 import { rollbackGoal } from '../../../lab-cluster/base/text/remedy.ts';
 import type { ObjectRef } from '../../../lab-cluster/clients/kubectl/resources.ts';
 
-/** What fits between the side bar and the cluster view on a screen of 1366 px. VS Code cuts off the rest of a row. */
-export const ROW_CHARACTERS = 65;
-const MAX_LENSES = 4;
+/** About what fits between the side bar and the cluster view on a screen of 1366 px. VS Code cuts off the rest of a row. */
+const ROOM_CHARACTERS = 68;
 
 /** Its arguments are the title of the menu and the actions. */
 export const MORE_COMMAND = 'kubelab.showLensActions';
@@ -37,8 +37,8 @@ export interface Action extends vscode.Command {
   readonly hint?: string;
   /** The menu has it one level down. */
   readonly isRare?: boolean;
-  /** Replaces the title in a row that has no room for it. */
-  readonly short?: string;
+  /** Follows the title, unless the row is crowded. */
+  readonly detail?: string;
 }
 
 export interface State extends Partial<Omit<vscode.Command, 'title'>> {
@@ -46,21 +46,21 @@ export interface State extends Partial<Omit<vscode.Command, 'title'>> {
   /** It needs the user's attention. It is failing, or it waits for something that will not come by itself. */
   readonly isProblem?: boolean;
   readonly text: string;
-  /** Replaces the text if there is room. */
-  readonly long?: string;
-  /** Replaces a text that does not fit. */
-  readonly short?: string;
+  /** A part of the text, for a crowded row. It leaves out a detail, and has no words of its own. */
+  readonly gist?: string;
 }
 
 export interface Row {
   /** `Deployment web` */
   readonly subject: string;
-  readonly apply: readonly Action[];
-  /** The effect of the last Apply, from the longest wording to the shortest. One of them follows its title. */
+  /** In the first line of a file with several objects. */
+  readonly applyFile?: Action;
+  readonly apply: Action | undefined;
+  /** The effect of Apply, which follows its title. Each further text leaves out a detail. */
   readonly endings?: readonly string[];
   readonly state: State | undefined;
   readonly suggested: Action | undefined;
-  /** Open and Send request. They stand before the menu, as icons if the row has no room for words. */
+  /** Open My App and Send Request, which stand before the menu. */
   readonly requests?: readonly Action[];
   /** Takes the place of the menu. */
   readonly last?: Action;
@@ -69,77 +69,48 @@ export interface Row {
 
 export const LOADING: State = { mark: 'loading', text: 'loading' };
 
-/** What a row gives up for the effect of Apply, in this order. A click on the state, and the menu, still lead to every action. */
-const SAVINGS = ['long titles', 'suggestion', 'icons', 'word More'] as const;
+/** What a crowded row leaves out, in this order. Its menu and its tooltips still have everything. */
+const DETAILS = ['second request', 'suggestion', 'second Apply', 'title', 'effect', 'state'] as const;
 
 export function lensesOfRow(row: Row): readonly vscode.Command[] {
-  const { requests = [] } = row;
-  if (requests.length === 0) return bestLayout(row, ROW_CHARACTERS);
-  const words = requests.map((action) => ({ ...action, title: action.short ?? action.title }));
-  const icons = requests.map((action) => ({ ...action, title: `$(${action.icon})`, tooltip: `${action.title}: ${action.tooltip}` }));
-  const layoutsWithin = (room: number): readonly (readonly vscode.Command[])[] => {
-    const lenses = bestLayout(row, room);
-    const bases = [lenses, ...narrowerLayouts(lenses, row)];
-    return [withActions(lenses, requests), ...[words, icons].flatMap((added) => bases.map((base) => withActions(base, added)))];
-  };
-  // The state gives up its words last.
-  for (let room = ROW_CHARACTERS; ; room--) {
-    const fitting = layoutsWithin(room).find((lenses) => widthOf(lenses) <= ROW_CHARACTERS || room === 0);
-    if (fitting !== undefined) return fitting;
+  for (let dropped = 0; ; dropped++) {
+    const lenses = lensesWith(row, (detail) => DETAILS.indexOf(detail) >= dropped);
+    if (dropped === DETAILS.length || widthOf(lenses) <= ROOM_CHARACTERS) return lenses;
   }
 }
 
-/** Adds those that the row lacks, before its menu. */
-function withActions(lenses: readonly vscode.Command[], actions: readonly Action[]): readonly vscode.Command[] {
-  return lenses.toSpliced(-1, 0, ...actions.filter(({ command }) => !lenses.some((lens) => lens.command === command)));
+function lensesWith(row: Row, has: (detail: (typeof DETAILS)[number]) => boolean): readonly vscode.Command[] {
+  const { subject, applyFile, apply, endings = [], state, suggested, requests = [], last } = row;
+  const ending = endings.at(has('effect') ? 0 : -1) ?? '';
+  const isApplyInMenu = applyFile !== undefined && ending === '' && !has('second Apply');
+  const first = [applyFile, isApplyInMenu ? undefined : apply]
+    .filter((action) => action !== undefined)
+    .map(({ icon, detail = '', ...lens }, index) => {
+      const title = lens.title + (has('title') ? detail : '') + (lens.command === apply?.command ? ending : '');
+      return { ...lens, title: (index === 0 ? `$(${icon})${GAP}` : '') + plain(title) };
+    });
+  const menu = isApplyInMenu && apply !== undefined ? [apply, ...row.menu] : row.menu;
+  const tooltip = menu.flatMap(({ title, isRare }) => (isRare ? [] : title)).join(', ');
+  const more = menu.length === 0 ? undefined : { title: `${MORE_ACTIONS}…`, command: MORE_COMMAND, arguments: [subject, menu], tooltip };
+  // A problem keeps its Why?, and a row without a menu has no other place for its action.
+  const isSuggested = has('suggestion') || state?.isProblem === true || more === undefined;
+  const actions = new Set([isSuggested ? suggested : undefined, ...requests.slice(0, has('second request') ? undefined : 1)]);
+  return [...first, state && stateLens(state, has('state')), ...actions, last ?? more].filter((lens) => lens !== undefined);
 }
 
-/** A row gives up the number of objects in Apply file, and then the word More. */
-function narrowerLayouts(lenses: readonly vscode.Command[], { apply: [first] }: Row): readonly (readonly vscode.Command[])[] {
-  const { title = '', short = title } = first ?? {};
-  const narrow = lenses.map((lens) => ({ ...lens, title: lens.title.replace(title, short) }));
-  return [narrow, narrow.map((lens) => (lens.command === MORE_COMMAND ? { ...lens, title: '…' } : lens))];
+function stateLens({ mark, text, gist = text, isProblem: _isProblem, ...link }: State, isWhole: boolean): vscode.Command {
+  const shown = isWhole ? text : gist;
+  const tooltip = [shown === text ? [] : text, link.tooltip ?? []].flat().join('\n');
+  return { command: '', ...link, title: MARKS[mark] + GAP + plain(shown), tooltip };
 }
 
-/** Takes the most telling layout that fits. */
-function bestLayout(row: Row, width: number): readonly vscode.Command[] {
-  const fits = (lenses: readonly vscode.Command[]): boolean => widthOf(lenses) <= width;
-  const { endings = [], state } = row;
-  const { text = '', long, short = text } = state ?? {};
-  const richest = layoutOf(row, endings[0] ?? '', long ?? text, 0);
-  if ((state === undefined && endings.length === 0) || fits(richest)) return richest;
-  const savings = endings.length > 0 ? [0, 1, 2, 3, 4] : state?.mark === 'differs' ? [0, 1] : [0];
-  const texts = [...[text, short].flatMap((shown) => endings.map((ending) => [ending, shown])), ['', text], ['', short]];
-  const layouts = texts.flatMap(([ending = '', shown = '']) => savings.map((count) => layoutOf(row, ending, shown, count)));
-  const room = width - widthOf(layoutOf(row, '', '', 0));
-  return layouts.find(fits) ?? layoutOf(row, '', `${short.slice(0, room - 1).trimEnd()}…`, 0);
-}
-
-function layoutOf({ subject, apply, state, suggested, last, menu }: Row, ending: string, shown: string, saved: number): vscode.Command[] {
-  const has = (part: (typeof SAVINGS)[number]): boolean => SAVINGS.indexOf(part) >= saved;
-  // Names come from the user's text, and must not turn into icons.
-  const plain = (words: string): string => words.replaceAll('$(', '$ (').replace(/[\r\n]+/g, ' ');
-  const first = apply.map(({ icon, short, ...lens }, index) => {
-    const title = (has('long titles') ? lens.title : (short ?? lens.title)) + (index === apply.length - 1 ? ending : '');
-    return { ...lens, title: (index === 0 && has('icons') ? `$(${icon})${GAP}` : '') + plain(title) };
-  });
-  const more = {
-    title: has('word More') ? 'More…' : '…',
-    command: MORE_COMMAND,
-    arguments: [subject, menu],
-    tooltip: menu.flatMap(({ title, isRare }) => (isRare ? [] : title)).join(', '),
-  };
-  const actions = [(has('suggestion') && suggested) || [], last ?? (menu.length > 0 ? more : [])].flat();
-  const end = actions.slice(first.length + Number(state !== undefined) - MAX_LENSES);
-  if (state === undefined) return [...first, ...end];
-  const { mark, text, short: _short, long: _long, isProblem, ...link } = state;
-  const tooltip = [shown.startsWith(text) ? [] : text, link.tooltip ?? []].flat().join('\n');
-  const start = has('icons') || isProblem ? MARKS[mark] + GAP : '';
-  return [...first, { command: '', ...link, title: start + plain(shown), tooltip }, ...end];
+/** Names come from the user's text, and must not turn into icons. */
+function plain(words: string): string {
+  return words.replaceAll('$(', '$ (').replace(/[\r\n]+/g, ' ');
 }
 
 /** An icon is as wide as two characters. */
-export function widthOf(lenses: readonly { readonly title: string }[]): number {
+function widthOf(lenses: readonly vscode.Command[]): number {
   return lenses.map(({ title }) => title.replace(/^\$\(.*?\)/, '  ')).join(' | ').length;
 }
 
@@ -155,12 +126,12 @@ export function rehearseAction(uri: vscode.Uri): Action {
 export function undoAction(ref: ObjectRef, problem: ProblemRow | undefined): Action | undefined {
   if (problem !== undefined && rollbackGoal(problem.remedy) === undefined) return undefined;
   if (!['deployments', 'statefulsets', 'daemonsets'].includes(ref.plural)) return undefined;
-  return createAction('discard', 'Undo rollout', 'undoRollout', `Roll ${ref.name} back (kubectl rollout undo)`, ref);
+  return createAction('discard', ACTION_NAMES.undoRollout, 'undoRollout', `Roll ${ref.name} back (kubectl rollout undo)`, ref);
 }
 
 export function whyAction(ref: ObjectRef, problem: ProblemRow): Action {
   return {
-    ...createAction('question', 'Why?', 'why', problemLines(problem).join(' '), ref),
+    ...createAction('question', ACTION_NAMES.why, 'why', problemLines(problem).join(' '), ref),
     hint: 'Show the cause of the problem, and how to fix it',
   };
 }

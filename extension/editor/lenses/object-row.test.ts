@@ -8,7 +8,7 @@ import { fromYaml } from '../../../lab-cluster/testing/fixtures/from-yaml.ts';
 import { readObjectLine } from '../../../lab-cluster/testing/fixtures/object-line.ts';
 import { type NamedFacts, variantFacts } from '../../../lab-cluster/testing/fixtures/variant-facts.ts';
 import { announcementOf } from './effect-words.ts';
-import { createAction, lensesOfRow, ROW_CHARACTERS, widthOf } from './lens-row.ts';
+import { createAction, lensesOfRow, type State } from './lens-row.ts';
 import { objectRow, type Presence, type RowContext } from './object-row.ts';
 
 type Stored = Exclude<Presence, string>;
@@ -38,11 +38,10 @@ function rowFacts(line: string): NamedFacts {
   const forecast = forecasts === null ? undefined : { objects: completed(forecasts), ...(failure !== undefined && { failure }) };
   const row = objectRow({ ...OUTLINE, kind: object.kind, ...outline }, found, { ...CONTEXT, ...context }, forecast);
   const lenses = lensesOfRow(row);
-  expect(widthOf(lenses)).toBeLessThanOrEqual(ROW_CHARACTERS);
+  expect(row.state?.text ?? '').toContain(row.state?.gist?.replace(/ now$/, '') ?? '');
   const [target] = (row.state?.arguments ?? []) as readonly Partial<Stored['ref']>[];
   return {
     row: lenses.map(({ title }) => title).join(' | '),
-    short: row.state?.short,
     tooltip: row.state && lenses[1]?.tooltip?.replaceAll('\n', ' | '),
     click: [row.state?.command, target?.plural].join(' ').trim(),
     menu: row.menu.map(({ title }) => title).join(', '),
@@ -51,7 +50,7 @@ function rowFacts(line: string): NamedFacts {
 
 function effectFacts(line: string): NamedFacts {
   const { endings, lines } = announcementOf(completed(fromYaml<Case>(`forecasts: [${line}]`).forecasts ?? []));
-  return { titles: endings.map((ending) => `Apply${ending}`).join(' | '), tooltip: lines.join(' | ') };
+  return { titles: [...new Set(endings)].map((ending) => `Apply${ending}`).join(' | '), tooltip: lines.join(' | ') };
 }
 
 test.each([
@@ -69,32 +68,33 @@ test.each([
   expect(announcementOf([{ ...SAME, effects }]).lines.at(-1)).toBe(last);
 });
 
-test.each([
-  ['10.96.0.80:80', 'More…'],
-  ['reaches no server', '…'],
-])('the first row of a file makes room for Open and Send beside "%s"', (text, more) => {
-  const action = (title: string, short = title) => ({ ...createAction('play', title, title, ''), short });
-  const apply = [action('Apply file (2 objects)', 'Apply file'), action('Apply')];
-  const requests = [action('Open'), action('Send request', 'Send')];
-  const lenses = lensesOfRow({ subject: '', apply, state: { mark: 'plain', text }, suggested: requests[0], requests, menu: requests });
-  expect(lenses.map(({ title }) => title.replace(/^\$\S+\s/, ''))).toEqual(['Apply file', 'Apply', text, 'Open', 'Send', more]);
+const action = (title: string) => createAction('play', title, title, '');
+const requests = [action('Open My App'), action('Send Request')];
+const titlesOf = (row: Parameters<typeof lensesOfRow>[0]): string =>
+  lensesOfRow(row)
+    .map(({ title }) => title.replace(/^\$\S+\s/, ''))
+    .join(' | ');
+
+test.each<[State, string]>([
+  [{ mark: 'plain', text: 'edited' }, 'Apply File (2 objects) | Apply | edited | Diff | More…'],
+  [{ mark: 'plain', text: 'not in the cluster' }, 'Apply File (2 objects) | Apply | not in the cluster | More…'],
+  [{ mark: 'plain', text: '12 pods run an older version' }, 'Apply File (2 objects) | 12 pods run an older version | More…'],
+  [
+    { mark: 'failing', isProblem: true, text: '0/3 ready, failing: CreateContainerError', gist: 'failing: CreateContainerError' },
+    'Apply File | failing: CreateContainerError | Diff | More…',
+  ],
+])('a crowded first row drops details, and changes no word: %j', (state, expected) => {
+  const applyFile = { ...action('Apply File'), detail: ' (2 objects)' };
+  const row = { subject: '', applyFile, apply: action('Apply'), state, suggested: action('Diff'), menu: [action('Diff')] };
+  expect(titlesOf(row)).toBe(expected);
+  const menu = lensesOfRow(row).at(-1)?.arguments?.[1];
+  expect(menu).toEqual(expected.includes('| Apply |') ? row.menu : [row.apply, ...row.menu]);
 });
 
-test.each(['has no external address', 'selects no pod, because none has the label app=web'])(
-  'a row with the problem "%s" keeps Why?, Open and Send',
-  (text) => {
-    const action = (title: string) => createAction('play', title, title, '');
-    const requests = [action('Open'), action('Send')];
-    const lenses = lensesOfRow({
-      subject: '',
-      apply: [action('Apply')],
-      state: { mark: 'failing', isProblem: true, text },
-      suggested: action('Why?'),
-      requests,
-      menu: requests,
-    });
-    expect(lenses.slice(2, -1).map(({ command }) => command)).toEqual(['kubelab.Why?', 'kubelab.Open', 'kubelab.Send']);
-    expect(lenses[1]?.title).toContain(text.slice(0, 23));
-    expect(widthOf(lenses)).toBeLessThanOrEqual(ROW_CHARACTERS);
-  },
-);
+test.each([
+  ['10.96.0.80:80', undefined, 'Apply | 10.96.0.80:80 | Open My App | Send Request | More…'],
+  ['has no external address', action('Why?'), 'Apply | has no external address | Why? | Open My App | More…'],
+])('the row of a Service with the state "%s" keeps Open My App', (text, why, expected) => {
+  const state = { mark: 'plain', isProblem: why !== undefined, text } as const;
+  expect(titlesOf({ subject: '', apply: action('Apply'), state, suggested: why ?? requests[0], requests, menu: requests })).toBe(expected);
+});

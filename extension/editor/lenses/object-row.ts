@@ -62,7 +62,7 @@ export function objectRow(outline: ManifestOutline, presence: Presence, context:
   const among = (...names: readonly ActionCommand[]) =>
     actions.filter(({ command }) => names.some((name) => command === `kubelab.${name}`));
   const [main] = among('openApp', 'revealSecret', 'addLoad', 'followLogs');
-  const preview = createAction('eye', 'Preview', 'previewApplication', 'Draw the application without applying it', uri);
+  const preview = createAction('eye', 'Preview Application', 'previewApplication', 'Draw the application without applying it', uri);
   const remove = createAction('trash', 'Delete', 'deleteDocument', 'Remove it from the cluster (kubectl delete)', target);
   const isUnchanged = isSame(forecast);
   const ofManifest = [isUnchanged ? undefined : diff, stored ? undefined : preview, rehearse, note];
@@ -70,7 +70,7 @@ export function objectRow(outline: ManifestOutline, presence: Presence, context:
   const otherwise = presence === 'unknown' && !isUnchanged ? diff : rehearse;
   const row = {
     subject,
-    apply: [applyAction(outline, uri)],
+    apply: applyAction(outline, uri),
     state: presence === 'none' ? needOf(outline) : stateOf(presence, context),
     suggested: why ?? main ?? note ?? otherwise,
     requests: among('openApp', 'sendPacket'),
@@ -81,8 +81,11 @@ export function objectRow(outline: ManifestOutline, presence: Presence, context:
 
 export function applyAction({ kind, name, items, start }: ManifestOutline, uri: vscode.Uri): Action {
   const target: LensTarget = { uri: uri.toString(), start };
-  const title = items > 0 ? `Apply ${counted(items, 'object')}` : 'Apply';
-  return createAction('play', title, 'applyDocument', `Send ${`${kind} ${name}`.trim()} to the API server (kubectl apply)`, target);
+  const tooltip = `Send ${`${kind} ${name}`.trim()} to the API server (kubectl apply)`;
+  return {
+    ...createAction('play', 'Apply', 'applyDocument', tooltip, target),
+    ...(items > 0 && { detail: ` ${counted(items, 'object')}` }),
+  };
 }
 
 /** Only a Deployment counts its revisions. Another workload may have one after any change. */
@@ -107,7 +110,6 @@ function storedActions(
   });
   const actionOf = ({ icon, label, command, hint }: ObjectAction): Action => ({
     ...createAction(icon, label, command, hint, ref),
-    ...(command === 'sendPacket' && { short: 'Send' }),
     ...(command === 'sendTraffic' && { arguments: [ref, 'show'] }),
     ...(command === 'delete' && { command: 'kubelab.deleteDocument', arguments: [manifest] }),
   });
@@ -118,17 +120,16 @@ function storedActions(
 /** The editor checks common custom kinds without their definitions, but a cluster still needs those. */
 function needOf({ needs }: ManifestOutline): State | undefined {
   const tooltip = 'A cluster accepts this kind only after its CustomResourceDefinition is installed';
-  return needs === undefined ? undefined : { mark: 'absent', text: `needs ${needs}`, short: 'needs its CRD', tooltip };
+  return needs === undefined ? undefined : { mark: 'absent', text: `needs ${needs}`, tooltip };
 }
 
 function stateOf(presence: Exclude<Presence, 'none'>, context: RowContext): State | undefined {
   if (presence === 'unknown') return undefined;
-  if (presence === 'starting') return { mark: 'loading', text: 'the cluster is starting', short: 'starting' };
+  if (presence === 'starting') return { mark: 'loading', text: 'the cluster is starting' };
   if (presence === 'loading') return LOADING;
-  const state: State =
-    presence === 'absent' ? { mark: 'absent', text: 'not in the cluster', short: 'not applied' } : storedState(presence, context);
+  const state: State = presence === 'absent' ? { mark: 'absent', text: 'not in the cluster' } : storedState(presence, context);
   // The CodeLens shows the present, even while the cluster view shows the past.
-  return context.showsPast ? { short: state.text, ...state, text: `${state.text} now` } : state;
+  return context.showsPast ? { ...state, text: `${state.text} now`, gist: `${state.gist ?? state.text} now` } : state;
 }
 
 function storedState(stored: Stored, { hidesCauses }: RowContext): State {
@@ -155,8 +156,8 @@ function storedState(stored: Stored, { hidesCauses }: RowContext): State {
     mark: shownState(health, state) ?? (isProven ? 'ready' : 'plain'),
     isProblem: health === 'bad',
     text,
-    // The mark has the state, so a short text keeps the reason.
-    short: (status === 'bad' ? summary.replace(/^\d+\/\d+,? (?:[a-z]+: )?/, '') : text).replace(/, .*/, '') || text,
+    // Of a failure, the reason matters more than the count.
+    gist: (status === 'bad' ? text.replace(/^\d+\/\d+ \w+, /, '') : text).replace(/, .*/, ''),
     command: 'kubelab.describe',
     // The events of the broken pod say what failed; those of its Deployment do not.
     arguments: [status === 'bad' && brokenPod !== undefined ? refOf('pods', brokenPod) : ref],

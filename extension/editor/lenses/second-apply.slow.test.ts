@@ -82,7 +82,7 @@ scenario('ingress', 'a working Ingress shows its address, and offers its page', 
   await applies(user);
   await user.call('skip', { ms: 70_000 });
   await looks(user, 2);
-  await clicksLens(user, 'Open');
+  await clicksLens(user, 'Open My App');
 });
 
 test('announces the rejection of a removed API version', () =>
@@ -195,7 +195,7 @@ test('a slow chart leaves most of the time to the cluster, and an edit loses its
   }));
 
 test.each([
-  ['nginx:1.277', 'the new pods will not start: no such tag'],
+  ['nginx:1.277', 'new pods will not start: no such tag'],
   ['nginx:1.27\n          resources: { limits: { cpu: 100 } }', 'will not start: too much CPU'],
   ['nginx:1.27\n          envFrom: [{ secretRef: { name: login } }]', 'will fail: missing secret'],
   ['postgres:16', 'will fail'],

@@ -31,7 +31,7 @@ scenario('edited', 'only a text that runs has a tick, and Apply names its effect
   await user.closesTab();
   await user.opens('shop.yaml');
   await applies(user);
-  expect(lensRowsOf(user).get(0)?.at(-1)?.arguments?.[1]).toContainEqual(expect.objectContaining({ title: 'Undo rollout' }));
+  expect(lensRowsOf(user).get(0)?.at(-1)?.arguments?.[1]).toContainEqual(expect.objectContaining({ title: 'Roll Back' }));
   await user.quietly(() => user.runs('undoRollout', { plural: 'deployments', namespace: 'default', name: 'web' }, 'previous'));
   await user.does('has undone the rollout');
   await looks(user, 5);

@@ -1,5 +1,5 @@
 // The commands and context keys of the page, and the choice of commands that a menu or the list on F1 offers now. It draws nothing.
-import { type Command, moreActions, paletteCondition } from '../../commands/command.ts';
+import { type Command, moreActions } from '../../commands/command.ts';
 import { Disposable, EventEmitter } from '../values/api-values.ts';
 import { holds } from './when-clause.ts';
 import { menusOf } from '../../commands/row-menus.ts';
@@ -20,10 +20,11 @@ export interface PaletteItem {
   readonly id: string;
   readonly label: string;
   readonly description: string;
+  readonly keywords?: string;
 }
 
 export class CommandTable {
-  /** The commands that only the page has. One picker lists them. */
+  /** The commands that only the page has. */
   readonly own: PaletteItem[] = [];
   readonly #described: readonly Described[];
   readonly #handlers = new Map<string, Handler>();
@@ -63,11 +64,9 @@ export class CommandTable {
   }
 
   palette(keys: Keys): readonly PaletteItem[] {
-    return this.#enabled(keys).flatMap((command) => {
-      const condition = paletteCondition(command);
-      const { id, title, keywords = '' } = command;
-      return condition !== false && this.holds(condition, keys) ? [{ id, label: title, description: keywords }] : [];
-    });
+    return this.#enabled(keys).flatMap(({ id, title, palette, picker, keywords = '' }) =>
+      palette !== false && this.holds(palette, keys) ? [{ id, label: title, description: picker?.hint ?? '', keywords }] : [],
+    );
   }
 
   /** The buttons that VS Code shows beside a row or a title come first, and the commands of its submenu last. */
@@ -76,9 +75,7 @@ export class CommandTable {
       const { id, title } = command;
       const place = menusOf(command).findLast(({ menu, when }) => menu === name && this.holds(when, keys));
       const [group = '', order = '0'] = (place?.group ?? '').replace(/^(navigation|inline)/, '0').split('@');
-      return place === undefined
-        ? []
-        : [{ label: place.label ?? title, group, order: Number(order), run: () => this.execute(id, ...args) }];
+      return place === undefined ? [] : [{ label: title, group, order: Number(order), run: () => this.execute(id, ...args) }];
     });
     choices.sort((a, b) => (a.group === b.group ? a.order - b.order : a.group < b.group ? -1 : 1));
     const more = name === 'view/item/context' ? this.menu(moreActions.id, keys, ...args) : [];

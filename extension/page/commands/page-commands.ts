@@ -2,20 +2,19 @@
 import { html, render } from 'lit';
 import { icon } from '../../../webview/theme/icons.ts';
 import type { App } from '../../app.ts';
+import { pickCommand } from '../../commands/pickers.ts';
 import { pickFromSearch } from '../../manual/search-picker.ts';
 import { lessonsViewId } from '../../views/registry.ts';
 import { matchingItems } from '../dialogs/matching-items.ts';
 import { showMenu } from '../dialogs/menu.ts';
-import { showQuickPick } from '../dialogs/quick-pick.ts';
 import { SHIPPED } from '../files/paths.ts';
 import type { Places } from '../frame/places.ts';
 import type { Shell } from '../shell.ts';
 import { askBeforeControlW, isMac } from '../terminal/browser-keys.ts';
 import { toolButton } from '../theme/icons.ts';
 import { Uri } from '../values/api-values.ts';
-import type { PaletteItem } from './command-table.ts';
 import { changeSetting } from './configuration.ts';
-import { pagePicker, paletteItems } from './palette.ts';
+import { paletteItems } from './palette.ts';
 
 const MENU = [
   ['progress', 'Export Progress', 'kubelab.exportProgress'],
@@ -33,7 +32,7 @@ export function addPageCommands(shell: Shell, app: App, places: Places): void {
   commands.register('kubelab.page.showMenu', (at: HTMLElement) => showMenu('Menu', choices, at));
   commands.register(`${lessonsViewId}.focus`, () => app.course.load().home.open('#/paths'));
   commands.register('kubelab.page.showCommands', () => showPalette(shell, app));
-  commands.register(pagePicker.id, () => pickCommand(shell, 'Web App', commands.own));
+  commands.register('kubelab.page.picker', () => pickCommand('Web App', commands.own));
   commands.offer('kubelab.page.openPlayground', 'Open the Playground', () => places.openPlayground());
   commands.offer('kubelab.page.newTerminal', 'New Terminal', () => places.addTerminal());
   commands.offer('kubelab.page.showOutput', 'Show the Output', () => app.showLog());
@@ -70,9 +69,4 @@ function showPalette({ commands }: Shell, app: App): Promise<void> {
     placeholder: 'What do you want to do or know?',
     commandsFor: (text) => matchingItems(items, text, { matchOnDescription: true }),
   });
-}
-
-async function pickCommand({ commands }: Shell, title: string, items: readonly PaletteItem[]): Promise<void> {
-  const chosen = await showQuickPick(items, { title, placeHolder: 'What do you want to do?', matchOnDescription: true });
-  if (chosen !== undefined) await commands.execute(chosen.id);
 }

@@ -17,7 +17,7 @@ test('the exact label comes first, and a match in the description last', () => {
   expect([found('pause'), found('pause', { matchOnDetail: true })]).toEqual([[], ['Add a Breakpoint…']]);
 });
 
-test.each(['Kubelab: Add a Breakpoint…', '>kubelab: add a breakpoint...', 'Kubelab: Inspect and Debug… > Add a Breakpoint…', 'break add'])(
+test.each(['Kubelab: Add a Breakpoint…', '>kubelab: add a breakpoint...', 'Kubelab: Add a Breakpoint…', 'break add'])(
   '"%s" finds the command',
   (typed) => {
     expect(found(typed)).toEqual(['Add a Breakpoint…']);

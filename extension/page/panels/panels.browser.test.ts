@@ -30,7 +30,7 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
   await panel('lesson').locator('form:has(#script) button').first().press('Enter');
   await panel('lesson').getByText('pod/tried created').waitFor();
 
-  await run(/^Web App/, /^Open the Playground/);
+  await run(/^Open the Playground/);
   // A click on Apply would bring the picture to the front a moment later, and might cover the report.
   await page.locator('.xterm', { hasText: 'workspace $' }).locator('textarea').pressSequentially('kubectl apply -f first-app.yaml\n');
   await page.getByText('service/web created').waitFor();
@@ -38,7 +38,7 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
     await panel('cluster').getByRole('tab', { name }).press('Enter');
     await panel('cluster').getByRole('tab', { name, selected: true }).waitFor();
   }
-  await run(/^Manifests and Charts/, /^Rehearse test/);
+  await run(/^Rehearse test/);
   await panel('rehearsal')
     .getByText(/run \d+ of/)
     .first()
@@ -52,7 +52,7 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
   for (const name of ['More…', 'Open YAML']) await panel('cluster').getByRole('menuitem', { name }).press('Enter');
   await page.locator('.cm-line', { hasText: 'namespace: default' }).waitFor();
 
-  await run(/^Lessons and Teaching/, /^Start a Mock Exam/, /developers/);
+  await run(/^Start a Mock Exam/, /developers/);
   await panel('exam').getByRole('button', { name: 'Start the exam' }).waitFor();
   expect(tab.errors).toEqual([]);
 });

@@ -51,8 +51,8 @@ export async function offerForEditor({ fragment, isTooLong }: MadeLink, links: L
   const address = `${editorAddress()}#${fragment}`;
   const isPassed = address.length <= MAX_EDITOR_ADDRESS;
   const how = isTooLong
-    ? 'This cluster is too large for a link. Save it as a file, and choose that with “Kubelab: Save or Share… > Open a Link”.'
-    : `The button also copies the link. ${isPassed ? '' : 'Paste it when VS Code asks for it. '}If VS Code does not open, run “Kubelab: Save or Share… > Open a Link” there.`;
+    ? 'This cluster is too large for a link. Save it as a file, and choose that with “Kubelab: More Commands… > Open a Link”.'
+    : `The button also copies the link. ${isPassed ? '' : 'Paste it when VS Code asks for it. '}If VS Code does not open, run “Kubelab: More Commands… > Open a Link” there.`;
   const button = html`<a class="button primary" autofocus href=${isPassed ? address : editorAddress()} @click=${() => clipboard.writeText(address)}>Open VS Code</a>`;
   const content = (close: (wish?: 'file') => void): TemplateResult => html`
     <p>VS Code opens a copy of this cluster with its files. It needs the extension Learning Lab for Kubernetes.</p>

@@ -121,7 +121,7 @@ test('an embedded link loads nothing before the click, and stores nothing', need
     for (const name of options) await frame.getByRole('option', { name }).first().click();
   };
   await run(/^Stop Cluster/);
-  await run(/^Manage Cluster/, /^New Cluster from a Preset/, /^managed/);
+  await run(/^Create Cluster from a Preset/, /^managed/);
   await frame.getByRole('button', { name: 'New terminal' }).click();
   await frame.locator('.xterm-rows').filter({ hasText: 'workspace $' }).waitFor();
   const stored = frame.locator('body').evaluate(async () => [await indexedDB.databases(), localStorage.length, sessionStorage.length]);
@@ -152,7 +152,7 @@ test('markup in names, labels, images, logs, files and commands stays text', nee
     await shoot(tab, `markup-${picture}`);
     await marked.first().waitFor();
     // These two buttons would replace the picture.
-    const parts = marked.filter({ hasNotText: /^\s*(Open|Send request)\s*$/ });
+    const parts = marked.filter({ hasNotText: /^\s*(Open My App|Send Request)\s*$/ });
     for (const element of (await parts.elementHandles()).slice(0, 8)) {
       await element.evaluate((own) => own.dispatchEvent(new MouseEvent('click', { bubbles: true, composed: true })));
       await expectText();

@@ -14,7 +14,7 @@ export const brokenLink: readonly Step[] = [
     async act(context) {
       const { page, folder } = context;
       const apply = async (lens: string | RegExp): Promise<void> => {
-        await clickLens(page, 'Apply file');
+        await clickLens(page, 'Apply File');
         await codeLens(page, lens).first().waitFor();
       };
       await writeFile(path.join(folder, 'cart.yaml'), together(service, deploymentText('cart', 1, 'example/cart:1')));

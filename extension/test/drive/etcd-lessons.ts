@@ -73,7 +73,7 @@ const timeTravel: readonly Step[] = [
       await inspect(context, '16-look');
       await typeInTerminal(page, 'kubectl get pods');
       await nextTask(page);
-      await runCommand(page, 'Kubelab: Show Object History', { search: 'menu' }, 'menu', 'created by', 'Undo to This Version');
+      await runCommand(page, 'Kubelab: Show History', { search: 'menu' }, 'menu', 'created by', 'Undo to This Version');
       await nextTask(page);
     },
   },

@@ -12,7 +12,7 @@ export const faults: readonly Step[] = [
       await runCommand(page, 'Notifications: Clear All Notifications');
       await openSideBar(page, 'Kubelab');
       await expandRow(page, 'Nodes');
-      await chooseInMenu(page, treeRowNamed(page, 'node-1'), 'Break it…');
+      await chooseInMenu(page, treeRowNamed(page, 'node-1'), 'Inject a Fault…');
       await giveAnswer(page, 'Switch a node off');
       const dialog = page.locator('.monaco-dialog-box');
       await dialog.getByText(/After about \d+ s, node-1 is NotReady/).waitFor();

@@ -26,7 +26,7 @@ export const firstApply: readonly Step[] = [
         () => codeLens(page, 'Apply').first().innerText(),
         (text) => /Apply\sfile\s\(2\sobjects\)/.test(text),
       );
-      await clickLens(page, 'Apply file (2 objects)');
+      await clickLens(page, 'Apply File (2 objects)');
       await editorTab(page, 'Cluster view').waitFor();
       const frame = await clusterView(page);
       await frame.locator('.step-track[data-steps="11"]').waitFor();

@@ -87,7 +87,7 @@ export const insideContainers: readonly Step[] = [
       await page.locator('.quick-input-widget').getByText('Open its page on this computer').waitFor();
       await closeList(page);
       await chooseInLensMenu(page, 'Why?');
-      await frame.getByRole('button', { name: 'Open', exact: true }).first().waitFor();
+      await frame.getByRole('button', { name: 'Open My App', exact: true }).first().waitFor();
       await takeAll(context, 'service-selected');
       await frame.locator('.explain-button').click();
       await page.keyboard.press('Escape');
@@ -118,11 +118,11 @@ export const insideContainers: readonly Step[] = [
     },
   },
   {
-    name: 'Forward a Port opens the browser, and lists the port among the forwarded ones',
+    name: 'Port Forward opens the browser, and lists the port among the forwarded ones',
     async act(context) {
       const { page } = context;
       // nginx needs no declared port, so the command asks for one.
-      await runCommand(page, 'Forward a Port', 'shop-', { prompt: 'Which port does', text: '80' });
+      await runCommand(page, 'Port Forward', 'shop-', { prompt: 'Which port does', text: '80' });
       await statusItem(page, /cluster.*shop-/).waitFor();
       await takeAll(context, 'forward');
       await page.keyboard.press('Escape');

@@ -24,7 +24,7 @@ const WITHOUT_CONTROLLER = [
   `kubectl delete -f ${INGRESS_NGINX}`,
   "kubectl -n shop create ingress gate --rule='shop.example/*=web:80'",
 ].join(' && ');
-const DEPLOYMENT_MENU = ['Why?', 'Look inside', 'Follow logs', 'Edit', 'Scale', 'Restart', 'Break it…', 'Delete', 'More'];
+const DEPLOYMENT_MENU = ['Why?', 'Look Inside', 'Follow Logs', 'Edit', 'Scale', 'Restart', 'Inject a Fault…', 'Delete', 'More'];
 const TERMINAL = '.part.panel .terminal-wrapper.active .xterm';
 
 export const objectActions: readonly Step[] = [
@@ -51,7 +51,7 @@ export const objectActions: readonly Step[] = [
       await shoot('objects-menu');
       await page.keyboard.press('Escape');
       await chooseInMenu(page, treeRowNamed(page, 'web'), 'Why?');
-      await chooseInMenu(page, treeRowNamed(page, 'api'), 'Follow logs');
+      await chooseInMenu(page, treeRowNamed(page, 'api'), 'Follow Logs');
       await page.locator(`${TERMINAL} .xterm-rows`, { hasText: '[api-' }).waitFor();
       await shoot('objects-logs');
       await (await clusterPage(page, 'Application')).locator('.explain-button').click();
@@ -75,7 +75,7 @@ export const objectActions: readonly Step[] = [
     name: 'a Secret reveals its values, and a reload keeps what the user has folded and unfolded',
     async act({ page, shoot }) {
       await expandRow(page, 'Configuration');
-      await chooseInMenu(page, treeRowNamed(page, 'login'), 'Reveal values');
+      await chooseInMenu(page, treeRowNamed(page, 'login'), 'Reveal Secret');
       await page.locator('.view-line', { hasText: 'sesame' }).waitFor();
       await treeRowNamed(page, 'web').locator('.monaco-tl-twistie').click();
       await treeRow(page, 'ReplicaSet').waitFor({ state: 'hidden' });

@@ -66,7 +66,7 @@ export const pictures: readonly Step[] = [
       await hideSideBar(page);
       await page.setViewportSize({ width: 1160, height: 760 });
       await runCommand(page, 'Open a Sample Manifest');
-      await codeLens(page, 'Apply file').first().waitFor();
+      await codeLens(page, 'Apply File').first().waitFor();
       await runCommand(page, 'Kubelab: Start Cluster');
       await runCommand(page, 'Open Cluster View');
       await recordFirstApply(page, new Film(context, 'first-apply'));
@@ -166,7 +166,7 @@ async function recordFirstApply(page: Page, film: Film): Promise<void> {
   await card(cluster, 'The cluster is ready').waitFor();
   await moveSplitter(page, 490);
   await codeLens(page, 'not in the cluster').first().waitFor();
-  await film.click(page.locator('.codelens-decoration').filter({ hasText: 'Apply file' }), 1.5);
+  await film.click(page.locator('.codelens-decoration').filter({ hasText: 'Apply File' }), 1.5);
   await pauseAtStep(cluster, 1);
   await film.replay(cluster, 2);
   await film.click(button(/^More$/), 0.2);
@@ -175,7 +175,7 @@ async function recordFirstApply(page: Page, film: Film): Promise<void> {
   await button(/^Back$/).click();
   await returnToLive(cluster);
   await film.click(button(/^More$/), 1);
-  await film.click(cluster.getByRole('menuitem', { name: 'Send a request' }), 0.6);
+  await film.click(cluster.getByRole('menuitem', { name: 'Send Request' }), 0.6);
   await button('Send again').waitFor();
   await film.replay(cluster, 1.6);
   await returnToLive(cluster);

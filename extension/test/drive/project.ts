@@ -42,7 +42,7 @@ export const project: readonly Step[] = [
       await press(frame, 'Check my files');
       await untilText(frame, /^Last check/);
       await takeScreenshots(context, 'milestone-failed');
-      await press(frame, 'Look inside at that moment');
+      await press(frame, 'Look Inside at that moment');
       await untilText(frame, 'paused at that moment');
       await inspect(context, 'milestone-moment');
       await press(frame, 'Back to the milestone');

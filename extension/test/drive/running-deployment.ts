@@ -106,7 +106,7 @@ export const runningDeployment: readonly Step[] = [
       const { page } = context;
       const frame = await clusterPage(page);
       // VS Code reuses the rows of earlier lists. Their hidden forecasts contain "web", too.
-      await runCommand(page, 'Send a Request to a Service', 'LoadBalancer');
+      await runCommand(page, 'Send Request', 'LoadBalancer');
       await card(frame, '200 OK').waitFor();
       await takeScreenshots(context, '12-packet');
       await openExplanation(frame);

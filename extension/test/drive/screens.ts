@@ -84,7 +84,7 @@ export const screenSizes: readonly Step[] = [
       await codeLens(page, /\d+\.\d+\.\d+\.\d+/)
         .first()
         .waitFor();
-      await runCommand(page, 'Send a Request to a Service', 'web');
+      await runCommand(page, 'Send Request', 'web');
       await frame.locator('.card-sentence').filter({ hasText: '200 OK' }).waitFor();
       await takeScreens(context, 'packet');
       await frame.locator('.back').click();

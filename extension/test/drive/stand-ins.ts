@@ -15,7 +15,7 @@ export const standIns: readonly Step[] = [
       // With this file, the command lists the folder, so the step needs no context menu.
       writeFileSync(path.join(kiosk, 'kustomization.yaml'), 'resources: [kiosk.yaml]\n');
       await openFile(page, 'kiosk/kiosk.yaml');
-      await runCommand(page, 'Apply Folder, Chart or Overlay', 'kiosk');
+      await runCommand(page, 'Apply Folder', 'kiosk');
       await codeLens(page, /≈\s1\/1/)
         .first()
         .waitFor();

@@ -85,7 +85,7 @@ export const unusualStates: readonly Step[] = [
       const untilMarked = (title: string) => frame.locator('.time-bar').getByTitle(title).waitFor();
       await clickLens(page, /^Apply$/);
       await untilMarked('apply ConfigMap settings-0');
-      await clickLens(page, 'Apply file (35 objects)');
+      await clickLens(page, 'Apply File (35 objects)');
       await untilMarked('apply shop.yaml');
       await card(frame, 'All 12 workloads are ready').getByRole('button', { name: 'Replay your apply' }).click();
       await pauseAtStep(frame, 1);

@@ -9,7 +9,7 @@ export async function askAboutRollout(tab: PageTab, field: string): Promise<void
   await run(tab, 'kubectl set image deployment/web nginx=nginx:1.28 && kubectl rollout status deployment/web');
   await showTab(cluster.locator('kl-cluster-view'), 'Application');
   await cluster.locator('kl-application [data-object="deployments/default/web"]').first().press('Enter');
-  await cluster.getByRole('button', { name: 'Look inside web', exact: true }).first().click();
+  await cluster.getByRole('button', { name: 'Look Inside web', exact: true }).first().click();
   await chooseAction(cluster, 'What if…');
   await cluster.getByRole('textbox', { name: field }).click();
   await cluster.getByRole('button', { name: 'Run again' }).click();

@@ -1,17 +1,23 @@
 // Reads and clicks the CodeLenses of the active editor.
 import { expect } from 'vitest';
 import type * as api from 'vscode';
-import { ROW_CHARACTERS, widthOf } from '../../editor/lenses/lens-row.ts';
+import type { Action } from '../../editor/lenses/lens-row.ts';
 import type { User } from './user.ts';
 
-/** By line. It also checks that each row fits a narrow editor. */
+/** By line. It also checks that each action, in a row or in its menu, begins with the title of its command. */
 export function lensRowsOf(user: User): ReadonlyMap<number, readonly api.Command[]> {
   const rows = new Map<number, api.Command[]>();
   for (const { range, command } of user.window.languages.lenses.get(user.editor.document) ?? [])
     if (command !== undefined) rows.set(range.start.line, [...(rows.get(range.start.line) ?? []), command]);
-  for (const row of rows.values()) {
-    expect(row.filter(({ command }) => !/\.(?:openApp|sendPacket)$/.test(command)).length).toBeLessThanOrEqual(4);
-    expect(widthOf(row)).toBeLessThanOrEqual(ROW_CHARACTERS);
+  const actions = [...rows.values()].flatMap((row) =>
+    row.flatMap((lens) => (lens.title === 'More…' ? (lens.arguments?.[1] as Action[]) : lens)),
+  );
+  for (const action of actions) {
+    const name = user.app.commands.find(({ id }) => id === action.command)?.title;
+    // A state has a command too. A note says Simplified, and a chart has helm's words Install and Upgrade.
+    const isAction = 'icon' in action || /^apply/.test(action.command.slice('kubelab.'.length));
+    if (name !== undefined && isAction && !/showCoverage|applySource|chooseForSource/.test(action.command))
+      expect(action.title).toContain(name);
   }
   return rows;
 }

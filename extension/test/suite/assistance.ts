@@ -144,7 +144,7 @@ export const assistance: readonly SuiteTest[] = [
     },
   },
   {
-    name: 'Undo Rollout and Restart Workload change the template, and the open object follows',
+    name: 'Roll Back and Restart change the template, and the open object follows',
     async run() {
       const document = await editShop();
       await untilRevision('2');

@@ -81,7 +81,7 @@ export const badInput: readonly SuiteTest[] = [
         () => applyLenses(document),
         (count) => count === 500,
       );
-      assert.equal((await lensesOf(document))[0], 'Apply file (500 objects)');
+      assert.equal((await lensesOf(document))[0], 'Apply File (500 objects)');
       assert.deepEqual(problemsOf(document), []);
     },
   },

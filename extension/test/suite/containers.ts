@@ -57,7 +57,7 @@ export const inContainers: readonly SuiteTest[] = [
     },
   },
   {
-    name: 'Forward a Port serves the page of a pod on 127.0.0.1 until the cluster ends',
+    name: 'Port Forward serves the page of a pod on 127.0.0.1 until the cluster ends',
     async run() {
       const { app } = exported();
       await vscode.commands.executeCommand('kubelab.forwardPort', { ...pod, name: 'web' });

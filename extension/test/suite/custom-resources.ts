@@ -40,7 +40,7 @@ export const customResources: readonly SuiteTest[] = [
     },
   },
   {
-    name: 'one Apply creates a definition and its object, which other files then know and Edit Object changes',
+    name: 'one Apply creates a definition and its object, which other files then know and Edit changes',
     async run() {
       const both = await openText(`${boat}---\n${definition(7)}`);
       await executeCommand('kubelab.applyFile');

@@ -140,7 +140,7 @@ export const running: readonly SuiteTest[] = [
       await until(
         'the lens',
         () => lensesOf(repaired),
-        (lenses) => lenses[0]?.startsWith('Apply file') === true,
+        (lenses) => lenses[0]?.startsWith('Apply File') === true,
       );
       assert.deepEqual(problemsOf(repaired), []);
     },

@@ -1,4 +1,5 @@
 // The one list of what a user can do with an object. The CodeLens, the tree and the cluster view build their menus from it.
+// It also owns the names of these actions, which are their titles in the palette too.
 
 export type ObjectAction = DefinedAction<ActionCommand>;
 
@@ -43,39 +44,41 @@ const ENTRANCES = ['services', 'ingresses', 'httproutes.gateway.networking.k8s.i
 export const TRAFFIC_TARGETS: readonly string[] = [...ENTRANCES, 'gateways.gateway.networking.k8s.io'];
 
 const USE = [
-  action('openApp', 'Open', 'globe', 'Show its page in a tab', { usual: ENTRANCES }),
-  action('sendPacket', 'Send request', 'send', 'Follow a request through the cluster to a pod', { usual: ENTRANCES }),
-  action('sendTraffic', 'Send traffic', 'pulse', 'Send steady requests, and count the answers', {
+  action('openApp', 'Open My App', 'globe', 'Show its page in a tab', { usual: ENTRANCES }),
+  action('sendPacket', 'Send Request', 'send', 'Follow a request through the cluster to a pod', { usual: ENTRANCES }),
+  action('sendTraffic', 'Send Traffic', 'pulse', 'Send steady requests, and count the answers', {
     usual: TRAFFIC_TARGETS,
     unless: 'traffic',
   }),
-  action('stopTraffic', 'Stop traffic', 'debug-stop', 'End the steady requests', { usual: ALL, only: 'traffic' }),
-  action('addLoad', 'Add load', 'pulse', 'Keep the pods busy, and watch them scale', { usual: ['horizontalpodautoscalers'] }),
-  action('revealSecret', 'Reveal values', 'eye', 'Decode its values from base64', { usual: ['secrets'] }),
-  action('useNamespace', 'Use namespace', 'check', 'Make it the default for Apply and kubectl', { usual: ['namespaces'] }),
+  action('stopTraffic', 'Stop Traffic', 'debug-stop', 'End the steady requests', { usual: ALL, only: 'traffic' }),
+  action('addLoad', 'Add Load', 'pulse', 'Keep the pods busy, and watch them scale', { usual: ['horizontalpodautoscalers'] }),
+  action('revealSecret', 'Reveal Secret', 'eye', 'Decode its values from base64', { usual: ['secrets'] }),
+  action('useNamespace', 'Use Namespace', 'check', 'Make it the default for Apply and kubectl', { usual: ['namespaces'] }),
 ];
 
 const LOOK = [
   action('why', 'Why?', 'question', 'Explain its state, and what to do about a problem', { usual: ALL, needs: 'causes' }),
-  action('lookInside', 'Look inside', 'zoom-in', 'Open it in the cluster view', {
+  action('lookInside', 'Look Inside', 'zoom-in', 'Open it in the cluster view', {
     usual: [...RUNNING, 'cronjobs', 'nodes'],
     needs: 'causes',
   }),
-  action('followLogs', 'Follow logs', 'output', 'Show what its containers print (kubectl logs)', { usual: RUNNING, rare: ['services'] }),
-  action('openShell', 'Open a shell', 'terminal', 'Run commands in a container (kubectl exec)', { usual: ['pods'], rare: WORKLOADS }),
+  action('followLogs', 'Follow Logs', 'output', 'Show what its containers print (kubectl logs)', { usual: RUNNING, rare: ['services'] }),
+  action('openShell', 'Open Shell (exec)', 'terminal', 'Run commands in a container (kubectl exec)', { usual: ['pods'], rare: WORKLOADS }),
   action('describe', 'Describe', 'list-flat', 'Show its details and events (kubectl describe)', { usual: { except: ROLLED }, rare: ALL }),
-  action('showEvents', 'Show events', 'history', 'List what happened (kubectl events)', { usual: ['namespaces'], rare: ALL }),
+  action('showEvents', 'Show Events', 'history', 'List what happened (kubectl events)', { usual: ['namespaces'], rare: ALL }),
   action('openYaml', 'Open YAML', 'code', 'Show it as the cluster stores it (kubectl get -o yaml)', { rare: ALL }),
-  action('showHistory', 'History and undo', 'versions', 'Compare its versions, or go back to one', { rare: ALL }),
+  action('showHistory', 'Show History', 'versions', 'Compare its versions, or go back to one', { rare: ALL }),
 ];
 
 const CONNECT = [
-  action('openService', 'Open in browser', 'link-external', 'Open its page on this computer', { rare: ENTRANCES, needs: 'ports' }),
-  action('forwardPort', 'Forward a port', 'radio-tower', 'Reach it from this computer (kubectl port-forward)', {
+  action('openService', 'Open in Browser', 'link-external', 'Open its page on this computer', { rare: ENTRANCES, needs: 'ports' }),
+  action('forwardPort', 'Port Forward', 'radio-tower', 'Reach it from this computer (kubectl port-forward)', {
     rare: [...RUNNING, 'services'],
     needs: 'ports',
   }),
-  action('sendPacketFrom', 'Send request from here', 'send', 'Test DNS and NetworkPolicies', { rare: ['pods', 'nodes'] }),
+  action('sendPacketFrom', 'Test Connectivity', 'send', 'Send a request from it, to test DNS and NetworkPolicies', {
+    rare: ['pods', 'nodes'],
+  }),
 ];
 
 const CHANGE = [
@@ -85,16 +88,16 @@ const CHANGE = [
   }),
   action('scale', 'Scale', 'unfold', 'Change the number of pods (kubectl scale)', { usual: SCALED }),
   action('restartWorkload', 'Restart', 'debug-restart', 'Replace all its pods (kubectl rollout restart)', { usual: ROLLED }),
-  action('undoRollout', 'Undo rollout', 'discard', 'Roll back to an earlier revision (kubectl rollout undo)', { rare: ROLLED }),
-  action('cordon', 'Cordon', 'circle-slash', 'Keep new pods off it (kubectl cordon)', { usual: NODES, unless: 'cordoned' }),
-  action('uncordon', 'Uncordon', 'check', 'Allow new pods again (kubectl uncordon)', { usual: NODES, only: 'cordoned' }),
-  action('drain', 'Drain', 'sign-out', 'Evict its pods (kubectl drain)', { usual: NODES }),
+  action('undoRollout', 'Roll Back', 'discard', 'Return to an earlier revision (kubectl rollout undo)', { rare: ROLLED }),
+  action('cordon', 'Cordon Node', 'circle-slash', 'Keep new pods off it (kubectl cordon)', { usual: NODES, unless: 'cordoned' }),
+  action('uncordon', 'Uncordon Node', 'check', 'Allow new pods again (kubectl uncordon)', { usual: NODES, only: 'cordoned' }),
+  action('drain', 'Drain Node', 'sign-out', 'Evict its pods (kubectl drain)', { usual: NODES }),
 ];
 
 const BREAK = [
-  action('switchMachine', 'Switch off or on', 'plug', 'Its pods stop at once', { usual: NODES }),
-  action('applyFault', 'Break it…', 'zap', 'Inject a fault, and watch the cluster react', { usual: [...RUNNING, 'nodes'] }),
-  action('removeWorker', 'Remove node', 'trash', 'Delete a worker node and its disk', { rare: NODES }),
+  action('switchMachine', 'Switch a Node Off or On', 'plug', 'Its pods stop at once', { usual: NODES }),
+  action('applyFault', 'Inject a Fault…', 'zap', 'Break it, and watch the cluster react', { usual: [...RUNNING, 'nodes'] }),
+  action('removeWorker', 'Remove Node', 'trash', 'Delete a worker node and its disk', { rare: NODES }),
   action('delete', 'Delete', 'trash', 'Remove it from the cluster (kubectl delete)', { usual: { except: NODES } }),
 ];
 
@@ -103,6 +106,10 @@ const GROUPS = [USE, LOOK, CONNECT, CHANGE, BREAK] as const;
 /** In the order of the menus, which may draw a line between two groups. */
 export const ACTION_GROUPS: readonly (readonly ObjectAction[])[] = GROUPS;
 export const OBJECT_ACTIONS = ACTION_GROUPS.flat();
+
+export const ACTION_NAMES = Object.fromEntries(OBJECT_ACTIONS.map(({ command, label }) => [command, label])) as Readonly<
+  Record<ActionCommand, string>
+>;
 
 export function objectActionsIn({
   plural,

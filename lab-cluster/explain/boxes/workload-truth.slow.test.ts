@@ -100,7 +100,7 @@ test.each(cases)('$plural on $kubernetes, seed $seed', ({ kubernetes, plural, se
 
 test('500 pods in a rollout are counted by their state', () => {
   const lab = new WorkloadLab('deployments/web', { workers: 7 });
-  const box = lab.play([applied(deploymentManifest('web', 500)), 45, { cardAction: 'Start a rollout' }, 6]).box();
+  const box = lab.play([applied(deploymentManifest('web', 500)), 45, { cardAction: 'Restart' }, 6]).box();
   expectCounts(box, 'deployments', Object.fromEntries(['deployments', 'replicasets', 'pods'].map((each) => [each, lab.table(each)])));
   expect(box.lanes.lanes[0]?.chart?.limits.map(({ pods }) => pods)).toEqual([625, 500, 375]);
   expect(paintingFaults(box)).toEqual([]);

@@ -86,7 +86,7 @@ tasks:
         mistake: curl -sS web
       - say: Click **Run**. A few calls can go to the pods in turn by chance, so compare all ten.
     solution: for i in $(seq 10); do kubectl exec client -- curl -sS web | grep Hostname; done
-    explanation: The client knows only the Service. It does not need to know how many pods there are, or where they run. The picture shows the last request. Its solid line leads to the chosen pod, and dashed lines to the others. To see the page in a tab, click **Open** above the Service in `service.yaml`.
+    explanation: The client knows only the Service. It does not need to know how many pods there are, or where they run. The picture shows the last request. Its solid line leads to the chosen pod, and dashed lines to the others. To see the page in a tab, click **Open My App** above the Service in `service.yaml`.
 
   - title: Watch the endpoints
     text: |

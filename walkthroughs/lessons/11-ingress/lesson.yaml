@@ -87,7 +87,7 @@ tasks:
       curl -sS -H 'Host: shop.example' 198.51.100.1
       ```
 
-      `Hostname` in the answer is the pod that served you. To see the page in a tab, click **Open** above the Ingress in `ingress.yaml`, which sets the header for you.
+      `Hostname` in the answer is the pod that served you. To see the page in a tab, click **Open My App** above the Ingress in `ingress.yaml`, which sets the header for you.
     question:
       given: A browser sends the site's name in the header `Host`. Your ingress controller has one rule, for `shop.example`.
       ask: What answers a request to the bare address, without that name?

@@ -16,7 +16,7 @@ tasks:
     text: |
       The pods of a Deployment are all alike. The members of a database differ, because each has its own data. A **StatefulSet** gives each pod a number and a disk.
 
-      Click **Apply file (2 objects)** above the file, and watch the order in which the pods start.
+      Click **Apply File (2 objects)** above the file, and watch the order in which the pods start.
     goals:
       - title: The Service db exists
         object: service/db

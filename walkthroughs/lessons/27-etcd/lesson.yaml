@@ -41,7 +41,7 @@ tasks:
         mistake: kubectl get pods
       - say: Without `--prefix`, etcd looks for exactly this key, and prints nothing.
     solution: etcdctl get /registry/pods/default --prefix --keys-only
-    explanation: "Most keys have the form `/registry/RESOURCE/NAMESPACE/NAME`, with a plural such as `pods`. A few differ: nodes have no namespace, and are under their old name, `minions`. The value is the whole object. Select etcd in the picture to see its keys. To read the values as YAML, press `F1` and run **Kubelab: Inspect and Debug… > Browse etcd Keys**."
+    explanation: "Most keys have the form `/registry/RESOURCE/NAMESPACE/NAME`, with a plural such as `pods`. A few differ: nodes have no namespace, and are under their old name, `minions`. The value is the whole object. Select etcd in the picture to see its keys. To read the values as YAML, press `F1` and run **Kubelab: Browse etcd Keys**."
 
   - title: Delete a key
     text: |

@@ -55,7 +55,7 @@ tasks:
         mistake: kubectl cordon node-1
       - say: Run `kubelab fault apply switch-off node-1`. The node controller then waits 50 s for a heartbeat.
     solution: kubelab fault apply switch-off node-1
-    explanation: "The menus of nodes and components have the same faults, and so does **Kubelab: Break Something… > Inject a Fault…** (`F1`)."
+    explanation: "The menus of nodes and components have the same faults, and so does **Kubelab: Inject a Fault…** (`F1`)."
 
   - title: Repair it, and read the report
     text: End the fault. Read its **report**, and compare what happened with the forecast.

@@ -81,7 +81,7 @@ tasks:
     text: |
       The ConfigMap `menu` offers `salt`. Give it its first dish again, and leave all else as it is.
 
-      Run **Kubelab: Inspect and Debug… > Show Object History**, and choose `menu`. Choose its oldest version, and then **Undo to This Version**.
+      Run **Kubelab: Show History**, and choose `menu`. Choose its oldest version, and then **Undo to This Version**.
     goals:
       - title: menu has its first dish
         object: configmap/menu
@@ -95,7 +95,7 @@ tasks:
         mistake: kubectl rollout undo configmap/menu
       - say: Press `F1`, and type `History`. Each version names its writer and its changed lines.
     solution: |
-      # In the editor: "Kubelab: Inspect and Debug… > Show Object History", menu, the oldest version, "Undo to This Version". That makes the same change as this:
+      # In the editor: "Kubelab: Show History", menu, the oldest version, "Undo to This Version". That makes the same change as this:
       kubectl edit configmap menu <<'DIFF'
       -dish: salt
       +dish: soup
@@ -145,7 +145,7 @@ tasks:
           why: A fork is a rewind that keeps the timeline that you leave.
         - text: A bookmark keeps it
           right: true
-          why: "**Kubelab: Time Travel… > Continue from a Bookmark** switches between the two timelines."
+          why: "**Kubelab: Continue from a Bookmark** switches between the two timelines."
         - text: It keeps running beside this one
           why: Only one timeline runs. The other waits at its bookmark.
     goals:
@@ -157,11 +157,11 @@ tasks:
     solution: |
       # In the editor, first scale to 6, drag the timeline back, and choose "Continue from here".
       kubectl scale deployment web --replicas=3
-    explanation: "**⋯ > Return to the timeline you left** brings the six pods back. To share a timeline, run **Kubelab: Save or Share… > Save Session to a File**. With **Kubelab: Save or Share… > Open a Session File**, a colleague gets the same cluster and its past. The file also holds your Secrets."
+    explanation: "**⋯ > Return to the timeline you left** brings the six pods back. To share a timeline, run **Kubelab: Save Session to a File**. With **Kubelab: More Commands… > Open a Session File**, a colleague gets the same cluster and its past. The file also holds your Secrets."
 
   - title: Pause at a write
     text: |
-      Run **Kubelab: Inspect and Debug… > Add a Breakpoint…**. Choose **A component writes**, and `kube-scheduler`. Then create a pod:
+      Run **Kubelab: Add a Breakpoint…**. Choose **A component writes**, and `kube-scheduler`. Then create a pod:
 
       ```sh
       kubectl run last --image=nginx:1.27
@@ -178,7 +178,7 @@ tasks:
         say: The pod cannot start while the cluster is paused. Click **Disconnect** or **Continue** in the debug toolbar.
       - say: Add the breakpoint first. Breakpoints need a trusted window; without one, only run the command.
     solution: |
-      # In the editor, first: "Kubelab: Inspect and Debug… > Add a Breakpoint…", "A component writes", kube-scheduler.
+      # In the editor, first: "Kubelab: Add a Breakpoint…", "A component writes", kube-scheduler.
       kubectl run last --image=nginx:1.27
     explanation: A breakpoint can also wait for an event or a field. While the cluster is paused, **Step Over** and **Step Back** move from write to write.
 review:

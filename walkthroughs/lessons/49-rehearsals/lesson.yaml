@@ -152,7 +152,7 @@ tasks:
         mistake: |
           sed -i 's|      containers:|      topologySpreadConstraints: [{ maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway }]\n&|' web.yaml
           kubectl apply -f web.yaml
-      - say: The repair changes only the file. Click **Apply file** in its first line to send it to the cluster.
+      - say: The repair changes only the file. Click **Apply File** in its first line to send it to the cluster.
     solution: |
       # "Apply repair" writes the same lines.
       vi web.yaml <<'DIFF'

@@ -64,7 +64,7 @@ tasks:
   - title: Write it down
     open: k8s/web.yaml
     text: |
-      First have a look: click **Open my app**. The program needs 6 seconds to start.
+      First have a look: click **Open My App**. The program needs 6 seconds to start.
 
       `k8s/web.yaml` is empty. Write the **manifest**, a YAML description, of what the café needs:
 

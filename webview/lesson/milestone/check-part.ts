@@ -1,4 +1,5 @@
 // The requirements of a milestone with the result of the last check, and the button that checks them.
+import { ACTION_NAMES } from '../../../lab-cluster/base/text/object-actions.ts';
 import { html, nothing, type TemplateResult } from 'lit';
 import type { GoalState, LessonTask, MilestoneResult, RequirementResult } from '../../../lab-cluster/index.ts';
 import { icon } from '../../theme/icons.ts';
@@ -28,7 +29,7 @@ export function otherGoals({ requirements }: MilestoneState, { goals }: LessonTa
 
 function row({ title, goal, milestone, status, text, moment, place }: RequirementResult, requirement: number, send: Send): TemplateResult {
   const mark = { met: icon('check', 'met'), failed: icon('close', 'lost'), untried: html`<span class="open"></span>` }[status];
-  const label = moment?.type === 'request' ? 'Show this request' : 'Look inside at that moment';
+  const label = moment?.type === 'request' ? 'Show this request' : 'Look Inside at that moment';
   return html`<li class=${status}>${mark}<span><span class="screen-reader">${STATUS_WORDS[status]}</span>${inline(title)}
     ${goal === undefined ? html`<span class="small">(milestone ${milestone})</span>` : nothing}
     ${text === '' ? nothing : html`<span class="found">${text}</span>`}
@@ -51,7 +52,7 @@ export function checkBar({ check, requirements }: MilestoneState, kind: 'main' |
 }
 
 export function openAppButton(send: Send): TemplateResult {
-  return button('Open my app', () => send({ type: 'milestone', act: 'openApp' }), 'second');
+  return button(ACTION_NAMES.openApp, () => send({ type: 'milestone', act: 'openApp' }), 'second');
 }
 
 /** The bar stays in sight, so it looks like the end of the page. This link leads to what follows it. */

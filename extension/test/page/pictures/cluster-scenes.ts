@@ -103,7 +103,7 @@ export const clusterScenes: Readonly<Record<string, Scene>> = {
     async act(tab) {
       await startSample(tab);
       const view = await liveView(tab, 'Architecture');
-      await chooseAction(view, 'Send a request');
+      await chooseAction(view, 'Send Request');
       await chooseAction(view, 'Send 10');
       await view.locator('kl-box text', { hasText: / of 1\d: / }).waitFor();
       return [pane(tab, 'picture')];
@@ -203,7 +203,7 @@ async function replayedStep(tab: PageTab, step: number): Promise<Frame> {
 }
 
 async function loseControlPlaneNode(tab: PageTab): Promise<Frame> {
-  await runCommand(await ready(tab), 'New Cluster from a Preset', 'stacked');
+  await runCommand(await ready(tab), 'Create Cluster from a Preset', 'stacked');
   await button(tab, 'Replace Cluster').click();
   await tab.untilTerminalShows(/next cluster.*\$/);
   await run(tab, 'kubelab machine control-plane-2 off; sleep 8');

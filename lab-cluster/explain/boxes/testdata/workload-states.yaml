@@ -21,7 +21,7 @@ rollout:
                 readinessProbe: {httpGet: {path: /, port: 80}, initialDelaySeconds: 5, periodSeconds: 2}
     - &service kubectl expose deployment web --port 80 --type LoadBalancer
     - 20
-    - cardAction: Send traffic
+    - cardAction: Send Traffic
     - 5
     - &update kubectl set image deployment/web web=nginx:1.28
     - 12
@@ -60,7 +60,7 @@ job:
     - 80
 autoscaler:
   open: deployments/web
-  steps: [*web, kubectl scale deployment web --replicas 3, &autoscale kubectl autoscale deployment web --min 2 --max 10 --cpu 50%, 70, cardAction: Add load, 38]
+  steps: [*web, kubectl scale deployment web --replicas 3, &autoscale kubectl autoscale deployment web --min 2 --max 10 --cpu 50%, 70, cardAction: Add Load, 38]
 daemon:
   open: daemonsets/agent
   steps:
@@ -79,7 +79,7 @@ rest:
   steps: [kubectl create deployment web --image nginx:1.27, *service, 20]
 undone:
   open: deployments/web
-  steps: [*web, 20, kubectl set image deployment/web web=nginx:1.288, 30, cardAction: Undo rollout, 20]
+  steps: [*web, 20, kubectl set image deployment/web web=nginx:1.288, 30, cardAction: Roll Back, 20]
 overtaken:
   open: deployments/web
   steps: [*web, *service, 20, *update, 12, kubectl set env deployment/web MODE=fast, 3]
@@ -92,9 +92,9 @@ recreate:
     - {<<: *web, spec: {<<: *web-spec, strategy: {type: Recreate}}}
     - *service
     - 20
-    - cardAction: Send traffic
+    - cardAction: Send Traffic
     - 5
-    - cardAction: Start a rollout
+    - cardAction: Restart
     - 5
 quota:
   open: deployments/web
@@ -122,7 +122,7 @@ many:
     - kubectl patch deployment web -p '{"spec":{"minReadySeconds":10}}'
     - *service
     - 25
-    - cardAction: Start a rollout
+    - cardAction: Restart
     - 16
 chart:
   open: deployments/release-observability-platform-query-frontend
@@ -216,7 +216,7 @@ no-target:
   steps: [*web, *autoscale, kubectl delete deployment web, 40]
 scale-down:
   open: deployments/web
-  steps: [*web, *autoscale, 60, cardAction: Add load, 90, cardAction: Stop the load, 120]
+  steps: [*web, *autoscale, 60, cardAction: Add Load, 90, cardAction: Stop the load, 120]
 new-cron-template:
   open: cronjobs/nightly
   steps:

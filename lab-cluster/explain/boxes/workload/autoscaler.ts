@@ -1,4 +1,5 @@
 // Reads an autoscaler with its workload: the last pass, what each pod used, and the readings over time.
+import { ACTION_NAMES } from '../../../base/text/object-actions.ts';
 import type { HorizontalPodAutoscaler } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import { counted, upperFirst } from '../../../base/text/phrases.ts';
 import type { AutoscalerRecord } from '../../../components/controllers/pod-autoscaler/autoscaler-records.ts';
@@ -43,7 +44,7 @@ export function readAutoscaler(situation: Situation, scaling: Scaling): Reading 
   const measuresCpu = metrics.some(({ resource, containerResource }) => (resource ?? containerResource)?.name === 'cpu');
   const more = measuresCpu &&
     moreLoad !== undefined && {
-      label: load ? 'Double the load' : 'Add load',
+      label: load ? 'Double the load' : ACTION_NAMES.addLoad,
       effect: `The ready pods share ${moreLoad.perSecond} requests a second. Each is assumed to cost ${moreLoad.cpuMs} ms of CPU time.`,
       traffic: moreLoad,
     };

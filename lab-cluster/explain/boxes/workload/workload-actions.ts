@@ -1,4 +1,5 @@
 // What a learner can do to a workload from its card. Each is an ordinary input.
+import { ACTION_NAMES } from '../../../base/text/object-actions.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
 import type { CardAction } from '../../../pictures/inside/box-types.ts';
 import { strategyHold } from '../../judge/revisions/pod-revision.ts';
@@ -41,7 +42,7 @@ export function undoAction(situation: Situation): CardAction | undefined {
   if (goal === undefined || strategyHold(workload) === 'paused' || why?.cause?.name === 'pod-outdated') return undefined;
   const cardAction = patchAction(
     situation,
-    'Undo rollout',
+    ACTION_NAMES.undoRollout,
     `Returns to the template of revision ${goal.number}, like kubectl rollout undo. Your file stays as it is.`,
     {
       metadata: { annotations: { [CHANGE_CAUSE]: goal.record.metadata.annotations?.[CHANGE_CAUSE] ?? null } },
@@ -56,7 +57,7 @@ export function restartAction(situation: Situation): CardAction | undefined {
   if (pods.length === 0 || strategyHold(workload) !== undefined) return undefined;
   const annotations = { 'kubectl.kubernetes.io/restartedAt': source.calendar.timestamp(source.nowUs) };
   const harm = restartHarm(workload) === 'downtime' ? ' This causes downtime.' : '';
-  return patchAction(situation, 'Start a rollout', `Replaces all pods, like kubectl rollout restart.${harm}`, {
+  return patchAction(situation, ACTION_NAMES.restartWorkload, `Replaces all pods, like kubectl rollout restart.${harm}`, {
     spec: { template: { metadata: { annotations } } },
   });
 }
@@ -74,7 +75,7 @@ export function suspensionAction(situation: Situation, label: 'Suspend' | 'Resum
 export function trafficAction({ source, service }: Situation): CardAction | undefined {
   if (service?.spec.ports?.some(({ protocol = 'TCP' }) => protocol === 'TCP') !== true) return undefined;
   const target = `services/${keyOf(service)}`;
-  if (source.hasTraffic(target)) return { label: 'Stop traffic', traffic: { action: 'stop', target } };
+  if (source.hasTraffic(target)) return { label: ACTION_NAMES.stopTraffic, traffic: { action: 'stop', target } };
   const effect = `Sends steady requests to Service ${service.metadata.name}. If it has no outside address, a new Deployment sends them.`;
-  return { label: 'Send traffic', effect, traffic: { action: 'start', target } };
+  return { label: ACTION_NAMES.sendTraffic, effect, traffic: { action: 'start', target } };
 }

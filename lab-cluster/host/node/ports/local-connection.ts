@@ -15,7 +15,7 @@ const TAKEN_BYTES = STREAM_WINDOW_BYTES / 4;
 /** After the cluster has ended a connection, the client gets this time to close it too. */
 const LINGER_MS = 5_000;
 const FOREIGN_HOST =
-  'Open this page as http://127.0.0.1 or http://localhost, not by another name. Behind the proxy of an editor, use “Kubelab: Test the Network… > Open Service in Browser”.';
+  'Open this page as http://127.0.0.1 or http://localhost, not by another name. Behind the proxy of an editor, use “Kubelab: More Commands… > Open in Browser”.';
 
 export class LocalConnection {
   readonly #socket: Socket;

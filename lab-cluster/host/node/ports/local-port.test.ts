@@ -55,7 +55,7 @@ test("a browser reaches the port under the name of the editor's proxy once that 
     socket.write(`GET / HTTP/1.1\r\nHost: ${host}\r\nAccept-Language: en\r\n\r\n`);
     return text(socket);
   };
-  expect(await visit('code.school.example:8443')).toMatch(/^HTTP\/1.1 421 .*Open Service in Browser/s);
+  expect(await visit('code.school.example:8443')).toMatch(/^HTTP\/1.1 421 .*Open in Browser/s);
   hosts.add('code.school.example');
   expect(await visit('Code.School.example:8443')).toContain('reached the cluster');
   for (const host of ['other.example', 'code.school.example.other.example']) expect(await visit(host)).toMatch(/^HTTP\/1.1 421 /);

@@ -1,4 +1,5 @@
 // The points of a pod in which nothing fails.
+import { ACTION_NAMES } from '../../../../base/text/object-actions.ts';
 import { counted, upperFirst } from '../../../../base/text/phrases.ts';
 import type { Phrase } from '../../../../pictures/flow-types.ts';
 import { covers } from '../periods.ts';
@@ -36,7 +37,7 @@ export function linuxPoint(situation: Situation): Draft | undefined {
     badge: 'runtime',
     sentence: ['A container is ', { strong: 'a Linux process with three fences' }, ' around it.'],
     note: runs ? kernel : 'No process of this pod is known at this moment.',
-    cardActions: [focus.linux && { label: 'Open a shell', command: 'openShell', object: box.key }, endingAction(situation)],
+    cardActions: [focus.linux && { label: ACTION_NAMES.openShell, command: 'openShell', object: box.key }, endingAction(situation)],
   };
 }
 
