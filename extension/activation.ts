@@ -57,6 +57,7 @@ import { showFailure } from './bug-report.ts';
 import { KubernetesVersion } from './project/kubernetes-version.ts';
 import { chooseClusterFor } from './lessons/own-file.ts';
 import { Rejections } from './views/rejections.ts';
+import { offerCluster } from './commands/cluster-offer.ts';
 import { needsCluster } from './commands/pickers.ts';
 import { createTourRoom } from './tour/tour-room.ts';
 import { loadTour } from './tour/load-tour.ts';
@@ -198,11 +199,4 @@ async function runCommand<Services extends App>(app: Services, command: Command<
   } catch (error) {
     showFailure(app, command.title, error);
   }
-}
-
-/** Returns true if a cluster runs, or if the user has chosen to start one. A cluster that is on its way needs no question. */
-async function offerCluster(app: App, title: string): Promise<boolean> {
-  if (app.lab.state !== null) return true;
-  const question = { message: 'No cluster is running. Start one?', detail: `“${title}” needs a cluster.`, action: 'Start Cluster' };
-  return (app.keeper.running !== undefined || (await app.confirm(question))) && app.ensureCluster();
 }

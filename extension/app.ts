@@ -39,6 +39,7 @@ interface WarningInputs {
   /** True during a drill. */
   readonly isHidden: boolean;
   keepCurrent(listener: () => void): Subscription;
+  whenChecked(document: vscode.TextDocument): Promise<boolean>;
   sendAgain(): void;
 }
 

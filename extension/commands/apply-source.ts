@@ -7,10 +7,6 @@ export const applySource = defineCommand({
   title: 'Apply Folder',
   icon: '$(play)',
   picker: { name: 'files', hint: 'try your repository, helm install, kubectl apply -k' },
-  menus: [
-    { menu: 'editor/title/run', when: whenSource.openNotManifest, group: 'kubelab@1' },
-    { menu: 'explorer/context', when: whenSource.inExplorerNotYaml, group: '7_kubelab@1' },
-    { menu: 'editor/context', when: whenSource.openNotManifest, group: '7_kubelab@1' },
-  ],
+  menus: [{ menu: 'explorer/context', when: whenSource.inExplorerNotYaml, group: '7_kubelab@1' }],
   run: (app, uri) => (uri === 'workspace' ? app.sources.load().applyWorkspace() : app.sources.load().send('apply', chosenUri(uri))),
 });

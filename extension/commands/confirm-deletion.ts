@@ -1,4 +1,4 @@
-// Asks the user before a deletion if the cluster would also delete dependent objects, and names them. Other deletions need no question.
+// Asks the user before a deletion if the cluster would also delete dependent objects, and names them.
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
 import type { App } from '../app.ts';
@@ -12,6 +12,14 @@ const maxNamed = 8;
 export async function confirmDeletion(app: App, refs: readonly ObjectRef[], source?: string): Promise<boolean> {
   const dependents = await findDependents(app.store, refs);
   return dependents.length === 0 || app.confirm(deletionQuestion(refs, dependents, source));
+}
+
+/** It always asks, because one Enter too many picks the first object of a list. */
+export async function confirmPickedDeletion(app: App, ref: ObjectRef): Promise<boolean> {
+  const dependents = await findDependents(app.store, [ref]);
+  const question = deletionQuestion([ref], dependents);
+  const place = ref.namespace === undefined ? 'the cluster' : `namespace ${ref.namespace}`;
+  return app.confirm(dependents.length > 0 ? question : { ...question, detail: `It will be removed from ${place}.` });
 }
 
 export function deletionQuestion(refs: readonly ObjectRef[], dependents: readonly ObjectRef[], source?: string): Question {

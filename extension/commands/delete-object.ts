@@ -1,4 +1,4 @@
-// Deletes an object of the cluster. If the cluster would delete other objects with it, it asks the user first.
+// Deletes an object of the cluster. It asks first if you have picked the object from a list, or if others would be deleted with it.
 import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
@@ -6,8 +6,8 @@ import { objectPath, qualified } from '../../lab-cluster/clients/kubectl/resourc
 import { resourceByPlural } from '../kube/resources.ts';
 import { showError } from '../notifications.ts';
 import { defineCommand } from './command.ts';
-import { confirmDeletion } from './confirm-deletion.ts';
-import { objectTarget } from './targets.ts';
+import { confirmDeletion, confirmPickedDeletion } from './confirm-deletion.ts';
+import { objectTarget, refOfArgument } from './targets.ts';
 import { flashKubectl, kubectlLine } from '../kube/kubectl-line.ts';
 
 export const deleteObject = defineCommand({
@@ -18,7 +18,9 @@ export const deleteObject = defineCommand({
   async run(app, argument) {
     const ref = await objectTarget(app, argument, 'Delete an object');
     const resource = ref && resourceByPlural(ref.plural);
-    if (ref === undefined || resource === undefined || !(await confirmDeletion(app, [ref]))) return;
+    if (ref === undefined || resource === undefined) return;
+    const isPicked = refOfArgument(argument) === undefined;
+    if (!(await (isPicked ? confirmPickedDeletion(app, ref) : confirmDeletion(app, [ref])))) return;
     const line = kubectlLine('delete', ref);
     app.log('', `$ ${line}`);
     const response = await app.api.request({

@@ -138,7 +138,7 @@ scenario('delete', 'Delete asks first if the cluster would delete more objects',
   await user.answers('Delete Deployment').runs('deleteDocument', lensAt(user, 'replicas'));
   await user.runs('applyFile');
   user.movesCursorTo('replicas');
-  await user.runs('delete');
+  await user.answers('web').runs('delete');
   await user.runs('openClusterView');
   await user.answers('Delete Deployment').runs('delete', 'object::deployments/default/web');
   await user.runs('delete', 'object::deployments/default/web');

@@ -93,7 +93,7 @@ scenario(
     await user.runs('openYaml', 'node:node-1');
     user.seesText(/^kind|^ {2}name/);
     await user.opens('web.yaml');
-    await user.begins('why');
+    await user.answers('web').begins('why');
     await user.dismissesMessages();
     await user.begins('why', 'object:node-1:pods/default/typo');
     await user.clicks('Copy Command');

@@ -3,7 +3,7 @@ import { defineCommand } from './command.ts';
 
 export const openLesson = defineCommand({
   id: 'kubelab.openLesson',
-  title: 'Open the Course',
+  title: 'Open the Course (Lessons)',
   icon: '$(mortar-board)',
   keywords: 'Lessons, Drills, Tutorial, Progress',
   menus: [

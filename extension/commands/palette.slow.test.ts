@@ -66,6 +66,12 @@ test.each([
   ['roll back', 'Roll Back'],
   ['create cluster', 'Create Cluster from a Preset…'],
   ['tutorial', 'Get Started (Tutorial)'],
+  ['deploy', 'New Deployment'],
+  ['top', 'Show Resource Usage (top)'],
+  ['validate', 'Validate File'],
+  ['explain', 'Explain Field'],
+  ['delete pod', 'Delete Pod'],
+  ['lesson', 'Open the Course (Lessons)'],
   ['exec', 'Open Shell (exec)'],
   ['port forward', 'Port Forward'],
 ])('the wish "%s" finds "%s" among the first three', (wish, title) => {

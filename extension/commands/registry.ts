@@ -38,6 +38,14 @@ import { importProgress } from './import-progress.ts';
 import { installGatewayApi } from './install-gateway-api.ts';
 import { killComponent } from './kill-component.ts';
 import { moreCommands } from './more-commands.ts';
+import { applyChart } from './apply-chart.ts';
+import { deletePod } from './delete-pod.ts';
+import { explainField } from './explain-field.ts';
+import { getPods } from './get-pods.ts';
+import { newManifestCommands } from './new-manifest.ts';
+import { showArchitecture } from './show-architecture.ts';
+import { showResourceUsage } from './show-resource-usage.ts';
+import { validateFile } from './validate-file.ts';
 import { newLesson } from './new-lesson.ts';
 import { openApp } from './open-app.ts';
 import { openClusterView } from './open-cluster-view.ts';
@@ -127,7 +135,9 @@ export const commands: readonly Command[] = [
   start,
   stop,
   openClusterView,
+  showArchitecture,
   showTrace,
+  ...newManifestCommands,
   applyFile,
   applyDocument,
   getStarted,
@@ -166,19 +176,25 @@ export const commands: readonly Command[] = [
   previewSource,
   chooseForSource,
   applySource,
+  applyChart,
   applySelection,
   deleteFile,
+  validateFile,
+  explainField,
   undoFileChanges,
   scale,
   editObject,
   restartWorkload,
   undoRollout,
   deleteObject,
+  deletePod,
   cordon,
   uncordon,
   drain,
   useNamespace,
   describe,
+  getPods,
+  showResourceUsage,
   showEvents,
   revealSecret,
   openYaml,

@@ -16,7 +16,7 @@ const labels = {
 export const savePicture = defineCommand({
   id: 'kubelab.savePicture',
   title: 'Save Picture',
-  palette: false,
+  needsCluster: true,
   picker: { name: 'share', hint: 'export the diagram as an SVG image' },
   async run({ clusterView, lab }, drawn) {
     // The view draws the pictures, and runs this command again with them.

@@ -10,7 +10,6 @@ const isSender = /^(pods|nodes)$/;
 export const sendPacketFrom = defineCommand({
   id: 'kubelab.sendPacketFrom',
   title,
-  palette: false,
   picker: { name: 'network', hint: 'test connectivity, DNS and NetworkPolicies' },
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

@@ -1,5 +1,4 @@
-// Finds the object that a command acts on: its argument (a row of the explorer, a CodeLens), the manifest under the cursor, or the object
-// that the user picks.
+// Finds the object that a command acts on: its argument (a row of the explorer, a CodeLens), or the object that the user picks.
 import { vscode } from '../vscode.ts';
 import type { ComponentRow, KubeObject, ObjectList } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
@@ -7,7 +6,7 @@ import type { Order } from '../faults/short-forms.ts';
 import type { LensTarget } from '../editor/lenses/object-row.ts';
 import type { ManifestOutline } from '../../lab-cluster/manifests/validation/manifest-types.ts';
 import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
-import { collectionPath, type ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
+import { collectionPath, type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { refOfManifest, resourceByPlural } from '../kube/resources.ts';
 import { refOf } from '../kube/owners.ts';
 import { countOf, summarize } from '../kube/summary.ts';
@@ -15,15 +14,31 @@ import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import { showInformation } from '../notifications.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 
-const pickable = ['deployments', 'replicasets', 'pods', 'services', 'configmaps', 'secrets', 'nodes', 'namespaces'];
+const pickable = [
+  'deployments',
+  'statefulsets',
+  'daemonsets',
+  'cronjobs',
+  'jobs',
+  'pods',
+  'services',
+  'ingresses',
+  'configmaps',
+  'secrets',
+  'persistentvolumeclaims',
+  'horizontalpodautoscalers',
+  'replicasets',
+  'nodes',
+  'namespaces',
+];
 
 /** The simulated laptop runs kubectl. It is not part of the cluster. */
 const laptop = 'laptop';
 
-/** The object of the argument or under the cursor, otherwise one that the user picks. */
+/** The object of the argument, otherwise one that the user picks. */
 export async function objectTarget(app: App, argument: unknown, title: string): Promise<ObjectRef | undefined> {
   if (isChoice(argument)) return pickObject(app, title, [argument.plural], argument.labelSelector);
-  return refOfArgument(argument) ?? underCursor(app) ?? pickObject(app, title);
+  return refOfArgument(argument) ?? pickObject(app, title, [...new Set([...pickable, underCursor(app)?.plural ?? []].flat())]);
 }
 
 function isChoice(argument: unknown): argument is { readonly plural: string; readonly labelSelector: string } {
@@ -63,7 +78,7 @@ export async function pickObject(
   order?: Order,
 ): Promise<ObjectRef | undefined> {
   const lists = await Promise.all(plurals.map((plural) => listAll(app, plural, labelSelector)));
-  const objects = lists.flat();
+  const objects = likeliestFirst(app, lists.flat());
   if (objects.length === 0) {
     const which = labelSelector === '' ? '' : ` with the label ${labelSelector}`;
     void showInformation(
@@ -80,6 +95,19 @@ export async function pickObject(
   const shown = order === undefined ? items : await (await import('../faults/short-forms.ts')).withForecasts(app, items, order);
   const placeHolder = plurals.join() === 'nodes' ? 'Which node?' : 'Which object?';
   return (await vscode.window.showQuickPick(shown, { title, matchOnDescription: true, placeHolder }))?.ref;
+}
+
+/** The object at the cursor leads, so that Enter takes it. Those of the current namespace follow, and the cluster's own come last. */
+function likeliestFirst<Item extends { readonly ref: ObjectRef }>(app: App, items: readonly Item[]): readonly Item[] {
+  const [atCursor, { namespace }] = [underCursor(app), app];
+  const rank = ({ ref }: Item): number =>
+    [
+      atCursor !== undefined && refText(ref) === refText(atCursor),
+      ref.namespace === namespace,
+      ref.namespace !== 'kube-system',
+      true,
+    ].indexOf(true);
+  return items.toSorted((a, b) => rank(a) - rank(b));
 }
 
 export async function listAll(

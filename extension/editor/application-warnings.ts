@@ -24,6 +24,7 @@ export class ApplicationWarnings implements vscode.Disposable {
   /** The documents whose warnings may be outdated. The first is next. */
   #outdated: vscode.TextDocument[] = [];
   #isWorking = false;
+  #lastWork = Promise.resolve();
   #isDisposed = false;
   /** What the worker may lack. */
   readonly #stale = { files: true, settings: true, cluster: true, projects: false };
@@ -87,6 +88,15 @@ export class ApplicationWarnings implements vscode.Disposable {
     return { dispose: () => void this.#listeners.delete(listener) };
   }
 
+  /** Resolves with true once the warnings for the document's present text are known, or with false if they could not be computed. */
+  async whenChecked(document: vscode.TextDocument): Promise<boolean> {
+    // Work that has already begun may lack the newest changes.
+    await this.#lastWork;
+    await this.#work();
+    await this.#app.manifests.whenRead(document);
+    return this.#warn(document);
+  }
+
   /** Call this when the worker has started again. */
   sendAgain(): void {
     Object.assign(this.#stale, { files: true, settings: true, projects: this.#projects.facts.length > 0 });
@@ -131,8 +141,12 @@ export class ApplicationWarnings implements vscode.Disposable {
     else if (this.#isWanted) void this.#work();
   }
 
-  async #work(): Promise<void> {
-    if (this.#isWorking) return;
+  #work(): Promise<void> {
+    if (!this.#isWorking) this.#lastWork = this.#catchUp();
+    return this.#lastWork;
+  }
+
+  async #catchUp(): Promise<void> {
     this.#isWorking = true;
     try {
       if (await this.#sendChanges()) this.#refresh();
@@ -150,14 +164,15 @@ export class ApplicationWarnings implements vscode.Disposable {
     if (Object.values(this.#stale).includes(true) && this.#isWanted) this.#follow();
   }
 
-  async #warn(document: vscode.TextDocument): Promise<void> {
+  async #warn(document: vscode.TextDocument): Promise<boolean> {
     const { manifests, reader } = this.#app;
     const { version } = document;
     // Its next reading asks again.
-    if (manifests.of(document) === undefined) return;
+    if (manifests.of(document) === undefined) return false;
     const warnings = await reader.call('warnings', { file: document.uri.toString() });
     if (warnings === null) this.sendAgain();
     else if (document.version === version) manifests.setWarnings(document, this.isHidden ? [] : warnings);
+    return warnings !== null && document.version === version;
   }
 
   /** Returns whether the worker has got anything new. */

@@ -100,7 +100,7 @@ test('shows differences read-only, and edits objects of the cluster', needsPage,
 
   await tab.openFile('paint.yaml');
   await tab.editor.press('ControlOrMeta+Home');
-  await runCommand(tab, 'Edit');
+  await runCommand(tab, 'Edit', 'paint');
   await button(tab, 'Save').waitFor();
   await edit('green', 'black');
   await tab.pane.getByText('Your changes are not in the cluster yet.').waitFor();

@@ -108,6 +108,7 @@ export class Editors {
       const { documents } = this.#services;
       this.#open({ label, original: await documents.open(left), document: await documents.open(right) }, options);
     },
+    'editor.action.showHover': () => this.active?.explain(),
     'editor.action.quickFix': () => this.active?.offerFixes(),
     'workbench.actions.view.problems': () => this.#listProblems(),
   };

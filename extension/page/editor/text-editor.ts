@@ -46,6 +46,8 @@ export class TextEditor {
   readonly viewColumn = ViewColumn.One;
   readonly element = elementWith('text-editor');
   readonly actions: readonly EditorAction[];
+  /** Shows the hover of the field at the cursor. */
+  readonly explain: () => Promise<void>;
   readonly #view: EditorView;
   readonly #problems: Problems;
   readonly #subscriptions: Disposable;
@@ -60,7 +62,8 @@ export class TextEditor {
     const isEditable = documents.isEditable(document);
     this.document = document;
     const hover = fieldHover(context);
-    this.actions = this.#createActions(context, () => hover.explain(this.#view));
+    this.explain = () => hover.explain(this.#view);
+    this.actions = this.#createActions(context, this.explain);
     const view = new EditorView({
       doc: Text.of(linesOf(document)),
       extensions: [
@@ -157,7 +160,7 @@ export class TextEditor {
 
   #createActions(context: EditorContext, explain: () => unknown): readonly EditorAction[] {
     const reading = [
-      { label: 'Explain the Field', key: 'Mod-i', run: explain },
+      { label: 'Explain Field', key: 'Mod-i', run: explain },
       { label: 'Go to Definition', key: 'F12', run: () => goToDefinition(this.#view, context) },
     ];
     const writing = [

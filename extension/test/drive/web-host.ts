@@ -38,7 +38,7 @@ const withoutPorts: Step = {
     const names = await Promise.all(page.workers().map((worker) => worker.evaluate<string>('self.name').catch(() => '')));
     for (const name of [/ExtensionHostWorker/, /The cluster/]) assert.match(names.join(), name);
     await page.locator('.editor-group-container .xterm').click();
-    await findInPalette(page, '>Kubelab: Open', 'Architecture Diagram');
+    await findInPalette(page, '>Kubelab: Open', 'Open Cluster View');
     const list = page.locator('.quick-input-list');
     assert.doesNotMatch(await list.innerText(), /Your Own kubectl|in Browser/);
     await closeList(page);

@@ -14,7 +14,7 @@ import { Trees } from './trees.ts';
 import { EventEmitter, Uri } from './values.ts';
 
 /** Commands of VS Code whose effect the stand-in leaves out. The transcript names them. */
-const SHOWN_COMMANDS = /^(?:workbench\.actions?\.|vscode\.open(?:Folder)?$|revealInExplorer$)/;
+const SHOWN_COMMANDS = /^(?:workbench\.actions?\.|vscode\.open(?:Folder)?$|revealInExplorer$|editor\.action\.showHover$)/;
 
 export interface Settings {
   readonly user: Map<string, unknown>;

@@ -218,3 +218,14 @@ export const objectSnippets: readonly ObjectSnippet[] = [
 export function proposedText(body: string): string {
   return body.replace(/\\([$}\\])|\$\{\d+:|\}/g, '$1');
 }
+
+const NAME_PLACEHOLDER = /\$\{1:([^}]*)\}/g;
+
+export function proposedName(body: string): string {
+  return [...body.matchAll(NAME_PLACEHOLDER)][0]?.[1] ?? '';
+}
+
+/** The same text with another name, wherever the snippet repeats it. */
+export function namedText(body: string, name: string): string {
+  return proposedText(body.replace(NAME_PLACEHOLDER, () => name));
+}
