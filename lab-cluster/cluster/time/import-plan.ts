@@ -10,7 +10,7 @@ import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import { checkCreate, conformToKind } from '../../api/validate-object.ts';
 import { readObjects } from '../../clients/kubectl/read-objects.ts';
 import type { StoreObserver } from '../observe/observe-store.ts';
-import { asManifest, type Fields, type Manifest } from './as-manifest.ts';
+import { asManifest, type Fields, type Manifest } from '../../api/as-manifest.ts';
 import { ADOPTED, adapt, ownerKey, ownersOf, podSpecOf, type Source, type Surroundings, whyLeftOut } from './import-rules.ts';
 
 /** `object` is `plural/namespace/name`, or the kind with the name if this cluster does not know the kind. */

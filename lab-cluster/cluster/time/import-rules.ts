@@ -2,7 +2,7 @@
 import type { Kind } from '../../api/kind.ts';
 import { isServed } from '../../components/cloud/csi/disk-driver.ts';
 import type { StoreObserver } from '../observe/observe-store.ts';
-import { type Fields, fieldsAt, type Manifest, mapsIn, remove } from './as-manifest.ts';
+import { type Fields, fieldsAt, type Manifest, mapsIn, remove } from '../../api/as-manifest.ts';
 
 /** An object of the file, as it is there. */
 export interface Source {

@@ -3,7 +3,7 @@ import type { Catalog } from '../../api/catalog.ts';
 import { pathOf } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
-import { asManifest } from './as-manifest.ts';
+import { asManifest } from '../../api/as-manifest.ts';
 
 const HEADERS = { 'content-type': 'application/json' };
 

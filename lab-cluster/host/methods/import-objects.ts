@@ -2,7 +2,7 @@
 import { TimeTravel } from '../time-travel.ts';
 import { ComputerCaller } from '../computer-caller.ts';
 import type { ApiResponse, Status } from '../../index.ts';
-import { fieldsAt, mapsIn, remove } from '../../cluster/time/as-manifest.ts';
+import { fieldsAt, mapsIn, remove } from '../../api/as-manifest.ts';
 import { createRequest, type ImportRemark, type PlannedObject, planImport } from '../../cluster/time/import-plan.ts';
 import { oneLine } from '../../cluster/time/session-format.ts';
 import type { Lab } from '../lab.ts';

@@ -1,7 +1,7 @@
 // Turns a stored object into a manifest that creates it again. It removes what the server and the controllers of its cluster assigned.
-import { kindOf } from '../../api/registry.ts';
-import type { KubeObject } from '../../api/shared/object/object.ts';
-import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import { kindOf } from './registry.ts';
+import type { KubeObject } from './shared/object/object.ts';
+import { isPlainObject } from './shared/object/plain-object.ts';
 
 export type Fields = Record<string, unknown>;
 
