@@ -3,8 +3,9 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { findObjects } from '../cli/builder.ts';
 import type { Context } from '../cli/context.ts';
 import { fail, failIfAny } from '../cli/errors.ts';
-import { isMap, type JsonMap, valueAt } from '../values.ts';
+import type { JsonMap } from '../values.ts';
 import { defineGenerator } from './generator.ts';
+import { manualJobOf } from './manual-job.ts';
 
 const image = { type: 'string', help: 'The image of the container.' } as const;
 
@@ -58,18 +59,8 @@ export const job = defineGenerator({
 function* fromCronJob(ctx: Context, from: string): Task<JsonMap> {
   const { targets, errors } = yield* findObjects(ctx, { args: [from] });
   failIfAny(errors);
-  const { apiVersion, kind, metadata } = targets[0]?.object ?? fail('from must be an existing cronjob');
-  if (kind !== 'CronJob') fail(`unknown object type *v1.${kind}`);
-  const at = (...path: string[]): unknown => valueAt(targets[0]?.object, ['spec', 'jobTemplate', ...path]);
-  const annotations = at('metadata', 'annotations');
-  return {
-    metadata: {
-      annotations: { 'cronjob.kubernetes.io/instantiate': 'manual', ...(isMap(annotations) && annotations) },
-      labels: at('metadata', 'labels'),
-      ownerReferences: [{ apiVersion, kind, name: metadata.name, uid: metadata.uid, controller: true }],
-    },
-    spec: at('spec'),
-  };
+  const object = targets[0]?.object ?? fail('from must be an existing cronjob');
+  return object.kind === 'CronJob' ? manualJobOf(object) : fail(`unknown object type *v1.${object.kind}`);
 }
 
 export const cronJob = defineGenerator({
