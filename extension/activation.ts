@@ -15,6 +15,7 @@ import { LiveFiles } from './editor/live-files.ts';
 import { ManifestClient } from './editor/manifest-client.ts';
 import { createManifestKeys } from './editor/manifest-keys.ts';
 import { Manifests } from './editor/manifests.ts';
+import { createRefactorProviders } from './editor/refactor/providers.ts';
 import { Refusals } from './editor/refusals.ts';
 import { WorkspaceFiles } from './editor/workspace-files.ts';
 import { sittingKindOf } from './exams/running-exam.ts';
@@ -160,6 +161,7 @@ function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonl
     createCodeLenses(app, files),
     files,
     createFieldHelp(app, files),
+    createRefactorProviders(app, files),
     createManifestKeys(manifests),
     registerTerminalLinks((place) => app.manual.show(place)),
     lab.onNewCluster(() => app.standInChoices.clear()),

@@ -99,6 +99,7 @@ export { printedReadiness, printedStatus } from './api/core/pod/printed-status.t
 export { describeField, type FieldDescription } from './api/describe-field.ts';
 export { fieldsAt } from './api/field-lookup.ts';
 export type { FieldFacts } from './api/shared/schema/schema-lookup.ts';
+export { configMapKey } from './api/shared/names/names.ts';
 export type { CustomResourceDefinition } from './api/apiextensions/custom-resource-definition/types.ts';
 export type { TypeName } from './api/custom/catalog-for.ts';
 export { controllerOf, type KubeObject, type ObjectMeta, type Condition, type Draft } from './api/shared/object/object.ts';

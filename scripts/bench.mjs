@@ -28,6 +28,7 @@ import { measureLargest, measureNodes } from './bench/nodes.mjs';
 import { measurePortForward } from './bench/port-forward.mjs';
 import { measureHandIns } from './bench/hand-ins.mjs';
 import { measurePresets } from './bench/presets.mjs';
+import { measureReferences } from './bench/references.mjs';
 import { measureRebuild } from './bench/rebuild.mjs';
 import { measureRehearsal } from './bench/rehearsal.mjs';
 import { measureSavedWrites } from './bench/saved-writes.mjs';
@@ -81,6 +82,7 @@ Measures this version of kubelab, and prints a table.
                   rebuild     npm run dev: from saving a file to its rebuilt bundle
                   project     reading a repository of 10,000 files beside one of 1,000
                   warnings    warnings about applications: while typing, and in kubelab check
+                  references  Find All References and Rename among 1,000 objects
                   check       kubelab check of 1,200 objects, beside kubeconform and the version of --before
                   installed   a second kubelab try and test after an installation, beside the first or the version of --before
                   change      kubelab try --from beside kubelab try, and among 5 and 50 applications
@@ -150,6 +152,7 @@ const parts = {
   rebuild: () => measureRebuild({ quick }),
   project: () => measureProject(),
   warnings: () => measureWarnings(),
+  references: () => measureReferences(),
   check: () => measureCheck({ quick, other }),
   installed: () => measureInstalled({ quick, other }),
   change: () => measureChange({ quick, before: before && path.resolve(before) }),

@@ -9,6 +9,9 @@ import { repairFault } from './repair-fault.ts';
 import { takeBackup } from './take-backup.ts';
 import { addLoad } from './add-load.ts';
 import { revealSecret } from './reveal-secret.ts';
+import { editSecret } from './edit-secret.ts';
+import { runCronJob } from './run-cron-job.ts';
+import { saveManifest } from './save-manifest.ts';
 import { showEvents } from './show-events.ts';
 import { showFaultReport } from './show-fault-report.ts';
 import { applyFile } from './apply-file.ts';
@@ -197,6 +200,9 @@ export const commands: readonly Command[] = [
   showResourceUsage,
   showEvents,
   revealSecret,
+  editSecret,
+  runCronJob,
+  saveManifest,
   openYaml,
   explain,
   lookInside,

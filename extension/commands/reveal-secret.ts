@@ -1,4 +1,4 @@
-// Shows the decoded values of a Secret. No other screen of the editor does.
+// Shows the decoded values of a Secret.
 import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { kubectlLine, showKubectl } from '../kube/kubectl-line.ts';
 import { defineCommand } from './command.ts';

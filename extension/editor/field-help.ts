@@ -1,4 +1,4 @@
-// Hover, completion, Go to Definition and Rename for manifests. The manifest worker computes them. This file adds the objects of the
+// Hover, completion and Go to Definition for manifests. The manifest worker computes them. This file adds the objects of the
 // workspace and the cluster when the worker needs them.
 import { vscode } from '../vscode.ts';
 import type { ObjectList } from '../../lab-cluster/index.ts';
@@ -62,23 +62,6 @@ export function createFieldHelp(app: App, files: WorkspaceFiles): vscode.Disposa
       async provideDefinition(document, position) {
         const found = await ask(sources, document, position, (question) => reader.call('definitions', question));
         return Promise.all((found ?? []).map((definition) => locationOf(app, document, definition)));
-      },
-    }),
-    vscode.languages.registerRenameProvider(yamlDocuments(), {
-      async prepareRename(document, position) {
-        const at = textAt(document, position);
-        const label = at && (await reader.call('renamable', at));
-        if (!label) throw new Error('Only the key or value of a pod label can be renamed here.');
-        return { range: rangeIn(document, label), placeholder: label.name };
-      },
-      async provideRenameEdits(document, position, name) {
-        const at = textAt(document, position);
-        if (at === undefined) return undefined;
-        const renaming = await reader.call('rename', { ...at, name });
-        if ('problem' in renaming) throw new Error(renaming.problem);
-        const edit = new vscode.WorkspaceEdit();
-        for (const change of renaming.changes) edit.replace(document.uri, rangeIn(document, change), change.text);
-        return edit;
       },
     }),
   );

@@ -7,7 +7,6 @@ import type { Completions } from '../../lab-cluster/manifests/validation/assist/
 import type { Definition } from '../../lab-cluster/manifests/validation/assist/definition.ts';
 import type { LineField } from '../../lab-cluster/manifests/validation/assist/field-of-line.ts';
 import type { FieldHelp } from '../../lab-cluster/manifests/validation/assist/hover.ts';
-import type { RenameStart, Renaming } from '../../lab-cluster/manifests/validation/assist/rename-label.ts';
 import type { FieldPath, Range } from '../../lab-cluster/manifests/validation/field-ranges.ts';
 import type { ManifestOutline, Problem, Reading, TextChange } from '../../lab-cluster/manifests/validation/manifest-types.ts';
 import type { ReadingChange } from '../../lab-cluster/manifests/validation/reading-change.ts';
@@ -16,6 +15,7 @@ import type { Preview } from '../../webview/protocol.ts';
 import type { ProjectFacts } from '../project/project-settings.ts';
 import type { SearchMethods, SourceMethods } from '../sources/source-protocol.ts';
 import type { ChangedField } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
+import type { RefactorMethods } from './refactor/refactor-protocol.ts';
 
 /** A position in the text of a file. */
 export interface Position {
@@ -81,7 +81,7 @@ export interface AppliedFile {
   readonly outlines: readonly Pick<ManifestOutline, 'apiVersion' | 'kind' | 'name' | 'start' | 'end'>[];
 }
 
-export interface ManifestMethods extends SearchMethods, SourceMethods {
+export interface ManifestMethods extends SearchMethods, SourceMethods, RefactorMethods {
   /** A ReadingAnswer as JSON text. For a thousand outlines, that takes a tenth of the time of a structured clone. */
   read: { params: { readonly file: string; readonly text: SentText }; result: string };
   /** Cancels the reading of a file that has changed meanwhile. Its answer is `lost`. */
@@ -121,8 +121,6 @@ export interface ManifestMethods extends SearchMethods, SourceMethods {
   /** The object and field that a line sets, or why there is none. Lines count from 0. */
   fieldOfLine: { params: { readonly text: string; readonly line: number; readonly namespace: string }; result: LineField | string };
   lineOfField: { params: { readonly text: string; readonly field: string }; result: number };
-  renamable: { params: { readonly text: string; readonly offset: number }; result: RenameStart | null };
-  rename: { params: { readonly text: string; readonly offset: number; readonly name: string }; result: Renaming };
   /** The objects of these kinds that the other files of the workspace describe. */
   namesElsewhere: { params: { readonly file: string; readonly kinds: readonly string[] }; result: readonly ManifestNames[] };
   /** Updates files of the workspace; null removes one. `count` is the number of files that the worker has. */

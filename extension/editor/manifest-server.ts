@@ -7,7 +7,6 @@ import { completionsAt } from '../../lab-cluster/manifests/validation/assist/com
 import { definitionsAt, rangeOfField } from '../../lab-cluster/manifests/validation/assist/definition.ts';
 import { fieldOfLine, lineOfField } from '../../lab-cluster/manifests/validation/assist/field-of-line.ts';
 import { helpAt } from '../../lab-cluster/manifests/validation/assist/hover.ts';
-import { renamableAt, renameLabel } from '../../lab-cluster/manifests/validation/assist/rename-label.ts';
 import type { ManifestMethod, ManifestMethods } from './manifest-protocol.ts';
 import { Definitions } from '../../lab-cluster/manifests/validation/definitions.ts';
 import { placeOf, underline } from '../../lab-cluster/manifests/validation/field-ranges.ts';
@@ -22,6 +21,8 @@ import type { SearchMethods, SourceMethods } from '../sources/source-protocol.ts
 import { loadSourceServer } from '../sources/worker/load-source-server.ts';
 import { membershipOf, sourcesIn } from '../sources/worker/search.ts';
 import { OpenManifests } from './open-manifests.ts';
+import { loadRefactorServer } from './refactor/load-refactor-server.ts';
+import type { RefactorMethods } from './refactor/refactor-protocol.ts';
 import { ReadingSlices } from './reading-slices.ts';
 import { refusedProblems } from '../../lab-cluster/manifests/validation/refused-problems.ts';
 import { WorkspaceObjects } from './workspace-objects.ts';
@@ -121,6 +122,20 @@ function previewHandlers(warnings: WorkspaceWarnings): Pick<Handlers, 'preview' 
   };
 }
 
+/** Their code loads with the first of these requests. */
+function refactorHandlers(load: () => Pick<Handlers, keyof RefactorMethods>): Pick<Handlers, keyof RefactorMethods> {
+  let loaded: ReturnType<typeof load> | undefined;
+  const handlers = (): ReturnType<typeof load> => (loaded ??= load());
+  return {
+    references: (params) => handlers().references(params),
+    renamable: (params) => handlers().renamable(params),
+    rename: (params) => handlers().rename(params),
+    secretsIn: (params) => handlers().secretsIn(params),
+    changeSecret: (params) => handlers().changeSecret(params),
+    cleanManifest: (params) => handlers().cleanManifest(params),
+  };
+}
+
 function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarnings, disk: WorkerFiles): Handlers {
   const reader = new ManifestReader(checkManifest, customDefinitions);
   const workspace = new WorkspaceObjects(reader);
@@ -172,8 +187,7 @@ function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarni
     locateValue: ({ text, path }) => underline(placeOf(parseYaml(text), path), text) ?? { start: 0, end: 0 },
     fieldOfLine: ({ text, line, namespace }) => fieldOfLine(text, line, namespace),
     lineOfField: ({ text, field }) => lineOfField(text, field),
-    renamable: ({ text, offset }) => renamableAt(text, offset) ?? null,
-    rename: ({ text, offset, name }) => renameLabel(text, offset, name),
+    ...refactorHandlers(() => loadRefactorServer()({ workspace: workspace.files, definitions: customDefinitions })),
     namesElsewhere: ({ file, kinds }) => workspace.elsewhere(file, kinds).map(({ object }) => namesOf(object)),
     index: ({ files }) => {
       warnings.index(files);

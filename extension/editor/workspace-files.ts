@@ -17,9 +17,13 @@ const searchMs = 1000;
 export class WorkspaceFiles implements vscode.Disposable {
   /** Whether a file has had an object of Flux or Argo CD. */
   hasGitOps = false;
+  /** Whether the workspace has more files than are read. */
+  isIncomplete = false;
   readonly #reader: ManifestClient;
   readonly #changed = new Map<string, vscode.Uri>();
   readonly #sent = new Set<string>();
+  /** The files that Git ignores. Each text is read when it is first needed. */
+  readonly #ignored = new Map<string, { readonly uri: vscode.Uri; text?: Promise<string | null> }>();
   readonly #changes = new Emitter<void>();
   readonly #diskChanges = new Emitter<vscode.Uri | undefined>();
   readonly #definitions = new Emitter<void>();
@@ -44,6 +48,12 @@ export class WorkspaceFiles implements vscode.Disposable {
     return this.#sending;
   }
 
+  /** For a rename, because a Secret that Git ignores still belongs to its application. Call `send` first. */
+  async ignoredManifests(): Promise<readonly { readonly file: string; readonly text: string }[]> {
+    const read = [...this.#ignored].map(async ([file, entry]) => ({ file, text: await (entry.text ??= manifestText(entry.uri)) }));
+    return (await Promise.all(read)).flatMap(({ file, text }) => (text === null ? [] : [{ file, text }]));
+  }
+
   dispose(): void {
     this.#watching?.dispose();
     this.#watching = undefined;
@@ -54,6 +64,8 @@ export class WorkspaceFiles implements vscode.Disposable {
     const uris = [...this.#changed.values()];
     this.#changed.clear();
     const ignored = await ignoredAmong(uris);
+    for (const uri of uris) this.#ignored.delete(uri.toString());
+    for (const uri of ignored) this.#ignored.set(uri.toString(), { uri });
     const files = await Promise.all(
       uris.map(async (uri) => ({ file: uri.toString(), text: ignored.has(uri) ? null : await manifestText(uri) })),
     );
@@ -83,7 +95,8 @@ export class WorkspaceFiles implements vscode.Disposable {
       if (note(uri)) this.#diskChanges.fire(uri);
     };
     const noteAll = (prefix = ''): void => {
-      for (const file of this.#sent) if (file.startsWith(prefix)) this.#changed.set(file, vscode.Uri.parse(file));
+      for (const file of [...this.#sent, ...this.#ignored.keys()])
+        if (file.startsWith(prefix)) this.#changed.set(file, vscode.Uri.parse(file));
       if (this.#changed.size > 0) this.#changes.fire();
     };
     const beginAgain = (): void => {
@@ -121,7 +134,9 @@ export class WorkspaceFiles implements vscode.Disposable {
       vscode.workspace.onDidRenameFiles(beginAgain),
     );
     noteAll();
-    for (const uri of await findYaml()) note(uri);
+    const found = await findYaml();
+    this.isIncomplete = found.length >= maxFiles;
+    for (const uri of found) note(uri);
   }
 }
 

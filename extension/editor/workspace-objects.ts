@@ -13,6 +13,11 @@ export class WorkspaceObjects {
     this.#reader = reader;
   }
 
+  /** By URI. */
+  get files(): ReadonlyMap<string, FileObjects> {
+    return this.#files;
+  }
+
   /** Returns the number of files that the worker has. */
   update(files: readonly { readonly file: string; readonly text: string | null }[]): number {
     for (const { file, text } of files) {

@@ -1,25 +1,17 @@
 // Measures the warnings about applications: from a keystroke to the answer of the built manifest worker, and the growth of `kubelab check`.
 import { spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { Worker } from 'node:worker_threads';
 import { bundleForNode } from '../lib/bundle.mjs';
 import { dist } from '../lib/paths.mjs';
+import { withManifestWorker } from './manifest-worker.mjs';
 import { median } from './median.mjs';
 
 export async function measureWarnings() {
   const { manifestFiles, typeInFolder } = await import(pathToFileURL(await bundleForNode('extension/test/bench/warnings.ts')).href);
-  const worker = new Worker(path.join(dist, 'extension/manifest-worker.cjs'));
-  const call = async (method, params) => {
-    worker.postMessage({ id: 1, method, params });
-    const [{ result, error }] = await once(worker, 'message');
-    if (error !== undefined) throw new Error(error);
-    return result;
-  };
-  const { first, times } = await typeInFolder(call, manifestFiles(100), 40).finally(() => worker.terminate());
+  const { first, times } = await withManifestWorker((call) => typeInFolder(call, manifestFiles(100), 40));
   const [ms, cpuMs] = ['ms', 'cpuMs'].map((field) => median(times.map((time) => time[field])));
   const [small, large] = [100, 1000].map((count) => checkSeconds(manifestFiles(count)));
   return [

@@ -291,6 +291,16 @@ export const lazyBundles = [
     ownModules: /^extension\/(sources|kube)\/|^lab-cluster\/(manifests\/project\/(?!values\/)|clients\/helm\/chart\/glob)/,
   }),
   lazyBundle({
+    what: 'The code that renames and rewrites manifests',
+    entry: 'extension/editor/refactor/refactor-server.ts',
+    file: 'extension/refactor-server.cjs',
+    loaders: [
+      { source: 'extension/editor/refactor/load-refactor-server.ts', load: 'loadRefactorServer', exported: 'createRefactorHandlers' },
+    ],
+    ownModules:
+      /^extension\/editor\/refactor\/|^lab-cluster\/manifests\/validation\/(references|saving)\/|\/(as-manifest|typed-object)\.ts$/,
+  }),
+  lazyBundle({
     what: 'The support for rehearsals',
     entry: 'extension/rehearsal/rehearsals.ts',
     file: 'extension/rehearsals.cjs',

@@ -10,7 +10,7 @@ import { shownState, summarize, type Surroundings, withoutServiceType } from '..
 import { assumedLines, problemLines } from '../../kube/verdict-texts.ts';
 import { isSame, rowWithForecast } from './forecast-row.ts';
 import { type Action, createAction, LOADING, type Row, rehearseAction, type State, undoAction, whyAction } from './lens-row.ts';
-import { type ActionCommand, type ObjectAction, objectActionsIn } from '../../../lab-cluster/base/text/object-actions.ts';
+import { ACTION_NAMES, type ActionCommand, type ObjectAction, objectActionsIn } from '../../../lab-cluster/base/text/object-actions.ts';
 import { actionStateOf } from '../../kube/action-state.ts';
 
 /** Resources whose state depends on their pods. */
@@ -66,7 +66,17 @@ export function objectRow(outline: ManifestOutline, presence: Presence, context:
   const remove = createAction('trash', 'Delete', 'deleteDocument', 'Remove it from the cluster (kubectl delete)', target);
   const isUnchanged = isSame(forecast);
   const ofManifest = [isUnchanged ? undefined : diff, stored ? undefined : preview, rehearse, note];
-  const menu = [...actions, ...ofManifest, presence === 'unknown' ? remove : undefined];
+  // Above a manifest, this action edits the file and not the stored Secret.
+  const secret =
+    outline.kind === 'Secret'
+      ? createAction('key', ACTION_NAMES.editSecret, 'editSecret', 'Change its values in this file', target)
+      : undefined;
+  const menu = [
+    secret,
+    ...actions.filter(({ command }) => command !== secret?.command),
+    ...ofManifest,
+    presence === 'unknown' ? remove : undefined,
+  ];
   const otherwise = presence === 'unknown' && !isUnchanged ? diff : rehearse;
   const row = {
     subject,

@@ -118,7 +118,7 @@ function legendOf(title: string): string {
 function showActions({ host, activeTab: { editor } }: Pane, { currentTarget }: Event): void {
   const { document, actions, selection } = editor;
   const own = actions.map(({ label, key, run }) => ({
-    label: `${label} (${key.toUpperCase().replace('MOD-', MODIFIER)})`,
+    label: `${label} (${key.toUpperCase().replace('MOD-', MODIFIER).replace('SHIFT-', 'Shift+')})`,
     run(): void {
       editor.focus();
       attempt(host, run);

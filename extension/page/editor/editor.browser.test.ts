@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { axeFindings } from '../../test/drive/lesson.ts';
 import type { PageTab } from '../../test/page/driver.ts';
-import { answer, button, openText, ready, runCommand } from '../../test/page/file-steps.ts';
+import { answer, button, openText, ready, runCommand, upload } from '../../test/page/file-steps.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
 
 const { openPage } = usePage();
@@ -54,6 +54,47 @@ test('underlines, fixes, explains, completes and applies by keyboard', needsPage
   await tab.editor.press('Escape');
   await keyboard.press('Tab');
   expect(await tab.editor.locator('.lenses :focus').innerText()).toBe('Apply');
+  expect(tab.errors).toEqual([]);
+});
+
+test('finds and renames a Secret in a closed file, edits its value, and saves it from the cluster', needsPage, async () => {
+  const tab = await ready(openPage('#playground'));
+  const { keyboard } = tab.page;
+  const pod = 'spec:\n  containers:\n    - name: a\n      image: nginx\n      envFrom:\n        - secretRef:\n            name: login\n';
+  await upload(tab, { 'reader.yaml': `apiVersion: v1\nkind: Pod\nmetadata:\n  name: reader\n${pod}` });
+  await openText(
+    tab,
+    'login.yaml',
+    `${paint('red')}---\napiVersion: v1\nkind: Secret\nmetadata:\n  name: login\ndata:\n  password: eA==\n`,
+  );
+  const rows = tab.page.locator('dialog[open]').getByRole('option');
+  await tab.editor.press('ControlOrMeta+Shift+O');
+  await expect.poll(() => rows.allInnerTexts()).toEqual(['ConfigMap paint', 'Secret login']);
+  await answer(tab, 'Secret');
+  await runCommand(tab, 'Edit Secret as Text');
+  await rows.filter({ hasText: 'password' }).click();
+  await tab.page.getByText('The value of password').waitFor();
+  await answer(tab, 'tulip');
+  await rows.filter({ hasText: '5 characters' }).waitFor();
+  await keyboard.press('Escape');
+  expect(await tab.editorText()).toContain('password: dHVsaXA=');
+  await tab.editor.getByText('name: login').click();
+  await keyboard.press('End');
+  await keyboard.press('F2');
+  await answer(tab, 'account');
+  await expect.poll(() => tab.editorText()).toContain('name: account');
+  await keyboard.press('ControlOrMeta+Enter');
+  await tab.editor.getByText('name: account').click();
+  await keyboard.press('End');
+  await keyboard.press('Shift+F12');
+  await rows.filter({ hasText: 'reader.yaml:11' }).click();
+  await expect.poll(() => tab.editorText()).toMatch(/kind: Pod[^]*name: account/);
+  await tab.pane.getByRole('tab', { name: /login/ }).click();
+  await tab.editor.getByText('name: paint').click();
+  await runCommand(tab, 'Save as Manifest');
+  await tab.page.getByText('The name of the new file.').waitFor();
+  await keyboard.press('Enter');
+  await tab.page.getByRole('textbox', { name: 'Text of paint-configmap.yaml' }).waitFor();
   expect(tab.errors).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
-// Hover, Go to Definition and Rename, with the answers of the extension's providers.
+// The hover over a field, with the answers of the extension's providers.
 import type { EditorState, Extension } from '@codemirror/state';
 import { activateHover, type EditorView, hoverTooltip, type Tooltip } from '@codemirror/view';
-import { NO_CANCELLATION, WorkspaceEdit } from '../values/api-values.ts';
+import { NO_CANCELLATION } from '../values/api-values.ts';
 import { type EditorContext, offsetsIn, positionIn } from './editor-context.ts';
 import { markdownElement } from './markdown-view.ts';
 
@@ -55,27 +55,4 @@ function commandLink(markdown: string, host: EditorContext['host']): HTMLElement
     void host.executeCommand(command, ...(JSON.parse(decodeURIComponent(args)) as unknown[]));
   });
   return paragraph;
-}
-
-export async function goToDefinition({ state }: EditorView, { languages, document, showPlace }: EditorContext): Promise<void> {
-  const position = positionIn(state.doc, state.selection.main.head);
-  const answers = await languages.ask('definition', document, (provider, asked) =>
-    provider.provideDefinition(asked, position, NO_CANCELLATION),
-  );
-  const [place] = answers.flat();
-  if (place === undefined) throw new Error('No definition was found for the text at the cursor.');
-  await ('uri' in place ? showPlace(place.uri, place.range) : showPlace(place.targetUri, place.targetRange));
-}
-
-export async function renameLabel({ state }: EditorView, { languages, document, documents, host }: EditorContext): Promise<void> {
-  const position = positionIn(state.doc, state.selection.main.head);
-  const [found] = await languages.ask('rename', document, (provider, asked) => provider.prepareRename?.(asked, position, NO_CANCELLATION));
-  if (found === undefined) throw new Error('Labels can be renamed only in manifests.');
-  const value = 'placeholder' in found ? found.placeholder : document.getText(found);
-  const name = await host.showInputBox({ title: 'Rename the label', prompt: 'New name', value });
-  if (name === undefined) return;
-  const [edit] = await languages.ask('rename', document, (provider, asked) =>
-    provider.provideRenameEdits(asked, position, name, NO_CANCELLATION),
-  );
-  if (edit instanceof WorkspaceEdit) await documents.workspace.applyEdit(edit);
 }

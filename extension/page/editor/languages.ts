@@ -11,6 +11,8 @@ interface Providers {
   readonly hover: api.HoverProvider;
   readonly completion: api.CompletionItemProvider;
   readonly definition: api.DefinitionProvider;
+  readonly references: api.ReferenceProvider;
+  readonly symbols: api.DocumentSymbolProvider;
   readonly rename: api.RenameProvider;
 }
 
@@ -60,6 +62,8 @@ export class Languages {
     registerHoverProvider: this.#registrar('hover'),
     registerCompletionItemProvider: this.#registrar('completion'),
     registerDefinitionProvider: this.#registrar('definition'),
+    registerReferenceProvider: this.#registrar('references'),
+    registerDocumentSymbolProvider: this.#registrar('symbols'),
     registerRenameProvider: this.#registrar('rename'),
     setTextDocumentLanguage: async (document: TextDocument, languageId: string): Promise<TextDocument> => {
       this.#documents.setLanguage(document, languageId);

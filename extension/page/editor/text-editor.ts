@@ -22,8 +22,9 @@ import { completion } from './completion.ts';
 import { decorationLayers, setLayer } from './decoration-layers.ts';
 import { showDifferences } from './differences.ts';
 import { type EditorContext, elementWith, linesOf, offsetIn, offsetsIn, positionIn, rangeBetween } from './editor-context.ts';
-import { fieldHover, goToDefinition, renameLabel } from './field-help.ts';
+import { fieldHover } from './field-help.ts';
 import { showLenses } from './lenses.ts';
+import { findReferences, goToDefinition, goToObject, renameSymbol } from './navigation.ts';
 import { Problems } from './problems.ts';
 
 const LENS_DELAY_MS = 100;
@@ -162,11 +163,13 @@ export class TextEditor {
     const reading = [
       { label: 'Explain Field', key: 'Mod-i', run: explain },
       { label: 'Go to Definition', key: 'F12', run: () => goToDefinition(this.#view, context) },
+      { label: 'Find All References', key: 'Shift-F12', run: () => findReferences(this.#view, context) },
+      { label: 'Go to Object', key: 'Mod-Shift-o', run: () => goToObject(context) },
     ];
     const writing = [
       { label: 'Next Problem', key: 'F8', run: () => this.#problems.goToNext() },
       { label: 'Quick Fix', key: 'Mod-.', run: () => this.#problems.offerFixes() },
-      { label: 'Rename the Label', key: 'F2', run: () => renameLabel(this.#view, context) },
+      { label: 'Rename', key: 'F2', run: () => renameSymbol(this.#view, context) },
       { label: 'Toggle Comment', key: 'Mod-/', run: () => toggleComment(this.#view) },
     ];
     return context.documents.isEditable(this.document) ? [...reading, ...writing] : reading;

@@ -2,7 +2,7 @@
 import type { ManifestMethod, ManifestMethods, SentText } from '../../editor/manifest-protocol.ts';
 import { configMapText, deploymentText, serviceText, together } from '../manifests.ts';
 
-type Call = <M extends ManifestMethod>(method: M, params: ManifestMethods[M]['params']) => Promise<ManifestMethods[M]['result']>;
+export type Call = <M extends ManifestMethod>(method: M, params: ManifestMethods[M]['params']) => Promise<ManifestMethods[M]['result']>;
 
 /** CPU time counts all threads of the process, and does not depend on other programs. */
 interface Time {

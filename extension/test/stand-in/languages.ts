@@ -14,6 +14,8 @@ type Feature =
   | 'provideHover'
   | 'provideCompletionItems'
   | 'provideDefinition'
+  | 'provideReferences'
+  | 'provideDocumentSymbols'
   | 'prepareRename'
   | 'provideRenameEdits';
 type Provider = Partial<Record<Feature, (document: TextDocument, ...args: unknown[]) => unknown>> &
@@ -68,6 +70,8 @@ export class Languages {
     registerHoverProvider: this.#register,
     registerCompletionItemProvider: this.#register,
     registerDefinitionProvider: this.#register,
+    registerReferenceProvider: this.#register,
+    registerDocumentSymbolProvider: this.#register,
     registerRenameProvider: this.#register,
     match: (selector: Selector, { languageId, uri }: TextDocument): number =>
       selector.some(({ language = languageId, scheme = uri.scheme }) => language === languageId && scheme === uri.scheme) ? 10 : 0,

@@ -50,6 +50,10 @@ function loadLazyParts(): Promise<unknown> {
   return Promise.all([
     import('../../app-page/app-panel.ts'),
     import('../../events/events-panel.ts'),
+    import('../../editor/refactor/name-uses.ts'),
+    import('../../editor/refactor/save-object.ts'),
+    import('../../secrets/secret-editor.ts'),
+    import('../../secrets/secret-stores.ts'),
     import('../../debug/adapter.ts'),
     import('../../debug/questions.ts'),
     import('../../etcd/key-browser.ts'),

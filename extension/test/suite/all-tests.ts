@@ -14,6 +14,7 @@ import { simulatedTerminal } from './terminal.ts';
 import { userImages } from './user-images.ts';
 import type { SuiteTest } from './suite-test.ts';
 import { realFiles } from './real-files.ts';
+import { refactoring } from './refactoring.ts';
 import { running } from './running.ts';
 import { serving } from './serving.ts';
 import { time } from './time.ts';
@@ -33,6 +34,7 @@ export const tests: readonly SuiteTest[] = [
   ...inContainers,
   ...simulatedTerminal,
   ...assistance,
+  ...refactoring,
   ...customResources,
   ...courseCommands,
   ...realFiles,

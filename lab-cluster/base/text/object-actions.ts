@@ -53,6 +53,7 @@ const USE = [
   action('stopTraffic', 'Stop Traffic', 'debug-stop', 'End the steady requests', { usual: ALL, only: 'traffic' }),
   action('addLoad', 'Add Load', 'pulse', 'Keep the pods busy, and watch them scale', { usual: ['horizontalpodautoscalers'] }),
   action('revealSecret', 'Reveal Secret', 'eye', 'Decode its values from base64', { usual: ['secrets'] }),
+  action('runCronJob', 'Run CronJob Now', 'play', 'Start a Job from it (kubectl create job --from)', { usual: ['cronjobs'] }),
   action('useNamespace', 'Use Namespace', 'check', 'Make it the default for Apply and kubectl', { usual: ['namespaces'] }),
 ];
 
@@ -67,6 +68,7 @@ const LOOK = [
   action('describe', 'Describe', 'list-flat', 'Show its details and events (kubectl describe)', { usual: { except: ROLLED }, rare: ALL }),
   action('showEvents', 'Show Events', 'history', 'List what happened (kubectl events)', { usual: ['namespaces'], rare: ALL }),
   action('openYaml', 'Open YAML', 'code', 'Show it as the cluster stores it (kubectl get -o yaml)', { rare: ALL }),
+  action('saveManifest', 'Save as Manifest', 'save', 'Write it to a file, without its status and defaults', { rare: ALL }),
   action('showHistory', 'Show History', 'versions', 'Compare its versions, or go back to one', { rare: ALL }),
 ];
 
@@ -86,6 +88,7 @@ const CHANGE = [
     usual: { except: ['pods', 'nodes', 'namespaces'] },
     rare: ALL,
   }),
+  action('editSecret', 'Edit Secret as Text', 'key', 'Change its values without encoding them yourself', { usual: ['secrets'] }),
   action('scale', 'Scale', 'unfold', 'Change the number of pods (kubectl scale)', { usual: SCALED }),
   action('restartWorkload', 'Restart', 'debug-restart', 'Replace all its pods (kubectl rollout restart)', { usual: ROLLED }),
   action('undoRollout', 'Roll Back', 'discard', 'Return to an earlier revision (kubectl rollout undo)', { rare: ROLLED }),

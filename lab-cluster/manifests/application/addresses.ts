@@ -67,6 +67,9 @@ const HOST_KEY = new RegExp(
 const SERVICE_LINK = /\$[({]?([A-Z][A-Z\d_]{0,62})_SERVICE_HOST\b/g;
 const HOST_FIRST = /^(?:nc|ncat|netcat|telnet|nslookup|dig|host|ping|curl|wget|wait-for(?:-it)?(?:\.sh)?)$/;
 const HOST_OPTION = /^(?:pg_isready|psql|pg_dump|mysql|mysqladmin|mysqldump|mariadb|redis-cli|mongo|mongosh|mongodump)$/;
+/** `DB_ADDR=db`, `--server=db` or `"server": "db",`. */
+const ASSIGNMENT = /^\s*(?:export |--)?["']?([\w.-]+)["']?(?: ?= ?|: )["']?([^\s"']+?)["']?,?\s*$/;
+const NGINX_SERVER = new RegExp(String.raw`(?:^|[{;])\s*(?:server|[a-z]+_pass)\s+${HOST}(?:\s+\w+=\w+)*;`);
 /** Simplified: only the beginning of a long text is read, and only the first addresses count. */
 const MAX_CHARACTERS = 20_000;
 const MAX_ADDRESSES = 100;
@@ -92,6 +95,27 @@ export function addressesOf(workload: Workload, placed: PlacedContainer, around:
     ...bareNames(settings, placed),
   ];
   return all.slice(0, MAX_ADDRESSES);
+}
+
+/**
+ * The hosts that one line names, for texts that no container may read yet. `key` is the variable or key that holds the line.
+ * It leaves out the weak signs of `bareNames`, because a rename changes what it finds.
+ */
+export function hostsInLine(line: string, key = ''): readonly string[] {
+  const [, name = key, value = line] = ASSIGNMENT.exec(line) ?? [];
+  const isHostList = HOST_VARIABLE.test(name.replace(/(?<=[a-z])(?=[A-Z])/g, '_')) && !NO_CALL.test(name.replace(/^host(?:name)?$/, ''));
+  const inList = isHostList ? value.split(',').map((item) => WHOLE.exec(item.trim())?.[1]) : [];
+  const operands = line.split(/[;&|()`]/).map((command) => {
+    const words = command.replace(/["']| \d?>.*/g, '').split(/\s+/);
+    const at = words.findIndex((word) => HOST_FIRST.test(word) || HOST_OPTION.test(word));
+    return at < 0 ? undefined : operandOf(words[at] ?? '', words.slice(at + 1))?.host;
+  });
+  // The image `postgres:16` looks like a host with a port.
+  const isImage = /image/i.test(`${key} ${line}`) && !isHostList;
+  const inWords = inLines(line.replace(/(--[\w.-]+host) /g, '$1=')).filter(({ port, scheme }) => !isImage || scheme || port === undefined);
+  const inConnection = [...line.matchAll(IN_CONNECTION)].map(([, host]) => host);
+  const hosts = [...inWords.map(({ host }) => host), ...inList, ...operands, ...inConnection, NGINX_SERVER.exec(line)?.[1]];
+  return hosts.filter((host) => host !== undefined);
 }
 
 function partsOf(host: string, port: string | undefined, scheme?: string): Parts {

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { checkManifest } from '../../api/check-manifest.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
-import { renameLabel } from './assist/rename-label.ts';
-import { deployment, manifest, marked, pod } from './assist/testing.ts';
+import { deployment, manifest, pod } from './assist/testing.ts';
 import { finished, ManifestReader } from './manifest-reader.ts';
 import type { Problem, Purpose } from './manifest-types.ts';
+import { renamed } from './references/testing.ts';
 import { refusedProblems } from './refused-problems.ts';
 import { FileWarnings } from './warnings/file-warnings.ts';
 
@@ -44,5 +44,5 @@ test.each([SECRET, WHOLE])('the command notes what it has not checked', (text) =
 test('a refused apply and Rename name the sops command', () => {
   expect(refusedProblems(SECRET, {} as Status)).toMatchObject([{ severity: 'error', message: expect.stringContaining('sops decrypt') }]);
   const text = `${deployment('web', 'app: w‸eb', 'app: web')}---\n${SECRET}`;
-  expect(renameLabel(...marked(text), 'shop')).toEqual({ problem: expect.stringContaining('sops edit') });
+  expect(() => renamed({ 'a.yaml': text }, 'shop')).toThrow('sops edit');
 });

@@ -17,7 +17,7 @@ export type Definition =
 const MAX_DEFINITIONS = 20;
 
 /** A field of a manifest that can be parsed. */
-export interface WrittenField {
+interface WrittenField {
   readonly segment: Segment;
   /** The path of the object in its document, and of the field in the object. */
   readonly root: FieldPath;
@@ -26,7 +26,7 @@ export interface WrittenField {
   readonly isOnKey: boolean;
 }
 
-export function fieldAtOffset(text: string, offset: number): WrittenField | undefined {
+function fieldAtOffset(text: string, offset: number): WrittenField | undefined {
   const segment = segmentAt(text, offset);
   const read = segment && readDocument(segment.text);
   if (segment === undefined || read?.ok !== true) return undefined;

@@ -19,28 +19,31 @@ export interface KnownObject {
 
 /** The objects of one file. A document is parsed only when its kind is asked for. */
 export class FileObjects {
+  readonly text: string;
+  readonly segments: readonly Segment[];
   readonly #file: string | undefined;
-  readonly #segments: readonly Segment[];
   readonly #read = new Map<Segment, readonly KnownObject[]>();
 
   constructor(text: string, file?: string) {
+    this.text = text;
     this.#file = file;
-    this.#segments = splitDocuments(text);
+    this.segments = splitDocuments(text);
   }
 
   ofKinds(kinds: readonly string[]): readonly KnownObject[] {
     const mention = new RegExp(`kind["']?: *["']?(?:${kinds.join('|')})\\b`);
-    return this.#segments
+    return this.segments
       .filter(({ text }) => mention.test(text))
-      .flatMap((segment) => this.#objectsOf(segment))
+      .flatMap((segment) => this.objectsOf(segment))
       .filter(({ object }) => kinds.includes(kindOf(object)));
   }
 
   all(): readonly KnownObject[] {
-    return this.#segments.flatMap((segment) => this.#objectsOf(segment));
+    return this.segments.flatMap((segment) => this.objectsOf(segment));
   }
 
-  #objectsOf(segment: Segment): readonly KnownObject[] {
+  /** Empty if the document cannot be parsed. */
+  objectsOf(segment: Segment): readonly KnownObject[] {
     const known = this.#read.get(segment);
     if (known !== undefined) return known;
     const read = readDocument(segment.text);

@@ -1,10 +1,9 @@
-// Tests which things each kind of field can name, where the offers say that they are, and what a rename reaches. `‸` marks the cursor.
-import { describe, expect, test } from 'vitest';
+// Tests which things each kind of field can name, and where the offers say that they are. `‸` marks the cursor.
+import { expect, test } from 'vitest';
 import { completionsAt } from './completion.ts';
 import { definitionsAt } from './definition.ts';
 import { helpAt } from './hover.ts';
-import { renamableAt, renameLabel } from './rename-label.ts';
-import { changed, deployment, manifest, marked, pod, surroundings } from './testing.ts';
+import { deployment, manifest, marked, pod, surroundings } from './testing.ts';
 
 const around = {
   ...surroundings({
@@ -146,51 +145,9 @@ test('a definition is found for a number, from a selector to its own template, a
   ]);
 });
 
-describe('a rename', () => {
-  /** For each document, whether it changes. */
-  function reached(...documents: readonly string[]): readonly boolean[] {
-    const [text, offset] = marked(documents.join('---\n'));
-    const renaming = renameLabel(text, offset, 'renamed');
-    return changed(text, 'changes' in renaming ? renaming.changes : [])
-      .split('---\n')
-      .map((document) => document.includes('renamed'));
-  }
-  const lone = (label: string): string => manifest('Pod', 'a', `  namespace: far\n  labels: { ${label} }`);
-
-  test('follows a selector into other namespaces only if that selects across them', () => {
-    const pods = 'podSelector: { matchLabels: { app: web } }';
-    expect(reached(lone('app: w‸eb'), peer(pods), peer(`namespaceSelector: {}, ${pods}`), lone('app: web'))).toEqual([
-      true,
-      false,
-      true,
-      true,
-    ]);
-  });
-
-  test('keeps two workloads with the same label apart, and leaves own labels with another value', () => {
-    expect(reached(deployment('a', 'app: w‸eb'), deployment('b', 'app: web'))).toEqual([true, false]);
-    const [text, offset] = marked(deployment('a', 'a‸pp: web', 'app: web').replace('  name: a\n', '  labels: { app: other }\n'));
-    expect(renameLabel(text, offset, 'x')).toMatchObject({ changes: [{ text: 'x' }, { text: 'x' }] });
-  });
-
-  test('starts at the key of an expression, and follows only the pods that it selects', () => {
-    const selecting = policy('podSelector: { matchExpressions: [{ key: a‸pp, operator: In, values: [web] }] }');
-    expect(reached(selecting, deployment('a', 'app: web'), deployment('b', 'app: db'))).toEqual([true, true, false]);
-    const [text, offset] = marked(selecting);
-    expect(renamableAt(text, offset)).toEqual({ start: offset - 1, end: offset + 2, name: 'app' });
-  });
-
-  test('accepts the present key, and says what it cannot rename', () => {
-    const [text, offset] = marked(lone('a‸pp: web'));
-    expect(renameLabel(text, offset, 'app')).toEqual({ changes: [{ start: offset - 1, end: offset + 2, text: 'app' }] });
-    expect(renameLabel(text, offset, '')).toEqual({ problem: expect.stringMatching(/^"" is no valid label key: /) });
-    expect(renameLabel(text, 0, 'a')).toEqual({ problem: 'Only the key or value of a pod label can be renamed here.' });
-  });
-});
-
-test.each(['‸', '# no‸te\n', `${pod('')}--‸-\n`])('there is no hover, definition or rename outside a document: %j', (source) => {
+test.each(['‸', '# no‸te\n', `${pod('')}--‸-\n`])('there is no hover or definition outside a document: %j', (source) => {
   const [text, offset] = marked(source);
-  expect([helpAt(text, offset), definitionsAt(text, offset, around), renamableAt(text, offset)]).toEqual([null, [], undefined]);
+  expect([helpAt(text, offset), definitionsAt(text, offset, around)]).toEqual([null, []]);
 });
 
 test('finds the place below the first key of a list item, in a document that cannot be parsed', () => {

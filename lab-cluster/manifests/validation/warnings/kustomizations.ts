@@ -10,13 +10,14 @@ import type { ManifestFile } from './written-document.ts';
 
 export const KUSTOMIZATION = /\/(?:kustomization\.ya?ml|Kustomization)$/;
 
-interface KustomizationFile {
+export interface KustomizationFile {
   /** Absolute paths of files and folders. */
   readonly resources: readonly string[];
   readonly components: readonly string[];
   /** The files with patches, replacements and the configurations of plugins. */
   readonly changes: readonly string[];
   readonly isComponent: boolean;
+  readonly namespace: string | undefined;
 }
 
 const CHANGING = ['patches', 'patchesJson6902', 'patchesStrategicMerge', 'replacements', 'transformers', 'generators', 'configurations'];
@@ -54,6 +55,11 @@ export class Kustomizations {
     const build = this.#builds.get(folder) ?? (this.#build ??= createBuilder(this.#files))(folder);
     this.#builds.set(folder, build);
     return build;
+  }
+
+  /** By folder. */
+  get all(): ReadonlyMap<string, KustomizationFile> {
+    return this.#byFolder;
   }
 
   has(folder: string): boolean {
@@ -100,6 +106,7 @@ function kustomizationIn(path: string, file: ManifestFile): KustomizationFile {
     components: paths('components'),
     // A component is only a part of other kustomizations.
     isComponent: value['kind'] === 'Component',
+    namespace: stringAt(value, 'namespace'),
     changes: CHANGING.flatMap(paths),
   };
   known.set(file, kustomization);
