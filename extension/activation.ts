@@ -60,7 +60,7 @@ import { chooseClusterFor } from './lessons/own-file.ts';
 import { Rejections } from './views/rejections.ts';
 import { offerCluster } from './commands/cluster-offer.ts';
 import { needsCluster } from './commands/pickers.ts';
-import { createTourRoom } from './tour/tour-room.ts';
+import { createLayoutLoader } from './layout/layout-loader.ts';
 import { loadTour } from './tour/load-tour.ts';
 import { tourPageType } from './views/registry.ts';
 import { watchDoubledErrors } from './editor/doubled-errors.ts';
@@ -102,9 +102,9 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     projects: new ProjectWorker(file('host/node.cjs'), kubernetes),
     namespaces: new CurrentNamespace(lab),
     debug: new DebugSupport(() => app, lab, manifests),
-    course: new CourseLoader(loadCourse, () => app, arrangement),
+    course: new CourseLoader(loadCourse, () => app),
     manual: arrangement?.manual ?? new ManualPanel(extension, keeper, (route): Promise<unknown> => app.course.load().home.openLink(route)),
-    tourRoom: arrangement?.tourRoom ?? createTourRoom(extension.workspaceState),
+    layout: createLayoutLoader(() => app, arrangement),
     rehearsals: createRehearsalLoader(() => app),
     links: () => links(),
     sentManifests: new Emitter(),
@@ -162,7 +162,7 @@ function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonl
     files,
     createFieldHelp(app, files),
     createRefactorProviders(app, files),
-    createManifestKeys(manifests),
+    createManifestKeys(manifests, (hasAny) => clusterView.empty.noteManifestFiles(hasAny)),
     registerTerminalLinks((place) => app.manual.show(place)),
     lab.onNewCluster(() => app.standInChoices.clear()),
     vscode.window.registerWebviewPanelSerializer(tourPageType, {

@@ -32,7 +32,7 @@ import type { Columns } from './layout/editor-columns.ts';
 import type { ObjectDocuments } from './views/object-documents.ts';
 import type { KubernetesVersion } from './project/kubernetes-version.ts';
 import type { Rejections } from './views/rejections.ts';
-import type { TourRoom } from './tour/tour-room.ts';
+import type { Layout } from './layout/layout.ts';
 
 /** The files, settings and objects that the manifest worker needs for warnings. The preview is drawn from them, too. */
 interface WarningInputs {
@@ -77,7 +77,8 @@ export interface App {
   readonly liveFiles: LiveFiles;
   readonly diffs: DiffDocuments;
   readonly columns: Columns;
-  readonly tourRoom: TourRoom;
+  /** Loads its code at the first call. */
+  layout(): Layout;
   readonly debug: DebugSupport;
   readonly course: CourseLoader;
   readonly manual: Pick<ManualPanel, 'show' | 'dispose'>;

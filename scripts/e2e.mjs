@@ -1,5 +1,5 @@
 // npm run e2e: tests the extension in a real VS Code, installed from the .vsix.
-// It runs Get Started with a reload (journey), the tests in the extension host (host), a user's session in
+// It runs Get Started, a lesson and the café (journey), the tests in the extension host (host), a user's session in
 // the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), reloads
 // and breakpoints (keep), Home (home), three tasks of a mock exam (exam), and a desktop's default settings (restricted).
 // The part app opens the page of an Ingress rule. The part objects uses the tree, its menus and the table of events.
@@ -172,6 +172,7 @@ async function walkThrough() {
     const settings = {
       'workbench.colorTheme': look.endsWith('light') ? 'Light Modern' : 'Dark Modern',
       'editor.minimap.enabled': undefined,
+      'files.autoSave': 'off',
     };
     await drive('journey', 'journey', { wish: { look }, viewport, settings, isEmpty: true })();
   }

@@ -100,6 +100,16 @@ export interface SavedPicture {
   readonly svg: string;
 }
 
+/** How the user can fill an empty cluster. */
+export type FirstStep = { readonly kind: 'openSample' | 'applyFolder' } | { readonly kind: 'applyFile'; readonly name: string };
+
+/** What the view needs to know while it has no cluster or no application to show. */
+export interface EmptyState {
+  readonly firstStep: FirstStep;
+  /** The editor is switching to another cluster, so the view must not offer to start one. */
+  readonly isClusterExpected: boolean;
+}
+
 /** The two pictures of the view. */
 export type Tab = 'application' | 'cluster';
 
@@ -198,7 +208,9 @@ export type FromView =
   /** A replay has begun or ended. Its instants are none that the user has chosen. */
   | { readonly type: 'replay'; readonly isPlaying: boolean }
   | { readonly type: 'startCluster' }
-  | { readonly type: 'openSample' };
+  | { readonly type: 'openSample' }
+  /** Applies the file or the folder of the last `firstStep`. */
+  | { readonly type: 'applyFirst' };
 
 /** From the extension to the view. */
 export type ToView =
@@ -220,6 +232,7 @@ export type ToView =
   | { readonly type: 'highlight'; readonly object: string; readonly isCursor?: true }
   /** The ports of Services that this computer reaches. */
   | { readonly type: 'services'; readonly ports: readonly ServicePort[] }
+  | { readonly type: 'emptyState'; readonly state: EmptyState }
   /** The extension runs in a browser. */
   | { readonly type: 'noPorts' }
   | { readonly type: 'analogy'; readonly analogy: Analogy }

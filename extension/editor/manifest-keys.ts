@@ -3,7 +3,8 @@ import { vscode } from '../vscode.ts';
 import { type Manifests, manifestFiles } from './manifests.ts';
 import { watchOtherYaml } from './other-yaml.ts';
 
-export function createManifestKeys(manifests: Manifests): vscode.Disposable {
+/** `noteWorkspace` learns whether the workspace has manifests. */
+export function createManifestKeys(manifests: Manifests, noteWorkspace: (hasManifests: boolean) => void): vscode.Disposable {
   let sent: string | undefined;
   const update = (): void => {
     const paths = menuPaths(
@@ -19,6 +20,7 @@ export function createManifestKeys(manifests: Manifests): vscode.Disposable {
   const updateOthers = (uris: readonly vscode.Uri[], hasManifests: boolean): void => {
     if (hasManifests !== hadManifests) void vscode.commands.executeCommand('setContext', 'kubelab.hasManifestFiles', hasManifests);
     hadManifests = hasManifests;
+    noteWorkspace(hasManifests);
     const paths = menuPaths(uris.map((uri) => ({ uri })));
     if (sentOthers !== String(paths)) void vscode.commands.executeCommand('setContext', 'kubelab.nonManifestPaths', paths);
     sentOthers = String(paths);

@@ -10,7 +10,6 @@ import { textOf } from '../lab/errors.ts';
 import type { Catalog } from '../lessons/catalog.ts';
 import { readFolder } from '../lessons/folder-files.ts';
 import { lessonsFolder } from '../lessons/folder-paths.ts';
-import type { Layout } from '../lessons/lesson-layout.ts';
 import type { LessonRow } from '../lessons/lesson-rows.ts';
 import { PagePanel } from '../lessons/page-panel.ts';
 import type { ProgressStore } from '../lessons/progress-store.ts';
@@ -26,7 +25,6 @@ import { type SittingChange, SittingStore } from './sitting-store.ts';
 /** What the exams use of the course. */
 export interface ExamParts {
   readonly services: CourseServices;
-  readonly layout: Layout;
   readonly progress: ProgressStore;
   readonly catalog: Catalog;
   readonly mayReplaceCluster: (subject: string) => Promise<boolean>;
@@ -298,11 +296,11 @@ export class MockExams implements vscode.Disposable {
   }
 
   async #stop(next: Place): Promise<void> {
-    const { services, layout } = this.#parts;
+    const { services } = this.#parts;
     this.#running = undefined;
     this.#go(next);
     services.terminals.close(this.#terminal);
-    await Promise.all([services.starter.stop(), layout.restoreAfterExam()]);
+    await Promise.all([services.starter.stop(), services.layout().leave('exam')]);
   }
 
   /** The candidate reads the text while its cluster starts. Of several quick clicks, only the last one starts a cluster. */
@@ -354,12 +352,11 @@ export class MockExams implements vscode.Disposable {
 
   /** VS Code's question about trust comes only after the page has explained it. */
   async #arrange({ mayAsk = false } = {}): Promise<void> {
-    const { layout, services } = this.#parts;
-    const revealPage = (): void => this.panel.reveal(vscode.ViewColumn.One);
+    const { services } = this.#parts;
     this.#isArranging = true;
     try {
-      if (services.terminals.needsTrust && !mayAsk && !this.#hasTerminal) revealPage();
-      else await layout.arrangeExam(this.#terminal, revealPage);
+      if (services.terminals.needsTrust && !mayAsk && !this.#hasTerminal) this.panel.reveal(vscode.ViewColumn.One);
+      else await services.layout().show({ place: 'exam', page: this.panel, folder: this.#terminal });
     } finally {
       this.#isArranging = false;
       this.#post();

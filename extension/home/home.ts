@@ -13,7 +13,6 @@ import type { ProgressStore } from '../lessons/progress-store.ts';
 import type { CourseServices } from '../lessons/services.ts';
 import { CourseSearch } from '../manual/course-search.ts';
 import { homePageType } from '../views/registry.ts';
-import type { HomeRoom } from './home-room.ts';
 import { LeftClusterStore } from './left-cluster.ts';
 import { Reviews } from './review.ts';
 import { serveSmallCluster } from './small-cluster.ts';
@@ -24,8 +23,8 @@ export interface HomeParts {
   readonly catalog: Catalog;
   readonly progress: ProgressStore;
   readonly exams: MockExams;
-  /** The web app arranges its areas itself. */
-  readonly room: HomeRoom | undefined;
+  /** A lesson that starts keeps Home's room until it has its own layout. */
+  readonly isLessonStarting: () => boolean;
   /** Continues the step if the learner has left it, and else starts it. */
   readonly openStep: (step: Step) => Promise<void>;
   /** False if there is no such example. */
@@ -48,7 +47,7 @@ export class Home implements vscode.Disposable {
   #query = '';
 
   constructor(parts: HomeParts) {
-    const { services, catalog, progress, room } = parts;
+    const { services, catalog, progress } = parts;
     const name = 'Learn Kubernetes';
     this.#parts = parts;
     this.search = new CourseSearch(services, catalog);
@@ -62,7 +61,7 @@ export class Home implements vscode.Disposable {
       this.#leftCluster,
       this.#leftCluster.onChange(() => this.#update()),
       this.panel.onMessage((message) => void this.#receive(message).catch((error: unknown) => this.post({ notice: textOf(error) }))),
-      this.panel.onVisibility(() => (this.panel.isVisible ? this.#update() : void room?.giveBack())),
+      this.panel.onVisibility(() => this.#followVisibility()),
       catalog.onChange(() => this.#update()),
       progress.onChange(() => this.#update()),
     );
@@ -73,7 +72,7 @@ export class Home implements vscode.Disposable {
 
   /** Shows a page of Home, a step, an example, the playground or the manual. */
   async open(hash = '#/'): Promise<unknown> {
-    const { room, openStep, openPlayground } = this.#parts;
+    const { services, openStep, openPlayground } = this.#parts;
     const route = readRoute(hash);
     if (route !== undefined && isHomePage(route)) return this.#show(hash, route, null);
     if (route?.page === 'manual') return vscode.commands.executeCommand('kubelab.openManual', route.place || undefined);
@@ -81,8 +80,7 @@ export class Home implements vscode.Disposable {
     const step = route?.page === 'step' ? await this.#find(route.step) : undefined;
     if (step === undefined && route?.page !== 'playground')
       return this.#show('#/', { page: 'home' }, `This course has nothing at “${hash.slice(0, 100)}”. Search for it under Ask.`);
-    await room?.giveBack();
-    return step === undefined ? openPlayground() : openStep(step);
+    return step === undefined ? services.layout().releaseHome().then(openPlayground) : openStep(step);
   }
 
   /** Call this with an address that came from outside. Teachers set homework with a link to a step or to the exams. */
@@ -115,6 +113,11 @@ export class Home implements vscode.Disposable {
     return { course: this.#parts.catalog.index, memory: this.#parts.progress.learner, leftCluster: this.#leftCluster.picture ?? null };
   }
 
+  #followVisibility(): void {
+    if (this.panel.isVisible) this.#update();
+    else if (!this.#parts.isLessonStarting()) void this.#parts.services.layout().releaseHome();
+  }
+
   #update(): void {
     const { course, ...others } = this.#facts;
     if (this.panel.isVisible) this.post({ ...others, ...(course !== this.#posted.course && { course }) });
@@ -124,7 +127,7 @@ export class Home implements vscode.Disposable {
     this.post({ ...this.#facts, route: hash, notice });
     this.#routes.fire(route);
     this.panel.reveal(vscode.ViewColumn.One);
-    await this.#parts.room?.take();
+    await this.#parts.services.layout().maximiseHome();
   }
 
   /** A teacher's link also works if the learner's copy of the lessons is in another folder. */
@@ -137,7 +140,7 @@ export class Home implements vscode.Disposable {
   }
 
   async #receive(message: FromHome): Promise<unknown> {
-    const { progress, exams, room } = this.#parts;
+    const { progress, exams, services } = this.#parts;
     switch (message.type) {
       case 'ready':
         return this.post({ host: 'vscode', ...this.#posted, ...this.#facts });
@@ -145,7 +148,7 @@ export class Home implements vscode.Disposable {
         return this.#follow(message.route, message.path);
       case 'exam':
       case 'continueExam':
-        await room?.giveBack();
+        await services.layout().releaseHome();
         return exams.open('exam' in message ? message.exam : (progress.learner.runningExam ?? 'CKA'));
       case 'search':
         return this.#search(message.query);
@@ -173,7 +176,7 @@ export class Home implements vscode.Disposable {
 
   async #runAction(id: string): Promise<void> {
     if (this.#posted.found?.hits.some(({ command }) => command === id) !== true) return;
-    await this.#parts.room?.giveBack();
+    await this.#parts.services.layout().releaseHome();
     await vscode.commands.executeCommand(id);
   }
 

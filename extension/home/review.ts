@@ -15,7 +15,6 @@ import { readFolder } from '../lessons/folder-files.ts';
 import { LessonWorker } from '../lessons/lesson-worker.ts';
 import type { ProgressStore } from '../lessons/progress-store.ts';
 import type { CourseServices } from '../lessons/services.ts';
-import type { HomeRoom } from './home-room.ts';
 import { drillDetailsOf, examDetailsOf, taskDetailsOf, withFindings } from './review-details.ts';
 
 interface Recorded {
@@ -28,7 +27,6 @@ interface ReviewParts {
   readonly catalog: Catalog;
   readonly progress: ProgressStore;
   readonly exams: MockExams;
-  readonly room: HomeRoom | undefined;
   readonly post: (review: ReviewState) => void;
   readonly openRoute: (hash: string) => Promise<unknown>;
 }
@@ -86,10 +84,10 @@ export class Reviews implements vscode.Disposable {
   }
 
   async act({ action, command }: ReviewMessage): Promise<unknown> {
-    const { exams, room, openRoute, services } = this.#parts;
+    const { exams, openRoute, services } = this.#parts;
     const { attempt, result, recorded, files } = this.#shown ?? {};
     if (result === undefined) return undefined;
-    await room?.giveBack();
+    await services.layout().releaseHome();
     if (action === 'cluster') return recorded && openFork(services, { ...recorded, ...(command !== undefined && { command }) }, files);
     if (!result.step.startsWith('task/')) return openRoute(hashOf({ page: 'step', step: result.step }));
     return exams.practise(result.step.replace('task/', ''), action === 'same' ? attempt?.seed : undefined);

@@ -42,6 +42,7 @@ export const workbenchMembers = {
     'onDidChangeActiveTerminal',
     'onDidChangeActiveTextEditor',
     'onDidChangeTextEditorSelection',
+    'onDidChangeVisibleTextEditors',
     'onDidChangeWindowState',
     'onDidCloseTerminal',
     'onDidOpenTerminal',

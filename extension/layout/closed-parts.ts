@@ -1,4 +1,4 @@
-// Remembers the parts of the window that were closed to make room for a lesson or an exam, even through a reload.
+// Remembers the parts of the window that were closed to make room for the tour, a lesson or an exam, even through a reload.
 import type * as vscode from 'vscode';
 
 /** The workbench action that closes a part. */

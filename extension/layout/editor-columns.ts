@@ -1,10 +1,10 @@
-// Keeps the lesson page, files and the cluster view in separate columns, in this order. In a narrow window the files are tabs beside
-// the lesson page.
+// Chooses the column for a single new tab, so that the lesson page, files and the cluster view stay apart, in this order. In a narrow
+// window the files are tabs beside the lesson page.
 import { vscode } from '../vscode.ts';
 import { noteClosedPart } from './closed-parts.ts';
 import { type ColumnContent, minBesideStackPx, standardPx, widthsBesideStack, widthsWithNewColumn } from './column-widths.ts';
-import { clusterViewType, homePageType, lessonPageType, rehearsalPageType, tourPageType } from '../views/registry.ts';
-import { inGroup, readLayout, setColumnLayout, type EditorLayout } from './editor-groups.ts';
+import { fromLeftToRight, inGroup, readGrid, setGrid, totalPx } from './editor-groups.ts';
+import { isClusterView, isHome, isLessonPage, isRehearsalPage, isTerminal } from './tab-kinds.ts';
 
 /** A narrower window has no room for a lesson page, a file and the cluster view side by side. */
 const threeColumnsPx = 1200;
@@ -149,38 +149,37 @@ async function addColumn(added: ColumnContent, create: () => Thenable<unknown>):
   await create();
   const after = await columnWidths();
   if (before.length !== contents.length || after.length !== before.length + 1) return;
-  const totalPx = after.reduce((sum, widthPx) => sum + widthPx, 0);
+  const areaPx = after.reduce((sum, widthPx) => sum + widthPx, 0);
   const isViewCut = added === 'cluster view' && after.length === 2 && (after[1] ?? 0) < standardPx[added];
-  if (totalPx < minAreaPx || !(isViewCut || added === 'lesson' || contents.includes('lesson'))) return;
+  if (areaPx < minAreaPx || !(isViewCut || added === 'lesson' || contents.includes('lesson'))) return;
   const index = { lesson: 0, files: 1, 'cluster view': before.length }[added];
   const columns = contents.map((content, at) => ({ content, widthPx: before[at] ?? 0 }));
   const widths = widthsWithNewColumn(columns, added, index);
   const sum = widths.reduce((total, widthPx) => total + widthPx, 0);
   // Setting the layout would create an empty column in place of one that was closed meanwhile.
   if (vscode.window.tabGroups.all.length !== widths.length) return;
-  await vscode.commands.executeCommand('vscode.setEditorLayout', { orientation: 0, groups: widths.map((px) => ({ size: px / sum })) });
+  await setGrid({ orientation: 0, groups: widths.map((px) => ({ size: px / sum })) });
 }
 
 /** A lesson has its terminal below the cluster view, so `addColumn` sets no widths. VS Code then only halves the lesson page. */
 async function widenFileColumn(workspaceState: vscode.Memento): Promise<void> {
-  const widthOf = ({ groups }: EditorLayout): number => groups.reduce((sum, { size }) => sum + size, 0);
-  let layout = await readLayout();
+  let layout = await readGrid();
   const shape = layout.groups.map(({ groups }) => (groups === undefined ? 'single' : 'stack')).join(' ');
   if (layout.orientation !== 0 || shape !== 'single single stack') return;
-  const beforePx = widthOf(layout);
+  const beforePx = totalPx(layout.groups);
   if (beforePx < minBesideStackPx) {
     await vscode.commands.executeCommand('workbench.action.closeSidebar');
-    layout = await readLayout();
-    if (widthOf(layout) > beforePx) noteClosedPart(workspaceState, 'closeSidebar');
+    layout = await readGrid();
+    if (totalPx(layout.groups) > beforePx) noteClosedPart(workspaceState, 'closeSidebar');
   }
-  const widths = widthsBesideStack(widthOf(layout));
-  const groups = layout.groups.map((group, index) => ({ ...group, size: widths[index] }));
-  await setColumnLayout(groups);
+  const widths = widthsBesideStack(totalPx(layout.groups));
+  const groups = layout.groups.map((group, index) => ({ ...group, size: widths[index] ?? 0 }));
+  await setGrid({ orientation: 0, groups });
 }
 
 /** Returns the widths in pixels, from left to right. Empty if the user has arranged editors in rows. */
 async function columnWidths(): Promise<readonly number[]> {
-  const { orientation, groups } = await readLayout();
+  const { orientation, groups } = await readGrid();
   const hasRows = groups.length > 1 && (orientation !== 0 || groups.some((group) => group.groups !== undefined));
   return hasRows ? [] : groups.map(({ size }) => size);
 }
@@ -199,32 +198,6 @@ function untilClusterViewIsOpen(): Promise<void> {
       resolve();
     });
   });
-}
-
-/** VS Code lists columns in the order of their creation. */
-function fromLeftToRight(): readonly vscode.TabGroup[] {
-  return [...vscode.window.tabGroups.all].sort((a, b) => a.viewColumn - b.viewColumn);
-}
-
-export function isClusterView({ input }: vscode.Tab): boolean {
-  return input instanceof vscode.TabInputWebview && input.viewType.endsWith(clusterViewType);
-}
-
-/** The guide of Get Started has the same place. */
-export function isLessonPage({ input }: vscode.Tab): boolean {
-  return input instanceof vscode.TabInputWebview && [lessonPageType, tourPageType].some((type) => input.viewType.endsWith(type));
-}
-
-export function isTerminal({ input }: vscode.Tab): boolean {
-  return input instanceof vscode.TabInputTerminal;
-}
-
-function isHome({ input }: vscode.Tab): boolean {
-  return input instanceof vscode.TabInputWebview && input.viewType.endsWith(homePageType);
-}
-
-function isRehearsalPage({ input }: vscode.Tab): boolean {
-  return input instanceof vscode.TabInputWebview && input.viewType.endsWith(rehearsalPageType);
 }
 
 function isBesideFiles(tab: vscode.Tab): boolean {

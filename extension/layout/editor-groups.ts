@@ -1,21 +1,30 @@
 // Reads and changes VS Code's editor groups, wherever the focus is.
 import { vscode } from '../vscode.ts';
 
-/** The result of the command `vscode.getEditorLayout`. */
-export interface EditorLayout {
-  /** 0 for columns, 1 for rows. */
+/** The places and sizes of the groups, as the command `vscode.getEditorLayout` returns them. */
+export interface Grid {
+  /** 0 for columns, 1 for rows. Each level of nesting has the other direction. */
   readonly orientation: 0 | 1;
-  readonly groups: readonly { readonly size: number; readonly groups?: readonly unknown[] }[];
+  readonly groups: readonly GridPart[];
+}
+
+export interface GridPart {
+  readonly size: number;
+  readonly groups?: readonly GridPart[];
 }
 
 const ORDINALS = ['First', 'Second', 'Third', 'Fourth', 'Fifth', 'Sixth', 'Seventh', 'Eighth'];
 
-export function readLayout(): Thenable<EditorLayout> {
-  return vscode.commands.executeCommand<EditorLayout>('vscode.getEditorLayout');
+export function readGrid(): Thenable<Grid> {
+  return vscode.commands.executeCommand<Grid>('vscode.getEditorLayout');
 }
 
-export function setColumnLayout(groups: readonly object[]): Thenable<unknown> {
-  return vscode.commands.executeCommand('vscode.setEditorLayout', { orientation: 0, groups });
+export function setGrid(grid: Grid): Thenable<unknown> {
+  return vscode.commands.executeCommand('vscode.setEditorLayout', grid);
+}
+
+export function totalPx(parts: readonly GridPart[] = []): number {
+  return parts.reduce((sum, { size }) => sum + size, 0);
 }
 
 export function workbench(action: string): Thenable<unknown> {
@@ -26,4 +35,9 @@ export function workbench(action: string): Thenable<unknown> {
 export function inGroup(column: number, ...actions: readonly string[]): Thenable<unknown> {
   const commands = [`focus${ORDINALS[column - 1] ?? 'Last'}EditorGroup`, ...actions].map((action) => `workbench.action.${action}`);
   return vscode.commands.executeCommand('runCommands', { commands });
+}
+
+/** VS Code lists the groups in the order of their creation. */
+export function fromLeftToRight(): readonly vscode.TabGroup[] {
+  return [...vscode.window.tabGroups.all].sort((a, b) => a.viewColumn - b.viewColumn);
 }

@@ -3,12 +3,12 @@ import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { entryName } from '../../webview/lesson/protocol.ts';
 import { globalStorage } from '../host/places.ts';
+import type { GuidingPage } from '../layout/layout.ts';
 import { readSetting } from '../settings.ts';
 import type { CatalogEntry, LoadedLesson } from './catalog.ts';
 import { LearnerFiles } from './learner-files.ts';
-import type { Layout, LessonPanel } from './lesson-layout.ts';
 import type { NotedLesson } from './noted-lesson.ts';
-import { reloadFiles, saveCourseFiles } from './open-files.ts';
+import { closeMissingFiles, reloadFiles, saveCourseFiles } from './open-files.ts';
 import type { SessionParts } from './running-lesson.ts';
 import type { CourseServices } from './services.ts';
 import { ProjectFolder } from './milestones/project-folder.ts';
@@ -22,8 +22,7 @@ export interface LessonStart extends LoadedLesson {
 
 export async function beginLesson(
   services: CourseServices,
-  layout: Layout,
-  panel: LessonPanel,
+  page: GuidingPage & { readonly hasCoveredTab: boolean },
   { entry: listed, lesson, folder, task, noted }: LessonStart,
 ): Promise<Omit<SessionParts, 'onChange' | 'requiresOptional' | 'checker'>> {
   const { lab, keeper, extension } = services;
@@ -59,19 +58,24 @@ export async function beginLesson(
   // In a project, the learner may have renamed it.
   const open = own === undefined || Object.hasOwn(own, named ?? '') ? named : Object.keys(own).find((path) => /\.ya?ml$/.test(path));
   const arrange = async (): Promise<void> => {
+    const [layout, place] = [services.layout(), host.uriOf(files.folder)];
     // A solution may write the file, and the learner may have removed it before a reload.
     const isCertain = noted === undefined && (open === undefined || Object.hasOwn(own ?? lesson.files, open));
     // A lesson that continues does not open a page that the learner has closed.
-    if (!isCertain && (await started).isContinued && !panel.isOpen) {
-      if (panel.hasCoveredTab && !services.terminals.needsTrust) await layout.openTerminal(files.folder, { preserveFocus: true });
+    if (!isCertain && (await started).isContinued && !page.isOpen) {
+      if (page.hasCoveredTab && !services.terminals.needsTrust) await layout.openTerminal(place, { preserveFocus: true });
       return;
     }
-    const file = open !== undefined && (isCertain || (await host.files.exists(files.pathOf(open)))) ? files.pathOf(open) : undefined;
+    const file =
+      open !== undefined && (isCertain || (await host.files.exists(files.pathOf(open)))) ? host.uriOf(files.pathOf(open)) : undefined;
     const hasBox = lesson.kind === 'lesson' && lesson.tasks.some(({ box }) => box !== undefined);
-    await layout.arrange(files.folder, file, hasBox ? 'box' : lesson.kind, started);
+    await layout.show({ place: 'lesson', page, kind: hasBox ? 'box' : lesson.kind, folder: place, file, started });
+    await started;
+    // A reset may have removed files.
+    await closeMissingFiles(files.folder);
   };
   const [{ isContinued, replaced, played }] = await Promise.all([started, arrange()]);
   const state = lab.lesson;
   if (state === undefined) throw new Error('The cluster was stopped.');
-  return { services, layout, entry, lesson: played, files, state, replaced, task, continued: isContinued ? noted : undefined };
+  return { services, entry, lesson: played, files, state, replaced, task, continued: isContinued ? noted : undefined };
 }

@@ -4,34 +4,30 @@ import type { ManualPanel } from '../manual/manual-panel.ts';
 import type { Columns } from '../layout/editor-columns.ts';
 import { examPageType, homePageType, lessonPageType, lessonsViewId } from '../views/registry.ts';
 import type { Course } from './course.ts';
-import type { CreateLayout } from './lesson-layout.ts';
 import type { LessonRow } from './lesson-rows.ts';
 import type { CourseServices } from './services.ts';
 import { untilWindowCloses } from '../views/tree-changes.ts';
-import type { TourRoom } from '../tour/tour-room.ts';
+import type { Layout } from '../layout/layout.ts';
 
 export type LoadCourse = () => typeof Course;
 
 /** Replaces the way in which the extension arranges the editor groups of VS Code. */
 export interface Arrangement {
   readonly columns: Columns;
-  readonly tourRoom: TourRoom;
-  readonly createLayout: CreateLayout;
+  readonly createLayout: (services: CourseServices) => Layout;
   readonly manual: Pick<ManualPanel, 'show' | 'dispose'>;
 }
 
 export class CourseLoader implements vscode.Disposable {
   readonly #loadCourse: LoadCourse;
-  readonly #createLayout: CreateLayout | undefined;
   readonly #services: () => CourseServices;
   readonly #changes = new vscode.EventEmitter<undefined>();
   readonly #view: vscode.TreeView<LessonRow>;
   readonly #subscriptions: vscode.Disposable[];
   #course: Course | undefined;
 
-  constructor(loadCourse: LoadCourse, services: () => CourseServices, arrangement?: Arrangement) {
+  constructor(loadCourse: LoadCourse, services: () => CourseServices) {
     this.#loadCourse = loadCourse;
-    this.#createLayout = arrangement?.createLayout;
     this.#services = services;
     this.#view = vscode.window.createTreeView<LessonRow>(lessonsViewId, {
       treeDataProvider: {
@@ -67,7 +63,7 @@ export class CourseLoader implements vscode.Disposable {
   }
 
   load(): Course {
-    this.#course ??= new (this.#loadCourse())(this.#services(), this.#view, () => this.#changes.fire(undefined), this.#createLayout);
+    this.#course ??= new (this.#loadCourse())(this.#services(), this.#view, () => this.#changes.fire(undefined));
     return this.#course;
   }
 

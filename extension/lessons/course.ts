@@ -19,7 +19,6 @@ import {
 import { EXAM_RUNS, MockExams } from '../exams/mock-exams.ts';
 import { sittingKindOf } from '../exams/running-exam.ts';
 import { Home } from '../home/home.ts';
-import { HomeRoom } from '../home/home-room.ts';
 import { ClassPage } from '../hand-in/class-page.ts';
 import { HandIns } from '../hand-in/hand-ins.ts';
 import { ownerOf } from '../lab/cluster-owner.ts';
@@ -31,7 +30,6 @@ import { beginLesson, type LessonStart } from './begin-lesson.ts';
 import { Catalog, type CatalogEntry, type LoadedLesson, typedText } from './catalog.ts';
 import { exampleEntry, interruptedStep, mayInterrupt } from './example.ts';
 import { createLessonEditor } from './lesson-editor.ts';
-import { type CreateLayout, type Layout, LessonLayout } from './lesson-layout.ts';
 import { noteAttempt, noteForReload, noteProgress } from './lesson-notes.ts';
 import type { LessonRow } from './lesson-rows.ts';
 import { stripOf } from './lesson-strip.ts';
@@ -72,8 +70,6 @@ export class Course implements vscode.Disposable {
   readonly #checker: Checker;
   readonly #detours: Detours;
   readonly #panel: PagePanel<Page, FromPage>;
-  readonly #layout: Layout;
-  readonly #room: HomeRoom | undefined;
   readonly #subscriptions: vscode.Disposable;
   #place: Place = { at: 'lesson' };
   #running: RunningLesson | undefined;
@@ -84,14 +80,13 @@ export class Course implements vscode.Disposable {
   #continuing: Promise<void> = Promise.resolve();
   #restoring: Promise<unknown> = Promise.resolve();
 
-  constructor(services: CourseServices, view: vscode.TreeView<LessonRow>, refreshView: () => void, createLayout?: CreateLayout) {
+  constructor(services: CourseServices, view: vscode.TreeView<LessonRow>, refreshView: () => void) {
     const { extension } = services;
     const workerFile = shippedPath(extension, 'dist/host/node.cjs');
     const reader = new LessonWorker(workerFile);
     this.#services = services;
     this.#catalog = new Catalog(extension, reader);
     this.#panel = new PagePanel(extension.extensionUri, { type: lessonPageType, name: 'Lesson', script: 'lesson.js', titleOf });
-    this.#layout = createLayout?.(services, this.#panel) ?? new LessonLayout(services, this.#panel);
     this.progress = new ProgressStore(extension);
     this.tree = new LessonsTree(view, refreshView);
     const mayRecord = async (): Promise<boolean> => (await this.#mayReplaceWaiting()) && this.#mayReplaceCluster('The recording');
@@ -99,7 +94,6 @@ export class Course implements vscode.Disposable {
     const update = (): void => this.#update();
     this.exams = new MockExams({
       services,
-      layout: this.#layout,
       progress: this.progress,
       catalog: this.#catalog,
       mayReplaceCluster: (subject) => this.#mayReplaceCluster(subject),
@@ -107,13 +101,12 @@ export class Course implements vscode.Disposable {
       openRoute: (hash) => this.home.open(hash),
       onChange: update,
     });
-    this.#room = createLayout === undefined ? new HomeRoom() : undefined;
     this.home = new Home({
       services,
       catalog: this.#catalog,
       progress: this.progress,
       exams: this.exams,
-      room: this.#room,
+      isLessonStarting: () => this.#isStarting,
       openStep: (step) => this.#openStep(step),
       openExample: (subject, task) => this.#openExample(subject, task),
       openPlayground: () => this.#openPlayground(),
@@ -131,7 +124,6 @@ export class Course implements vscode.Disposable {
       this.home,
       ...this.#listen(),
       createLessonEditor(reader),
-      this.#layout,
       reader,
       this.#checker,
       this.#catalog,
@@ -220,7 +212,7 @@ export class Course implements vscode.Disposable {
   /** Shows a lesson without starting it, or a task of the running one. Without `id`, shows the running lesson or Home. */
   async open(id?: string, task?: number): Promise<void> {
     const entry = id === undefined ? undefined : this.#catalog.find(id);
-    if (this.#isStarting) return this.#reveal();
+    if (this.#isStarting) return this.#panel.reveal();
     if (entry === undefined && this.#running === undefined) return void (await this.home.open());
     if (entry === undefined || entry.id === this.#running?.entry.id) {
       this.#place = { at: 'lesson' };
@@ -264,7 +256,11 @@ export class Course implements vscode.Disposable {
     const { keeper, starter } = this.#services;
     if (this.exams.running === 'exam') throw new Error(EXAM_RUNS);
     if (this.teacher.isRecording) throw new Error(IS_RECORDING);
-    if (kind === 'task') return this.exams.openTask(id.replace('task/', ''));
+    if (kind === 'task')
+      return this.#services
+        .layout()
+        .releaseHome()
+        .then(() => this.exams.openTask(id.replace('task/', '')));
     const isUnfinished = (noted: NotedLesson | undefined): boolean => noted?.id === recordId && noted.isOver !== true;
     if (isUnfinished(this.#waitingLesson(recordId))) return this.resume(this.#waitingLesson(recordId));
     if (isUnfinished(lessonAmong([keeper.running]))) {
@@ -321,8 +317,7 @@ export class Course implements vscode.Disposable {
   /** Continues a lesson or an exam task that the user has left. */
   async resume(noted: unknown): Promise<void> {
     if (!(await this.#mayReplaceCluster('The lesson'))) return;
-    if (sittingKindOf(noted) === undefined) await this.#reveal();
-    await this.continue(noted);
+    await this.continue(noted, { opensPage: true });
   }
 
   /** Brings back the user's layout and cluster. The cluster of the lesson or exam task is saved, and waits. */
@@ -333,47 +328,53 @@ export class Course implements vscode.Disposable {
     const detail = 'It could not be saved, so the objects from your own files will be lost. Your files are kept.';
     const question = { message: 'Stop the cluster of the lesson?', detail, action: 'Stop Cluster' };
     if (!keeper.isKept && this.#running?.hasOwnObjects === true && !(await this.#services.confirm(question))) return;
+    const switched = this.#services.clusterView.empty.expectCluster();
     if (this.exams.running === 'practice') this.exams.panel.dispose();
     if (['lesson', 'example'].includes(ownerOf(keeper.running)) || this.#detours.checked !== undefined) {
       if (this.#running !== undefined) noteForReload(this.#running, this.#services);
       void starter.stop();
     }
     this.#panel.dispose();
-    await Promise.all([this.#restoring, starter.continueOwn()]);
+    await Promise.all([this.#restoring, starter.continueOwn().finally(switched)]);
   }
 
   /** Continues the lesson or exam that ran before a reload or a crash. */
-  async continue(noted: unknown): Promise<void> {
+  async continue(noted: unknown, { opensPage = false } = {}): Promise<void> {
     const sitting = sittingKindOf(noted);
     if (sitting !== undefined) return this.exams.continue(sitting);
     const lesson = noted as NotedLesson;
     if (lesson.example !== undefined) this.#catalog.example = await exampleEntry(this.#services, this.#catalog, lesson.example);
     if (this.#catalog.find(lesson.id) === undefined) await this.#catalog.scan();
-    this.#continuing = this.#start(lesson.id, lesson.example?.task ?? this.progress.of(lesson.id).task, lesson);
+    this.#continuing = this.#start(lesson.id, lesson.example?.task ?? this.progress.of(lesson.id).task, lesson, opensPage);
     await this.#continuing;
   }
 
-  async #start(id: string, task: number, noted: NotedLesson | undefined): Promise<void> {
+  async #start(id: string, task: number, noted: NotedLesson | undefined, opensPage = true): Promise<void> {
     const entry = this.#catalog.find(id);
     if (entry === undefined || this.#isStarting) return;
+    const { keeper, clusterView } = this.#services;
+    const layout = this.#services.layout();
     this.#isStarting = true;
+    const switched = clusterView.empty.expectCluster();
     try {
-      const { keeper } = this.#services;
       const lessonWaits = entry.example !== undefined && ownerOf(keeper.running) === 'lesson' && keeper.isKept;
       if (noted === undefined && !lessonWaits && !(await this.#mayReplaceCluster(`The ${entry.example ? 'example' : entry.kind}`))) return;
       this.#place = { at: 'starting', entry };
-      await (noted === undefined ? this.#reveal() : this.#update());
+      if (opensPage) await layout.announceLesson(this.#panel);
+      this.#update();
       const loaded = await this.#catalog.load(entry.texts ?? entry.folder, typedText(entry.folder), this.#services.lab);
       if ('lesson' in loaded) {
         const begin = (): Promise<void> => this.#begin({ ...loaded, entry, task: task < loaded.lesson.tasks.length ? task : 0, noted });
         const hiding = loaded.lesson.kind === 'drill' ? 'drill' : loaded.lesson.tasks[task]?.question && 'question';
-        await this.#services.clusterView.whileStarting(hiding, begin);
+        await clusterView.whileStarting(hiding, begin);
       } else this.#place = { at: 'broken', entry, problems: loaded.problems };
     } catch (error) {
       this.#place = { at: 'broken', entry, problems: [textOf(error)] };
     } finally {
       this.#isStarting = false;
+      switched();
       this.#update();
+      if (!this.home.panel.isVisible) await layout.releaseHome();
     }
   }
 
@@ -401,7 +402,7 @@ export class Course implements vscode.Disposable {
   }
 
   async #begin(start: LessonStart): Promise<void> {
-    const parts = await beginLesson(this.#services, this.#layout, this.#panel, start);
+    const parts = await beginLesson(this.#services, this.#panel, start);
     const isContinued = parts.continued !== undefined;
     const requiresOptional = (): boolean => chosenPath(this.#catalog.index, this.progress.learner)?.exam !== undefined;
     this.#running = new RunningLesson({ ...parts, checker: this.#checker, requiresOptional, onChange: () => this.#runningChanged() });
@@ -463,7 +464,7 @@ export class Course implements vscode.Disposable {
     if (this.#panel.isOpen || this.#isStarting || this.#running?.isOver === false || this.exams.running !== undefined) return;
     // The end of the finished lesson's cluster leads here again.
     if (this.#running !== undefined || this.#detours.checked !== undefined) return void this.leave();
-    this.#restoring = saveCourseFiles(this.#services.extension).then(() => this.#layout.restore());
+    this.#restoring = saveCourseFiles(this.#services.extension).then(() => this.#services.layout().leave('lesson'));
   }
 
   #runningChanged(): void {
@@ -508,7 +509,7 @@ export class Course implements vscode.Disposable {
       case 'detour':
         return this.#detours.take(message).catch((error: unknown) => showError(textOf(error)));
       case 'openTerminal':
-        return this.#running && this.#layout.openTerminal(this.#running.files.folder, { preserveFocus: false });
+        return this.#running && this.#services.layout().openTerminal(host.uriOf(this.#running.files.folder), { preserveFocus: false });
       case 'clock':
         this.progress.hasClock = message.isOn;
         if (this.#place.at === 'lesson') this.#running?.drill?.[message.isOn ? 'startClock' : 'stopClock']();
@@ -529,9 +530,7 @@ export class Course implements vscode.Disposable {
   }
 
   async #reveal(): Promise<void> {
-    // The layout notes the user's column widths, which are wrong while Home is maximised.
-    await this.#room?.giveBack();
-    await this.#layout.revealPage();
+    await this.#services.layout().revealPage(this.#panel);
     this.#update();
   }
 

@@ -10,7 +10,7 @@ import type { CatalogEntry } from './catalog.ts';
 import { DrillRun } from './drill-run.ts';
 import { isInside } from './folder-paths.ts';
 import type { LearnerFiles } from './learner-files.ts';
-import type { Layout } from './lesson-layout.ts';
+import { compareWithCopy, showLessonFile } from './show-file.ts';
 import type { AttemptNotes, NotedLesson } from './noted-lesson.ts';
 import { documentsIn, reloadFiles, revealText, saveFiles } from './open-files.ts';
 import type { CourseServices } from './services.ts';
@@ -26,7 +26,6 @@ const maxCommands = 100;
 
 export interface SessionParts {
   readonly services: CourseServices;
-  readonly layout: Layout;
   readonly checker: Checker;
   readonly entry: CatalogEntry;
   readonly lesson: Lesson;
@@ -243,7 +242,7 @@ export class RunningLesson implements vscode.Disposable {
 
   async #act(action: Exclude<LessonAction, { type: 'opened' | 'drawGoal' | 'lookAtFiles' }>): Promise<unknown> {
     const { lab, clusterView } = this.#parts.services;
-    const { files, layout } = this.#parts;
+    const { files, services } = this.#parts;
     switch (action.type) {
       case 'showTask':
         clusterView.showLive();
@@ -257,7 +256,7 @@ export class RunningLesson implements vscode.Disposable {
       case 'run':
         clusterView.showLive();
         await saveFiles(files.folder);
-        return layout.run(files.folder, action.script);
+        return services.layout().run(action.script, host.uriOf(files.folder));
       case 'whatIf':
         await saveFiles(files.folder);
         return (this.#whatIf = await lab.call('whatIf', { script: action.script, files: await files.read() }));
@@ -268,7 +267,7 @@ export class RunningLesson implements vscode.Disposable {
         if (await this.#reportIfMissing(action.file)) return;
         return vscode.commands.executeCommand('kubelab.applyFile', host.uriOf(files.pathOf(action.file)));
       case 'openReplaced':
-        return layout.compare(files.copyOf(action.file), files.pathOf(action.file));
+        return compareWithCopy(services, files.copyOf(action.file), files.pathOf(action.file));
       case 'showStep': {
         const step = this.state.tasks[action.task]?.trace[action.step];
         return step && clusterView.showStep(step);
@@ -368,7 +367,7 @@ export class RunningLesson implements vscode.Disposable {
 
   async #openFile(name: string, options: { readonly preserveFocus: boolean }): Promise<void> {
     if (await this.#reportIfMissing(name)) return;
-    await this.#parts.layout.openFile(this.files.pathOf(name), options);
+    await showLessonFile(this.#parts.services, this.files.pathOf(name), options);
     if (name === this.lesson.tasks[this.shown]?.open) this.#revealLine();
   }
 

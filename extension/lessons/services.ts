@@ -5,6 +5,7 @@ import type { ClusterKeeper } from '../lab/cluster-keeper.ts';
 import type { ClusterStarter } from '../lab/cluster-starter.ts';
 import type { Emitter } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
+import type { Layout } from '../layout/layout.ts';
 import type { LinkSupport } from '../links/link-support.ts';
 import type { Terminals } from '../terminal/terminals.ts';
 import type { ClusterView } from '../views/cluster-view.ts';
@@ -34,6 +35,7 @@ export interface CourseServices {
   readonly columns: Columns;
   readonly terminals: Terminals;
   readonly sentManifests: Emitter<SentManifests>;
+  layout(): Layout;
   links(): LinkSupport;
   log(...lines: readonly string[]): void;
   confirm(question: { readonly message: string; readonly detail: string; readonly action: string }): Promise<boolean>;

@@ -54,6 +54,7 @@ function createWindow({ commands, workspace, messages, status, frame, panels, te
       onDidChangeTabs: editors.onDidChangeTabs,
       onDidChangeTabGroups: never,
     },
+    onDidChangeVisibleTextEditors: editors.onDidChangeTabs,
     onDidChangeWindowState: states.event,
     showInformationMessage: messages.show.bind(messages, 'info'),
     showWarningMessage: messages.show.bind(messages, 'warning'),

@@ -12,6 +12,8 @@ export const OPERATIONS = {
   edit: 'Change the Number for Me',
   applyEdit: 'Apply the Change',
   lookInside: 'Look Inside a Pod',
+  listPods: 'Run kubectl get pods',
+  showTree: 'Show the Tree',
   switchOff: 'Switch a Node Off',
   skip: 'Jump Six Minutes Ahead',
   switchOn: 'Switch the Node On',
@@ -48,7 +50,7 @@ export function guidanceOf(step: StepId, facts: TourFacts): Guidance {
   if (step === 'typo') return typo(facts);
   if (facts.isPaused) return { text: ['The cluster is paused, so nothing in it can change.'], operation: 'resume' };
   if (pods === undefined) return step === 'sample' ? FIRST : { text: ['This step needs the sample in the cluster.'], operation: 'apply' };
-  return { sample, replay, request, forecast, inside, failure }[step]({ ...facts, pods });
+  return { sample, replay, request, forecast, inside, kubectl, failure }[step]({ ...facts, pods });
 }
 
 const FIRST: Guidance = {
@@ -77,7 +79,10 @@ function isUp({ pods }: RunningFacts): boolean {
 
 function sample(facts: RunningFacts): Guidance {
   return {
-    text: [`${readyText(facts)} Each pod runs one web server.`, 'The line above `apiVersion` in the file shows the same count.'],
+    text: [
+      `${readyText(facts)} Each pod runs one web server, and the picture shows how visitors reach them.`,
+      'The line above `apiVersion` in the file shows the same count.',
+    ],
     isDone: isUp(facts),
   };
 }
@@ -85,8 +90,8 @@ function sample(facts: RunningFacts): Guidance {
 function replay({ operations }: TourFacts): Guidance {
   return {
     text: [
-      'Follow your manifest from kubectl through the API server and the scheduler to the pods.',
-      'Step with the arrows below the diagram, and click **Explain** for the cause of a step.',
+      'These are the parts of Kubernetes that started your pods. You don’t need to learn their names yet.',
+      'Play the replay to follow your manifest through them. **Explain** tells you why each step happened.',
     ],
     operation: 'replay',
     isDone: operations.has('replay'),
@@ -130,6 +135,25 @@ function inside({ operations }: TourFacts): Guidance {
     ? 'The cluster view now shows one pod, with its container and its history. Click a part to have it explained.'
     : 'A pod has containers, processes and ports. You can open any pod, node or controller.';
   return { text: [text], operation: 'lookInside', isDone };
+}
+
+function kubectl({ operations }: TourFacts): Guidance {
+  if (!operations.has('listPods'))
+    return {
+      text: [
+        'At work, most people talk to a cluster with a command called kubectl. It’s built into this terminal.',
+        'Type `kubectl get pods` there, or use this button.',
+      ],
+      operation: 'listPods',
+    };
+  return {
+    text: [
+      'kubectl and the picture show the same cluster, so a change in one appears in the other.',
+      'If you’d rather click than type, the **Resources** tree lists the same objects. Right-click one to see what you can do with it.',
+    ],
+    operation: 'showTree',
+    isDone: true,
+  };
 }
 
 function failure(facts: RunningFacts): Guidance {

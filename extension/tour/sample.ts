@@ -31,7 +31,8 @@ export class Sample {
     const copy = new Sample(app, host.uriOf(host.path.join(globalStorage(app.extension), 'samples', firstSample)));
     const earlier = await read(copy.uri);
     if (earlier === undefined) await host.files.writeText(host.pathOf(copy.uri), text);
-    else if (earlier !== text) await copy.replace(/.*/s, text);
+    // VS Code would open a tab of its own for an unsaved file.
+    else if (earlier !== text) await copy.replace(/.*/s, text).then(() => copy.save());
     return copy;
   }
 
@@ -58,6 +59,10 @@ export class Sample {
     const sets = store.ownedBy('replicasets', this.#deployment?.metadata.uid ?? '');
     const pods = sets.flatMap(({ metadata }) => store.ownedBy('pods', metadata.uid)) as readonly Pod[];
     return pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+  }
+
+  get isInCurrentNamespace(): boolean {
+    return this.#app.namespaces.of(this.uri) === this.#app.namespace;
   }
 
   ref(plural: string, name = 'web'): ObjectRef {

@@ -26,8 +26,10 @@ test('the main buttons lead to the course, beside the manifest and the picture',
   await page.getByRole('button', { name: 'Apply: adds 2 pods' }).waitFor();
   await press('Apply the Change', 'Next Step', 'Look Inside a Pod');
   await tab.cluster.locator('.box-part').first().waitFor();
+  await press('Next Step', 'Run kubectl get pods');
+  await page.locator('.xterm-rows').getByText('Running').first().waitFor();
   await press('Next Step', 'Switch a Node Off', 'Jump Six Minutes Ahead', 'Switch the Node On', 'Next Step');
-  await guide.getByText('Step 8 of 8').waitFor();
+  await guide.getByText('Step 9 of 9').waitFor();
   const frame = await (await guide.owner().elementHandle())?.contentFrame();
   expect(frame && (await axeFindings(frame))).toEqual([]);
   await page.reload();

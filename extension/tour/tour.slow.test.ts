@@ -32,6 +32,7 @@ test('each step is done only after its buttons, without a question, and the last
       ['Make a Typo', 'Show the Quick Fix'],
       ['Change the Number for Me', 'Apply the Change'],
       ['Look Inside a Pod'],
+      ['Run kubectl get pods'],
       ['Switch a Node Off', 'Jump Six Minutes Ahead', 'Switch the Node On'],
     ];
     for (const [step, labels] of buttons.entries()) {
@@ -43,7 +44,8 @@ test('each step is done only after its buttons, without a question, and the last
       }
       expect(pageOf(user)).toMatchObject({ current: step, isDone: true });
       await sends(user, { type: 'go', step: step + 1 });
-      expect(inFront(user)).toEqual(['Get Started', 'first-app.yaml', 'Cluster view']);
+      const tools = tourSteps[step + 1]?.id === 'kubectl' ? ['Kubelab'] : [];
+      expect(inFront(user)).toEqual(['Get Started', 'first-app.yaml', 'Cluster view', ...tools]);
     }
     expect((await user.call('verdicts', null)).problems).toEqual([]);
     await presses(user, 'Open the Course');

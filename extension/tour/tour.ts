@@ -75,20 +75,13 @@ class Tour {
       if (ownerOf(app.keeper.running) !== 'user') await returnToOwn(app);
       if (ownerOf(app.keeper.running) !== 'user') return;
       // The cluster starts while the window changes.
-      void prepareApply(app);
-      await app.columns.whileArranging(async () => {
-        const isOpen = this.#panel.isOpen;
-        if (!isOpen) await app.tourRoom.take();
-        this.#panel.reveal(vscode.ViewColumn.One);
-        app.clusterView.show(true, vscode.ViewColumn.Two + 1);
-        const sample = this.#sample ?? this.#follow(await Sample.create(app));
-        if (isOpen) await sample.show();
-        else await vscode.window.showTextDocument(sample.uri, { viewColumn: vscode.ViewColumn.Two, preserveFocus: true, preview: false });
-      });
+      void prepareApply(app).finally(app.clusterView.empty.expectCluster());
       // The replay has a step of its own.
       void app.extension.globalState.update(hasReplayedKey, true);
-      this.#showPicture(this.#progress.step);
-      await this.#go(tourSteps.findIndex(({ id }) => id === step));
+      const wanted = tourSteps.find(({ id }) => id === step)?.id ?? this.#progress.step;
+      if (wanted !== this.#progress.step) await this.#begin(wanted);
+      await this.#arrange();
+      this.#showPicture();
     });
   }
 
@@ -106,7 +99,7 @@ class Tour {
   }
 
   #follow(sample: Sample): Sample {
-    const { store, manifests, lab, keeper, clusterView } = this.#app;
+    const { store, manifests, lab, keeper, clusterView, terminals } = this.#app;
     const update = (): void => this.#update();
     this.#sample = sample;
     this.#save({ file: String(sample.uri) });
@@ -117,6 +110,10 @@ class Tour {
       clusterView.onSources(update),
       lab.onState(() => (ownerOf(keeper.running) === 'user' ? update() : this.#panel.dispose())),
       store.onChange(() => void this.#forgetEndedFault()),
+      terminals.onLine(({ line, exitCode }) => {
+        if (exitCode === 0 && /^\s*(?:kubectl|k)\s/.test(line)) this.#operations.add('listPods');
+        update();
+      }),
     );
     return sample;
   }
@@ -143,8 +140,8 @@ class Tour {
     const operation = sample && this.#guidance(sample).operation;
     if (sample === undefined || operation === undefined || OPERATIONS[operation] !== label) return;
     await this.#carryOut(operation, sample);
-    // These two count when the file or the cluster shows them.
-    if (operation !== 'makeTypo' && operation !== 'applyEdit') this.#operations.add(operation);
+    // These count when the file, the cluster or the terminal shows them.
+    if (!['makeTypo', 'applyEdit', 'listPods'].includes(operation)) this.#operations.add(operation);
   }
 
   async #carryOut(operation: Operation, sample: Sample): Promise<unknown> {
@@ -166,6 +163,10 @@ class Tour {
         return sample.changeReplicas();
       case 'lookInside':
         return clusterView.showBox(refText(sample.ref('pods', placedPod(sample).name)));
+      case 'listPods':
+        return this.#app.layout().run(listPodsLine(sample));
+      case 'showTree':
+        return vscode.commands.executeCommand('kubelab.explorer.focus');
       case 'switchOff':
         return this.#switchOff(placedPod(sample).node);
       case 'skip':
@@ -187,7 +188,7 @@ class Tour {
     const find = () => entranceItems(app, ['services'], sample.ref('services'));
     // The user may have applied only the Deployment.
     const [item] = await find().then((items) => (items.length > 0 ? items : sample.apply().then(find)));
-    if (item !== undefined) await showEntrance(app, item.entrance, () => app.tourRoom.belowSample());
+    if (item !== undefined) await showEntrance(app, item.entrance, () => app.layout().belowSample());
   }
 
   async #switchOff(node: string): Promise<void> {
@@ -216,18 +217,30 @@ class Tour {
   }
 
   async #go(index: number): Promise<void> {
-    const step = tourSteps[index]?.id;
-    if (step === undefined || step === this.#progress.step) return;
+    const [earlier, step] = [this.#progress.step, tourSteps[index]?.id];
+    if (step === undefined || step === earlier) return;
+    await this.#begin(step);
+    await ([earlier, step].includes('kubectl') ? this.#arrange() : this.#sample?.show());
+    this.#showPicture();
+  }
+
+  async #begin(step: StepId): Promise<void> {
     await this.#cleanUp();
-    this.#showPicture(step);
-    await this.#sample?.show();
     this.#operations.clear();
     this.#earlierReplicas = undefined;
     this.#save({ step });
   }
 
-  #showPicture(step: StepId): void {
-    this.#app.clusterView.showTab(['sample', 'replay', 'failure'].includes(step) ? 'Architecture' : 'Application');
+  async #arrange(): Promise<void> {
+    const app = this.#app;
+    const sample = async (): Promise<vscode.Uri> => (this.#sample ?? this.#follow(await Sample.create(app))).uri;
+    // The application's page has a group that the tour's layout lacks.
+    if (this.#panel.isOpen) closeAppPage(app);
+    await app.layout().show({ place: 'tour', page: this.#panel, sample, hasTools: this.#progress.step === 'kubectl' });
+  }
+
+  #showPicture(): void {
+    this.#app.clusterView.showTab(['replay', 'failure'].includes(this.#progress.step) ? 'Architecture' : 'Application');
   }
 
   /** A step that the user leaves halfway must not leave its typo or its fault behind. */
@@ -243,8 +256,11 @@ class Tour {
     if (this.#following === undefined) return;
     this.#following.dispose();
     this.#following = undefined;
-    // A lesson or a link has its own cluster and layout.
-    if (ownerOf(this.#app.keeper.running) === 'user') await Promise.all([this.#cleanUp(), this.#app.tourRoom.giveBack()]);
+    const owner = ownerOf(this.#app.keeper.running);
+    // A lesson or a link has its own cluster.
+    if (owner === 'user') await this.#cleanUp();
+    // A link or a rehearsal goes on in the columns that it finds.
+    if (owner !== 'link' && owner !== 'rehearsal') await this.#app.layout().leave('tour');
     this.#sample = undefined;
     this.#operations.clear();
     this.#save({ step: 'sample', done: [], fault: undefined });
@@ -287,6 +303,11 @@ class Tour {
     this.#progress = { ...this.#progress, ...change };
     void this.#app.extension.workspaceState.update(PROGRESS, this.#progress);
   }
+}
+
+/** The user may have applied the sample in a namespace other than the present one. */
+function listPodsLine(sample: Sample): string {
+  return sample.isInCurrentNamespace ? 'kubectl get pods' : `kubectl get pods -n ${sample.ref('pods').namespace}`;
 }
 
 function placedPod({ pods }: Sample): { readonly name: string; readonly node: string } {

@@ -22,17 +22,19 @@ import { textOf } from '../lab/errors.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
 import { showError } from '../notifications.ts';
-import { readSetting, writeAnalogy } from '../settings.ts';
+import { readSetting } from '../settings.ts';
 import { ApplicationRelay } from './application-relay.ts';
 import { type AppliedOutline, AppliedSources, type AppliedText, type RenderedSources, type SavedPlace } from './applied-sources.ts';
 import type { Columns } from '../layout/editor-columns.ts';
 import { FilePlaces } from './file-places.ts';
+import { EmptyView } from './empty-view.ts';
 import type { ObjectDocuments } from './object-documents.ts';
-import { allowedMethods, objectCommands } from './page-permissions.ts';
+import { allowedMethods } from './page-permissions.ts';
 import { askForAnswerFirst } from './question-notice.ts';
 import { clusterViewType } from './registry.ts';
 import { scriptAnswer, showPage } from './show-page.ts';
 import { componentId } from './tree-node.ts';
+import { runViewCommand } from './view-commands.ts';
 import { ViewOutbox } from './view-outbox.ts';
 import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts';
 
@@ -58,6 +60,7 @@ interface Services {
 
 export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Disposable {
   readonly places: FilePlaces;
+  readonly empty: EmptyView;
   /** The box that is open in the view. */
   shownBox: BoxAddress | undefined;
   readonly #extensionUri: vscode.Uri;
@@ -96,6 +99,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   constructor({ extension, lab, documents, columns, addresses, reader, manifests }: Services) {
     this.places = new FilePlaces(this.#sources, reader, manifests, lab);
     this.#relay = new ApplicationRelay(this.places, (message) => this.#post(message));
+    this.empty = new EmptyView(manifests, (state) => this.#post({ type: 'emptyState', state }));
     this.#columns = columns;
     this.#addresses = addresses;
     this.#extensionUri = extension.extensionUri;
@@ -107,6 +111,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     });
     this.#subscriptions = [
       this.#savedSources,
+      this.empty,
       vscode.window.registerWebviewPanelSerializer(clusterViewType, this),
       vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('kubelab.analogy') && this.#postAnalogy()),
       vscode.Disposable.from(
@@ -411,6 +416,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#isReplaying = false;
     // Without a cluster, the page offers to start one.
     if (this.#lab.state === null && this.#previewOwner === undefined) this.#lab.expectStart();
+    this.empty.start();
     this.#post({ type: 'state', state: this.#lab.state });
     this.#post({ type: 'sources', sources: this.#sources.list() });
     if (Object.keys(this.#faultyLines).length > 0) this.#post({ type: 'faultyLines', lines: this.#faultyLines });
@@ -429,6 +435,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   #stopListening(): void {
     if (!this.#listening) return;
     this.#outbox = undefined;
+    this.empty.dispose();
     this.shownBox = undefined;
     this.#setPast(undefined);
     this.#previewOwner?.setVisible(false);
@@ -493,22 +500,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     switch (message.type) {
       case 'openYaml':
         return this.#openYaml(message.object, message.timeUs);
-      case 'enter':
-        if (objectCommands.has(message.command))
-          await vscode.commands.executeCommand(`kubelab.${message.command}`, parseRef(message.object), ...[message.entrance ?? []].flat());
-        return;
-      case 'remedy':
-        return vscode.commands.executeCommand('kubelab.repair', message.remedy);
       case 'applyAgain':
       case 'openRejected':
         return this.#rejectionWishes.fire(message.type);
-      case 'applyFault':
-        await vscode.commands.executeCommand('kubelab.applyFault', message.wish);
-        return;
-      case 'repairFault':
-      case 'showFaultReport':
-        await vscode.commands.executeCommand(`kubelab.${message.type}`, message.id);
-        return;
       case 'openSource':
         await this.#sources.open(message, await this.#columns.forFiles());
         return;
@@ -520,10 +514,6 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       case 'closePreview':
         this.endPreview();
         return;
-      case 'openManual':
-        return vscode.commands.executeCommand('kubelab.openManual', message.place);
-      case 'savePicture':
-        return vscode.commands.executeCommand('kubelab.savePicture', message.pictures);
       case 'selected':
         this.#selections.fire(message.object);
         return;
@@ -534,27 +524,13 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       case 'replay':
         this.#isReplaying = message.isPlaying;
         return;
-      case 'copy':
-        await vscode.env.clipboard.writeText(message.text);
-        return;
-      case 'analogy':
-        await writeAnalogy(vscode.workspace.getConfiguration(), message.analogy);
-        return;
-      case 'openLesson':
-        return vscode.commands.executeCommand('kubelab.openLessonText');
       case 'answerLesson':
         this.#lessonAnswers.fire(message.choice);
         return;
-      case 'startCluster':
-        await vscode.commands.executeCommand('kubelab.start');
-        return;
-      case 'showBookmarks':
-      case 'openSample':
-        await vscode.commands.executeCommand(`kubelab.${message.type}`);
-        return;
+      case 'applyFirst':
+        return this.empty.apply();
       default:
-        // The page is from another version of the extension, which has other messages.
-        return;
+        return runViewCommand(message);
     }
   }
 

@@ -6,6 +6,7 @@ const ALT_TEXTS = {
   replay: 'The architecture diagram with numbered steps. The scheduler is choosing a node for each pod.',
   request: 'A packet travels from a client through the load balancer and the rules of kube-proxy to a pod.',
   recovery: 'The three pods of the sample on their nodes.',
+  kubectl: 'A terminal in which kubectl lists the sample’s Deployment and its three running pods.',
   failure: 'The node node-1 is switched off. A countdown shows when its pod will be evicted.',
   open: 'The diagram as the course begins: only kubectl, the API server and the pods stand out.',
 };
@@ -22,6 +23,12 @@ export const tourSteps = [
   { id: 'typo', title: 'Fix a typo', picture: 'sample', text: 'The editor underlines an error as you type, and offers a quick fix.' },
   { id: 'forecast', title: 'Change the manifest', picture: 'sample', text: 'Read what Apply will do before you click it.' },
   { id: 'inside', title: 'Look inside a pod', picture: 'recovery', text: 'See its container, its process and its history.' },
+  {
+    id: 'kubectl',
+    title: 'Use kubectl and the tree',
+    picture: 'kubectl',
+    text: 'List your pods in a terminal, and find them in the Resources tree.',
+  },
   { id: 'failure', title: 'Survive a node failure', picture: 'failure', text: 'Switch a node off, and watch your application recover.' },
   { id: 'open', title: 'Start the course', picture: 'open', text: 'Learn one idea at a time, with tasks that the cluster checks.' },
 ] as const;

@@ -308,6 +308,13 @@ export const lazyBundles = [
     ownModules: /^(?!extension\/|#host)|^extension\/(rehearsal\/|lessons\/page-panel|sources\/file-names|views\/registry)/,
   }),
   lazyBundle({
+    what: 'The layout of the tour and the course',
+    entry: 'extension/layout/editor-layout.ts',
+    file: 'extension/layout.cjs',
+    loaders: [{ source: 'extension/layout/load-layout.ts', load: 'loadLayout', exported: 'EditorLayout' }],
+    ownModules: /^extension\/layout\//,
+  }),
+  lazyBundle({
     what: 'The support for links',
     entry: 'extension/links/links.ts',
     file: 'extension/links.cjs',

@@ -6,7 +6,7 @@ import { transformSync } from 'esbuild';
 import { importsOf, listFiles, readSource } from './sources.ts';
 
 /** The page replaces what these do (page/frame/arrangement.ts). */
-const ARRANGING = /\/(editor-columns|editor-groups|lesson-layout|user-layout)\.ts$/;
+const ARRANGING = /^extension\/layout\//;
 
 /** The files of the extension that the page runs, without their types and comments. */
 const programs = new Map<string, string>();

@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Description } from '../../lab-cluster/pictures/describe.ts';
 import type { Conductor } from '../store/conductor.ts';
+import { firstAdvice, firstOffer } from '../store/first-step.ts';
 import { isPast, type ViewData } from '../store/view-data.ts';
 import { addStyles } from '../theme/styles.ts';
 import { button } from '../theme/toolkit.ts';
@@ -12,10 +13,13 @@ export function emptyPicture(view: ViewData, { isFolded }: { readonly isFolded: 
   if (isFolded) return box('All namespaces are collapsed', 'Expand one in the menu at the top left.');
   if (view.preview !== undefined) return box('Nothing to draw yet', 'Workloads, Services and routes appear here as you type.');
   if (isPast(view)) return box('No application at this time', 'Its objects did not exist yet. The next steps may create them.');
-  const sample = view.lesson === undefined ? button({ label: 'Open the sample', act: conductor.openSample }) : nothing;
+  const isOwn = view.lesson === undefined;
+  const first = isOwn ? button({ label: firstOffer(view.firstStep).label, act: conductor.takeFirstStep }) : nothing;
   const cluster = button({ label: 'See the cluster', act: () => conductor.chooseTab('cluster'), secondary: true });
-  const text = 'Apply a file, or create something with kubectl. Its workloads and Services appear here, with the calls between them.';
-  return box('No application yet', text, html`<div class="actions">${sample}${cluster}</div>`);
+  const text = isOwn
+    ? `${firstAdvice(view.firstStep)}, or create something with kubectl. Its workloads and Services appear here, with the calls between them.`
+    : 'Workloads and Services appear here as you create them in the tasks.';
+  return box('No application yet', text, html`<div class="actions">${first}${cluster}</div>`);
 }
 
 export function textView(sections: readonly Description[]): TemplateResult {

@@ -7,6 +7,7 @@ import type { UserActions } from '../store/user-actions.ts';
 import { bookmarksOf, isPast, type ViewData } from '../store/view-data.ts';
 import { clockText } from '../protocol.ts';
 import { count, forkMeans, plural, span } from '../store/format.ts';
+import { firstAdvice, firstOffer } from '../store/first-step.ts';
 import { isOwn } from '../store/loops.ts';
 import { addStyles } from '../theme/styles.ts';
 import { icon } from '../theme/icons.ts';
@@ -64,7 +65,7 @@ export function overview(view: ViewData, answerText: string, actions: UserAction
     ${attentionPart(needsAttention(picture), actions)}
     ${assumed ?? assumedList(ownAssumptions(picture), actions)}
     ${bookmarksPart(view, actions)}
-    ${isPast(view) || hasWorkloads || view.lesson !== undefined ? nothing : beginPart(actions)}
+    ${isPast(view) || hasWorkloads || view.lesson !== undefined ? nothing : beginPart(view, actions)}
     ${isPast(view) ? nothing : html`<kl-activity .actions=${actions} .timeUs=${view.lab?.timeUs}></kl-activity>`}`;
 }
 
@@ -81,9 +82,9 @@ function attentionPart(items: readonly Attention[], actions: UserActions): Templ
   return section('Needs attention', html`<table class="needs">${rows}</table>${items.length > most ? more : nothing}`);
 }
 
-function beginPart(actions: UserActions): TemplateResult {
-  const text = 'Open a manifest and choose Apply above a document. The request is drawn here as it travels.';
-  const link = html`<button class="link" @click=${actions.openSample}>Open the sample</button>`;
+function beginPart({ firstStep }: ViewData, actions: UserActions): TemplateResult {
+  const text = `${firstAdvice(firstStep)}. The request is drawn here as it travels.`;
+  const link = html`<button class="link" @click=${actions.takeFirstStep}>${firstOffer(firstStep).label}</button>`;
   return section('Get started', html`<p class="muted note">${text}</p>${link}`);
 }
 

@@ -110,10 +110,7 @@ export class Conductor implements UserActions {
       case 'application':
         return this.#store.dispatch({ do: 'application', news: message });
       case 'preview':
-        this.#hasPreview = false;
-        this.#store.dispatch({ do: 'preview', preview: message.preview });
-        this.#hasPreview = message.preview !== undefined;
-        return;
+        return this.#takePreview(message.preview);
       case 'askPicture':
         return this.savePicture();
       case 'highlight':
@@ -128,6 +125,8 @@ export class Conductor implements UserActions {
         return this.#store.dispatch({ do: 'services', ports: message.ports });
       case 'repaired':
         return this.#store.dispatch({ do: 'switch', part: { repaired: message.repair } });
+      case 'emptyState':
+        return this.#store.dispatch({ do: 'emptyState', part: message.state });
       case 'noPorts':
         return this.#store.dispatch({ do: 'services', ports: [], hasPorts: false });
       case 'analogy':
@@ -167,6 +166,12 @@ export class Conductor implements UserActions {
     const isNewQuestion = strip?.hidesAnswer === true && strip.title !== state.lesson?.title;
     if (isNewQuestion && shownRequest(state) !== undefined) this.returnToLive();
     this.#store.dispatch({ do: 'lesson', strip });
+  }
+
+  #takePreview(preview: ViewData['preview']): void {
+    this.#hasPreview = false;
+    this.#store.dispatch({ do: 'preview', preview });
+    this.#hasPreview = preview !== undefined;
   }
 
   #takePacket(walk: PacketWalk): void {
@@ -433,7 +438,8 @@ export class Conductor implements UserActions {
   readonly reportFault = (id: number): void => this.#host.send({ type: 'showFaultReport', id });
   readonly enter = (object: string, command: ObjectCommand, entrance?: Entrance): void =>
     this.#host.send({ type: 'enter', object, command, ...(entrance && { entrance }) });
-  readonly openSample = (): void => this.#host.send({ type: 'openSample' });
+  readonly takeFirstStep = (): void =>
+    this.#host.send({ type: this.#store.state.firstStep.kind === 'openSample' ? 'openSample' : 'applyFirst' });
 
   readonly openYaml = (object: string): void => {
     const { goal, preview } = this.#store.state;

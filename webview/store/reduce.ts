@@ -54,6 +54,7 @@ export type Action =
   | { readonly do: 'services'; readonly ports: ViewState['localPorts']; readonly hasPorts?: false }
   | { readonly do: 'underCursor'; readonly object: string }
   | { readonly do: 'rejection'; readonly rejection: ViewState['rejection'] }
+  | { readonly do: 'emptyState'; readonly part: Pick<ViewState, 'firstStep' | 'isClusterExpected'> }
   | { readonly do: 'faultyLines'; readonly lines: ViewState['faultyLines'] }
   /** A packet that the view did not send. It replaces a selection, but not the past. */
   | { readonly do: 'packetSeen'; readonly walk: PacketWalk }
@@ -127,6 +128,7 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
       return { ...state, faultyLines: action.lines };
     case 'packetSeen':
       return withSeenPacket(state, action.walk);
+    case 'emptyState':
     case 'switch':
       return { ...state, ...action.part };
     case 'textView':
@@ -305,6 +307,8 @@ function applyLab(state: ViewState, lab: LabState | null): ViewState {
       opened: hasEnded ? lessonBox(state.lesson) : state.opened,
       showsSequence: state.showsSequence,
       hasPorts: state.hasPorts,
+      firstStep: state.firstStep,
+      isClusterExpected: state.isClusterExpected,
       ...(state.preview !== undefined && { preview: state.preview, subject: state.subject, isExplained: state.isExplained }),
       textView: state.textView,
       showsSystemPods: state.showsSystemPods,

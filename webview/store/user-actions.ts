@@ -38,7 +38,7 @@ export interface UserActions {
   applyFault(wish: FaultWish): void;
   repairFault(id: number | 'all'): void;
   reportFault(id: number): void;
-  openSample(): void;
+  takeFirstStep(): void;
   /** Lists a folder of etcd. */
   openKeys(prefix: string): void;
   lookAt(timeUs: Micros): void;

@@ -6,6 +6,7 @@ import {
   clockText,
   labClock,
   type FaultyLines,
+  type FirstStep,
   type RejectedApply,
   type RepairedFault,
   type LessonStrip,
@@ -98,6 +99,9 @@ export interface ViewData {
   readonly withdrawn?: RejectedApply['after'] | undefined;
   readonly rejection?: RejectedApply | undefined;
   readonly faultyLines: FaultyLines;
+  readonly firstStep: FirstStep;
+  /** The editor is switching to another cluster, which hasn't begun to start yet. */
+  readonly isClusterExpected: boolean;
   /** The object whose manifest has the editor's cursor. Its card is outlined while nothing is selected. */
   readonly underCursor: string;
   /** Where Services are on the user's computer. */
@@ -152,6 +156,8 @@ export const initialData: ViewData = {
   lesson: undefined,
   sources: [],
   faultyLines: {},
+  firstStep: { kind: 'openSample' },
+  isClusterExpected: false,
   underCursor: '',
   localPorts: [],
   hasPorts: true,

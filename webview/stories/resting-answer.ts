@@ -3,6 +3,7 @@ import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { PARTS } from '../../lab-cluster/pictures/part-table.ts';
 import type { Answer, Cell, Offer } from '../store/answer.ts';
 import { leaderOf } from '../store/etcd.ts';
+import { firstOffer } from '../store/first-step.ts';
 import { begun, count, nameOf, plural } from '../store/format.ts';
 import { actingRow, apiServer, instancesOf } from '../store/instances.ts';
 import { isOwn, isSystem } from '../store/loops.ts';
@@ -98,13 +99,14 @@ function redundantAnswer(view: ViewData, answer: Answer): Answer | undefined {
   };
 }
 
-/** A new cluster has nothing to replay, and offers the sample. */
+/** A new cluster has nothing to replay, and offers the user's files or the sample. */
 function replayOffer(view: ViewData): Offer | undefined {
   const { flow, lesson, picture } = view;
   if (flow !== undefined && flow.steps.length > 1)
     return { label: replayLabel(flow), tooltip: `Follow the ${flow.steps.length} steps of ${flow.title}`, replay: flow.root };
   const isNew = lesson === undefined && !picture.loops.some(isOwn);
-  return isNew ? { label: 'Open the sample', tooltip: 'Apply it and follow the request', icon: 'file', run: 'openSample' } : undefined;
+  // The empty Application picture has this button itself.
+  return isNew && shownTab(view) === 'cluster' ? firstOffer(view.firstStep) : undefined;
 }
 
 /** A request to the Service would pass the Ingress by. */

@@ -32,3 +32,19 @@ test('its buttons start a cluster and open the sample, below the diagram', async
   await click(button('Start again'));
   expect(view.sent()).toEqual([{ type: 'startCluster' }, { type: 'openSample' }, { type: 'startCluster' }]);
 });
+
+test('with a manifest on screen, the main button applies it', async () => {
+  const view = await openView(empty, { width: 600, height: 600 });
+  await view.receive({ type: 'emptyState', state: { firstStep: { kind: 'applyFile', name: 'web.yaml' }, isClusterExpected: false } });
+  await view.receive({ type: 'state', state: null });
+  await click(button('Apply File'));
+  expect(texts('.card-sentence')).toEqual(['No cluster is running. Apply web.yaml, and one starts for you.']);
+  expect(view.sent()).toEqual([{ type: 'applyFirst' }]);
+});
+
+test('while the editor switches to another cluster, the card says that it is starting', async () => {
+  const view = await openView(empty, { width: 600, height: 600 });
+  await view.receive({ type: 'emptyState', state: { firstStep: { kind: 'openSample' }, isClusterExpected: true } });
+  await view.receive({ type: 'state', state: null });
+  expect(texts('.card-sentence')).toEqual(['Your cluster is starting.']);
+});

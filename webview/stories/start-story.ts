@@ -2,24 +2,27 @@
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
 import type { Story } from '../frame/story.ts';
 import type { Cell } from '../store/answer.ts';
+import { firstAdvice, firstOffer } from '../store/first-step.ts';
+import type { ViewData } from '../store/view-data.ts';
 
+const STARTING = '**Your cluster is starting.**';
 const busy = { tone: 'plain', sign: { icon: 'clock' }, offers: [] } as const;
 
-export function startStory(lab: LabState | null | undefined): Story {
+export function startStory({ lab, firstStep, isClusterExpected }: ViewData): Story {
+  const start = { label: 'Start a 3-node cluster', run: 'startCluster' } as const;
+  const hasFiles = firstStep.kind !== 'openSample';
   if (lab === undefined || lab?.phase === 'running') return { ...busy, sentence: 'Connecting to the cluster…' };
+  if (lab === null && isClusterExpected) return { ...busy, sentence: STARTING };
   if (lab === null)
     return {
       tone: 'plain',
       sign: { icon: 'power' },
-      sentence: '**No cluster is running.** Start one, and watch each component come up.',
+      sentence: `**No cluster is running.** ${hasFiles ? `${firstAdvice(firstStep)}, and one starts for you.` : 'Start one, and watch each component come up.'}`,
       note: 'Nothing runs outside this editor.',
-      offers: [
-        { label: 'Start a 3-node cluster', run: 'startCluster' },
-        { label: 'Open the sample', run: 'openSample' },
-      ],
+      offers: hasFiles ? [firstOffer(firstStep), start] : [start, firstOffer(firstStep)],
     };
   const evidence = { cells: bootCells(lab.boot) };
-  if (lab.phase !== 'failed') return { ...busy, sentence: '**Your cluster is starting.**', evidence };
+  if (lab.phase !== 'failed') return { ...busy, sentence: STARTING, evidence };
   return {
     tone: 'bad',
     sign: { icon: 'warning' },

@@ -7,6 +7,8 @@ import { type Cluster, flowOf } from '../../lab-cluster/index.ts';
 import { playScenario } from '../../lab-cluster/testing/fixtures/flow-scenarios.ts';
 import { architectureFile } from '../../lab-cluster/explain/view/architecture/architecture-file.ts';
 import { applyDelta, emptyPicture } from '../store/picture.ts';
+import { ScriptRunner } from '../../lab-cluster/features/computer/script-runner.ts';
+import { terminalFile } from './terminal-picture.ts';
 import { requestFile } from '../../lab-cluster/pictures/request/request-file.ts';
 
 type Painter = (theme: FileTheme) => string;
@@ -30,7 +32,10 @@ export function walkthroughPainters(): Readonly<Record<string, Painter>> {
     { setup: `${APPLY}; sleep 10; kubelab fault apply switch-off node-1; sleep 380`, action: 'kubelab fault repair all', seconds: 60 },
     files,
   );
+  const shell = new ScriptRunner(request.cluster, { files });
+  const typed = ['kubectl get deployments', 'kubectl get pods'].map((line) => ({ line, output: shell.run(line).output }));
   return {
+    kubectl: (theme) => terminalFile(typed, theme),
     sample: (theme) => svgFile(application, { theme, title: 'first-app.yaml', width: 440, height: 520 }),
     replay: architecture(cluster, { flow, step: scheduling?.number, nowUs: scheduling?.atUs }),
     request: (theme) => requestFile(path, undefined, { ...SIZE, theme }),

@@ -145,7 +145,7 @@ export class ClusterView extends ViewElement {
     const { view, size } = context;
     if (view.preview !== undefined) return previewScreen(context, view.preview, this.themeVersion);
     if (view.lab?.phase === 'running' && view.hasPicture) return this.#innerScreen(context) ?? tabScreen(context, this.themeVersion);
-    return startScreen(startStory(view.lab), this.hasElements ? architecture(view, size) : nothing);
+    return startScreen(startStory(view), this.hasElements ? architecture(view, size) : nothing);
   }
 
   /** The code of open boxes and requests loads with the first one. */

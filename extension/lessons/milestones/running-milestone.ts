@@ -6,7 +6,7 @@ import { globalStorage } from '../../host/places.ts';
 import { throttle } from '../../lab/throttle.ts';
 import { vscode } from '../../vscode.ts';
 import { isInside } from '../folder-paths.ts';
-import type { Layout } from '../lesson-layout.ts';
+import { showLessonFile } from '../show-file.ts';
 import { closeMissingFiles, documentsIn } from '../open-files.ts';
 import type { CourseServices } from '../services.ts';
 import type { Checker } from './checker.ts';
@@ -19,7 +19,6 @@ import { takeAlong } from './take-along.ts';
 
 interface MilestoneParts {
   readonly services: CourseServices;
-  readonly layout: Layout;
   readonly checker: Checker;
   readonly lesson: Lesson;
   readonly project: LessonProject;
@@ -141,7 +140,7 @@ export class RunningMilestone implements vscode.Disposable {
   }
 
   async #open(path: string | undefined, options: { readonly preserveFocus: boolean; readonly line?: number | undefined }): Promise<void> {
-    if (path !== undefined) await this.#parts.layout.openFile(this.folder.files.pathOf(path), options);
+    if (path !== undefined) await showLessonFile(this.#parts.services, this.folder.files.pathOf(path), options);
   }
 
   /** It saves nothing, because a save may format the file while the learner types. */

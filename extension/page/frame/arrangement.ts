@@ -1,9 +1,8 @@
 // Answers the extension's wishes for columns and layouts. In the page each kind of content has its own area, so nothing has to move.
-import type * as api from 'vscode';
+import type { Layout, Scene } from '../../layout/layout.ts';
 import type { Arrangement } from '../../lessons/course-loader.ts';
-import { LessonLayout, type LessonPanel } from '../../lessons/lesson-layout.ts';
 import type { CourseServices } from '../../lessons/services.ts';
-import type { LayoutKind } from '../../layout/terminal-height.ts';
+import { WORKSPACE } from '../files/paths.ts';
 import { Uri, ViewColumn } from '../values/api-values.ts';
 import type { Places } from './places.ts';
 
@@ -21,57 +20,44 @@ export function createArrangement(places: Places, showManual: Arrangement['manua
       noteWindowWidth: () => undefined,
       dispose: () => undefined,
     },
-    tourRoom: {
-      take: () => places.showTour(),
-      belowSample: () => Promise.resolve(ViewColumn.Two),
-      giveBack: () => Promise.resolve(places.endTour()),
-    },
-    createLayout: (services, page) => new PageLayout(services, page, places),
+    createLayout: (services) => createLayout(services, places),
   };
 }
 
-/** It opens and compares files as in VS Code. */
-class PageLayout extends LessonLayout {
-  readonly #page: LessonPanel;
-  readonly #places: Places;
-  readonly #terminals: CourseServices['terminals'];
+function createLayout({ terminals }: CourseServices, places: Places): Layout {
+  return {
+    show: (scene) => showScene(scene, places),
+    leave: async (place) => (place === 'tour' ? places.endTour() : places.leave(place === 'lesson' ? 'course' : place)),
+    revealPage: (page) => Promise.resolve(page.reveal()),
+    announceLesson: (page) => Promise.resolve(page.reveal()),
+    // Home covers all areas.
+    maximiseHome: () => Promise.resolve(),
+    releaseHome: () => Promise.resolve(),
+    belowSample: () => Promise.resolve(ViewColumn.Two),
+    async openTerminal(folder, { preserveFocus }) {
+      places.uncoverTerminal();
+      await terminals.open({ folder, preserveFocus });
+    },
+    async run(script, folder = Uri.file(WORKSPACE)) {
+      places.uncoverTerminal();
+      if (!terminals.has(folder)) await terminals.open({ folder, preserveFocus: true });
+      terminals.run(script, { folder, preserveFocus: true });
+    },
+    dispose: () => undefined,
+  };
+}
 
-  constructor(services: CourseServices, page: LessonPanel, places: Places) {
-    super(services, page);
-    this.#page = page;
-    this.#places = places;
-    this.#terminals = services.terminals;
-  }
-
-  override async arrange(folder: string, file: string | undefined, kind: LayoutKind, started: Promise<unknown>): Promise<void> {
-    await started;
-    return this.#places.showLesson(Uri.file(folder), file === undefined ? undefined : Uri.file(file), kind === 'box' ? 'lesson' : kind);
-  }
-
-  override arrangeExam(folder: api.Uri, revealPage: () => void): Promise<void> {
-    revealPage();
-    return this.#places.showExam(folder);
-  }
-
-  override restore(): Promise<void> {
-    return this.#places.leave('course');
-  }
-
-  override async restoreAfterExam(): Promise<void> {
-    await this.#places.leave('exam');
-  }
-
-  override revealPage(): Promise<void> {
-    return Promise.resolve(this.#page.reveal());
-  }
-
-  override async openTerminal(folder: string, { preserveFocus }: { readonly preserveFocus: boolean }): Promise<void> {
-    this.#places.uncoverTerminal();
-    await this.#terminals.open({ folder: Uri.file(folder), preserveFocus });
-  }
-
-  override run(folder: string, script: string): Promise<void> {
-    this.#places.uncoverTerminal();
-    return super.run(folder, script);
+async function showScene(scene: Scene, places: Places): Promise<void> {
+  switch (scene.place) {
+    case 'tour':
+      return places.showTour(scene);
+    case 'lesson': {
+      const { folder, file, kind, started } = scene;
+      await started;
+      return places.showLesson(Uri.file(folder.path), file && Uri.file(file.path), kind === 'box' ? 'lesson' : kind);
+    }
+    case 'exam':
+      scene.page.reveal(ViewColumn.One);
+      return places.showExam(scene.folder);
   }
 }

@@ -3,6 +3,7 @@ import type * as api from 'vscode';
 import type { App } from '../../app.ts';
 import { EXAM_RUNS } from '../../exams/mock-exams.ts';
 import { sittingKindOf } from '../../exams/running-exam.ts';
+import type { TourScene } from '../../layout/layout.ts';
 import { appPageType, eventsPageType, examPageType, lessonPageType, rehearsalPageType, tourPageType } from '../../views/registry.ts';
 import { vscode } from '../../vscode.ts';
 import { OPENED_LINK, PLAYGROUND } from '../early/address.ts';
@@ -158,7 +159,17 @@ export class Places {
   }
 
   /** Get Started is a guide beside the playground. */
-  async showTour(): Promise<void> {
+  async showTour({ page, sample, hasTools }: TourScene): Promise<void> {
+    const { frame, workspace } = this.#shell;
+    const { clusterView, terminals } = this.#app();
+    if (!page.isOpen) await this.#enterTour();
+    frame.setTerminalEmpty(!hasTools && !terminals.isUsed(Uri.file(WORKSPACE)));
+    page.reveal(ViewColumn.One);
+    clusterView.show(true);
+    await workspace.editors.show(Uri.file((await sample()).path), { preview: false, preserveFocus: true });
+  }
+
+  async #enterTour(): Promise<void> {
     const { frame } = this.#shell;
     const { terminals } = this.#app();
     const folder = Uri.file(WORKSPACE);
@@ -213,7 +224,7 @@ export class Places {
     const { keeper, starter, terminals } = this.#app();
     await this.#enterPlayground();
     if (keeper.running?.lesson !== undefined || keeper.linkFolder !== undefined) await starter.stop();
-    if (this.#memory.get(HAS_TOUR) === true) await this.showTour().then(() => this.#shell.panels.restore(tourPageType, 'Get Started'));
+    if (this.#memory.get(HAS_TOUR) === true) await this.#enterTour().then(() => this.#shell.panels.restore(tourPageType, 'Get Started'));
     await terminals.open({ folder: Uri.file(WORKSPACE), preserveFocus: true });
     void prepareApply(this.#app());
   }

@@ -1,25 +1,39 @@
-// The one journey that every CI run makes: Get Started, from the icon of a new installation to the course. It clicks only what is visible.
+// The one journey that every CI run makes: from the icon of a new installation through Get Started, a lesson and the café. It clicks only
+// what is visible, and checks the layout after each step.
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
 import type { Frame, Locator, Page } from 'playwright-core';
+import { configMapText } from '../manifests.ts';
 import { clusterView, pastBar } from './cluster-page.ts';
 import { untilDrawn } from './drawn.ts';
+import { homePage } from './home.ts';
+import { lessonPage, press, untilText } from './lesson.ts';
 import type { Step } from './step.ts';
-import { codeLens, until, webview } from './workbench-actions.ts';
+import { codeLens, editorTab, openFile, runCommand, statusItem, until, webview } from './workbench-actions.ts';
 import { reload } from './saved-cluster.ts';
 
 const LIST_MS = 30_000;
+const TOUR = ['Get Started*', 'first-app.yaml*', 'Cluster view*'];
+const OWN_FILES = ['first-app.yaml, notes.yaml*', 'Cluster view*'];
+const CAFE = ['Milestone*, first-app.yaml, notes.yaml', 'Dockerfile*', 'Cluster view*', 'Kubelab*'];
+const UNSAVED = '# not saved yet';
 
 /** `look` ends the names of the screenshots. */
 export function journey({ look }: { readonly look: string }): readonly Step[] {
   let shots = 0;
   return Object.entries(STEPS).map(([name, act]) => ({
     name,
-    act: ({ page, shoot, themes }) =>
-      act(page, async () => themes !== 'none' && untilDrawn(page).then(() => shoot(`start-${look}-${String(++shots).padStart(2, '0')}`))),
+    act: ({ page, folder, shoot, themes }) =>
+      act(
+        page,
+        async () => themes !== 'none' && untilDrawn(page).then(() => shoot(`start-${look}-${String(++shots).padStart(2, '0')}`)),
+        folder,
+      ),
   }));
 }
 
-const STEPS: Readonly<Record<string, (page: Page, shoot: () => Promise<unknown>) => Promise<void>>> = {
+const STEPS: Readonly<Record<string, (page: Page, shoot: () => Promise<unknown>, folder: string) => Promise<void>>> = {
   async 'the welcome view has one button, which opens the guide, the named sample and the cluster view'(page, shoot) {
     const icon = page.locator('.part.activitybar a[aria-label^="Kubelab"]');
     await inSight(icon);
@@ -31,6 +45,12 @@ const STEPS: Readonly<Record<string, (page: Page, shoot: () => Promise<unknown>)
     await shoot();
     await click(button);
     await inSight(codeLens(page, 'not in the cluster').first());
+    await untilLayout(page, TOUR);
+    await inSight((await clusterView(page)).locator('.no-application').getByRole('button', { name: 'Apply File' }));
+  },
+  async 'a second Get Started leaves every tab where it is'(page, shoot) {
+    await runCommand(page, 'Get Started');
+    await untilLayout(page, TOUR);
     await offers(page, 'Apply the Sample', shoot);
   },
   async 'the sample gets three ready pods'(page, shoot) {
@@ -76,11 +96,22 @@ const STEPS: Readonly<Record<string, (page: Page, shoot: () => Promise<unknown>)
     await inSight((await clusterView(page)).locator('kl-box text', { hasText: 'nginx' }).first());
     await offers(page, 'Next Step', shoot);
   },
+  async 'kubectl lists the pods beside the tree, and the next step has the tour’s columns again'(page, shoot) {
+    await untilLayout(page, ['Get Started*, first-app.yaml', 'Cluster view*', 'Kubelab*'], [...TOUR, 'Kubelab*']);
+    const button = (await guide(page)).locator('button.main');
+    await click(button.filter({ hasText: 'Run kubectl get pods' }));
+    await inSight(page.locator('.editor-group-container .xterm-rows').getByText('Running').first());
+    await inSight(page.locator('.part.sidebar .monaco-list-row').filter({ hasText: 'web' }).first());
+    await inSight(button.filter({ hasText: 'Next Step' }));
+    await shoot();
+    await click(button.filter({ hasText: 'Next Step' }));
+    await untilLayout(page, TOUR);
+  },
   async 'the application recovers from a node failure'(page, shoot) {
     for (const label of ['Switch a Node Off', 'Jump Six Minutes Ahead']) await offers(page, label, shoot);
     await inSight((await guide(page)).getByText('has replaced the lost pods'));
     for (const label of ['Switch the Node On', 'Next Step']) await offers(page, label, shoot);
-    await inSight((await guide(page)).getByText('Step 8 of 8'));
+    await inSight((await guide(page)).getByText('Step 9 of 9'));
   },
   async 'a reload keeps the step and the application'(page) {
     await reload(page);
@@ -98,7 +129,71 @@ const STEPS: Readonly<Record<string, (page: Page, shoot: () => Promise<unknown>)
     await inSight(home.locator('main .button').first());
     await shoot();
   },
+  async 'the first lesson takes the place of Home'(page, shoot) {
+    await (await homePage(page)).locator('a[href$="#/lesson/what-a-cluster-is"]').first().click();
+    await untilText(await lessonPage(page), 'Task 1 of');
+    await untilLayout(page, ['Lesson*, first-app.yaml', 'Cluster view*', 'Kubelab*']);
+    await shoot();
+  },
+  async 'leaving it brings back the sample and its picture, without Home'(page, shoot) {
+    await leave(page, ['first-app.yaml*', 'Cluster view*']);
+    await inSight(codeLens(page, '5/5 ready').and(page.locator('a')).first());
+    await shoot();
+  },
+  async 'the café keeps an unsaved file of the user behind its page'(page, shoot, folder) {
+    writeFileSync(path.join(folder, 'notes.yaml'), configMapText('notes'));
+    await editorTab(page, 'first-app.yaml').click();
+    await openFile(page, 'notes.yaml');
+    await page.locator('.view-line').filter({ hasText: 'ConfigMap' }).click();
+    await page.keyboard.press('Control+End');
+    await page.keyboard.insertText(UNSAVED);
+    await inSight(page.locator('.tab.dirty'));
+    await untilLayout(page, OWN_FILES);
+    await runCommand(page, 'Open the Course');
+    for (const route of ['paths/project', 'lesson/cafe-pod']) await (await homePage(page)).locator(`a[href$="#/${route}"]`).first().click();
+    await untilText(await lessonPage(page), 'Task 1 of');
+    await untilLayout(page, CAFE);
+    await shoot();
+  },
+  async 'after a reload, leaving the café brings back the user’s columns and the unsaved text'(page, shoot) {
+    await reload(page);
+    await untilText(await lessonPage(page), 'Task 1 of');
+    await untilLayout(page, CAFE);
+    await leave(page, OWN_FILES);
+    await inSight(page.locator('.tab.dirty').filter({ hasText: 'notes.yaml' }));
+    await inSight(page.locator('.view-line').filter({ hasText: UNSAVED.replaceAll(' ', '\u00a0') }));
+    await shoot();
+  },
 };
+
+async function leave(page: Page, layout: readonly string[]): Promise<void> {
+  await press(await lessonPage(page), /^(?:Leave|Back to my files)$/);
+  await statusItem(page, 'My cluster').waitFor();
+  await untilLayout(page, layout);
+  await page.locator('.part.sidebar').waitFor();
+}
+
+/**
+ * Waits for one of the layouts. Each lists the groups from left to right, and each group its tabs in alphabetical order. The tab in front
+ * has a star, and a lesson's number is left out.
+ */
+function untilLayout(page: Page, ...layouts: readonly (readonly string[])[]): Promise<unknown> {
+  const read = (groups: readonly Element[]): readonly string[] =>
+    groups.map((group) =>
+      [...group.querySelectorAll('.tab')]
+        .map(
+          (tab) =>
+            `${tab.querySelector('.monaco-icon-label-container')?.textContent?.replace(/ \d.*/, '')}${tab.matches('.active') ? '*' : ''}`,
+        )
+        .sort()
+        .join(', '),
+    );
+  return until(
+    `the layout ${layouts[0]?.join(' | ')}`,
+    () => page.locator('.editor-group-container').evaluateAll(read),
+    (shown) => layouts.some((layout) => layout.join('|') === shown.join('|')),
+  );
+}
 
 function guide(page: Page): Promise<Frame> {
   return webview(page, 'main.tour');

@@ -119,6 +119,11 @@ export class Tabs {
     this.#announce([]);
   }
 
+  closeGroup(group: TabGroup): void {
+    for (const tab of group.tabs) this.close(tab);
+    if (this.grid.groups.includes(group)) this.#removeIfEmpty(group);
+  }
+
   readonly window = {
     createTextEditorDecorationType: () => ({ dispose: () => this.#screen.show('the mark in the editor goes') }),
     showTextDocument: async (source: Uri | TextDocument, placement: Placement = {}): Promise<TextEditor | undefined> => {
@@ -143,7 +148,6 @@ export class Tabs {
     'workbench.action.focusFourthEditorGroup': () => this.#focus(this.grid.groups[3]),
     // Only the number of its column is right.
     'workbench.action.newGroupBelow': () => this.#focus(this.#split(this.#active, 'right')),
-    'workbench.action.evenEditorWidths': () => undefined,
     'editor.action.quickFix': () => undefined,
     'workbench.action.newGroupLeft': () => this.#focus(this.#split(this.#active, 'left')),
     'workbench.action.newGroupRight': () => this.#focus(this.#split(this.#active, 'right')),
@@ -242,12 +246,16 @@ export class Tabs {
     tab.group = group;
   }
 
-  /** A group disappears with its last tab, unless it is the only one. */
   #takeOut(tab: Tab): void {
     const { group } = tab;
-    const { viewColumn } = group;
     group.tabs = group.tabs.filter((each) => each !== tab);
     if (group.activeTab === tab) group.activeTab = group.tabs.at(-1);
+    this.#removeIfEmpty(group);
+  }
+
+  /** A group disappears with its last tab, unless it is the only one. */
+  #removeIfEmpty(group: TabGroup): void {
+    const { viewColumn } = group;
     if (group.tabs.length > 0 || this.grid.groups.length === 1) return;
     this.grid.remove(group);
     if (group === this.#active) this.#active = this.grid.groups[Math.max(0, viewColumn - 2)] ?? group;

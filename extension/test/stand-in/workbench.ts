@@ -8,7 +8,7 @@ import { Files } from './files.ts';
 import { Languages } from './languages.ts';
 import { Panels } from './panels.ts';
 import { later, Screen } from './screen.ts';
-import { type Tab, Tabs } from './tabs.ts';
+import { type Tab, type TabGroup, Tabs } from './tabs.ts';
 import { Terminals } from './terminals.ts';
 import { Trees } from './trees.ts';
 import { EventEmitter, Uri } from './values.ts';
@@ -92,6 +92,7 @@ export class Workbench {
       ...this.#events({
         onDidChangeActiveTextEditor: this.tabs.editorChanges,
         onDidChangeTextEditorSelection: this.tabs.selectionChanges,
+        onDidChangeVisibleTextEditors: this.tabs.changes,
         onDidChangeWindowState: this.focusChanges,
         onDidChangeActiveTerminal: this.terminals.activations,
         onDidOpenTerminal: this.terminals.opened,
@@ -102,7 +103,8 @@ export class Workbench {
       tabGroups: withGetters(
         {
           ...this.#events({ onDidChangeTabs: this.tabs.changes, onDidChangeTabGroups: this.tabs.groupChanges }),
-          close: (tabs: Tab | Tab[]) => later(() => [tabs].flat().forEach((tab) => this.tabs.close(tab))),
+          close: (closing: Tab | Tab[] | TabGroup) =>
+            later(() => ('tabs' in closing ? this.tabs.closeGroup(closing) : [closing].flat().forEach((tab) => this.tabs.close(tab)))),
         },
         // VS Code lists the groups in the order of their creation, which need not be that of the columns.
         { all: () => this.tabs.grid.groups.toReversed(), activeTabGroup: () => this.tabs.activeGroup },

@@ -1,0 +1,107 @@
+// Decides which editor groups a scene gets in a window of a given size, and how large they are. Pure.
+import { standardPx } from './column-widths.ts';
+import type { Grid, GridPart } from './editor-groups.ts';
+import type { Groups, WantedTab } from './plan.ts';
+import { type LayoutKind, terminalHeightPx } from './terminal-height.ts';
+
+export interface Area {
+  readonly widthPx: number;
+  readonly heightPx: number;
+}
+
+/** What a scene shows. An empty terminal is `low`, which gives its room to the picture. */
+export interface Contents {
+  readonly kind: LayoutKind | 'tour' | 'exam';
+  readonly file: string | undefined;
+  readonly terminal: 'none' | 'low' | 'full';
+}
+
+const TWO_COLUMNS_PX = standardPx.lesson + standardPx['cluster view'];
+/** VS Code enlarges a group of 220 pixels to the whole window when it gets the focus. */
+const MIN_GROUP_PX = { width: 230, height: 100 };
+/** A file needs less than its standard width beside a lesson. */
+const THREE_COLUMNS_PX = TWO_COLUMNS_PX + MIN_GROUP_PX.width;
+/** With less room, the lines of a file would be cut off. */
+const READABLE_COLUMNS_PX = TWO_COLUMNS_PX + 350;
+/** The tables of kubectl need about 85 columns. */
+const DRILL_COLUMNS_PX = standardPx.lesson + 688;
+/** The tab, the greeting and the prompt. */
+const LOW_TERMINAL_PX = 110;
+/** A whole row of CodeLenses fits into `wanted`. */
+const SAMPLE_PX = { least: 340, wanted: 480 };
+/** The terminal of an exam gets about 110 columns before the page grows or a side bar stays. */
+const EXAM_PX = { page: 420, widePage: 560, terminal: 900 };
+
+/** The side bars close if the editor area is narrower than this. */
+export function neededWidthPx({ kind, file }: Contents): number {
+  if (kind === 'exam') return EXAM_PX.page + EXAM_PX.terminal;
+  if (kind === 'tour') return TWO_COLUMNS_PX + SAMPLE_PX.wanted;
+  if (file !== undefined) return READABLE_COLUMNS_PX;
+  return kind === 'drill' ? DRILL_COLUMNS_PX : TWO_COLUMNS_PX;
+}
+
+/** The page is at the left, beside it the file and the cluster view, and the terminal below these two. An exam has no file or view. */
+export function sceneGroups(contents: Contents, area: Area): Groups<WantedTab> {
+  const { kind, file, terminal } = contents;
+  if (kind === 'exam') return [['page'], ['terminal']];
+  const files = file === undefined ? [] : [{ file }];
+  const leading: Groups<WantedTab> = hasFileColumn(contents, area) ? [['page'], files] : [[...files, 'page']];
+  return [...leading, ['cluster'], ...(terminal === 'none' ? [] : [['terminal'] as const])];
+}
+
+/** The sizes are in pixels, because VS Code does not always scale those of nested groups. */
+export function sceneGrid(contents: Contents, area: Area, hasFile = hasFileColumn(contents, area)): Grid {
+  const { kind } = contents;
+  if (kind === 'exam') return { orientation: 0, groups: examColumns(area) };
+  return { orientation: 0, groups: kind === 'tour' ? tourColumns(area) : lessonColumns({ ...contents, kind }, area, hasFile) };
+}
+
+/**
+ * The grid in which a lesson's terminal is `low`, or else has `fullPx` as far as the window allows. Undefined if the terminal has such a
+ * height already, or if the user has rearranged the window.
+ */
+export function withTerminal(grid: Grid, terminal: 'low' | 'full', fullPx: (heightPx: number) => number): Grid | undefined {
+  const stack = grid.groups.at(-1);
+  const [above, below, other] = stack?.groups ?? [];
+  if (grid.orientation !== 0 || stack === undefined || above === undefined || below === undefined || other !== undefined) return undefined;
+  if ((terminal === 'low') === below.size < 1.5 * LOW_TERMINAL_PX) return undefined;
+  const heightPx = above.size + below.size;
+  const size = terminal === 'low' ? LOW_TERMINAL_PX : Math.min(fullPx(heightPx), heightPx - MIN_GROUP_PX.width);
+  return { ...grid, groups: grid.groups.with(-1, { ...stack, groups: [{ ...above, size: heightPx - size }, { size }] }) };
+}
+
+/** A double click on a tab shrinks all other groups to their least size, and they stay so after the tab is closed. */
+export function hasCollapsedGroup({ orientation, groups }: Grid): boolean {
+  const leastPx = orientation === 0 ? MIN_GROUP_PX.width : MIN_GROUP_PX.height;
+  return groups.some(
+    ({ size, groups: inner = [] }) => size < leastPx || hasCollapsedGroup({ orientation: orientation === 0 ? 1 : 0, groups: inner }),
+  );
+}
+
+function hasFileColumn({ kind, file }: Contents, { widthPx }: Area): boolean {
+  return file !== undefined && (kind === 'tour' || widthPx >= THREE_COLUMNS_PX);
+}
+
+function lessonColumns(contents: Contents & { readonly kind: LayoutKind }, area: Area, hasFile: boolean): readonly GridPart[] {
+  const { widthPx, heightPx } = area;
+  const sparePx = Math.max(0, widthPx - (hasFile ? READABLE_COLUMNS_PX : TWO_COLUMNS_PX + 74));
+  const page = { size: Math.round(standardPx.lesson + Math.min(sparePx / 3, 150)) };
+  const restPx = widthPx - page.size;
+  const clusterPx = Math.min(Math.round(standardPx['cluster view'] + sparePx / 3), restPx - MIN_GROUP_PX.width);
+  const beside = hasFile ? { groups: [{ size: restPx - clusterPx }, { size: clusterPx }] } : {};
+  if (contents.terminal === 'none') return [page, ...(beside.groups ?? [{ size: restPx }])];
+  const terminalPx = contents.terminal === 'low' ? LOW_TERMINAL_PX : terminalHeightPx(heightPx, contents.kind);
+  return [page, { size: restPx, groups: [{ size: heightPx - terminalPx, ...beside }, { size: terminalPx }] }];
+}
+
+/** In a narrow window, the guide stands above the file. */
+function tourColumns({ widthPx }: Area): readonly GridPart[] {
+  if (widthPx < TWO_COLUMNS_PX + SAMPLE_PX.least) return [{ size: 0.45, groups: [{ size: 0.5 }, { size: 0.5 }] }, { size: 0.55 }];
+  const filePx = Math.min(SAMPLE_PX.wanted, widthPx - TWO_COLUMNS_PX);
+  return [standardPx.lesson, filePx, widthPx - standardPx.lesson - filePx].map((size) => ({ size }));
+}
+
+function examColumns({ widthPx }: Area): readonly GridPart[] {
+  const pagePx = Math.round(Math.min(Math.max(EXAM_PX.page, (widthPx - EXAM_PX.terminal) / 2), EXAM_PX.widePage, widthPx * 0.42));
+  return [{ size: pagePx }, { size: widthPx - pagePx }];
+}

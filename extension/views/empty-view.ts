@@ -1,0 +1,81 @@
+// Decides what the cluster view offers while it is empty: the manifest on screen, else the workspace's manifests, else the sample.
+import type { EmptyState, FirstStep } from '../../webview/protocol.ts';
+import { sourceName } from '../commands/file-text.ts';
+import { manifestFiles, type Manifests } from '../editor/manifests.ts';
+import { vscode } from '../vscode.ts';
+
+export class EmptyView implements vscode.Disposable {
+  readonly #manifests: Manifests;
+  readonly #post: (state: EmptyState) => void;
+  #hasManifestFiles = false;
+  /** The number of switches to another cluster that are under way. */
+  #switches = 0;
+  /** It exists while the view is on screen. */
+  #following: vscode.Disposable | undefined;
+  #posted = '';
+
+  constructor(manifests: Manifests, post: (state: EmptyState) => void) {
+    this.#manifests = manifests;
+    this.#post = post;
+  }
+
+  /** Posts the state now, and again whenever it changes. */
+  start(): void {
+    const update = (): void => this.#update();
+    this.dispose();
+    this.#following = vscode.Disposable.from(
+      vscode.window.onDidChangeVisibleTextEditors(update),
+      vscode.window.onDidChangeActiveTextEditor(update),
+      this.#manifests.onDidRead(update),
+    );
+    update();
+  }
+
+  noteManifestFiles(hasAny: boolean): void {
+    this.#hasManifestFiles = hasAny;
+    this.#update();
+  }
+
+  /** Until the caller calls the result, the view says that a cluster is starting, and doesn't offer to start one. */
+  expectCluster(): () => void {
+    const count = (change: number): void => {
+      this.#switches += change;
+      this.#update();
+    };
+    count(1);
+    return () => count(-1);
+  }
+
+  async apply(): Promise<void> {
+    const document = this.#document;
+    if (document !== undefined) await vscode.commands.executeCommand('kubelab.applyFile', document.uri);
+    else await vscode.commands.executeCommand('kubelab.applySource', 'workspace');
+  }
+
+  dispose(): void {
+    this.#following?.dispose();
+    this.#following = undefined;
+    this.#posted = '';
+  }
+
+  get #document(): vscode.TextDocument | undefined {
+    const { activeTextEditor, visibleTextEditors } = vscode.window;
+    const manifests = this.#manifests;
+    return [...(activeTextEditor ? [activeTextEditor] : []), ...visibleTextEditors]
+      .map(({ document }) => document)
+      .find((each) => manifests.hasManifests(each) && manifests.canApply(each) && vscode.languages.match(manifestFiles(), each) > 0);
+  }
+
+  get #step(): FirstStep {
+    const document = this.#document;
+    if (document !== undefined) return { kind: 'applyFile', name: sourceName(document) };
+    return { kind: this.#hasManifestFiles ? 'applyFolder' : 'openSample' };
+  }
+
+  #update(): void {
+    if (this.#following === undefined) return;
+    const state = { firstStep: this.#step, isClusterExpected: this.#switches > 0 };
+    if (JSON.stringify(state) !== this.#posted) this.#post(state);
+    this.#posted = JSON.stringify(state);
+  }
+}
