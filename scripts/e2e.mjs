@@ -3,6 +3,7 @@
 // the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), reloads
 // and breakpoints (keep), Home (home), three tasks of a mock exam (exam), and a desktop's default settings (restricted).
 // The part app opens the page of an Ingress rule. The part objects uses the tree, its menus and the table of events.
+// The part palette types wishes into the palette, and runs its commands.
 // --only journey --looks all saves each of its steps at two sizes in two themes. --looks 1920-light,1366-dark chooses some.
 // The part project takes a milestone of the café. The part reinstall passes one, uninstalls the extension, installs it again, and goes on.
 // The part life uses one profile for a whole course, with reloads and restarts at places that KUBELAB_SEED draws.
@@ -91,6 +92,7 @@ const usualParts = {
   exam: drive('exam', 'sitExam', { wish }),
   app: drive('open-app', 'openApp', { wish: { hasPorts: true } }),
   objects: drive('object-actions', 'objectActions'),
+  palette: drive('palette', 'paletteSteps'),
   life: liveLong,
   reinstall,
   web: runOnTheWeb,

@@ -4,7 +4,7 @@ import { runInNamespace } from './get-pods.ts';
 
 export const showResourceUsage = defineCommand({
   id: 'kubelab.showResourceUsage',
-  title: 'Show Resource Usage (top)',
-  picker: { name: 'inspect', hint: 'the CPU and memory of nodes and pods' },
+  title: 'Show Resource Usage: CPU and Memory (top)',
+  picker: { name: 'inspect', hint: 'of the nodes and of your pods' },
   run: (app) => runInNamespace(app, 'kubectl top nodes && kubectl top pods'),
 });

@@ -1,6 +1,7 @@
 // Checks that texts and tests name each command by a way that leads to it.
 import { expect, test } from 'vitest';
 import { commandPaths, pathTo } from '../../extension/test/command-paths.ts';
+import { OBJECT_ACTIONS } from '../../lab-cluster/base/text/object-actions.ts';
 import { listFiles, readSource } from './sources.ts';
 
 const sources = listFiles()
@@ -29,4 +30,16 @@ test('the tests in browsers run only commands that a user can find', () => {
   );
   expect([...titles].filter((title) => !ofVscode.test(title) && pathTo(title) === undefined && !isOfPage(title))).toEqual([]);
   expect(titles.size).toBeGreaterThan(40);
+});
+
+test('a button or a text spells the name of an action as the palette does', () => {
+  const names = new Map(OBJECT_ACTIONS.filter(({ label }) => label.includes(' ')).map(({ label }) => [label.toLowerCase(), label]));
+  const misspelt = sources
+    .filter(({ file }) => /^(extension|webview|docs|walkthroughs|lab-cluster\/explain)\//.test(file) && !isTest(file))
+    .flatMap(({ file, text }) =>
+      [...text.matchAll(/(?<=label: '|\*\*)[A-Z][\w ]+(?='|\*\*)/g)].flatMap(([name]) =>
+        (names.get(name.toLowerCase()) ?? name) === name ? [] : `${file}: ${name}`,
+      ),
+    );
+  expect(misspelt).toEqual([]);
 });

@@ -82,7 +82,7 @@ export const objectActions: readonly Step[] = [
       await shoot('objects-secret');
       await reload(page);
       await treeRowNamed(page, 'login').waitFor();
-      await treeRow(page, /web.*failing/).waitFor();
+      await treeRow(page, /web.*waiting/).waitFor();
       assert.equal(await treeRowNamed(page, 'web').getAttribute('aria-expanded'), 'false');
     },
   },
