@@ -89,9 +89,8 @@ test('finds and renames a Secret in a closed file, edits its value, and saves it
   await keyboard.press('Shift+F12');
   await rows.filter({ hasText: 'reader.yaml:11' }).click();
   await expect.poll(() => tab.editorText()).toMatch(/kind: Pod[^]*name: account/);
-  await tab.pane.getByRole('tab', { name: /login/ }).click();
-  await tab.editor.getByText('name: paint').click();
   await runCommand(tab, 'Save as Manifest');
+  await rows.filter({ hasText: 'paint' }).click();
   await tab.page.getByText('The name of the new file.').waitFor();
   await keyboard.press('Enter');
   await tab.page.getByRole('textbox', { name: 'Text of paint-configmap.yaml' }).waitFor();

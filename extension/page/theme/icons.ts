@@ -21,6 +21,7 @@ const outlines = new Map(
     moon: svg`<path d="M13.5 9.6A5.8 5.8 0 1 1 6.4 2.5a5.2 5.2 0 0 0 7.1 7.1z"/>`,
     share: svg`<path d="M8 10V2M5 4.8 8 2l3 2.8M3 8v5.5h10V8"/>`,
     sun: svg`<circle cx="8" cy="8" r="3"/><path d="M8 1v1.5M8 13.5V15M1 8h1.5M13.5 8H15M3 3l1.1 1.1M11.9 11.9 13 13M13 3l-1.1 1.1M4.1 11.9 3 13"/>`,
+    trash: svg`<path d="M2.5 4.5h11M6 4.5v-2h4v2M4 4.5l.7 9h6.6l.7-9"/>`,
     zap: svg`<path d="M9 1.8 3.5 9H8l-1 5.2L12.5 7H8z"/>`,
   }),
 );

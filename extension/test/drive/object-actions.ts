@@ -87,6 +87,21 @@ export const objectActions: readonly Step[] = [
     },
   },
   {
+    name: 'a Secret is edited as text from its row',
+    async act({ page, shoot }) {
+      const rows = page.locator('.quick-input-list .monaco-list-row');
+      await chooseInMenu(page, treeRowNamed(page, 'login'), 'Edit Secret as Text');
+      await rows.filter({ hasText: 'WORD' }).click();
+      await page.locator('.quick-input-message', { hasText: 'The value of WORD' }).waitFor();
+      assert.equal(await page.locator('.quick-input-box input').inputValue(), 'sesame');
+      await shoot('objects-secret-text');
+      await page.locator('.quick-input-box input').fill('open sesame');
+      await page.keyboard.press('Enter');
+      await rows.filter({ hasText: '11 characters' }).waitFor();
+      await page.keyboard.press('Escape');
+    },
+  },
+  {
     name: 'the card of an Ingress without a controller installs Traefik',
     async act(context) {
       const { page } = context;

@@ -74,7 +74,8 @@ export function usesOfObject(search: Search, scope: ApplicationScope, start: Nam
     });
   });
   const doubtful = own.flatMap(([site, { doubt }]) => {
-    if (site.role === 'word') return doubt === undefined ? [leftPlace(site, 'word')] : [];
+    const isNear = doubt === undefined || (doubt === 'namespace' && scope.areAppliedTogether(site.owner.file, search.file));
+    if (site.role === 'word') return isNear ? [leftPlace(site, 'word')] : [];
     return doubt === undefined ? [] : [leftPlace(site, doubt)];
   });
   return {
@@ -141,10 +142,11 @@ function resolveAll(
     const [same, possible] = [among('same'), among('same', 'maybe')];
     if (!possible.targets.some((target) => same.targets.includes(target)))
       return possible.targets.length === 0 ? possible : { ...possible, doubt: 'namespace' };
-    // Two files of a folder that each declare and use the name are two applications. Otherwise they are versions of one object.
-    const rivals = new Set(same.targets.map((target) => target.file).filter((each) => filesWithUsers.has(each)));
-    const areRivals = rivals.size > 1 && [...rivals].every((each) => scope.areAppliedTogether(each, [...rivals][0] ?? ''));
-    return areRivals ? { ...same, doubt: 'application' } : same;
+    const [first, ...others] = new Set(same.targets.map((target) => target.file));
+    if (first === undefined || others.length === 0 || !others.every((each) => scope.areAppliedTogether(each, first))) return same;
+    // A file that declares the name and uses it is an application of its own. The other files hold versions of one object.
+    const shared = same.targets.filter((target) => !filesWithUsers.has(target.file));
+    return shared.length > 0 ? { ...same, targets: shared } : { ...same, doubt: 'application' };
   };
   return new Map(sites.map((site) => [site, resolve(site)]));
 }

@@ -150,6 +150,14 @@ describe('the limits of a rename', () => {
     );
   });
 
+  test('it leaves an application in the same folder whose object has a file of its own', () => {
+    expectRename({
+      'shop.yaml': together(secret, reader('«db»')),
+      'blog.yaml': reader('db'),
+      'blog-secret.yaml': manifest('Secret', 'db'),
+    });
+  });
+
   test('it follows into a neighbouring folder only if the two belong together', () => {
     const database = together(secret, manifest('Service', 'postgres'), reader('«db»'));
     const api = together(reader('«db»'), withEnv('DB_HOST=postgres'));
