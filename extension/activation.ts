@@ -41,6 +41,7 @@ import { ManualPanel } from './manual/manual-panel.ts';
 import { confirm, showInformation } from './notifications.ts';
 import { createConfigDiagnostics } from './project/config-diagnostics.ts';
 import { ProjectWorker } from './project/project-worker.ts';
+import { FolderResults } from './project/result/folder-results.ts';
 import { createRehearsalLoader } from './rehearsal/rehearsal-loader.ts';
 import { SourceLoader } from './sources/source-loader.ts';
 import { Terminals } from './terminal/terminals.ts';
@@ -90,8 +91,8 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const cluster = { lab, keeper, starter, api, mapper, store, terminals, addresses, verdicts: new ClusterVerdicts(lab, clusterView) };
   const editor = { kubernetes, reader, manifests, refusals, sources, documents, liveFiles, diffs, columns, clusterView };
   const rejections = new Rejections(lab, clusterView, { columns, showLog: () => log.show() });
-  const standInChoices: App['standInChoices'] = new Map();
-  const applying = { rejections, standInChoices, leftovers: new Leftovers(() => app), lensProviders: [] };
+  const results = new FolderResults({ lab, clusterView, columns, sources });
+  const applying = { rejections, results, standInChoices: new Map(), leftovers: new Leftovers(() => app), lensProviders: [] };
   const app: App = {
     extension,
     commands: [],
@@ -123,7 +124,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const links = createLinkLoader(app);
   const warnings: ApplicationWarnings = new ApplicationWarnings(app, files);
   extension.subscriptions.push(
-    vscode.Disposable.from(sources, app.rejections, ...connectStore(lab, store, mapper)),
+    vscode.Disposable.from(sources, results, app.rejections, ...connectStore(lab, store, mapper)),
     vscode.Disposable.from(lab, starter, keeper, terminals, addresses, log, reader, refusals, diffs, kubernetes),
     vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings, app.projects, app.manual),
     ...createViews(app, new KindNotes(lab), files),

@@ -24,6 +24,7 @@ import type { LinkSupport } from './links/link-support.ts';
 import type { ManualPanel } from './manual/manual-panel.ts';
 import type { Question } from './notifications.ts';
 import type { ProjectWorker } from './project/project-worker.ts';
+import type { FolderResults } from './project/result/folder-results.ts';
 import type { SourceSupport } from './sources/source-support.ts';
 import type { Terminals } from './terminal/terminals.ts';
 import type { ClusterView } from './views/cluster-view.ts';
@@ -60,6 +61,7 @@ export interface App {
   readonly warnings: WarningInputs;
   readonly refusals: Refusals;
   readonly rejections: Rejections;
+  readonly results: FolderResults;
   /** The stand-ins that were offered in this cluster, by `needKey`. */
   readonly standInChoices: Map<string, 'used' | 'unused'>;
   /** The providers for plain manifests. The benchmark asks them without VS Code's own delay. */

@@ -8,6 +8,7 @@ import type { Cursor, LabMethods, LabState, ServicePort } from '../lab-cluster/h
 import type { BoxAddress, ManifestPlace } from '../lab-cluster/pictures/inside/box-types.ts';
 import type { Remedy } from '../lab-cluster/base/text/remedy.ts';
 import type { Entrance } from '../lab-cluster/pictures/request/entrance-types.ts';
+import type { KnownRoute, ProjectResult } from '../lab-cluster/pictures/result-types.ts';
 import type { ActionCommand } from '../lab-cluster/base/text/object-actions.ts';
 import type { ChangedField } from '../lab-cluster/pictures/inside/what-if/change-types.ts';
 
@@ -86,6 +87,40 @@ export interface RejectedApply {
   /** The newest action at that time. A later one takes the card. */
   readonly after: SpanId;
   readonly isEdited: boolean;
+}
+
+/** The result of the newest Apply Folder. */
+export interface FolderResult {
+  /** `k8s/` */
+  readonly title: string;
+  /** It gives the same result in a terminal. */
+  readonly command: string;
+  /** Sentences about the cluster that was chosen for the folder. */
+  readonly cluster: readonly string[];
+  readonly state: ResultState;
+  /** A file has changed since the Apply. */
+  readonly isOutdated: boolean;
+}
+
+export type ResultState =
+  | { readonly type: 'checking' }
+  | { readonly type: 'untried'; readonly reason: string }
+  | { readonly type: 'done'; readonly result: ProjectResult };
+
+/** The numbers are places in the result's lists. */
+export type ResultWish =
+  | { readonly do: 'applyAgain' }
+  | { readonly do: 'fix'; readonly finding: number }
+  | { readonly do: 'showLine'; readonly finding: number; readonly place: number };
+
+/** What Open shows in place of a page that the simulation could only make up. */
+export interface KnownPage {
+  /** The host, or the name of the Service. */
+  readonly title: string;
+  readonly route: KnownRoute;
+  /** `web.yaml:34` for each fact, or empty if no file has it. */
+  readonly lines: Readonly<Record<'hops' | 'databases', readonly string[]>>;
+  readonly walk: PacketWalk;
 }
 
 export interface RepairedFault {
@@ -179,6 +214,7 @@ export type FromView =
   /** Runs a command of the extension on an object. */
   | { readonly type: 'enter'; readonly object: string; readonly command: ObjectCommand; readonly entrance?: Entrance }
   | { readonly type: 'remedy'; readonly remedy: Remedy }
+  | { readonly type: 'resultWish'; readonly wish: ResultWish }
   /** Repeats the rejected Apply. */
   | { readonly type: 'applyAgain' }
   /** Opens the line of a rejected Apply. Without one, it shows the output. */
@@ -223,6 +259,11 @@ export type ToView =
   /** All objects whose file is known. */
   | { readonly type: 'sources'; readonly sources: readonly Source[] }
   | { readonly type: 'rejection'; readonly rejection: RejectedApply | undefined }
+  | { readonly type: 'folderResult'; readonly result: FolderResult | undefined }
+  | { readonly type: 'showResult' }
+  /** The sentence while Open waits for pods. */
+  | { readonly type: 'waitingToOpen'; readonly text: string | undefined }
+  | { readonly type: 'showKnown'; readonly known: KnownPage }
   | { readonly type: 'faultyLines'; readonly lines: FaultyLines }
   /** Without a preview, the view shows the cluster again. */
   | { readonly type: 'preview'; readonly preview: Preview | undefined }

@@ -58,7 +58,7 @@ async function opens(user: User, row: string, ...answers: string[]) {
 test('the tab gets the text of the clipboard when it asks for it', () =>
   withUser({}, async (user) => {
     await user.has(shopSite());
-    await user.answers('tea').runs('openApp');
+    await user.runs('openApp', 'object::services/default/tea');
     await posts(user, { type: 'ready' });
     await posts(user, { type: 'readClipboard' });
     expect(last(user, 'clipboard')?.text).toBe('copied text');
@@ -135,9 +135,9 @@ test('a ClusterIP Service opens from inside, an unknown image is assumed, and a 
       30,
     );
     expect(await opens(user, 'services/default/tea')).toMatchObject({ status: 200, detour: expect.stringContaining('not reachable') });
-    expect(await opens(user, 'services/default/own')).toMatchObject({ isAssumed: true, detour: undefined });
+    expect(await loads(user, { entrance: 'services/default/own' })).toMatchObject({ isAssumed: true, detour: undefined });
     await user.has(together(deploymentText('cache', 1, 'redis:7'), serviceText('cache', 'ClusterIP', '[{ port: 6379 }]', 'cache')), 30);
-    expect(await opens(user, 'services/default/cache')).toMatchObject({ hasNoPages: true, cause: undefined });
+    expect(await loads(user, { entrance: 'services/default/cache' })).toMatchObject({ hasNoPages: true, cause: undefined });
     const silence = await loads(user, { toPod: 'default/mute', port: 80, fromNode: 'node-1' });
     expect([silence.status, silence.cause === undefined]).toEqual([undefined, false]);
   }));

@@ -10,12 +10,12 @@ export const openApp = defineCommand({
   needsCluster: true,
   icon: '$(globe)',
   keywords: 'Service, Ingress, Browser',
-  menus: [entranceButton(1)],
+  menus: [entranceButton(1, 'database')],
   async run(app, ...args) {
     if (!(await app.ensureCluster())) return;
-    const entrance = await entranceTarget(app, args, ACTION_NAMES.openApp);
+    const entrance = await entranceTarget(app, args, 'open');
     if (entrance === undefined) return;
     if (!entrance.canOpen) return void showInformation(`A browser needs TCP, so it cannot open ${entrance.label}. Send a request instead.`);
-    await (await import('../app-page/app-panel.ts')).showEntrance(app, entrance);
+    await (await import('../app-page/open-entrance.ts')).openEntrance(app, entrance);
   },
 });

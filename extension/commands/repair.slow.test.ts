@@ -57,7 +57,7 @@ test('quick fixes roll a bad release back, install the ingress controller and re
     await fixes(user, 'Install Traefik');
     expect((await user.call('why', { object: 'ingresses/default/web' }))?.verdict, 'while the controller starts').toBe('waiting');
     expect(await problems(user)).toEqual([]);
-    expect((await user.call('verdicts', null)).entrance).toBe('ingresses/default/web');
+    expect((await user.call('verdicts', null)).entrance?.object).toBe('ingresses/default/web');
     await user.has(configMapText('paint', 'blue'));
     expect(await problems(user)).toEqual(['Deployment web']);
     await fixes(user, 'Restart web');
@@ -186,7 +186,7 @@ test('a file gets the stand-ins of its folder, and the real object replaces one'
     await user.runs('applyFile');
     await user.clicks('Apply with Stand-ins');
     expect(await problems(user), user.transcript).toEqual([]);
-    expect((await user.call('verdicts', null)).entrance).toBe('ingresses/default/web');
+    expect((await user.call('verdicts', null)).entrance?.object).toBe('ingresses/default/web');
     await user.runs('applyFile');
     expect(user.transcript.match(/this cluster lacks/g)).toHaveLength(1);
     expect(JSON.stringify(await user.get(PAINT))).toContain('stand-in');

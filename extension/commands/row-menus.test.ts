@@ -13,7 +13,7 @@ function labelsIn(menu: readonly { command?: string; when: string; group: string
 }
 
 const ROWS =
-  'pods deployments deployments_traffic jobs services services_traffic services.example.com ingresses nodes nodes_cordoned secrets namespaces';
+  'pods deployments deployments_traffic jobs services services_traffic services_database services.example.com ingresses nodes nodes_cordoned secrets namespaces';
 
 test.each(ROWS.split(' '))('a row of %s has the actions of the list, in its order and with its names', (row) => {
   const [plural, state] = row.split('_') as [string, ObjectState?];

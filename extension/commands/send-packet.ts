@@ -12,7 +12,7 @@ export const sendPacket = defineCommand({
   menus: [entranceButton(2)],
   async run(app, ...args) {
     if (!(await app.ensureCluster())) return;
-    const entrance = await entranceTarget(app, args, ACTION_NAMES.sendPacket);
+    const entrance = await entranceTarget(app, args, 'send');
     if (entrance !== undefined) await showPacketPath(app, { entrance: entrance.object, ...entrance.request, browser: 'page' });
   },
 });

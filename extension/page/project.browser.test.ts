@@ -75,8 +75,6 @@ test('a learner finds a wrong port, visits a lesson, orders a coffee, and takes 
   await tab.type('kubectl apply -f k8s && kubectl rollout status deployments && sleep 10; echo is-$?');
   await tab.untilTerminalShows('is-0');
   await tab.press('Open My App');
-  // The load balancer is the first choice.
-  await answer(tab, '');
   const cafe = page.frameLocator('iframe[data-view="kubelab.app"]').frameLocator('iframe');
   await cafe.getByLabel('Your name').fill('Ada');
   await cafe.getByRole('button', { name: /Latte/ }).click();

@@ -18,7 +18,7 @@ export function createWorkbench(shell: Shell): Workbench {
     commands: { executeCommand: commands.execute, registerCommand: commands.register },
     debug,
     env: { clipboard, remoteName: undefined, uriScheme: 'vscode' },
-    languages: { ...workspace.languages, onDidChangeDiagnostics: never },
+    languages: workspace.languages,
     window: createWindow(shell),
     workspace: {
       ...workspace.workspace,

@@ -138,6 +138,10 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
     return this.#applyOneOf([]);
   }
 
+  async applyAgain(request: ProjectRequest): Promise<void> {
+    await this.#once(request.paths[0] ?? '', () => this.#apply(request));
+  }
+
   versionOf(folder: vscode.Uri): Promise<ProjectRequest | undefined> {
     return askVersion(this.#app, this.#choices, pathOf(folder));
   }

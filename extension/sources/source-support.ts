@@ -28,6 +28,8 @@ export interface SourceCommands {
   /** The objects to send for a plain file that lacks something. Undefined if the user cancels. */
   withFileStandIns(file: LackingFile): Promise<readonly unknown[]>;
   applyWorkspace(): Promise<void>;
+  /** Applies the same version of a folder as before, with its files as they are now. */
+  applyAgain(request: ProjectRequest): Promise<void>;
   /** Asks which version of a folder counts, if it has several. Undefined if the user cancels. */
   versionOf(folder: vscode.Uri): Promise<ProjectRequest | undefined>;
   /** Asks for the overlay, the values files, or with the topic `release` for the release. */

@@ -32,6 +32,7 @@ import type { ObjectDocuments } from './object-documents.ts';
 import { allowedMethods } from './page-permissions.ts';
 import { askForAnswerFirst } from './question-notice.ts';
 import { clusterViewType } from './registry.ts';
+import { ResultRelay } from './result-relay.ts';
 import { scriptAnswer, showPage } from './show-page.ts';
 import { componentId } from './tree-node.ts';
 import { runViewCommand } from './view-commands.ts';
@@ -61,6 +62,7 @@ interface Services {
 export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Disposable {
   readonly places: FilePlaces;
   readonly empty: EmptyView;
+  readonly results = new ResultRelay({ post: (message) => this.#post(message), deliver: (message) => this.#deliver(message) });
   /** The box that is open in the view. */
   shownBox: BoxAddress | undefined;
   readonly #extensionUri: vscode.Uri;
@@ -425,6 +427,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#postAnalogy();
     this.#post({ type: 'lesson', strip: this.#strip });
     if (this.#preview !== undefined) this.#post({ type: 'preview', preview: this.#preview });
+    this.results.postAgain();
     this.#previewOwner?.setVisible(true);
     for (const message of this.#undelivered.values()) this.#post(message);
     this.#undelivered.clear();
@@ -503,6 +506,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       case 'applyAgain':
       case 'openRejected':
         return this.#rejectionWishes.fire(message.type);
+      case 'resultWish':
+        return this.results.take(message.wish);
       case 'openSource':
         await this.#sources.open(message, await this.#columns.forFiles());
         return;

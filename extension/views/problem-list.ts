@@ -2,6 +2,7 @@
 import { vscode } from '../vscode.ts';
 import type { ProblemRow } from '../../lab-cluster/index.ts';
 import { blamedField } from '../../lab-cluster/pictures/counted-problems.ts';
+import { isNamedBy } from '../../lab-cluster/pictures/result-problems.ts';
 import { parseRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { ManifestClient } from '../editor/manifest-client.ts';
 import type { Manifests } from '../editor/manifests.ts';
@@ -63,6 +64,7 @@ export class ProblemList implements vscode.Disposable {
       manifests.onDidRead(({ document }) => follow(document.uri)),
       manifests.onDidWarn(({ document }) => follow(document.uri)),
       manifests.onDidClose(follow),
+      clusterView.results.onChange(() => verdicts.problems.length > 0 && this.#update()),
       vscode.languages.registerCodeActionsProvider(remedyDocuments, this, { providedCodeActionKinds: [vscode.CodeActionKind.QuickFix] }),
       clusterView.onSources(() => verdicts.problems.length > 0 && this.#update()),
     );
@@ -88,13 +90,16 @@ export class ProblemList implements vscode.Disposable {
     if (version !== this.#version) return;
     this.#remedies = problems.flatMap(({ remedy }, index) => (remedy && places[index] ? [{ ...places[index], remedy }] : []));
     const files = new Map<string, { readonly uri: vscode.Uri; readonly diagnostics: vscode.Diagnostic[] }>();
+    const { state, isOutdated } = this.#sources.clusterView.results.result ?? {};
+    // The result of a folder has put these into the list already.
+    const findings = state?.type === 'done' && !isOutdated ? state.result.findings.filter((each) => each.places.length > 0) : [];
     const lines: Record<string, FaultyLines[string]> = {};
     for (const [index, problem] of problems.entries()) {
       const place = places[index];
       const line = (place?.range.start.line ?? 0) + 1;
       if (place?.isInFile === true && blamedField(problem) === problem)
         lines[faultyField(problem)] = place.name === undefined ? line : { file: place.name, line };
-      if (place === undefined || place.isWarned) continue;
+      if (place === undefined || place.isWarned || isNamedBy(findings, problem)) continue;
       const file = files.get(place.uri.toString()) ?? { uri: place.uri, diagnostics: [] };
       files.set(place.uri.toString(), file);
       file.diagnostics.push(diagnosticOf(problem, place, index < broken.length ? 'Error' : 'Information'));

@@ -86,8 +86,9 @@ export const welcomes = [
     view: 'kubelab.explorer',
     when: '!kubelab.active && kubelab.hasManifestFiles',
     contents: [
-      'Learn Kubernetes in a simulated cluster, or [apply this folder](command:kubelab.applySource?%22workspace%22) to it.',
-      getStarted,
+      'This folder has Kubernetes manifests. Run them in a simulated cluster, and see whether they work.',
+      '[Apply Folder](command:kubelab.applySource?%22workspace%22)',
+      'New to Kubernetes? [Get started](command:kubelab.getStarted) with a short tour.',
     ],
   },
   { view: 'kubelab.explorer', when: 'kubelab.starting', contents: ['The cluster is starting…'] },

@@ -310,6 +310,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
   // The development page applies files as the editor does.
   'webview/dev/apply-file.ts': { ours: lab(...clientSide), types: [...lab('index.ts'), 'webview/protocol.ts'], packages: ['yaml'] },
+  'webview/dev/apply-folder.ts': { ours: lab(...clientSide, 'host/project'), types: ['webview/dev'], packages: [] },
   'webview/dev/play-lesson.ts': { ours: lab('features/course', 'base/text'), types: ['webview/dev'], packages: [] },
   'webview/app-page': {
     ours: [...lab('base/text', 'pictures/request/connections.ts'), 'webview/theme'],
@@ -329,8 +330,10 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'features/hand-in/class',
       'base/text/answer-links.ts',
       'features/manual/manual-types.ts',
+      'base/text/database-ports.ts',
       'base/text/file-text.ts',
       'base/text/manual-reference.ts',
+      'base/text/phrases.ts',
       'base/text/object-actions.ts',
       'base/text/remedy.ts',
       'features/change/change-types.ts',

@@ -1,5 +1,5 @@
 // The Application picture with its tools and its foot. It arranges and paints the diagram, and turns clicks and keys into actions.
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import { customElement, property, query, state as stateProperty } from 'lit/decorators.js';
 import { describeDiagram } from '../../lab-cluster/pictures/describe.ts';
 import type { Box } from '../../lab-cluster/pictures/layout-types.ts';
@@ -10,12 +10,14 @@ import type { Conductor } from '../store/conductor.ts';
 import { withToggled, zoomed } from '../store/drawing-choices.ts';
 import { nameOf } from '../store/format.ts';
 import { keepEqual, memo } from '../store/memo.ts';
+import { shownReport } from '../store/shown-result.ts';
 import { isPast } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { drawingMeasure } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
 import { assumedCards, assumedFoot } from './assumed-foot.ts';
-import { type Drawing, drawerOf } from './drawer.ts';
+import { drawerOf } from './drawer.ts';
+import type { Drawing } from './drawing.ts';
 import { scrollToBox, sightOf, startDrag } from './panning.ts';
 import { neighbourOf, nextInside } from './part-keys.ts';
 import { PartLayer } from './part-layer.ts';
@@ -65,9 +67,11 @@ export class ApplicationElement extends ViewElement {
 
   protected override render() {
     const { state, conductor, width } = this;
-    const assumed = assumedCards(state);
+    // A report says itself what is assumed, and its picture is only an overview.
+    const isOverview = shownReport(state) !== undefined;
+    const assumed = isOverview ? [] : assumedCards(state);
     const hasFootRoom = assumed.length > 0 || this.height >= footRoomFrom;
-    const height = this.height - toolsHeight - (hasFootRoom ? FOOT_HEIGHT : 0);
+    const height = isOverview ? this.height : this.height - toolsHeight - (hasFootRoom ? FOOT_HEIGHT : 0);
     const drawing = drawerOf(conductor).draw(state, { width, height }, drawingMeasure());
     this.#drawing = drawing;
     if (drawing === undefined) return html`<div class="paper kl-dotted"></div>`;
@@ -79,8 +83,9 @@ export class ApplicationElement extends ViewElement {
     const isStale = state.preview === undefined && state.application?.isPast !== (state.cursor.at === 'past');
     const picture = html`<svg class="kl-picture" role="application" aria-label="Application picture" aria-description=${keyHelp} width=${Math.floor(view.width * scale)}
       height=${Math.floor(view.height * scale)} viewBox="0 0 ${view.width} ${view.height}" preserveAspectRatio="xMinYMin slice"></svg>`;
-    return html`<kl-picture-tools .conductor=${conductor} .choices=${state.drawing} .hiddenParts=${hidden} .level=${scene.layout.level}
-        .width=${width} .fit=${this.fit} .leave=${this.#focus} @keydown=${this.#toolKey}></kl-picture-tools>
+    const tools = html`<kl-picture-tools .conductor=${conductor} .choices=${state.drawing} .hiddenParts=${hidden} .level=${scene.layout.level}
+        .width=${width} .fit=${this.fit} .leave=${this.#focus} @keydown=${this.#toolKey}></kl-picture-tools>`;
+    return html`${isOverview ? nothing : tools}
       <div class="paper ${state.preview === undefined ? 'kl-dotted' : 'kl-squared'} ${isStill ? 'kl-still' : ''}" aria-busy=${isStale}
         @click=${this.#click} @keydown=${this.#key} @focusin=${this.#focused} @pointerdown=${startDrag} @wheel=${this.#wheel} @scroll=${this.#scrolled}>
         ${isEmpty ? emptyPicture(state, { isFolded }, conductor) : picture}
@@ -142,7 +147,7 @@ export class ApplicationElement extends ViewElement {
   #show(note: string): void {
     const index = this.#drawing?.troubles.findIndex((trouble) => trouble.note === note) ?? -1;
     // The answer lists only the problems of the live cluster.
-    if (index >= 0 && !isPast(this.state)) return this.conductor.showProblem(index);
+    if (index >= 0 && !isPast(this.state) && shownReport(this.state) === undefined) return this.conductor.showProblem(index);
     const problem = this.#drawing?.scene.diagram.problems.find(({ key }) => key === note);
     if (problem !== undefined) this.conductor.selectObject(problem.object);
   }

@@ -9,23 +9,13 @@ import { cardOf, shownApplication } from '../store/application.ts';
 import { currentProblem, type Trouble, troublesOf } from '../store/current-problem.ts';
 import { foldedNamespaces } from '../store/drawing-choices.ts';
 import { keepEqual, memo } from '../store/memo.ts';
+import { shownReport } from '../store/shown-result.ts';
 import { currentStep, selectedName } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { type Arrangement, Arranger } from './arranger.ts';
-import { type Hidden, hiddenOf } from './hidden.ts';
-
-export interface Drawing {
-  readonly scene: Scene;
-  readonly parts: readonly Part[];
-  /** The area of the SVG element, in the pixels of the layout. */
-  readonly view: Pick<Box, 'width' | 'height'>;
-  readonly scale: number;
-  readonly isEmpty: boolean;
-  readonly hidden: Hidden;
-  readonly troubles: readonly Trouble[];
-  /** What the answer is about, and must be in view. The last box matters most. */
-  readonly subject: { readonly key: string; readonly boxes: readonly Box[] };
-}
+import type { Drawing } from './drawing.ts';
+import { hiddenOf } from './hidden.ts';
+import { Overview } from './overview.ts';
 
 const margin = 12;
 const drawers = new WeakMap<object, Drawer>();
@@ -44,6 +34,7 @@ class Drawer {
   readonly #keepTroubles = keepEqual<readonly Trouble[]>();
   readonly #hidden = memo(hiddenOf);
   readonly #painted = memo(painted);
+  readonly #overview = new Overview();
 
   forget(): void {
     this.#arranger.forget();
@@ -55,6 +46,8 @@ class Drawer {
     const application = shownApplication(state);
     const diagram = preview?.diagram ?? application?.diagram;
     if (diagram === undefined) return undefined;
+    const report = shownReport(state);
+    if (report !== undefined) return this.#overview.draw(diagram, { ...size, measure }, report === 'known' ? state.known : undefined);
     const source = JSON.stringify([preview?.title, choices.toggled, state.endedClusters]);
     if (source !== this.#source) this.forget();
     this.#source = source;

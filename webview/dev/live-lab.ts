@@ -245,13 +245,19 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
       case 'wait':
         await new Promise((resolve) => setTimeout(resolve, Number(argument)));
         break;
-      default: {
-        const request = requests[verb]?.(argument);
-        if (request === undefined) throw new Error(`the page cannot ${verb}`);
-        await lab.call('api', request);
-      }
+      default:
+        await performOther(lab, verb, argument);
     }
   }
+}
+
+async function performOther(lab: LiveLab, verb: string, argument: string): Promise<unknown> {
+  if (verb === 'openFolder') return (await import('./apply-folder.ts')).openFolder(lab, argument);
+  if (verb === 'folder')
+    return (await import('./apply-folder.ts')).applyFolder(lab, argument.replace(/@.*/, ''), argument.endsWith('@mistakes'));
+  const request = requests[verb]?.(argument);
+  if (request === undefined) throw new Error(`the page cannot ${verb}`);
+  return lab.call('api', request);
 }
 
 async function applyNamedFile(lab: LiveLab, name: string): Promise<void> {

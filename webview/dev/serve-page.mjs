@@ -29,6 +29,7 @@ export async function servePage(out, executablePath = process.env.CHROMIUM ?? '/
   await build({ ...options, entryPoints: [lab], format: 'iife', outfile: path.join(work, 'lab.js') });
   copyFileSync(path.join(here, 'shop.yaml'), path.join(work, 'shop.yaml'));
   copyFileSync(path.join(here, '../../walkthroughs/samples/first-app.yaml'), path.join(work, 'first-app.yaml'));
+  copyFileSync(path.join(here, 'states/shop-folder.yaml'), path.join(work, 'shop-folder.yaml'));
   copyFileSync(path.join(here, 'states/tiers.yaml'), path.join(work, 'tiers.yaml'));
   copyFileSync(path.join(here, '../../walkthroughs/samples/ingress-nginx.yaml'), path.join(work, 'ingress-nginx.yaml'));
   const folders = { '.html': here, '.json': out, '.js': work, '.yaml': work };

@@ -10,6 +10,7 @@ import { ensureChromium } from '../../scripts/lib/chromium.mjs';
 import { inBoxes } from './box-cases.mjs';
 import { hashOf, reach, setLook, shell, stories as mapStories } from './cluster-stories.mjs';
 import { requestStory } from './request-cases.mjs';
+import { resultStory } from './result-cases.mjs';
 import { servePage } from './serve-page.mjs';
 import { subjectStories } from './subject-stories.mjs';
 import { allWorkloadStates } from './workload-cases.mjs';
@@ -17,7 +18,12 @@ import { whatIfStory } from './what-if-cases.mjs';
 
 const withoutUses = (story) => ({ ...story, states: story.states.filter(({ use }) => use === undefined) });
 const boxStory = { cluster: 'workers=2', states: inBoxes };
-const stories = [...mapStories, ...subjectStories, allWorkloadStates, ...[requestStory, whatIfStory, boxStory].map(withoutUses)];
+const stories = [
+  ...mapStories,
+  ...subjectStories,
+  allWorkloadStates,
+  ...[requestStory, resultStory, whatIfStory, boxStory].map(withoutUses),
+];
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

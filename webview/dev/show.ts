@@ -25,6 +25,8 @@ export interface Wish {
   readonly sequence?: boolean;
   readonly text?: boolean;
   readonly legend?: boolean;
+  /** Shows the result of the newest folder, or keeps what its Open has shown. */
+  readonly report?: 'result' | 'known';
   readonly taught?: readonly PartKind[];
   readonly drill?: boolean;
   readonly atUs?: number | undefined;
@@ -35,7 +37,8 @@ export async function show(view: ClusterView, live: LiveLab | undefined, wish: W
   const { conductor, store } = view;
   const { step = 0, select, taught, drill = false } = wish;
   if (wish.packet !== true) conductor.returnToLive();
-  if (shownRequest(store.state) === undefined) conductor.chooseTab(wish.tab ?? 'cluster');
+  if (wish.report === 'result') conductor.showResult();
+  else if (wish.report === undefined && shownRequest(store.state) === undefined) conductor.chooseTab(wish.tab ?? 'cluster');
   conductor.setTextView(wish.text === true);
   conductor.setSwitches({ showsSequence: wish.sequence === true });
   const strip = { place: '', title: '', hidesCauses: drill, isPageVisible: true, ...(taught && { taught }) };
@@ -58,7 +61,8 @@ export async function show(view: ClusterView, live: LiveLab | undefined, wish: W
     const { state } = store;
     const isCurrent = state.goal.at === 'past' || state.lab?.paused !== true || state.picture.revision >= state.lab.revision;
     const hasData =
-      (select !== 'etcd' || state.keys.listing !== undefined) && (wish.tab !== 'application' || state.application !== undefined);
+      (select !== 'etcd' || state.keys.listing !== undefined) &&
+      ((wish.tab !== 'application' && !wish.report) || state.application !== undefined);
     return isCurrent && hasData && JSON.stringify(state.goal) === JSON.stringify(state.cursor) && state.explained === subjectKey(state);
   });
   if (wish.box !== undefined) {

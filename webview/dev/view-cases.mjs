@@ -4,6 +4,7 @@ import { inBoxes } from './box-cases.mjs';
 import { choose } from './frame-actions.mjs';
 import { walkStory } from './random-walk.mjs';
 import { requestStory } from './request-cases.mjs';
+import { resultStory } from './result-cases.mjs';
 import { hashOf, stories } from './cluster-stories.mjs';
 import { workloadStory } from './workload-cases.mjs';
 import { whatIfStory } from './what-if-cases.mjs';
@@ -234,5 +235,6 @@ export const cases = [
   { hash: hashOf(whatIfStory.cluster), states: whatIfStory.states },
   { hash: hashOf(workloadStory.cluster), states: workloadStory.states },
   { hash: hashOf(requestStory.cluster), states: requestStory.states },
+  { hash: hashOf(resultStory.cluster), states: resultStory.states },
   { hash: hashOf(walkStory.cluster), states: walkStory.states },
 ];

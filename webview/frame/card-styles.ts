@@ -1,4 +1,4 @@
-// The look of the card in its three shapes, and of each way in which it saves room.
+// The look of the card in each shape, and of each way in which it saves room.
 import { addStyles } from '../theme/styles.ts';
 import { narrowBelow } from './frame-layout.ts';
 
@@ -45,6 +45,14 @@ kl-card{display:block;padding:2px 10px 6px}
 .card[data-fit~=no-note] :is(.card-note,.card-foot:not(:has(>:not(.card-note)))),.card[data-fit~=one-row] [data-rank="2"],.card[data-fit~=no-evidence] .evidence{display:none}
 .panel:has(.card[data-fit~=tall]){--card-row:fit-content(60%)}
 .card[data-fit~=tall]{overflow-y:auto;scrollbar-width:thin}
+.card.report{--rim:var(--quiet);display:flex;flex-direction:column;align-items:stretch;gap:0;padding:7px 1px 1px;font-size:13px;line-height:18px;overflow-wrap:anywhere}
+.card.report .card-head{flex:none;padding:0 7px 0 11px}
+.card.report .card-sentence{font-size:14px;line-height:20px;font-weight:600;color:var(--kl-strong);text-wrap:wrap}
+.card.report .bar-button.filled.explain-button{padding:0 6px;background:none;color:var(--kl-link)}
+.report-body{flex:1;min-height:0;padding:0 13px 10px;overflow-y:auto;scrollbar-width:thin;outline-offset:-2px}
+kl-card:has(.report.beside){padding:10px 10px 10px 0}
+.card.report.beside{padding:13px 4px 1px;line-height:20px}
+.card.report.beside .card-sentence{font-size:15px;line-height:22px}
 @media (max-width:799px){
  .card.low .evidence{display:none}
  .card.card.card.low{grid-template:"head buttons" minmax(max-content,1fr) "foot buttons" max-content/minmax(0,1fr) fit-content(46%)}

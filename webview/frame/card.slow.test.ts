@@ -14,6 +14,8 @@ const open = (rows: Partial<ClusterPicture> = {}, answers: Answers = {}) =>
   openView(withPicture(the.smallScene, rows), { width: 510, height: 660, answers });
 const card = () => [...texts('.card-sentence'), ...evidence()];
 
+const entrance = { object: 'ingresses/default/web', label: '/', detail: 'web', canOpen: true, request: { path: '/' } };
+
 test('at rest it offers a replay, a request and a fault', async () => {
   const view = await open({ services: [the.service('web', 2)] }, { packet: () => the.walkOf([], { flow: packetFlow }) });
   await choose('Switch off a node');
@@ -217,7 +219,7 @@ test('a problem and a reminder have their remedy as a button, and a served Ingre
   const remedy = { label: 'Restart web', steps: [{ do: 'restart', target: { plural: 'deployments', name: 'web' } }] } as const;
   const words = { title: 'Deployment web', state: 'fails', because: 'it is old', repair: '' };
   const row = { ...words, object: 'deployments/default/web', mistake: 'observed', path: ['spec'], isNew: false, remedy };
-  const view = await open({ entrance: 'ingresses/default/web' });
+  const view = await open({ entrance });
   await choose('Send Traffic');
   expect(view.sent()).toEqual([{ type: 'enter', command: 'sendTraffic', object: 'ingresses/default/web' }]);
   for (const rows of [{ problems: [row] }, { reminders: [row] }]) {
@@ -228,11 +230,11 @@ test('a problem and a reminder have their remedy as a button, and a served Ingre
 });
 
 test('the Application picture keeps offering the page of a served Ingress', async () => {
-  const view = await open({ entrance: 'ingresses/default/web' });
+  const view = await open({ entrance });
   await view.receive({ type: 'showApplication' });
   view.sent();
   await click(button('Open My App'));
-  expect(view.sent()).toEqual([{ type: 'enter', command: 'openApp', object: 'ingresses/default/web' }]);
+  expect(view.sent()).toEqual([{ type: 'enter', command: 'openApp', object: entrance.object, entrance }]);
 });
 
 test('a rejected Apply has its plain sentence until the file is edited, and goes with the next action', async () => {

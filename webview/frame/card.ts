@@ -1,4 +1,4 @@
-// The one card: a sentence, at most two rows of evidence, one main button, and Explain.
+// The one card: a sentence, at most two rows of evidence, one main button, and Explain. A report lists more, and scrolls.
 import { html, nothing } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
@@ -36,12 +36,14 @@ export class CardElement extends ViewElement {
   @property({ attribute: false }) conductor!: Conductor;
   @property({ attribute: false }) story!: Story;
   @property() shape: CardShape = 'stacked';
+  @property({ attribute: false }) report: unknown;
   /** Undefined if there is nothing to explain. */
   @property({ attribute: false }) isExplained: boolean | undefined;
   /** Changes with the size and the font. */
   @property() room = '';
 
   protected override render() {
+    if (this.report !== undefined) return this.#reportCard();
     const { tone, sign, sentence, caveat, evidence, source, offers, progress } = this.story;
     const rows = rowsOf(evidence).filter(({ rank }) => rank <= 2);
     // A rollout changes the card many times a second. The view announces its end.
@@ -52,6 +54,15 @@ export class CardElement extends ViewElement {
         <p class="card-sentence">${marked(sentence)}${caveat ? html` <span class="card-caveat">${caveat}</span>` : nothing}</p></div>
       ${evidenceBlock(rows, source)}${this.#foot()}
       <div class="card-buttons">${offers[0] && this.#mainButton(offers[0])}${this.#explainButton()}</div>
+    </section>`;
+  }
+
+  #reportCard() {
+    const { tone, sign, sentence } = this.story;
+    return html`<section class="card ${this.shape} ${tone}" aria-label="Card">
+      <div class="card-head"><span class="card-sign">${signOf(sign)}</span>
+        <p class="card-sentence" aria-live="polite">${sentence}</p>${this.#explainButton()}</div>
+      <div class="report-body" tabindex="0" role="group" aria-label="Details">${this.report}</div>
     </section>`;
   }
 
@@ -90,7 +101,7 @@ export class CardElement extends ViewElement {
 
   protected override updated(): void {
     const card = this.querySelector<HTMLElement>('.card');
-    if (card === null) return;
+    if (card === null || this.report !== undefined) return;
     for (const form of forms) {
       card.dataset['fit'] = form;
       if (card.scrollHeight <= card.clientHeight + 1 && card.scrollWidth <= card.clientWidth) break;

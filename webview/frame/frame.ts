@@ -26,7 +26,7 @@ export function frame(screen: Screen, { view, conductor, layout, width, room }: 
   return html`<div class="in-header">${header(screen, view, conductor)}<div class="lesson-room">${lessonStrip(view.lesson, conductor)}</div></div>
     <div class="in-picture">${screen.picture}</div>
     ${isExplained ? explain : nothing}
-    <kl-card .conductor=${conductor} .story=${story} .shape=${layout.card} .isExplained=${isExplained} .room=${room}></kl-card>
+    <kl-card .conductor=${conductor} .story=${story} .shape=${layout.card} .report=${screen.report} .isExplained=${isExplained} .room=${room}></kl-card>
     <kl-bar .conductor=${conductor} .view=${view} .screen=${screen} .width=${width}></kl-bar>`;
 }
 

@@ -11,6 +11,8 @@ export interface Screen {
   readonly clock: Clock;
   readonly picture: unknown;
   readonly story: Story;
+  /** What a card lists below its sentence, in place of evidence and offers. Such a card is larger, and scrolls. */
+  readonly report?: unknown;
   /** Undefined if there is nothing to explain, or if a lesson hides it. */
   readonly explanation: ExplainContent | undefined;
   readonly track: Track;

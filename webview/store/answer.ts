@@ -83,7 +83,7 @@ export type Operation =
   | { readonly repair: number | 'all' }
   | { readonly report: number }
   | { readonly switches: Switches }
-  | { readonly run: 'takeFirstStep' | 'startCluster' | 'applyPreview' }
+  | { readonly run: 'takeFirstStep' | 'startCluster' | 'applyPreview' | 'showResult' }
   | { readonly box: BoxAddress }
   /** The open box has offered it. */
   | { readonly cardAction: CardAction }

@@ -159,7 +159,9 @@ test('without a problem, the answer says what the newest request led to, or how 
     'a Service without an address': after(request('apply', ['services/shop/web']), {
       services: [{ ...the.service('web', 1), type: 'LoadBalancer', externalIp: '' }],
     }),
-    'a served Ingress': after(request('apply', ['ingresses/shop/web']), { entrance: 'ingresses/shop/web' }),
+    'a served Ingress': after(request('apply', ['ingresses/shop/web']), {
+      entrance: { object: 'ingresses/shop/web', label: '/', detail: 'web', canOpen: true, request: { path: '/' } },
+    }),
     'a workload is scaled': after(request('patch', [`${the.WEB}/scale`])),
     'a pod without a workload starts': after(request('apply', [the.NEW_POD]), { pods: [the.webPod('x2kqp', 'node-2', the.starting)] }),
     'a deleted pod is replaced': after(replaced('delete Pod')),

@@ -3,7 +3,7 @@ import type { Analogy, Micros, PacketOrder, PacketWalk, PastRequest, SpanId } fr
 import type { BookmarkRow, LabState, Speed } from '../../lab-cluster/host/protocol.ts';
 import type { Problem as Note } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Selection } from '../subjects/registry.ts';
-import type { FaultWish, LessonStrip, ObjectCommand, Tab, ToView } from '../protocol.ts';
+import type { FaultWish, LessonStrip, ObjectCommand, ResultWish, Tab, ToView } from '../protocol.ts';
 import { isInPicture } from './application.ts';
 import { applicationFeed, clusterFeed, CursorMover } from './cursor-mover.ts';
 import { createFlowLoader } from './data-flow.ts';
@@ -14,7 +14,7 @@ import type { HostLink } from './host-link.ts';
 import { Poller } from './poller.ts';
 import type { Operation, Repair } from './answer.ts';
 import { overviewText, verdictCounts } from './attention.ts';
-import { clusterNow } from './reduce.ts';
+import { clusterNow, withoutReports } from './reduce.ts';
 import { loadSaved, saveChanges } from './saved-view.ts';
 import { type BoxPainter, savedPicture } from './saved-picture.ts';
 import { sceneOf, selectionOf } from './subject.ts';
@@ -101,10 +101,12 @@ export class Conductor implements UserActions {
       case 'picture':
         return this.#store.dispatch({ do: 'picture', delta: message.delta, cursor: message.cursor });
       case 'showEpisode':
+        this.setSwitches(withoutReports);
         if (message.isAsked === true) return this.replays.play(message.episode.root);
         this.returnToLive();
         return message.isFirst && this.replays.introduce(message.episode.root);
       case 'showFault':
+        this.setSwitches(withoutReports);
         this.returnToLive();
         return this.#showForecast();
       case 'application':
@@ -156,8 +158,30 @@ export class Conductor implements UserActions {
       case 'showPacket':
         return this.#showPacket(message.walk);
       default:
-        return;
+        return this.#takeResult(message);
     }
+  }
+
+  #takeResult(message: ToView): void {
+    if (message.type === 'folderResult') this.setSwitches({ result: message.result });
+    else if (message.type === 'waitingToOpen') this.setSwitches({ waitingToOpen: message.text });
+    else if (message.type === 'showResult') this.showResult();
+    else if (message.type === 'showKnown') this.#showReport({ showsResult: this.#store.state.result !== undefined, known: message.known });
+  }
+
+  readonly showResult = (): void => this.#showReport({ showsResult: true });
+  readonly wishOfResult = (wish: ResultWish): void => this.#host.send({ type: 'resultWish', wish });
+
+  readonly watchRequest = (walk: PacketWalk): void => {
+    this.#showPacket(walk);
+    this.replay();
+  };
+
+  #showReport(levels: Switches): void {
+    this.boxes.close();
+    this.returnToLive();
+    this.chooseTab('application');
+    this.setSwitches(levels);
   }
 
   /** A request of an earlier task would cover the experiment that follows a question. */

@@ -1,4 +1,5 @@
 // The actions of an object in the cluster view. Its menu offers the whole list. The explanation leads with the few that fit its state.
+import { hasOnlyDatabasePorts } from '../../lab-cluster/base/text/database-ports.ts';
 import { type ActionCommand, type ObjectAction, objectActionsIn, type ObjectState } from '../../lab-cluster/base/text/object-actions.ts';
 import type { PodRow } from '../../lab-cluster/index.ts';
 import { repairChoices } from './fault-choices.ts';
@@ -63,6 +64,7 @@ function perform({ picture }: ViewData, command: ActionCommand, object: string, 
 
 function stateOf({ picture }: ViewData, object: string): ObjectState | undefined {
   if (picture.trafficTo?.includes(object)) return 'traffic';
+  if (picture.services.some(({ key, ports }) => object === `services/${key}` && hasOnlyDatabasePorts(ports))) return 'database';
   return picture.nodes.some(({ name, unschedulable }) => unschedulable && object === `nodes/${name}`) ? 'cordoned' : undefined;
 }
 

@@ -46,7 +46,7 @@ export function outcomeAnswer(view: ViewData): Answer {
   // After a repair, the state of the application matters more than the last step of a controller.
   const outcome = episode !== undefined && hasNews(view) && episode.root !== view.repaired?.root ? outcomeOf(view, episode) : undefined;
   if (outcome === undefined || episode === undefined) {
-    return summary(view, own);
+    return summary(view, withoutSupporting(own));
   }
   const written = new Set(sentRequests(episode).map(({ object }) => withoutScale(object)));
   const isAssumed = outcome.tone === 'ok' && picture.assumptions?.some(({ object }) => written.has(object)) === true;
@@ -60,6 +60,12 @@ export function outcomeAnswer(view: ViewData): Answer {
 export function hasNews({ episode, lab, withdrawn }: ViewData): boolean {
   if (episode?.root === withdrawn) return false;
   return episode !== undefined && episode.root === lab?.newest && (isOpen(episode) || lab.timeUs - endOf(episode) < newsUs);
+}
+
+/** An ingress controller is no part of the user's application, unless the cluster runs nothing else. */
+function withoutSupporting(rows: readonly LoopRow[]): readonly LoopRow[] {
+  const own = rows.filter(({ isSupporting }) => isSupporting !== true);
+  return own.length > 0 ? own : rows;
 }
 
 /** All of the user's workloads are ready. The tick also needs endpoints and an address for every Service, and a result without assumptions. */
@@ -224,7 +230,7 @@ function replacementOutcome({ pods }: Picture, episode: Episode, object: string)
 }
 
 function entranceOutcome({ entrance }: Picture, object: string): Answer | undefined {
-  if (object === '' || object !== entrance) return undefined;
+  if (!object.startsWith('ingresses/') || object !== entrance?.object) return undefined;
   return { ...plainAnswer, icon: 'balancer', tone: 'ok', text: `**Ingress ${nameOf(object)}** has an address from its controller.` };
 }
 

@@ -39,7 +39,7 @@ export interface Picture {
   readonly construction?: ClusterPicture['construction'];
   readonly trafficTo?: readonly string[] | undefined;
   readonly problems?: readonly ProblemRow[] | undefined;
-  readonly entrance?: string | undefined;
+  readonly entrance?: PictureDelta['entrance'];
   readonly reminders?: readonly ProblemRow[] | undefined;
   readonly assumptions?: readonly AssumptionRow[] | undefined;
 }
@@ -87,7 +87,7 @@ export function applyDelta(before: Picture, delta: PictureDelta): Picture {
     construction: delta.construction === null ? undefined : (delta.construction ?? base.construction),
     trafficTo: delta.trafficTo ?? base.trafficTo,
     problems: delta.problems ?? base.problems,
-    entrance: delta.entrance ?? base.entrance,
+    entrance: delta.entrance === undefined ? base.entrance : delta.entrance,
     reminders: delta.reminders ?? base.reminders,
     assumptions: delta.assumptions ?? base.assumptions,
   };

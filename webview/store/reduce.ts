@@ -109,7 +109,7 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
       return { ...state, timeline: action.timeline };
     case 'rewound':
       return withSubject(
-        { ...state, actions: [], allActions: [], episode: undefined, flow: undefined, repaired: undefined },
+        { ...state, actions: [], allActions: [], episode: undefined, flow: undefined, repaired: undefined, known: undefined },
         state.preview === undefined ? clusterNow : state.subject,
       );
     case 'keys':
@@ -158,6 +158,7 @@ function reduceApplication(state: ViewState, action: ApplicationAction): ViewSta
     case 'tab':
       return {
         ...withoutPages(withPreview(withoutPath(state), undefined)),
+        ...withoutReports,
         opened: undefined,
         tabs: withChosenTab(state.tabs, action.tab),
       };
@@ -210,7 +211,7 @@ function withNews(state: ViewState, { delta, traffic, cursor }: Extract<ToView, 
 function withRejection(state: ViewState, rejection: ViewState['rejection']): ViewState {
   if (rejection === undefined) return { ...state, rejection, withdrawn: state.rejection?.after };
   const isNews = rejection.isEdited === false && rejection.after >= (state.lab?.newest ?? 0) && state.preview === undefined;
-  return isNews ? withSubject({ ...withoutPages(state), rejection }, clusterNow) : { ...state, rejection };
+  return isNews ? withSubject({ ...withoutPages(state), ...withoutReports, rejection }, clusterNow) : { ...state, rejection };
 }
 
 function visiting(state: ViewState): ViewState {
@@ -227,6 +228,9 @@ function withPreview(state: ViewState, preview: Preview | undefined): ViewState 
     ? { ...state, preview }
     : withSubject({ ...withoutPages(state), preview, opened: undefined }, { kind: 'preview', problem: Math.max(0, added), selected: '' });
 }
+
+/** Leaves the levels of a folder's result and of a known route. */
+export const withoutReports = { showsResult: false, known: undefined } as const;
 
 export const clusterNow = { kind: 'cluster-now', problem: 0 } as const;
 
@@ -258,6 +262,8 @@ function withoutPath(state: ViewState): ViewState {
 function withSeenPacket(state: ViewState, walk: PacketWalk): ViewState {
   const shown = pictureOf(state).walk;
   if (state.lesson?.hidesCauses === true && shown === undefined) return state;
+  // The card of a known route already tells of this request.
+  if (state.known?.walk.span === walk.span) return state;
   // A path from the timeline, or of a view that was hidden meanwhile, has no walk.
   const showsOther = shown === undefined ? shownRequest(state) !== undefined : shown.span !== walk.span;
   const isNewer = showsOther && !state.playing;
@@ -306,6 +312,8 @@ function applyLab(state: ViewState, lab: LabState | null): ViewState {
       ...(!hasEnded && selection !== undefined && { subject: { ...selection, scene: clusterNow } }),
       opened: hasEnded ? lessonBox(state.lesson) : state.opened,
       showsSequence: state.showsSequence,
+      result: state.result,
+      showsResult: state.showsResult && !hasEnded,
       hasPorts: state.hasPorts,
       firstStep: state.firstStep,
       isClusterExpected: state.isClusterExpected,

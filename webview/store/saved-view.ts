@@ -21,6 +21,7 @@ interface SavedView {
   readonly root?: SpanId;
   readonly box?: BoxAddress;
   readonly textView?: boolean;
+  readonly showsResult?: true;
   readonly showsSequence?: true;
   readonly showsSystemPods?: true;
   /** The chosen analogy, under the name that saved views have. */
@@ -41,6 +42,7 @@ export function toSaved(state: ViewState): SavedView {
     ...(flow !== undefined && { root: flow.root }),
     ...(state.opened?.box !== undefined && state.opened.isOfLesson !== true && { box: state.opened.address }),
     textView: state.textView,
+    ...(state.showsResult && { showsResult: true }),
     ...(state.showsSequence && { showsSequence: true }),
     ...(state.showsSystemPods && { showsSystemPods: true }),
     telling: state.analogy,
@@ -62,6 +64,7 @@ export function loadSaved(value: unknown): { readonly part: Partial<ViewState>; 
   const part = {
     ...(subject === undefined ? {} : { subject }),
     ...(isBoxAddress(saved.box) && { opened: { address: saved.box, isRestored: true } }),
+    ...(saved.showsResult === true && { showsResult: true }),
     ...(saved.showsSequence === true && { showsSequence: true }),
     ...(saved.showsSystemPods === true && { showsSystemPods: true }),
     ...(typeof saved.textView === 'boolean' ? { textView: saved.textView } : {}),

@@ -1,6 +1,7 @@
 // Names what Explain is about. When that name changes, Explain closes.
 import { shownComparison } from './opened-box.ts';
 import { shownRequest } from './shown-request.ts';
+import { openReports } from './shown-result.ts';
 import { selectionOf, subjectKey } from './subject.ts';
 import type { ViewState } from './view-state.ts';
 
@@ -8,7 +9,16 @@ export function topicOf(state: ViewState): string {
   const { opened, showsLegend, requests, showsSequence } = state;
   const whatIf = opened?.whatIf && (shownComparison(opened.whatIf) === undefined ? 'fields' : 'result');
   const box = opened?.box?.address;
-  return JSON.stringify([box?.kind, box?.name, whatIf, showsLegend, requests.isOpen, showsSequence, subjectTopic(state)]);
+  return JSON.stringify([
+    box?.kind,
+    box?.name,
+    whatIf,
+    showsLegend,
+    requests.isOpen,
+    showsSequence,
+    openReports(state),
+    subjectTopic(state),
+  ]);
 }
 
 function subjectTopic(state: ViewState): unknown {

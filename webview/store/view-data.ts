@@ -7,6 +7,8 @@ import {
   labClock,
   type FaultyLines,
   type FirstStep,
+  type FolderResult,
+  type KnownPage,
   type RejectedApply,
   type RepairedFault,
   type LessonStrip,
@@ -98,6 +100,13 @@ export interface ViewData {
   /** The rejected action that a later Apply has made obsolete. That Apply is not an action if it had nothing to change. */
   readonly withdrawn?: RejectedApply['after'] | undefined;
   readonly rejection?: RejectedApply | undefined;
+  /** The result of the newest Apply Folder, and whether the user is on its level or below it. */
+  readonly result?: FolderResult | undefined;
+  readonly showsResult: boolean;
+  /** What Open has shown in place of a page, until the user leaves it. */
+  readonly known?: KnownPage | undefined;
+  /** The sentence while Open waits for pods. */
+  readonly waitingToOpen?: string | undefined;
   readonly faultyLines: FaultyLines;
   readonly firstStep: FirstStep;
   /** The editor is switching to another cluster, which hasn't begun to start yet. */
@@ -116,7 +125,20 @@ export interface ViewData {
 }
 
 export type Switches = Partial<
-  Pick<ViewData, 'showsSequence' | 'showsLegend' | 'showsEveryMessage' | 'showsSystemPods' | 'showsAllParts' | 'unfolded' | 'repaired'>
+  Pick<
+    ViewData,
+    | 'showsSequence'
+    | 'showsLegend'
+    | 'showsEveryMessage'
+    | 'showsSystemPods'
+    | 'showsAllParts'
+    | 'unfolded'
+    | 'repaired'
+    | 'result'
+    | 'showsResult'
+    | 'known'
+    | 'waitingToOpen'
+  >
 >;
 
 export const live: Cursor = { at: 'live' };
@@ -146,6 +168,7 @@ export const initialData: ViewData = {
   flows: [],
   textView: false,
   showsSequence: false,
+  showsResult: false,
   showsLegend: false,
   showsEveryMessage: false,
   showsSystemPods: false,

@@ -21,7 +21,7 @@ export function restingAnswer(view: ViewData, answer: Answer): Answer {
   const special = isCluster ? (taughtAnswer(view, answer) ?? redundantAnswer(view, answer)) : undefined;
   if (special !== undefined) return special;
   const replay = replayOffer(view);
-  const requests = entranceOffers(view) ?? [answer.offer ?? requestOffer(view)];
+  const requests = entranceOffers(view, answer);
   // The Architecture picture and the lessons are about the way of a change. Otherwise the goal is an application that answers.
   const [offer, ...others] = (
     isCluster || view.lesson !== undefined ? [replay, ...requests, nodeOffer(view)] : [...requests, replay]
@@ -109,22 +109,30 @@ function replayOffer(view: ViewData): Offer | undefined {
   return isNew && shownTab(view) === 'cluster' ? firstOffer(view.firstStep) : undefined;
 }
 
-/** A request to the Service would pass the Ingress by. */
-function entranceOffers(view: ViewData): readonly Offer[] | undefined {
-  const { entrance: object, trafficTo } = view.picture;
-  if (!object || view.lesson !== undefined) return undefined;
-  const tooltip = `Through Ingress ${nameOf(object)}`;
-  const page: Offer = { label: ACTION_NAMES.openApp, tooltip, icon: 'external', command: 'openApp', object };
+/** The offers for the main address. A request to a Service behind an Ingress would pass the Ingress by. */
+function entranceOffers(view: ViewData, answer: Answer): readonly (Offer | undefined)[] {
+  const { entrance, trafficTo } = view.picture;
+  const request = answer.offer ?? requestOffer(view);
+  if (!entrance || view.lesson !== undefined) return [request];
+  const { object } = entrance;
+  const isService = object.startsWith('services/');
+  const tooltip = `Through ${isService ? 'Service' : routeKindOf(object)} ${nameOf(object)}`;
+  const page: Offer = { label: ACTION_NAMES.openApp, tooltip, icon: 'external', command: 'openApp', object, entrance };
+  if (isService) return [request, page];
   if (trafficTo?.includes(object)) return [{ label: ACTION_NAMES.stopTraffic, tooltip, command: 'stopTraffic', object }, page];
   return [page, { label: ACTION_NAMES.sendTraffic, tooltip, command: 'sendTraffic', object }];
 }
 
-/** A Service that clients reach from outside shows most of the way. */
+function routeKindOf(object: string): string {
+  return object.startsWith('ingresses/') ? 'Ingress' : 'HTTPRoute';
+}
+
+/** To the Service with the main address. Otherwise one that clients reach from outside, which shows most of the way. */
 export function requestOffer(view: ViewData): Offer | undefined {
-  const own = view.picture.services.filter(
-    (row) => !isSystem(row) && row.name !== 'kubernetes' && row.readyEndpoints > 0 && row.clusterIp !== 'None',
-  );
-  const service = own.find(({ externalIp }) => externalIp !== '') ?? own[0];
+  const { services, entrance } = view.picture;
+  const own = services.filter((row) => !isSystem(row) && row.name !== 'kubernetes' && row.readyEndpoints > 0 && row.clusterIp !== 'None');
+  const main = own.find(({ namespace, name }) => entrance?.object === `services/${namespace}/${name}`);
+  const service = main ?? own.find(({ externalIp }) => externalIp !== '') ?? own[0];
   if (service === undefined || view.goal.at === 'past') return undefined;
   const order = { service: `${service.namespace}/${service.name}`, browser: 'page' } as const;
   const operation = shownTab(view) === 'cluster' ? { tour: order } : { packet: order };

@@ -13,10 +13,12 @@ import type { BoxScreens } from '../inside/box-screen.ts';
 import { loadBoxCode } from '../inside/load-box-code.ts';
 import { partNamed } from '../inside/named-part.ts';
 import type { RequestScreens } from '../inside/request/request-screen.ts';
+import { withResult } from '../result/result-screen.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { hidesExplanations } from '../store/hidden-explanations.ts';
 import { keepEqual } from '../store/memo.ts';
 import { shownRequest } from '../store/shown-request.ts';
+import { shownReport } from '../store/shown-result.ts';
 import { messageText } from '../store/steps.ts';
 import { shownFlow } from '../store/subject.ts';
 import type { ViewStore } from '../store/view-store.ts';
@@ -131,10 +133,11 @@ export class ClusterView extends ViewElement {
   #layOut() {
     const view = this.store.state;
     const isBrief = hidesExplanations(view) || view.showsLegend || view.requests.isOpen;
+    const isReport = shownReport(view) !== undefined;
     const layOut = (isExplained: boolean) => {
-      const layout = layOutFrame({ width: this.width, height: this.height, isExplained, isBrief });
+      const layout = layOutFrame({ width: this.width, height: this.height, isExplained, isBrief, isReport });
       const context = { view, conductor: this.conductor, size: layout.picture, explainWidth: layout.explain.width };
-      const screen = withPage(this.#screenOf(context), context);
+      const screen = withResult(withPage(this.#screenOf(context), context), context, layout.card === 'report beside');
       return { layout, screen: { ...screen, story: this.#keepStory(screen.story) } };
     };
     const result = layOut(view.isExplained);

@@ -13,6 +13,7 @@ import { count } from '../store/format.ts';
 import { hidesExplanations } from '../store/hidden-explanations.ts';
 import { boxFor } from '../store/opened-box.ts';
 import { shownOpening } from '../store/opening.ts';
+import { shownReport } from '../store/shown-result.ts';
 import { answerOf, boxOfCard, currentStep, pictureOf, selectedName, selectionOf, shownFlow } from '../store/subject.ts';
 import { shownFile, shownTab } from '../store/tabs.ts';
 import { isPast, nowOf } from '../store/view-data.ts';
@@ -44,7 +45,7 @@ export function tabScreen(context: ScreenContext, themeVersion: number): Screen 
   const sequence = hasSequence ? sequenceLevel(context) : undefined;
   const story = isHidden ? hiddenStory(view) : withFaultyField(context, subjectStory(view));
   const replay = replayCrumbs(context);
-  const opener = isHidden ? nothing : html`<kl-open .conductor=${conductor} .view=${view}></kl-open>`;
+  const opener = isHidden || shownReport(view) !== undefined ? nothing : html`<kl-open .conductor=${conductor} .view=${view}></kl-open>`;
   return {
     trail: [...replay, ...(sequence?.crumbs ?? [])],
     clock: clockOf(view),

@@ -1,7 +1,7 @@
 // The namespace `languages` of VS Code's API: it keeps the extension's diagnostics and providers, and asks them for the editor.
 import type * as api from 'vscode';
 import type { Documents } from '../files/documents.ts';
-import { Disposable, EventEmitter, type Uri } from '../values/api-values.ts';
+import { Disposable, EventEmitter, Uri } from '../values/api-values.ts';
 import { matchesGlob } from '../../host/glob.ts';
 import type { TextDocument } from '../values/text-document.ts';
 
@@ -69,6 +69,8 @@ export class Languages {
       this.#documents.setLanguage(document, languageId);
       return document;
     },
+    onDidChangeDiagnostics: (listener: (change: { readonly uris: readonly Uri[] }) => void): api.Disposable =>
+      this.onDidChangeDiagnostics((uri) => listener({ uris: [Uri.parse(uri)] })),
     getDiagnostics: (uri: Uri): api.Diagnostic[] => [...this.#collections].flatMap((collection) => collection.get(String(uri)) ?? []),
     createDiagnosticCollection: (_name?: string) => {
       const collection = new Map<string, readonly api.Diagnostic[]>();

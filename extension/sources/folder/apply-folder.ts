@@ -12,15 +12,15 @@ import { showLine } from '../../views/show-line.ts';
 import { folderTitle } from '../file-names.ts';
 import { isSameRelease, type Plan } from '../plan.ts';
 import { unsavedTexts } from '../uris.ts';
-import { whileReading, askForCluster } from './folder-questions.ts';
+import { chooseCluster } from './folder-cluster.ts';
+import { whileReading } from './folder-questions.ts';
 import { type FolderPlan, type FolderServices, type PlacedOutcome, sendPlan } from './send-plan.ts';
 import { isLearning, needKey } from '../../project/stand-in-offers.ts';
 import { refusalRemedy } from '../../editor/refusals.ts';
 import type { ActionMark } from '../../../lab-cluster/index.ts';
 import { newAction, noteUnsent } from '../../kube/editor-action.ts';
-import { suppliedSentences } from './supplied-text.ts';
-import { announceEnd } from './folder-end.ts';
-import { tryFolder } from './folder-result.ts';
+import { printsOf } from '../../project/result/file-prints.ts';
+import { showResult, showResultIfInvalid } from './folder-result.ts';
 
 interface Options {
   /** Runs when the cluster is ready. */
@@ -43,33 +43,34 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
   if (!(await app.ensureCluster())) return false;
   const plan = isBare ? read : await inEarlierNamespace(app, request, read);
   const isFirst = !isBare && !plan.steps.some(({ path }) => app.namespaces.wasApplied(host.uriOf(path)));
-  const ofCluster = isFirst ? await askForCluster(app, title, plan.cluster) : [];
-  if (ofCluster === undefined) return false;
+  const unsaved = unsavedTexts();
+  const stepPaths = plan.steps.map(({ path }) => path);
+  const prints = isBare ? {} : await printsOf(plan.paths, stepPaths);
+  const earlier = app.results.current?.request.paths[0] === request.paths[0] ? app.results.current : undefined;
+  const cluster = isFirst ? await chooseCluster(app, plan.cluster) : (earlier?.cluster ?? []);
   const hasStandIns = !isBare;
   const needs = hasStandIns ? plan.needs : [];
   const offered = isBare ? [] : await app.lab.call('offerStandIns', { needs });
   for (const need of needs) app.standInChoices.delete(needKey(need));
   const changesManifests = needs.some(({ neededBy }) => neededBy.some(({ edits }) => edits !== undefined));
-  const guesses = { matches: isBare ? [] : plan.matches, notes: [...plan.notes, ...(hasStandIns ? webhookNotes(plan) : [])] };
-  const alone = plan.isAsWritten && !changesManifests && guesses.notes.length === 0 ? options.applyAlone : undefined;
+  const notes = [...plan.notes, ...(hasStandIns ? webhookNotes(plan) : [])];
+  const alone = plan.isAsWritten && !changesManifests && notes.length === 0 ? options.applyAlone : undefined;
   if (alone === undefined && !(await confirmUpgrades(services, plan, options))) return false;
-  const lines = [...guesses.matches, ...guesses.notes, ...offered.map(({ line }) => `Stand-in: ${line}`)];
+  const lines = [...(isBare ? [] : plan.matches), ...notes, ...offered.map(({ line }) => `Stand-in: ${line}`)];
   if (alone === undefined || lines.length > 0) app.log('', `# ${title}`, ...lines.map((line) => `# ${line}`), ...plan.failures);
   const action = app.rejections.repair ?? newAction('kubectl apply', title);
   const refused = await app.lab.call('supplyProject', { needs, images: isBare ? [] : plan.images, action });
   const failures = refused.map((message) => `A stand-in was rejected: ${message}`);
   app.log(...failures);
   const finish = (isAccepted: boolean): boolean => {
-    const added = [...ofCluster, ...(failures.length === 0 ? suppliedSentences(offered) : [])];
-    const told = [...added, ...(isAccepted ? newGuesses(app, guesses) : [])].join(' ');
-    if (told !== '') void showInformation(told, SHOW_OUTPUT).then((choice) => choice !== undefined && app.showLog());
-    // The CodeLenses of a chart or an overlay show how its later changes end.
-    if (isAccepted && !isBare && (isFirst || options.applyAlone === undefined))
-      announceEnd(app, title, plan, () => tryFolder(app, { ...request, namespace: plan.namespace }));
+    // In a lesson, finding the mistakes is the learner's task. The CodeLenses of a chart or an overlay show how its later changes end.
+    if (isBare || (!isFirst && options.applyAlone !== undefined && earlier === undefined)) return isAccepted;
+    const folder = { request, earlierNamespace: plan === read ? undefined : plan.namespace, unsaved, prints, cluster };
+    void (isAccepted ? showResult : showResultIfInvalid)(app, folder);
     return isAccepted;
   };
   // New files of a folder follow its namespace, unless that is simply the current one.
-  const places = [...plan.steps.map(({ path }) => path), ...(plan.namespace === app.namespace ? [] : request.paths)];
+  const places = [...stepPaths, ...(plan.namespace === app.namespace ? [] : request.paths)];
   app.namespaces.noteApplied(
     places.map((path) => host.uriOf(path)),
     plan.namespace,
@@ -85,7 +86,7 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
   const unsent = [...plan.failures, ...failures].map(
     (line, index): PlacedOutcome => ({ ok: false, lines: [line], change: 'failed', ...(index === 0 && place && { place }) }),
   );
-  return finish(await showResult(app, request, [...unsent, ...sent], guesses.notes));
+  return finish(await showOutcomes(app, request, [...unsent, ...sent], notes));
 }
 
 export async function planFor({ projects }: App, request: ProjectRequest): Promise<FolderPlan> {
@@ -153,18 +154,7 @@ async function showRejection(app: App, request: ProjectRequest, { result, senten
   });
 }
 
-const shownGuesses = new WeakMap<App, Set<string>>();
-
-/** Their message covers the card, so it appears once, and waits for an Apply without errors. The output always has them. */
-function newGuesses(app: App, { matches, notes }: Pick<FolderPlan, 'matches' | 'notes'>): readonly string[] {
-  const images = matches.length > 1 ? [`${matches.length} images were matched with Dockerfiles.`] : matches.map((match) => `${match}.`);
-  const shown = shownGuesses.get(app) ?? new Set();
-  const sentences = [...images, ...notes].filter((sentence) => !shown.has(sentence));
-  shownGuesses.set(app, new Set([...shown, ...sentences]));
-  return sentences;
-}
-
-async function showResult(
+async function showOutcomes(
   app: App,
   request: ProjectRequest,
   outcomes: readonly PlacedOutcome[],

@@ -24,6 +24,7 @@ export async function deleteFolder(app: App, request: ProjectRequest): Promise<v
   const manifests = steps.flatMap((step) => (step.type === 'chart' ? [] : step.manifests.map(({ written }) => written)));
   const api = apiForAction(app.api, fileAction('delete', source, manifests.length));
   const sent = await deleteManifests(api, app.mapper, manifests, { source, namespace });
+  if (app.results.current?.request.paths[0] === request.paths[0]) app.results.keep(undefined);
   const unread = failures.map((line) => ({ ok: false, lines: [line], change: 'failed' as const }));
   const outcomes = [...sent.filter(({ status }) => status?.reason !== 'NotFound'), ...unread];
   app.log('', `# ${source}`, ...outcomes.flatMap(({ lines }) => lines));

@@ -74,7 +74,9 @@ export const insideContainers: readonly Step[] = [
       await codeLens(page, /\d:80/).first().waitFor();
       await openSideBar(page, 'Kubelab');
       await treeRow(page, /shop.*Service · 198\./).waitFor();
-      await runCommand(page, 'Open My App', 'shop');
+      await codeLens(page, /Open My App/)
+        .first()
+        .click();
       const address = (await webview(page, '.app-page')).getByRole('button', { name: 'Open in your browser' });
       const [browserTab] = await Promise.all([page.context().waitForEvent('page'), address.click()]);
       await browserTab.getByRole('heading', { name: 'Welcome to nginx' }).waitFor();

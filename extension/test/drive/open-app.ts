@@ -31,7 +31,7 @@ export function openApp({ hasPorts }: { readonly hasPorts: boolean }): readonly 
     await page.keyboard.press('Enter');
     await terminal.locator('.xterm-rows').filter({ hasText: 'done-0' }).waitFor();
     await runCommand(page, 'View: Toggle Panel Visibility');
-    await runCommand(page, 'Kubelab: Open My App', 'tea.example');
+    await runCommand(page, 'Kubelab: Open My App');
     const app = await webview(page, '.app-page');
     const shown = app.frameLocator('iframe');
     assert.equal(await shown.locator('h1').evaluate((heading) => getComputedStyle(heading).color), 'rgb(0, 128, 0)');

@@ -2,12 +2,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { usesSecret, webText } from '../repository.ts';
+import { card, clusterView } from './cluster-page.ts';
 import type { Step } from './step.ts';
 import { codeLens, openFile, runCommand } from './workbench-actions.ts';
 
 export const standIns: readonly Step[] = [
   {
-    name: 'Apply on a folder supplies stand-ins, and the Deployment that relies on them is marked as assumed',
+    name: 'Apply Folder supplies what is missing, ends on a card that names it, and marks the Deployment as assumed',
     async act({ page, folder }) {
       const kiosk = path.join(folder, 'kiosk');
       mkdirSync(kiosk, { recursive: true });
@@ -16,6 +17,8 @@ export const standIns: readonly Step[] = [
       writeFileSync(path.join(kiosk, 'kustomization.yaml'), 'resources: [kiosk.yaml]\n');
       await openFile(page, 'kiosk/kiosk.yaml');
       await runCommand(page, 'Apply Folder', 'kiosk');
+      const result = card(await clusterView(page), 'Looking good');
+      await result.getByText('Your real cluster must provide').waitFor();
       await codeLens(page, /≈\s1\/1/)
         .first()
         .waitFor();

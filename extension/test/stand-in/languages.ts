@@ -91,7 +91,7 @@ export class Languages {
           collection.set(String(uri), diagnostics);
           this.#diagnosticChanges.fire({ uris: [uri] });
         },
-        delete: (uri: Uri) => collection.delete(String(uri)),
+        delete: (uri: Uri) => collection.delete(String(uri)) && this.#diagnosticChanges.fire({ uris: [uri] }),
         clear: () => collection.clear(),
       });
     },

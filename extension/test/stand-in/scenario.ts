@@ -48,7 +48,7 @@ export async function withUser<T>(options: WindowOptions, act: (user: User) => P
 /** The first import of a module reads a file. Its transcript would have another order than those of later tests. */
 function loadLazyParts(): Promise<unknown> {
   return Promise.all([
-    import('../../app-page/app-panel.ts'),
+    import('../../app-page/open-entrance.ts'),
     import('../../events/events-panel.ts'),
     import('../../editor/refactor/name-uses.ts'),
     import('../../editor/refactor/save-object.ts'),

@@ -362,6 +362,10 @@ function viewText(message: ToView): string | undefined {
       return message.episode.title;
     case 'rejection':
       return message.rejection?.isEdited === false ? `${message.rejection.source}: ${message.rejection.sentence}` : undefined;
+    case 'showResult':
+      return 'of the folder';
+    case 'showKnown':
+      return message.known.title;
     case 'select':
     case 'highlight':
       return message.object;

@@ -21,7 +21,7 @@ interface DefinedAction<Command extends string> {
 }
 
 export type Resources = readonly string[] | { readonly except: readonly string[] };
-export type ObjectState = 'cordoned' | 'traffic';
+export type ObjectState = 'cordoned' | 'traffic' | 'database';
 export type ActionCommand = (typeof GROUPS)[number][number]['command'];
 
 export interface ActionSituation {
@@ -44,7 +44,7 @@ const ENTRANCES = ['services', 'ingresses', 'httproutes.gateway.networking.k8s.i
 export const TRAFFIC_TARGETS: readonly string[] = [...ENTRANCES, 'gateways.gateway.networking.k8s.io'];
 
 const USE = [
-  action('openApp', 'Open My App', 'globe', 'Show its page in a tab', { usual: ENTRANCES }),
+  action('openApp', 'Open My App', 'globe', 'Show its page in a tab', { usual: ENTRANCES, unless: 'database' }),
   action('sendPacket', 'Send Request', 'send', 'Follow a request through the cluster to a pod', { usual: ENTRANCES }),
   action('sendTraffic', 'Send Traffic', 'pulse', 'Send steady requests, and count the answers', {
     usual: TRAFFIC_TARGETS,

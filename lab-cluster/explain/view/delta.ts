@@ -47,7 +47,7 @@ export function createPictureDiffer(): PictureDiffer {
         ...(isSame(before.services, picture.services, Object.is) ? {} : { services: picture.services }),
         ...(before.problems === picture.problems ? {} : { problems: picture.problems ?? [] }),
         ...(before.assumptions === picture.assumptions ? {} : { assumptions: picture.assumptions ?? [] }),
-        ...(before.entrance === picture.entrance ? {} : { entrance: picture.entrance ?? '' }),
+        ...(before.entrance === picture.entrance ? {} : { entrance: picture.entrance ?? null }),
         ...(before.reminders === picture.reminders ? {} : { reminders: picture.reminders ?? [] }),
         ...(isSame(before.faults ?? [], picture.faults ?? [], (a, b) => a.id === b.id) ? {} : { faults: picture.faults ?? [] }),
         ...(sameData(before.machines, picture.machines) ? {} : { machines: picture.machines ?? [] }),

@@ -20,7 +20,7 @@ import type { WhySource } from '../judge/question.ts';
 import { type Why, whyOf } from '../judge/why.ts';
 import { hasFinding } from '../judge/why-types.ts';
 import type { ServiceChange } from '../../components/node/kube-proxy/decisions.ts';
-import { entrancesOf } from '../../manifests/application/entrances/entrances-of.ts';
+import { rankedEntrancesOf } from '../../manifests/application/entrances/ranked-entrances.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import { withoutSecretValues } from '../judge/hidden-secrets.ts';
 
@@ -96,7 +96,9 @@ function explainObject(source: ExplainSource, name: string): Explanation {
   // The card of these kinds has their state, and their links in its cells.
   const hasPicture = workloadOf(object) !== undefined || object.kind === 'Service' || object.kind === 'Node';
   const isolation = source.isolation(object);
-  const entrances = entrancesOf(stored);
+  const entrances = rankedEntrancesOf(stored, source.why.application()).map(({ entrance, serves }) =>
+    serves === 'database' ? { ...entrance, canOpen: false } : entrance,
+  );
   const reading = why.cause && answerForCause(object.kind, [why.cause.mistake?.name, why.cause.name]);
   return {
     ...NOTHING,

@@ -1,4 +1,7 @@
 // The row of a control loop in the picture: desired and actual state, why they differ, and whether its pods fail.
+import { controllerIn } from '../../api/networking/ingress/controllers.ts';
+import { workloadOf } from '../../manifests/application/workload.ts';
+import { runsStandIn } from '../judge/uncertainty.ts';
 import type { DaemonSet } from '../../api/apps/daemon-set/types.ts';
 import type { Deployment } from '../../api/apps/deployment/types.ts';
 import type { ReplicaSet } from '../../api/apps/replica-set/kind.ts';
@@ -57,6 +60,7 @@ export function loopRow(object: Workload, unready: ReadonlyMap<string, Unready>,
     ...health,
     reason,
     ...(hasOldPods && { hasOldPods }),
+    ...((controllerIn(workloadOf(object)?.spec.containers) !== undefined || runsStandIn(object)) && { isSupporting: true }),
   };
   rows.set(object, row);
   return row;

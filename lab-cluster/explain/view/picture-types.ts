@@ -126,6 +126,8 @@ export interface LoopRow {
   readonly isAssumed?: true;
   /** Some pods have an earlier template, even if the strategy leaves them alone. */
   readonly hasOldPods?: true;
+  /** It is an ingress controller or a stand-in, which serves the user's application but is no part of it. */
+  readonly isSupporting?: true;
 }
 
 export interface ServiceRow {
@@ -202,8 +204,8 @@ export interface Verdicts {
   readonly problems: readonly ProblemRow[];
   readonly assumptions: readonly AssumptionRow[];
   readonly parts?: readonly PartRow[] | undefined;
-  /** An Ingress that a controller serves, for a first request. */
-  readonly entrance?: string | undefined;
+  /** The main address of the user's application. In a delta, null says that it has none any more. */
+  readonly entrance?: Entrance | null | undefined;
   /** Objects that work, but wait for a remedy: a workload that runs with the old values of a ConfigMap. */
   readonly reminders?: readonly ProblemRow[] | undefined;
 }

@@ -1,8 +1,9 @@
 // Asks "why?" for the screens, and makes plain rows: what is broken, and what the simulation only assumes. Marks the picture with them.
 import type { Catalog } from '../../api/catalog.ts';
 import { type KubeObject, keyOf as nameKeyOf } from '../../api/shared/object/object.ts';
+import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { Application } from '../../manifests/application/application.ts';
-import { hasOwnBackend } from '../../manifests/application/entrances/own-backend.ts';
+import { rankedEntrances } from '../../manifests/application/entrances/ranked-entrances.ts';
 import type { Assumption } from '../../manifests/application/model-types.ts';
 import { askedObjects } from './asked-objects.ts';
 import { brokenParts } from './broken-parts.ts';
@@ -65,10 +66,9 @@ export function verdictRows(
     if (assumed.texts.length > 0 && !isLeaving(object))
       assumptions.push({ object: keyOf(object), title: `${object.kind} ${object.metadata.name}`, ...assumed });
   }
-  const served = around.ofKind('Ingress').filter((each) => valueAt(each, ['status', 'loadBalancer', 'ingress', 0]) !== undefined);
-  const entrance = served.find((each) => hasOwnBackend(application, each)) ?? served[0];
+  const { entrance } = rankedEntrances(application).find(({ serves, object }) => serves === 'page' && isServed(object)) ?? {};
   return {
-    ...(entrance && { entrance: keyOf(entrance) }),
+    ...(entrance && { entrance }),
     problems,
     assumptions,
     findings: answers.filter(({ why }) => hasFound(why)),
@@ -76,6 +76,12 @@ export function verdictRows(
     parts: parts.length === 0 ? undefined : parts,
     ...(reminders.length > 0 && { reminders }),
   };
+}
+
+/** A route needs a controller, which then writes its status. */
+function isServed(entry: KubeObject): boolean {
+  if (entry.kind === 'Service') return true;
+  return valueAt(entry, entry.kind === 'Ingress' ? ['status', 'loadBalancer', 'ingress', 0] : ['status', 'parents', 0]) !== undefined;
 }
 
 /** A risk without a cause is a recent restart, which time alone can clear. */
@@ -100,13 +106,14 @@ export function keepUnchanged(before: Verdicts, next: Verdicts): Verdicts {
   const assumptions = keepRows(before.assumptions, next.assumptions);
   const parts = next.parts && keepRows(before.parts ?? [], next.parts);
   const reminders = next.reminders && keepRows(before.reminders ?? [], next.reminders);
-  return next.entrance === before.entrance &&
+  const entrance = deepEqual(next.entrance, before.entrance) ? before.entrance : next.entrance;
+  return entrance === before.entrance &&
     reminders === before.reminders &&
     problems === before.problems &&
     assumptions === before.assumptions &&
     parts === before.parts
     ? before
-    : { ...next, problems, assumptions, parts, ...(reminders && { reminders }) };
+    : { ...next, problems, assumptions, parts, ...(entrance && { entrance }), ...(reminders && { reminders }) };
 }
 
 /** Simplified: a pod has the mark of its workload, also while it runs an earlier template. */

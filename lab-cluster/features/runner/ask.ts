@@ -4,9 +4,10 @@ import { valueAt } from '../../api/shared/schema/field-path.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { RequestEnds, ROUTE_PLURALS } from '../../cluster/observe/requests/request-ends.ts';
 import type { LoggedRequest } from '../../components/network/logged-request.ts';
+import { workloadsBehind } from '../../manifests/application/entrances/ranked-entrances.ts';
 import { itemsAt } from '../../manifests/project/release.ts';
 import { GRADES, gradeOf, requestOf } from './answers.ts';
-import { type Probe, readyPodOf, workloadsBehind } from './probes.ts';
+import { type Probe, readyPodOf } from './probes.ts';
 import { type Answer, answersTo } from './requests.ts';
 
 /** A program can make calls after its answer. They must not meet what the caller does next. */

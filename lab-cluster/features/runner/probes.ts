@@ -13,6 +13,7 @@ import { workloadState } from '../../explain/judge/settled/workload-state.ts';
 import type { Address } from '../../manifests/application/addresses.ts';
 import type { Application } from '../../manifests/application/application.ts';
 import { entrancesOf } from '../../manifests/application/entrances/entrances-of.ts';
+import { workloadsBehind } from '../../manifests/application/entrances/ranked-entrances.ts';
 import { addressLink, allAddressesOf } from '../../manifests/application/links/address-link.ts';
 import { type ClientLogin, loginAt } from '../../manifests/application/logins.ts';
 import { grouped, kindKeyOf, type Surroundings } from '../../manifests/application/surroundings.ts';
@@ -121,10 +122,6 @@ function entriesIn(objects: readonly KubeObject[], model: Application): readonly
 function isSwitchedOff(service: Service, model: Application): boolean {
   const servers = workloadsBehind(service, model);
   return servers.length > 0 && servers.every(({ object }) => workloadState(object) === 'off');
-}
-
-export function workloadsBehind(service: Service, model: Application): readonly Workload[] {
-  return model.linksOf(service).flatMap(({ targets }) => targets.flatMap((target) => workloadOf(target) ?? []));
 }
 
 /** Whether the user's own workload answers there, or a route that only redirects. A stand-in's answer says nothing about the application. */

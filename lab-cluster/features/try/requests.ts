@@ -8,6 +8,8 @@ import type { LoggedRequest } from '../../components/network/request-log.ts';
 import { chainOf } from '../../explain/judge/cause.ts';
 import { isOfRedirect } from '../../explain/judge/request/redirects.ts';
 import type { Ruled } from '../../explain/judge/settled/ruling.ts';
+import type { Application } from '../../manifests/application/application.ts';
+import { rankedEntrancesOf } from '../../manifests/application/entrances/ranked-entrances.ts';
 import { servingController } from '../../manifests/application/ingress-controller.ts';
 import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import { hasFinding, type Why } from '../../explain/judge/why-types.ts';
@@ -51,16 +53,21 @@ export function sendRequests(
   const causes = [...known];
   // A client can have several databases, so one refused login does not explain another.
   const logins: Found[] = [];
-  const requests = new Map<string, RequestResult>();
+  const requests = new Map<string, { readonly result: RequestResult; readonly rank: number }>();
   for (const [probe, reply] of ask(cluster, mainProbes([...whys.keys()], cluster).filter(isWanted))) {
     if (probe.type === 'call') logins.push(...refusedLogin(trial, probe, reply, causes));
     else if (requestOf(reply).loss?.type !== 'noController') {
       const result = { entry: objectNameOf(probe.object), url: urlOf(probe, reply), answer: answerOf(probe, reply) };
       const judged = judge({ trial, answers, probe, reply, why: whys.get(probe.object) as Why, url: result.url }, causes);
-      requests.set(`${nameKey(result.entry)} ${result.url}`, { ...result, result: judged });
+      requests.set(`${nameKey(result.entry)} ${result.url}`, { result: { ...result, result: judged }, rank: rankOf(probe, live) });
     }
   }
-  return { requests: [...requests.values()], causes: [...causes.slice(known.length), ...logins] };
+  const ranked = [...requests.values()].toSorted((a, b) => a.rank - b.rank);
+  return { requests: ranked.map(({ result }) => result), causes: [...causes.slice(known.length), ...logins] };
+}
+
+function rankOf({ object, entrance }: EntranceProbe, model: Application): number {
+  return rankedEntrancesOf(object, model).find((each) => each.entrance.label === entrance.label)?.rank ?? 0;
 }
 
 interface Asked {

@@ -187,7 +187,7 @@ function causeItem({ type, name, text, advice, places, objects, madeUp }: TryCau
   return advice === '' ? lines : [...lines, { lead: [piece('    → ', 'good')], body: [piece(advice)] }];
 }
 
-function assumedTexts({ imageMatches, unknownImages, storedKinds, assumptions }: TryReport, width: number): readonly string[] {
+export function assumedTexts({ imageMatches, unknownImages, storedKinds, assumptions }: TryReport, width: number): readonly string[] {
   const list = (start: string, names: readonly string[]): readonly string[] =>
     names.length === 0 ? [] : [`${start}${fitted(names, width - start.length - 1)}.`];
   const images = width === Infinity ? unknownImages : [...new Set(unknownImages.map((image) => image.replace(/^.*\/|[:@][^/]*$/g, '')))];
@@ -203,7 +203,7 @@ function isGood({ result }: { readonly result: Result }): boolean {
   return result === 'works' || result === 'assumed';
 }
 
-function countUp({ workloads, notRun }: TryReport): number {
+export function countUp({ workloads, notRun }: TryReport): number {
   const idle = new Set(notRun.map(nameKey));
   return workloads.filter((workload) => isGood(workload) && !idle.has(nameKey(workload))).length;
 }

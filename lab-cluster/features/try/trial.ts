@@ -1,23 +1,15 @@
 // The state of one try: the files, their model, and the cluster that runs them.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../api/shared/schema/field-path.ts';
-import type { Application } from '../../manifests/application/application.ts';
 import type { ObjectName } from '../../manifests/application/model-types.ts';
 import { stringAt } from '../../clients/kubectl/values.ts';
-import type { Need } from '../../manifests/project/needs/need-types.ts';
 import type { Release, ReleasePart } from '../../manifests/project/release.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { objectNameOf } from '../../manifests/application/object-names.ts';
 import type { Found } from './finding.ts';
-import type { FileLine, TryRequest } from './try-types.ts';
+import type { FileLine, Written } from './try-types.ts';
 
-export interface Written {
-  readonly request: TryRequest;
-  readonly release: Release;
-  /** Of the files, without any stand-in. */
-  readonly model: Application;
-  readonly needs: readonly Need[];
-}
+export type { Written };
 
 export interface Trial extends Written {
   readonly cluster: Cluster;

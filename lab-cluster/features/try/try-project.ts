@@ -41,7 +41,7 @@ export async function tryProject(request: TryRequest): Promise<TryResult> {
   await runner.run({ skipCommands: () => skipUnjudgedCommands(trial, runner) });
   await progress('sending requests');
   const until = request.until && { condition: request.until.text, isMet: runner.hasMetGoal };
-  return { type: 'report', report: reportOf(trial, { room, ...(until && { until }) }), cluster, roots: runner.api.inputs };
+  return { type: 'report', report: reportOf(trial, { room, ...(until && { until }) }), written: trial, cluster, roots: runner.api.inputs };
 }
 
 /** The editor offers the same stand-ins. */

@@ -1,6 +1,9 @@
 // What a caller asks of a try, and the report that it gets. The report is plain data, and `--format json` prints it.
 import type { SpanId } from '../../base/sim/sim.ts';
 import type { ObjectName } from '../../manifests/application/model-types.ts';
+import type { Application } from '../../manifests/application/application.ts';
+import type { Need } from '../../manifests/project/needs/need-types.ts';
+import type { Release } from '../../manifests/project/release.ts';
 import type { Room } from '../../manifests/project/needs/room.ts';
 import type { Project } from '../../manifests/project/project-types.ts';
 import type { MadeUpValue } from '../../manifests/project/values/made-up-uses.ts';
@@ -19,10 +22,25 @@ export interface TryRequest extends RunOptions {
   readonly showPath: (path: string) => string;
 }
 
+/** The files of a try. */
+export interface Written {
+  readonly request: TryRequest;
+  readonly release: Release;
+  /** Of the files, without any stand-in. */
+  readonly model: Application;
+  readonly needs: readonly Need[];
+}
+
 export type TryResult =
   | { readonly type: 'refused'; readonly errors: readonly string[] }
   /** `roots`: the first span of each write of the user's objects. */
-  | { readonly type: 'report'; readonly report: TryReport; readonly cluster: Cluster; readonly roots: readonly SpanId[] };
+  | {
+      readonly type: 'report';
+      readonly report: TryReport;
+      readonly written: Written;
+      readonly cluster: Cluster;
+      readonly roots: readonly SpanId[];
+    };
 
 export interface TryReport {
   readonly outcome: 'passed' | 'failed' | 'not-judged';
@@ -31,6 +49,7 @@ export interface TryReport {
   readonly applications: readonly string[];
   readonly objects: number;
   readonly workloads: readonly WorkloadResult[];
+  /** That to the main address first. */
   readonly requests: readonly RequestResult[];
   readonly causes: readonly TryCause[];
   /** A sentence for each image that a Dockerfile of the project builds. */

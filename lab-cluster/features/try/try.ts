@@ -6,11 +6,17 @@ import { missingNeeds, supplyNeeds } from '../runner/supply.ts';
 import { needsToTry, tryProject } from './try-project.ts';
 import { readWithDependencies } from './with-dependencies.ts';
 import { needsAlone } from './local-needs.ts';
+import { projectResult } from './project-result.ts';
+import { knownRoute } from '../runner/known-route.ts';
+import { namedDatabases } from '../runner/named-databases.ts';
 
 export const trying = {
   readWithDependencies,
   tryProject,
   screenLines,
+  projectResult,
+  knownRoute,
+  namedDatabases,
   needsToTry,
   needsAlone,
   missingNeeds,

@@ -41,7 +41,8 @@ export const projectVersions = defineMethod({
 export const projectPlan = defineMethod({
   name: 'projectPlan',
   params: { ...named, images: imageList },
-  run: (lab, params) => ask(lab, params, (project) => loadFolders().planOf(project, params.images)),
+  run: (lab, params) =>
+    ask(lab, params, (project) => ({ ...loadFolders().planOf(project, params.images), paths: [...project.noted.paths] })),
 });
 
 export const projectTry = defineMethod({

@@ -137,6 +137,7 @@ import { memo } from './memo.ts';
 import { openLink } from './open-link.ts';
 import { saveSessionTo } from './save-session-to.ts';
 import { endAction } from './end-action.ts';
+import { entrances, entranceState, tryEntrance } from './entrances.ts';
 import { createKindCluster, offerKindCluster } from './kind-cluster.ts';
 import { whatIfFields } from './what-if-fields.ts';
 import { beginWhatIf } from './begin-what-if.ts';
@@ -252,6 +253,9 @@ export const methods = [
   cancelWhatIf,
   endAction,
   offerKindCluster,
+  entrances,
+  entranceState,
+  tryEntrance,
   createKindCluster,
   episode,
   flow,

@@ -15,8 +15,6 @@ import type { Stage } from '../../features/try/order.ts';
 import type { ImageDefinition } from '../../index.ts';
 import { notesOf, shortErrors } from './notes.ts';
 import { type WantedCluster, wantedCluster } from './wanted-cluster.ts';
-import type { Entrance } from '../../pictures/request/entrance-types.ts';
-import { mainEntrance } from './main-entrance.ts';
 import { namesOf } from '../../clients/kubectl/manifest-names.ts';
 import type { ManifestNames } from '../../clients/kubectl/resources.ts';
 
@@ -29,7 +27,6 @@ export interface ProjectPlan {
   readonly matches: readonly string[];
   readonly notes: readonly string[];
   readonly objects: readonly ManifestNames[];
-  readonly entrance: Entrance | undefined;
   readonly cluster: WantedCluster | undefined;
   /** Whether helm or kubectl alone would send the same, if the cluster lacks nothing. */
   readonly isAsWritten: boolean;
@@ -75,7 +72,6 @@ export function planOf(project: Project, userImages: readonly ImageDefinition[])
     images,
     notes,
     objects: model.around.objects.map(namesOf),
-    entrance: mainEntrance(model),
     cluster: wantedCluster(project, model),
     steps: release.parts.flatMap((part) => stepOf(part, root, changed) ?? []),
     matches: project.images().matches.flatMap((match) => (used.includes(JSON.stringify(match.image)) ? [matchText(match, root)] : [])),

@@ -7,7 +7,7 @@ export interface Entrance {
   readonly label: string;
   /** The name of the port, or the Services behind the rule. */
   readonly detail: string;
-  /** False for a port that is not TCP. */
+  /** False for a port that is not TCP. The cluster view also gets false for a database. */
   readonly canOpen: boolean;
   readonly request: EntranceRequest;
 }

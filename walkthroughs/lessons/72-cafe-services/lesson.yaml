@@ -52,7 +52,7 @@ tasks:
       - The API and the store cannot be reached from outside.
       - Deleted pods of the API and the store are replaced, and ordering then works again.
 
-      Run `kubectl apply -f k8s`, click **Open My App**, choose `cafe`, and order your first coffee.
+      Run `kubectl apply -f k8s`, click **Open My App**, and order your first coffee.
     goals:
       - title: One pod runs the store, and at least two run the API
         rehearse: [{ runs: [store], atMost: 1 }, { runs: [api], atLeast: 2 }]

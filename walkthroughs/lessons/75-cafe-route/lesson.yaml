@@ -47,7 +47,7 @@ tasks:
       - The Service `cafe` stays, but is no longer open to the outside.
       - Only the API's pods can connect to the store. The page cannot, nor can any other pod, in any namespace.
 
-      After you apply the files, click **Open My App**, and choose the route.
+      After you apply the files, click **Open My App**. It now goes through your route.
     goals:
       - title: The page answers at cafe.example
         rehearse:

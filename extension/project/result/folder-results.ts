@@ -1,0 +1,143 @@
+// Keeps the result of the newest Apply Folder with its cluster. It feeds the card and Problems, and notices when the files change.
+import { host } from '#host';
+import type { ProjectRequest } from '../../../lab-cluster/manifests/project/project-types.ts';
+import type { FolderResult, ResultWish } from '../../../webview/protocol.ts';
+import { hasPath } from '../../host/places.ts';
+import { textOf } from '../../lab/errors.ts';
+import type { LabClient } from '../../lab/lab-client.ts';
+import { showError, showWarning } from '../../notifications.ts';
+import type { SourceSupport } from '../../sources/source-support.ts';
+import { pathOf } from '../../sources/uris.ts';
+import type { ClusterView } from '../../views/cluster-view.ts';
+import type { Columns } from '../../layout/editor-columns.ts';
+import { showLine } from '../../views/show-line.ts';
+import { vscode } from '../../vscode.ts';
+import { applyFix } from './apply-fix.ts';
+import { affectedBy, type FilePrints, printOf } from './file-prints.ts';
+import { ResultDiagnostics } from './result-diagnostics.ts';
+
+export interface KeptResult extends Omit<FolderResult, 'isOutdated'> {
+  /** Apply again repeats it. */
+  readonly request: ProjectRequest;
+  readonly prints: FilePrints;
+  /** The cluster's revision and time at the end of the Apply. */
+  readonly revision: number;
+  readonly appliedMs: number;
+}
+
+interface Services {
+  readonly lab: LabClient;
+  readonly clusterView: ClusterView;
+  readonly columns: Columns;
+  readonly sources: SourceSupport;
+}
+
+const MEMO = 'folderResult';
+
+export class FolderResults implements vscode.Disposable {
+  readonly #services: Services;
+  readonly #subscriptions: vscode.Disposable;
+  #kept: KeptResult | undefined;
+  /** The keys of `prints` that differ now. */
+  #changed = new Set<string>();
+  /** Both exist only while there is a result. */
+  #watching: vscode.Disposable | undefined;
+  #diagnostics: ResultDiagnostics | undefined;
+
+  constructor(services: Services) {
+    this.#services = services;
+    this.#subscriptions = vscode.Disposable.from(
+      // A call fails only if the cluster has ended.
+      services.lab.onOtherHistory(() => void this.#restore().catch(() => undefined)),
+      services.clusterView.results.onWish((wish) => void this.#follow(wish).catch((error: unknown) => showError(textOf(error)))),
+    );
+  }
+
+  get current(): KeptResult | undefined {
+    return this.#kept;
+  }
+
+  /** A result that is still being checked is not saved, because nothing would finish it after a reload. */
+  keep(result: KeptResult | undefined): void {
+    const entries = result === undefined || result.state.type === 'checking' ? [] : [result];
+    this.#services.lab.call('memo', { name: MEMO, entries }).catch(() => undefined);
+    this.#use(result);
+  }
+
+  dispose(): void {
+    this.#kept = undefined;
+    this.#stopWatching();
+    this.#subscriptions.dispose();
+  }
+
+  async #restore(): Promise<void> {
+    const { lab } = this.#services;
+    if (this.#kept !== undefined) this.#use(undefined);
+    if (!lab.isRunning) return;
+    const [saved] = (await lab.call('memo', { name: MEMO })) as readonly KeptResult[];
+    if (saved === undefined || this.#kept !== undefined) return;
+    // A rewind may have gone back to before the Apply.
+    if (saved.revision > (lab.state?.revision ?? 0)) this.keep(undefined);
+    else this.#use(saved);
+  }
+
+  #use(result: KeptResult | undefined): void {
+    if (result?.prints !== this.#kept?.prints) this.#changed = new Set();
+    this.#kept = result;
+    if (result === undefined) this.#stopWatching();
+    else this.#watching ??= this.#watch();
+    this.#publish();
+    void this.#compare(Object.keys(result?.prints ?? {}));
+  }
+
+  #publish(): void {
+    const { clusterView } = this.#services;
+    if (this.#kept === undefined) return clusterView.results.note(undefined);
+    const { title, command, cluster, state } = this.#kept;
+    (this.#diagnostics ??= new ResultDiagnostics()).show(state.type === 'done' ? state.result.findings : [], this.#changed);
+    clusterView.results.note({ title, command, cluster, state, isOutdated: this.#changed.size > 0 });
+  }
+
+  #watch(): vscode.Disposable {
+    const note = (uri: vscode.Uri): void => void (hasPath(uri) && this.#compare(affectedBy(pathOf(uri), this.#kept?.prints ?? {})));
+    const watcher = vscode.workspace.createFileSystemWatcher('**');
+    return vscode.Disposable.from(
+      watcher,
+      watcher.onDidCreate(note),
+      watcher.onDidChange(note),
+      watcher.onDidDelete(note),
+      vscode.workspace.onDidChangeTextDocument(({ document }) => note(document.uri)),
+      vscode.workspace.onDidCloseTextDocument(({ uri }) => note(uri)),
+    );
+  }
+
+  #stopWatching(): void {
+    this.#watching?.dispose();
+    this.#diagnostics?.dispose();
+    [this.#watching, this.#diagnostics] = [undefined, undefined];
+  }
+
+  async #compare(paths: readonly string[]): Promise<void> {
+    const prints = this.#kept?.prints;
+    const now = await Promise.all(paths.map(printOf));
+    if (prints === undefined || prints !== this.#kept?.prints) return;
+    const flipped = paths.filter((path, index) => (now[index] !== prints[path]) !== this.#changed.has(path));
+    for (const path of flipped) if (!this.#changed.delete(path)) this.#changed.add(path);
+    if (flipped.length > 0) this.#publish();
+  }
+
+  async #follow(wish: ResultWish): Promise<void> {
+    const { columns, sources } = this.#services;
+    if (this.#kept === undefined) return;
+    const { request, state } = this.#kept;
+    if (wish.do === 'applyAgain') return sources.load().applyAgain(request);
+    const finding = state.type === 'done' ? state.result.findings[wish.finding] : undefined;
+    if (wish.do === 'showLine') {
+      const place = finding?.places[wish.place];
+      return place && showLine(host.uriOf(place.path), place.line, await columns.forFiles());
+    }
+    if (finding?.fix === undefined) return;
+    if (await applyFix(finding.fix, await columns.forFiles())) return sources.load().applyAgain(request);
+    void showWarning(`${finding.places[0]?.file} has changed, so the fix no longer fits. Apply the folder again.`);
+  }
+}

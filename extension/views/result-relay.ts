@@ -1,0 +1,59 @@
+// Passes the result of Apply Folder, and the progress of Open, between the extension and the cluster view's page.
+import type { FolderResult, KnownPage, ResultWish, ToView } from '../../webview/protocol.ts';
+import { Emitter } from '../lab/emitter.ts';
+
+interface Page {
+  /** Reaches the page only if it is listening. */
+  post(message: ToView): void;
+  /** Also opens the view, and waits for its page. */
+  deliver(message: ToView): void;
+}
+
+export class ResultRelay {
+  readonly #page: Page;
+  readonly #changes = new Emitter<void>();
+  readonly #wishes = new Emitter<ResultWish>();
+  #result: FolderResult | undefined;
+  #waitingText: string | undefined;
+
+  readonly onChange = this.#changes.event;
+  /** Fires when the user clicks a button or a line of the result. */
+  readonly onWish = this.#wishes.event;
+
+  constructor(page: Page) {
+    this.#page = page;
+  }
+
+  get result(): FolderResult | undefined {
+    return this.#result;
+  }
+
+  note(result: FolderResult | undefined): void {
+    this.#result = result;
+    this.#page.post({ type: 'folderResult', result });
+    this.#changes.fire();
+  }
+
+  /** Call this when the page has loaded. */
+  postAgain(): void {
+    if (this.#result !== undefined) this.#page.post({ type: 'folderResult', result: this.#result });
+  }
+
+  take(wish: ResultWish): void {
+    this.#wishes.fire(wish);
+  }
+
+  show(): void {
+    this.#page.deliver({ type: 'showResult' });
+  }
+
+  /** `text` says what Open is waiting for. */
+  noteWaiting(text: string | undefined): void {
+    if (text !== this.#waitingText) this.#page.post({ type: 'waitingToOpen', text });
+    this.#waitingText = text;
+  }
+
+  showKnown(known: KnownPage): void {
+    this.#page.deliver({ type: 'showKnown', known });
+  }
+}

@@ -1,0 +1,110 @@
+// Tests what the card of a folder's result says and offers, and the ways to it and back.
+import { expect, test } from 'vitest';
+import type { ClusterPicture, ProblemRow } from '../../lab-cluster/index.ts';
+import type { ProjectResult, ResultFinding } from '../../lab-cluster/pictures/result-types.ts';
+import type { FolderResult } from '../protocol.ts';
+import { button, click, pass, texts } from '../testing/browser.ts';
+import { openView, type ViewOptions, withPicture } from '../testing/open-view.ts';
+import { smallScene } from '../testing/pictures.ts';
+
+const entrance = { object: 'ingresses/shop/web', label: 'shop.example/', detail: 'web', canOpen: true, request: { path: '/' } };
+const healthy: ProjectResult = {
+  outcome: 'passed',
+  workloads: { up: 1, all: 1 },
+  addresses: [{ entrance, text: 'http://shop.example/', note: '', isBroken: false }],
+  findings: [],
+  needs: [{ label: 'Routing', texts: ['an ingress controller of the class `nginx`'] }],
+  caveats: ['ingress-nginx was retired.'],
+  assumedImages: ['shop/web:1'],
+  assumptions: [],
+  leftOut: [],
+};
+const mistake: ResultFinding = {
+  type: 'mistake',
+  name: 'selector-matches-nothing',
+  text: 'Service web has no endpoints: no pod has the label app=<b>wbe</b>.',
+  advice: 'Correct the selector',
+  places: [{ path: '/app/web.yaml', file: 'web.yaml', line: 7, columns: [4, 12] }],
+  objects: [{ kind: 'Service', namespace: 'shop', name: 'web' }],
+};
+const fix = { title: 'Correct the selector', path: '/app/web.yaml', line: 7, before: ['    app: wbe'], after: ['    app: web'] };
+const problem: ProblemRow = {
+  object: 'services/shop/web',
+  title: 'Service web',
+  mistake: mistake.name,
+  path: ['spec', 'selector'],
+  state: 'has no endpoints',
+  because: 'no pod has its label',
+  repair: '',
+  isNew: false,
+};
+
+function folderWith(part: Partial<ProjectResult>, isOutdated = false): FolderResult {
+  return { title: 'k8s/', command: 'kubelab try k8s', cluster: [], isOutdated, state: { type: 'done', result: { ...healthy, ...part } } };
+}
+
+async function open(result: FolderResult, rows: Partial<ClusterPicture> = {}, options: ViewOptions = {}) {
+  const view = await openView(withPicture(smallScene, rows), { width: 510, height: 660, tab: 'none', ...options });
+  await view.receive({ type: 'folderResult', result });
+  if (options.saved === undefined) await view.receive({ type: 'showResult' });
+  view.sent();
+  return view;
+}
+
+const sentence = () => texts('.card-sentence')[0];
+const blueButtons = () => texts('.card .primary');
+
+test('without findings, Open has the blue button, and the card names the retired controller and the assumed image', async () => {
+  const view = await open(folderWith({}));
+  expect([sentence(), blueButtons()]).toEqual(['Looking good! We found no mistakes.', ['Open']]);
+  expect(texts('.report-body').join()).toMatch(/must provide.*ingress-nginx was retired.*can’t run shop\/web:1/s);
+  await click(button('Open'));
+  expect(view.sent()).toEqual([{ type: 'enter', command: 'openApp', object: entrance.object, entrance }]);
+  await view.receive({ type: 'waitingToOpen', text: 'Waiting for the pods of web to start…' });
+  expect(texts('.card [role=status]').join()).toContain('Waiting for the pods of web');
+});
+
+test.each([
+  ['a certain fix', { ...mistake, fix }, 'Fix and apply', { do: 'fix', finding: 0 }],
+  ['no certain fix', mistake, 'Go to line', { do: 'showLine', finding: 0, place: 0 }],
+])('a mistake with %s has the blue button, and appears once although the cluster has it too', async (_, finding, label, wish) => {
+  const view = await open(folderWith({ outcome: 'failed', findings: [finding] }), { problems: [problem] });
+  expect([sentence(), blueButtons()]).toEqual(['We found one mistake.', [label]]);
+  expect(texts('.report-part:is(.mistake,.live)')).toEqual([expect.stringContaining('app=<b>wbe</b>')]);
+  await click(button(label));
+  expect(view.sent()).toEqual([{ type: 'resultWish', wish }]);
+});
+
+test.each<[string, Partial<ProjectResult>, readonly ProblemRow[], string]>([
+  ['one warning', { findings: [{ ...mistake, type: 'warning' }] }, [problem], 'Your app starts, but one warning needs a look.'],
+  ['a problem that only the cluster has', {}, [problem], 'Something in your cluster isn’t working right now.'],
+  ['a failure that cannot be judged', { outcome: 'not-judged' }, [], 'We can’t tell whether your app works.'],
+  ['two mistakes', { findings: [mistake, mistake] }, [], 'We found 2 mistakes.'],
+])('with %s, the sentence does not say that all is well', async (_, part, problems, expected) => {
+  await open(folderWith(part), { problems });
+  expect(sentence()).toBe(expected);
+});
+
+test('after an edit it offers Apply again, and no longer the fix', async () => {
+  const view = await open(folderWith({ findings: [{ ...mistake, fix }] }, true));
+  expect([sentence(), texts('.report-button')]).toEqual(['Your files have changed.', ['Apply again', 'Open']]);
+  await click(button('Apply again'));
+  expect(view.sent()).toEqual([{ type: 'resultWish', wish: { do: 'applyAgain' } }]);
+});
+
+test('Back leads from a selection to the result, and the resting card leads there again', async () => {
+  const view = await open(folderWith({}));
+  view.conductor.selectObject('deployments/shop/web');
+  await pass(100);
+  expect(texts('.trail .crumb')).toEqual(['Application', 'Folder k8s']);
+  await click(button('Back'));
+  expect(sentence()).toContain('Looking good');
+  await click(button('Back'));
+  await click(button('Result of k8s/'));
+  expect(sentence()).toContain('Looking good');
+});
+
+test('a page that is loaded again returns to the result', async () => {
+  await open(folderWith({}), {}, { saved: { showsResult: true } });
+  expect(sentence()).toContain('Looking good');
+});

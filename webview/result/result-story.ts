@@ -1,0 +1,46 @@
+// The one sentence of a folder's result. It never says that all is well beside a picture that shows a problem.
+import { counted } from '../../lab-cluster/base/text/phrases.ts';
+import { isNamedBy } from '../../lab-cluster/pictures/result-problems.ts';
+import type { ProjectResult, ResultFinding } from '../../lab-cluster/pictures/result-types.ts';
+import type { Story } from '../frame/story.ts';
+import type { FolderResult } from '../protocol.ts';
+import type { ViewData } from '../store/view-data.ts';
+import type { Notice } from '../stories/notices/notice.ts';
+import { noticesOf } from '../stories/notices/notices.ts';
+
+/** The problems of the running cluster that no finding names. */
+export function otherProblems(view: ViewData, findings: readonly ResultFinding[]): readonly Notice[] {
+  const named = new Set(view.picture.problems?.filter((row) => isNamedBy(findings, row)).map(({ object }) => object));
+  return noticesOf(view).filter(({ isRefusal, object, manifest }) => isRefusal !== true && !named.has(object) && !named.has(manifest));
+}
+
+export function resultStory({ state, isOutdated }: FolderResult, others: readonly Notice[]): Story {
+  if (isOutdated) return story('plain', { icon: 'edit' }, 'Your files have changed.');
+  if (state.type === 'checking') return story('plain', { icon: 'clock' }, 'Your files are applied. We’re checking whether they work…');
+  if (state.type === 'untried') return story('waiting', { icon: 'warning' }, 'Your files are applied, but we couldn’t check them.');
+  const { result } = state;
+  const count = (wanted: ResultFinding['type']): number => result.findings.filter(({ type }) => type === wanted).length;
+  const doubt = (sentence: string): Story => story('waiting', { icon: 'warning' }, sentence);
+  if (count('mistake') > 0) return story('bad', { icon: 'broken' }, mistakeSentence(count('mistake'), result));
+  if (others.length > 0) return story('bad', { icon: 'broken' }, 'Something in your cluster isn’t working right now.');
+  if (result.workloads.all === 0) return story('plain', { icon: 'file' }, 'Your files are applied, but they have no workload to run.');
+  if (result.outcome !== 'passed') return doubt('We can’t tell whether your app works.');
+  const warnings = count('warning') === 1 ? 'one warning needs' : `${count('warning')} warnings need`;
+  if (count('warning') > 0)
+    return doubt(`${result.workloads.up > 0 ? 'Your app starts' : 'Your files are applied'}, but ${warnings} a look.`);
+  if (result.workloads.up === 0) return story('plain', { icon: 'clock' }, 'We found no mistakes, but nothing has run yet.');
+  return story('ok', { icon: 'check' }, 'Looking good! We found no mistakes.');
+}
+
+function mistakeSentence(count: number, { addresses }: ProjectResult): string {
+  if (count > 1) return `We found ${counted(count, 'mistake')}.`;
+  const [broken, second] = addresses.filter(({ isBroken }) => isBroken);
+  if (broken === undefined) return 'We found one mistake.';
+  const { path = '/' } = broken.entrance.request;
+  if (addresses.every(({ isBroken }) => isBroken)) return 'One mistake keeps your app from working.';
+  return second === undefined && path !== '/' ? `One mistake keeps ${path} from working.` : 'One mistake breaks a part of your app.';
+}
+
+function story(tone: Story['tone'], sign: Story['sign'], sentence: string): Story {
+  return { tone, sign, sentence, offers: [] };
+}
