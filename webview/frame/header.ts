@@ -5,7 +5,7 @@ import { withShortNames } from '../../lab-cluster/pictures/legend/short-names.ts
 import type { Conductor } from '../store/conductor.ts';
 import { troubledTabs } from '../store/current-problem.ts';
 import { minutes } from '../store/format.ts';
-import { shownFile, shownTab } from '../store/tabs.ts';
+import { shownFile, shownTab, tabBeforePicture } from '../store/tabs.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
@@ -27,7 +27,7 @@ function spokenClock({ lab }: ViewState) {
 
 function tabs(view: ViewState, conductor: Conductor): TemplateResult {
   const hasCluster = view.lab?.phase === 'running' && view.hasPicture;
-  const picture = hasCluster ? shownTab(view) : 'cluster';
+  const picture = hasCluster ? shownTab(view) : tabBeforePicture(view);
   const shown = shownFile(view) === undefined ? picture : 'file';
   return tabList(shown, troubledTabs(view), conductor.chooseTab, { hasFile: view.lesson?.file !== undefined });
 }

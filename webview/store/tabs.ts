@@ -1,4 +1,5 @@
 // Decides which of the two pictures is on screen. The user's choice always wins.
+import type { LabState } from '../../lab-cluster/host/protocol.ts';
 import type { FileShape, LessonStrip, Tab } from '../protocol.ts';
 
 export interface Tabs {
@@ -17,6 +18,14 @@ export const firstTabs: Tabs = { tab: 'application', isChosen: false, isVisiting
 
 export function shownTab({ tabs, preview }: { readonly tabs: Tabs; readonly preview: unknown }): Tab {
   return preview !== undefined ? 'application' : tabs.isVisiting ? 'cluster' : tabs.tab;
+}
+
+/** A cluster that the user starts here comes up in the Architecture picture. Otherwise the tab that will follow is shown at once. */
+export function tabBeforePicture(
+  view: Parameters<typeof shownTab>[0] & { readonly lab: LabState | null | undefined; readonly isClusterExpected: boolean },
+): Tab {
+  const { lab, isClusterExpected } = view;
+  return isClusterExpected || lab === undefined || lab?.phase === 'running' ? shownTab(view) : 'cluster';
 }
 
 export function shownFile(view: Parameters<typeof shownTab>[0] & { readonly lesson: LessonStrip | undefined }): FileShape | undefined {

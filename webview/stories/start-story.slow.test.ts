@@ -47,4 +47,5 @@ test('while the editor switches to another cluster, the card says that it is sta
   await view.receive({ type: 'emptyState', state: { firstStep: { kind: 'openSample' }, isClusterExpected: true } });
   await view.receive({ type: 'state', state: null });
   expect(texts('.card-sentence')).toEqual(['Your cluster is starting.']);
+  expect(texts('kl-architecture'), 'the Application picture will follow').toEqual([]);
 });

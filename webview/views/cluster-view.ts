@@ -21,6 +21,7 @@ import { shownRequest } from '../store/shown-request.ts';
 import { shownReport } from '../store/shown-result.ts';
 import { messageText } from '../store/steps.ts';
 import { shownFlow } from '../store/subject.ts';
+import { tabBeforePicture } from '../store/tabs.ts';
 import type { ViewStore } from '../store/view-store.ts';
 import { startStory } from '../stories/start-story.ts';
 import { icon } from '../theme/icons.ts';
@@ -148,7 +149,7 @@ export class ClusterView extends ViewElement {
     const { view, size } = context;
     if (view.preview !== undefined) return previewScreen(context, view.preview, this.themeVersion);
     if (view.lab?.phase === 'running' && view.hasPicture) return this.#innerScreen(context) ?? tabScreen(context, this.themeVersion);
-    return startScreen(startStory(view), this.hasElements ? architecture(view, size) : nothing);
+    return startScreen(startStory(view), this.hasElements && tabBeforePicture(view) === 'cluster' ? architecture(view, size) : nothing);
   }
 
   /** The code of open boxes and requests loads with the first one. */
