@@ -43,7 +43,7 @@ test('with a manifest on screen, the main button applies it', async () => {
 });
 
 test('while the editor switches to another cluster, the card says that it is starting', async () => {
-  const view = await openView(empty, { width: 600, height: 600 });
+  const view = await openView(empty, { width: 600, height: 600, tab: 'none' });
   await view.receive({ type: 'emptyState', state: { firstStep: { kind: 'openSample' }, isClusterExpected: true } });
   await view.receive({ type: 'state', state: null });
   expect(texts('.card-sentence')).toEqual(['Your cluster is starting.']);

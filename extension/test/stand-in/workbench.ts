@@ -170,8 +170,9 @@ export class Workbench {
     if (id === 'setContext' && String(args[0]).startsWith('kubelab.tried.')) return this.context.set(String(args[0]), args[1]);
     if (id === 'setContext') {
       const [key, value] = args as [string, unknown];
-      // Nearly every transcript would have the keys for manifests.
-      if (this.context.get(key) !== value && !/manifest/i.test(key)) this.screen.show(`context: ${key} = ${JSON.stringify(value)}`);
+      // Nearly every transcript would have the keys for manifests. `otherCluster` follows the disk, so its place would vary.
+      if (this.context.get(key) !== value && !/manifest|otherCluster/i.test(key))
+        this.screen.show(`context: ${key} = ${JSON.stringify(value)}`);
       return this.context.set(key, value);
     }
     const tree = id.endsWith('.focus') ? this.trees.all.get(id.slice(0, -'.focus'.length)) : undefined;
