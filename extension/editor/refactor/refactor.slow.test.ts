@@ -91,9 +91,14 @@ test('Run CronJob Now creates the same Job as kubectl, under a free name', () =>
     const pod = '{ restartPolicy: Never, containers: [{ name: a, image: busybox, command: [date] }] }';
     const spec = `{ schedule: "0 0 1 1 *", jobTemplate: { spec: { template: { spec: ${pod} } } } }`;
     await user.has(`{ apiVersion: batch/v1, kind: CronJob, metadata: { name: backup }, spec: ${spec} }`, 1);
+    await user.quietly(() => user.runs('openClusterView'));
     await user.answers('backup').runs('runCronJob');
     await user.runs('runCronJob', { plural: 'cronjobs', namespace: 'default', name: 'backup' });
     await user.call('skip', { ms: 30_000 });
+    expect(user.transcript.match(/showEpisode .*/g)).toEqual([
+      'showEpisode create Job backup-manual-1',
+      'showEpisode create Job backup-manual-2',
+    ]);
     expect(user.transcript).toContain('$ kubectl create job backup-manual-2 --from=cronjob/backup -n default');
     expect(await user.get('/apis/batch/v1/namespaces/default/jobs/backup-manual-1')).toMatchObject({
       metadata: { annotations: { 'cronjob.kubernetes.io/instantiate': 'manual' }, ownerReferences: [{ kind: 'CronJob', name: 'backup' }] },
