@@ -22,7 +22,7 @@ export function withShortNames(text: string): string {
 export type NamePlace = 'alone' | 'in-workload';
 
 /** The start of a name, and the random end that the API server gave it. */
-const GENERATED = /^(.+?)(?:-…)?(-[bcdf-hj-np-tv-xz2456789]{5})$/;
+const GENERATED = /^(.+?)(?:-\u2026)?(-[bcdf-hj-np-tv-xz2456789]{5})$/;
 const MIN_LETTERS = 3;
 const MAX_LETTERS = 40;
 
@@ -78,7 +78,7 @@ export function shortName(name: string): ShortName {
 
 /** True if the user typed the name as the view shows it, with or without its "…". */
 export function isShortFor(typed: string, name: string): boolean {
-  return typed !== name && typed.replace(/(?:…|\.{3})-/, '') === withShortNames(name).replace('…-', '');
+  return typed !== name && typed.replace(/(?:\u2026|\.{3})-/, '') === withShortNames(name).replace('…-', '');
 }
 
 function cut(name: string, from: number, to: number): ShortName {

@@ -3,7 +3,7 @@ import { printable } from '../../../base/text/printable.ts';
 
 const MAX_CHARACTERS = 1000;
 /** A phrase in backticks or a word, with the punctuation around it. */
-const WORD = /(?<=^| )([(“"]?)(?:`([^`]+)`|(\S+?))([.,;:)”"]{0,3})(?= |$)/g;
+const WORD = /(?<=^| )([(\u201c"]?)(?:`([^`]+)`|(\S+?))([.,;:)\u201d"]{0,3})(?= |$)/g;
 /** Not `GH-1` or `JIRA-1`, and not the hash of a commit. */
 const PLAIN = /^(?!.*[\da-f]{7}|www$)(?:[a-z\d]+(?:-[a-z]+)*(?:['’]s)?|\d+\.\d+)$/i;
 
