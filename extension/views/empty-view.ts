@@ -1,6 +1,6 @@
 // Decides what the cluster view offers while it is empty: the manifest on screen, else the workspace's manifests, else the sample.
+import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import type { EmptyState, FirstStep } from '../../webview/protocol.ts';
-import { sourceName } from '../commands/file-text.ts';
 import { manifestFiles, type Manifests } from '../editor/manifests.ts';
 import { vscode } from '../vscode.ts';
 
@@ -68,7 +68,7 @@ export class EmptyView implements vscode.Disposable {
 
   get #step(): FirstStep {
     const document = this.#document;
-    if (document !== undefined) return { kind: 'applyFile', name: sourceName(document) };
+    if (document !== undefined) return { kind: 'applyFile', name: posix.basename(document.uri.path) };
     return { kind: this.#hasManifestFiles ? 'applyFolder' : 'openSample' };
   }
 
