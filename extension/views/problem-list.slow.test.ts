@@ -54,7 +54,7 @@ test('a broken Service is a problem in the tree, the CodeLens and the list until
     await user.waits(3);
     const broken = {
       tree: ['default Namespace, 2 problems', 'own Deployment, 1/1, assumed', 'web Service, has no endpoints'],
-      lenses: ['$(error) cluster differs', ...healthy.lenses.slice(1)],
+      lenses: ['$(error) changed in the cluster', 'Why?', ...healthy.lenses.slice(1)],
       inFile: [],
       inYaml: ['In the cluster, Service lost has no endpoints'],
     };
