@@ -1,6 +1,5 @@
 // Returns the text of the file that a command was called for. It includes unsaved changes, because the user sees them.
 import { vscode } from '../vscode.ts';
-import type { App } from '../app.ts';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import type { ManifestText } from './apply-run.ts';
 
@@ -12,10 +11,4 @@ export async function fileText(argument: unknown): Promise<ManifestText | undefi
 
 export function sourceName(document: vscode.TextDocument): string {
   return document.isUntitled ? document.uri.path : posix.basename(document.uri.path);
-}
-
-/** The active file that may have manifests, or else a visible one: the cluster view or the terminal may have the focus. */
-export function shownManifest({ manifests }: App): vscode.TextDocument | undefined {
-  const editors = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat();
-  return editors.map(({ document }) => document).find((document) => manifests.mayHaveManifests(document));
 }

@@ -1,6 +1,5 @@
 // Ends everything on a node's machine at once, or starts the machine again.
 import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
-import { when } from './command.ts';
 import { defineMachineCommand } from './machine-command.ts';
 
 export const switchMachine = defineMachineCommand({

@@ -1,9 +1,10 @@
 // Checks the open manifest, and lists its errors and warnings under Problems. It needs no cluster, and the same checks run while you type.
 import { vscode } from '../vscode.ts';
+import type { App } from '../app.ts';
 import { counted } from '../../lab-cluster/base/text/phrases.ts';
 import { showInformation, showWarning } from '../notifications.ts';
 import { defineCommand } from './command.ts';
-import { shownManifest, sourceName } from './file-text.ts';
+import { sourceName } from './file-text.ts';
 
 const SHOW_PROBLEMS = 'workbench.actions.view.problems';
 
@@ -33,3 +34,9 @@ export const validateFile = defineCommand({
     else void showWarning(`The fields in ${name} are valid, but its references could not be checked. Try again.`);
   },
 });
+
+/** The active file that may have manifests, or else a visible one: the cluster view or the terminal may have the focus. */
+function shownManifest({ manifests }: App): vscode.TextDocument | undefined {
+  const editors = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat();
+  return editors.map(({ document }) => document).find((document) => manifests.mayHaveManifests(document));
+}

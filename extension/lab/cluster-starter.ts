@@ -44,7 +44,7 @@ const calmMs = 30_000;
 
 /** Restores the cluster that ran before the window was reloaded. */
 export function createClusterStarter({ lab, keeper, kubernetes, log, continueLesson }: StarterParts): ClusterStarter {
-  const keys = new ContextKeys();
+  const keys = new ContextKeys(keeper);
   let starting: Promise<boolean> | undefined;
   let crashedMs = Number.NEGATIVE_INFINITY;
   const once = (act: () => Promise<boolean>): Promise<boolean> => (starting ??= act().finally(() => (starting = undefined)));
@@ -112,11 +112,7 @@ export function createClusterStarter({ lab, keeper, kubernetes, log, continueLes
   const reportBug = (bug: string): void => {
     if (starting === undefined) void showBug({ lab, log }, `The cluster stopped: ${bug}`);
   };
-  const subscriptions = [
-    lab.onState((state) => keys.update(state, keeper.running?.shelf)),
-    onBug(lab, reportBug),
-    lab.onCrash((reason) => void recover(reason)),
-  ];
+  const subscriptions = [lab.onState((state) => keys.update(state)), onBug(lab, reportBug), lab.onCrash((reason) => void recover(reason))];
   const continuing = continueSoon(keeper.running, ensure);
   return Object.assign(vscode.Disposable.from(...subscriptions, continuing), { ensure, startAfresh, continueOwn, stop });
 }
@@ -205,8 +201,14 @@ function options(): LabOptions {
 /** Sets a key only when it changes, because the state arrives several times a second. */
 class ContextKeys {
   readonly #values = new Map<string, boolean>();
+  readonly #keeper: ClusterKeeper;
 
-  update(state: LabState | null, shelf: Shelf = 'cluster'): void {
+  constructor(keeper: ClusterKeeper) {
+    this.#keeper = keeper;
+  }
+
+  update(state: LabState | null): void {
+    const shelf = this.#keeper.running?.shelf ?? 'cluster';
     this.#set('kubelab.active', state !== null);
     this.#set('kubelab.starting', state?.phase === 'starting');
     this.#set('kubelab.paused', state?.paused ?? false);

@@ -1,4 +1,5 @@
 // Checks that the code in the page uses only the stated part of VS Code's API, and only commands that the page has.
+import { OBJECT_ACTIONS } from '../../lab-cluster/base/text/object-actions.ts';
 import { expect, test } from 'vitest';
 import { workbenchMembers } from '../../extension/host/workbench.ts';
 import * as standIn from '../../extension/page/vscode.ts';
@@ -55,5 +56,11 @@ test('the page has every command that a lesson names', () => {
   );
   const commands = [...files].filter((file) => file.startsWith('extension/commands/')).map((file) => readSource(file).text);
   expect(titles).toContain('Rewind Time');
-  expect(titles.filter((title) => !commands.some((text) => text.includes(`title: '${title}'`)))).toEqual([]);
+  expect(
+    titles.filter(
+      (title) =>
+        !OBJECT_ACTIONS.some(({ label, needs }) => label === title && needs !== 'ports') &&
+        !commands.some((text) => text.includes(`title: '${title}'`)),
+    ),
+  ).toEqual([]);
 });

@@ -27,5 +27,5 @@ export function* namingNodes(
 
 function presetAdvice({ preset }: Machines): string {
   if (preset.names !== undefined) return ' To add a node, run: kubelab worker add';
-  return ' For those courses, start a cluster with the preset cka ("Create Cluster from a Preset", or --preset cka).';
+  return ' For those courses, start a cluster with the preset cka (“Create Cluster from a Preset”, or --preset cka).';
 }
