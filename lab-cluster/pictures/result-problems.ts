@@ -2,16 +2,21 @@
 import type { ResultFinding } from './result-types.ts';
 
 interface LiveProblem {
-  /** `plural/namespace/name` */
+  /** `plural/namespace/name` or `plural/name` */
   readonly object: string;
-  /** `Service web` */
-  readonly title: string;
   readonly mistake: string;
 }
 
 /** A warning covers only the same mistake, because its object can also fail for another reason. */
-export function isNamedBy(findings: readonly ResultFinding[], { object, title, mistake }: LiveProblem): boolean {
-  const isAboutIt = ({ kind, namespace, name }: ResultFinding['objects'][number]): boolean =>
-    title === `${kind} ${name}` && object.endsWith(namespace === undefined ? `/${name}` : `/${namespace}/${name}`);
-  return findings.some(({ type, name, objects }) => (type !== 'warning' || name === mistake) && objects.some(isAboutIt));
+export function isNamedBy(findings: readonly ResultFinding[], { object, mistake }: LiveProblem): boolean {
+  return findings.some((finding) => (finding.type !== 'warning' || finding.name === mistake) && isAbout(finding, object));
+}
+
+export function isAbout({ objects }: ResultFinding, object: string): boolean {
+  const [plural = ''] = object.split(/[./]/);
+  return objects.some(({ kind, namespace, name }) => {
+    const singular = kind.toLowerCase();
+    const isOfKind = [`${singular}s`, `${singular}es`, singular.replace(/y$/, 'ies')].includes(plural);
+    return isOfKind && object.endsWith(namespace === undefined ? `/${name}` : `/${namespace}/${name}`);
+  });
 }

@@ -15,10 +15,10 @@ const KINDS: Readonly<Record<string, string>> = { ingresses: 'Ingress', services
 
 let applied = 0;
 
-/** One text holds all files, each after a line `# file: NAME`. With `hasMistakes`, a comment `# mistake: TEXT` replaces its line. */
-async function projectOf(name: string, hasMistakes: boolean) {
+/** One text holds all files, each after a line `# file: NAME`. A comment `# VARIANT: TEXT` replaces its line in that variant. */
+async function projectOf(name: string, variant = 'none') {
   const whole = await (await fetch(name)).text();
-  const text = hasMistakes ? whole.replace(/^( *).* # mistake: /gm, '$1') : whole.replace(/ # mistake: .*/g, '');
+  const text = whole.replace(new RegExp(`^( *).*# ${variant}: `, 'gm'), '$1');
   const files = text
     .split(/^# file: /m)
     .slice(1)
@@ -26,8 +26,8 @@ async function projectOf(name: string, hasMistakes: boolean) {
   return readProject({ paths: [ROOT], findsNamespace: true }, filesInMemory(Object.fromEntries(files)));
 }
 
-export async function applyFolder(lab: LiveLab, name: string, hasMistakes: boolean): Promise<void> {
-  const project = await projectOf(name, hasMistakes);
+export async function applyFolder(lab: LiveLab, name: string, variant?: string): Promise<void> {
+  const project = await projectOf(name, variant);
   const { needs, images, steps, namespace } = planOf(project, []);
   const manifests = steps.flatMap((step) => (step.type === 'chart' ? [] : step.manifests.map(({ withStandIns }) => withStandIns)));
   const action = { id: `folder-${++applied}`, command: 'kubectl apply', objects: manifests.length, subject: 'k8s/' };
@@ -41,7 +41,7 @@ export async function applyFolder(lab: LiveLab, name: string, hasMistakes: boole
 }
 
 export async function openFolder(lab: LiveLab, name: string): Promise<void> {
-  const release = releaseOf(await projectOf(name, false));
+  const release = releaseOf(await projectOf(name));
   const [main] = await lab.call('entrances', null);
   const known = main && (await lab.call('tryEntrance', { entrance: main.entrance.object, ...main.entrance.request, browser: 'page' }));
   if (main === undefined || known === undefined) throw new Error('The main address has failed, or has a real page.');

@@ -253,8 +253,8 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
 
 async function performOther(lab: LiveLab, verb: string, argument: string): Promise<unknown> {
   if (verb === 'openFolder') return (await import('./apply-folder.ts')).openFolder(lab, argument);
-  if (verb === 'folder')
-    return (await import('./apply-folder.ts')).applyFolder(lab, argument.replace(/@.*/, ''), argument.endsWith('@mistakes'));
+  const [name = '', variant] = argument.split('@');
+  if (verb === 'folder') return (await import('./apply-folder.ts')).applyFolder(lab, name, variant);
   const request = requests[verb]?.(argument);
   if (request === undefined) throw new Error(`the page cannot ${verb}`);
   return lab.call('api', request);

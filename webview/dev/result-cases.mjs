@@ -7,7 +7,7 @@ const sentence = (page, text) => page.locator('.card-sentence').filter({ hasText
 // The diagram follows the cluster at its own pace, so the states wait for it.
 /** @type {({ name: string, do?: string[] } & Record<string, unknown>)[]} */
 const states = [
-  { name: 'result-mistake', do: ['folder~shop-folder.yaml@mistakes', 'skip~90000', 'wait~2000'], report: 'result' },
+  { name: 'result-mistake', do: ['folder~shop-folder.yaml@mistake', 'skip~90000', 'wait~2000'], report: 'result' },
   { name: 'result-healthy', do: ['folder~shop-folder.yaml', 'skip~60000', 'wait~2000'], report: 'result' },
   { name: 'result-explained', report: 'result', open: true },
   { name: 'result-known', do: ['openFolder~shop-folder.yaml', 'skip~1000'], report: 'known' },
@@ -35,6 +35,16 @@ const states = [
       await sentence(page, 'All 3 workloads');
       await button(page, 'Result of k8s/').click();
       await sentence(page, 'Looking good');
+    },
+  },
+  {
+    name: 'result-policy: a call that a policy blocks is named once, and the sentence does not say that all is well',
+    do: ['folder~shop-folder.yaml@policy', 'skip~30000', 'wait~2000'],
+    report: 'result',
+    async use(page) {
+      await sentence(page, 'one warning needs a look');
+      await page.locator('.paper [data-problem]').first().waitFor();
+      assert.equal(await page.locator('.report-part', { hasText: 'NetworkPolicy db' }).count(), 1);
     },
   },
 ];

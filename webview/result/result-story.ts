@@ -1,6 +1,6 @@
 // The one sentence of a folder's result. It never says that all is well beside a picture that shows a problem.
 import { counted } from '../../lab-cluster/base/text/phrases.ts';
-import { isNamedBy } from '../../lab-cluster/pictures/result-problems.ts';
+import { isAbout, isNamedBy } from '../../lab-cluster/pictures/result-problems.ts';
 import type { ProjectResult, ResultFinding } from '../../lab-cluster/pictures/result-types.ts';
 import type { Story } from '../frame/story.ts';
 import type { FolderResult } from '../protocol.ts';
@@ -11,7 +11,10 @@ import { noticesOf } from '../stories/notices/notices.ts';
 /** The problems of the running cluster that no finding names. */
 export function otherProblems(view: ViewData, findings: readonly ResultFinding[]): readonly Notice[] {
   const named = new Set(view.picture.problems?.filter((row) => isNamedBy(findings, row)).map(({ object }) => object));
-  return noticesOf(view).filter(({ isRefusal, object, manifest }) => isRefusal !== true && !named.has(object) && !named.has(manifest));
+  // The picture also crosses out links that may fail. The try finds the same ones, and words them as warnings.
+  const isWarnedOf = ({ link }: Notice): boolean =>
+    link?.note?.isUncounted === true && findings.some((finding) => [link.note?.object, link.note?.card].some((key) => key && isAbout(finding, key)));
+  return noticesOf(view).filter((notice) => notice.isRefusal !== true && !named.has(notice.object) && !named.has(notice.manifest) && !isWarnedOf(notice));
 }
 
 export function resultStory({ state, isOutdated }: FolderResult, others: readonly Notice[]): Story {

@@ -130,3 +130,8 @@ spec:
             pathType: Prefix
             backend:
               service: { name: web, port: { number: 80 } }
+# policy: ---
+# policy: apiVersion: networking.k8s.io/v1
+# policy: kind: NetworkPolicy
+# policy: metadata: { name: db }
+# policy: spec: { podSelector: { matchLabels: { app: db } }, ingress: [{ from: [{ podSelector: { matchLabels: { app: backend } } }] }] }
