@@ -91,6 +91,7 @@ const usualParts = {
   keep: drive('keep-and-debug', 'keepAndDebug'),
   exam: drive('exam', 'sitExam', { wish }),
   app: drive('open-app', 'openApp', { wish: { hasPorts: true } }),
+  folder: drive('folder-result', 'folderResult', { isEmpty: true }),
   objects: drive('object-actions', 'objectActions'),
   palette: drive('palette', 'paletteSteps'),
   life: liveLong,

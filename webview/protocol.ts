@@ -263,7 +263,8 @@ export type ToView =
   | { readonly type: 'showResult' }
   /** The sentence while Open waits for pods. */
   | { readonly type: 'waitingToOpen'; readonly text: string | undefined }
-  | { readonly type: 'showKnown'; readonly known: KnownPage }
+  /** `known` gives it to a page that has loaded again, without showing it. */
+  | { readonly type: 'showKnown' | 'known'; readonly known: KnownPage }
   | { readonly type: 'faultyLines'; readonly lines: FaultyLines }
   /** Without a preview, the view shows the cluster again. */
   | { readonly type: 'preview'; readonly preview: Preview | undefined }

@@ -133,6 +133,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
           this.#post({ type: 'picture', delta, cursor });
         }),
         lab.onPacket((walk) => this.#post({ type: 'packetSeen', walk })),
+        lab.onOtherHistory(() => this.results.forgetKnown()),
         addresses.onChange(() => this.#postServices()),
         lab.onApplication((change) => this.#listening && this.#relay.take(change)),
         this.places.onChange(() => this.#relay.placeAgain()),

@@ -15,6 +15,7 @@ export class ResultRelay {
   readonly #wishes = new Emitter<ResultWish>();
   #result: FolderResult | undefined;
   #waitingText: string | undefined;
+  #known: KnownPage | undefined;
 
   readonly onChange = this.#changes.event;
   /** Fires when the user clicks a button or a line of the result. */
@@ -34,9 +35,10 @@ export class ResultRelay {
     this.#changes.fire();
   }
 
-  /** Call this when the page has loaded. */
+  /** Call this when the page has loaded. It loads again whenever a file has covered it. */
   postAgain(): void {
     if (this.#result !== undefined) this.#page.post({ type: 'folderResult', result: this.#result });
+    if (this.#known !== undefined) this.#page.post({ type: 'known', known: this.#known });
   }
 
   take(wish: ResultWish): void {
@@ -54,6 +56,12 @@ export class ResultRelay {
   }
 
   showKnown(known: KnownPage): void {
+    this.#known = known;
     this.#page.deliver({ type: 'showKnown', known });
+  }
+
+  /** Call this when the cluster that answered the request is gone. */
+  forgetKnown(): void {
+    this.#known = undefined;
   }
 }

@@ -32,7 +32,7 @@ export const PARTS = [
   part('web-journey', '.ci/run', ['build', 'Chromium'], unit('browser', WEB_JOURNEY)),
 
   part('vscode-editor', 'test:all', ['build', 'VS Code'], vscode('drive')),
-  part('vscode-hosts', 'test:all', ['build', 'VS Code'], vscode('host,app,objects,palette,web,restricted')),
+  part('vscode-hosts', 'test:all', ['build', 'VS Code'], vscode('host,app,folder,objects,palette,web,restricted')),
   part('vscode-course', 'test:all', ['build', 'VS Code'], vscode('lesson,home,project,exam')),
   part('vscode-screens', 'test:all', ['build', 'VS Code'], vscode('screens')),
   part('vscode-reloads', 'test:all', ['build', 'VS Code'], vscode('keep,life,reinstall')),

@@ -13,6 +13,7 @@ const states = [
   { name: 'result-known', do: ['openFolder~shop-folder.yaml', 'skip~1000'], report: 'known' },
   {
     name: 'result-trail: the whole picture is in view, and Back leads from a request and a selection to the result',
+    do: ['skip~61000'],
     report: 'known',
     async use(page) {
       await page.setViewportSize({ width: 510, height: 660 });

@@ -23,7 +23,9 @@ export interface ResultContext {
 const SIGNS: Readonly<Record<ResultFinding['type'], IconName>> = { mistake: 'broken', limit: 'half', warning: 'warning' };
 const MAX_OTHER_ADDRESSES = 4;
 const MAX_OTHER_PROBLEMS = 5;
+/** A larger edit would push the rest of the result out of sight. */
 const MAX_SHOWN_LINES = 3;
+const MAX_LINE_LENGTH = 48;
 /** A longer beginning of a finding reads as a sentence, not as its heading. */
 const MAX_HEADING = 90;
 
@@ -55,7 +57,7 @@ function addressRows([main, ...rest]: readonly ResultAddress[], isMain: boolean,
   const link = (address: ResultAddress) =>
     html`<button class="link" @click=${() => open(address)}>${address.text}${address.note && ` (${address.note})`}</button>`;
   return html`<div class="report-box">${icon(waiting === undefined ? 'globe' : 'clock')}
-      <p><code class="report-address">${main.text}</code> <span class="report-quiet">${main.note}</span></p>
+      <p><code class="report-address">${main.text}</code> <span class="report-quiet">${main.note && `(${main.note})`}</span></p>
       ${reportButton('Open', isMain, () => open(main))}</div>
     ${waiting === undefined ? nothing : html`<p class="report-also report-quiet" role="status">${waiting} We’ll open it then.</p>`}
     ${others.length === 0 ? nothing : html`<p class="report-also"><span class="report-quiet">Also</span>${others.map(link)}</p>`}`;
@@ -91,7 +93,7 @@ function findingPart(finding: ResultFinding, index: number, isOutdated: boolean,
 function changedLines({ before, after }: LineEdit): unknown {
   const added = after.filter((line) => !before.includes(line));
   const lines = added.length > 0 ? added : before.filter((line) => !after.includes(line));
-  if (lines.length > MAX_SHOWN_LINES) return nothing;
+  if (lines.length > MAX_SHOWN_LINES || lines.some((line) => line.trim().length > MAX_LINE_LENGTH)) return nothing;
   return lines.map((line) =>
     added.length > 0 ? html`<ins><code>${line.trim()}</code></ins>` : html`<del><code>${line.trim()}</code></del>`,
   );

@@ -5,7 +5,7 @@ import type { ProjectResult, ResultFinding } from '../../lab-cluster/pictures/re
 import type { FolderResult } from '../protocol.ts';
 import { button, click, pass, texts } from '../testing/browser.ts';
 import { openView, type ViewOptions, withPicture } from '../testing/open-view.ts';
-import { smallScene } from '../testing/pictures.ts';
+import { smallScene, walkOf } from '../testing/pictures.ts';
 
 const entrance = { object: 'ingresses/shop/web', label: 'shop.example/', detail: 'web', canOpen: true, request: { path: '/' } };
 const healthy: ProjectResult = {
@@ -107,4 +107,14 @@ test('Back leads from a selection to the result, and the resting card leads ther
 test('a page that is loaded again returns to the result', async () => {
   await open(folderWith({}), {}, { saved: { showsResult: true } });
   expect(sentence()).toContain('Looking good');
+});
+
+test.each([
+  [true, 'Your request got through to a pod of web, on port 3000.'],
+  [false, 'Looking good! We found no mistakes.'],
+])('a page that is loaded again shows the known route only if it did before: %s', async (showsKnown, expected) => {
+  const view = await open(folderWith({}), {}, { saved: { showsResult: true, showsKnown } });
+  const route = { workload: 'web', image: 'shop/web:1', port: 3000, hops: [], databases: [] };
+  await view.receive({ type: 'known', known: { title: 'web', route, lines: { hops: [], databases: [] }, walk: walkOf([]) } });
+  expect(sentence()).toBe(expected);
 });

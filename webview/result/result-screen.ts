@@ -39,7 +39,7 @@ function crumbsOf({ view, conductor }: ScreenContext): readonly Crumb[] {
   return openReports(view).map((level) =>
     level === 'result'
       ? { label: folderLabel(view.result?.title ?? ''), leave: () => conductor.setSwitches({ showsResult: false }) }
-      : { label: view.known?.title ?? '', leave: () => conductor.setSwitches({ known: undefined }) },
+      : { label: view.known?.title ?? '', leave: () => conductor.setSwitches({ showsKnown: false }) },
   );
 }
 

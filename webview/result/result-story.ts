@@ -13,8 +13,11 @@ export function otherProblems(view: ViewData, findings: readonly ResultFinding[]
   const named = new Set(view.picture.problems?.filter((row) => isNamedBy(findings, row)).map(({ object }) => object));
   // The picture also crosses out links that may fail. The try finds the same ones, and words them as warnings.
   const isWarnedOf = ({ link }: Notice): boolean =>
-    link?.note?.isUncounted === true && findings.some((finding) => [link.note?.object, link.note?.card].some((key) => key && isAbout(finding, key)));
-  return noticesOf(view).filter((notice) => notice.isRefusal !== true && !named.has(notice.object) && !named.has(notice.manifest) && !isWarnedOf(notice));
+    link?.note?.isUncounted === true &&
+    findings.some((finding) => [link.note?.object, link.note?.card].some((key) => key && isAbout(finding, key)));
+  return noticesOf(view).filter(
+    (notice) => notice.isRefusal !== true && !named.has(notice.object) && !named.has(notice.manifest) && !isWarnedOf(notice),
+  );
 }
 
 export function resultStory({ state, isOutdated }: FolderResult, others: readonly Notice[]): Story {

@@ -165,8 +165,10 @@ export class Conductor implements UserActions {
   #takeResult(message: ToView): void {
     if (message.type === 'folderResult') this.setSwitches({ result: message.result });
     else if (message.type === 'waitingToOpen') this.setSwitches({ waitingToOpen: message.text });
+    else if (message.type === 'known') this.setSwitches({ known: message.known });
     else if (message.type === 'showResult') this.showResult();
-    else if (message.type === 'showKnown') this.#showReport({ showsResult: this.#store.state.result !== undefined, known: message.known });
+    else if (message.type === 'showKnown')
+      this.#showReport({ showsResult: this.#store.state.result !== undefined, showsKnown: true, known: message.known });
   }
 
   readonly showResult = (): void => this.#showReport({ showsResult: true });

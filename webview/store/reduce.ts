@@ -230,7 +230,7 @@ function withPreview(state: ViewState, preview: Preview | undefined): ViewState 
 }
 
 /** Leaves the levels of a folder's result and of a known route. */
-export const withoutReports = { showsResult: false, known: undefined } as const;
+export const withoutReports = { showsResult: false, showsKnown: false } as const;
 
 export const clusterNow = { kind: 'cluster-now', problem: 0 } as const;
 
@@ -314,6 +314,7 @@ function applyLab(state: ViewState, lab: LabState | null): ViewState {
       showsSequence: state.showsSequence,
       result: state.result,
       showsResult: state.showsResult && !hasEnded,
+      showsKnown: state.showsKnown && !hasEnded,
       hasPorts: state.hasPorts,
       firstStep: state.firstStep,
       isClusterExpected: state.isClusterExpected,

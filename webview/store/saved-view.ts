@@ -22,6 +22,7 @@ interface SavedView {
   readonly box?: BoxAddress;
   readonly textView?: boolean;
   readonly showsResult?: true;
+  readonly showsKnown?: true;
   readonly showsSequence?: true;
   readonly showsSystemPods?: true;
   /** The chosen analogy, under the name that saved views have. */
@@ -43,6 +44,7 @@ export function toSaved(state: ViewState): SavedView {
     ...(state.opened?.box !== undefined && state.opened.isOfLesson !== true && { box: state.opened.address }),
     textView: state.textView,
     ...(state.showsResult && { showsResult: true }),
+    ...(state.showsKnown && { showsKnown: true }),
     ...(state.showsSequence && { showsSequence: true }),
     ...(state.showsSystemPods && { showsSystemPods: true }),
     telling: state.analogy,
@@ -65,6 +67,7 @@ export function loadSaved(value: unknown): { readonly part: Partial<ViewState>; 
     ...(subject === undefined ? {} : { subject }),
     ...(isBoxAddress(saved.box) && { opened: { address: saved.box, isRestored: true } }),
     ...(saved.showsResult === true && { showsResult: true }),
+    ...(saved.showsKnown === true && { showsKnown: true }),
     ...(saved.showsSequence === true && { showsSequence: true }),
     ...(saved.showsSystemPods === true && { showsSystemPods: true }),
     ...(typeof saved.textView === 'boolean' ? { textView: saved.textView } : {}),

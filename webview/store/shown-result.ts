@@ -12,5 +12,8 @@ export function shownReport(view: ViewState): 'result' | 'known' | undefined {
 export function openReports(view: ViewState): readonly ('result' | 'known')[] {
   if (view.lab?.phase !== 'running' || view.preview !== undefined || view.lesson !== undefined) return [];
   if (shownTab(view) !== 'application' && !view.tabs.isVisiting) return [];
-  return [...(view.showsResult && view.result !== undefined ? ['result' as const] : []), ...(view.known ? ['known' as const] : [])];
+  return [
+    ...(view.showsResult && view.result !== undefined ? ['result' as const] : []),
+    ...(view.showsKnown && view.known !== undefined ? ['known' as const] : []),
+  ];
 }

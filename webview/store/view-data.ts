@@ -103,8 +103,9 @@ export interface ViewData {
   /** The result of the newest Apply Folder, and whether the user is on its level or below it. */
   readonly result?: FolderResult | undefined;
   readonly showsResult: boolean;
-  /** What Open has shown in place of a page, until the user leaves it. */
+  /** The same for what Open has last shown in place of a page. */
   readonly known?: KnownPage | undefined;
+  readonly showsKnown: boolean;
   /** The sentence while Open waits for pods. */
   readonly waitingToOpen?: string | undefined;
   readonly faultyLines: FaultyLines;
@@ -137,6 +138,7 @@ export type Switches = Partial<
     | 'result'
     | 'showsResult'
     | 'known'
+    | 'showsKnown'
     | 'waitingToOpen'
   >
 >;
@@ -169,6 +171,7 @@ export const initialData: ViewData = {
   textView: false,
   showsSequence: false,
   showsResult: false,
+  showsKnown: false,
   showsLegend: false,
   showsEveryMessage: false,
   showsSystemPods: false,

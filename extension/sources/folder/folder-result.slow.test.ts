@@ -39,7 +39,7 @@ async function untilEnd(user: User): Promise<void> {
 
 function lastToView<Type extends ToView['type']>(user: User, type: Type) {
   const received = (user.window.panels.find(clusterViewType)?.received ?? []) as readonly ToView[];
-  return received.findLast((message): message is Extract<ToView, { type: Type }> => message.type === type);
+  return received.findLast((message): message is ToView & { type: Type } => message.type === type);
 }
 
 /** Lets as little time pass as the card needs. */
