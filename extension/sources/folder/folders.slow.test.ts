@@ -151,7 +151,7 @@ scenario(
 
 scenario(
   'overlay-rejected',
-  'a rejection leads to its line in an overlay, and the notes about the folder appear once it is accepted',
+  'a rejection leads to its line in an overlay, and each Apply ends on its result',
   {
     files: {
       'app/kustomization.yaml': 'resources:\n- paint.yaml\n# - off.yaml\n',
