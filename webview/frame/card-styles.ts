@@ -46,7 +46,8 @@ kl-card{display:block;padding:2px 10px 6px}
 .panel:has(.card[data-fit~=tall]){--card-row:fit-content(60%)}
 .card[data-fit~=tall]{overflow-y:auto;scrollbar-width:thin}
 .card.report{--rim:var(--quiet);display:flex;flex-direction:column;align-items:stretch;gap:0;padding:7px 1px 1px;font-size:13px;line-height:18px;overflow-wrap:anywhere}
-.card.report .card-head{flex:none;padding:0 7px 0 11px}
+.card.report .card-head{flex:none;align-items:flex-start;padding:0 7px 0 11px}
+.card.report :is(.card-sign,.card-sentence){margin-top:3px}
 .card.report .card-sentence{font-size:14px;line-height:20px;font-weight:600;color:var(--kl-strong);text-wrap:wrap}
 .card.report .bar-button.filled.explain-button{padding:0 6px;background:none;color:var(--kl-link)}
 .report-body{flex:1;min-height:0;padding:0 13px 10px;overflow-y:auto;scrollbar-width:thin;outline-offset:-2px}
