@@ -12,7 +12,9 @@ const OWN_NAMESPACE = 'kubelabown';
 const MAX_LINE = 2000;
 
 /** `outside`: a part of another host, such as `db.example.com`, or the scheme, user or path of a URL. `word`: nothing suggests a host. */
-export type HostUse = { readonly is: 'service'; readonly namespace: string | undefined } | { readonly is: 'outside' | 'word' };
+export type HostUse =
+  | { readonly is: 'service'; readonly namespace: string | undefined; readonly onlyWithPort: number | undefined }
+  | { readonly is: 'outside' | 'word' };
 
 export interface HostContext {
   /** The variable or key that holds the text. */
@@ -34,7 +36,15 @@ export function hostUseAt(text: string, index: number, name: string, { key, befo
   if (host === undefined) return { is: isInUrl ? 'outside' : 'word' };
   const wants = serviceHostOf(host.replace(/\.$/, ''), undefined, surroundingsOf(host))?.wants;
   if (wants?.name !== MARK) return { is: 'outside' };
-  return { is: 'service', namespace: wants.namespace === OWN_NAMESPACE ? undefined : wants.namespace };
+  const namespace = wants.namespace === OWN_NAMESPACE ? undefined : wants.namespace;
+  return { is: 'service', namespace, onlyWithPort: host === MARK ? decidingPort(line, key) : undefined };
+}
+
+/** The port, if nothing else suggests a host. The login `admin:1234` and the owner `postgres:999` have the same form. */
+function decidingPort(line: string, key: string | undefined): number | undefined {
+  const [withPort, port] = new RegExp(`${MARK}:(\\d+)`).exec(line) ?? [];
+  const isHostAnyway = withPort === undefined || hostsInLine(line.replace(withPort, MARK), key).includes(MARK);
+  return isHostAnyway ? undefined : Number(port);
 }
 
 /** In `db-0.db.shop`, the number of the pod shows that the last part is a namespace. */

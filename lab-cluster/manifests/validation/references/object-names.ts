@@ -22,9 +22,11 @@ export interface NameSite extends Site {
   readonly role: 'declaration' | 'reference' | 'word';
   /** Only if the reference names a namespace of its own. */
   readonly namespace?: string | undefined;
+  /** The text is a host name only if the Service has this port. */
+  readonly onlyWithPort?: number | undefined;
 }
 
-type Meaning = Pick<NameSite, 'role' | 'namespace'>;
+type Meaning = Pick<NameSite, 'role' | 'namespace' | 'onlyWithPort'>;
 
 /** Kind → its resource, as the API server names it in an error and a Role. */
 export const RENAMED_KINDS: ReadonlyMap<string, string> = new Map([
@@ -102,7 +104,7 @@ function meaningInText({ object }: Owner, path: FieldPath, text: string, index: 
   if (NO_TEXT.test(field) || (isBuiltInKind(kindOf(object)) && !FREE_TEXT.test(field))) return undefined;
   if (kind !== 'Service') return { role: 'word' };
   const use = hostUseAt(text, index, name, contextOf(object, path));
-  if (use.is === 'service') return { role: 'reference', namespace: use.namespace };
+  if (use.is === 'service') return { role: 'reference', namespace: use.namespace, onlyWithPort: use.onlyWithPort };
   return use.is === 'word' ? { role: 'word' } : undefined;
 }
 

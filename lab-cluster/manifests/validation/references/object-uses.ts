@@ -121,7 +121,14 @@ function occurrencesOf({ files }: Search, scope: ApplicationScope, named: Named)
     })),
     ...unreadable.flatMap(({ file, segment }) => (header.every((line) => line.test(segment.text)) ? [{ file, namespaces: [] }] : [])),
   ];
-  return { declarations, others: all.filter((site) => !isDeclaration(site)), unreadable };
+  const ports = all.filter(({ role }) => role === 'declaration').flatMap(portsOf);
+  const confirmed = (site: NameSite): NameSite =>
+    site.onlyWithPort === undefined || ports.includes(site.onlyWithPort) ? site : { ...site, role: 'word' };
+  return { declarations, others: all.filter((site) => !isDeclaration(site)).map(confirmed), unreadable };
+}
+
+function portsOf({ owner }: NameSite): readonly unknown[] {
+  return [valueAt(owner.object, ['spec', 'ports']) ?? []].flat().map((port) => valueAt(port, ['port']));
 }
 
 function resolveAll(

@@ -99,6 +99,14 @@ describe('the host name of a Service', () => {
     'args: [--db-host, «db», --upstream=http://«db»/]',
   ])('changes in %s', (line) => expectRename({ 'db.yaml': db, 'pod.yaml': pod(`      ${line}\n`) }));
 
+  test('changes before a number only if that is a port of the Service', () => {
+    const service = manifest('Service', '«d‸b»', 'spec: { ports: [{ port: 5432 }] }');
+    expectRename({ 'db.yaml': service, 'pod.yaml': withEnv('STORE=«db»:5432', 'BASIC_AUTH=db:12345', 'SETUP=chown -R db:999 /data') }, [
+      'pod.yaml:11 word',
+      'pod.yaml:12 word',
+    ]);
+  });
+
   test('changes in a ConfigMap that no pod reads', () => {
     const data =
       'data:\n  DB_HOST: «db»\n  app.ini: |\n    database.host=«db»\n  nginx.conf: |\n    upstream all { server «db»; }\n    proxy_pass http://«db»;';
