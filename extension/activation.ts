@@ -60,6 +60,7 @@ import { KubernetesVersion } from './project/kubernetes-version.ts';
 import { chooseClusterFor } from './lessons/own-file.ts';
 import { Rejections } from './views/rejections.ts';
 import { offerCluster } from './commands/cluster-offer.ts';
+import { idsOf } from './commands/row-menus.ts';
 import { needsCluster } from './commands/pickers.ts';
 import { createLayoutLoader } from './layout/layout-loader.ts';
 import { loadTour } from './tour/load-tour.ts';
@@ -139,7 +140,9 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
 
 export function registerCommands<Services extends App>(app: Services, all: readonly Command<Services>[]): readonly vscode.Disposable[] {
   app.commands.push(...all);
-  return all.map((command) => vscode.commands.registerCommand(command.id, (...args: unknown[]) => runCommand(app, command, args)));
+  return all.flatMap((command) =>
+    idsOf(command.id).map((id) => vscode.commands.registerCommand(id, (...args: unknown[]) => runCommand(app, command, args))),
+  );
 }
 
 /** Everything that the user sees, besides the cluster view and the status bar. */
