@@ -92,7 +92,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const cluster = { lab, keeper, starter, api, mapper, store, terminals, addresses, verdicts: new ClusterVerdicts(lab, clusterView) };
   const editor = { kubernetes, reader, manifests, refusals, sources, documents, liveFiles, diffs, columns, clusterView };
   const rejections = new Rejections(lab, clusterView, { columns, showLog: () => log.show() });
-  const results = new FolderResults({ lab, clusterView, columns, sources });
+  const results = new FolderResults({ lab, store, clusterView, columns, sources });
   const applying = { rejections, results, standInChoices: new Map(), leftovers: new Leftovers(() => app), lensProviders: [] };
   const app: App = {
     extension,

@@ -93,13 +93,15 @@ export interface RejectedApply {
 export interface FolderResult {
   /** `k8s/` */
   readonly title: string;
-  /** It gives the same result in a terminal. */
+  /** It runs the same check in a terminal. */
   readonly command: string;
   /** Sentences about the cluster that was chosen for the folder. */
   readonly cluster: readonly string[];
   readonly state: ResultState;
   /** A file has changed since the Apply. */
   readonly isOutdated: boolean;
+  /** One of its workloads is no longer in the cluster. */
+  readonly isDeleted?: boolean;
 }
 
 export type ResultState =
@@ -108,7 +110,7 @@ export type ResultState =
   | { readonly type: 'done'; readonly result: ProjectResult };
 
 /** The numbers are places in the result's lists. */
-export type ResultWish =
+export type ResultAction =
   | { readonly do: 'applyAgain' }
   | { readonly do: 'fix'; readonly finding: number }
   | { readonly do: 'showLine'; readonly finding: number; readonly place: number };
@@ -214,7 +216,7 @@ export type FromView =
   /** Runs a command of the extension on an object. */
   | { readonly type: 'enter'; readonly object: string; readonly command: ObjectCommand; readonly entrance?: Entrance }
   | { readonly type: 'remedy'; readonly remedy: Remedy }
-  | { readonly type: 'resultWish'; readonly wish: ResultWish }
+  | { readonly type: 'resultAction'; readonly action: ResultAction }
   /** Repeats the rejected Apply. */
   | { readonly type: 'applyAgain' }
   /** Opens the line of a rejected Apply. Without one, it shows the output. */

@@ -507,8 +507,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       case 'applyAgain':
       case 'openRejected':
         return this.#rejectionWishes.fire(message.type);
-      case 'resultWish':
-        return this.results.take(message.wish);
+      case 'resultAction':
+        return this.results.take(message.action);
       case 'openSource':
         await this.#sources.open(message, await this.#columns.forFiles());
         return;

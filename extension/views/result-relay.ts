@@ -1,5 +1,5 @@
 // Passes the result of Apply Folder, and the progress of Open, between the extension and the cluster view's page.
-import type { FolderResult, KnownPage, ResultWish, ToView } from '../../webview/protocol.ts';
+import type { FolderResult, KnownPage, ResultAction, ToView } from '../../webview/protocol.ts';
 import { Emitter } from '../lab/emitter.ts';
 
 interface Page {
@@ -12,14 +12,14 @@ interface Page {
 export class ResultRelay {
   readonly #page: Page;
   readonly #changes = new Emitter<void>();
-  readonly #wishes = new Emitter<ResultWish>();
+  readonly #actions = new Emitter<ResultAction>();
   #result: FolderResult | undefined;
   #waitingText: string | undefined;
   #known: KnownPage | undefined;
 
   readonly onChange = this.#changes.event;
   /** Fires when the user clicks a button or a line of the result. */
-  readonly onWish = this.#wishes.event;
+  readonly onAction = this.#actions.event;
 
   constructor(page: Page) {
     this.#page = page;
@@ -41,8 +41,8 @@ export class ResultRelay {
     if (this.#known !== undefined) this.#page.post({ type: 'known', known: this.#known });
   }
 
-  take(wish: ResultWish): void {
-    this.#wishes.fire(wish);
+  take(action: ResultAction): void {
+    this.#actions.fire(action);
   }
 
   show(): void {

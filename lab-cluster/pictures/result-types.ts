@@ -5,7 +5,7 @@ import type { Entrance } from './request/entrance-types.ts';
 export interface ProjectResult {
   readonly outcome: 'passed' | 'failed' | 'not-judged';
   /** Only the user's own. */
-  readonly workloads: { readonly up: number; readonly all: number };
+  readonly workloads: { readonly up: number; readonly all: number; readonly names: ResultFinding['objects'] };
   /** The main one first. */
   readonly addresses: readonly ResultAddress[];
   /** Mistakes, then what could not be judged, then warnings. */

@@ -29,8 +29,9 @@ const MAX_LINE_LENGTH = 48;
 /** A longer beginning of a finding reads as a sentence, not as its heading. */
 const MAX_HEADING = 90;
 
-export function resultBody({ state, isOutdated, command }: FolderResult, context: ResultContext): unknown {
-  const again = isOutdated ? againRow(context.conductor) : nothing;
+export function resultBody({ state, isOutdated, isDeleted, command }: FolderResult, context: ResultContext): unknown {
+  if (isDeleted) return againRow('Apply the folder again to bring it back.', context.conductor);
+  const again = isOutdated ? againRow('This result is for the files as they were before.', context.conductor) : nothing;
   if (state.type === 'checking') return again;
   if (state.type === 'untried') return html`${again}<p class="report-lead report-quiet">${prose(state.reason)}</p>${otherParts(context)}`;
   const { result } = state;
@@ -39,15 +40,15 @@ export function resultBody({ state, isOutdated, command }: FolderResult, context
   const findingsOf = (isWanted: (type: ResultFinding['type']) => boolean) =>
     findings.map((finding, index) => (isWanted(finding.type) ? findingPart(finding, index, isOutdated, context.conductor) : nothing));
   const isShort = !context.isTall && findings.length + context.others.length > 0;
-  const same = html`<p><code>${command}</code> gives you the same result in a terminal.</p>`;
+  const same = html`<p><code>${command}</code> runs the same check in a terminal.</p>`;
   return html`${again}${addressRows(result.addresses, !hasMistake && !isOutdated, context)}
     ${findingsOf((type) => type === 'mistake')}${otherParts(context)}${findingsOf((type) => type !== 'mistake')}
     ${needsPart(result, isShort)}${assumedPart(result)}${isShort || isOutdated ? nothing : reportPart('terminal', same, 'quiet')}`;
 }
 
-function againRow(conductor: Conductor): TemplateResult {
-  const button = reportButton('Apply again', true, () => conductor.wishOfResult({ do: 'applyAgain' }));
-  return html`<div class="report-box"><p>This result is for the files as they were before.</p>${button}</div>`;
+function againRow(text: string, conductor: Conductor): TemplateResult {
+  const button = reportButton('Apply again', true, () => conductor.actOnResult({ do: 'applyAgain' }));
+  return html`<div class="report-box"><p>${text}</p>${button}</div>`;
 }
 
 function addressRows([main, ...rest]: readonly ResultAddress[], isMain: boolean, { conductor, waiting }: ResultContext): unknown {
@@ -67,12 +68,12 @@ function findingPart(finding: ResultFinding, index: number, isOutdated: boolean,
   const { type, text, advice, places, fix } = finding;
   const colon = text.indexOf(': ');
   const [heading, rest] = colon > 0 && colon <= MAX_HEADING ? [text.slice(0, colon), text.slice(colon + 2)] : ['', text];
-  const showLine = (place: number) => () => conductor.wishOfResult({ do: 'showLine', finding: index, place });
+  const showLine = (place: number) => () => conductor.actOnResult({ do: 'showLine', finding: index, place });
   const links = places.map(({ file, line }, place) => lineLink(`${file}:${line}`, showLine(place)));
   const isFirstMistake = index === 0 && type === 'mistake' && !isOutdated;
   const repair = (): unknown => {
     if (fix !== undefined && !isOutdated) {
-      const button = reportButton('Fix and apply', isFirstMistake, () => conductor.wishOfResult({ do: 'fix', finding: index }));
+      const button = reportButton('Fix and apply', isFirstMistake, () => conductor.actOnResult({ do: 'fix', finding: index }));
       return html`<div class="report-box"><p>${prose(fix.title)}${changedLines(fix)}</p>${button}</div>`;
     }
     if (!isFirstMistake || places.length === 0) return advice === '' ? nothing : html`<p>${prose(advice)}</p>`;

@@ -10,7 +10,7 @@ import { smallScene, walkOf } from '../testing/pictures.ts';
 const entrance = { object: 'ingresses/shop/web', label: 'shop.example/', detail: 'web', canOpen: true, request: { path: '/' } };
 const healthy: ProjectResult = {
   outcome: 'passed',
-  workloads: { up: 1, all: 1 },
+  workloads: { up: 1, all: 1, names: [] },
   addresses: [{ entrance, text: 'http://shop.example/', note: '', isBroken: false }],
   findings: [],
   needs: [{ label: 'Routing', texts: ['an ingress controller of the class `nginx`'] }],
@@ -67,12 +67,12 @@ test('without findings, Open has the blue button, and the card names the retired
 test.each([
   ['a certain fix', { ...mistake, fix }, 'Fix and apply', { do: 'fix', finding: 0 }],
   ['no certain fix', mistake, 'Go to line', { do: 'showLine', finding: 0, place: 0 }],
-])('a mistake with %s has the blue button, and appears once although the cluster has it too', async (_, finding, label, wish) => {
+])('a mistake with %s has the blue button, and appears once although the cluster has it too', async (_, finding, label, action) => {
   const view = await open(folderWith({ outcome: 'failed', findings: [finding] }), { problems: [problem] });
   expect([sentence(), blueButtons()]).toEqual(['We found one mistake.', [label]]);
   expect(texts('.report-part:is(.mistake,.live)')).toEqual([expect.stringContaining('app=<b>wbe</b>')]);
   await click(button(label));
-  expect(view.sent()).toEqual([{ type: 'resultWish', wish }]);
+  expect(view.sent()).toEqual([{ type: 'resultAction', action }]);
 });
 
 test.each<[string, Partial<ProjectResult>, readonly ProblemRow[], string]>([
@@ -89,7 +89,12 @@ test('after an edit it offers Apply again, and no longer the fix', async () => {
   const view = await open(folderWith({ findings: [{ ...mistake, fix }] }, true));
   expect([sentence(), texts('.report-button')]).toEqual(['Your files have changed.', ['Apply again', 'Open']]);
   await click(button('Apply again'));
-  expect(view.sent()).toEqual([{ type: 'resultWish', wish: { do: 'applyAgain' } }]);
+  expect(view.sent()).toEqual([{ type: 'resultAction', action: { do: 'applyAgain' } }]);
+});
+
+test('once a workload is deleted, it offers Apply again, and no longer Open', async () => {
+  await open({ ...folderWith({}), isDeleted: true });
+  expect([sentence(), texts('.report-button')]).toEqual(['Your app, or a part of it, is no longer in the cluster.', ['Apply again']]);
 });
 
 test('Back leads from a selection to the result, and the resting card leads there again', async () => {

@@ -20,8 +20,9 @@ export function otherProblems(view: ViewData, findings: readonly ResultFinding[]
   );
 }
 
-export function resultStory({ state, isOutdated }: FolderResult, others: readonly Notice[]): Story {
+export function resultStory({ state, isOutdated, isDeleted }: FolderResult, others: readonly Notice[]): Story {
   if (isOutdated) return story('plain', { icon: 'edit' }, 'Your files have changed.');
+  if (isDeleted) return story('plain', { icon: 'file' }, 'Your app, or a part of it, is no longer in the cluster.');
   if (state.type === 'checking') return story('plain', { icon: 'clock' }, 'Your files are applied. We’re checking whether they work…');
   if (state.type === 'untried') return story('waiting', { icon: 'warning' }, 'Your files are applied, but we couldn’t check them.');
   const { result } = state;

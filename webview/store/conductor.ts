@@ -3,7 +3,7 @@ import type { Analogy, Micros, PacketOrder, PacketWalk, PastRequest, SpanId } fr
 import type { BookmarkRow, LabState, Speed } from '../../lab-cluster/host/protocol.ts';
 import type { Problem as Note } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Selection } from '../subjects/registry.ts';
-import type { FaultWish, LessonStrip, ObjectCommand, ResultWish, Tab, ToView } from '../protocol.ts';
+import type { FaultWish, LessonStrip, ObjectCommand, ResultAction, Tab, ToView } from '../protocol.ts';
 import { isInPicture } from './application.ts';
 import { applicationFeed, clusterFeed, CursorMover } from './cursor-mover.ts';
 import { createFlowLoader } from './data-flow.ts';
@@ -172,7 +172,7 @@ export class Conductor implements UserActions {
   }
 
   readonly showResult = (): void => this.#showReport({ showsResult: true });
-  readonly wishOfResult = (wish: ResultWish): void => this.#host.send({ type: 'resultWish', wish });
+  readonly actOnResult = (action: ResultAction): void => this.#host.send({ type: 'resultAction', action });
 
   readonly watchRequest = (walk: PacketWalk): void => {
     this.#showPacket(walk);

@@ -10,8 +10,9 @@ export async function applyFix({ path, line, before, after }: LineEdit, column: 
   const document = await vscode.workspace.openTextDocument(uri);
   const last = line - 1 + before.length - 1;
   if (last >= document.lineCount || before.some((text, index) => document.lineAt(line - 1 + index).text !== text)) return false;
-  const { isDirty } = document;
+  const { isDirty, version } = document;
   await showLine(uri, line, column);
+  if (document.version !== version) return false;
   const edit = new vscode.WorkspaceEdit();
   const lineEnd = document.getText().includes('\r\n') ? '\r\n' : '\n';
   edit.replace(uri, new vscode.Range(new vscode.Position(line - 1, 0), document.lineAt(last).range.end), after.join(lineEnd));

@@ -1,8 +1,9 @@
 // Keeps the result of the newest Apply Folder with its cluster. It feeds the card and Problems, and notices when the files change.
 import { host } from '#host';
 import type { ProjectRequest } from '../../../lab-cluster/manifests/project/project-types.ts';
-import type { FolderResult, ResultWish } from '../../../webview/protocol.ts';
+import type { FolderResult, ResultAction } from '../../../webview/protocol.ts';
 import { hasPath } from '../../host/places.ts';
+import type { LiveStore } from '../../kube/live-store.ts';
 import { textOf } from '../../lab/errors.ts';
 import type { LabClient } from '../../lab/lab-client.ts';
 import { showError, showWarning } from '../../notifications.ts';
@@ -14,9 +15,10 @@ import { showLine } from '../../views/show-line.ts';
 import { vscode } from '../../vscode.ts';
 import { applyFix } from './apply-fix.ts';
 import { affectedBy, type FilePrints, printOf } from './file-prints.ts';
+import { isDeleted, RUNNING_PLURALS } from './is-deleted.ts';
 import { ResultDiagnostics } from './result-diagnostics.ts';
 
-export interface KeptResult extends Omit<FolderResult, 'isOutdated'> {
+export interface KeptResult extends Omit<FolderResult, 'isOutdated' | 'isDeleted'> {
   /** Apply again repeats it. */
   readonly request: ProjectRequest;
   readonly prints: FilePrints;
@@ -27,6 +29,7 @@ export interface KeptResult extends Omit<FolderResult, 'isOutdated'> {
 
 interface Services {
   readonly lab: LabClient;
+  readonly store: LiveStore;
   readonly clusterView: ClusterView;
   readonly columns: Columns;
   readonly sources: SourceSupport;
@@ -40,6 +43,8 @@ export class FolderResults implements vscode.Disposable {
   #kept: KeptResult | undefined;
   /** The keys of `prints` that differ now. */
   #changed = new Set<string>();
+  #isDeleted = false;
+  #isFixing = false;
   /** Both exist only while there is a result. */
   #watching: vscode.Disposable | undefined;
   #diagnostics: ResultDiagnostics | undefined;
@@ -49,7 +54,7 @@ export class FolderResults implements vscode.Disposable {
     this.#subscriptions = vscode.Disposable.from(
       // A call fails only if the cluster has ended.
       services.lab.onOtherHistory(() => void this.#restore().catch(() => undefined)),
-      services.clusterView.results.onWish((wish) => void this.#follow(wish).catch((error: unknown) => showError(textOf(error)))),
+      services.clusterView.results.onAction((action) => void this.#follow(action).catch((error: unknown) => showError(textOf(error)))),
     );
   }
 
@@ -91,17 +96,23 @@ export class FolderResults implements vscode.Disposable {
   }
 
   #publish(): void {
-    const { clusterView } = this.#services;
+    const { clusterView, store } = this.#services;
     if (this.#kept === undefined) return clusterView.results.note(undefined);
     const { title, command, cluster, state } = this.#kept;
     (this.#diagnostics ??= new ResultDiagnostics()).show(state.type === 'done' ? state.result.findings : [], this.#changed);
-    clusterView.results.note({ title, command, cluster, state, isOutdated: this.#changed.size > 0 });
+    this.#isDeleted = isDeleted(state, store);
+    clusterView.results.note({ title, command, cluster, state, isOutdated: this.#changed.size > 0, isDeleted: this.#isDeleted });
   }
 
   #watch(): vscode.Disposable {
     const note = (uri: vscode.Uri): void => void (hasPath(uri) && this.#compare(affectedBy(pathOf(uri), this.#kept?.prints ?? {})));
     const watcher = vscode.workspace.createFileSystemWatcher('**');
+    const { store } = this.#services;
+    const noteObjects = (): void => void (this.#kept && isDeleted(this.#kept.state, store) !== this.#isDeleted && this.#publish());
     return vscode.Disposable.from(
+      store.hold(...RUNNING_PLURALS.values()),
+      store.onChange(noteObjects),
+      store.onListed(noteObjects),
       watcher,
       watcher.onDidCreate(note),
       watcher.onDidChange(note),
@@ -126,18 +137,24 @@ export class FolderResults implements vscode.Disposable {
     if (flipped.length > 0) this.#publish();
   }
 
-  async #follow(wish: ResultWish): Promise<void> {
+  async #follow(action: ResultAction): Promise<void> {
     const { columns, sources } = this.#services;
     if (this.#kept === undefined) return;
     const { request, state } = this.#kept;
-    if (wish.do === 'applyAgain') return sources.load().applyAgain(request);
-    const finding = state.type === 'done' ? state.result.findings[wish.finding] : undefined;
-    if (wish.do === 'showLine') {
-      const place = finding?.places[wish.place];
+    if (action.do === 'applyAgain') return sources.load().applyAgain(request);
+    const finding = state.type === 'done' ? state.result.findings[action.finding] : undefined;
+    if (action.do === 'showLine') {
+      const place = finding?.places[action.place];
       return place && showLine(host.uriOf(place.path), place.line, await columns.forFiles());
     }
-    if (finding?.fix === undefined) return;
-    if (await applyFix(finding.fix, await columns.forFiles())) return sources.load().applyAgain(request);
-    void showWarning(`${finding.places[0]?.file} has changed, so the fix no longer fits. Apply the folder again.`);
+    // The second click of a double click must not edit the file again.
+    if (finding?.fix === undefined || this.#isFixing) return;
+    this.#isFixing = true;
+    try {
+      if (await applyFix(finding.fix, await columns.forFiles())) await sources.load().applyAgain(request);
+      else void showWarning(`${finding.places[0]?.file} has changed, so the fix no longer fits. Apply the folder again.`);
+    } finally {
+      this.#isFixing = false;
+    }
   }
 }

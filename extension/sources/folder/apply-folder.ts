@@ -39,7 +39,9 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
   if (!(await app.chooseClusterFor(request.paths.map((path) => host.uriOf(path))[0]))) return false;
   const isBare = isLearning(app);
   const read = await planFor(app, isBare ? { ...request, isLiteral: true } : request);
-  if (!canSend(read)) return options.applyAlone?.() ?? showRefusal(app, request, read);
+  // If every file is broken, there is nothing to send, but the result still explains each error.
+  const hasOnlyErrors = !isBare && options.applyAlone === undefined && read.errors.length === 0 && read.failures.length > 0;
+  if (!canSend(read) && !hasOnlyErrors) return options.applyAlone?.() ?? showRefusal(app, request, read);
   if (!(await app.ensureCluster())) return false;
   const plan = isBare ? read : await inEarlierNamespace(app, request, read);
   const isFirst = !isBare && !plan.steps.some(({ path }) => app.namespaces.wasApplied(host.uriOf(path)));
@@ -56,11 +58,11 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
   const notes = [...plan.notes, ...(hasStandIns ? webhookNotes(plan) : [])];
   const alone = plan.isAsWritten && !changesManifests && notes.length === 0 ? options.applyAlone : undefined;
   if (alone === undefined && !(await confirmUpgrades(services, plan, options))) return false;
-  const lines = [...(isBare ? [] : plan.matches), ...notes, ...offered.map(({ line }) => `Stand-in: ${line}`)];
+  const lines = [...(isBare ? [] : plan.matches), ...notes, ...offered.map(({ line }) => `Supplied: ${line}`)];
   if (alone === undefined || lines.length > 0) app.log('', `# ${title}`, ...lines.map((line) => `# ${line}`), ...plan.failures);
   const action = app.rejections.repair ?? newAction('kubectl apply', title);
   const refused = await app.lab.call('supplyProject', { needs, images: isBare ? [] : plan.images, action });
-  const failures = refused.map((message) => `A stand-in was rejected: ${message}`);
+  const failures = refused.map((message) => `An object that kubelab supplied was rejected: ${message}`);
   app.log(...failures);
   const finish = (isAccepted: boolean): boolean => {
     // In a lesson, finding the mistakes is the learner's task. The CodeLenses of a chart or an overlay show how its later changes end.

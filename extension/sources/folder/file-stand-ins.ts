@@ -30,8 +30,8 @@ export async function withFileStandIns(app: App, file: LackingFile): Promise<rea
   const used = all.filter(isOpen);
   const refused = used.length + images.length === 0 ? [] : await lab.call('supplyProject', { needs: used, images, action: file.action });
   app.log(
-    ...offered.map((need) => `# ${supplied.includes(need) ? 'Stand-in' : 'Missing'}: ${need.line}`),
-    ...refused.map((message) => `A stand-in was rejected: ${message}`),
+    ...offered.map((need) => `# ${supplied.includes(need) ? 'Supplied' : 'Missing'}: ${need.line}`),
+    ...refused.map((message) => `An object that kubelab supplied was rejected: ${message}`),
   );
   if (supplied.length > 0 && refused.length === 0) void showInformation(suppliedSentences(supplied).join(' '));
   if (used.length === 0) return file.objects;

@@ -1,4 +1,4 @@
-// Chooses the kind of cluster for a folder's first Apply, without asking. It never replaces a cluster that has the user's objects.
+// Chooses the kind of cluster for a folder's first Apply, without asking. It never replaces a cluster that has the user's objects, nodes or preset.
 import { listed } from '../../../lab-cluster/base/text/phrases.ts';
 import type { App } from '../../app.ts';
 import { textOf } from '../../lab/errors.ts';
@@ -23,6 +23,7 @@ export async function chooseCluster(app: App, wanted: FolderPlan['cluster']): Pr
     ];
   app.log('', `$ kind create cluster${hasFile ? ` --config ${wanted.name}` : ''}`);
   const progress = { location: vscode.ProgressLocation.Window, title: 'Creating the kind cluster' };
-  await vscode.window.withProgress(progress, () => app.lab.call('createKindCluster', params));
-  return [`We chose a simulated kind cluster, because ${reason}.`, ...offer.notes];
+  const bookmark = await vscode.window.withProgress(progress, () => app.lab.call('createKindCluster', params));
+  const wayBack = bookmark === undefined ? [] : [`The bookmark “${bookmark}” leads back to the cluster that you had before.`];
+  return [`We chose a simulated kind cluster, because ${reason}.`, ...offer.notes, ...wayBack];
 }

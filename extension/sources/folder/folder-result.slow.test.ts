@@ -193,11 +193,54 @@ test('Fix and apply edits the file in an editor, saves it, and ends on a result 
   withUser({ files: { 'k8s/web.yaml': wrongSelector.replaceAll('\n', '\r\n') } }, async (user) => {
     await user.runs('applySource', 'workspace');
     await shownResult(user);
-    await clicksInView(user, { type: 'resultWish', wish: { do: 'fix', finding: 0 } });
+    await clicksInView(user, { type: 'resultAction', action: { do: 'fix', finding: 0 } });
     await untilEnd(user);
     expect(user.editor.document.uri.path).toMatch(/web\.yaml$/);
     expect(user.read('k8s/web.yaml')).toBe(wrongSelector.replace('wbe', 'web').replaceAll('\n', '\r\n'));
     expect([(await shownResult(user)).findings, isOutdated(user), problemsIn(user, 'k8s/web.yaml')]).toEqual([[], false, []]);
+  }));
+
+test('a double click on Fix and apply edits the file once', () =>
+  withUser({ files: { 'k8s/web.yaml': wrongSelector } }, async (user) => {
+    await user.runs('applySource', 'workspace');
+    await shownResult(user);
+    const click = () =>
+      user.window.panels.find(clusterViewType)?.fromPage.fire({ type: 'resultAction', action: { do: 'fix', finding: 0 } });
+    await user.does('clicks twice', () => [click(), click()]);
+    await untilEnd(user);
+    expect(user.read('k8s/web.yaml')).toBe(wrongSelector.replace('wbe', 'web'));
+    expect(user.transcript).not.toMatch(NOTIFICATIONS);
+  }));
+
+test('a folder whose only file has a syntax error ends on a result too', () =>
+  withUser({ files: { 'k8s/web.yaml': deploymentText('web', 1).replace('  replicas', '\treplicas') }, hasCluster: false }, async (user) => {
+    await user.runs('applySource', 'workspace');
+    expect((await shownResult(user)).findings.map(({ text }) => text)).toEqual([expect.stringContaining('tabs')]);
+    expect(problemsIn(user, 'k8s/web.yaml')).toHaveLength(1);
+    expect(user.transcript).not.toMatch(NOTIFICATIONS);
+  }));
+
+test('the result notices that its workload was deleted, and that it is back', () =>
+  withUser({ files: { 'k8s/web.yaml': web() } }, async (user) => {
+    const isDeleted = () => lastToView(user, 'folderResult')?.result?.isDeleted;
+    await user.runs('applySource', 'workspace');
+    await shownResult(user);
+    expect(isDeleted()).toBe(false);
+    await user.answers('Delete 2 Objects').runs('deleteFile', user.uri('k8s/web.yaml'));
+    await user.waits(5);
+    expect(isDeleted()).toBe(true);
+    await user.has(deploymentText('web', 1));
+    await user.waits(2);
+    expect(isDeleted()).toBe(false);
+  }));
+
+test('a cluster to which the user has added a node is kept, although a kind cluster would suit the folder', () =>
+  withUser({ files: { ...shop, 'k8s/db.yaml': database } }, async (user) => {
+    await user.runs('addWorker');
+    await user.waits(5);
+    await user.runs('applySource', 'workspace');
+    await shownResult(user);
+    expect(lastToView(user, 'folderResult')?.result?.cluster.join(' ')).toContain('since it has the nodes that you chose');
   }));
 
 test('the result lasts over a reload, and says whether the files have changed since', () =>
@@ -217,7 +260,7 @@ test('the result lasts over a reload, and says whether the files have changed si
     await user.writes('k8s/paint.yaml', configMapText('paint'));
     await user.waits(1);
     expect(isOutdated(user)).toBe(true);
-    await clicksInView(user, { type: 'resultWish', wish: { do: 'applyAgain' } });
+    await clicksInView(user, { type: 'resultAction', action: { do: 'applyAgain' } });
     await untilEnd(user);
     expect(isOutdated(user)).toBe(false);
     expect(await user.get('/api/v1/namespaces/default/configmaps/paint')).toMatchObject({ kind: 'ConfigMap' });

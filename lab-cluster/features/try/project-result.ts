@@ -26,7 +26,11 @@ export function projectResult(report: TryReport, written: Written): ProjectResul
   const outer = pages.filter(({ object }) => typeOf(object) !== 'ClusterIP');
   return {
     outcome: report.outcome,
-    workloads: { up: countUp(report), all: report.workloads.length },
+    workloads: {
+      up: countUp(report),
+      all: report.workloads.length,
+      names: report.workloads.map(({ kind, namespace, name }) => ({ kind, namespace, name })),
+    },
     addresses: distinct(outer.length > 0 ? outer : pages).map((each) => addressOf(each, report)),
     findings: causes.map((cause, index) => findingOf(cause, written, index < MAX_FIXES)),
     needs: needRows(report, 'card').map(({ label, names }) => ({ label, texts: names })),
