@@ -160,6 +160,8 @@ scenario(
     },
   },
   async (user) => {
+    // A view that is still loading would see the rejection or not, depending on how fast the try replaces it.
+    await user.quietly(() => user.runs('openClusterView'));
     await user.runs('applySource', user.uri(''));
     await user.writes('app/paint.yaml', configMapText('paint'));
     await user.runs('applySource', user.uri(''));
