@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import type { PageTab } from '../test/page/driver.ts';
-import { openText, ready } from '../test/page/file-steps.ts';
+import { openText, ready, runCommand } from '../test/page/file-steps.ts';
 import { needsPage, usePage } from '../test/page/page-tests.ts';
 import { audit, tabTo, untilFocused } from '../test/page/window.ts';
 import { shopSite } from '../test/shop-site.ts';
@@ -72,7 +72,8 @@ test(
       .first()
       .waitFor();
 
-    await goTo('typo');
+    // The Service typo has a node port, so it is the main address.
+    await runCommand(tab, 'Open My App');
     await app.getByLabel('Why it failed').getByText('targetPort: 3000').waitFor();
     await audit(tab, 'a failure');
     expect(tab.errors).toEqual([]);
