@@ -370,6 +370,11 @@ const CASES: Readonly<Record<string, Case>> = {
     'persistentvolumeclaims/web',
     /disk has the class fast.*storageClassName: "fast"/s,
   ],
+  'a pod whose claim was created just before the volume that it names': [
+    `${claim('ReadWriteOnce', 'volumeName: disk, storageClassName: ""')}; ${pod(MOUNTING)}; ${volume()}; sleep 1`,
+    'pods/web',
+    /^waiting /,
+  ],
   'a lost claim whose volume is back, in another class': [
     `${claim('ReadWriteOnce', 'volumeName: disk')}; kubectl annotate pvc web pv.kubernetes.io/bind-completed=yes; sleep 40; ${volume()}; sleep 20`,
     'persistentvolumeclaims/web',

@@ -38,7 +38,9 @@ export const volumeFailed = defineQuestion<PersistentVolume>({
 
 function namedVolume(claim: PersistentVolumeClaim, name: string, source: WhySource): Finding {
   const event = newestEvent(source, claim, ['VolumeMismatch', 'FailedBinding'])?.message;
-  return claimCauses.namedVolumeUnbound({ event, name, exists: hasVolume(name, source) });
+  const exists = hasVolume(name, source);
+  // A claim that was created before its volume only waits for the binder's next pass.
+  return { ...claimCauses.namedVolumeUnbound({ event, name, exists }), ...(exists && !event && { cause: 'controller-pending' }) };
 }
 
 function hasVolume(name: string | undefined, source: WhySource): boolean {
