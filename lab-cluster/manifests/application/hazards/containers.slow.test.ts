@@ -155,6 +155,11 @@ describe('variables', () => {
       [secret('stringData: {password: ZGVtbw==}'), READER],
       'secret-wrongly-encoded may-fail data.password',
     ],
+    [
+      'a URL in base64 is encoded twice, even without padding',
+      [secret('stringData: {password: bW9uZ29kYjovL21vbmdvOjI3MDE3}'), READER],
+      'secret-wrongly-encoded may-fail data.password',
+    ],
     ['a script with CR LF cannot run', configMap('run: "#!/bin/sh\\r\\nls\\r\\n"'), 'stray-line-end fails data.run fixed'],
     ['a block scalar keeps its newline', own('env: [{name: URL, value: "db\\n"}]'), 'stray-line-end may-fail env[0].value fixed'],
   ]);

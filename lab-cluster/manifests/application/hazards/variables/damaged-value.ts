@@ -102,9 +102,11 @@ function damageOfSecret(key: string, bytes: string): Damage | undefined {
   if (!isText(bytes)) {
     return { name, outcome: 'fails', ...causes.notEncoded({ key }) };
   }
-  const inner = bytes.length >= 8 && bytes.endsWith('=') && isBase64Line(bytes) ? latinOfBase64(bytes) : '';
-  // Keys and tokens often are base64 on purpose.
-  if (!/^[ -~]+\n?$/.test(inner) || !/pass|user|pwd/i.test(key) || /64/.test(key)) return undefined;
+  const inner = bytes.length >= 8 && isBase64Line(bytes) ? latinOfBase64(bytes) : '';
+  // Keys and tokens often are base64 on purpose, but logins and URLs are not.
+  const isLogin = bytes.endsWith('=') && /pass|user|pwd/i.test(key);
+  const isUrl = /^[a-z][a-z\d+]+:\/\/\S+\n?$/.test(inner);
+  if (!/^[ -~]+\n?$/.test(inner) || !(isLogin || isUrl) || /64/.test(key)) return undefined;
   if (KEY_BYTES.includes(inner.length) && /key(?!cloak|store)|crypt|cipher|salt|pepper|seed|hmac/i.test(key)) return undefined;
   return { name, outcome: 'may-fail', ...causes.encodedTwice({ key }) };
 }
