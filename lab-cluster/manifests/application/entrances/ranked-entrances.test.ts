@@ -43,6 +43,11 @@ test('a database has no page, whether its port or its image gives it away', () =
   ]);
 });
 
+test('a tool that administers the database comes after the application', () => {
+  const tool = [service('admin', 'LoadBalancer', 80), pod('admin', 'phpmyadmin:latest')];
+  expect(ranking(...tool, service('app', 'NodePort', 5001))).toEqual(['app port 5001: page', 'admin port 80: page']);
+});
+
 test('of two NodePorts, the frontend comes first', () => {
   expect(ranking(service('backend', 'NodePort', 5000), service('frontend', 'NodePort', 3000))[0]).toBe('frontend port 3000: page');
 });

@@ -24,9 +24,21 @@ export interface RankedEntrance {
 export type Serves = 'page' | 'unknown' | 'database' | 'cluster';
 
 /** From best to worst. */
-const TIERS = ['route', 'LoadBalancer', 'NodePort', 'ClusterIP', 'route without backend', 'unknown', 'database', 'cluster'] as const;
+const TIERS = [
+  'route',
+  'LoadBalancer',
+  'NodePort',
+  'admin tool',
+  'ClusterIP',
+  'route without backend',
+  'unknown',
+  'database',
+  'cluster',
+] as const;
 const WEB_PORTS = [80, 443, 3000, 4000, 4200, 5000, 5173, 8000, 8080, 8081, 8443];
 const FRONTEND = /front|web|client|\bui\b/;
+/** Projects open such a tool to the outside beside their application. */
+const ADMIN_TOOL = /(?:^|\/)(?:phpmyadmin|adminer|pgadmin4?|mongo-express|redis-commander|redisinsight)(?:[:@]|$)/;
 const SYSTEM_NAMESPACE = /^kube-/;
 
 /** The best one first: an Ingress or route (`/` before other paths), a LoadBalancer, a NodePort, and then other HTTP Services. */
@@ -70,7 +82,9 @@ function servedBy(service: Service, { request: { port = 0 }, detail, canOpen }: 
 function tierOf(object: KubeObject, model: Application): (typeof TIERS)[number] {
   if (object.kind !== 'Service') return hasOwnBackend(model, object) ? 'route' : 'route without backend';
   const { type } = (object as Service).spec;
-  return type === 'LoadBalancer' || type === 'NodePort' ? type : 'ClusterIP';
+  if (type !== 'LoadBalancer' && type !== 'NodePort') return 'ClusterIP';
+  const containers = workloadsBehind(object as Service, model).flatMap(({ spec }) => spec.containers);
+  return containers.some(({ image = '' }) => ADMIN_TOOL.test(image)) ? 'admin tool' : type;
 }
 
 /** Below 2. Within a tier, the root path or a usual web port counts most, and then a name such as `frontend`. */
