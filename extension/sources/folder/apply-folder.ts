@@ -40,7 +40,7 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
   const isBare = isLearning(app);
   const read = await planFor(app, isBare ? { ...request, isLiteral: true } : request);
   // If every file is broken, there is nothing to send, but the result still explains each error.
-  const hasOnlyErrors = !isBare && options.applyAlone === undefined && read.errors.length === 0 && read.failures.length > 0;
+  const hasOnlyErrors = !isBare && read.steps.length === 0 && read.errors.length === 0 && read.failures.length > 0;
   if (!canSend(read) && !hasOnlyErrors) return options.applyAlone?.() ?? showRefusal(app, request, read);
   if (!(await app.ensureCluster())) return false;
   const plan = isBare ? read : await inEarlierNamespace(app, request, read);
@@ -56,7 +56,7 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
   for (const need of needs) app.standInChoices.delete(needKey(need));
   const changesManifests = needs.some(({ neededBy }) => neededBy.some(({ edits }) => edits !== undefined));
   const notes = [...plan.notes, ...(hasStandIns ? webhookNotes(plan) : [])];
-  const alone = plan.isAsWritten && !changesManifests && notes.length === 0 ? options.applyAlone : undefined;
+  const alone = plan.isAsWritten && !hasOnlyErrors && !changesManifests && notes.length === 0 ? options.applyAlone : undefined;
   if (alone === undefined && !(await confirmUpgrades(services, plan, options))) return false;
   const lines = [...(isBare ? [] : plan.matches), ...notes, ...offered.map(({ line }) => `Supplied: ${line}`)];
   if (alone === undefined || lines.length > 0) app.log('', `# ${title}`, ...lines.map((line) => `# ${line}`), ...plan.failures);

@@ -220,6 +220,28 @@ test('a folder whose only file has a syntax error ends on a result too', () =>
     expect(user.transcript).not.toMatch(NOTIFICATIONS);
   }));
 
+test('a kustomization that names a missing file ends on a result too', () =>
+  withUser(
+    { files: { 'kustomization.yaml': 'resources: [web.yaml, gone.yaml]\n', 'web.yaml': web() }, hasCluster: false },
+    async (user) => {
+      await user.runs('applySource', 'workspace');
+      expect((await shownResult(user)).findings.map(({ text }) => text)).toEqual([expect.stringContaining('gone.yaml')]);
+      expect(user.transcript).not.toMatch(NOTIFICATIONS);
+    },
+  ));
+
+test('Open waits for a database that is ready, but does not listen yet', () => {
+  const mysql = together(
+    `${deploymentText('db', 1, 'mysql:8')}          env: [{ name: MYSQL_ROOT_PASSWORD, value: pw }]\n`,
+    flowService('db', 'db', 'ports: [{ port: 3306 }]'),
+  );
+  return withUser({ files: { ...withDatabase('mysql://root:pw@db:3306/mysql'), 'k8s/db.yaml': mysql } }, async (user) => {
+    await user.runs('applySource', 'workspace');
+    await clicksOpen(user, await shownResult(user));
+    expect(lastToView(user, 'showKnown')?.known.route.databases.map(({ text }) => text)).toEqual([expect.stringContaining('it’s open')]);
+  });
+});
+
 test('the result notices that its workload was deleted, and that it is back', () =>
   withUser({ files: { 'k8s/web.yaml': web() } }, async (user) => {
     const isDeleted = () => lastToView(user, 'folderResult')?.result?.isDeleted;
