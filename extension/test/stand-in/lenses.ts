@@ -15,7 +15,7 @@ export function lensRowsOf(user: User): ReadonlyMap<number, readonly api.Command
   for (const action of actions) {
     const name = user.app.commands.find(({ id }) => id === action.command)?.title;
     // A state has a command too. A note says Simplified, and a chart has helm's words Install and Upgrade.
-    const isAction = 'icon' in action || /^apply/.test(action.command.slice('kubelab.'.length));
+    const isAction = 'icon' in action || action.command.startsWith('kubelab.apply');
     if (name !== undefined && isAction && !/showCoverage|applySource|chooseForSource/.test(action.command))
       expect(action.title).toContain(name);
   }
