@@ -7,11 +7,11 @@ import { type Step, takeScreenshots } from './step.ts';
 
 export const firstApply: readonly Step[] = [
   {
-    name: 'the cluster view offers to start a cluster if none is running',
+    name: 'without a cluster, the cluster view offers to apply the open folder',
     async act(context) {
       await runCommand(context.page, 'Open Cluster View');
       const frame = await clusterView(context.page);
-      await frame.getByRole('button', { name: /start/i }).first().waitFor();
+      await frame.getByRole('button', { name: 'Apply Folder' }).waitFor();
       await takeScreenshots(context, '01-empty');
       await runCommand(context.page, 'View: Close All Editors');
     },
