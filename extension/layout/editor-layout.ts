@@ -243,7 +243,8 @@ export class EditorLayout implements Layout {
   async #take(step: Step, { grid, scene }: Target): Promise<unknown> {
     switch (step.do) {
       case 'closeTerminal':
-        return this.#closeTerminal();
+        // A candidate who has closed the tab gets the same shell back.
+        return scene?.place === 'exam' && String(scene.folder) === String(this.#terminal) ? undefined : this.#closeTerminal();
       case 'join':
         this.#services.clusterView.close();
         return inGroup(1, 'editorLayoutSingle', 'unlockEditorGroup');
