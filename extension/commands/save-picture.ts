@@ -16,7 +16,8 @@ const labels = {
 export const savePicture = defineCommand({
   id: 'kubelab.savePicture',
   title: 'Save Picture',
-  needsCluster: true,
+  // A preview has a picture without a cluster.
+  needsCluster: false,
   picker: { name: 'share', hint: 'export the diagram as an SVG image' },
   async run({ clusterView, lab }, drawn) {
     // The view draws the pictures, and runs this command again with them.
