@@ -24,7 +24,7 @@ export const firstApply: readonly Step[] = [
       await until(
         'the first CodeLens',
         () => codeLens(page, 'Apply').first().innerText(),
-        (text) => /Apply\sfile\s\(2\sobjects\)/.test(text),
+        (text) => /Apply\sFile\s\(2\sobjects\)/.test(text),
       );
       await clickLens(page, 'Apply File (2 objects)');
       await editorTab(page, 'Cluster view').waitFor();
