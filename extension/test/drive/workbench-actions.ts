@@ -49,6 +49,11 @@ export async function runCommand(page: Page, title: string, ...answers: readonly
   const entry = own === undefined ? title : `Kubelab: ${own}`;
   await (await findInPalette(page, `>${entry}`, entry)).click();
   if (picked !== undefined) {
+    // The list is long, and VS Code draws only the rows in sight.
+    await page
+      .locator('.quick-input-widget:visible', { hasText: 'More Commands' })
+      .getByPlaceholder('What do you want to do?')
+      .fill(picked);
     const row = listRows(page).filter({ has: page.getByText(picked, { exact: true }) });
     await row.click();
     // The picker stays until the extension closes it, and must not get the next answer.
