@@ -43,7 +43,7 @@ test('the palette lists the everyday commands while a cluster runs', () =>
 
 test.each<[Context, readonly string[]]>([
   [{ 'kubelab.active': false }, ['Start Cluster']],
-  [{ 'kubelab.paused': true }, ['Resume Time', 'Skip 10 Seconds', 'Step One Event']],
+  [{ 'kubelab.paused': true }, ['Resume Time', 'Step One Event']],
   [{ 'kubelab.lesson': 'drill' }, ['Reset Lesson', 'Show a Hint', 'Undo the Last Change in the Lesson']],
   [{ 'kubelab.lesson': 'lesson' }, ['Reset Lesson', 'Show a Hint', 'Skip Task', 'Undo the Last Change in the Lesson']],
   [{ 'kubelab.exam': 'exam' }, ['End the Mock Exam']],

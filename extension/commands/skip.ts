@@ -1,10 +1,9 @@
 // Runs ten virtual seconds as fast as possible.
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 
 export const skip = defineCommand({
   id: 'kubelab.skip',
   title: 'Skip 10 Seconds',
-  palette: when.paused,
   icon: '$(debug-step-into)',
   picker: { name: 'time', hint: 'fast-forward' },
   async run(app) {
