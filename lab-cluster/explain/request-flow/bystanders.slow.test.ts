@@ -19,7 +19,7 @@ const UNRELATED = BYSTANDERS.replaceAll('app: ', 'stray: ');
 /** A quota rightly counts the broken pods of its namespace. */
 const ELSEWHERE = UNRELATED.replace('kubectl apply', 'kubectl -n other apply');
 const NEIGHBOURS = 'kubectl create namespace other; sleep 5; kubectl run neighbour --image=redis';
-const MAX_SEEDS = 6;
+const MAX_SEEDS = 20;
 
 function flowsOf({ kubernetes, past, trouble, repair }: RandomStory, setup: string, seed = 1): readonly Flow[] {
   const cluster = bootedCluster({ kubernetes, seed, workers: 2 });
