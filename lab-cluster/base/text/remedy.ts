@@ -81,10 +81,16 @@ export function namespaceRemedy(name: string): Remedy | undefined {
 
 /** The JSON patch that writes the values. In a map, its operation `add` also replaces. */
 export function jsonPatchOf(values: readonly FieldValue[]): readonly object[] {
-  return values.map(({ path, value }) => {
+  return values.flatMap(withAlias).map(({ path, value }) => {
     const pointer = jsonPointer(path);
     return value === undefined ? { op: 'remove', path: pointer } : { op: 'add', path: pointer, value };
   });
+}
+
+/** The API server copies a pod's serviceAccountName to the older field serviceAccount, and would bring it back from there. */
+function withAlias(field: FieldValue): readonly FieldValue[] {
+  const isRemoval = field.value === undefined && field.path.slice(-3).join('.') === 'template.spec.serviceAccountName';
+  return isRemoval ? [field, { path: field.path.with(-1, 'serviceAccount') }] : [field];
 }
 
 /** The name of a custom resource has its group, and stays plural. */
