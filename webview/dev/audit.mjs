@@ -38,7 +38,7 @@ export function overlapsOnPage() {
     const range = document.createRange();
     range.selectNodeContents(element);
     const own = range.getClientRects()[0] ?? range.getBoundingClientRect();
-    const clip = element.closest('.ellipsis, .card-sentence')?.getBoundingClientRect();
+    const clip = element.closest('.ellipsis, .card-sentence, .report-body')?.getBoundingClientRect();
     const right = clip ? Math.min(own.right, clip.right) : own.right;
     const bottom = clip ? Math.min(own.bottom, clip.bottom) : own.bottom;
     if (own.width > 0) boxes.push({ left: own.left, right, top: own.top, bottom, text: element.textContent.trim().slice(0, 28) });

@@ -21,8 +21,7 @@ export const unusualStates: readonly Step[] = [
       );
       await expandRow(page, 'Nodes');
       const showsNotReady = (rows: readonly string[]): boolean =>
-        rows.some((row) => row.startsWith('node-1 Node, NotReady')) &&
-        rows.some((row) => /^web-\S+ Pod, node NotReady, 1\/1/.test(row));
+        rows.some((row) => row.startsWith('node-1 Node, NotReady')) && rows.some((row) => /^web-\S+ Pod, node NotReady, 1\/1/.test(row));
       await until('node-1 and its pod are NotReady', () => treeRows(page), showsNotReady);
       await takeScreenshots(context, '20-failure');
       await runCommand(page, 'Restart a Component', 'kubelet/node-1');
