@@ -140,7 +140,8 @@ export function summarizePod(pod: Pod, node?: Node): Summary {
   const word = health === 'broken' ? healthReason : podStatus(pod);
   const restarts = podRestarts(pod);
   const counts = printedReadiness(printable(pod));
-  const main = state === 'ready' ? `${counts} ready` : `${counts}, ${stateWords(state, PLAIN_STATUSES.has(word) ? '' : word)[0]}`;
+  const shownWord = PLAIN_STATUSES.has(word) ? '' : word;
+  const main = state === 'ready' ? `${counts} ready` : `${counts}, ${stateWords(state, shownWord)[0]}`;
   const text = restarts > 0 ? `${main}, ${countOf(restarts, 'restart')}` : main;
   const isOver = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
   if (node === undefined || isOver || nodeSummary(node).health === 'ok') {

@@ -86,7 +86,8 @@ function lensesWith(row: Row, has: (detail: (typeof DETAILS)[number]) => boolean
   const first = [applyFile, isApplyInMenu ? undefined : apply]
     .filter((action) => action !== undefined)
     .map(({ icon, detail = '', ...lens }, index) => {
-      const title = lens.title + (has('title') ? detail : '') + (lens.command === apply?.command ? ending : '');
+      const name = has('title') ? lens.title + detail : lens.title;
+      const title = lens.command === apply?.command ? name + ending : name;
       return { ...lens, title: (index === 0 ? `$(${icon})${GAP}` : '') + plain(title) };
     });
   const menu = isApplyInMenu && apply !== undefined ? [apply, ...row.menu] : row.menu;
@@ -94,7 +95,8 @@ function lensesWith(row: Row, has: (detail: (typeof DETAILS)[number]) => boolean
   const more = menu.length === 0 ? undefined : { title: `${MORE_ACTIONS}…`, command: MORE_COMMAND, arguments: [subject, menu], tooltip };
   // A problem keeps its Why?, and a row without a menu has no other place for its action.
   const isSuggested = has('suggestion') || state?.isProblem === true || more === undefined;
-  const actions = new Set([isSuggested ? suggested : undefined, ...requests.slice(0, has('second request') ? undefined : 1)]);
+  const shownRequests = has('second request') ? requests : requests.slice(0, 1);
+  const actions = new Set([isSuggested ? suggested : undefined, ...shownRequests]);
   return [...first, state && stateLens(state, has('state')), ...actions, last ?? more].filter((lens) => lens !== undefined);
 }
 

@@ -27,7 +27,10 @@ export function createArrangement(places: Places, showManual: Arrangement['manua
 function createLayout({ terminals }: CourseServices, places: Places): Layout {
   return {
     show: (scene) => showScene(scene, places),
-    leave: async (place) => (place === 'tour' ? places.endTour() : places.leave(place === 'lesson' ? 'course' : place)),
+    async leave(place) {
+      if (place === 'tour') return places.endTour();
+      return places.leave(place === 'lesson' ? 'course' : place);
+    },
     revealPage: (page) => Promise.resolve(page.reveal()),
     announceLesson: (page) => Promise.resolve(page.reveal()),
     // Home covers all areas.
